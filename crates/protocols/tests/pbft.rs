@@ -115,6 +115,20 @@ fn a_stable_checkpoint_lets_go_of_what_led_to_it() {
 }
 
 #[test]
+fn a_replica_that_restarts_counts_its_own_checkpoint_again() {
+    let mut service = plan().start();
+    service.turn(3, Manner::Silent);
+    busy(&mut service, 3);
+    service.ask(CLIENT, put("last")).run(45);
+    for node in 0..3 {
+        assert_eq!((replica(&service, node).executed(), replica(&service, node).stable()), (4, 0));
+        service.crash(node).restart(node);
+    }
+    service.run(500);
+    assert_eq!([0, 1, 2].map(|node| replica(&service, node).stable()), [4; 3]);
+}
+
+#[test]
 fn whoever_was_left_behind_takes_the_state_from_others_once_it_is_proven() {
     let mut service = plan().start();
     service.crash(3);

@@ -17,6 +17,10 @@ impl Replica {
         for vote in numbers.filter_map(|(phase, seq)| self.said(phase, seq)).collect::<Vec<_>>() {
             self.count(Signed::new(cx, vote));
         }
+        // Its own checkpoints count again, too. Without them, one silent replica keeps the others from a stable checkpoint.
+        for seq in self.disk.snapshots.keys().copied().collect::<Vec<_>>() {
+            self.checkpoint(seq, cx).into_iter().for_each(|own| self.on_checkpoint(own, cx));
+        }
         if self.disk.changing {
             self.want_view(cx);
         }
