@@ -319,6 +319,20 @@ fn a_key_that_is_on_its_way_to_a_newcomer_can_be_read() {
 }
 
 #[test]
+fn a_former_owner_does_not_answer_for_owners_that_are_silent() {
+    let mut room = filled();
+    let former = owners(&room, 0, "fig")[0];
+    // It leaves, and never hears that the others have its keys.
+    for other in NODES.into_iter().filter(|other| *other != former) {
+        room.cut(other, former);
+    }
+    room.ask(former, LEAVE).run(200).ask(SPARE, put("fig", "new")).run(200).ask(former, get("fig")).run(1_000);
+    assert!(holders(&room, "fig").contains(&former));
+    assert_eq!(room.last_reply(), OK, "the read waits");
+    assert_eq!(room.heal().run(500).last_reply(), value("new"));
+}
+
+#[test]
 fn a_key_can_be_read_though_nobody_is_a_member() {
     let mut room = filled();
     NODES[..5].iter().for_each(|at| {

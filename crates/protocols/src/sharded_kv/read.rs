@@ -50,11 +50,13 @@ impl StoreNode {
         let Some(task) = self.tasks.get_mut(&id) else { return };
         let What::Read { key, turn, without } = &mut task.what else { return };
         let owners = ring.owners(key);
-        let turns = owners.len() + usize::from(owners.len() < nodes);
+        // While all owners are silent, the others are not asked: a former owner may still have an older value.
+        let lacking = owners.iter().any(|owner| without.contains(owner));
+        let turns = owners.len() + usize::from(owners.len() < nodes && (lacking || owners.is_empty()));
         *turn += 1;
         task.fresh = true;
         if *turn as usize >= turns {
-            if without.len() == nodes || owners.iter().any(|owner| without.contains(owner)) {
+            if without.len() == nodes || lacking {
                 return self.end(id, Ret::Key(kv::Ret::Absent), None, cx);
             }
             *turn = 0;
