@@ -35,6 +35,13 @@ fn a_crashed_node_is_suspected_by_all_within_the_time_out_and_for_ever() {
 }
 
 #[test]
+fn a_timer_that_is_fired_right_before_a_pause_is_not_the_detectors_fault() {
+    let mut detectors = plan(2).start();
+    detectors.run(20).fire(n(1), "silence").pause(n(1)).run(10).resume(n(1)).run(1);
+    assert_eq!((suspects(&detectors, 1), detectors.violated()), (vec![2], None));
+}
+
+#[test]
 fn a_suspicion_is_withdrawn_when_the_heartbeat_returns() {
     let mut detectors = plan(2).start();
     detectors.run(500).crash(n(2)).run(500);

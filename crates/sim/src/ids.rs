@@ -33,6 +33,21 @@ pub struct MsgName {
     pub copy: u8,
 }
 
+impl MsgName {
+    /// Copies that interventions make are numbered from here on, apart from those that a link makes.
+    const BY_HAND: u8 = 128;
+
+    /// What the copy is called that an intervention makes of this message.
+    #[must_use]
+    pub fn duplicated(self) -> MsgName {
+        MsgName { copy: self.copy.saturating_add(Self::BY_HAND), ..self }
+    }
+    /// Whether an intervention has made this copy.
+    pub fn is_duplicated(self) -> bool {
+        self.copy >= Self::BY_HAND
+    }
+}
+
 impl NodeId {
     /// Its place in a list of all nodes.
     pub fn index(self) -> usize {

@@ -94,7 +94,7 @@ fn deeds(event: &Event, names: &mut Names, asks: &[Planned<Tree>]) -> Vec<Interv
                 return vec![Intervention::Deliver(name)];
             }
             // The copy stays on its way.
-            waiting.push(MsgName { copy: name.copy.saturating_add(128), ..name });
+            waiting.push(name.duplicated());
             vec![Intervention::Duplicate(name), Intervention::Deliver(name)]
         }
         Act::Fire(_) => vec![Intervention::Fire(at.into(), event.timer.map(str::to_owned))],

@@ -48,7 +48,8 @@ impl Flood {
             return Ok(());
         }
         self.at_last_look = world.upcoming();
-        let origins = world.in_flight().filter_map(|(_, mail)| origin(trace, mail.cause)).collect();
+        let own = world.in_flight().filter(|(_, mail)| !mail.name.is_duplicated());
+        let origins = own.filter_map(|(_, mail)| origin(trace, mail.cause)).collect();
         let Some((origin, messages)) = most_frequent(origins).filter(|(_, messages)| *messages > limit) else {
             return Ok(());
         };
@@ -70,6 +71,8 @@ fn origin(trace: &Trace, mut event: EventId) -> Option<EventId> {
     for _ in 0..FAR {
         let row = trace.event(event)?;
         match row.what {
+            // Somebody has copied the message, so it comes of that intervention.
+            What::Deliver(id) if trace.message(id)?.name.is_duplicated() => break,
             What::Deliver(_) => event = row.cause,
             // Other handlers may have waited for the same write: whose message this is, the trace does not say.
             What::Durable if row.before != row.cause => return None,
@@ -110,6 +113,18 @@ mod tests {
         let origin = run.trace().event(violation.evidence[0].event).expect("it happened");
         assert!(matches!(origin.what, What::Fault(_)), "the request is to blame");
         assert!(run.trace().len() < 1_000, "found after {} events", run.trace().len());
+    }
+
+    #[test]
+    fn copies_that_somebody_makes_are_no_flood_of_the_protocol() {
+        let mut run = lab::<Bounded>(1);
+        run.intervene(Intervention::Invoke(NodeId(0).into(), Op::Answer));
+        for _ in 0..200 {
+            let name = run.world().in_flight().map(|(_, mail)| mail.name).next().expect("a message");
+            run.intervene(Intervention::Duplicate(name));
+            run.step();
+        }
+        assert!(run.world().in_flight().count() > 200 && run.violations().is_empty());
     }
 
     #[test]

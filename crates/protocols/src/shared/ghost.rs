@@ -12,22 +12,23 @@ pub fn fault<P: Protocol>(scene: &Scene<P>) -> Option<&'static str> {
 
 /// Whether the event is a timer that ran out because somebody wanted it to. It is then caused, like any other, by what
 /// armed it; the intervention is among the events before it at the same node and the same moment. At a node that was
-/// paused, what was fired in its sleep runs out when it wakes.
+/// paused, what was fired in its sleep, or at the moment it fell asleep, runs out when it wakes.
 pub fn fired_by_hand<P: Protocol>(scene: &Scene<P>) -> bool {
     let Some(timer) = scene.trace.event(scene.event).filter(|row| matches!(row.what, What::Timer(_))) else {
         return false;
     };
     let (mut woke, mut asleep, mut fired) = (false, false, false);
-    let mut before = timer.before;
+    // The latest moment at which the node could have run a timer.
+    let (mut before, mut awake) = (timer.before, timer.at);
     while let Some(row) = scene.trace.event(before).filter(|row| woke || row.at == timer.at) {
         match name_of(scene, row.what) {
-            Some("fire") if asleep || row.at == timer.at => return true,
+            Some("fire") if asleep || row.at == awake => return true,
             Some("fire") => fired = true,
             Some("resume") => (woke, asleep, fired) = (true, true, false),
             Some("pause") if fired => return true, // it was paused twice, and slept in between
-            Some("pause") => asleep = false,
+            Some("pause") => (asleep, awake) = (false, row.at),
             Some("crash" | "wipe") => return false,
-            None if row.at < timer.at && row.what != What::Durable => return false, // it ran: it was not asleep
+            None if row.at < awake && row.what != What::Durable => return false, // it ran: it was not asleep
             _ => {}
         }
         before = row.before;

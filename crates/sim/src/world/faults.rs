@@ -187,7 +187,7 @@ impl<P: Protocol> World<P> {
             let mut copy = mail.clone();
             copy.id = MsgId(self.messages);
             self.messages += 1;
-            copy.name.copy = mail.name.copy.saturating_add(128); // apart from the copies that the link makes
+            copy.name = mail.name.duplicated();
             record.sent(
                 Sent {
                     id: copy.id,
