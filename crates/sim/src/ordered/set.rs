@@ -103,7 +103,9 @@ impl<T: Ord> Set<T> {
     }
     /// Whether another set holds all items.
     pub fn is_subset(&self, other: &Set<T>) -> bool {
-        self.iter().all(|item| other.contains(item))
+        // Both are in order, so one pass through the other is enough.
+        let mut others = other.iter();
+        self.iter().all(|item| others.any(|other| other == item))
     }
     /// The items that are in both, in order.
     pub fn intersection<'a>(&'a self, other: &'a Set<T>) -> impl Iterator<Item = &'a T> + Clone {
