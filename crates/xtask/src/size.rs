@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::ExitCode;
+use std::process::{Command, ExitCode};
 
 use crate::project::Project;
 use crate::setup::{self, Need};
@@ -15,7 +15,7 @@ const START_BUDGET: usize = 800 * 1024;
 const REST_BUDGET: usize = 820 * 1024;
 
 /// What building the page takes.
-pub const NEEDS: &[Need] = &[Need::WasmTarget, Need::WasmBindgen, Need::Trunk];
+pub const NEEDS: &[Need] = &[Need::WasmTarget, Need::WasmBindgen, Need::Trunk, Need::Node];
 
 struct Weighed {
     name: String,
@@ -124,17 +124,19 @@ fn files_under(dir: &Path) -> std::io::Result<Vec<PathBuf>> {
 fn weigh(dist: &Path, path: &Path) -> Result<Weighed, Failure> {
     let bytes = fs::read(path).map_err(|error| format!("{}: {error}", path.display()))?;
     let name = path.strip_prefix(dist).unwrap_or(path);
-    Ok(Weighed { name: name.to_string_lossy().into_owned(), raw: bytes.len(), brotli: brotli_size(&bytes) })
+    Ok(Weighed { name: name.to_string_lossy().into_owned(), raw: bytes.len(), brotli: brotli_size(path)? })
 }
 
-/// At the settings that a host uses for files it compresses once.
-fn brotli_size(bytes: &[u8]) -> usize {
-    let params =
-        brotli::enc::BrotliEncoderParams { quality: 11, lgwin: 24, size_hint: bytes.len(), ..Default::default() };
-    let mut compressed = Vec::new();
-    brotli::BrotliCompress(&mut &bytes[..], &mut compressed, &params)
-        .expect("reading from and writing to memory does not fail");
-    compressed.len()
+/// Compresses a file at the settings that a host uses for files it compresses once. Node.js does it: a crate for it would
+/// have to be compiled before any command of xtask begins.
+const BROTLI: &str = "const { BROTLI_PARAM_LGWIN } = zlib.constants;
+    zlib.brotliCompressSync(fs.readFileSync(process.argv[1]), { params: { [BROTLI_PARAM_LGWIN]: 24 } }).length.toString()";
+
+fn brotli_size(path: &Path) -> Result<usize, Failure> {
+    let output = Command::new("node").args(["--print", BROTLI]).arg(path).output();
+    let output = output.map_err(|error| format!("cannot run node: {error}"))?;
+    let size = String::from_utf8_lossy(&output.stdout).trim().parse();
+    size.map_err(|_| format!("cannot compress {}: {}", path.display(), String::from_utf8_lossy(&output.stderr)))
 }
 
 fn table(files: &[Weighed]) -> String {
@@ -153,16 +155,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_repeats_gets_small_and_noise_does_not() {
-        assert!(brotli_size(&[7; 100_000]) < 100);
-        let mut state = 1_u32;
-        let noise: Vec<u8> = std::iter::repeat_with(|| {
-            state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
-            state.to_be_bytes()[0]
-        })
-        .take(10_000)
-        .collect();
-        assert!(brotli_size(&noise) > 9_000);
+    fn text_gets_small_and_a_picture_does_not() {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let [text, picture] =
+            ["Cargo.lock", "docs/picture.png"].map(|name| weigh(&root, &root.join(name)).expect("a file"));
+        assert!(text.brotli < text.raw / 2 && picture.brotli > picture.raw / 2);
     }
 
     #[test]

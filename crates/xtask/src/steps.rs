@@ -73,7 +73,7 @@ pub const STEPS: &[Step] = &[
     Step {
         name: "native",
         about: "every test of every crate",
-        needs: &[],
+        needs: &[Need::Node],
         action: Action::Tests(native, counts::libtest),
     },
     Step {

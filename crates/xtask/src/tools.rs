@@ -14,7 +14,8 @@ pub struct Tool {
     binaries: &'static [&'static str],
     /// For `cargo install`.
     flags: &'static [&'static str],
-    opt_level: &'static str,
+    /// The crates in which it spends its time. All others are not optimised.
+    optimised: &'static [&'static str],
     /// How long a build takes on a small machine.
     patience: &'static str,
     /// Whether conda-forge has it, prebuilt and under the same name.
@@ -26,12 +27,13 @@ const CONDAS: &[&str] = &["micromamba", "mamba", "conda"];
 
 // Debug builds: an optimised Trunk takes a quarter of an hour, and has little to do. wasm-bindgen reads every module that is
 // built: a little optimised it takes a second for what would take ten.
-// wasm-bindgen-cli without --locked: its own lock file asks for versions that are not to be had everywhere.
+// wasm-bindgen-cli without --locked: its own lock file asks for versions that are not to be had everywhere. Its default
+// features are TLS, for a WebDriver on another machine.
 pub const WASM_BINDGEN: Tool = Tool {
     krate: "wasm-bindgen-cli",
     binaries: &["wasm-bindgen", "wasm-bindgen-test-runner"],
-    flags: &["--debug"],
-    opt_level: "1",
+    flags: &["--debug", "--no-default-features", "--bin=wasm-bindgen", "--bin=wasm-bindgen-test-runner"],
+    optimised: &["walrus", "wasmparser", "wasm-encoder"],
     patience: "two minutes",
     in_conda_forge: false,
 };
@@ -39,7 +41,7 @@ pub const TRUNK: Tool = Tool {
     krate: "trunk",
     binaries: &["trunk"],
     flags: &["--debug", "--locked", "--no-default-features"],
-    opt_level: "0",
+    optimised: &[],
     patience: "about five minutes",
     in_conda_forge: true,
 };
@@ -117,7 +119,9 @@ fn build(project: &Project, tool: &Tool, version: &str) -> Result<(), Failure> {
     command.args(tool.flags).arg("--root").arg(&root).arg("--target-dir").arg(&objects);
     command.arg(format!("{}@{version}", tool.krate));
     // Nobody debugs them: without debug information they build faster and take a quarter of the room.
-    command.env("CARGO_PROFILE_DEV_DEBUG", "0").env("CARGO_PROFILE_DEV_OPT_LEVEL", tool.opt_level);
+    command.env("CARGO_PROFILE_DEV_DEBUG", "0").env("CARGO_PROFILE_DEV_DEBUG_ASSERTIONS", "false");
+    command.env("CARGO_PROFILE_DEV_LTO", "off").env("CARGO_INCREMENTAL", "0");
+    command.args(tool.optimised.iter().map(|name| format!("--config=profile.dev.package.{name}.opt-level=1")));
     let what = format!("{} {version}", tool.krate);
     report::note(&format!("{what} is built from source, once: {}", tool.patience));
     let outcome = install_by(project, &what, command);
