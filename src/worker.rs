@@ -2,7 +2,7 @@
 //! drawn, and hands it tasks.
 
 use js_sys::{Date, Function};
-use netsplit_explore::hunt::{Hunter, Kind, Tally, Wanted};
+use netsplit_explore::hunt::{Hunter, Tally, Wanted};
 use netsplit_scenario::{JUDGED_WITHIN, OpNow, catalogue, file, gallery, verdicts};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
@@ -28,8 +28,10 @@ pub enum Task {
         part: u64,
         /// ...of so many.
         of: u64,
-        /// Only these kinds of faults, if they are not to be all.
-        only: Option<Vec<String>>,
+        /// The [`FaultBudget`](netsplit_explore::hunt::FaultBudget) of faults, if it is not the usual one.
+        only: Option<String>,
+        /// Whether every run is to be a branch of the scenario.
+        branches: bool,
         /// After so many runs it is over.
         runs: Option<u64>,
     },
@@ -48,7 +50,7 @@ pub enum HuntNews {
         /// ...and so many different situations.
         reached: u64,
     },
-    /// It has found something that it had not found before.
+    /// It has found something that it had not found before, or a much shorter run of it.
     Found(Found),
 }
 
@@ -63,6 +65,8 @@ pub struct Found {
     pub events: u32,
     /// The link to it.
     pub link: String,
+    /// Whether that is the scenario that was searched, with interventions.
+    pub is_branch: bool,
 }
 
 /// A hunt says how far it is after so many milliseconds.
@@ -85,13 +89,13 @@ pub fn work(task: &str, say: &Function) -> Result<(), JsError> {
             let about = catalogue::about(&protocol).ok_or_else(|| JsError::new("there is no such protocol"))?;
             verdicts::judge(about, &history, JUDGED_WITHIN, |judged| tell(say, &judged));
         }
-        Task::Hunt { scenario, condition, part, of, only, runs } => {
+        Task::Hunt { scenario, condition, part, of, only, branches, runs } => {
             let base = file::parse(&scenario)?;
             let wanted = condition.map(|text| Wanted::read(&text, &base)).transpose()?.transpose()?;
             let hunter = Hunter::new(base, wanted, part, of)?;
-            let kinds = only.map(|names| names.iter().filter_map(|name| Kind::named(name)).collect());
-            let hunter = match kinds {
-                Some(kinds) => hunter.with_only(kinds),
+            let hunter = if branches { hunter.among_branches() } else { hunter };
+            let hunter = match only {
+                Some(budget) => hunter.with_only(budget.parse()?),
                 None => hunter,
             };
             hunt(hunter, runs.unwrap_or(u64::MAX), say)?;
@@ -101,7 +105,7 @@ pub fn work(task: &str, say: &Function) -> Result<(), JsError> {
 }
 
 fn hunt(mut hunt: Hunter, runs: u64, say: &Function) -> Result<(), JsError> {
-    let (mut known, mut told) = (Vec::new(), Date::now());
+    let mut told = Date::now();
     while hunt.done.runs < runs {
         let caught = hunt.turn()?;
         if Date::now() - told > NEWS {
@@ -109,12 +113,20 @@ fn hunt(mut hunt: Hunter, runs: u64, say: &Function) -> Result<(), JsError> {
             tell(say, &HuntNews::Done { runs: runs + walks, events, reached });
             told = Date::now();
         }
-        let Some(caught) = caught.filter(|caught| !known.contains(&caught.subject())) else { continue };
-        known.push(caught.subject());
-        let small = caught.made_small()?;
+        let Some(caught) = caught else { continue };
+        let Some(small) = hunt.news(&caught)? else { continue };
         let kind = caught.flaw.as_ref().map(|flaw| flaw.kind().to_owned());
         let subject = caught.flaw.as_ref().map_or_else(|| caught.subject(), |flaw| flaw.subject());
-        tell(say, &HuntNews::Found(Found { kind, subject, events: small.events, link: small.link }));
+        tell(
+            say,
+            &HuntNews::Found(Found {
+                kind,
+                subject,
+                events: small.events,
+                link: small.link,
+                is_branch: small.is_branch,
+            }),
+        );
     }
     Ok(())
 }

@@ -78,10 +78,10 @@ impl Examiner {
         self.crew.dismiss();
         let (Some(base), Some(kinds)) = (&self.base, self.levels.get(self.passed)) else { return };
         let scenario = file::print(&base.clone().with_script(&self.text));
-        let only: Vec<String> = kinds.iter().map(|kind| (*kind).to_owned()).collect();
+        let only = kinds.join(",");
         self.crew = Crew::hire(|part, of| {
             let (scenario, only, runs) = (scenario.clone(), Some(only.clone()), Some(RUNS.div_ceil(of)));
-            Task::Hunt { scenario, condition: None, part, of, only, runs }
+            Task::Hunt { scenario, condition: None, part, of, only, branches: false, runs }
         });
     }
 

@@ -5,7 +5,10 @@ use super::browser;
 use super::crew::Crew;
 use super::lab::Lab;
 use crate::worker::{Found, Task};
-use netsplit_scenario::{Cursor, Scenario, file};
+use netsplit_explore::hunt::FaultBudget;
+use netsplit_scenario::link::Link;
+use netsplit_scenario::{Cursor, Scenario, Tree, file};
+use netsplit_sim::intervention::{Planned, in_order};
 
 /// Who searches, and what they have found.
 #[derive(Default)]
@@ -14,9 +17,15 @@ pub(crate) struct Hunters {
     pub condition: Option<String>,
     /// What was found, in the order of finding.
     pub finds: Vec<Found>,
+    /// What may go wrong in a run, if somebody has said so.
+    pub budget: Option<FaultBudget>,
+    /// After so many seconds they stop by themselves.
+    pub seconds: Option<u32>,
     crew: Crew,
     /// The scenario that they vary.
     of: Option<Scenario>,
+    /// What had been done to it when they set out.
+    deeds: Vec<Planned<Tree>>,
     begun: f64,
     /// How long they have searched, in milliseconds.
     took: f64,
@@ -60,10 +69,17 @@ impl Hunters {
         (self.begun, self.took) = (browser::now(), 0.0);
         self.condition.clone_from(&condition);
         self.of = Some(session.scenario().clone());
+        self.deeds = session.interventions().to_vec();
+        let only = self.budget.map(|budget| budget.to_string());
         self.crew = Crew::hire(|part, of| {
             let (scenario, condition) = (scenario.clone(), condition.clone());
-            Task::Hunt { scenario, condition, part, of, only: None, runs: None }
+            Task::Hunt { scenario, condition, part, of, only: only.clone(), branches: true, runs: None }
         });
+    }
+    /// All that is done in a find, if this is still the scenario that it is a branch of.
+    pub fn branch(&self, find: &Link, scenario: &Scenario) -> Option<Vec<Planned<Tree>>> {
+        let fits = self.of.as_ref() == Some(scenario);
+        fits.then(|| in_order([&self.deeds[..], &find.interventions].concat()))
     }
     /// Calls them back.
     pub fn stop(&mut self) {
@@ -81,6 +97,9 @@ impl Hunters {
         let Some(found) = self.crew.listen() else { return false };
         found.into_iter().for_each(|found| keep(&mut self.finds, found));
         self.took = now - self.begun;
+        if self.seconds.is_some_and(|seconds| self.took >= 1_000.0 * f64::from(seconds)) {
+            self.stop();
+        }
         true
     }
 }
@@ -105,6 +124,7 @@ mod tests {
             subject: subject.to_owned(),
             events,
             link: String::new(),
+            is_branch: true,
         };
         let mut finds = Vec::new();
         for (subject, events) in [("a", 30), ("b", 9), ("a", 12), ("a", 20)] {

@@ -3,6 +3,7 @@
 use super::lab::Lab;
 use crate::locale::{Language, Word, fill};
 use netsplit_exchange::replay::TICK;
+use netsplit_explore::hunt::FaultKind;
 use netsplit_protocols::{Line, label};
 use netsplit_scenario::rules::rules;
 use netsplit_scenario::{Scenario, form};
@@ -301,5 +302,24 @@ pub(crate) fn watch(scenario: &Scenario, language: Language) -> &str {
     match (&scenario.prose_zh, language) {
         (Some(zh), Language::Zh) => &zh.watch,
         _ => &scenario.prose.watch,
+    }
+}
+
+/// What faults of a kind are called.
+pub(crate) fn kind_of_fault(kind: FaultKind) -> Word {
+    match kind {
+        FaultKind::Crash => Word::KindCrash,
+        FaultKind::Wipe => Word::KindWipe,
+        FaultKind::Pause => Word::KindPause,
+        FaultKind::Part => Word::KindPartition,
+        FaultKind::Cut => Word::KindCut,
+        FaultKind::Slow => Word::KindSlow,
+        FaultKind::Hold => Word::KindLate,
+        FaultKind::Lose => Word::KindLost,
+        FaultKind::Again => Word::KindTwice,
+        FaultKind::Fire => Word::KindEarly,
+        FaultKind::Clock => Word::KindClock,
+        FaultKind::Disk => Word::KindDisk,
+        FaultKind::Lie => Word::KindLiar,
     }
 }

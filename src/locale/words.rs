@@ -576,7 +576,11 @@ catalogue! {
     HuntStart = "Search other runs", "搜索其他运行";
     LookingFor = "Looking for", "正在查找";
     AnyBrokenPromise = "any broken promise", "任何被违背的承诺";
-    HuntDone = "{runs} runs with {events} events in {time}. They reached {reached} different situations.", "{time} 内 {runs} 次运行，共 {events} 个事件，到达 {reached} 种不同的情形。";
+    HuntDone = "{runs} runs with {events} events in {time} ({rate} runs a second). They reached {reached} different situations.", "{time} 内 {runs} 次运行（每秒 {rate} 次），共 {events} 个事件，到达 {reached} 种不同的情形。";
+    HuntLimits = "Limits of the search", "搜索的限制";
+    HuntTime = "Stop after", "搜索时长";
+    HuntBudget = "The next search adds at most this many faults to each run:", "下一次搜索在每次运行中最多加入这么多故障：";
+    HuntNoLimit = "no limit", "不限";
     HuntNothing = "Nothing found so far. Other runs may still break a promise.", "目前没有发现。其他运行仍可能违背承诺。";
     HuntFinds = "Runs that were found", "找到的运行";
     HuntEvents = "{count} events", "{count} 个事件";
@@ -705,6 +709,9 @@ catalogue! {
     KindTwice = "repeated messages", "消息重复";
     KindClock = "wrong clocks", "时钟偏差";
     KindDisk = "slow disks", "磁盘缓慢";
+    KindWipe = "lost disks", "磁盘丢失";
+    KindEarly = "early timeouts", "提前超时";
+    KindLiar = "lying nodes", "说谎的节点";
     KindOther = "other faults", "其他故障";
 
     // Gallery and help.

@@ -8,7 +8,7 @@ import { becomes, lab, stands } from "./lab.mjs";
 const { open } = lab();
 const finds = (page) => page.locator(".hunt-find");
 
-test("a search finds a run in which a condition is so, and the run before it comes back", async () => {
+test("a search finds a run in which a condition is so, and it opens as a branch", async () => {
   const { page, errors } = await open("#raft/leader-crash");
   await page.keyboard.press("f");
   const field = page.locator("#find-condition");
@@ -16,15 +16,30 @@ test("a search finds a run in which a condition is so, and the run before it com
   await field.fill("count(servers.rolle == candidate) >= 2");
   await search.click();
   await becomes(() => field.getAttribute("aria-invalid"), "true");
-  await field.fill("count(servers.role == candidate) >= 2");
+  await field.fill("count(servers.role == candidate) >= 4");
   await search.click();
   await finds(page).first().waitFor();
   assert.deepEqual(await violations(page), []);
   const before = await page.locator(".lab").getAttribute("data-hash");
   await finds(page).first().click();
   await becomes(() => page.locator(".lab").getAttribute("data-hash"), (hash) => hash !== before);
-  await page.keyboard.press("Control+z");
+  await becomes(() => page.locator('.branch[aria-current] input').inputValue(), "count(servers.role == candidate) >= 4");
+  await page.locator('[data-branch="0"] .branch-lane').click();
+  await page.locator('[data-branch="0"][aria-current]').waitFor();
   await stands(page, { scenario: "raft/leader-crash" });
+  assert.deepEqual(errors, []);
+});
+
+test("with lost disks allowed, a search breaks Paxos, and the branch shows the violation", async () => {
+  const { page, errors } = await open("#paxos/calm");
+  await page.keyboard.press("f");
+  await page.locator(".hunt-limits summary").click();
+  await page.locator('[data-limit="wipe"]').selectOption("");
+  assert.deepEqual(await violations(page), []);
+  await page.locator('[data-action="hunt-start"]').click();
+  await finds(page).first().click();
+  await page.locator('[data-branches="2"]').waitFor();
+  await page.locator("[data-alarm]").waitFor();
   assert.deepEqual(errors, []);
 });
 

@@ -5,7 +5,7 @@ mod values;
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 use netsplit_check::formats::Format;
 use netsplit_check::object::{Object, Standard};
-use netsplit_explore::hunt::Kind;
+use netsplit_explore::hunt::FaultBudget;
 use netsplit_scenario::gallery;
 use netsplit_sim::{Span, Time};
 use netsplit_study::find::Pattern;
@@ -321,9 +321,9 @@ pub struct HuntArgs {
     /// Switch on a known bug from `netsplit list` (can be repeated)
     #[arg(long, value_name = "NAME")]
     pub bug: Vec<String>,
-    /// Let only these kinds of faults happen, such as crash,lost,late
-    #[arg(long, value_name = "KIND,...", value_delimiter = ',', value_parser = kind)]
-    pub only: Option<Vec<Kind>>,
+    /// Add only these faults to a run: crash=2,lost is up to two crashes and any number of lost messages
+    #[arg(long, value_name = "KIND[=N],...")]
+    pub only: Option<FaultBudget>,
     /// Print a JSON object for each find, then one with the totals
     #[arg(long)]
     pub json: bool,
@@ -336,11 +336,6 @@ pub struct HuntArgs {
     /// Add up what several shares wrote with --json, instead of searching
     #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["run", "bug", "part", "threads"])]
     pub merge: Vec<String>,
-}
-
-fn kind(name: &str) -> Result<Kind, String> {
-    let known = || Kind::NAMED.map(|(name, _)| name).join(", ");
-    Kind::named(name).ok_or_else(|| format!("no kind of fault has this name; there are {}", known()))
 }
 
 impl HuntArgs {

@@ -10,7 +10,7 @@ use std::io::Write;
 use std::ops::Range;
 
 /// A hunt that has found nothing after so many turns is given up.
-const MOST_TURNS: u64 = 1_000;
+const MOST_TURNS: u64 = 3_000;
 
 /// Prints a row for every bug, or for those that are named. A bug that neither a seed nor a hunt finds is a failure: then its
 /// invariant proves nothing.

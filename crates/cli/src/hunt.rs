@@ -4,7 +4,7 @@ use crate::args::{HuntArgs, Part};
 use crate::input::{self, InputError};
 use crate::threads::threads;
 use crate::{CommandError, ExitStatus, merge, patience};
-use netsplit_explore::hunt::{Catch, Hunter, Kind, Tally, Wanted};
+use netsplit_explore::hunt::{Catch, FaultBudget, Hunter, Small, Tally, Wanted};
 use netsplit_scenario::{Scenario, Unplayable, check::check};
 use netsplit_study::sweep::link_to;
 use serde_json::{Value, json};
@@ -15,7 +15,8 @@ use std::time::{Duration, Instant};
 
 /// What a thread has to tell.
 enum News {
-    Caught(Box<Catch>),
+    /// A catch; made small, if it is worth telling.
+    Caught(Box<(Catch, Option<Small>)>),
     /// It has ended, and came so far.
     Over(Tally),
     Refused(Unplayable),
@@ -42,8 +43,9 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
     let heard = std::thread::scope(|scope| {
         for thread in 0..threads {
             let (tell, base, patience) = (tell.clone(), base.clone(), patience.clone());
-            let (wanted, only) = (how.find.clone(), how.only.clone());
-            let share = ((part - 1) * threads + thread, of * threads);
+            let (wanted, only) = (how.find.clone(), how.only);
+            // A part has the same turns on every machine, however many threads share them.
+            let share = (part - 1 + thread * of, of * threads);
             scope.spawn(move || go_on(base, wanted.as_deref(), only, share, &patience, &tell));
         }
         drop(tell);
@@ -68,7 +70,7 @@ fn condition(text: &str, base: &Scenario) -> Result<Wanted, CommandError> {
 fn go_on(
     base: Scenario,
     wanted: Option<&str>,
-    only: Option<Vec<Kind>>,
+    only: Option<FaultBudget>,
     (part, of): (u64, u64),
     patience: &patience::Patience,
     tell: &Sender<News>,
@@ -76,7 +78,7 @@ fn go_on(
     let query = wanted.and_then(|text| condition(text, &base).ok());
     let mut hunt = match Hunter::new(base, query, part, of) {
         Ok(hunt) => match only {
-            Some(kinds) => hunt.with_only(kinds),
+            Some(budget) => hunt.with_only(budget),
             None => hunt,
         },
         Err(unplayable) => return drop(tell.send(News::Refused(unplayable))),
@@ -84,7 +86,9 @@ fn go_on(
     while !patience.is_over() {
         let news = match hunt.turn() {
             Ok(None) => continue,
-            Ok(Some(caught)) => News::Caught(Box::new(caught)),
+            Ok(Some(caught)) => {
+                hunt.news(&caught).map_or_else(News::Refused, |small| News::Caught((caught, small).into()))
+            }
             Err(unplayable) => News::Refused(unplayable),
         };
         if tell.send(news).is_err() {
@@ -94,7 +98,7 @@ fn go_on(
     let _nobody_hears = tell.send(News::Over(hunt.done));
 }
 
-/// Prints finds as they come: each kind once, made as small as it gets.
+/// Prints finds as they come: each kind once, and again if a run of less than half the length shows it.
 fn hear(
     news: Receiver<News>,
     json: bool,
@@ -102,14 +106,16 @@ fn hear(
     summary: &mut Summary,
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
+    let mut shortest = BTreeMap::new();
     for news in news {
         match news {
             News::Caught(caught) => {
+                let (caught, small) = *caught;
                 let what = caught.subject();
-                let times = summary.finds.entry(what.clone()).or_insert(0);
-                *times += 1;
-                if *times == 1 {
-                    let small = caught.made_small().map_err(InputError::Unplayable)?;
+                *summary.finds.entry(what.clone()).or_insert(0) += 1;
+                let shortest = shortest.entry(what.clone()).or_insert(u32::MAX);
+                if let Some(small) = small.filter(|small| small.events < *shortest / 2) {
+                    *shortest = small.events;
                     let find = json!({
                         "find": what, "run": caught.number, "events": small.events, "seconds": seconds(started.elapsed()),
                         "link": small.link,

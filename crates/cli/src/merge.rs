@@ -70,7 +70,9 @@ impl Merged {
         let condition = totals["condition"].as_str().map(str::to_owned);
         if let Some((_, first)) = self.parts.first() {
             let same = |of: &(Part, String)| of.0.of == part.of;
-            if searched != self.summary.searched || !self.parts.iter().all(same) {
+            if (&searched, &condition) != (&self.summary.searched, &self.summary.condition)
+                || !self.parts.iter().all(same)
+            {
                 let why = format!("{file} and {first} are not parts of one hunt: add up each hunt by itself");
                 return Some(Err(InputError::Unknown(why)));
             }
@@ -81,7 +83,7 @@ impl Merged {
         }
         self.parts.push((part, file.to_owned()));
         self.summary.searched = searched;
-        self.summary.condition = self.summary.condition.take().or(condition);
+        self.summary.condition = condition;
         self.summary.add(runs, walks, events);
         self.summary.seconds += totals["seconds"].as_f64().unwrap_or_default();
         for (what, times) in totals["found"].as_object().into_iter().flatten() {

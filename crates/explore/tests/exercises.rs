@@ -1,6 +1,6 @@
 //! The exercises for people who write protocols: each first version fails its exam, and each solution passes it.
 
-use netsplit_explore::hunt::{Hunter, Kind};
+use netsplit_explore::hunt::Hunter;
 use netsplit_scenario::{Scenario, gallery};
 use netsplit_script::read;
 use std::fs;
@@ -25,7 +25,7 @@ fn exercises() -> Vec<(Scenario, String)> {
 fn fails(scenario: &Scenario, script: &str) -> Option<(usize, String)> {
     let exam = read(scenario.exam().expect("an exam")).expect("a right one");
     exam.levels.iter().enumerate().find_map(|(level, kinds)| {
-        let kinds = kinds.iter().map(|name| Kind::named(name).expect("a kind of fault")).collect();
+        let kinds = kinds.join(",").parse().expect("kinds of faults");
         let mut hunt =
             Hunter::new(scenario.clone().with_script(script), None, 0, 1).expect("it plays").with_only(kinds);
         while hunt.done.runs < RUNS {

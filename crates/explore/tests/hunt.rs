@@ -1,15 +1,18 @@
 //! Hunts find what is broken, and what they find can be opened.
 
-use netsplit_explore::hunt::{Catch, Hunter, Wanted};
+use netsplit_explore::hunt::{Catch, FaultKind, Hunter, Wanted, turns_to_find};
 use netsplit_scenario::link::decode;
 use netsplit_scenario::{Scenario, Verdict, catalogue, open, open_link};
 use netsplit_study::find::{Lexicon, Query};
 use netsplit_study::flaws::Flaw;
 use netsplit_study::sweep;
 
+fn calm(protocol: &str) -> Scenario {
+    sweep::base(catalogue::about(protocol).expect("a protocol"))
+}
+
 fn broken(protocol: &str, bug: &str) -> Scenario {
-    let base = sweep::base(catalogue::about(protocol).expect("a protocol"));
-    Scenario { bugs: vec![bug.to_owned()], ..base }
+    Scenario { bugs: vec![bug.to_owned()], ..calm(protocol) }
 }
 
 fn first(mut hunt: Hunter, turns: u32) -> Catch {
@@ -55,4 +58,67 @@ fn a_hunt_comes_out_the_same_again_and_its_parts_differ() {
     assert_eq!(one, numbers(0));
     assert!(!one.0.is_empty() && one.0.iter().all(|number| number % 2 == 0));
     assert!(!other.0.is_empty() && other.0.iter().all(|number| number % 2 == 1));
+}
+
+fn hunt_for(condition: &str, base: Scenario) -> Hunter {
+    let wanted = Wanted::read(condition, &base).unwrap().unwrap();
+    Hunter::new(base, Some(wanted), 0, 1).unwrap()
+}
+
+#[test]
+fn a_run_has_no_other_faults_than_its_budget_allows() {
+    let mut hunt = hunt_for("time >= 1s", calm("raft")).with_only("crash=2,lost=1".parse().unwrap());
+    let mut most = (0, 0);
+    for caught in (0..40).filter_map(|_| hunt.turn().unwrap()) {
+        let kinds: Vec<FaultKind> = caught.scenario.timeline.iter().filter_map(|it| FaultKind::of(&it.what)).collect();
+        let [crashes, lost] =
+            [FaultKind::Crash, FaultKind::Lose].map(|kind| kinds.iter().filter(|it| **it == kind).count());
+        assert_eq!(crashes + lost, kinds.len(), "{kinds:?}");
+        most = (most.0.max(crashes), most.1.max(lost));
+    }
+    assert_eq!(most, (2, 1));
+}
+
+#[test]
+fn lost_disks_and_too_many_liars_break_what_does_not_tolerate_them() {
+    for (protocol, budget, kind) in [("paxos", "wipe", FaultKind::Wipe), ("pbft", "liar=2", FaultKind::Lie)] {
+        let hunt = Hunter::new(calm(protocol), None, 0, 1).unwrap().with_only(budget.parse().unwrap());
+        let small = first(hunt, 1_000).made_small().unwrap();
+        assert!(small.scenario.timeline.iter().any(|it| FaultKind::of(&it.what) == Some(kind)), "{protocol}");
+    }
+}
+
+#[test]
+fn a_find_among_branches_is_the_scenario_itself_with_interventions() {
+    for (protocol, bug) in [("raft", "vote-not-durable"), ("two-phase-commit", "decision-not-forced")] {
+        let base = broken(protocol, bug);
+        let mut hunt = Hunter::new(base.clone(), None, 0, 1).unwrap().among_branches();
+        let caught = (0..50).find_map(|_| hunt.turn().unwrap()).unwrap();
+        let small = hunt.news(&caught).unwrap().unwrap();
+        assert!(small.is_branch && small.events < 500, "{protocol}: {} events", small.events);
+        assert!(hunt.news(&caught).unwrap().is_none(), "it is told once");
+        let link = decode(&small.link).unwrap();
+        assert_eq!(
+            (&link.scenario.timeline, &link.scenario.workload, link.scenario.seed),
+            (&base.timeline, &base.workload, base.seed)
+        );
+        let opened = open_link(&link).unwrap();
+        assert_eq!(opened.verdict, Verdict::Verified);
+        assert_eq!(Some(Flaw::Invariant(opened.session.violations()[0].invariant)), caught.flaw);
+    }
+}
+
+#[test]
+fn rare_bugs_take_a_fifth_of_the_runs_that_random_faults_take() {
+    // The seeds are those of docs/bugs.md.
+    for (protocol, bug, seeds) in [
+        ("raft", "vote-not-durable", 50),
+        ("raft-kv", "stale-read", 146),
+        ("abd", "no-write-back", 160),
+        ("bully", "stops-at-first-answer", 132),
+    ] {
+        let about = catalogue::about(protocol).unwrap();
+        let bug = about.bugs.iter().find(|it| it.name == bug).unwrap();
+        assert!(turns_to_find(about, bug, seeds / 5, 1).unwrap().is_some(), "{}", bug.name);
+    }
 }

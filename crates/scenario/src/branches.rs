@@ -138,6 +138,30 @@ impl Branches {
         true
     }
 
+    /// Adds a branch in which all this is done, in order, and which is recorded so far. It leaves the one that is played where
+    /// they first differ. Answers with its number, or with that of a branch that does the same already.
+    pub fn add(&mut self, session: &dyn Session, deeds: Vec<Planned<Tree>>, upto: Cursor) -> u32 {
+        self.note(session);
+        if let Some(same) = self.all.iter().find(|branch| branch.deeds == deeds) {
+            return same.number;
+        }
+        let done = session.interventions();
+        let inherited = deeds.iter().zip(done).take_while(|(one, other)| one == other).count();
+        let first = deeds.get(inherited).into_iter().chain(done.get(inherited)).map(|deed| deed.when).min();
+        let (number, forked) = (self.next, begun(first.unwrap_or_default(), session.trace()));
+        self.all.push(Branch {
+            number,
+            name: String::new(),
+            parent: Some(self.current),
+            forked,
+            upto,
+            deeds,
+            inherited,
+        });
+        self.next += 1;
+        number
+    }
+
     /// The intervention that a branch began with was refused: there is no such branch.
     pub fn refused(&mut self) {
         let parent = self.all.pop().and_then(|branch| branch.parent);

@@ -165,13 +165,16 @@ pub fn check_interventions(
 
 /// How much there is on a timeline, counted before it is written out.
 #[derive(Default)]
-pub(crate) struct Size {
+pub struct TimelineSize {
     entries: u64,
     weight: u64,
 }
 
-impl Size {
+impl TimelineSize {
     /// Counts an entry that happens so many times.
+    ///
+    /// # Errors
+    /// With it, the timeline holds more than a scenario may.
     pub fn add(&mut self, what: &Intervention<Tree>, times: u32) -> Result<(), Unplayable> {
         let weight = match what {
             Intervention::Partition(groups) => 1 + groups.iter().map(|group| 1 + group.len()).sum::<usize>(),
@@ -269,7 +272,7 @@ impl Checker<'_> {
     }
 
     fn planned(&self, planned: &[Planned<Tree>]) -> Verdict {
-        let mut size = Size::default();
+        let mut size = TimelineSize::default();
         planned.iter().enumerate().try_for_each(|(index, entry)| size.add(&entry.what, 1).within(index))?;
         each(planned, MOST_PLANNED, |entry| {
             moment(entry.when.at).within("at")?;

@@ -46,6 +46,10 @@ impl Flaw {
             Flaw::Unfinished(at, _) => at.to_string(),
         }
     }
+    /// Whether nothing that happens later can change it. What clients saw may look different with later answers.
+    pub fn is_final(&self) -> bool {
+        matches!(self, Flaw::Invariant(_))
+    }
     /// Whether something is known to be wrong, and not only unknown.
     pub fn is_failure(&self) -> bool {
         !matches!(self, Flaw::Undecided(_))

@@ -1,12 +1,13 @@
 //! Searching other runs of the scenario.
 
-use super::{edit, find};
+use super::{edit, find, link};
 use crate::app::desk::Desk;
 use crate::app::lab::Lab;
 use crate::app::state::State;
 use crate::app::ui::{Detail, Place};
 use crate::locale::{Complaint, Word};
-use netsplit_scenario::link;
+use crate::worker::Found;
+use netsplit_scenario::link::decode;
 
 /// Opens the panel, and searches for any broken promise if nobody has searched yet.
 pub(crate) fn open(desk: &Desk) {
@@ -41,18 +42,28 @@ pub(crate) fn stop(desk: &Desk) {
     });
 }
 
-/// Puts one of the runs that were found in the place of the one on the table, which can be undone.
-pub(crate) fn show_find(desk: &Desk, place: usize) {
-    let Some(link) = desk.state().hunters.finds.get(place).map(|found| found.link.clone()) else { return };
-    let lab = link::decode(&link).map_err(Complaint::from).and_then(|link| Lab::follow(&link).map_err(Complaint::from));
-    match lab {
-        Ok(lab) => {
-            edit::begin_anew(desk, lab, false, None);
-            desk.change(|state| {
-                state.hunters.stop(); // whoever looks at a find has what he wanted
-                state.ui.show(Detail::Thing);
-            });
-        }
+/// Opens a run that was found, as a branch of this name.
+pub(crate) fn show_find(desk: &Desk, found: &Found, name: &str) {
+    match open_find(desk, found, name) {
+        Ok(()) => desk.change(|state| {
+            state.hunters.stop(); // whoever looks at a find has what they wanted
+            state.ui.show(Detail::Thing);
+        }),
         Err(reason) => desk.complain(Place::Deed, reason),
     }
+}
+
+/// A find that is no branch of the run on the table takes its place, which can be undone.
+fn open_find(desk: &Desk, found: &Found, name: &str) -> Result<(), Complaint> {
+    let find = decode(&found.link)?;
+    let deeds = desk.state().hunters.branch(&find, desk.state().lab.session().scenario());
+    match deeds.filter(|_| found.is_branch) {
+        Some(deeds) => {
+            desk.change(|state| state.lab.open_branch(deeds, find.cursor, name))?;
+            desk.stage().borrow_mut().another_future();
+            link::push(desk);
+        }
+        None => edit::begin_anew(desk, Lab::follow(&find)?, false, None),
+    }
+    Ok(())
 }

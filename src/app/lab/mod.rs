@@ -11,7 +11,7 @@ use netsplit_scenario::link::{Link, Selection, View};
 use netsplit_scenario::open::{self, Verdict};
 use netsplit_scenario::session::{Cursor, NodeNow, Session};
 use netsplit_scenario::{Refusal, Scenario, Tree, Unplayable};
-use netsplit_sim::{EventId, Intervention, MsgId, MsgName, NodeId, Prominence, Span, Time, Violation};
+use netsplit_sim::{EventId, Intervention, MsgId, MsgName, NodeId, Planned, Prominence, Span, Time, Violation};
 use netsplit_study::moments::key_time;
 
 /// How fast runs can be played: a name, and how many times the scenario's own pace. The last one has no limit.
@@ -325,6 +325,20 @@ impl Lab {
         self.session = self.branches.switch(to, &*self.session)?;
         self.set_playing(false);
         self.after_change();
+        Ok(())
+    }
+    /// Plays the branch in which all this is done, at a moment of it. If there is none, it is added under this name.
+    pub fn open_branch(&mut self, deeds: Vec<Planned<Tree>>, at: Cursor, name: &str) -> Result<(), Unplayable> {
+        let known = self.branches.all().len();
+        let number = self.branches.add(&*self.session, deeds, at);
+        if self.branches.all().len() > known {
+            self.branches.rename(number, name);
+        }
+        self.switch_branch(number)?;
+        self.session.fast_forward(at);
+        self.past_end |= at.time >= self.session.scenario().until;
+        self.go_to(at.events);
+        self.raise_alarms();
         Ok(())
     }
     /// Calls a branch something.

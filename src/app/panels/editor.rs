@@ -9,8 +9,10 @@ use crate::app::browser;
 use crate::app::desk::Desk;
 use crate::app::icons::{Icon, icon};
 use crate::app::state::State;
+use crate::app::telling::kind_of_fault;
 use crate::locale::{Language, Word};
 use crate::worker::Found;
+use netsplit_explore::hunt::FaultKind;
 use netsplit_script::program::Built;
 use netsplit_script::token::{KEYWORDS, Kind, Token, tokens};
 use netsplit_script::{Declared, Mistake};
@@ -302,19 +304,7 @@ fn broken(state: &State, found: &Found, language: Language) -> String {
     invariant.map_or_else(|| found.subject.clone(), |invariant| language.of(invariant.statement).to_owned())
 }
 
-/// What a kind of fault is called.
-fn fault(kind: &str) -> Word {
-    match kind {
-        "crash" => Word::KindCrash,
-        "pause" => Word::KindPause,
-        "partition" => Word::KindPartition,
-        "cut" => Word::KindCut,
-        "slow" => Word::KindSlow,
-        "late" => Word::KindLate,
-        "lost" => Word::KindLost,
-        "twice" => Word::KindTwice,
-        "clock" => Word::KindClock,
-        "disk" => Word::KindDisk,
-        _ => Word::KindOther,
-    }
+/// What a kind of fault in an exam is called.
+fn fault(name: &str) -> Word {
+    FaultKind::named(name).map_or(Word::KindOther, kind_of_fault)
 }

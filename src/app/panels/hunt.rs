@@ -5,11 +5,14 @@ use crate::app::actions::hunt;
 use crate::app::desk::Desk;
 use crate::app::hunters::Hunters;
 use crate::app::icons::{Icon, icon};
-use crate::app::telling::span;
+use crate::app::telling::{kind_of_fault, span};
 use crate::locale::{Language, Word};
 use crate::worker::Found;
+use netsplit_explore::hunt::{FaultBudget, FaultKind};
+use netsplit_scenario::names;
 use netsplit_sim::Span;
 use netsplit_text::grouped;
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// The id of what is shown here.
@@ -38,7 +41,63 @@ pub(super) fn other_runs(desk: &Desk) -> Html {
             </div>
             <div role="status">if hunters.know(state.lab.session().scenario()) { { outcome(hunters, language) } }</div>
             { finds(desk, hunters, language) }
+            { limits(desk, hunters, language) }
         </section>
+    }
+}
+
+/// How long the search may take, and how many faults of each kind a run may have.
+fn limits(desk: &Desk, hunters: &Hunters, language: Language) -> Html {
+    let lab = &desk.state().lab;
+    let liars = names::liars(lab.about(), lab.session().scenario());
+    let usual = FaultBudget::usual(liars);
+    let budget = hunters.budget.unwrap_or(usual);
+    let faults = FaultKind::NAMED.into_iter().map(|(name, kind)| {
+        let most = if kind == FaultKind::Lie { u32::from(liars) + 1 } else { 5 };
+        let choices = (0..=most).map(|count| (count, count.to_string())).collect();
+        let set = move |hunters: &mut Hunters, most| {
+            hunters.budget = Some(hunters.budget.unwrap_or(usual).with(kind, most)).filter(|it| *it != usual);
+        };
+        limit(desk, (name, kind_of_fault(kind)), choices, budget.most(kind), Box::new(set))
+    });
+    let times = [10, 60, 600].map(|seconds| (seconds, span(Span::secs(seconds.into())))).to_vec();
+    html! {
+        <details class="hunt-limits">
+            <summary>{ language.say(Word::HuntLimits) }</summary>
+            { limit(desk, ("time", Word::HuntTime), times, hunters.seconds, Box::new(|hunters, it| hunters.seconds = it)) }
+            <p class="faint">{ language.say(Word::HuntBudget) }</p>
+            { for faults }
+        </details>
+    }
+}
+
+/// What is done with a limit that somebody has chosen.
+type Setter = Box<dyn Fn(&mut Hunters, Option<u32>)>;
+
+/// A choice between some limits and none.
+fn limit(
+    desk: &Desk,
+    (name, label): (&'static str, Word),
+    choices: Vec<(u32, String)>,
+    chosen: Option<u32>,
+    set: Setter,
+) -> Html {
+    let (desk, language) = (desk.clone(), desk.language());
+    let onchange = Callback::from(move |event: Event| {
+        let most = event.target_unchecked_into::<HtmlSelectElement>().value().parse().ok();
+        desk.change(|state| set(&mut state.hunters, most));
+    });
+    let option = |(most, text): (u32, String)| {
+        html! { <option value={most.to_string()} selected={chosen == Some(most)}>{ text }</option> }
+    };
+    html! {
+        <label>
+            <span>{ language.say(label) }</span>
+            <select class="field" {onchange} data-limit={name}>
+                <option value="" selected={chosen.is_none()}>{ language.say(Word::HuntNoLimit) }</option>
+                { for choices.into_iter().map(option) }
+            </select>
+        </label>
     }
 }
 
@@ -57,7 +116,14 @@ fn outcome(hunters: &Hunters, language: Language) -> Html {
         None => html! { language.say(Word::AnyBrokenPromise) },
     };
     let time = span(Span::secs((took / 1000.0) as u64));
-    let gaps = [("runs", grouped(runs)), ("events", grouped(events)), ("time", time), ("reached", grouped(reached))];
+    let rate = grouped((runs as f64 * 1_000.0 / took.max(1.0)).round() as u64);
+    let gaps = [
+        ("runs", grouped(runs)),
+        ("events", grouped(events)),
+        ("rate", rate),
+        ("time", time),
+        ("reached", grouped(reached)),
+    ];
     let gaps = gaps.each_ref().map(|(name, value)| (*name, value.as_str()));
     html! {
         <>
@@ -73,8 +139,8 @@ fn finds(desk: &Desk, hunters: &Hunters, language: Language) -> Html {
         return Html::default();
     }
     let one = |(place, found): (usize, &Found)| {
-        let desk = desk.clone();
-        let onclick = Callback::from(move |_: MouseEvent| hunt::show_find(&desk, place));
+        let (desk, chosen) = (desk.clone(), found.clone());
+        let onclick = Callback::from(move |_: MouseEvent| hunt::show_find(&desk, &chosen, &what(&chosen, language)));
         let events = language.fill(Word::HuntEvents, &[("count", &found.events.to_string())]);
         html! {
             <li><button type="button" class="row hunt-find" {onclick} onkeydown={roving(place, hunters.finds.len())} data-find={found.subject.clone()}>

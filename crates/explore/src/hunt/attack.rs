@@ -1,20 +1,24 @@
 //! Plays a run and attacks it: looks at every event, springs the traps that wait for it, and does what they say when its
 //! time comes.
 
-mod chaos;
+mod cues;
 mod deeds;
+mod demand;
+mod phase;
+mod rounds;
 
-pub use chaos::Chaos;
+pub use phase::{Phase, Tactic};
 
-use super::reached::{Places, Reached};
+use super::reached::{Places, Reached, Shown, leads};
 use super::trap::{Cue, Deed, Trap};
+use super::{FaultBudget, weather};
 use netsplit_protocols::About;
 use netsplit_protocols::any::AnyWorld;
 use netsplit_query::Watch;
+use netsplit_scenario::check::TimelineSize;
 use netsplit_scenario::session::Recorded;
-use netsplit_scenario::{Progress, Scenario, Session, Tree};
-use netsplit_sim::trace::What;
-use netsplit_sim::{Condition, EventId, Intervention, Link, NodeId, Span, Time};
+use netsplit_scenario::{Progress, Scenario, Session, Tree, names};
+use netsplit_sim::{Condition, EventId, Intervention, Link, MsgName, NodeId, Span, Time};
 use netsplit_study::find::sight;
 use netsplit_study::sweep::Draw;
 
@@ -24,107 +28,151 @@ pub struct Attack {
     pub session: Box<dyn Session>,
     /// The first event that matches the condition, if one is looked for.
     pub matched: Option<EventId>,
-    /// After how many events something was reached that no run had reached before.
-    pub news: Vec<u32>,
-    /// What waits for something to happen.
-    pub traps: Vec<Trap>,
-    /// What happens at any moment.
-    pub chaos: Option<Chaos>,
-    /// So many nodes may still begin to lie.
-    pub liars: u16,
+    /// After how many events something was last reached that no run had reached before.
+    pub news: Option<u32>,
+    /// What this and earlier runs have reached.
+    pub reached: Reached,
+    /// About how long a message takes.
+    pub tempo: Span,
     /// Whether the network stays as slow as it is when all else is repaired.
     pub slow: bool,
-    /// How long it takes, on average, until somebody is asked for something again.
-    pub pace: Option<Span>,
+    /// Whether clients ask for changes of the cluster.
+    changes: bool,
+    phase: Phase,
+    /// What may still go wrong.
+    budget: FaultBudget,
     watch: Option<Watch>,
     about: &'static About,
     draw: Draw,
-    /// What is to be done later, the earliest last.
+    /// What is to be done, the earliest last.
     agenda: Vec<(Time, Intervention<Tree>)>,
-    /// What this and earlier runs have reached.
-    pub reached: Reached,
     places: Places,
-    /// What each node shows: its role and its figure.
-    shown: Vec<Option<(&'static str, u64)>>,
-    /// Whether values come from a few, or each is another.
-    few_values: bool,
-    /// The links that are silent by chaos.
-    silent: Vec<(NodeId, NodeId)>,
+    /// What each node shows; nothing while it is down.
+    shown: Vec<Option<Shown>>,
+    clients: Vec<NodeId>,
+    liars: Vec<NodeId>,
+    /// Copies of messages that may still be on their way.
+    copies: Vec<MsgName>,
+    /// The latest value in a request.
+    values: u64,
+    /// How much is on the timeline, and whether that is enough: a find must fit into a link.
+    size: TimelineSize,
+    full: bool,
     /// So many events were looked at.
     seen: u32,
 }
 
-/// More interventions than this make no run worse.
-const MOST_DEEDS: usize = 1_000;
+/// Interventions are possible for an hour of simulated time. Some of it is left for the quiet at the end.
+const LATEST: Time = Time(Span::secs(3_000).0);
 
 impl Attack {
     /// A run at its beginning, or played up to where it is to be attacked.
-    pub fn new(session: Box<dyn Session>, watch: Option<Watch>, mut draw: Draw, mut reached: Reached) -> Self {
-        reached.begin();
+    pub fn new(
+        session: Box<dyn Session>,
+        watch: Option<Watch>,
+        budget: FaultBudget,
+        mut draw: Draw,
+        reached: Reached,
+    ) -> Self {
+        let seen = session.cursor().events;
+        let mut size = TimelineSize::default();
+        let mut planned = session.scenario().timeline.iter().chain(session.interventions());
+        let full = planned.any(|planned| size.add(&planned.what, 1).is_err());
         Attack {
+            size,
+            full,
             about: session.about(),
-            seen: session.cursor().events,
             shown: vec![None; session.names().len()],
+            clients: names::clients(session.about(), session.scenario()).collect(),
+            tempo: weather::tempo(&session.network().link),
             session,
             matched: None,
-            news: Vec::new(),
-            traps: Vec::new(),
-            chaos: None,
-            liars: 0,
+            news: None,
+            reached,
             slow: false,
-            pace: None,
+            changes: draw.one_in(3),
+            phase: Phase::default(),
+            budget,
             watch,
-            few_values: draw.one_in(4),
             draw,
             agenda: Vec::new(),
-            reached,
             places: Places::default(),
-            silent: Vec::new(),
+            liars: Vec::new(),
+            copies: Vec::new(),
+            // Above the values of the scenario's own clients, and of the requests so far.
+            values: 1_000 + 10 * u64::from(seen),
+            seen,
         }
     }
 
-    /// Attacks up to a time, or until what is looked for is found, or so many events are over, or nothing is left to happen.
-    pub fn rage(&mut self, until: Time, events: u32) {
-        let mut asks = self.next_ask();
-        while self.session.cursor().events < events && !self.is_over() {
-            let next = self.agenda.last().map_or(until, |(at, _)| (*at).min(until)).min(asks);
+    /// Counts a fault against the budget that the run has already.
+    pub fn inherit(&mut self, what: &Intervention<Tree>) {
+        self.afford(what);
+    }
+
+    /// Plays a phase, as a rule with a liar if there may be one. It has so many events, or fewer if little happens.
+    pub fn play(&mut self, phase: Phase, events: u32) {
+        if !self.draw.one_in(3) {
+            self.spring(None, NodeId(0), &[(Span::ZERO, Deed::Lie)]);
+        }
+        let longest = self.tempo.scale(500, 1).max(Span::secs(5)) + self.about.settles;
+        self.rage(phase, (self.now() + longest).min(LATEST), events);
+    }
+
+    /// Attacks up to a time, or until what is looked for is found, or so many more events are over.
+    pub fn rage(&mut self, phase: Phase, until: Time, events: u32) {
+        self.phase = phase;
+        let end = self.session.cursor().events + events;
+        let (mut request, mut round) = (self.next_request(), self.round());
+        while self.session.cursor().events < end && !self.is_over() {
+            let now = self.now();
+            if let Some((_, what)) = self.agenda.pop_if(|(at, _)| *at <= now) {
+                self.intervene(what);
+                continue;
+            }
+            let next = self.agenda.last().map_or(until, |(at, _)| *at).min(until).min(request).min(round);
             match self.session.advance(next, 1) {
-                Progress::Paused | Progress::Violated => {
-                    self.look();
-                    self.reign();
-                }
+                Progress::Paused | Progress::Violated => self.look(),
                 Progress::Full => break,
-                Progress::Reached if asks <= next && asks != Time::NEVER => {
-                    let node = self.anybody();
-                    self.ask(node, next).into_iter().for_each(|what| self.intervene(what));
-                    asks = self.next_ask();
+                Progress::Reached if next == until => break,
+                Progress::Reached if self.agenda.last().is_some_and(|(at, _)| *at == next) => {}
+                Progress::Reached if next == round => round = self.round(),
+                Progress::Reached => {
+                    self.request().into_iter().for_each(|what| self.intervene(what));
+                    request = self.next_request();
                 }
-                Progress::Reached => match self.agenda.pop_if(|(at, _)| *at <= next) {
-                    Some((_, what)) => self.intervene(what),
-                    None => break,
-                },
             }
         }
-        self.agenda.clear();
-        self.traps.clear();
-        (self.chaos, self.pace) = (None, None);
+        self.phase = Phase::default();
     }
 
     /// It was found, or enough was done.
     fn is_over(&self) -> bool {
-        let busy = self.chaos.is_some() || !self.traps.is_empty();
-        self.is_found() || (busy && self.session.interventions().len() >= MOST_DEEDS)
+        let busy = self.phase.rounds.is_some() || !self.phase.traps.is_empty();
+        self.is_found() || (busy && self.full)
     }
-    fn is_found(&self) -> bool {
+    /// Whether the condition has come true; without one, whether an invariant is violated.
+    pub fn is_found(&self) -> bool {
         self.matched.is_some() || (self.watch.is_none() && !self.session.violations().is_empty())
     }
 
-    fn next_ask(&mut self) -> Time {
-        let Some(pace) = self.pace else { return Time::NEVER };
-        self.session.cursor().time + Span(1 + self.draw.0.below(2 * pace.0))
+    /// How far the run has come.
+    pub fn now(&self) -> Time {
+        self.session.cursor().time
     }
     fn anybody(&mut self) -> NodeId {
         NodeId(self.draw.0.below(self.shown.len() as u64) as u16)
+    }
+    /// One of the nodes that play the protocol's first part.
+    fn server(&mut self) -> NodeId {
+        let servers = names::count(self.session.scenario(), &self.about.parts[0]);
+        NodeId(self.draw.0.below(u64::from(servers.max(1))) as u16)
+    }
+    /// One of the nodes that believe that they are in charge.
+    fn leader(&mut self) -> Option<NodeId> {
+        let nodes = (0..).map(NodeId).zip(&self.shown);
+        let leaders: Vec<NodeId> = nodes.filter_map(|(node, shown)| leads(shown).then_some(node)).collect();
+        self.draw.0.pick(&leaders).copied()
     }
     /// The world at the cursor; what is attacked is no log.
     fn world(&self) -> Option<&dyn AnyWorld> {
@@ -136,6 +184,8 @@ impl Attack {
 
     /// Everybody is up, and everything works as it did at first. Only messages may still take as long as they do.
     pub fn repair(&mut self, first: &Scenario) {
+        self.agenda.clear();
+        self.copies.clear();
         let now = self.session.network();
         let latency = if self.slow { now.link.latency } else { first.link.latency };
         let usual = Link { latency, ..first.link };
@@ -181,97 +231,37 @@ impl Attack {
                 return;
             }
             let Some(here) = self.session.trace().event(event).and_then(|row| row.somewhere()) else { continue };
-            let cues = self.cues(event, here);
-            for at in 0..self.traps.len() {
-                let trap = &mut self.traps[at];
-                let springs = trap.left > 0 && trap.at.is_none_or(|node| node == here) && cues.contains(&trap.cue);
+            let (cues, now) = (self.cues(event, here), self.now());
+            for at in 0..self.phase.traps.len() {
+                let trap = &mut self.phase.traps[at];
+                let springs = trap.left > 0
+                    && trap.ready <= now
+                    && trap.at.is_none_or(|node| node == here)
+                    && cues.contains(&trap.cue);
                 if springs && self.draw.one_in(trap.odds) {
-                    trap.left -= 1;
+                    (trap.left, trap.ready) = (trap.left - 1, now + trap.rest);
                     let deeds = trap.deeds.clone();
-                    self.spring(event, here, &deeds);
+                    self.spring(Some(event), here, &deeds);
                 }
             }
         }
     }
 
-    /// What happens in an event at a node; takes note of what is new.
-    fn cues(&mut self, event: EventId, node: NodeId) -> Vec<Cue> {
-        let mut cues = vec![Cue::Anything];
-        let mut new = false;
-        let trace = self.session.trace();
-        match trace.event(event).map(|row| row.what) {
-            Some(What::Deliver(id)) => cues.extend(trace.message(id).map(|message| Cue::Arrived(message.tag.name))),
-            Some(What::Timer(name)) => cues.push(Cue::Timer(name)),
-            Some(What::Durable) => cues.push(Cue::Durable),
-            Some(What::Fault(number)) => {
-                let asked = trace.faults().get(number as usize).is_some_and(|fault| fault.name() == "invoke");
-                cues.extend(asked.then_some(Cue::Asked));
-            }
-            Some(What::Boot) | None => {}
-        }
-        for line in trace.lines_of(event) {
-            cues.push(Cue::Line(line));
-            let before = self.places.go(node, line);
-            new |= self.reached.follows(line, before);
-        }
-        for (_, message) in trace.sent_by(event) {
-            let cue = Cue::Sent(message.tag.name);
-            if !cues.contains(&cue) {
-                cues.push(cue);
-            }
-        }
-        let Some(world) = self.world() else { return cues };
-        if world.unsynced(node) > 0 && !cues.contains(&Cue::Durable) {
-            cues.push(Cue::Wrote);
-        }
-        let face = world.face(node).map(|face| (face.role, face.headline.map_or(0, |(_, figure)| figure)));
-        let before = std::mem::replace(&mut self.shown[node.index()], face);
-        if face != before {
-            let role = face.map(|(role, _)| role);
-            if role != before.map(|(role, _)| role) {
-                cues.extend(role.map(Cue::Role));
-            }
-            new |= self.reached.roles(&self.shown);
-        }
-        for cue in &cues {
-            new |= self.reached.note(*cue);
-        }
-        if new {
-            self.news.push(self.seen);
-        }
-        cues
-    }
-
-    fn spring(&mut self, event: EventId, here: NodeId, deeds: &[(Span, Deed)]) {
-        let now = self.session.cursor().time;
-        for (after, deed) in deeds {
-            for (later, what) in self.interventions(event, here, *deed, now + *after) {
-                if later == now { self.intervene(what) } else { self.plan(later, what) }
-            }
-        }
-    }
-
-    fn plan(&mut self, at: Time, what: Intervention<Tree>) {
-        let place = self.agenda.partition_point(|(other, _)| *other > at);
-        self.agenda.insert(place, (at, what));
-    }
-
-    /// Does this where the latest event was.
-    pub fn strike(&mut self, deeds: &[(Span, Deed)]) {
+    /// One fault, where the latest event was.
+    pub fn strike(&mut self) {
         let Some(event) = self.seen.checked_sub(1).map(EventId) else { return };
         if let Some(here) = self.session.trace().event(event).and_then(|row| row.somewhere()) {
-            self.spring(event, here, deeds);
-        }
-    }
-
-    /// As many nodes lie from now on as the protocol puts up with.
-    pub fn corrupt(&mut self) {
-        while let Some(what) = self.liar() {
-            self.intervene(what);
+            let harm = Trap::plain(&mut self.draw, Cue::Anything, 1, self.tempo);
+            self.spring(Some(event), here, &harm.deeds);
         }
     }
 
     fn intervene(&mut self, what: Intervention<Tree>) {
+        if self.is_found() {
+            return;
+        }
+        // Each counts twice, which leaves room for the repairs at the end.
+        self.full |= self.size.add(&what, 2).is_err();
         // What cannot be done here is left undone.
         let _refusal = self.session.intervene(what);
         self.look();

@@ -1,10 +1,13 @@
 //! What a hunt catches, made small.
 
 use netsplit_query::{Mistake, Query};
-use netsplit_scenario::{Prose, Scenario, Unplayable, open, open_to_judge};
+use netsplit_scenario::branches::Branches;
+use netsplit_scenario::link::{Link, View, encode};
+use netsplit_scenario::{Progress, Prose, Scenario, Session, Unplayable, open, open_to_judge};
+use netsplit_sim::Time;
 use netsplit_study::find::{Lexicon, Pursued, Pursuit, Way};
 use netsplit_study::flaws::Flaw;
-use netsplit_study::sweep::{SHRINK_BUDGET, link_to, shrink, smallest};
+use netsplit_study::sweep::{SHRINK_BUDGET, fails_at, link_to, shrink, smallest};
 
 /// A condition that is looked for.
 #[derive(Clone, Debug)]
@@ -36,8 +39,12 @@ pub struct Catch {
     pub flaw: Option<Flaw>,
     /// The run, with all that was done to it.
     pub scenario: Scenario,
+    /// So many events it has.
+    pub events: u32,
     /// The condition.
     pub wanted: Option<Wanted>,
+    /// The scenario that it is a branch of, if it is one. Its timeline then begins with that of the trunk.
+    pub trunk: Option<Scenario>,
 }
 
 /// A catch, made as small as it gets.
@@ -49,6 +56,8 @@ pub struct Small {
     pub events: u32,
     /// The link to it.
     pub link: String,
+    /// Whether the link has the trunk as its scenario, and the rest as interventions.
+    pub is_branch: bool,
 }
 
 impl Catch {
@@ -66,28 +75,59 @@ impl Catch {
     /// # Errors
     /// The scenario cannot be played.
     pub fn made_small(&self) -> Result<Small, Unplayable> {
+        if let Some(branch) = self.trunk.as_ref().and_then(|trunk| self.small_branch(trunk)) {
+            return Ok(branch);
+        }
         let title = self.subject();
         let prose = Prose { title, watch: String::new() };
         let whole = Scenario { name: String::new(), prose, prose_zh: None, ..self.scenario.clone() };
-        let scenario = match (&self.flaw, &self.wanted) {
-            (Some(flaw), _) => shrink(whole, flaw),
-            (None, Some(wanted)) => matching(whole, &wanted.query),
-            (None, None) => whole,
+        let mut budget = SHRINK_BUDGET;
+        let scenario = match &self.flaw {
+            Some(flaw) => shrink(whole, flaw),
+            None => smallest(whole, true, &mut |it| self.shows_at(&mut *open_to_judge(it.clone()).ok()?, &mut budget)),
         };
         let mut session = open(scenario.clone())?;
         session.advance(scenario.until, u32::MAX);
-        Ok(Small { events: session.trace().len(), link: link_to(scenario.clone())?, scenario })
+        Ok(Small { events: session.trace().len(), link: link_to(scenario.clone())?, scenario, is_branch: false })
     }
-}
 
-/// The smallest scenario in which a condition still matches.
-fn matching(scenario: Scenario, query: &Query) -> Scenario {
-    let mut budget = SHRINK_BUDGET;
-    smallest(scenario, true, &mut |scenario| {
-        let mut session = open_to_judge(scenario.clone()).ok()?;
-        let mut pursuit = Pursuit::new(query.clone(), Way::Forward(scenario.until), &*session);
-        let pursued = pursuit.go_on(&mut *session, budget);
-        budget = budget.saturating_sub(session.cursor().events);
+    /// The trunk with the fewest interventions that lead to the same. Nothing if they do that only as a part of the timeline.
+    fn small_branch(&self, trunk: &Scenario) -> Option<Small> {
+        let mut budget = SHRINK_BUDGET;
+        let shows = |added: &Scenario, budget: &mut u32| {
+            let scenario = Scenario { until: added.until, expect: added.expect.clone(), ..trunk.clone() };
+            let mut session = open_to_judge(scenario).ok()?;
+            session.plan(&added.timeline).ok()?;
+            self.shows_at(&mut *session, budget)
+        };
+        let timeline = self.scenario.timeline.get(trunk.timeline.len()..)?.to_vec();
+        let added = Scenario { timeline, workload: Vec::new(), ..self.scenario.clone() };
+        let settled = self.flaw.as_ref().is_none_or(Flaw::is_final);
+        let added = smallest(added, settled, &mut |added| shows(added, &mut budget));
+        let moment = shows(&added, &mut { SHRINK_BUDGET })?;
+        let mut session = open(trunk.clone()).ok()?;
+        session.plan(&added.timeline).ok()?;
+        while session.advance(if settled { moment } else { added.until }, u32::MAX) == Progress::Violated {}
+        let link = Link {
+            scenario: trunk.clone(),
+            interventions: session.interventions().to_vec(),
+            cursor: session.cursor(),
+            hash: session.hash(),
+            view: View::default(),
+            branches: Branches::default(),
+        };
+        let scenario = Scenario { until: added.until, ..trunk.clone() }.with_deeds(&added.timeline);
+        Some(Small { scenario, events: link.cursor.events, link: encode(&link), is_branch: true })
+    }
+
+    /// Plays a run, and says when the same shows in it. The events are taken from `budget`.
+    fn shows_at(&self, session: &mut dyn Session, budget: &mut u32) -> Option<Time> {
+        if let Some(flaw) = &self.flaw {
+            return fails_at(session, flaw, budget);
+        }
+        let query = self.wanted.as_ref()?.query.clone();
+        let pursued = Pursuit::new(query, Way::Forward(session.scenario().until), session).go_on(session, *budget);
+        *budget = budget.saturating_sub(session.cursor().events);
         matches!(pursued, Pursued::Found(_)).then(|| session.cursor().time)
-    })
+    }
 }

@@ -8,8 +8,8 @@ use netsplit_study::sweep::base;
 /// So many hunts look for the same bug, each with other turns.
 pub const TRIES: u64 = 5;
 
-/// How many turns a hunt takes to find a bug of which it knows nothing: the median of [`TRIES`] hunts. A turn is a run, or as
-/// many random orders of events as take as long. Nothing if most hunts find nothing within `most` turns. They hunt in the
+/// How many turns a hunt takes to find a bug of which it knows nothing: the median of [`TRIES`] hunts. A turn is one run, or
+/// some random orders of events. Nothing if most hunts find nothing within `most` turns. They hunt in the
 /// protocol's first scenario, with the settings that the bug needs: those of the scenario that shows it.
 ///
 /// # Errors
@@ -22,6 +22,8 @@ pub fn turns_to_find(about: &'static About, bug: &Bug, most: u64, threads: usize
     let tries: Vec<u64> = (0..TRIES).collect();
     let mut turns = Vec::new();
     for together in tries.chunks(threads.max(1)) {
+        // A hunt that takes longer than the median so far cannot change it.
+        let most = median(&mut turns).unwrap_or(most);
         std::thread::scope(|scope| {
             let hunts: Vec<_> =
                 together.iter().map(|part| scope.spawn(|| turns_of_one(scenario.clone(), *part, most))).collect();
@@ -31,9 +33,14 @@ pub fn turns_to_find(about: &'static About, bug: &Bug, most: u64, threads: usize
             Ok(())
         })?;
     }
+    Ok(median(&mut turns))
+}
+
+/// The median of [`TRIES`] hunts, if those that are still to come find nothing.
+fn median(turns: &mut [Option<u64>]) -> Option<u64> {
     // A hunt that finds nothing takes longer than any other.
     turns.sort_unstable_by_key(|turns| turns.unwrap_or(u64::MAX));
-    Ok(turns[turns.len() / 2])
+    *turns.get(TRIES as usize / 2)?
 }
 
 fn turns_of_one(scenario: Scenario, part: u64, most: u64) -> Result<Option<u64>, Unplayable> {

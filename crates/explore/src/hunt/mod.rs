@@ -1,48 +1,35 @@
 //! Hunts: runs that are each attacked in another way. What runs have reached before decides what is tried next.
 //!
-//! There are five ways. A *storm* is what sweeps try: bursts of faults at random times. *Traps* wait for something to happen,
-//! such as a vote or a write, and then do harm at once. An *accident* is a single fault at such a moment, on a network that
-//! otherwise works. *Chaos* lets timers run out and nodes restart at any moment, on links that are silent by turns. And a
-//! run that reached something new is *gone on with* in another way from there. All these are whole runs with a network,
-//! clocks and disks. Between them the hunter walks outside time ([`Walker`]): so it tries thousands of orders of events
+//! Most runs are a row of phases. Each phase follows a tactic (`attack/phase.rs`), and everything is repaired after it.
+//! `way.rs` says what else a turn can be. One of these is to walk outside time ([`Walker`]), which tries many orders of events
 //! where a run tries one, for the invariants that speak of no time.
 
 mod attack;
+mod budget;
 mod catch;
 mod effort;
 mod reached;
 mod trap;
+mod way;
 mod weather;
 
+pub use budget::{BudgetError, FaultBudget, FaultKind};
 pub use catch::{Catch, Small, Wanted};
 pub use effort::{TRIES, turns_to_find};
 
 use crate::space::{Walker, any_requests};
-use attack::{Attack, Chaos};
+use attack::{Attack, Phase, Tactic};
 use netsplit_protocols::About;
 use netsplit_query::Watch;
 use netsplit_scenario::{
     Cursor, Progress, Scenario, Session, Tree, Unplayable, check::check, locals, names, open_to_judge,
 };
-use netsplit_sim::{EventId, Intervention, Planned, Span, Time};
+use netsplit_sim::{EventId, Planned, Span, Time};
 use netsplit_study::flaws::{Flaw, flaws};
 use netsplit_study::sweep::{Draw, generate};
 use reached::Reached;
-pub use trap::Kind;
-use trap::{Cue, Trap};
-
-/// So many of a hundred turns are walks outside time, where the protocol has invariants for that...
-const WALKS: u64 = 20;
-/// ...of the others so many go on from where something new was reached, have faults at random times, are chaos, or have one
-/// accident. The rest has traps.
-const FURTHER: u64 = 12;
-const STORMS: u64 = 42;
-const CHAOS: u64 = 14;
-const ACCIDENTS: u64 = 18;
-
-/// In one of so many attacked runs messages take long, even when all else is repaired: protocols promise to put things right on
-/// a slow network as well.
-const SLOW: u64 = 8;
+use std::collections::BTreeMap;
+use way::Way;
 
 /// A hunt, to be gone on with turn by turn.
 pub struct Hunter {
@@ -56,8 +43,14 @@ pub struct Hunter {
     /// What clients ask on walks.
     asks: Vec<Planned<Tree>>,
     walker: Option<Walker>,
-    /// Only these kinds of faults may happen, if somebody has said which.
-    only: Option<Vec<Kind>>,
+    /// What may go wrong, if somebody has said so.
+    only: Option<FaultBudget>,
+    /// Whether runs differ from the scenario by interventions alone.
+    branches: bool,
+    /// The network of the latest run, and its latest phase.
+    latest: Option<(Scenario, Phase)>,
+    /// What was told, each with the events of its shortest run.
+    told: BTreeMap<String, u32>,
     next: u64,
     step: u64,
 }
@@ -87,12 +80,17 @@ struct Kept {
 
 /// More runs than this are not kept.
 const MOST_KEPT: usize = 256;
-/// A turn of many short runs or walks has so many events, or a few more: then it takes about as long as a turn of one long run.
-const TURN: u64 = 4_000;
+/// The walks of a turn have so many events, or a few more.
+const WALKED: usize = 4_000;
+/// A run has phases until it has so many events, or so many phases.
+const LONG_RUN: u32 = 16_000;
+const MOST_PHASES: u32 = 32;
+/// So many events are spent on finding the same again in a shorter run.
+const SHORTENING: u64 = 300_000;
+/// A find with no more events than this is short enough.
+const SHORT: u32 = 500;
 /// No run has more events than this.
 const MOST_EVENTS: u32 = 100_000;
-/// Interventions are possible for an hour of simulated time. Some of it is left for the quiet at the end.
-const LATEST: Time = Time(Span::secs(3_000).0);
 /// What sets these draws apart from others of the same number.
 const HUNTING: u64 = 0x4a17_0000_0000_0000;
 
@@ -113,6 +111,9 @@ impl Hunter {
             kept: Vec::new(),
             walker: None,
             only: None,
+            branches: false,
+            latest: None,
+            told: BTreeMap::new(),
             next: part,
             step: of.max(1),
         };
@@ -121,10 +122,17 @@ impl Hunter {
         Ok(hunt)
     }
 
-    /// The same with these kinds of faults alone. The first run is the scenario as it stands, with all that it expects.
+    /// The same with these faults alone, on the scenario's own network. The first run is the scenario as it stands, with all
+    /// that it expects.
     #[must_use]
-    pub fn with_only(self, kinds: Vec<Kind>) -> Hunter {
-        Hunter { only: Some(kinds), ..self }
+    pub fn with_only(self, budget: FaultBudget) -> Hunter {
+        Hunter { only: Some(budget), ..self }
+    }
+
+    /// The same among the branches of the scenario: runs keep its seed, timeline and workloads, and add interventions.
+    #[must_use]
+    pub fn among_branches(self) -> Hunter {
+        Hunter { branches: true, ..self }
     }
 
     /// One more run, or some walks.
@@ -135,30 +143,78 @@ impl Hunter {
         let number = self.next;
         self.next += self.step;
         let mut draw = Draw::new(number ^ HUNTING);
+        self.latest = None;
         if self.only.is_some() {
-            return if number == 0 { self.look_at_base() } else { self.trial(draw, number) };
+            return if number == 0 && self.wanted.is_none() { self.look_at_base() } else { self.trial(draw, number) };
         }
-        let way = draw.0.below(100);
-        if self.walker.is_some() && way < WALKS {
-            return self.walk(draw, number);
+        let way = Way::of_turn(number / self.step);
+        let scenario = match way {
+            Way::Walk if self.walker.is_some() => return self.walk(draw, number),
+            Way::Further if !self.kept.is_empty() => return self.go_further(draw, number),
+            Way::Storm => return self.storm(draw, number),
+            Way::Accidents | Way::Crashes => weather::endless(&self.base, number),
+            Way::Crawl => weather::slow(&mut draw, &self.base, number),
+            Way::Siege | Way::Walk | Way::Further => weather::draw(&mut draw, &self.base, number),
+        };
+        self.phases(way, scenario, draw, number)
+    }
+
+    /// A run with one phase after the other.
+    fn phases(
+        &mut self,
+        way: Way,
+        mut scenario: Scenario,
+        mut draw: Draw,
+        number: u64,
+    ) -> Result<Option<Catch>, Unplayable> {
+        if draw.one_in(2) {
+            scenario.workload.clear(); // later requests often cover up what went wrong
         }
-        // The first run shows what there is.
-        let first = self.done.runs == 0;
-        let way = draw.0.below(100);
-        match way {
-            _ if first => self.siege(draw, number, Vec::new(), None),
-            _ if way < FURTHER && !self.kept.is_empty() => self.go_further(draw, number),
-            _ if way < FURTHER + STORMS => self.storms(draw, number),
-            _ if way < FURTHER + STORMS + CHAOS => {
-                let chaos = Chaos::draw(&mut draw, names::size(&self.base) as u64);
-                self.siege(draw, number, Vec::new(), Some(chaos))
+        let mut attack = self.begin(&scenario, &mut draw)?;
+        attack.slow = way == Way::Crawl;
+        for nth in 0..if attack.slow { 1 } else { MOST_PHASES } {
+            if attack.is_found() || attack.session.cursor().events >= LONG_RUN {
+                break;
             }
-            _ if way < FURTHER + STORMS + CHAOS + ACCIDENTS => self.accident(draw, number),
-            _ => {
-                let traps = self.traps(&mut draw);
-                self.siege(draw, number, traps, None)
-            }
+            attack.repair(&scenario);
+            let phase = attack.phase(way.tactic(nth, &mut draw));
+            self.latest = Some((scenario.clone(), phase.clone()));
+            attack.play(phase, draw.between(500, 2_500) as u32);
         }
+        Ok(self.conclude(number, attack))
+    }
+
+    /// The catch of the latest turn, made small, if it is worth telling: it is the first of its kind, or the first was long and
+    /// this one is less than half as long.
+    ///
+    /// # Errors
+    /// The scenario cannot be played.
+    pub fn news(&mut self, catch: &Catch) -> Result<Option<Small>, Unplayable> {
+        let shortest = self.told.get(&catch.subject()).copied().unwrap_or(u32::MAX);
+        if shortest <= SHORT {
+            return Ok(None);
+        }
+        let catch = self.shorten(catch.clone())?;
+        if catch.events >= shortest / 2 {
+            return Ok(None);
+        }
+        let small = catch.made_small()?;
+        self.told.insert(catch.subject(), small.events);
+        Ok(Some(small))
+    }
+
+    /// The same in a shorter run, if there is one. Leaving out the earlier phases of a run would shift all that follows them. So
+    /// its last phase is tried alone, with other luck each time.
+    fn shorten(&mut self, mut catch: Catch) -> Result<Catch, Unplayable> {
+        let Some((scenario, phase)) = self.latest.take() else { return Ok(catch) };
+        let (mut draw, begun) = (Draw::new(catch.number), self.done.events);
+        while self.done.events - begun < SHORTENING.min(50 * u64::from(catch.events)) {
+            let mut attack = self.begin(&Scenario { seed: draw.0.below(1 << 20), ..scenario.clone() }, &mut draw)?;
+            attack.play(phase.clone(), catch.events.min(500 << draw.0.below(4)));
+            let other = self.conclude(catch.number, attack);
+            catch = other.filter(|other| other.flaw == catch.flaw && other.events < catch.events).unwrap_or(catch);
+        }
+        Ok(catch)
     }
 
     /// The scenario as it stands.
@@ -169,19 +225,19 @@ impl Hunter {
         self.done.runs += 1;
         self.done.events += u64::from(session.cursor().events);
         let flaw = flaws(&*session).into_iter().map(|(_, flaw)| flaw).find(Flaw::is_failure);
-        Ok(flaw.map(|flaw| Catch { number: 0, flaw: Some(flaw), scenario, wanted: None }))
+        Ok(flaw.map(|flaw| self.catch(0, Some(flaw), scenario, &*session)))
     }
 
     /// A run in which only some kinds of faults happen.
     fn trial(&mut self, mut draw: Draw, number: u64) -> Result<Option<Catch>, Unplayable> {
         let scenario = weather::endless(&self.base, number);
-        let traps = self.traps(&mut draw);
-        let pace = weather::tempo(&scenario.link).scale(1 << draw.0.below(6), 2);
-        let events = 500 << draw.0.below(4);
-        let mut attack = self.attack(&scenario, &[], 0, draw)?;
-        (attack.traps, attack.pace) = (traps, Some(pace));
-        attack.rage(LATEST, events);
-        Ok(self.conclude(number, scenario, attack))
+        let mut attack = self.begin(&scenario, &mut draw)?;
+        // A small budget is soon used up, so it must not always go to the first events.
+        let peace = if draw.one_in(2) { 0 } else { draw.0.below(400) as u32 };
+        attack.rage(Phase::default(), self.base.until, peace);
+        let phase = attack.phase(if draw.one_in(2) { Tactic::Ambush } else { Way::Further.tactic(0, &mut draw) });
+        attack.play(phase, 500 << draw.0.below(4));
+        Ok(self.conclude(number, attack))
     }
 
     /// Random orders of events outside time.
@@ -194,7 +250,7 @@ impl Hunter {
         }
         let mut events = 0;
         let mut found = None;
-        while events < TURN as usize && found.is_none() {
+        while events < WALKED && found.is_none() {
             let length = 60 << draw.0.below(4);
             let (walked, way) = walker.walk(&mut draw, length);
             events += walked;
@@ -204,83 +260,24 @@ impl Hunter {
         self.done.events += events as u64;
         let Some(way) = found else { return Ok(None) };
         let way = walker.shorten(way);
-        let scenario = walker.replay(&way, &self.base, &self.asks)?;
-        let flaw = Some(Flaw::Invariant(way.invariant));
-        Ok(scenario.map(|scenario| Catch { number, flaw, scenario, wanted: None }))
+        let Some(scenario) = walker.replay(&way, &self.base, &self.asks)? else { return Ok(None) };
+        let mut session = open_to_judge(self.fitted(&scenario))?;
+        session.advance(scenario.until, MOST_EVENTS);
+        Ok(self.caught(number, &*session, None))
     }
 
-    /// Runs with faults at random times, such as sweeps have.
-    fn storms(&mut self, mut draw: Draw, number: u64) -> Result<Option<Catch>, Unplayable> {
-        let end = self.done.events + TURN;
-        for nth in 0.. {
-            // Other hunts take the numbers between.
-            let scenario = generate(&self.base, number + (nth << 40));
-            let until = scenario.until;
-            let found = if self.wanted.is_some() || draw.one_in(4) {
-                let traps = self.traps(&mut draw);
-                let mut attack = self.attack(&scenario, &[], 0, Draw::new(draw.0.below(u64::MAX)))?;
-                attack.traps = traps;
-                attack.rage(until, MOST_EVENTS);
-                self.conclude(number, scenario, attack)
-            } else {
-                let mut session = open_to_judge(scenario)?;
-                session.advance(until, MOST_EVENTS);
-                self.done.runs += 1;
-                self.done.events += u64::from(session.cursor().events);
-                self.caught(number, &*session, None)
-            };
-            if found.is_some() || self.done.events >= end {
-                return Ok(found);
-            }
+    /// A run with faults at random times, such as sweeps have.
+    fn storm(&mut self, mut draw: Draw, number: u64) -> Result<Option<Catch>, Unplayable> {
+        let mut scenario = generate(&self.base, number);
+        // A branch keeps the liars of the scenario, and those of the storm would be too many.
+        let lies = |planned: &Planned<Tree>| FaultKind::of(&planned.what) == Some(FaultKind::Lie);
+        if self.branches && self.base.timeline.iter().any(lies) {
+            scenario.timeline.retain(|planned| !lies(planned));
         }
-        Ok(None)
-    }
-
-    /// A run on a network of its own, attacked for a while and then left in peace.
-    fn siege(
-        &mut self,
-        mut draw: Draw,
-        number: u64,
-        mut traps: Vec<Trap>,
-        chaos: Option<Chaos>,
-    ) -> Result<Option<Catch>, Unplayable> {
-        let slow = draw.one_in(SLOW);
-        let scenario = match slow {
-            true => weather::slow(&mut draw, &self.base, number),
-            false => weather::draw(&mut draw, &self.base, number, chaos.is_some()),
-        };
-        let pace = weather::tempo(&scenario.link).scale(1 << draw.0.below(6), 2);
-        let events = 500 << draw.0.below(6);
-        let late = names::liars(self.about, &scenario) > 0 && draw.one_in(2);
-        if late && let Some((cue, usual)) = draw.0.pick(&self.reached.cues()) {
-            traps.push(Trap::of_a_liar(&mut draw, *cue, *usual));
-        }
-        let mut attack = self.attack(&scenario, &[], 0, draw)?;
-        attack.slow = slow;
-        if !late {
-            attack.corrupt();
-        }
-        (attack.traps, attack.chaos, attack.pace) = (traps, chaos, Some(pace));
-        attack.rage(LATEST, events);
-        Ok(self.conclude(number, scenario, attack))
-    }
-
-    /// A run on the scenario's own network in which one thing goes wrong, or two. Some promises hold only while messages arrive
-    /// in time, so that worse weather would excuse what is wrong.
-    fn accident(&mut self, mut draw: Draw, number: u64) -> Result<Option<Catch>, Unplayable> {
-        let scenario = weather::endless(&self.base, number);
-        let (cues, tempo) = (self.reached.cues(), weather::tempo(&self.base.link));
-        let trap = |draw: &mut Draw| {
-            let (cue, usual) = *draw.0.pick(&cues)?;
-            Some(Trap::plain(draw, cue, usual, tempo))
-        };
-        let traps = (0..if draw.one_in(3) { 2 } else { 1 }).filter_map(|_| trap(&mut draw)).collect();
-        let pace = tempo.scale(1 << draw.0.below(6), 2);
-        let events = 500 << draw.0.below(6);
-        let mut attack = self.attack(&scenario, &[], 0, draw)?;
-        (attack.traps, attack.pace) = (traps, Some(pace));
-        attack.rage(LATEST, events);
-        Ok(self.conclude(number, scenario, attack))
+        let mut attack = self.begin(&scenario, &mut draw)?;
+        let phase = if draw.one_in(4) { attack.phase(Tactic::Ambush) } else { Phase::default() };
+        attack.rage(phase, scenario.until, MOST_EVENTS);
+        Ok(self.conclude(number, attack))
     }
 
     /// A run that goes on in another way from where an earlier one reached something new.
@@ -290,75 +287,75 @@ impl Hunter {
         let Some(kept) = least.and_then(|at| self.kept.get_mut(at)) else { return Ok(None) };
         kept.tried += 1;
         let Kept { scenario, deeds, events, .. } = kept.clone();
-        let more = 250 << draw.0.below(4);
-        if draw.one_in(2) {
+        let mut attack = self.attack(scenario, &deeds, events, &mut draw)?;
+        let phase = if draw.one_in(2) {
+            attack.phase(Way::Further.tactic(0, &mut draw))
+        } else {
             // What is new is often half done: one fault right there, and nothing else.
-            let harm = Trap::plain(&mut draw, Cue::Anything, 1, weather::tempo(&self.base.link));
-            let lie = draw.one_in(2);
-            let mut attack = self.attack(&scenario, &deeds, events, draw)?;
-            attack.strike(&harm.deeds);
-            if lie {
-                attack.corrupt();
-            }
-            attack.rage(LATEST, events + more);
-            return Ok(self.conclude(number, scenario, attack));
-        }
-        let chaos = draw.one_in(2).then(|| Chaos::draw(&mut draw, names::size(&self.base) as u64));
-        let traps = if chaos.is_some() { Vec::new() } else { self.traps(&mut draw) };
-        let mut attack = self.attack(&scenario, &deeds, events, draw)?;
-        (attack.traps, attack.chaos) = (traps, chaos);
-        attack.rage(LATEST, events + more);
-        Ok(self.conclude(number, scenario, attack))
+            attack.strike();
+            Phase::quiet(attack.tempo.scale(1 << draw.0.below(6), 1))
+        };
+        attack.play(phase, 250 << draw.0.below(4));
+        Ok(self.conclude(number, attack))
+    }
+
+    /// What this hunt can play of a scenario.
+    fn fitted(&self, scenario: &Scenario) -> Scenario {
+        if self.branches { weather::as_branch(&self.base, scenario) } else { scenario.clone() }
+    }
+
+    /// A run at its beginning, ready to be attacked.
+    fn begin(&mut self, scenario: &Scenario, draw: &mut Draw) -> Result<Attack, Unplayable> {
+        let mut attack = self.attack(self.fitted(scenario), &[], 0, draw)?;
+        attack.tempo = weather::tempo(&scenario.link);
+        attack.rage(Phase::default(), Time::ZERO, MOST_EVENTS);
+        Ok(attack)
     }
 
     /// A run that has come so far, ready to be attacked.
     fn attack(
         &mut self,
-        scenario: &Scenario,
+        scenario: Scenario,
         deeds: &[Planned<Tree>],
         events: u32,
-        draw: Draw,
+        draw: &mut Draw,
     ) -> Result<Attack, Unplayable> {
         let mut session = open_to_judge(scenario.clone())?;
         session.plan(deeds)?;
         session.fast_forward(Cursor { events, time: Time::ZERO });
         let watch = self.wanted.as_ref().map(|wanted| Watch::new(wanted.query.clone()));
-        let mut attack = Attack::new(session, watch, draw, std::mem::take(&mut self.reached));
-        let liars = scenario.timeline.iter().chain(deeds).filter(|deed| matches!(deed.what, Intervention::Turn(..)));
-        attack.liars = names::liars(self.about, scenario).saturating_sub(liars.count() as u16);
+        let budget = self.only.unwrap_or_else(|| FaultBudget::usual(names::liars(self.about, &scenario)));
+        let draw = Draw::new(draw.0.below(u64::MAX));
+        let mut attack = Attack::new(session, watch, budget, draw, std::mem::take(&mut self.reached));
+        if self.only.is_none() {
+            scenario.timeline.iter().chain(deeds).for_each(|planned| attack.inherit(&planned.what));
+        }
         Ok(attack)
     }
 
-    fn traps(&self, draw: &mut Draw) -> Vec<Trap> {
-        let kinds = Kind::some(draw, |kind| self.only.as_ref().is_none_or(|only| only.contains(&kind)));
-        let cues = self.reached.cues();
-        let tempo = weather::tempo(&self.base.link);
-        let nodes = names::size(&self.base) as u16;
-        let trap = |draw: &mut Draw| {
-            let (cue, usual) = *draw.0.pick(&cues)?;
-            Some(Trap::draw(draw, cue, usual, &kinds, tempo, nodes))
-        };
-        (0..draw.between(1, 4)).filter_map(|_| trap(draw)).collect()
-    }
-
     /// Lets all heal and stay quiet for as long as the protocol may take to put things right, and judges the run.
-    fn conclude(&mut self, number: u64, scenario: Scenario, mut attack: Attack) -> Option<Catch> {
+    fn conclude(&mut self, number: u64, mut attack: Attack) -> Option<Catch> {
         attack.repair(&self.base);
         let end = attack.session.cursor();
-        let mut quiet = Span::millis(500) + self.about.settles;
+        let (mut quiet, mut events) = (Span::millis(500) + self.about.settles, end.events + 5_000);
         if attack.slow {
-            let (slow, usual) = (weather::tempo(&scenario.link), weather::tempo(&self.base.link));
+            let (slow, usual) = (attack.tempo, weather::tempo(&self.base.link));
             quiet = quiet.scale(slow.0.max(usual.0), usual.0);
+            events *= 4; // timers run out many times while one message is on its way
         }
-        attack.pace = Some(quiet.scale(1, 4));
-        attack.rage(end.time + quiet, (2 * end.events + 5_000).min(MOST_EVENTS));
+        attack.rage(Phase::quiet(quiet.scale(1, 4)), end.time + quiet, events.min(MOST_EVENTS));
         let Attack { session, matched, news, reached, .. } = attack;
         self.reached = reached;
         self.done.runs += 1;
         self.done.events += u64::from(session.cursor().events);
         self.done.reached = self.reached.count() as u64;
-        if let Some(events) = news.last().copied().filter(|_| self.done.runs > 1) {
-            let kept = Kept { scenario, deeds: session.interventions().to_vec(), events, tried: 0 };
+        if let Some(events) = news {
+            let kept = Kept {
+                scenario: session.scenario().clone(),
+                deeds: session.interventions().to_vec(),
+                events,
+                tried: 0,
+            };
             if self.kept.len() < MOST_KEPT {
                 self.kept.push(kept);
             } else {
@@ -376,6 +373,17 @@ impl Hunter {
         let mut scenario = session.scenario().clone().with_deeds(session.interventions());
         // What is wrong from the start still needs a run of some length.
         scenario.until = session.recorded_until().max(Time::ZERO + Span::millis(1));
-        Some(Catch { number, flaw, scenario, wanted: self.wanted.clone() })
+        Some(self.catch(number, flaw, scenario, session))
+    }
+
+    fn catch(&self, number: u64, flaw: Option<Flaw>, scenario: Scenario, session: &dyn Session) -> Catch {
+        Catch {
+            number,
+            flaw,
+            scenario,
+            events: session.cursor().events,
+            wanted: self.wanted.clone(),
+            trunk: self.branches.then(|| self.base.clone()),
+        }
     }
 }

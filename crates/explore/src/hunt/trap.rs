@@ -1,7 +1,8 @@
 //! What a run is attacked with: traps, each of which waits for something to happen at a node, and then does there, or to
 //! others, what protocols get wrong.
 
-use netsplit_sim::{NodeId, Span};
+use super::{FaultBudget, FaultKind};
+use netsplit_sim::{NodeId, Span, Time};
 use netsplit_study::sweep::Draw;
 
 /// What happens in an event, in words that every protocol has.
@@ -9,6 +10,18 @@ use netsplit_study::sweep::Draw;
 pub enum Cue {
     /// Anything happens.
     Anything,
+    /// Something happens that seldom does. Frequent events count only now and then, so every sort of event has its turn.
+    Rare,
+    /// A rare event sends a message.
+    Spoke,
+    /// A rare event sends several messages.
+    Broadcast,
+    /// A node that neither leads nor tries to has answered a request.
+    Replied,
+    /// A node takes charge while another one still believes that it is.
+    Rivals,
+    /// A server has sent something to a client.
+    Answered,
     /// This line of the pseudo-code runs.
     Line(u16),
     /// A message of this type is sent.
@@ -38,6 +51,10 @@ pub struct Trap {
     pub odds: u64,
     /// It springs so many times at most.
     pub left: u32,
+    /// After it has sprung, it does not for this time...
+    pub rest: Span,
+    /// ...which ends then.
+    pub ready: Time,
     /// What is done, each so long after the cue.
     pub deeds: Vec<(Span, Deed)>,
 }
@@ -51,8 +68,27 @@ pub enum Whom {
     Peer,
     /// Any other node, drawn anew each time.
     Another,
+    /// One of those who believe that they are in charge.
+    Leader,
     /// Always this one.
     This(NodeId),
+}
+
+/// Which of the messages of an event.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Share {
+    One,
+    /// At least half of them.
+    Most,
+    All,
+    /// Those of this type, if the bit of their receiver is set.
+    Type(&'static str, u64),
+}
+
+impl Share {
+    fn draw(draw: &mut Draw) -> Share {
+        [Share::One, Share::Most, Share::All][draw.0.below(3) as usize]
+    }
 }
 
 /// Something that protocols get wrong.
@@ -60,27 +96,33 @@ pub enum Whom {
 pub enum Deed {
     /// The node crashes and is back after this time.
     Crash(Whom, Span),
+    /// It loses its disk, and is back after this time.
+    Wipe(Whom, Span),
     /// It sleeps for this time.
     Pause(Whom, Span),
     /// It is cut off from so many others for this time.
     Part(Whom, u16, Span),
+    /// It is cut off together with this one for this time.
+    PartWith(Whom, Whom, Span),
     /// What it sends to this one is lost for this time.
     Cut(Whom, Whom, Span),
-    /// What it sends to this one takes so long, for ten times as long.
-    Slow(Whom, Whom, Span),
-    /// What the event has sent arrives so much later: all of it, or one message.
-    Hold(bool, Span),
-    /// What the event has sent is lost: all of it, or one message.
-    Lose(bool),
-    /// A message that the event has sent arrives again so much later.
-    Again(Span),
-    /// Its next timer runs out now.
+    /// What it sends to this one takes the first time, during the second.
+    Slow(Whom, Whom, Span, Span),
+    /// What the event has sent arrives so much later.
+    Hold(Share, Span),
+    /// What the event has sent is lost.
+    Lose(Share),
+    /// What the event has sent arrives again so much later.
+    Again(Share, Span),
+    /// All messages between servers that are on their way are lost.
+    Blackout,
+    /// One of its timers runs out now.
     Fire(Whom),
     /// A client asks it for something.
     Ask(Whom),
     /// Both are asked at once, for a change of the cluster if there is one, and do not hear each other for this time.
     AskBoth(Whom, Whom, Span),
-    /// One more node lies, if the protocol puts up with it.
+    /// One more node lies, or a liar changes its manner.
     Lie,
     /// Its clock is set and drifts, by so many milliseconds and thousandths.
     Clock(Whom, i64, i32),
@@ -88,77 +130,32 @@ pub enum Deed {
     Disk(Whom, Span),
 }
 
-/// A kind of fault: each run has only a few of them (Groce et al.: Swarm Testing, 2012).
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Kind {
-    /// Nodes crash.
-    Crash,
-    /// Nodes sleep.
-    Pause,
-    /// The network falls apart.
-    Part,
-    /// Single links are silent.
-    Cut,
-    /// Single links are slow.
-    Slow,
-    /// Messages are late.
-    Hold,
-    /// Messages are lost.
-    Lose,
-    /// Messages arrive twice.
-    Again,
-    /// Timers run out early.
-    Fire,
-    /// Clocks are wrong.
-    Clock,
-    /// Disks are slow.
-    Disk,
-}
-
-impl Kind {
+impl FaultKind {
     /// All there are; what matters more often stands here more than once.
-    const ALL: [Kind; 16] = [
-        Kind::Crash,
-        Kind::Crash,
-        Kind::Crash,
-        Kind::Pause,
-        Kind::Part,
-        Kind::Part,
-        Kind::Cut,
-        Kind::Slow,
-        Kind::Hold,
-        Kind::Hold,
-        Kind::Lose,
-        Kind::Again,
-        Kind::Fire,
-        Kind::Fire,
-        Kind::Clock,
-        Kind::Disk,
+    const ALL: [FaultKind; 18] = [
+        FaultKind::Crash,
+        FaultKind::Crash,
+        FaultKind::Crash,
+        FaultKind::Pause,
+        FaultKind::Part,
+        FaultKind::Part,
+        FaultKind::Cut,
+        FaultKind::Slow,
+        FaultKind::Hold,
+        FaultKind::Hold,
+        FaultKind::Lose,
+        FaultKind::Again,
+        FaultKind::Fire,
+        FaultKind::Fire,
+        FaultKind::Clock,
+        FaultKind::Disk,
+        FaultKind::Wipe,
+        FaultKind::Lie,
     ];
 
-    /// What people call them.
-    pub const NAMED: [(&'static str, Kind); 11] = [
-        ("crash", Kind::Crash),
-        ("pause", Kind::Pause),
-        ("partition", Kind::Part),
-        ("cut", Kind::Cut),
-        ("slow", Kind::Slow),
-        ("late", Kind::Hold),
-        ("lost", Kind::Lose),
-        ("twice", Kind::Again),
-        ("early", Kind::Fire),
-        ("clock", Kind::Clock),
-        ("disk", Kind::Disk),
-    ];
-
-    /// The kind of that name.
-    pub fn named(name: &str) -> Option<Kind> {
-        Self::NAMED.iter().find(|(known, _)| *known == name).map(|(_, kind)| *kind)
-    }
-
-    /// Some of them, all of which are allowed.
-    pub fn some(draw: &mut Draw, allowed: impl Fn(Kind) -> bool) -> Vec<Kind> {
-        let all: Vec<Kind> = Self::ALL.into_iter().filter(|kind| allowed(*kind)).collect();
+    /// A few of those that a budget allows.
+    pub(super) fn some(draw: &mut Draw, budget: &FaultBudget) -> Vec<FaultKind> {
+        let all: Vec<FaultKind> = Self::ALL.into_iter().filter(|kind| budget.allows(*kind)).collect();
         (0..draw.between(1, 3)).filter_map(|_| draw.0.pick(&all).copied()).collect()
     }
 
@@ -166,24 +163,26 @@ impl Kind {
         let whom = whom(draw, nodes);
         let other = self::whom(draw, nodes);
         match self {
-            Kind::Crash => Deed::Crash(whom, pause(draw, tempo, -3..5)),
-            Kind::Pause => Deed::Pause(whom, pause(draw, tempo, -1..6)),
-            Kind::Part => {
+            FaultKind::Crash => Deed::Crash(whom, pause(draw, tempo, -3..5)),
+            FaultKind::Pause => Deed::Pause(whom, pause(draw, tempo, -1..6)),
+            FaultKind::Part => {
                 let most = u64::from(nodes / 2);
                 Deed::Part(whom, draw.between(0, most) as u16, pause(draw, tempo, 0..7))
             }
-            Kind::Cut => Deed::Cut(whom, other, pause(draw, tempo, 0..7)),
-            Kind::Slow => Deed::Slow(whom, other, pause(draw, tempo, 1..5)),
-            Kind::Hold => Deed::Hold(draw.one_in(2), pause(draw, tempo, 0..8)),
-            Kind::Lose => Deed::Lose(draw.one_in(2)),
-            Kind::Again => Deed::Again(pause(draw, tempo, 0..8)),
-            Kind::Fire => Deed::Fire(whom),
-            Kind::Clock => {
+            FaultKind::Cut => Deed::Cut(whom, other, pause(draw, tempo, 0..7)),
+            FaultKind::Slow => Deed::Slow(whom, other, pause(draw, tempo, 1..5), pause(draw, tempo, 4..8)),
+            FaultKind::Wipe => Deed::Wipe(whom, pause(draw, tempo, -3..5)),
+            FaultKind::Lie => Deed::Lie,
+            FaultKind::Hold => Deed::Hold(Share::draw(draw), pause(draw, tempo, 0..8)),
+            FaultKind::Lose => Deed::Lose(Share::draw(draw)),
+            FaultKind::Again => Deed::Again(Share::One, pause(draw, tempo, 0..8)),
+            FaultKind::Fire => Deed::Fire(whom),
+            FaultKind::Clock => {
                 let ahead = draw.between(0, 400) as i64;
                 let drift = draw.between(0, 200) as i32;
                 if draw.one_in(2) { Deed::Clock(whom, ahead, drift) } else { Deed::Clock(whom, -ahead, -drift) }
             }
-            Kind::Disk => Deed::Disk(whom, draw.any_millis(1, 60)),
+            FaultKind::Disk => Deed::Disk(whom, draw.any_millis(1, 60)),
         }
     }
 }
@@ -217,28 +216,36 @@ impl Trap {
     pub fn plain(draw: &mut Draw, cue: Cue, usual: u64, tempo: Span) -> Trap {
         let long = pause(draw, tempo, 4..10);
         let (odds, left) = (draw.between(1, usual), 1);
-        let once = |deed| Trap { cue, at: None, odds, left, deeds: vec![(Span::ZERO, deed)] };
+        let once = |deed| Trap { left, ..Trap::at(cue, odds, &[deed]) };
         match draw.0.below(10) {
             0 | 1 => once(Deed::Crash(Whom::Here, long)),
             2 => once(Deed::Crash(Whom::Here, Span::ZERO)),
             3 => once(Deed::Pause(Whom::Here, long)),
             4 => once(Deed::Part(Whom::Here, 0, long)),
-            5 => once(Deed::Hold(draw.one_in(2), long)),
+            5 => once(Deed::Hold(Share::draw(draw), long)),
             6 => once(Deed::AskBoth(Whom::Here, Whom::Another, tempo)),
-            7 => once(Deed::Again(long)),
+            7 => once(Deed::Again(Share::One, long)),
             // Whatever is sent there is lost for a while, or late.
-            8 => Trap { odds: 1, left: 1 << draw.0.below(7), ..once(Deed::Lose(draw.one_in(2))) },
-            _ => Trap { odds: 1, left: 1 << draw.0.below(7), ..once(Deed::Hold(true, long)) },
+            8 => Trap { odds: 1, left: 1 << draw.0.below(7), ..once(Deed::Lose(Share::draw(draw))) },
+            _ => Trap { odds: 1, left: 1 << draw.0.below(7), ..once(Deed::Hold(Share::All, long)) },
         }
     }
 
-    /// A trap that turns somebody into a liar at some moment of a run.
-    pub fn of_a_liar(draw: &mut Draw, cue: Cue, usual: u64) -> Trap {
-        Trap { cue, at: None, odds: draw.between(1, usual.max(1)), left: 1, deeds: vec![(Span::ZERO, Deed::Lie)] }
+    /// A trap that does these at once, at one of so many times that the cue comes.
+    pub fn at(cue: Cue, odds: u64, deeds: &[Deed]) -> Trap {
+        Trap {
+            cue,
+            at: None,
+            odds,
+            left: u32::MAX,
+            rest: Span::ZERO,
+            ready: Time::ZERO,
+            deeds: deeds.iter().map(|deed| (Span::ZERO, *deed)).collect(),
+        }
     }
 
-    /// A trap for a cue that there are about so many of in a run.
-    pub fn draw(draw: &mut Draw, cue: Cue, usual: u64, kinds: &[Kind], tempo: Span, nodes: u16) -> Trap {
+    /// A trap for a cue that there are about so many of in a thousand events.
+    pub fn draw(draw: &mut Draw, cue: Cue, usual: u64, kinds: &[FaultKind], tempo: Span, nodes: u16) -> Trap {
         let times = 1 << draw.0.below(7);
         let mut after = Span::ZERO;
         let mut deeds = Vec::new();
@@ -254,11 +261,10 @@ impl Trap {
             deeds.push((after, deed));
         }
         Trap {
-            cue,
             at: draw.one_in(4).then(|| NodeId(draw.0.below(u64::from(nodes)) as u16)),
-            odds: (usual / times).max(1),
             left: times as u32,
             deeds,
+            ..Trap::at(cue, (usual / times).max(1), &[])
         }
     }
 }

@@ -1,21 +1,19 @@
 //! The network of a run: as a rule one on which messages overtake each other, and perhaps take about as long as the timeouts
 //! of protocols.
 
-use netsplit_scenario::{Expectation, Scenario};
-use netsplit_sim::{Latency, Link, Span, Time};
+use netsplit_scenario::{Expectation, Scenario, names};
+use netsplit_sim::{Intervention, Latency, Link, Moment, NodeId, Planned, Span, Time};
 use netsplit_study::sweep::Draw;
 
 /// The scenario on another network, with no end of its own.
-pub fn draw(draw: &mut Draw, base: &Scenario, seed: u64, quick: bool) -> Scenario {
-    let link = match draw.0.below(3) {
+pub fn draw(draw: &mut Draw, base: &Scenario, seed: u64) -> Scenario {
+    let link = match draw.0.below(5) {
         0 => base.link,
-        1 if quick => {
-            let most = draw.any_millis(2, 60);
-            Link { latency: Latency::Uniform(Span::millis(1), most), ..base.link }
-        }
+        1 => Link { latency: Latency::Uniform(Span::micros(100), draw.any_millis(1, 8)), ..base.link },
+        2 | 3 => Link { latency: Latency::Uniform(Span::millis(1), draw.any_millis(8, 64)), ..base.link },
         _ => disorder(draw, base.link),
     };
-    let disk = if draw.one_in(2) { draw.any_millis(1, 30) } else { base.disk };
+    let disk = if draw.one_in(4) { draw.any_millis(1, 30) } else { base.disk };
     Scenario { link, disk, ..endless(base, seed) }
 }
 
@@ -34,6 +32,18 @@ pub fn endless(base: &Scenario, seed: u64) -> Scenario {
         expect: base.expect.iter().filter(|it| matches!(it, Expectation::Consistent(_, true))).cloned().collect(),
         ..base.clone()
     }
+}
+
+/// As much of `other` as interventions can make of `base`: its network, its disks and its timeline. They follow the timeline
+/// of `base`, whose seed and workloads stay.
+pub fn as_branch(base: &Scenario, other: &Scenario) -> Scenario {
+    let network = (other.link != base.link).then_some(Intervention::Network(other.link));
+    let nodes = (0..names::size(base) as u16).map(NodeId).filter(|_| other.disk != base.disk);
+    let disks = nodes.map(|node| Intervention::Disk(node.into(), other.disk, other.disk_lies));
+    let mut branch = Scenario { until: other.until, ..endless(base, base.seed) };
+    branch.timeline.extend(network.into_iter().chain(disks).map(|what| Planned { when: Moment::default(), what }));
+    branch.timeline.extend_from_slice(other.timeline.strip_prefix(&base.timeline[..]).unwrap_or(&other.timeline));
+    branch
 }
 
 fn disorder(draw: &mut Draw, link: Link) -> Link {

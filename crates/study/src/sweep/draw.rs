@@ -152,5 +152,5 @@ fn form(op: &OpForm) -> Tree {
     Tree::Map([(op.name.to_owned(), Tree::Map(fields))].into())
 }
 
-/// `{k}` is one of k0 to k3 at most.
-const ANOTHER_KEY: &str = "k7";
+/// The second key of an operation on two keys. In sweeps, `{k}` is one of k0 to k3.
+pub const ANOTHER_KEY: &str = "k7";

@@ -7,9 +7,9 @@ mod shrink;
 mod storm;
 
 pub use anything::random_scenario;
-pub use draw::{Draw, requests};
+pub use draw::{ANOTHER_KEY, Draw, requests};
 pub use hunt::{Hunt, hunt};
-pub use shrink::{SHRINK_BUDGET, shrink, smallest};
+pub use shrink::{SHRINK_BUDGET, fails_at, shrink, smallest};
 pub use storm::{filled_in, generate};
 
 use crate::flaws::{Flaw, flaws, unfinished};

@@ -6,6 +6,7 @@ use super::{Judge, cut_short, first_flaw};
 use crate::flaws::Flaw;
 use netsplit_scenario::model::{Prose, Scenario};
 use netsplit_scenario::open::open_to_judge;
+use netsplit_scenario::session::Session;
 use netsplit_sim::Time;
 
 /// How many events may be replayed in all: some seconds of work at most.
@@ -13,17 +14,9 @@ pub const SHRINK_BUDGET: u32 = 3_000_000;
 
 /// The scenario with what it takes to fail like this, and little else. It ends soon after.
 pub fn shrink(scenario: Scenario, flaw: &Flaw) -> Scenario {
-    let judge = if matches!(flaw, Flaw::Invariant(_)) { Judge::Invariants } else { Judge::Everything };
     let mut budget = SHRINK_BUDGET;
-    let mut fails = |scenario: &Scenario| {
-        let mut session = open_to_judge(scenario.clone()).ok()?;
-        let (found, _) = first_flaw(&mut *session, budget, judge);
-        budget = budget.saturating_sub(session.cursor().events);
-        let (event, _) = found.filter(|(_, it)| it == flaw)?;
-        session.trace().event(event).map(|row| row.at)
-    };
-    // An invariant is broken for good at that moment; what clients saw may look different without what came later.
-    let scenario = smallest(scenario, judge == Judge::Invariants, &mut fails);
+    let mut fails = |scenario: &Scenario| fails_at(&mut *open_to_judge(scenario.clone()).ok()?, flaw, &mut budget);
+    let scenario = smallest(scenario, flaw.is_final(), &mut fails);
     let (bugs, bugs_zh) = match scenario.bugs.join(", ") {
         none if none.is_empty() => Default::default(),
         bugs => (format!(" Switched-on bug: {bugs}."), format!("已开启的缺陷：{bugs}。")),
@@ -40,6 +33,15 @@ pub fn shrink(scenario: Scenario, flaw: &Flaw) -> Scenario {
         prose_zh: scenario.prose_zh.map(|prose| Prose { watch: watch_zh, ..prose }),
         ..scenario
     }
+}
+
+/// Plays a run, and says when it has this flaw, if that is its first. The events are taken from `budget`.
+pub fn fails_at(session: &mut dyn Session, flaw: &Flaw, budget: &mut u32) -> Option<Time> {
+    let judge = if flaw.is_final() { Judge::Invariants } else { Judge::Everything };
+    let (found, _) = first_flaw(session, *budget, judge);
+    *budget = budget.saturating_sub(session.cursor().events);
+    let (event, _) = found.filter(|(_, it)| it == flaw)?;
+    session.trace().event(event).map(|row| row.at)
 }
 
 /// The smallest scenario to be had by leaving out workloads and what is on the timeline, in which something still happens.

@@ -1,101 +1,146 @@
-//! What a trap's deeds come to, once it has sprung.
+//! From the deeds of traps and rounds to interventions.
 
 use super::Attack;
-use crate::hunt::trap::{Deed, Whom};
-use netsplit_scenario::{Tree, names};
-use netsplit_sim::trace::What;
-use netsplit_sim::{EventId, Intervention, Latency, Link, Manner, MsgName, NodeId, Prominence, Target, Time};
-use netsplit_study::sweep::filled_in;
+use crate::hunt::FaultKind;
+use crate::hunt::trap::{Deed, Share, Whom};
+use netsplit_scenario::Tree;
+use netsplit_sim::ordered::Set;
+use netsplit_sim::trace::{MessageRow, What};
+use netsplit_sim::{EventId, Intervention, Latency, Link, Manner, MsgName, NodeId, Shape, Span, Target, Time};
 
-type Plan = Vec<(Time, Intervention<Tree>)>;
+/// A fault or a request, and what follows so much later, such as its repair. The budget pays for the first alone.
+type Steps = (Intervention<Tree>, Option<(Span, Intervention<Tree>)>);
 
 impl Attack {
-    /// The interventions of a deed, each with its time.
-    pub(super) fn interventions(&mut self, event: EventId, here: NodeId, deed: Deed, at: Time) -> Plan {
-        use Intervention as Do;
-        match deed {
-            Deed::Crash(who, back) => {
-                let node = self.whom(event, here, who);
-                vec![(at, Do::Crash(node.into())), (at + back, Do::Restart(node.into()))]
-            }
-            Deed::Pause(who, back) => {
-                let node = self.whom(event, here, who);
-                vec![(at, Do::Pause(node.into())), (at + back, Do::Resume(node.into()))]
-            }
-            Deed::Part(who, others, heal) => {
-                let mut side = vec![Target::Node(self.whom(event, here, who))];
-                for _ in 0..others {
-                    let node = Target::Node(self.whom(event, here, Whom::Another));
-                    if !side.contains(&node) {
-                        side.push(node);
-                    }
+    /// Does these at a node, each so long from now, as far as the budget allows. Some need an event that has sent messages.
+    pub(super) fn spring(&mut self, event: Option<EventId>, here: NodeId, deeds: &[(Span, Deed)]) {
+        let now = self.now();
+        for (after, deed) in deeds {
+            for (first, then) in self.steps(event, here, *deed) {
+                if self.afford(&first) {
+                    self.plan(now + *after, first);
+                    then.into_iter().for_each(|(later, what)| self.plan(now + *after + later, what));
                 }
-                vec![(at, Do::Partition(vec![side])), (at + heal, Do::Heal)]
-            }
-            Deed::Cut(from, to, mend) => {
-                let Some((from, to)) = self.link(event, here, from, to) else { return Vec::new() };
-                vec![(at, Do::Cut(from.into(), to.into())), (at + mend, Do::Mend(from.into(), to.into()))]
-            }
-            Deed::Slow(from, to, latency) => {
-                let Some((from, to)) = self.link(event, here, from, to) else { return Vec::new() };
-                let usual = self.session.network().link;
-                let slow = Link { latency: Latency::Constant(latency), ..usual };
-                let relink = |link| Do::Relink(from.into(), to.into(), link);
-                vec![(at, relink(slow)), (at + latency.scale(10, 1), relink(usual))]
-            }
-            Deed::Hold(all, by) => self.sent(event, all).into_iter().map(|name| (at, Do::Delay(name, by))).collect(),
-            Deed::Lose(all) => self.sent(event, all).into_iter().map(|name| (at, Do::Drop(name))).collect(),
-            Deed::Again(by) => {
-                let again = |name: MsgName| {
-                    let copy = MsgName { copy: name.copy.saturating_add(128), ..name };
-                    [(at, Do::Duplicate(name)), (at, Do::Delay(copy, by))]
-                };
-                self.sent(event, false).into_iter().flat_map(again).collect()
-            }
-            Deed::Fire(who) => vec![(at, Do::Fire(self.whom(event, here, who).into(), None))],
-            Deed::Ask(who) => {
-                let node = self.whom(event, here, who);
-                self.ask(node, at).map(|what| (at, what)).into_iter().collect()
-            }
-            Deed::AskBoth(one, other, deaf) => {
-                let Some((one, other)) = self.link(event, here, one, other) else { return Vec::new() };
-                let Some(op) = self.draw.change(self.about) else { return Vec::new() };
-                let mut plan = Vec::new();
-                for (node, far) in [(one, other), (other, one)] {
-                    plan.push((at, Do::Invoke(node.into(), self.fill_in(op.clone(), at))));
-                    plan.push((at, Do::Cut(node.into(), far.into())));
-                    plan.push((at + deaf, Do::Mend(node.into(), far.into())));
-                }
-                plan
-            }
-            Deed::Lie => self.liar().map(|what| (at, what)).into_iter().collect(),
-            Deed::Clock(who, ahead, drift) => {
-                vec![(at, Do::Clock(self.whom(event, here, who).into(), ahead * 1_000_000, drift * 1_000))]
-            }
-            Deed::Disk(who, write) => {
-                let lies = self.session.scenario().disk_lies;
-                vec![(at, Do::Disk(self.whom(event, here, who).into(), write, lies))]
             }
         }
     }
 
-    /// The messages that an event sent, or one of them.
-    fn sent(&mut self, event: EventId, all: bool) -> Vec<MsgName> {
-        let sent: Vec<MsgName> = self.session.trace().sent_by(event).map(|(_, message)| message.name).collect();
-        if all { sent } else { self.draw.0.pick(&sent).copied().into_iter().collect() }
+    /// Pays for a fault, if the budget allows it. A liar counts once, however often it changes its manner.
+    pub(super) fn afford(&mut self, what: &Intervention<Tree>) -> bool {
+        let Intervention::Turn(Target::Node(node), _) = what else {
+            return FaultKind::of(what).is_none_or(|kind| self.budget.spend(kind));
+        };
+        if !self.liars.contains(node) && self.budget.spend(FaultKind::Lie) {
+            self.liars.push(*node);
+        }
+        self.liars.contains(node)
     }
 
-    fn link(&mut self, event: EventId, here: NodeId, from: Whom, to: Whom) -> Option<(NodeId, NodeId)> {
-        let (from, to) = (self.whom(event, here, from), self.whom(event, here, to));
-        (from != to).then_some((from, to))
+    pub(super) fn plan(&mut self, at: Time, what: Intervention<Tree>) {
+        let place = self.agenda.partition_point(|(other, _)| *other > at);
+        self.agenda.insert(place, (at, what));
     }
 
-    fn whom(&mut self, event: EventId, here: NodeId, whom: Whom) -> NodeId {
+    fn steps(&mut self, event: Option<EventId>, here: NodeId, deed: Deed) -> Vec<Steps> {
+        use Intervention as Do;
+        let once = |what| (what, None);
+        let mut node = |whom| self.whom(event, here, whom);
+        let outage = |node: NodeId, begin: fn(Target) -> Do<Tree>, length, end: fn(Target) -> Do<Tree>| {
+            vec![(begin(node.into()), Some((length, end(node.into()))))]
+        };
+        match deed {
+            Deed::Crash(who, back) => outage(node(who), Do::Crash, back, Do::Restart),
+            Deed::Wipe(who, back) => outage(node(who), Do::Wipe, back, Do::Restart),
+            Deed::Pause(who, back) => outage(node(who), Do::Pause, back, Do::Resume),
+            Deed::Part(who, others, heal) => {
+                partition(std::iter::once(who).chain((0..others).map(|_| Whom::Another)).map(node).collect(), heal)
+            }
+            Deed::PartWith(who, other, heal) => partition([who, other].into_iter().map(node).collect(), heal),
+            Deed::Cut(from, to, mend) => cut(node(from), node(to), mend).into_iter().collect(),
+            Deed::Slow(from, to, latency, length) => {
+                let (from, to, usual) = (node(from), node(to), self.session.network().link);
+                let slow = Link { latency: Latency::Constant(latency), ..usual };
+                let relink = |link| Do::Relink(from.into(), to.into(), link);
+                (from != to).then(|| (relink(slow), Some((length, relink(usual))))).into_iter().collect()
+            }
+            Deed::Hold(share, by) => {
+                self.sent(event, share).into_iter().map(|name| once(Do::Delay(name, by))).collect()
+            }
+            Deed::Lose(share) => self.sent(event, share).into_iter().map(|name| once(Do::Drop(name))).collect(),
+            Deed::Again(share, by) => {
+                // Copies of what copies have caused would multiply, and leave no events for anything else.
+                let event = event.filter(|event| !self.is_echo(*event));
+                let again = |name: MsgName| (Do::Duplicate(name), Some((Span::ZERO, Do::Delay(name.duplicated(), by))));
+                let sent = self.sent(event, share);
+                self.copies.extend(sent.iter().copied().map(MsgName::duplicated));
+                sent.into_iter().map(again).collect()
+            }
+            Deed::Blackout => self.between_servers().into_iter().map(|name| once(Do::Drop(name))).collect(),
+            Deed::Fire(who) => {
+                let node = node(who);
+                let timers = self.world().map(|world| world.timers(node)).unwrap_or_default();
+                vec![once(Do::Fire(node.into(), self.draw.0.pick(&timers).map(|(name, ..)| (*name).to_owned())))]
+            }
+            Deed::Ask(who) => {
+                let node = node(who);
+                let request = if self.draw.one_in(3) { self.request() } else { self.ask(node) };
+                request.map(once).into_iter().collect()
+            }
+            Deed::AskBoth(one, other, deaf) => {
+                let (one, other) = (node(one), node(other));
+                let op = if self.changes { self.draw.change(self.about) } else { self.operation() };
+                let Some(op) = op else { return Vec::new() };
+                let requests = [one, other].map(|node| once(Do::Invoke(node.into(), self.filled_in(op.clone()))));
+                cut(one, other, deaf).into_iter().chain(cut(other, one, deaf)).chain(requests).collect()
+            }
+            Deed::Lie => vec![once(self.lie())],
+            Deed::Clock(who, ahead, drift) => vec![once(Do::Clock(node(who).into(), ahead * 1_000_000, drift * 1_000))],
+            Deed::Disk(who, write) => vec![once(Do::Disk(node(who).into(), write, self.session.scenario().disk_lies))],
+        }
+    }
+
+    /// Some of the messages that an event sent.
+    fn sent(&mut self, event: Option<EventId>, share: Share) -> Vec<MsgName> {
+        let Some(event) = event else { return Vec::new() };
+        let is_meant = |message: &MessageRow| match share {
+            Share::Type(name, to) => message.tag.name == name && to >> (message.name.to.0 % 64) & 1 == 1,
+            Share::One | Share::Most | Share::All => true,
+        };
+        let sent = self.session.trace().sent_by(event);
+        let mut sent: Vec<MsgName> = sent.filter(|(_, it)| is_meant(it)).map(|(_, it)| it.name).collect();
+        let all = sent.len() as u64;
+        let count = match share {
+            Share::One => 1,
+            Share::Most => self.draw.between(all.div_ceil(2), all),
+            Share::All | Share::Type(..) => all,
+        };
+        while sent.len() as u64 > count {
+            sent.swap_remove(self.draw.0.below(sent.len() as u64) as usize);
+        }
+        sent
+    }
+
+    /// The messages that are on their way, except those of clients.
+    fn between_servers(&self) -> Vec<MsgName> {
+        let all = self.world().map(|world| world.in_flight()).unwrap_or_default();
+        all.into_iter().filter(|mail| mail.tag.shape != Shape::Client).map(|mail| mail.name).collect()
+    }
+
+    /// Whether an event comes of the copy of a message, by way of messages and writes.
+    fn is_echo(&self, event: EventId) -> bool {
+        let trace = self.session.trace();
+        let causes = std::iter::successors(trace.event(event), |row| trace.event(row.cause));
+        let is_copy = |what| matches!(what, What::Deliver(id) if trace.message(id).is_some_and(|it| it.name.copy > 0));
+        causes.map(|row| row.what).take_while(|what| matches!(what, What::Deliver(_) | What::Durable)).any(is_copy)
+    }
+
+    fn whom(&mut self, event: Option<EventId>, here: NodeId, whom: Whom) -> NodeId {
         match whom {
             Whom::Here => here,
             Whom::This(node) => node,
+            Whom::Leader => self.leader().unwrap_or(here),
             Whom::Peer => {
-                let trace = self.session.trace();
+                let (trace, Some(event)) = (self.session.trace(), event) else { return here };
                 let from = match trace.event(event).map(|row| row.what) {
                     Some(What::Deliver(id)) => trace.message(id).map(|message| message.name.from),
                     _ => None,
@@ -109,38 +154,23 @@ impl Attack {
         }
     }
 
-    /// Somebody asks a node for something, or asks one of the clients.
-    pub(super) fn ask(&mut self, node: NodeId, at: Time) -> Option<Intervention<Tree>> {
-        let op = self.draw.op(self.about)?;
-        let op = self.fill_in(op, at);
-        let clients: Vec<NodeId> = names::clients(self.about, self.session.scenario()).collect();
-        let client = self.draw.0.pick(&clients).copied().filter(|_| self.draw.one_in(2));
-        Some(Intervention::Invoke(client.unwrap_or(node).into(), op))
-    }
-
-    fn fill_in(&mut self, op: Tree, at: Time) -> Tree {
-        let value = if self.few_values { self.draw.0.below(3) } else { at.0 / 1_000 };
-        let called = self.session.names().to_vec();
-        let mut name = || self.draw.0.pick(&called).cloned().unwrap_or_default();
-        let first = name();
-        filled_in(op, &value.to_string(), &first, &mut name)
-    }
-
-    /// One node more lies from now on, often one in charge; nothing if there are as many liars as the protocol puts up with.
-    pub(super) fn liar(&mut self) -> Option<Intervention<Tree>> {
-        self.liars = self.liars.checked_sub(1)?;
-        let honest = names::count(self.session.scenario(), &self.about.parts[0]);
-        let any = NodeId(self.draw.0.below(u64::from(honest)) as u16);
-        let chiefs = self.chiefs();
-        let liar = self.draw.0.pick(&chiefs).copied().filter(|_| self.draw.one_in(2)).unwrap_or(any);
-        let manner = self.draw.0.pick(&Manner::LIES).copied().unwrap_or_default();
-        Some(Intervention::Turn(liar.into(), manner))
-    }
-
-    fn chiefs(&self) -> Vec<NodeId> {
-        let leads = |node: &netsplit_scenario::NodeNow| {
-            node.face.as_ref().is_some_and(|face| face.prominence == Prominence::Leading)
+    /// One more node lies, often a leader. If there may be no more liars, one of them lies in another manner.
+    fn lie(&mut self) -> Intervention<Tree> {
+        let liar = match self.budget.allows(FaultKind::Lie) {
+            true => self.leader().filter(|_| self.draw.one_in(2)),
+            false => self.draw.0.pick(&self.liars).copied(),
         };
-        self.session.nodes().iter().filter(|node| leads(node)).map(|node| node.id).collect()
+        let manner = Manner::LIES[self.draw.0.below(Manner::LIES.len() as u64) as usize];
+        Intervention::Turn(liar.unwrap_or_else(|| self.server()).into(), manner)
     }
+}
+
+fn partition(side: Set<NodeId>, length: Span) -> Vec<Steps> {
+    let side = side.iter().copied().map(Target::Node).collect();
+    vec![(Intervention::Partition(vec![side]), Some((length, Intervention::Heal)))]
+}
+
+fn cut(from: NodeId, to: NodeId, length: Span) -> Option<Steps> {
+    let mend = Intervention::Mend(from.into(), to.into());
+    (from != to).then(|| (Intervention::Cut(from.into(), to.into()), Some((length, mend))))
 }

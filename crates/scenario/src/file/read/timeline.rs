@@ -2,7 +2,7 @@
 
 use super::network::behaviour;
 use super::{Doubt, Reader};
-use crate::check::Size;
+use crate::check::TimelineSize;
 use crate::file::misread::Misread;
 use crate::file::value::{Fields, Read, Value};
 use crate::tree::Tree;
@@ -15,7 +15,7 @@ const MORE: [(&str, &str); 6] =
 
 impl Reader<'_> {
     pub(super) fn timeline(&self, value: Value<'_, '_>) -> Read<(Vec<Planned<Tree>>, Vec<u32>)> {
-        let (mut timeline, mut origins, mut size) = (Vec::new(), Vec::new(), Size::default());
+        let (mut timeline, mut origins, mut size) = (Vec::new(), Vec::new(), TimelineSize::default());
         for (index, mut fields) in value.tables()?.into_iter().enumerate() {
             fields.companions(&MORE);
             let repeats = repeats(&mut fields)?;

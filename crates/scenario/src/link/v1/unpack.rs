@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::branches::Branches;
-use crate::check::{Size, Unplayable};
+use crate::check::{TimelineSize, Unplayable};
 use crate::gallery;
 use crate::link::{Link as FullLink, Selection, View};
 use crate::model::{Expectation, Prose, Scenario, Workload};
@@ -124,7 +124,7 @@ impl WireTiming {
 
 pub fn unpack_entries(entries: Few<WireEntry, 20_000>) -> Result<Vec<Planned<Tree>>, Unplayable> {
     let mut planned = Vec::new();
-    let mut size = Size::default();
+    let mut size = TimelineSize::default();
     for (index, entry) in entries.0.into_iter().enumerate() {
         let (every, times) = entry.again.map_or((Span::ZERO, 1), |(every, times)| (every.span(), times));
         let what = entry.what.unpack().map_err(|flaw| flaw.within(index))?;

@@ -1,0 +1,120 @@
+//! What clients ask while a run is attacked. Many bugs need a lopsided load: many reads and few writes, the same few values
+//! again and again, or one change of the cluster after the other.
+
+use super::Attack;
+use netsplit_protocols::About;
+use netsplit_scenario::Tree;
+use netsplit_sim::{Intervention, NodeId, Span, Time};
+use netsplit_study::sweep::{self, Draw};
+
+/// A load.
+#[derive(Clone, Debug, Default)]
+pub struct Demand {
+    /// The operations, with their gaps. Those that stand here several times are asked more often.
+    ops: Vec<Tree>,
+    /// How many different keys there are.
+    pub keys: u64,
+    /// Whether values come from a few, or each is another.
+    pub few_values: bool,
+    pub asked: Asked,
+}
+
+/// Where requests begin.
+#[derive(Clone, Copy, Debug, Default)]
+pub enum Asked {
+    #[default]
+    Anywhere,
+    Clients,
+    Leaders,
+}
+
+/// A load uses the first few of these.
+const KEYS: [&str; 4] = ["k0", sweep::ANOTHER_KEY, "k1", "k2"];
+
+impl Demand {
+    /// A load, with or without changes of the cluster.
+    pub fn draw(draw: &mut Draw, about: &About, changes: bool) -> Demand {
+        let mut ops = Vec::new();
+        for op in sweep::requests(about) {
+            ops.extend(std::iter::repeat_n(op, [1, 1, 2, 8][draw.0.below(4) as usize]));
+        }
+        if changes || ops.is_empty() {
+            ops.extend((0..=ops.len() >> draw.0.below(3)).filter_map(|_| draw.change(about)));
+        }
+        Demand {
+            ops,
+            keys: 1 << draw.0.below(3),
+            few_values: draw.one_in(4),
+            asked: if changes && draw.one_in(2) {
+                Asked::Anywhere
+            } else {
+                [Asked::Anywhere, Asked::Clients, Asked::Leaders][draw.0.below(3) as usize]
+            },
+        }
+    }
+
+    /// Only operations on several keys, if there are any: they have steps between which much can happen.
+    pub fn prefer_transactions(&mut self) {
+        if self.ops.iter().any(has_two_keys) {
+            self.ops.retain(has_two_keys);
+            self.keys = KEYS.len() as u64;
+        }
+    }
+}
+
+fn has_two_keys(op: &Tree) -> bool {
+    match op {
+        Tree::Text(text) => text.contains(sweep::ANOTHER_KEY),
+        Tree::Map(fields) => fields.values().any(has_two_keys),
+        _ => false,
+    }
+}
+
+impl Attack {
+    /// When the load has its next request.
+    pub(super) fn next_request(&mut self) -> Time {
+        let Some(pace) = self.phase.pace else { return Time::NEVER };
+        self.now() + Span(1 + self.draw.0.below(2 * pace.0))
+    }
+
+    /// A request of the load.
+    pub(super) fn request(&mut self) -> Option<Intervention<Tree>> {
+        let node = match self.phase.demand.asked {
+            Asked::Clients if !self.draw.one_in(8) => self.draw.0.pick(&self.clients).copied(),
+            Asked::Leaders if !self.draw.one_in(8) => {
+                self.leader().or_else(|| self.draw.0.pick(&self.clients).copied())
+            }
+            _ => None,
+        };
+        let node = node.unwrap_or_else(|| self.anybody());
+        self.ask(node)
+    }
+
+    /// A request that begins at this node.
+    pub(super) fn ask(&mut self, node: NodeId) -> Option<Intervention<Tree>> {
+        let op = self.operation()?;
+        Some(Intervention::Invoke(node.into(), self.filled_in(op)))
+    }
+
+    /// An operation of the load, with its gaps.
+    pub(super) fn operation(&mut self) -> Option<Tree> {
+        self.draw.0.pick(&self.phase.demand.ops).cloned().or_else(|| self.draw.op(self.about))
+    }
+
+    /// An operation with each of its gaps filled in by itself: a compare-and-set expects another value than it writes.
+    pub(super) fn filled_in(&mut self, op: Tree) -> Tree {
+        match op {
+            Tree::Text(text) => {
+                self.values += 1;
+                let value = if self.phase.demand.few_values { self.draw.0.below(3) } else { self.values };
+                let key = KEYS[self.draw.0.below(self.phase.demand.keys.max(1)) as usize];
+                let node = if self.draw.one_in(8) { self.anybody() } else { self.server() };
+                let node = &self.session.names()[node.index()];
+                Tree::Text(text.replace("{k}", key).replace("{n}", &value.to_string()).replace("{node}", node))
+            }
+            Tree::List(items) => Tree::List(items.into_iter().map(|item| self.filled_in(item)).collect()),
+            Tree::Map(fields) => Tree::Map(fields.into_iter().map(|(name, it)| (name, self.filled_in(it))).collect()),
+            other => other,
+        }
+    }
+}

@@ -1,0 +1,99 @@
+//! Faults in rounds. Each round ends the outage of the round before and begins another one, and somebody else tries to take
+//! over. What one side has left half done then meets what the other side does (Bano et al.: Twins, 2021).
+
+use super::Attack;
+use crate::hunt::trap::{Deed, Whom};
+use netsplit_sim::{Intervention, NodeId, Span, Time};
+
+/// What the rounds are like.
+#[derive(Clone, Copy, Debug)]
+pub struct Rounds {
+    /// The average length of a round.
+    pub length: Span,
+    pub outage: Outage,
+    /// So many timers run out early in a round.
+    pub timers: u64,
+    /// So many requests come with a round.
+    pub requests: u64,
+}
+
+/// What does not work during a round.
+#[derive(Clone, Copy, Debug)]
+pub enum Outage {
+    /// A node and some others are cut off.
+    Partition,
+    /// A node and one client are cut off.
+    Island,
+    /// Some links of a node are cut.
+    Cuts,
+    /// Some links of a node are slow.
+    SlowLinks,
+    /// A node is down, perhaps for several rounds.
+    Crash,
+    /// Two nodes get a request at once, and do not hear each other.
+    Duel,
+}
+
+/// In a large cluster, an outage hits no more links than this.
+const MOST_LINKS: usize = 8;
+
+impl Attack {
+    /// Begins a round, and says when the next one begins.
+    pub(super) fn round(&mut self) -> Time {
+        let Some(rounds) = self.phase.rounds else { return Time::NEVER };
+        let length = rounds.length.scale(self.draw.between(4, 28), 16);
+        let victim = self.leader().filter(|_| !self.draw.one_in(8));
+        let victim = victim.unwrap_or_else(|| if self.draw.one_in(4) { self.anybody() } else { self.server() });
+        let soon = self.tempo.scale(self.draw.0.below(16), 4).min(length);
+        let mut deeds = Vec::new();
+        for nth in 0..rounds.requests {
+            deeds.push((Span::ZERO, Deed::Ask(if nth == 0 { Whom::Here } else { Whom::Another })));
+        }
+        let begin = if self.draw.one_in(2) { Span::ZERO } else { soon };
+        deeds.extend(self.outage(rounds.outage, victim, length - begin).into_iter().map(|deed| (begin, deed)));
+        for _ in 0..rounds.timers {
+            deeds.push((
+                begin + self.tempo.scale(self.draw.0.below(2 * rounds.timers), 2),
+                Deed::Fire(Whom::This(self.server())),
+            ));
+        }
+        self.spring(None, victim, &deeds);
+        // Old messages do most harm when things have just changed.
+        for copy in std::mem::take(&mut self.copies) {
+            if self.draw.one_in(2) {
+                self.plan(self.now() + begin, Intervention::Deliver(copy))
+            } else {
+                self.copies.push(copy)
+            }
+        }
+        self.now() + length
+    }
+
+    fn outage(&mut self, outage: Outage, victim: NodeId, length: Span) -> Vec<Deed> {
+        match outage {
+            Outage::Partition => {
+                vec![Deed::Part(Whom::Here, self.draw.between(0, self.shown.len() as u64 / 2) as u16, length)]
+            }
+            Outage::Island => {
+                let client = self.draw.0.pick(&self.clients).copied().unwrap_or(victim);
+                vec![Deed::PartWith(Whom::Here, Whom::This(client), length)]
+            }
+            Outage::Cuts => self.links_of(victim).into_iter().map(|(from, to)| Deed::Cut(from, to, length)).collect(),
+            Outage::SlowLinks => {
+                let slow = |(from, to)| Deed::Slow(from, to, length.scale(2, 1), length);
+                self.links_of(victim).into_iter().map(slow).collect()
+            }
+            Outage::Crash => vec![Deed::Crash(Whom::Here, length.scale(self.draw.between(1, 2), 1))],
+            Outage::Duel => vec![Deed::AskBoth(Whom::Here, Whom::Another, length)],
+        }
+    }
+
+    /// Most of the links from a node, and perhaps those back to it.
+    fn links_of(&mut self, node: NodeId) -> Vec<(Whom, Whom)> {
+        let mut others = self.session.neighbours(node).to_vec();
+        others.retain(|_| !self.draw.one_in(3));
+        let directions = self.draw.between(1, 2) as usize;
+        let both = |other| [(Whom::Here, Whom::This(other)), (Whom::This(other), Whom::Here)];
+        others.into_iter().take(MOST_LINKS).flat_map(|other| both(other).into_iter().take(directions)).collect()
+    }
+}

@@ -1,0 +1,171 @@
+//! What may go wrong in a run of a hunt, and how often.
+
+use netsplit_scenario::Tree;
+use netsplit_sim::Intervention;
+use std::fmt::{self, Display, Formatter};
+use std::str::FromStr;
+
+/// A kind of fault.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum FaultKind {
+    /// Nodes crash, and restart from their disks.
+    Crash,
+    /// Nodes lose their disks.
+    Wipe,
+    /// Nodes pause.
+    Pause,
+    /// The network is partitioned.
+    Part,
+    /// Single links are silent.
+    Cut,
+    /// Single links are slow.
+    Slow,
+    /// Messages are late.
+    Hold,
+    /// Messages are lost.
+    Lose,
+    /// Messages arrive twice.
+    Again,
+    /// Timers run out early.
+    Fire,
+    /// Clocks are wrong.
+    Clock,
+    /// Disks are slow.
+    Disk,
+    /// Nodes lie.
+    Lie,
+}
+
+impl FaultKind {
+    /// What people call them.
+    pub const NAMED: [(&'static str, FaultKind); 13] = [
+        ("crash", FaultKind::Crash),
+        ("wipe", FaultKind::Wipe),
+        ("pause", FaultKind::Pause),
+        ("partition", FaultKind::Part),
+        ("cut", FaultKind::Cut),
+        ("slow", FaultKind::Slow),
+        ("late", FaultKind::Hold),
+        ("lost", FaultKind::Lose),
+        ("twice", FaultKind::Again),
+        ("early", FaultKind::Fire),
+        ("clock", FaultKind::Clock),
+        ("disk", FaultKind::Disk),
+        ("liar", FaultKind::Lie),
+    ];
+
+    /// The kind of that name.
+    pub fn named(name: &str) -> Option<FaultKind> {
+        Self::NAMED.iter().find(|(known, _)| *known == name).map(|(_, kind)| *kind)
+    }
+
+    /// The kind of fault that begins with this intervention; nothing for requests and repairs.
+    pub fn of(what: &Intervention<Tree>) -> Option<FaultKind> {
+        use Intervention as Do;
+        Some(match what {
+            Do::Crash(_) => FaultKind::Crash,
+            Do::Wipe(_) => FaultKind::Wipe,
+            Do::Pause(_) => FaultKind::Pause,
+            Do::Partition(_) => FaultKind::Part,
+            Do::Cut(..) => FaultKind::Cut,
+            Do::Relink(..) | Do::Network(_) => FaultKind::Slow,
+            Do::Delay(..) => FaultKind::Hold,
+            Do::Drop(_) => FaultKind::Lose,
+            Do::Duplicate(_) => FaultKind::Again,
+            Do::Fire(..) => FaultKind::Fire,
+            Do::Clock(..) => FaultKind::Clock,
+            Do::Disk(..) => FaultKind::Disk,
+            Do::Turn(..) | Do::Damage(_) => FaultKind::Lie,
+            Do::Restart(_) | Do::Resume(_) | Do::Mend(..) | Do::Heal | Do::Deliver(_) | Do::Invoke(..) => return None,
+        })
+    }
+}
+
+/// How many faults of each kind a hunt may add to one run. It is written like `crash=2,lost`: up to two crashes, any number of
+/// lost messages, and nothing else.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct FaultBudget([u32; FaultKind::NAMED.len()]);
+
+const UNLIMITED: u32 = u32::MAX;
+
+impl FaultBudget {
+    /// Whatever a protocol must survive that tolerates so many liars. Few protocols promise anything when a disk is lost.
+    pub fn usual(liars: u16) -> FaultBudget {
+        FaultBudget([UNLIMITED; FaultKind::NAMED.len()])
+            .with(FaultKind::Wipe, Some(0))
+            .with(FaultKind::Lie, Some(liars.into()))
+    }
+    /// The same with at most so many faults of a kind, or with any number.
+    #[must_use]
+    pub fn with(mut self, kind: FaultKind, most: Option<u32>) -> FaultBudget {
+        self.0[kind as usize] = most.unwrap_or(UNLIMITED);
+        self
+    }
+    /// How many faults of a kind there may be; nothing if there is no limit.
+    pub fn most(&self, kind: FaultKind) -> Option<u32> {
+        Some(self.0[kind as usize]).filter(|most| *most != UNLIMITED)
+    }
+    /// Whether there may be a fault of this kind.
+    pub fn allows(&self, kind: FaultKind) -> bool {
+        self.most(kind) != Some(0)
+    }
+    /// Uses up one fault of a kind; false if none is left.
+    pub(super) fn spend(&mut self, kind: FaultKind) -> bool {
+        let allowed = self.allows(kind);
+        *self = self.with(kind, self.most(kind).map(|most| most.saturating_sub(1)));
+        allowed
+    }
+}
+
+/// Why a budget cannot be read.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum BudgetError {
+    /// This is not the name of a kind.
+    #[error("no kind of fault is called {0:?}; there are {known}", known = FaultKind::NAMED.map(|(name, _)| name).join(", "))]
+    Kind(String),
+    /// This is not a number of faults.
+    #[error("{0:?} is not a number of faults; write it like crash=2")]
+    Number(String),
+}
+
+impl FromStr for FaultBudget {
+    type Err = BudgetError;
+
+    fn from_str(text: &str) -> Result<FaultBudget, BudgetError> {
+        let mut items = text.split(',').map(str::trim).filter(|item| !item.is_empty());
+        items.try_fold(FaultBudget::default(), |budget, item| {
+            let (name, most) =
+                item.split_once('=').map_or((item, None), |(name, most)| (name.trim(), Some(most.trim())));
+            let kind = FaultKind::named(name).ok_or_else(|| BudgetError::Kind(name.to_owned()))?;
+            let most = most.map(|most| most.parse().map_err(|_| BudgetError::Number(most.to_owned()))).transpose()?;
+            Ok(budget.with(kind, most))
+        })
+    }
+}
+
+impl Display for FaultBudget {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        for (nth, (name, kind)) in FaultKind::NAMED.into_iter().filter(|(_, kind)| self.allows(*kind)).enumerate() {
+            write!(f, "{}{name}", if nth == 0 { "" } else { "," })?;
+            self.most(kind).map_or(Ok(()), |most| write!(f, "={most}"))?;
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_budget_is_read_as_people_write_it() {
+        let budget: FaultBudget = " lost, crash = 2,pause=0,".parse().expect("a budget");
+        assert_eq!(
+            [FaultKind::Crash, FaultKind::Lose, FaultKind::Cut].map(|kind| budget.most(kind)),
+            [Some(2), None, Some(0)]
+        );
+        assert_eq!(budget.to_string(), "crash=2,lost");
+        assert_eq!("crashes".parse::<FaultBudget>(), Err(BudgetError::Kind("crashes".to_owned())));
+        assert_eq!("crash=-1".parse::<FaultBudget>(), Err(BudgetError::Number("-1".to_owned())));
+    }
+}
