@@ -11,5 +11,5 @@ fn every_run_has_the_hash_it_has_everywhere() {
         std::fs::write(path, found.join("\n") + "\n").expect("the checkout can be written");
         return;
     }
-    parity::compare(&found);
+    runs::compare(&found);
 }
