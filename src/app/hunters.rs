@@ -21,6 +21,8 @@ pub(crate) struct Hunters {
     pub budget: Option<FaultBudget>,
     /// After so many seconds they stop by themselves.
     pub seconds: Option<u32>,
+    /// The number of the branch that they set out from.
+    pub origin: u32,
     crew: Crew,
     /// The scenario that they vary.
     of: Option<Scenario>,
@@ -69,6 +71,7 @@ impl Hunters {
         (self.begun, self.took) = (browser::now(), 0.0);
         self.condition.clone_from(&condition);
         self.of = Some(session.scenario().clone());
+        self.origin = lab.branches().current();
         self.deeds = session.interventions().to_vec();
         let only = self.budget.map(|budget| budget.to_string());
         self.crew = Crew::hire(|part, of| {

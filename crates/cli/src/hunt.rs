@@ -40,11 +40,12 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
     let Part { part, of } = how.part;
     let searched = if how.json { Some(link_to(base.clone()).map_err(InputError::Unplayable)?) } else { None };
     let mut summary = Summary { part: Some(how.part), searched, condition: how.find.clone(), ..Summary::default() };
+    summary.only = how.only.map(|budget| budget.to_string());
     let heard = std::thread::scope(|scope| {
         for thread in 0..threads {
             let (tell, base, patience) = (tell.clone(), base.clone(), patience.clone());
             let (wanted, only) = (how.find.clone(), how.only);
-            // A part has the same turns on every machine, however many threads share them.
+            // Two parts have no turn in common, even on machines with different numbers of threads.
             let share = (part - 1 + thread * of, of * threads);
             scope.spawn(move || go_on(base, wanted.as_deref(), only, share, &patience, &tell));
         }
@@ -154,6 +155,8 @@ pub struct Summary {
     pub searched: Option<String>,
     /// What was looked for, if not a broken promise.
     pub condition: Option<String>,
+    /// The budget of faults, if there was one.
+    pub only: Option<String>,
     runs: u64,
     walks: u64,
     events: u64,
@@ -170,11 +173,11 @@ impl Summary {
     }
 
     pub fn tell(&self, json: bool, out: &mut impl Write) -> std::io::Result<()> {
-        let Summary { part, searched, condition, runs, walks, events, seconds, finds } = self;
+        let Summary { part, searched, condition, only, runs, walks, events, seconds, finds } = self;
         if json {
             let line = json!({
                 "part": part.map(|part| part.to_string()), "runs": runs, "walks": walks, "events": events,
-                "seconds": seconds, "found": finds, "searched": searched, "condition": condition,
+                "seconds": seconds, "found": finds, "searched": searched, "condition": condition, "only": only,
             });
             return writeln!(out, "{line}");
         }

@@ -5,16 +5,18 @@ use crate::hunt::{Summary, tell};
 use crate::input::InputError;
 use crate::{CommandError, ExitStatus, remark};
 use serde_json::Value;
+use std::collections::BTreeMap;
 use std::io::Write;
 
-/// Prints each find once, and the sum of all.
+/// Prints the shortest run of each find, and the sum of all.
 pub fn merge(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-    let mut merged = Merged { summary: Summary::default(), parts: Vec::new(), whole: true };
+    let mut merged = Merged { summary: Summary::default(), parts: Vec::new(), shortest: BTreeMap::new(), whole: true };
     merged.summary.condition.clone_from(&how.find);
     for file in &how.merge {
-        for find in merged.read(file)? {
-            tell(&find, how.json, out)?;
-        }
+        merged.read(file)?;
+    }
+    for find in merged.shortest.values() {
+        tell(find, how.json, out)?;
     }
     merged.tell_what_is_missing();
     merged.summary.tell(how.json, out)?;
@@ -25,25 +27,26 @@ struct Merged {
     summary: Summary,
     /// What has been added up, and the file that had it.
     parts: Vec<(Part, String)>,
+    /// Of each find, the line with the fewest events.
+    shortest: BTreeMap<String, Value>,
     /// No hunt was cut off.
     whole: bool,
 }
 
 impl Merged {
-    /// Adds what a file has. Returns the finds that are new.
-    fn read(&mut self, file: &str) -> Result<Vec<Value>, CommandError> {
+    /// Adds what a file has.
+    fn read(&mut self, file: &str) -> Result<(), CommandError> {
         let bytes = std::fs::read(file).map_err(|error| InputError::Unreadable(file.to_owned(), error))?;
         let text = netsplit_text::text(bytes);
-        let (mut new, mut open) = (Vec::new(), Vec::new());
+        let mut open = Vec::new();
         let mut ended = false;
         for (number, line) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {
             let unknown = || InputError::Unknown(format!("{file}:{number}: not a line of `netsplit hunt --json`"));
             let value: Value = serde_json::from_str(line).map_err(|_| unknown())?;
             ended = value["find"].is_null();
             if let Some(find) = value["find"].as_str() {
-                let times = self.summary.finds.entry(find.to_owned()).or_insert(0);
-                if *times == 0 && !open.iter().any(|known| known == find) {
-                    new.push(value.clone());
+                if self.shortest.get(find).is_none_or(|known| value["events"].as_u64() < known["events"].as_u64()) {
+                    self.shortest.insert(find.to_owned(), value.clone());
                 }
                 open.push(find.to_owned());
             } else {
@@ -56,9 +59,9 @@ impl Merged {
             remark(&format!("warning: {file} ends before its hunt did: what it found counts, and its runs do not"));
         }
         for find in open {
-            self.summary.finds.entry(find).and_modify(|times| *times += 1);
+            *self.summary.finds.entry(find).or_insert(0) += 1;
         }
-        Ok(new)
+        Ok(())
     }
 
     /// Adds the totals of one part. Nothing if they are none.
@@ -68,9 +71,10 @@ impl Merged {
         let part: Part = totals["part"].as_str()?.parse().ok()?;
         let searched = totals["searched"].as_str().map(str::to_owned);
         let condition = totals["condition"].as_str().map(str::to_owned);
+        let only = totals["only"].as_str().map(str::to_owned);
         if let Some((_, first)) = self.parts.first() {
             let same = |of: &(Part, String)| of.0.of == part.of;
-            if (&searched, &condition) != (&self.summary.searched, &self.summary.condition)
+            if (&searched, &condition, &only) != (&self.summary.searched, &self.summary.condition, &self.summary.only)
                 || !self.parts.iter().all(same)
             {
                 let why = format!("{file} and {first} are not parts of one hunt: add up each hunt by itself");
@@ -83,7 +87,7 @@ impl Merged {
         }
         self.parts.push((part, file.to_owned()));
         self.summary.searched = searched;
-        self.summary.condition = condition;
+        (self.summary.condition, self.summary.only) = (condition, only);
         self.summary.add(runs, walks, events);
         self.summary.seconds += totals["seconds"].as_f64().unwrap_or_default();
         for (what, times) in totals["found"].as_object().into_iter().flatten() {

@@ -122,3 +122,12 @@ fn rare_bugs_take_a_fifth_of_the_runs_that_random_faults_take() {
         assert!(turns_to_find(about, bug, seeds / 5, 1).unwrap().is_some(), "{}", bug.name);
     }
 }
+
+#[test]
+fn the_liars_of_the_scenario_count_against_the_budget() {
+    let base = netsplit_scenario::file::parse("protocol = 'pbft'\n[[timeline]]\nat = '0s'\nequivocate = 'n1'").unwrap();
+    let mut hunt = hunt_for("time >= 1s", base.clone()).with_only("liar=1".parse().unwrap());
+    let planned = (0..10).filter_map(|_| hunt.turn().unwrap()).flat_map(|caught| caught.scenario.timeline);
+    let lies: Vec<_> = planned.filter(|it| FaultKind::of(&it.what).is_some()).collect();
+    assert!(!lies.is_empty() && lies.iter().all(|it| it.what.targets() == base.timeline[0].what.targets()));
+}

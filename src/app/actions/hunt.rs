@@ -59,7 +59,7 @@ fn open_find(desk: &Desk, found: &Found, name: &str) -> Result<(), Complaint> {
     let deeds = desk.state().hunters.branch(&find, desk.state().lab.session().scenario());
     match deeds.filter(|_| found.is_branch) {
         Some(deeds) => {
-            desk.change(|state| state.lab.open_branch(deeds, find.cursor, name))?;
+            desk.change(|state| state.lab.open_branch(state.hunters.origin, deeds, find.cursor, name))?;
             desk.stage().borrow_mut().another_future();
             link::push(desk);
         }

@@ -327,14 +327,24 @@ impl Lab {
         self.after_change();
         Ok(())
     }
-    /// Plays the branch in which all this is done, at a moment of it. If there is none, it is added under this name.
-    pub fn open_branch(&mut self, deeds: Vec<Planned<Tree>>, at: Cursor, name: &str) -> Result<(), Unplayable> {
+    /// Plays the branch in which all this is done, at a moment of it. If there is none, it is added under this name, and
+    /// leaves the branch `from` if that is still there.
+    pub fn open_branch(
+        &mut self,
+        from: u32,
+        deeds: Vec<Planned<Tree>>,
+        at: Cursor,
+        name: &str,
+    ) -> Result<(), Unplayable> {
+        if self.branches.get(from).is_some() {
+            self.switch_branch(from)?;
+        }
         let known = self.branches.all().len();
         let number = self.branches.add(&*self.session, deeds, at);
         if self.branches.all().len() > known {
             self.branches.rename(number, name);
         }
-        self.switch_branch(number)?;
+        self.switch_branch(number).inspect_err(|_| self.branches.remove(number))?;
         self.session.fast_forward(at);
         self.past_end |= at.time >= self.session.scenario().until;
         self.go_to(at.events);

@@ -13,7 +13,7 @@ fn totals(part: &str, searched: &str, found: &str) -> String {
 }
 
 #[test]
-fn a_hunt_tells_each_kind_of_find_once_and_ends_with_the_totals() {
+fn a_hunt_tells_its_finds_and_ends_with_the_totals() {
     let arguments = ["hunt", "two-phase-commit/calm", "--bug", "vote-not-forced", "--for", "2s", "--threads", "1"];
     let output = run(&[&arguments[..], &["--json"]].concat());
     assert_eq!(code(&output), 1, "{}", err(&output));
@@ -25,7 +25,7 @@ fn a_hunt_tells_each_kind_of_find_once_and_ends_with_the_totals() {
     let all = file("whole.json", out(&output).as_bytes());
     let merged = run(&["hunt", "--merge", &all]);
     assert_eq!((code(&merged), err(&merged)), (1, String::new()));
-    assert_eq!(out(&merged).matches("found: ").count(), finds.len());
+    assert_eq!(out(&merged).matches("found: ").count(), totals["found"].as_object().unwrap().len());
 }
 
 #[test]
@@ -66,4 +66,14 @@ fn an_exploration_says_what_it_went_through() {
     assert_eq!(code(&output), 0, "{}", err(&output));
     assert!(out(&output).contains("states of up to 1 step with"), "{}", out(&output));
     refused(&["explore", "two-phase-commit/calm", "--depth", "0"], &["--depth"]);
+}
+
+#[test]
+fn merging_keeps_the_shortest_run_and_refuses_parts_with_other_budgets() {
+    let found = |events| format!(r#"{{"find":"x","run":1,"events":{events},"link":"of{events}"}}"#);
+    let first = file("long.json", [found(900), found(80), totals("1/2", "1x", r#""x":2"#)].join("\n").as_bytes());
+    let merged = out(&run(&["hunt", "--merge", &first]));
+    assert!(merged.contains("of80") && !merged.contains("of900"), "{merged}");
+    let second = file("budget.json", totals("2/2", "1x", "").replacen('{', r#"{"only":"lost","#, 1).as_bytes());
+    assert!(err(&run(&["hunt", "--merge", &first, &second])).contains("not parts of one hunt"));
 }

@@ -11,7 +11,7 @@ pub use phase::{Phase, Tactic};
 
 use super::reached::{Places, Reached, Shown, leads};
 use super::trap::{Cue, Deed, Trap};
-use super::{FaultBudget, weather};
+use super::{FaultBudget, FaultKind, weather};
 use netsplit_protocols::About;
 use netsplit_protocols::any::AnyWorld;
 use netsplit_query::Watch;
@@ -105,9 +105,11 @@ impl Attack {
         }
     }
 
-    /// Counts a fault against the budget that the run has already.
-    pub fn inherit(&mut self, what: &Intervention<Tree>) {
-        self.afford(what);
+    /// Counts a liar that the run has already: what a protocol tolerates is the number of all liars.
+    pub fn count_liar(&mut self, what: &Intervention<Tree>) {
+        if FaultKind::of(what) == Some(FaultKind::Lie) {
+            self.afford(what);
+        }
     }
 
     /// Plays a phase, as a rule with a liar if there may be one. It has so many events, or fewer if little happens.

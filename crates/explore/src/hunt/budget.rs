@@ -1,7 +1,7 @@
 //! What may go wrong in a run of a hunt, and how often.
 
 use netsplit_scenario::Tree;
-use netsplit_sim::Intervention;
+use netsplit_sim::{Intervention, Manner};
 use std::fmt::{self, Display, Formatter};
 use std::str::FromStr;
 
@@ -59,7 +59,7 @@ impl FaultKind {
         Self::NAMED.iter().find(|(known, _)| *known == name).map(|(_, kind)| *kind)
     }
 
-    /// The kind of fault that begins with this intervention; nothing for requests and repairs.
+    /// The kind of fault that begins with this intervention; nothing for requests, repairs, and what no hunt does.
     pub fn of(what: &Intervention<Tree>) -> Option<FaultKind> {
         use Intervention as Do;
         Some(match what {
@@ -75,7 +75,8 @@ impl FaultKind {
             Do::Fire(..) => FaultKind::Fire,
             Do::Clock(..) => FaultKind::Clock,
             Do::Disk(..) => FaultKind::Disk,
-            Do::Turn(..) | Do::Damage(_) => FaultKind::Lie,
+            Do::Turn(_, Manner::Honest) | Do::Damage(_) => return None,
+            Do::Turn(..) => FaultKind::Lie,
             Do::Restart(_) | Do::Resume(_) | Do::Mend(..) | Do::Heal | Do::Deliver(_) | Do::Invoke(..) => return None,
         })
     }

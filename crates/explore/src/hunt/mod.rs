@@ -89,7 +89,9 @@ const MOST_PHASES: u32 = 32;
 const SHORTENING: u64 = 300_000;
 /// A find with no more events than this is short enough.
 const SHORT: u32 = 500;
-/// No run has more events than this.
+/// A walk draws for every pair of nodes, so larger clusters have no walks.
+const LARGEST_WALKED: usize = 64;
+/// No stretch of a run has more events than this.
 const MOST_EVENTS: u32 = 100_000;
 /// What sets these draws apart from others of the same number.
 const HUNTING: u64 = 0x4a17_0000_0000_0000;
@@ -117,7 +119,8 @@ impl Hunter {
             next: part,
             step: of.max(1),
         };
-        let locals = if hunt.wanted.is_none() { locals(&hunt.base, &hunt.asks)? } else { None };
+        let walks = hunt.wanted.is_none() && names::size(&hunt.base) <= LARGEST_WALKED;
+        let locals = if walks { locals(&hunt.base, &hunt.asks)? } else { None };
         hunt.walker = locals.map(|locals| Walker::new(names::size(&hunt.base), locals));
         Ok(hunt)
     }
@@ -176,7 +179,9 @@ impl Hunter {
             if attack.is_found() || attack.session.cursor().events >= LONG_RUN {
                 break;
             }
-            attack.repair(&scenario);
+            if nth > 0 {
+                attack.repair(&scenario);
+            }
             let phase = attack.phase(way.tactic(nth, &mut draw));
             self.latest = Some((scenario.clone(), phase.clone()));
             attack.play(phase, draw.between(500, 2_500) as u32);
@@ -235,7 +240,8 @@ impl Hunter {
         // A small budget is soon used up, so it must not always go to the first events.
         let peace = if draw.one_in(2) { 0 } else { draw.0.below(400) as u32 };
         attack.rage(Phase::default(), self.base.until, peace);
-        let phase = attack.phase(if draw.one_in(2) { Tactic::Ambush } else { Way::Further.tactic(0, &mut draw) });
+        let way = if draw.one_in(8) { Way::Crashes } else { Way::Further };
+        let phase = attack.phase(if draw.one_in(2) { Tactic::Ambush } else { way.tactic(0, &mut draw) });
         attack.play(phase, 500 << draw.0.below(4));
         Ok(self.conclude(number, attack))
     }
@@ -327,9 +333,7 @@ impl Hunter {
         let budget = self.only.unwrap_or_else(|| FaultBudget::usual(names::liars(self.about, &scenario)));
         let draw = Draw::new(draw.0.below(u64::MAX));
         let mut attack = Attack::new(session, watch, budget, draw, std::mem::take(&mut self.reached));
-        if self.only.is_none() {
-            scenario.timeline.iter().chain(deeds).for_each(|planned| attack.inherit(&planned.what));
-        }
+        scenario.timeline.iter().chain(deeds).for_each(|planned| attack.count_liar(&planned.what));
         Ok(attack)
     }
 
@@ -343,7 +347,7 @@ impl Hunter {
             quiet = quiet.scale(slow.0.max(usual.0), usual.0);
             events *= 4; // timers run out many times while one message is on its way
         }
-        attack.rage(Phase::quiet(quiet.scale(1, 4)), end.time + quiet, events.min(MOST_EVENTS));
+        attack.rage(Phase::quiet(quiet.scale(1, 4)), (end.time + quiet).min(weather::END), events.min(MOST_EVENTS));
         let Attack { session, matched, news, reached, .. } = attack;
         self.reached = reached;
         self.done.runs += 1;

@@ -5,6 +5,9 @@ use netsplit_scenario::{Expectation, Scenario, names};
 use netsplit_sim::{Intervention, Latency, Link, Moment, NodeId, Planned, Span, Time};
 use netsplit_study::sweep::Draw;
 
+/// No scenario lasts longer.
+pub const END: Time = Time(Span::secs(3_600).0);
+
 /// The scenario on another network, with no end of its own.
 pub fn draw(draw: &mut Draw, base: &Scenario, seed: u64) -> Scenario {
     let link = match draw.0.below(5) {
@@ -27,7 +30,7 @@ pub fn slow(draw: &mut Draw, base: &Scenario, seed: u64) -> Scenario {
 pub fn endless(base: &Scenario, seed: u64) -> Scenario {
     Scenario {
         seed,
-        until: Time::ZERO + Span::secs(3_600),
+        until: END,
         // What is expected at a moment, the scenario expects of its own faults.
         expect: base.expect.iter().filter(|it| matches!(it, Expectation::Consistent(_, true))).cloned().collect(),
         ..base.clone()
