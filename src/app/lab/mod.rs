@@ -339,6 +339,8 @@ impl Lab {
         if self.branches.get(from).is_some() {
             self.switch_branch(from)?;
         }
+        // A branch leaves what is recorded.
+        self.reach(at.time, at.events);
         let known = self.branches.all().len();
         let number = self.branches.add(&*self.session, deeds, at);
         if self.branches.all().len() > known {

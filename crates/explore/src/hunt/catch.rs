@@ -107,7 +107,9 @@ impl Catch {
         let moment = shows(&added, &mut { SHRINK_BUDGET })?;
         let mut session = open(trunk.clone()).ok()?;
         session.plan(&added.timeline).ok()?;
-        while session.advance(if settled { moment } else { added.until }, u32::MAX) == Progress::Violated {}
+        let end = if settled { moment } else { added.until };
+        // The link shows the violation itself. A condition may come true after one.
+        while session.advance(end, u32::MAX) == Progress::Violated && self.flaw.is_none() {}
         let link = Link {
             scenario: trunk.clone(),
             interventions: session.interventions().to_vec(),
