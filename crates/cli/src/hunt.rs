@@ -3,7 +3,7 @@
 use crate::args::{HuntArgs, Part};
 use crate::input::{self, InputError};
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, merge, patience};
+use crate::{CommandError, ExitStatus, patience};
 use netsplit_explore::hunt::{Catch, FaultBudget, Hunter, Small, Tally, Wanted};
 use netsplit_scenario::{Scenario, Unplayable, check::check};
 use netsplit_study::sweep::link_to;
@@ -22,11 +22,8 @@ enum News {
     Refused(Unplayable),
 }
 
-/// Hunts, or adds up what other hunts have found.
+/// Hunts, and prints finds as they come.
 pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-    if !how.merge.is_empty() {
-        return merge::merge(how, out);
-    }
     let run = how.run.as_deref().unwrap_or_default();
     let mut input = input::read(run)?;
     input.add_bugs(&how.bug);

@@ -118,6 +118,7 @@ fn carry_out(command: Command, out: &mut impl Write) -> Result<ExitStatus, Comma
         Command::Export(how) => exchange::export(&how, out),
         Command::ImportShiviz(how) => exchange::import_shiviz(&how, out),
         Command::Sweep(how) => sweep::sweep(&how, out),
+        Command::Hunt(how) if !how.merge.is_empty() => merge::merge(&how, out),
         Command::Hunt(how) => hunt::hunt(&how, out),
         Command::Explore(how) => explore::explore(&how, out),
         Command::Vary(how) => vary::vary(&how, out),
