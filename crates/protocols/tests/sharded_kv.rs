@@ -328,7 +328,7 @@ fn a_former_owner_does_not_answer_for_owners_that_are_silent() {
     }
     room.ask(former, LEAVE).run(200).ask(SPARE, put("fig", "new")).run(200).ask(former, get("fig")).run(1_000);
     assert!(holders(&room, "fig").contains(&former));
-    assert_eq!(room.last_reply(), OK, "the read waits");
+    assert_eq!(room.last_reply(), None, "the read waits");
     assert_eq!(room.heal().run(500).last_reply(), value("new"));
 }
 
