@@ -20,8 +20,8 @@ const netsplit = (...args) =>
 let browser;
 let page;
 before(async () => {
-  // With --workspace, nothing is compiled that the native tests have compiled already.
-  execFileSync("cargo", ["build", "--quiet", "--workspace", "--bin", "netsplit"], { cwd: ROOT, stdio: "inherit" });
+  // The command is built with its tests: then nothing is compiled that the native tests have compiled already.
+  execFileSync("cargo", ["test", "--quiet", "--no-run", "--workspace", "--test", "command"], { cwd: ROOT, stdio: "inherit" });
   browser = await launch();
   page = await browser.newPage();
   await page.addScriptTag({ path: MERMAID });
