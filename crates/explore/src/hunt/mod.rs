@@ -78,8 +78,8 @@ struct Kept {
     tried: u32,
 }
 
-/// More runs than this are not kept.
-const MOST_KEPT: usize = 256;
+/// More runs than this are not kept. One can take megabytes, and a page has up to eight hunters.
+const MOST_KEPT: usize = if cfg!(target_arch = "wasm32") { 32 } else { 256 };
 /// The walks of a turn have so many events, or a few more.
 const WALKED: usize = 4_000;
 /// A run has phases until it has so many events, or so many phases.
