@@ -20,8 +20,8 @@ const netsplit = (...args) =>
 let browser;
 let page;
 before(async () => {
-  // The command is built with its tests: then nothing is compiled that the native tests have compiled already.
-  execFileSync("cargo", ["test", "--quiet", "--no-run", "--workspace", "--test", "command"], { cwd: ROOT, stdio: "inherit" });
+  // Exactly as for the native tests, which build the command: with other arguments Cargo compiles every crate again.
+  execFileSync("cargo", ["test", "--quiet", "--no-run", "--workspace"], { cwd: ROOT, stdio: "inherit" });
   browser = await launch();
   page = await browser.newPage();
   await page.addScriptTag({ path: MERMAID });
