@@ -31,7 +31,7 @@ pub fn bugs(names: &[String], seeds: &Range<u64>, out: &mut impl Write) -> Resul
             write!(out, "| {} | {} | {} ", about.name, bug.name, bug.breaks)?;
             write!(out, "| {found} of {run} ({}.{} %) | {median} | {first} ", permille / 10, permille % 10)?;
             out.flush()?;
-            let turns = turns_to_find(about, bug, MOST_TURNS, threads).map_err(InputError::Unplayable)?;
+            let turns = turns_to_find(about, bug, MOST_TURNS).map_err(InputError::Unplayable)?;
             writeln!(out, "| {} |", number(turns))?;
             out.flush()?;
             if hunt.found.is_empty() && turns.is_none() {

@@ -119,7 +119,7 @@ fn rare_bugs_take_a_fifth_of_the_runs_that_random_faults_take() {
     ] {
         let about = catalogue::about(protocol).unwrap();
         let bug = about.bugs.iter().find(|it| it.name == bug).unwrap();
-        assert!(turns_to_find(about, bug, seeds / 5, 1).unwrap().is_some(), "{}", bug.name);
+        assert!(turns_to_find(about, bug, seeds / 5).unwrap().is_some(), "{}", bug.name);
     }
 }
 

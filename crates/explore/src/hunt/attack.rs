@@ -18,7 +18,7 @@ use netsplit_query::Watch;
 use netsplit_scenario::check::TimelineSize;
 use netsplit_scenario::session::Recorded;
 use netsplit_scenario::{Progress, Scenario, Session, Tree, names};
-use netsplit_sim::{Condition, EventId, Intervention, Link, MsgName, NodeId, Span, Time};
+use netsplit_sim::{Condition, EventId, Intervention, Link, Manner, MsgName, NodeId, Span, Time};
 use netsplit_study::find::sight;
 use netsplit_study::sweep::Draw;
 
@@ -115,9 +115,10 @@ impl Attack {
     /// Plays a phase, as a rule with a liar if there may be one. It has so many events, or fewer if little happens.
     pub fn play(&mut self, phase: Phase, events: u32) {
         if !self.draw.one_in(3) {
-            self.spring(None, NodeId(0), &[(Span::ZERO, Deed::Lie)]);
+            self.spring(None, NodeId(0), &[(Span::ZERO, Deed::Lie(&Manner::LIES))]);
         }
         let longest = self.tempo.scale(500, 1).max(Span::secs(5)) + self.about.settles;
+        let events = events + phase.overtime;
         self.rage(phase, (self.now() + longest).min(LATEST), events);
     }
 

@@ -15,7 +15,7 @@ mod weather;
 
 pub use budget::{BudgetError, FaultBudget, FaultKind};
 pub use catch::{Catch, Small, Wanted};
-pub use effort::{TRIES, turns_to_find};
+pub use effort::{TRIES, turns_to_find, with_bug};
 
 use crate::space::{Walker, any_requests};
 use attack::{Attack, Phase, Tactic};
@@ -182,7 +182,8 @@ impl Hunter {
             if nth > 0 {
                 attack.repair(&scenario);
             }
-            let phase = attack.phase(way.tactic(nth, &mut draw));
+            let special = attack.special_tactic().filter(|_| way == Way::Siege && draw.one_in(4));
+            let phase = attack.phase(special.unwrap_or_else(|| way.tactic(nth, &mut draw)));
             self.latest = Some((scenario.clone(), phase.clone()));
             attack.play(phase, draw.between(500, 2_500) as u32);
         }

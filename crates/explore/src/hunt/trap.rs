@@ -2,7 +2,7 @@
 //! others, what protocols get wrong.
 
 use super::{FaultBudget, FaultKind};
-use netsplit_sim::{NodeId, Span, Time};
+use netsplit_sim::{Manner, NodeId, Span, Time};
 use netsplit_study::sweep::Draw;
 
 /// What happens in an event, in words that every protocol has.
@@ -122,8 +122,8 @@ pub enum Deed {
     Ask(Whom),
     /// Both are asked at once, for a change of the cluster if there is one, and do not hear each other for this time.
     AskBoth(Whom, Whom, Span),
-    /// One more node lies, or a liar changes its manner.
-    Lie,
+    /// One more node lies, or a liar changes its manner: to one of these.
+    Lie(&'static [Manner]),
     /// Its clock is set and drifts, by so many milliseconds and thousandths.
     Clock(Whom, i64, i32),
     /// Its disk takes so long.
@@ -172,7 +172,7 @@ impl FaultKind {
             FaultKind::Cut => Deed::Cut(whom, other, pause(draw, tempo, 0..7)),
             FaultKind::Slow => Deed::Slow(whom, other, pause(draw, tempo, 1..5), pause(draw, tempo, 4..8)),
             FaultKind::Wipe => Deed::Wipe(whom, pause(draw, tempo, -3..5)),
-            FaultKind::Lie => Deed::Lie,
+            FaultKind::Lie => Deed::Lie(&Manner::LIES),
             FaultKind::Hold => Deed::Hold(Share::draw(draw), pause(draw, tempo, 0..8)),
             FaultKind::Lose => Deed::Lose(Share::draw(draw)),
             FaultKind::Again => Deed::Again(Share::One, pause(draw, tempo, 0..8)),

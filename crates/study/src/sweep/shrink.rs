@@ -1,16 +1,18 @@
 //! What it takes: a failing seed draws many faults, of which a few matter. The others are left out, half of them at a time,
 //! then a quarter, down to single ones, for as long as the run fails in the same way (Zeller, Hildebrandt: Simplifying and
-//! Isolating Failure-Inducing Input, 2002).
+//! Isolating Failure-Inducing Input, 2002). Then the long pauses between the remaining ones are cut short.
 
 use super::{Judge, cut_short, first_flaw};
 use crate::flaws::Flaw;
 use netsplit_scenario::model::{Prose, Scenario};
 use netsplit_scenario::open::open_to_judge;
 use netsplit_scenario::session::Session;
-use netsplit_sim::Time;
+use netsplit_sim::{Span, Time};
 
 /// How many events may be replayed in all: some seconds of work at most.
 pub const SHRINK_BUDGET: u32 = 3_000_000;
+/// A shorter pause between two interventions is left as it is.
+const LONG_PAUSE: Span = Span::millis(500);
 
 /// The scenario with what it takes to fail like this, and little else. It ends soon after.
 pub fn shrink(scenario: Scenario, flaw: &Flaw) -> Scenario {
@@ -51,6 +53,9 @@ pub fn smallest(scenario: Scenario, settled: bool, happens: &mut dyn FnMut(&Scen
     if smaller.try_instead(smaller.scenario.clone()) {
         smaller.drop_workloads();
         smaller.drop_faults();
+        if smaller.cut_pauses() {
+            smaller.drop_faults();
+        }
     }
     smaller.scenario
 }
@@ -86,6 +91,28 @@ impl Smaller<'_> {
             let stuck = self.scenario.timeline.len() == before;
             chunk = if chunk == 1 && stuck { 0 } else { chunk.div_ceil(2) };
         }
+    }
+
+    /// Moves what follows a long pause to an earlier time; says whether anything has moved.
+    fn cut_pauses(&mut self) -> bool {
+        let mut moved = false;
+        for nth in 0..self.scenario.timeline.len() {
+            let times = || self.scenario.timeline.iter().map(|planned| planned.when.at);
+            let Some(end) = times().nth(nth) else { break };
+            let pause = end.since(times().filter(|at| *at < end).max().unwrap_or_default());
+            if pause < LONG_PAUSE || times().take(nth).any(|at| at == end) {
+                continue;
+            }
+            // A move changes how timers and messages fall, so several lengths are tried.
+            moved |= (1..=8).rev().any(|halvings| {
+                let mut sooner = self.scenario.clone();
+                for planned in sooner.timeline.iter_mut().filter(|planned| planned.when.at >= end) {
+                    planned.when.at.0 -= pause.0 - (pause.0 >> halvings);
+                }
+                self.try_instead(sooner)
+            });
+        }
+        moved
     }
 
     /// Takes another scenario if it happens there as well, up to there; says whether it does.

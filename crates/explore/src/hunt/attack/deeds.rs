@@ -93,7 +93,7 @@ impl Attack {
                 let requests = [one, other].map(|node| once(Do::Invoke(node.into(), self.filled_in(op.clone()))));
                 cut(one, other, deaf).into_iter().chain(cut(other, one, deaf)).chain(requests).collect()
             }
-            Deed::Lie => vec![once(self.lie())],
+            Deed::Lie(manners) => vec![once(self.lie(manners))],
             Deed::Clock(who, ahead, drift) => vec![once(Do::Clock(node(who).into(), ahead * 1_000_000, drift * 1_000))],
             Deed::Disk(who, write) => vec![once(Do::Disk(node(who).into(), write, self.session.scenario().disk_lies))],
         }
@@ -155,12 +155,12 @@ impl Attack {
     }
 
     /// One more node lies, often a leader. If there may be no more liars, one of them lies in another manner.
-    fn lie(&mut self) -> Intervention<Tree> {
+    fn lie(&mut self, manners: &[Manner]) -> Intervention<Tree> {
         let liar = match self.budget.allows(FaultKind::Lie) {
             true => self.leader().filter(|_| self.draw.one_in(2)),
             false => self.draw.0.pick(&self.liars).copied(),
         };
-        let manner = Manner::LIES[self.draw.0.below(Manner::LIES.len() as u64) as usize];
+        let manner = manners[self.draw.0.below(manners.len() as u64) as usize];
         Intervention::Turn(liar.unwrap_or_else(|| self.server()).into(), manner)
     }
 }

@@ -62,6 +62,11 @@ impl Demand {
     }
 }
 
+/// Whether a protocol has operations on several keys.
+pub fn has_transactions(about: &About) -> bool {
+    sweep::requests(about).iter().any(has_two_keys)
+}
+
 fn has_two_keys(op: &Tree) -> bool {
     match op {
         Tree::Text(text) => text.contains(sweep::ANOTHER_KEY),

@@ -2,12 +2,12 @@
 //! Swarm Testing, 2012). Faults that are drawn independently seldom fit together, so each phase follows one tactic.
 
 use super::Attack;
-use super::demand::{Asked, Demand};
+use super::demand::{Asked, Demand, has_transactions};
 use super::rounds::{Outage, Rounds};
 use crate::hunt::FaultKind;
 use crate::hunt::trap::Whom::{self, Here};
 use crate::hunt::trap::{Cue, Deed, Share, Trap};
-use netsplit_sim::Span;
+use netsplit_sim::{Manner, Span, Time};
 use std::ops::Range;
 
 /// The faults and the load of a stretch of a run.
@@ -21,6 +21,8 @@ pub struct Phase {
     pub demand: Demand,
     /// The average time between two requests; nothing if only faults bring requests with them.
     pub pace: Option<Span>,
+    /// So many events more than usual, for faults that take long to have an effect.
+    pub overtime: u32,
 }
 
 impl Phase {
@@ -39,6 +41,8 @@ pub enum Tactic {
     Interruption,
     /// A node answers a client and is cut off: do the others know what it has promised?
     Desertion,
+    /// The same, while a liar forges what it tells those who take over.
+    Betrayal,
     /// Leaders are cut off in quick succession, each right after a request.
     Seesaw,
     /// A partition outlasts the timeouts, and clients ask on both sides of it.
@@ -65,13 +69,26 @@ pub enum Tactic {
 const TIMEOUT_UNIT: Span = Span::millis(8);
 
 impl Attack {
+    /// The tactic that deserves more turns in this kind of protocol.
+    pub fn special_tactic(&self) -> Option<Tactic> {
+        if self.budget.allows(FaultKind::Lie) || !self.liars.is_empty() {
+            Some(Tactic::Betrayal)
+        } else if has_transactions(self.about) {
+            Some(Tactic::Stall)
+        } else {
+            // Without a leader, both sides of a partition go on serving their clients.
+            (!self.clients.is_empty() && !self.reached.has_leaders()).then_some(Tactic::Split)
+        }
+    }
+
     /// A phase of a tactic.
     pub fn phase(&mut self, tactic: Tactic) -> Phase {
         let plain = Phase { demand: Demand::draw(&mut self.draw, self.about, self.changes), ..Phase::default() };
         match tactic {
             Tactic::Race => self.race(plain),
             Tactic::Interruption => self.interruption(plain),
-            Tactic::Desertion => self.desertion(plain),
+            Tactic::Desertion => self.desertion(plain, &Manner::LIES),
+            Tactic::Betrayal => self.desertion(plain, &[Manner::Equivocating, Manner::Corrupting]),
             // These two are about leaders. Where there are none, their turns go to others.
             Tactic::Seesaw if !self.reached.has_leaders() && self.draw.one_in(2) => self.phase(Tactic::Churn),
             Tactic::Stragglers if !self.reached.has_leaders() && !self.draw.one_in(4) => self.split(plain),
@@ -88,9 +105,13 @@ impl Attack {
         }
     }
 
-    fn race(&mut self, plain: Phase) -> Phase {
-        let traps = vec![Trap::at(Cue::Replied, self.any([1, 1, 2]), &[Deed::Crash(Here, Span::ZERO)])];
-        let rounds = Rounds { length: self.hops(2..5), outage: Outage::Duel, timers: self.any([0, 2, 3]), requests: 0 };
+    fn race(&mut self, mut plain: Phase) -> Phase {
+        // At the start nobody is in charge yet, so requests are enough to make rivals.
+        let opening = self.now() == Time::ZERO && !self.draw.one_in(4);
+        let (odds, timers) = if opening { (1, 0) } else { (self.any([1, 1, 2]), self.any([0, 2, 3])) };
+        let traps = vec![Trap::at(Cue::Replied, odds, &[Deed::Crash(Here, Span::ZERO)])];
+        let rounds = Rounds { length: self.hops(2..5), outage: Outage::Duel, timers, requests: 0 };
+        plain.demand.few_values = false; // rivals that want the same cannot disagree
         Phase { traps, rounds: Some(rounds), ..plain }
     }
 
@@ -103,9 +124,9 @@ impl Attack {
         Phase { traps, pace: Some(self.hops(0..5)), ..plain }
     }
 
-    fn desertion(&mut self, mut plain: Phase) -> Phase {
+    fn desertion(&mut self, mut plain: Phase, lies: &'static [Manner]) -> Phase {
         let long = self.long(5..8);
-        let mut deeds = vec![Deed::Blackout, Deed::Part(Here, 0, long), Deed::Lie];
+        let mut deeds = vec![Deed::Blackout, Deed::Part(Here, 0, long), Deed::Lie(lies)];
         deeds.extend(std::iter::repeat_n(Deed::Fire(Whom::Another), self.any([0, 8, 16])));
         let mut trap = Trap { rest: long, ..Trap::at(Cue::Answered, self.any([1, 1, 2]), &deeds) };
         // The answer itself may still arrive.
@@ -150,7 +171,7 @@ impl Attack {
     fn churn(&mut self) -> Phase {
         let mut demand = Demand::draw(&mut self.draw, self.about, true);
         demand.asked = Asked::Anywhere;
-        Phase { traps: self.lose_types(u64::MAX), rounds: None, demand, pace: Some(self.hops(0..3).scale(1, 2)) }
+        Phase { traps: self.lose_types(u64::MAX), demand, pace: Some(self.hops(0..3).scale(1, 2)), ..Phase::default() }
     }
 
     fn filter(&mut self, plain: Phase) -> Phase {
@@ -173,11 +194,12 @@ impl Attack {
     }
 
     fn stall(&mut self, mut plain: Phase) -> Phase {
-        let trap = Trap::at(Cue::Spoke, self.any([2, 4]), &[Deed::Pause(Here, self.long(7..9))]);
+        let (cue, odds) = self.any([(Cue::Spoke, 4), (Cue::Broadcast, 1), (Cue::Broadcast, 2)]);
+        let trap = Trap::at(cue, odds, &[Deed::Pause(Here, self.long(8..9))]);
         plain.demand.asked = Asked::Clients;
         plain.demand.prefer_transactions();
         let traps = vec![Trap { at: self.draw.0.pick(&self.clients).copied(), ..trap }];
-        Phase { traps, pace: Some(self.hops(3..5)), ..plain }
+        Phase { traps, pace: Some(self.hops(4..6)), overtime: 3_000, ..plain }
     }
 
     fn accident(&mut self, plain: Phase) -> Phase {
