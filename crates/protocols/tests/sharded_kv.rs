@@ -333,6 +333,14 @@ fn a_former_owner_does_not_answer_for_owners_that_are_silent() {
 }
 
 #[test]
+fn a_read_begins_when_it_is_asked_and_not_with_a_later_request() {
+    let mut room = filled();
+    room.ask(C1, get("fig")).pause(C1).run(200).ask(SPARE, JOIN).run(500);
+    room.ask(C2, delete("fig")).run(200).ask(C1, get("apple")).resume(C1).run(200);
+    assert_eq!(room.violation(), None);
+}
+
+#[test]
 fn a_key_can_be_read_though_nobody_is_a_member() {
     let mut room = filled();
     NODES[..5].iter().for_each(|at| {

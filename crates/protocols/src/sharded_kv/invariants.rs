@@ -302,12 +302,11 @@ impl Invariants {
     }
 
     fn client(&mut self, scene: &Scene<ShardedKv>, at: NodeId, client: &Client) -> Result<(), Violation> {
-        if let Some(id) = client.open().next_back()
-            && self.last_ended.get(&at).is_none_or(|last| *last < id)
-            && fault(scene) == Some("invoke")
+        if let Some(request) = scene.history.invoked_in(scene.event)
+            && client.open().next_back() == Some(request.id)
             && self.agreed()
         {
-            self.began.entry(id).or_insert(scene.event);
+            self.began.insert(request.id, scene.event);
         }
         match client.ended() {
             Some(ended) if self.last_ended.get(&at) != Some(&ended.id) => self.note_end(scene.event, at, ended),
