@@ -7,6 +7,7 @@ pub mod crowd;
 pub mod figure_16;
 pub mod figures;
 pub mod histories;
+pub mod hunts;
 pub mod load;
 pub mod model;
 pub mod plot;

@@ -72,7 +72,7 @@ const BENCHES: &[Bench] = &[
     },
     Bench {
         name: "search",
-        about: "states a second of exhaustive exploration against stateright, and bytes for each state",
+        about: "exhaustive exploration against stateright, and hunts against random faults",
         runs: Runs::Program("search"),
     },
     Bench {

@@ -1,4 +1,5 @@
-//! Exhaustive exploration beside the `stateright` crate: the very same processes, requests and limits, in one run.
+//! Exhaustive exploration beside the `stateright` crate: the very same processes, requests and limits, in one run. Then hunts
+//! beside random faults.
 
 use netsplit_bench::model::{self, Cluster, Role, role};
 use netsplit_explore::space::{Bounds, Explored, shared};
@@ -48,6 +49,7 @@ fn main() {
         cast.parts.iter().map(|_| role::<_, raft::Server>(&settings)).collect()
     });
     figure_8();
+    netsplit_bench::hunts::compare();
 }
 
 /// The shortest way to Figure 8 of the Raft paper from the first state of three servers, and the same limits with the rule that
