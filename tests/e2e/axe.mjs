@@ -12,7 +12,7 @@ const COLOURS = ["color-contrast", "link-in-text-block"];
 /** One line per violation, in the light theme or the dark one: the rule, what it asks, and the elements that break it. */
 export async function violations(page) {
   // Evaluated, not added as a script element: the page's own Content-Security-Policy refuses inline scripts.
-  await page.evaluate(SOURCE);
+  if (await page.evaluate(() => !globalThis.axe)) await page.evaluate(SOURCE);
   const light = await scan(page, {});
   // Without motion colours change at once.
   await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
@@ -23,8 +23,8 @@ export async function violations(page) {
 
 async function scan(page, options) {
   await settled(page);
-  const { violations: found } = await page.evaluate(
-    (options) => globalThis.axe.run(document, { resultTypes: ["violations"], ...options }),
+  const found = await page.evaluate(
+    async (options) => (await globalThis.axe.run(document, { resultTypes: ["violations"], ...options })).violations,
     options,
   );
   return found.map(({ id, help, nodes }) => `${id}: ${help}\n  ${nodes.map((node) => node.html).join("\n  ")}`);

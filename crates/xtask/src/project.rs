@@ -7,6 +7,7 @@ use std::process::Command;
 use crate::Failure;
 
 /// The checkout that this xtask was built from.
+#[derive(Clone)]
 pub struct Project {
     pub root: PathBuf,
     /// Where the tools are that were installed for it.

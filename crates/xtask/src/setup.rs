@@ -47,7 +47,7 @@ pub fn ensure(project: &Project, need: Need) -> Result<(), Failure> {
             tools::ensure(project, &tools::WASM_BINDGEN, &version)
         }
         Need::Trunk => tools::ensure(project, &tools::TRUNK, tools::TRUNK_VERSION),
-        Need::Browser => system::ensure(project, &system::CHROMIUM),
+        Need::Browser => system::ensure_browser(project),
         Need::Firefox => system::find(project, &system::FIREFOX),
         Need::WebKit => {
             system::find(project, &system::WEBKIT)?;

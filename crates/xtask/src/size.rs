@@ -28,7 +28,7 @@ pub fn size(project: &Project) -> Result<ExitCode, Failure> {
     report::heading("set-up");
     setup::ensure_all(project, NEEDS)?;
     report::heading("size in bytes, of trunk build --release");
-    let (table, code) = match of_release(project) {
+    let (table, code) = match build_release(project).and_then(|()| check(&project.dist())) {
         Ok(table) => (table, ExitCode::SUCCESS),
         Err(failure) => (failure + "\n", ExitCode::FAILURE),
     };
@@ -69,11 +69,9 @@ fn protocols(catalogue: &str) -> impl Iterator<Item = &str> {
     lines.filter(|line| line.ends_with(',')).filter_map(|line| line.split("::").next())
 }
 
-/// Builds the released page and gives the table of its sizes, or the reason why it will not do. It builds anew, for
-/// dist/ may just as well hold the debug build of a `serve`; after a release build that takes a second.
-pub fn of_release(project: &Project) -> Result<String, Failure> {
-    build(project, "size", &["build", "--release"])?;
-    check(&project.dist())
+/// Builds the released page into dist/, which may hold the debug build of a `serve` before.
+pub fn build_release(project: &Project) -> Result<(), Failure> {
+    build(project, "release", &["build", "--release"])
 }
 
 fn build(project: &Project, log: &str, args: &[&str]) -> Result<(), Failure> {
@@ -82,7 +80,7 @@ fn build(project: &Project, log: &str, args: &[&str]) -> Result<(), Failure> {
 }
 
 /// The table of `dist`, as an error if the WebAssembly is over its budget.
-fn check(dist: &Path) -> Result<String, Failure> {
+pub fn check(dist: &Path) -> Result<String, Failure> {
     let weighed = weigh_all(dist)?;
     let mut table = table(&weighed);
     let mut fits = true;

@@ -17,10 +17,10 @@ pub struct Step {
 }
 
 pub enum Action {
-    /// Commands that pass or fail as a whole, and count as one.
-    Lint(fn(&Project) -> Vec<Command>),
-    /// Commands of which the last runs tests; given the filter, if there is one.
-    Tests(fn(&Project, Option<&str>) -> Result<Vec<Command>, Failure>, Parser),
+    /// A command that passes or fails as a whole, and counts as one.
+    Lint(fn(&Project) -> Command),
+    /// A command that runs tests; given the filter, if there is one.
+    Tests(fn(&Project, Option<&str>) -> Result<Command, Failure>, Parser),
     /// Something that xtask looks at itself; counts as one, and gives a table or the reason why not.
     Look(fn(&Project) -> Result<String, Failure>),
 }
@@ -34,20 +34,20 @@ pub const STEPS: &[Step] = &[
         name: "fmt",
         about: "the code is formatted",
         needs: &[],
-        action: Action::Lint(|project| vec![project.command("cargo", &["fmt", "--all", "--check"])]),
+        action: Action::Lint(|project| project.command("cargo", &["fmt", "--all", "--check"])),
     },
     Step {
         name: "javascript",
         about: "no warnings in the JavaScript, and its types fit",
         needs: &[Need::Node],
-        action: Action::Lint(|project| vec![project.command("npm", &["run", "--silent", "lint"])]),
+        action: Action::Lint(|project| project.command("npm", &["run", "--silent", "lint"])),
     },
     Step {
         name: "clippy",
         about: "no warnings, natively",
         needs: &[],
         action: Action::Lint(|project| {
-            vec![project.command("cargo", &["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"])]
+            project.command("cargo", &["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"])
         }),
     },
     Step {
@@ -58,7 +58,7 @@ pub const STEPS: &[Step] = &[
             let args = ["clippy", "--manifest-path", "examples/own-protocol/Cargo.toml", "--target-dir", "target"];
             let mut command = project.command("cargo", &args);
             command.args(["--", "-D", "warnings"]);
-            vec![command]
+            command
         }),
     },
     Step {
@@ -67,7 +67,7 @@ pub const STEPS: &[Step] = &[
         needs: &[Need::WasmTarget],
         action: Action::Lint(|project| {
             let args = ["clippy", "-p", "netsplit", "--all-targets", "--target", WASM_TARGET, "--", "-D", "warnings"];
-            vec![project.command("cargo", &args)]
+            project.command("cargo", &args)
         }),
     },
     Step {
@@ -116,11 +116,11 @@ pub const STEPS: &[Step] = &[
         name: "size",
         about: "the released page is within its budget",
         needs: size::NEEDS,
-        action: Action::Look(size::of_release),
+        action: Action::Look(|project| size::check(&project.dist())),
     },
 ];
 
-fn native(project: &Project, filter: Option<&str>) -> Result<Vec<Command>, Failure> {
+fn native(project: &Project, filter: Option<&str>) -> Result<Command, Failure> {
     let mut command = project.command("cargo", &["test", "--workspace", "--no-fail-fast"]);
     command.args(filter);
     if std::env::var_os("CI").is_some() {
@@ -130,7 +130,7 @@ fn native(project: &Project, filter: Option<&str>) -> Result<Vec<Command>, Failu
         command.env("NETSPLIT_FIRST_SEED", first.to_string());
         command.env("NETSPLIT_SEEDS", "150"); // of each protocol; 20,000 at leisure
     }
-    Ok(vec![command])
+    Ok(command)
 }
 
 /// The commit's hash as a number.
@@ -142,25 +142,26 @@ fn first_seed(project: &Project) -> Result<u32, Failure> {
     u32::from_str_radix(digits, 16).map_err(|_| format!("{digits} is not a commit's hash"))
 }
 
-fn wasm(project: &Project, place: Place, filter: Option<&str>) -> Vec<Command> {
+fn wasm(project: &Project, place: Place, filter: Option<&str>) -> Command {
     let mut command = wasm_tests::command(project, place);
+    command.args(["--test", place.name()]);
     if let Some(filter) = filter {
         command.args(["--", filter]);
     }
-    vec![command]
+    command
 }
 
 /// Page tests that run beside each other: each file has its own server and browser.
 const BESIDE: &str = "--test-concurrency=2";
 
-fn page_tests(project: &Project, filter: Option<&str>, files: &[String]) -> Result<Vec<Command>, Failure> {
+fn page_tests(project: &Project, filter: Option<&str>, files: &[String]) -> Result<Command, Failure> {
     let mut tests = project.command("node", &["--test", "--test-reporter=spec", BESIDE]);
     if let Some(filter) = filter {
         tests.arg(format!("--test-name-pattern={filter}"));
     }
     // Named one by one: whether a folder will do differs between versions of Node.
     tests.args(files);
-    Ok(vec![project.command("trunk", &["build", "--release"]), tests])
+    Ok(tests)
 }
 
 fn specs(project: &Project) -> Result<Vec<String>, Failure> {

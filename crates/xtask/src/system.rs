@@ -18,7 +18,7 @@ pub struct Program {
     brew: &'static [&'static str],
 }
 
-pub const CHROMIUM: Program = Program {
+const CHROMIUM: Program = Program {
     what: "Chromium or Chrome",
     names: &["chromium", "chromium-browser", "google-chrome-stable", "google-chrome", "chrome"],
     places: &[
@@ -28,6 +28,14 @@ pub const CHROMIUM: Program = Program {
     // A font as well: a bare machine has none, and text without glyphs has no size.
     apt: &["chromium", "fonts-liberation"],
     brew: &["--cask", "google-chrome"],
+};
+/// Chromium without its window and toolbars. Page tests take a third less time in it.
+const HEADLESS_SHELL: Program = Program {
+    what: "Chromium's headless shell",
+    names: &["chromium-headless-shell", "chrome-headless-shell"],
+    places: &[],
+    apt: &["chromium-headless-shell", "fonts-liberation"],
+    brew: &[],
 };
 pub const NODE: Program = Program { what: "Node.js", names: &["node"], places: &[], apt: &["nodejs"], brew: &["node"] };
 pub const NPM: Program = Program { what: "npm", names: &["npm"], places: &[], apt: &["npm"], brew: &["node"] };
@@ -61,6 +69,13 @@ pub fn ensure(project: &Project, program: &Program) -> Result<(), Failure> {
     } else {
         Err(format!("{} was installed and is still not found", program.what))
     }
+}
+
+/// Makes sure of a browser for the tests. If there is none, it installs the headless shell where that is offered.
+pub fn ensure_browser(project: &Project) -> Result<(), Failure> {
+    let shell = is_there(project, &HEADLESS_SHELL)
+        || (!is_there(project, &CHROMIUM) && offered(project, HEADLESS_SHELL.apt[0]).is_ok_and(|it| it.is_some()));
+    ensure(project, if shell { &HEADLESS_SHELL } else { &CHROMIUM })
 }
 
 /// Looks for a program that nobody has to have; if it is not there, says what would bring it.

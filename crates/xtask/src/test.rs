@@ -1,7 +1,8 @@
 //! `cargo xtask test`: set up, run every step, sum up. A failure does not stop the steps after it.
 
 use std::collections::BTreeMap;
-use std::process::{Child, Command, ExitCode, Stdio};
+use std::process::{Command, ExitCode};
+use std::thread::{self, JoinHandle};
 use std::time::Instant;
 
 use crate::args::TestOptions;
@@ -10,7 +11,7 @@ use crate::project::Project;
 use crate::report::{self, Row};
 use crate::setup::{self, Need};
 use crate::steps::{Action, Parser, STEPS, Step};
-use crate::{Failure, passed, process};
+use crate::{Failure, passed, process, size};
 
 /// Needs that could not be met, and why.
 type Unmet = BTreeMap<Need, Failure>;
@@ -21,7 +22,7 @@ pub fn test(project: &Project, options: &TestOptions) -> Result<ExitCode, Failur
     let files = if options.runs_all() { None } else { passed::files(project) };
     let passed_before = |step: &Step| passed::before(project, step.name, files?);
     let left: Vec<&Step> = steps.iter().copied().filter(|step| passed_before(step).is_none()).collect();
-    let unmet = set_up(project, &left);
+    let mut unmet = set_up(project, &left);
     let mut page = begin_page(project, &left, &unmet);
     let mut rows = Vec::new();
     for step in steps {
@@ -30,8 +31,10 @@ pub fn test(project: &Project, options: &TestOptions) -> Result<ExitCode, Failur
             rows.push(Row { step: step.name, counts: Counts { passed, failed: 0 }, elapsed: None });
             continue;
         }
-        if let Some(mut build) = page.take_if(|_| step.needs.contains(&Need::Trunk)) {
-            let _ = build.wait(); // The step builds again, which then takes a second, and says what went wrong.
+        if let Some(build) = page.take_if(|_| step.needs.contains(&Need::Trunk)) {
+            report::heading("waiting for trunk build --release");
+            let built = build.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
+            unmet.extend(built.err().map(|failure| (Need::Trunk, failure)));
         }
         let started = Instant::now();
         report::heading(&format!("{}: {}", step.name, step.about));
@@ -86,14 +89,13 @@ fn set_up(project: &Project, steps: &[&Step]) -> Unmet {
     unmet
 }
 
-/// Linking the released page takes minutes on one core: that is done beside the steps before those that need it.
-fn begin_page(project: &Project, steps: &[&Step], unmet: &Unmet) -> Option<Child> {
-    let first = steps.iter().position(|step| step.needs.contains(&Need::Trunk)).filter(|first| *first > 0)?;
-    if steps[first].needs.iter().any(|need| unmet.contains_key(need)) {
-        return None;
-    }
-    let mut build = project.command("trunk", &["build", "--release"]);
-    build.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().ok()
+/// Builds the released page, once for all steps that need Trunk. Linking it takes minutes on one core, so that is done beside
+/// the steps before them.
+fn begin_page(project: &Project, steps: &[&Step], unmet: &Unmet) -> Option<JoinHandle<Result<(), Failure>>> {
+    let can_run = |step: &Step| step.needs.iter().all(|need| !unmet.contains_key(need));
+    let is_needed = steps.iter().any(|step| step.needs.contains(&Need::Trunk) && can_run(step));
+    let project = project.clone();
+    is_needed.then(|| thread::spawn(move || size::build_release(&project)))
 }
 
 fn run(project: &Project, step: &Step, filter: Option<&str>, unmet: &Unmet) -> Counts {
@@ -109,9 +111,9 @@ fn run(project: &Project, step: &Step, filter: Option<&str>, unmet: &Unmet) -> C
     let log = project.log(step.name);
     let _ = std::fs::remove_file(&log); // of an earlier run
     let outcome = match step.action {
-        Action::Lint(commands) => run_in_turn(project, step, commands(project)).map(|_| Counts::PASS),
-        Action::Tests(commands, parser) => {
-            commands(project, filter).and_then(|commands| run_tests(project, step, commands, parser, filter))
+        Action::Lint(command) => run_lint(project, step, command(project)),
+        Action::Tests(command, parser) => {
+            command(project, filter).and_then(|tests| run_tests(project, step, tests, parser, filter))
         }
         Action::Look(look) => look(project).map(|table| {
             print!("{table}");
@@ -124,29 +126,19 @@ fn run(project: &Project, step: &Step, filter: Option<&str>, unmet: &Unmet) -> C
     })
 }
 
-/// Runs commands until one fails, and gives the output of the last one.
-fn run_in_turn(project: &Project, step: &Step, commands: Vec<Command>) -> Result<String, Failure> {
-    let mut output = String::new();
-    for command in commands {
-        report::note(&process::shown(&command));
-        let finished = process::run(command, &project.log(step.name))?;
-        if !finished.success {
-            return Err(explained(project, step, &finished.output));
-        }
-        output = finished.output;
-    }
-    Ok(output)
+fn run_lint(project: &Project, step: &Step, lint: Command) -> Result<Counts, Failure> {
+    report::note(&process::shown(&lint));
+    let finished = process::run(lint, &project.log(step.name))?;
+    if finished.success { Ok(Counts::PASS) } else { Err(explained(project, step, &finished.output)) }
 }
 
 fn run_tests(
     project: &Project,
     step: &Step,
-    mut commands: Vec<Command>,
+    tests: Command,
     parser: Parser,
     filter: Option<&str>,
 ) -> Result<Counts, Failure> {
-    let tests = commands.pop().ok_or("the step runs nothing")?;
-    run_in_turn(project, step, commands)?;
     report::note(&process::shown(&tests));
     let finished = process::run(tests, &project.log(step.name))?;
     let counts = parser(&finished.output).agreeing_with(finished.success);

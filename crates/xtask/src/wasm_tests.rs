@@ -13,6 +13,16 @@ pub enum Place {
     Browser,
 }
 
+impl Place {
+    /// The folder in `tests` that has all its tests. They are one program, because each takes long to link and to load.
+    pub fn name(self) -> &'static str {
+        match self {
+            Place::Node => "node",
+            Place::Browser => "browser",
+        }
+    }
+}
+
 /// `cargo test` for the WebAssembly target, running the tests there.
 pub fn command(project: &Project, place: Place) -> Command {
     let (runner, only) = match place {

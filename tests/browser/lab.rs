@@ -1,7 +1,5 @@
 //! In a browser: a session, links, and the models behind the drawings do what they do natively.
 
-#![cfg(target_arch = "wasm32")]
-
 use netsplit::draw::{Asked, ClusterView, Glance, Palette, SpaceTimeView, Surface, Thing, TimelineView};
 use netsplit_scenario::branches::Branches;
 use netsplit_scenario::session::Progress;
@@ -11,10 +9,8 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_test::*;
 use web_sys::HtmlCanvasElement;
 
-#[path = "../crates/study/tests/branches/walk.rs"]
+#[path = "../../crates/study/tests/branches/walk.rs"]
 mod walk;
-
-wasm_bindgen_test_configure!(run_in_browser);
 
 const SECOND: Time = Time(1_000_000_000);
 

@@ -1,10 +1,6 @@
 //! In Node: the JavaScript API, called as JavaScript calls it.
 
-#![cfg(all(target_arch = "wasm32", feature = "api"))]
-
-mod declared;
-
-use declared::Declared;
+use crate::declared::Declared;
 use js_sys::{Array, BigInt, JSON, Object, Reflect};
 use netsplit::api::{Run, scenarios, version};
 use wasm_bindgen::{JsCast, JsValue};
