@@ -52,6 +52,7 @@ commands! {
     RunUntil = RunUntil, [];
     BackTo = BackTo, [];
     Hunt = OpenHunt, ["4"];
+    Explore = ExploreStart, [];
     Write = WriteProtocol, ["7"];
     Performance = ShowPerformance, ["v"];
     FoldLeft = FoldLeft, ["["];

@@ -56,6 +56,7 @@ impl Command {
                 find::run_until(desk, self == Command::BackTo);
             }
             Command::Hunt => hunt::open(desk),
+            Command::Explore => hunt::explore(desk),
             Command::Write => script::open(desk),
             Command::Heal => deeds::intervene(desk, Intervention::Heal),
             Command::EditNetwork => {

@@ -4,7 +4,7 @@
 use super::browser;
 use super::crew::Crew;
 use super::lab::Lab;
-use crate::worker::{Found, Task};
+use crate::worker::{Coverage, Found, Limits, Task};
 use netsplit_explore::hunt::FaultBudget;
 use netsplit_scenario::link::Link;
 use netsplit_scenario::{Cursor, Scenario, Tree, file};
@@ -19,6 +19,10 @@ pub(crate) struct Hunters {
     pub finds: Vec<Found>,
     /// What may go wrong in a run, if somebody has said so.
     pub budget: Option<FaultBudget>,
+    /// How much may happen in the next exploration.
+    pub limits: Limits,
+    /// The limits of the latest search, if that is an exploration.
+    pub explores: Option<Limits>,
     /// After so many seconds they stop by themselves.
     pub seconds: Option<u32>,
     /// The number of the branch that they set out from.
@@ -54,13 +58,35 @@ impl Hunters {
         ([sum(0), sum(1), reached], self.took)
     }
 
+    /// What an exploration has gone through.
+    pub fn coverage(&self) -> Option<&Coverage> {
+        self.crew.coverage.as_ref()
+    }
+
     /// Why they cannot go on, in the words of the program.
     pub fn failed(&self) -> Option<&str> {
         self.crew.failed.as_deref()
     }
 
-    /// Begins anew with the run on the table as it stands, with all that was done to it. It does not play on meanwhile.
+    /// Begins a hunt.
     pub fn set_out(&mut self, lab: &mut Lab, condition: Option<String>) {
+        let scenario = self.begin(lab);
+        (self.condition, self.explores) = (condition.clone(), None);
+        let only = self.budget.map(|budget| budget.to_string());
+        self.crew = Crew::hire(|part, of| {
+            let (scenario, condition) = (scenario.clone(), condition.clone());
+            Task::Hunt { scenario, condition, part, of, only: only.clone(), branches: true, runs: None }
+        });
+    }
+    /// Begins an exploration.
+    pub fn explore(&mut self, lab: &mut Lab) {
+        let (scenario, limits) = (self.begin(lab), self.limits);
+        self.explores = Some(limits);
+        self.crew = Crew::of(1, |_, _| Task::Explore { scenario: scenario.clone(), limits });
+    }
+    /// Begins anew with the run on the table as it stands, with all that was done to it. It does not play on meanwhile.
+    /// Gives that run as a scenario file.
+    fn begin(&mut self, lab: &mut Lab) -> String {
         if lab.playing() {
             self.stopped_at = Some(lab.cursor());
             lab.set_playing(false);
@@ -69,15 +95,10 @@ impl Hunters {
         let scenario = file::print(&session.scenario().clone().with_deeds(session.interventions()));
         self.finds.clear();
         (self.begun, self.took) = (browser::now(), 0.0);
-        self.condition.clone_from(&condition);
         self.of = Some(session.scenario().clone());
         self.origin = lab.branches().current();
         self.deeds = session.interventions().to_vec();
-        let only = self.budget.map(|budget| budget.to_string());
-        self.crew = Crew::hire(|part, of| {
-            let (scenario, condition) = (scenario.clone(), condition.clone());
-            Task::Hunt { scenario, condition, part, of, only: only.clone(), branches: true, runs: None }
-        });
+        scenario
     }
     /// All that is done in a find, if this is still the scenario that it is a branch of.
     pub fn branch(&self, find: &Link, scenario: &Scenario) -> Option<Vec<Planned<Tree>>> {
@@ -100,7 +121,7 @@ impl Hunters {
         let Some(found) = self.crew.listen() else { return false };
         found.into_iter().for_each(|found| keep(&mut self.finds, found));
         self.took = now - self.begun;
-        if self.seconds.is_some_and(|seconds| self.took >= 1_000.0 * f64::from(seconds)) {
+        if self.crew.is_done() || self.seconds.is_some_and(|seconds| self.took >= 1_000.0 * f64::from(seconds)) {
             self.stop();
         }
         true

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, lab, stands } from "./lab.mjs";
+import { becomes, lab, stands, stop } from "./lab.mjs";
 
 const { open } = lab();
 const finds = (page) => page.locator(".hunt-find");
@@ -63,4 +63,41 @@ test("whoever tries to break a protocol sees how far the search is, and can stop
   await page.locator('[data-action="hunt-start"]').click();
   await becomes(() => isInSight(done), true);
   assert.deepEqual(errors, []);
+});
+
+const explored = (page) => page.locator("[data-explored]").textContent();
+const explore = (page) => page.getByRole("button", { name: "Try every order of events" }).click();
+
+test("an exploration goes through as many states as the command does, and ends by itself", async () => {
+  const { page, errors } = await open("#two-phase-commit/calm");
+  await page.keyboard.press("Control+k");
+  await page.keyboard.type("every order");
+  await page.keyboard.press("Enter");
+  await becomes(() => explored(page), "Nothing found in all 1,206 states.");
+  await page.locator('[data-hunt="over"]').waitFor();
+  assert.deepEqual(await violations(page), []);
+  assert.deepEqual(errors, []);
+});
+
+test("an exploration finds the shortest way to a violation, which opens as a branch", async () => {
+  const { page, errors } = await open("#paxos/promise-not-durable");
+  await stop(page);
+  await page.keyboard.press("f");
+  await page.locator(".hunt-limits summary").click();
+  for (const [limit, most] of Object.entries({ requests: "2", timeouts: "0", crashes: "1" })) {
+    await page.locator(`[data-limit="${limit}"]`).selectOption(most);
+  }
+  await explore(page);
+  await becomes(() => explored(page), /chosen-stays-chosen can be violated at step 8,/);
+  await finds(page).first().click();
+  await page.locator('[data-branches="2"]').waitFor();
+  await page.locator("[data-alarm]").waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test("an exploration says why it cannot check a protocol", async () => {
+  const { page } = await open("#clock-sync/calm");
+  await page.keyboard.press("f");
+  await explore(page);
+  await becomes(() => explored(page), /need more than the nodes' states/);
 });

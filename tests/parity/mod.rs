@@ -1,7 +1,7 @@
 //! Native = wasm: the runs whose hashes must agree on every machine. `expected.txt` holds them; the native test writes
 //! it when asked to (NETSPLIT_BLESS=1), and native, Node and Chromium must all come to it.
 
-use netsplit_scenario::{Scenario, gallery, open};
+use netsplit_scenario::{Scenario, Verdict, gallery, link, open, open_link};
 use netsplit_study::sweep::random_scenario;
 
 /// How many generated scenarios are played beside the gallery.
@@ -59,4 +59,13 @@ pub fn compare(found: &[String]) {
         assert_eq!(found, expected, "this machine plays another run; if that is meant, bless tests/parity natively");
     }
     assert_eq!(found.len(), expected.len(), "the number of runs");
+}
+
+/// Opens links that `netsplit hunt` and `netsplit explore` have printed. Each must show the violation that they have found.
+pub fn replay_finds() {
+    for line in include_str!("finds.txt").lines() {
+        let (invariant, text) = line.split_once(' ').expect("an invariant and a link");
+        let opened = open_link(&link::decode(text).expect("a link")).expect("it can be played");
+        assert_eq!((opened.verdict, opened.session.violations()[0].invariant), (Verdict::Verified, invariant));
+    }
 }

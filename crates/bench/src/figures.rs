@@ -35,7 +35,7 @@ fn explore() -> u32 {
     let asks = requests(Raft::ABOUT, &scenario, 1);
     let bounds =
         Bounds { requests: 1, timeouts: 2, crashes: 1, depth: 12, memory: 1 << 30, judging: true, reduced: true };
-    let explored = shared::explore(&scenario, &asks, bounds, 1, &|| false).expect("it can be played");
+    let explored = shared::explore(&scenario, &asks, bounds, 1, &mut |_| false).expect("it can be played");
     explored.expect("it has invariants").states as u32
 }
 

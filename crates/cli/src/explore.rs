@@ -4,8 +4,8 @@ use crate::args::ExploreArgs;
 use crate::input::{self, InputError};
 use crate::threads::threads;
 use crate::{CommandError, ExitStatus, patience};
-use netsplit_explore::space::{Bounds, Explored, Standing, requests, shared};
-use netsplit_scenario::check::check;
+use netsplit_explore::space::{Bounds, Explored, MOST_NODES, Standing, requests, shared};
+use netsplit_scenario::{check::check, names};
 use netsplit_study::sweep::link_to;
 use serde_json::json;
 use std::io::Write;
@@ -16,6 +16,10 @@ pub fn explore(how: &ExploreArgs, out: &mut impl Write) -> Result<ExitStatus, Co
     input.add_bugs(&how.bug);
     let base = input.scenario.with_deeds(&input.interventions);
     let about = check(&base).map_err(InputError::Unplayable)?;
+    if names::size(&base) > MOST_NODES {
+        let large = format!("more than {MOST_NODES} nodes have too many orders of events: use `netsplit hunt`");
+        return Err(InputError::Unknown(large).into());
+    }
     let asks = requests(about, &base, how.requests);
     let bounds = Bounds {
         timeouts: how.timeouts,
@@ -28,7 +32,7 @@ pub fn explore(how: &ExploreArgs, out: &mut impl Write) -> Result<ExitStatus, Co
     };
     let threads = threads(how.threads);
     let patience = patience::until_interrupted(None);
-    let explored = shared::explore(&base, &asks, bounds, threads, &|| patience.is_over());
+    let explored = shared::explore(&base, &asks, bounds, threads, &mut |_| patience.is_over());
     let Some(explored) = explored.map_err(InputError::Unplayable)? else {
         let nothing = format!("{} has no invariants about states alone: use `netsplit hunt`", base.protocol);
         return Err(InputError::Unknown(nothing).into());

@@ -115,6 +115,8 @@ fn rare_bugs_take_a_fifth_of_the_runs_that_random_faults_take() {
         ("raft", "vote-not-durable", 50),
         ("raft-kv", "stale-read", 146),
         ("abd", "no-write-back", 160),
+        ("paxos", "promise-not-durable", 89),
+        ("pbft", "view-change-without-proofs", 287),
         ("bully", "stops-at-first-answer", 132),
     ] {
         let about = catalogue::about(protocol).unwrap();
@@ -130,4 +132,13 @@ fn the_liars_of_the_scenario_count_against_the_budget() {
     let planned = (0..10).filter_map(|_| hunt.turn().unwrap()).flat_map(|caught| caught.scenario.timeline);
     let lies: Vec<_> = planned.filter(|it| FaultKind::of(&it.what).is_some()).collect();
     assert!(!lies.is_empty() && lies.iter().all(|it| it.what.targets() == base.timeline[0].what.targets()));
+}
+
+#[test]
+fn a_find_loses_the_long_pause_before_its_first_fault() {
+    let text = "protocol = 'raft'\nuntil = '60s'\n[[timeline]]\nat = '50s'\ncrash = 'n1'";
+    let late = netsplit_scenario::file::parse(text).unwrap();
+    let wanted = Some(Wanted::read("event crash", &late).unwrap().unwrap());
+    let small = Catch { number: 0, flaw: None, scenario: late, events: 0, wanted, trunk: None }.made_small().unwrap();
+    assert!(small.scenario.timeline.len() == 1 && small.events < 200, "{} events", small.events);
 }

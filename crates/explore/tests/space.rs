@@ -21,7 +21,9 @@ fn asks(scenario: &Scenario, count: u8) -> Vec<Planned<Tree>> {
 
 fn explore(scenario: &Scenario, bounds: Bounds, threads: usize) -> Explored {
     let asks = asks(scenario, bounds.requests);
-    shared::explore(scenario, &asks, bounds, threads, &|| false).expect("it can be played").expect("it has invariants")
+    shared::explore(scenario, &asks, bounds, threads, &mut |_| false)
+        .expect("it can be played")
+        .expect("it has invariants")
 }
 
 #[test]
@@ -79,4 +81,12 @@ fn a_script_is_explored_with_the_invariants_that_need_no_time() {
     let mut session = open(run.clone()).expect("it can be played");
     session.advance(run.until, u32::MAX);
     assert_eq!(session.violations()[0].invariant, "election_safety");
+}
+
+#[test]
+fn many_nodes_that_toss_coins_at_their_start_do_not_fill_the_memory() {
+    // Each client picks one of three servers: 3^30 ways to begin.
+    let crowded = scenario("raft-kv", &[("server", 3), ("client", 30)], "");
+    let explored = explore(&crowded, Bounds { depth: 1, ..bounds(0, 0, 0, true) }, 1);
+    assert!(explored.gambled && explored.statement().contains("not all were tried"));
 }

@@ -7,10 +7,11 @@ use crate::project::Project;
 use crate::{Failure, named, process, size, styles};
 
 /// What nobody needs in the first moments, besides the protocols that are not shown then: crates, and parts of them.
-const LATER: [&str; 34] = [
+const LATER: [&str; 35] = [
     "netsplit::app::panels::clients",
     "netsplit::app::panels::comparison",
     "netsplit::app::panels::editor",
+    "netsplit::app::panels::explore",
     "netsplit::app::panels::find",
     "netsplit::app::panels::form",
     "netsplit::app::panels::hunt",

@@ -9,14 +9,14 @@ use crate::locale::{Complaint, Word};
 use crate::worker::Found;
 use netsplit_scenario::link::decode;
 
-/// Opens the panel, and searches for any broken promise if nobody has searched yet.
+/// Opens the panel, and searches for any broken promise if nobody has hunted yet.
 pub(crate) fn open(desk: &Desk) {
     if desk.state().lab.session().is_log() {
         return desk.remark(Word::IsLog);
     }
     desk.change(|State { lab, hunters, ui, .. }| {
         ui.show(Detail::Find);
-        if !hunters.know(lab.session().scenario()) {
+        if !hunters.know(lab.session().scenario()) || (hunters.explores.is_some() && !hunters.are_out()) {
             hunters.set_out(lab, None);
         }
     });
@@ -32,6 +32,17 @@ pub(crate) fn start(desk: &Desk) {
         }
     });
     find::look_at_mistake(desk);
+}
+
+/// Opens the panel, and goes through every order of events.
+pub(crate) fn explore(desk: &Desk) {
+    if desk.state().lab.session().is_log() {
+        return desk.remark(Word::IsLog);
+    }
+    desk.change(|State { lab, hunters, ui, .. }| {
+        ui.show(Detail::Find);
+        hunters.explore(lab);
+    });
 }
 
 /// Stops the search. What it has found stays.

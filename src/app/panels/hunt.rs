@@ -1,13 +1,14 @@
 //! The search of other runs, in the panel for finding: how far it is, and what it has found.
 
 use super::controls::{button, roving};
+use super::explore::coverage;
 use crate::app::actions::hunt;
 use crate::app::desk::Desk;
 use crate::app::hunters::Hunters;
 use crate::app::icons::{Icon, icon};
 use crate::app::telling::{kind_of_fault, span};
 use crate::locale::{Language, Word};
-use crate::worker::Found;
+use crate::worker::{Found, Limits};
 use netsplit_explore::hunt::{FaultBudget, FaultKind};
 use netsplit_scenario::names;
 use netsplit_sim::Span;
@@ -37,6 +38,7 @@ pub(super) fn other_runs(desk: &Desk) -> Html {
                 <button type="button" class="button" onclick={act(hunt::start)} data-action="hunt-start">
                     { icon(Icon::Search) }<span>{ language.say(Word::HuntStart) }</span>
                 </button>
+                { button(None, language.say(Word::ExploreStart), act(hunt::explore)) }
                 if out { { button(Some(Icon::Close), language.say(Word::GiveUp), act(hunt::stop)) } }
             </div>
             <div role="status">if hunters.know(state.lab.session().scenario()) { { outcome(hunters, language) } }</div>
@@ -46,25 +48,37 @@ pub(super) fn other_runs(desk: &Desk) -> Html {
     }
 }
 
-/// How long the search may take, and how many faults of each kind a run may have.
+/// How long the search may take, how much may happen in an exploration, and how many faults of each kind a run may have.
 fn limits(desk: &Desk, hunters: &Hunters, language: Language) -> Html {
     let lab = &desk.state().lab;
     let liars = names::liars(lab.about(), lab.session().scenario());
     let usual = FaultBudget::usual(liars);
     let budget = hunters.budget.unwrap_or(usual);
+    let unlimited = || [(None, language.say(Word::HuntNoLimit).to_owned())].into_iter();
+    let up_to = |most: u32| (0..=most).map(|count| (Some(count), count.to_string()));
+    let bound = |name, label, field: fn(&mut Limits) -> &mut u8| {
+        let set = move |hunters: &mut Hunters, most: Option<u32>| *field(&mut hunters.limits) = most.unwrap_or(0) as u8;
+        let chosen = *field(&mut { hunters.limits });
+        limit(desk, (name, label), up_to(5).collect(), Some(chosen.into()), Box::new(set))
+    };
     let faults = FaultKind::NAMED.into_iter().map(|(name, kind)| {
         let most = if kind == FaultKind::Lie { u32::from(liars) + 1 } else { 5 };
-        let choices = (0..=most).map(|count| (count, count.to_string())).collect();
+        let choices = unlimited().chain(up_to(most)).collect();
         let set = move |hunters: &mut Hunters, most| {
             hunters.budget = Some(hunters.budget.unwrap_or(usual).with(kind, most)).filter(|it| *it != usual);
         };
         limit(desk, (name, kind_of_fault(kind)), choices, budget.most(kind), Box::new(set))
     });
-    let times = [10, 60, 600].map(|seconds| (seconds, span(Span::secs(seconds.into())))).to_vec();
+    let times =
+        unlimited().chain([10, 60, 600].map(|seconds| (Some(seconds), span(Span::secs(seconds.into()))))).collect();
     html! {
         <details class="hunt-limits">
             <summary>{ language.say(Word::HuntLimits) }</summary>
             { limit(desk, ("time", Word::HuntTime), times, hunters.seconds, Box::new(|hunters, it| hunters.seconds = it)) }
+            <p class="faint">{ language.say(Word::ExploreLimits) }</p>
+            { bound("requests", Word::ExploreRequests, |limits| &mut limits.requests) }
+            { bound("timeouts", Word::ExploreTimeouts, |limits| &mut limits.timeouts) }
+            { bound("crashes", Word::ExploreCrashes, |limits| &mut limits.crashes) }
             <p class="faint">{ language.say(Word::HuntBudget) }</p>
             { for faults }
         </details>
@@ -74,11 +88,11 @@ fn limits(desk: &Desk, hunters: &Hunters, language: Language) -> Html {
 /// What is done with a limit that somebody has chosen.
 type Setter = Box<dyn Fn(&mut Hunters, Option<u32>)>;
 
-/// A choice between some limits and none.
+/// A choice between some limits.
 fn limit(
     desk: &Desk,
     (name, label): (&'static str, Word),
-    choices: Vec<(u32, String)>,
+    choices: Vec<(Option<u32>, String)>,
     chosen: Option<u32>,
     set: Setter,
 ) -> Html {
@@ -87,14 +101,13 @@ fn limit(
         let most = event.target_unchecked_into::<HtmlSelectElement>().value().parse().ok();
         desk.change(|state| set(&mut state.hunters, most));
     });
-    let option = |(most, text): (u32, String)| {
-        html! { <option value={most.to_string()} selected={chosen == Some(most)}>{ text }</option> }
+    let option = |(most, text): (Option<u32>, String)| {
+        html! { <option value={most.map(|most| most.to_string()).unwrap_or_default()} selected={chosen == most}>{ text }</option> }
     };
     html! {
         <label>
             <span>{ language.say(label) }</span>
             <select class="field" {onchange} data-limit={name}>
-                <option value="" selected={chosen.is_none()}>{ language.say(Word::HuntNoLimit) }</option>
                 { for choices.into_iter().map(option) }
             </select>
         </label>
@@ -111,6 +124,9 @@ fn outcome(hunters: &Hunters, language: Language) -> Html {
         }
     }
     let ([runs, events, reached], took) = hunters.done();
+    if let Some(limits) = hunters.explores {
+        return hunters.coverage().map(|it| coverage(it, limits, took, language)).unwrap_or_default();
+    }
     let wanted = match &hunters.condition {
         Some(condition) => html! { <code>{ condition }</code> },
         None => html! { language.say(Word::AnyBrokenPromise) },

@@ -10,6 +10,7 @@ mod diagram;
 pub(crate) mod dialog;
 mod editor;
 mod events;
+mod explore;
 mod find;
 mod form;
 mod gallery;

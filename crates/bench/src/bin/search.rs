@@ -63,7 +63,7 @@ fn figure_8() {
         let bounds =
             Bounds { requests: 2, timeouts: 4, crashes: 0, depth: 19, memory: 8 << 30, judging: true, reduced: true };
         let (seconds, explored) =
-            timed(|| shared::explore(&scenario, &asks, bounds, 2, &|| false).expect("it can be played").expect("it has invariants"));
+            timed(|| shared::explore(&scenario, &asks, bounds, 2, &mut |_| false).expect("it can be played").expect("it has invariants"));
         assert_eq!(explored.scenario.is_some(), bug.is_some(), "only the rule prevents it");
         let bytes = explored.memory as f64 / explored.states as f64;
         println!("{seconds:.1} s, {bytes:.1} bytes a state: {}", explored.statement());
@@ -113,7 +113,7 @@ where
 
 fn explore<P: Entry>(parts: &[u16], requests: &[(NodeId, P::Op)], bounds: Bounds, threads: usize) -> Explored {
     let (scenario, asks) = (scenario::<P>(parts), asks::<P>(requests));
-    shared::explore(&scenario, &asks, bounds, threads, &|| false).expect("it can be played").expect("it has invariants")
+    shared::explore(&scenario, &asks, bounds, threads, &mut |_| false).expect("it can be played").expect("it has invariants")
 }
 
 fn scenario<P: Entry>(parts: &[u16]) -> Scenario {

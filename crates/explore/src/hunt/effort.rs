@@ -32,7 +32,7 @@ pub fn turns_to_find(about: &'static About, bug: &Bug, most: u64) -> Result<Opti
 }
 
 /// The protocol's first scenario with a bug, and with the settings that the bug needs: those of the scenario that shows it.
-pub fn with_bug(about: &'static About, bug: &Bug) -> Scenario {
+fn with_bug(about: &'static About, bug: &Bug) -> Scenario {
     let shown = gallery::of(about).find(|entry| entry.name == bug.name).and_then(|entry| entry.scenario().ok());
     let base = base(about);
     let config = shown.map_or_else(|| base.config.clone(), |shown| shown.config);

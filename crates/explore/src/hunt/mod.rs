@@ -15,9 +15,9 @@ mod weather;
 
 pub use budget::{BudgetError, FaultBudget, FaultKind};
 pub use catch::{Catch, Small, Wanted};
-pub use effort::{TRIES, turns_to_find, with_bug};
+pub use effort::{TRIES, turns_to_find};
 
-use crate::space::{Walker, any_requests};
+use crate::space::{MOST_NODES, Walker, any_requests};
 use attack::{Attack, Phase, Tactic};
 use netsplit_protocols::About;
 use netsplit_query::Watch;
@@ -89,8 +89,6 @@ const MOST_PHASES: u32 = 32;
 const SHORTENING: u64 = 300_000;
 /// A find with no more events than this is short enough.
 const SHORT: u32 = 500;
-/// A walk draws for every pair of nodes, so larger clusters have no walks.
-const LARGEST_WALKED: usize = 64;
 /// No stretch of a run has more events than this.
 const MOST_EVENTS: u32 = 100_000;
 /// What sets these draws apart from others of the same number.
@@ -119,7 +117,7 @@ impl Hunter {
             next: part,
             step: of.max(1),
         };
-        let walks = hunt.wanted.is_none() && names::size(&hunt.base) <= LARGEST_WALKED;
+        let walks = hunt.wanted.is_none() && names::size(&hunt.base) <= MOST_NODES;
         let locals = if walks { locals(&hunt.base, &hunt.asks)? } else { None };
         hunt.walker = locals.map(|locals| Walker::new(names::size(&hunt.base), locals));
         Ok(hunt)
@@ -268,7 +266,15 @@ impl Hunter {
         let Some(way) = found else { return Ok(None) };
         let way = walker.shorten(way);
         let Some(scenario) = walker.replay(&way, &self.base, &self.asks)? else { return Ok(None) };
-        let mut session = open_to_judge(self.fitted(&scenario))?;
+        self.replay(number, &scenario)
+    }
+
+    /// Plays a run that was found outside time, and gives its flaw as the catch of a turn.
+    ///
+    /// # Errors
+    /// The scenario cannot be played.
+    pub fn replay(&self, number: u64, scenario: &Scenario) -> Result<Option<Catch>, Unplayable> {
+        let mut session = open_to_judge(self.fitted(scenario))?;
         session.advance(scenario.until, MOST_EVENTS);
         Ok(self.caught(number, &*session, None))
     }

@@ -39,6 +39,9 @@ use steps::Registry;
 pub use walk::{Walker, Way};
 pub use worker::Worker;
 
+/// Larger clusters are not searched outside time: each step looks at every pair of nodes.
+pub const MOST_NODES: usize = 64;
+
 /// How much may happen besides messages that arrive.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Bounds {
@@ -178,6 +181,10 @@ impl Space {
     /// How many steps it takes to the furthest.
     pub fn depth(&self) -> usize {
         self.trail.len().saturating_sub(1)
+    }
+    /// Whether some random choices had more results than were gone through.
+    pub fn has_gambled(&self) -> bool {
+        self.gambled.load(Ordering::Relaxed)
     }
     /// So many bytes are in use for what was seen, and for what is to be gone through next.
     pub fn bytes(&self) -> (usize, usize) {

@@ -30,11 +30,12 @@ pub struct Explored {
     pub scenario: Option<Scenario>,
 }
 
-/// So many configurations are gone through before anybody asks whether it is enough.
+/// So many configurations are gone through before anybody asks whether it is enough. A single thread waits for
+/// nobody then, so it asks more often.
 const ROUND: usize = 1 << 16;
 
-/// Explores a scenario until it is over, or enough. With one thread, none is started. Nothing if the protocol has no invariants
-/// about states alone.
+/// Explores a scenario until it is over, or enough. With one thread, and in WebAssembly, none is started. Nothing if the
+/// protocol has no invariants about states alone.
 ///
 /// # Errors
 /// The scenario cannot be played.
@@ -43,15 +44,15 @@ pub fn explore(
     asks: &[Planned<Tree>],
     bounds: Bounds,
     threads: usize,
-    enough: &(dyn Fn() -> bool + Sync),
+    enough: &mut dyn FnMut(&Space) -> bool,
 ) -> Result<Option<Explored>, Unplayable> {
     let Some(first) = locals(base, asks)? else { return Ok(None) };
     let invariants = first.invariants().to_vec();
     let nodes = names::size(base);
     let (mut space, mut worker) = Space::new(nodes, bounds, first);
-    let standing = match threads {
-        0 | 1 => alone(&mut space, &mut worker, enough),
-        _ => {
+    let standing = match threads <= 1 || cfg!(target_arch = "wasm32") {
+        true => alone(&mut space, &mut worker, enough),
+        false => {
             let together = RwLock::new(space);
             let standing = side_by_side(&together, &mut worker, base, asks, threads - 1, enough);
             space = together.into_inner().unwrap_or_else(|poisoned| poisoned.into_inner());
@@ -69,13 +70,13 @@ pub fn explore(
     Ok(Some(Explored { bounds, standing, states, depth, memory, invariants, clock, gambled, scenario }))
 }
 
-fn alone(space: &mut Space, worker: &mut Worker, enough: &dyn Fn() -> bool) -> Standing {
+fn alone(space: &mut Space, worker: &mut Worker, enough: &mut dyn FnMut(&Space) -> bool) -> Standing {
     loop {
         let standing = space.settle();
-        if standing != Standing::Underway || enough() {
+        if standing != Standing::Underway || enough(space) {
             return standing;
         }
-        worker.round(space, ROUND);
+        worker.round(space, ROUND / 16);
     }
 }
 
@@ -86,7 +87,7 @@ fn side_by_side(
     base: &Scenario,
     asks: &[Planned<Tree>],
     others: usize,
-    enough: &(dyn Fn() -> bool + Sync),
+    enough: &mut dyn FnMut(&Space) -> bool,
 ) -> Standing {
     let read = || space.read().unwrap_or_else(|poisoned| poisoned.into_inner());
     let write = || space.write().unwrap_or_else(|poisoned| poisoned.into_inner());
@@ -108,7 +109,8 @@ fn side_by_side(
             });
         }
         loop {
-            let (settled, over) = (write().settle(), enough());
+            let settled = write().settle();
+            let over = enough(&read());
             let settled = if over && settled == Standing::Underway { Standing::Stopped } else { settled };
             *standing.write().unwrap_or_else(|poisoned| poisoned.into_inner()) = settled;
             meet.wait();

@@ -35,6 +35,9 @@ struct Next {
     left: u32,
 }
 
+/// Nodes that toss coins when they start multiply the first configurations. No more than these are tried.
+const MOST_BOOTS: usize = 1_024;
+
 impl Worker {
     pub(super) fn new(locals: Box<dyn AnyLocals>, registry: Arc<Registry>, nodes: usize, bounds: Bounds) -> Worker {
         let mut asked = locals.asked();
@@ -64,6 +67,8 @@ impl Worker {
             let outcomes = self.steps.outcomes(at, NOTHING, Act::Boot);
             let with = |boots: &Vec<u32>, outcome| boots.iter().copied().chain([outcome]).collect();
             all = all.iter().flat_map(|boots| outcomes.clone().map(move |outcome| with(boots, outcome))).collect();
+            self.steps.gambled |= all.len() > MOST_BOOTS;
+            all.truncate(MOST_BOOTS);
         }
         all
     }
@@ -86,6 +91,7 @@ impl Worker {
     pub fn round(&mut self, space: &Space, most: usize) {
         let mut taken = 0;
         while taken < most
+            && self.found.bytes() <= self.bounds.memory / 16
             && let Some((before, rows, portion)) = space.take()
         {
             taken += portion.len();

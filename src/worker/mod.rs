@@ -1,6 +1,12 @@
 //! Work that would hold the page up, done beside it: `www/worker.js` runs this same program in a worker, where nothing is
 //! drawn, and hands it tasks.
 
+mod explore;
+mod news;
+
+pub use explore::Limits;
+pub use news::{Coverage, Extent, Found, SearchNews};
+
 use js_sys::{Date, Function};
 use netsplit_explore::hunt::{Hunter, Tally, Wanted};
 use netsplit_scenario::{JUDGED_WITHIN, OpNow, catalogue, file, gallery, verdicts};
@@ -18,7 +24,7 @@ pub enum Task {
         /// The operations.
         history: Vec<OpNow>,
     },
-    /// Look for runs that break a promise, or in which a condition is so, until the worker is stopped; says [`HuntNews`].
+    /// Look for runs that break a promise, or in which a condition is so, until the worker is stopped; says [`SearchNews`].
     Hunt {
         /// The scenario, as a file.
         scenario: String,
@@ -35,38 +41,13 @@ pub enum Task {
         /// After so many runs it is over.
         runs: Option<u64>,
     },
-}
-
-/// What a hunt says.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum HuntNews {
-    /// How far it is.
-    Done {
-        /// So many runs were played...
-        runs: u64,
-        /// ...with so many events in all...
-        events: u64,
-        /// ...and so many different situations.
-        reached: u64,
+    /// Go through every order of events; says [`SearchNews`].
+    Explore {
+        /// The scenario, as a file.
+        scenario: String,
+        /// How much may happen.
+        limits: Limits,
     },
-    /// It has found something that it had not found before, or a much shorter run of it.
-    Found(Found),
-}
-
-/// A run in which what was looked for is so.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Found {
-    /// What is wrong in it, as [`Flaw::kind`](netsplit_study::flaws::Flaw::kind) has it; nothing if a condition was looked for.
-    pub kind: Option<String>,
-    /// What that is about: an invariant, a consistency model, a condition.
-    pub subject: String,
-    /// How many events it has.
-    pub events: u32,
-    /// The link to it.
-    pub link: String,
-    /// Whether that is the scenario that was searched, with interventions.
-    pub is_branch: bool,
 }
 
 /// A hunt says how far it is after so many milliseconds.
@@ -100,6 +81,9 @@ pub fn work(task: &str, say: &Function) -> Result<(), JsError> {
             };
             hunt(hunter, runs.unwrap_or(u64::MAX), say)?;
         }
+        Task::Explore { scenario, limits } => {
+            explore::explore(&file::parse(&scenario)?, limits, &mut |news| tell(say, &news))?;
+        }
     }
     Ok(())
 }
@@ -110,23 +94,12 @@ fn hunt(mut hunt: Hunter, runs: u64, say: &Function) -> Result<(), JsError> {
         let caught = hunt.turn()?;
         if Date::now() - told > NEWS {
             let Tally { runs, walks, events, reached } = hunt.done;
-            tell(say, &HuntNews::Done { runs: runs + walks, events, reached });
+            tell(say, &SearchNews::Done { runs: runs + walks, events, reached });
             told = Date::now();
         }
         let Some(caught) = caught else { continue };
         let Some(small) = hunt.news(&caught)? else { continue };
-        let kind = caught.flaw.as_ref().map(|flaw| flaw.kind().to_owned());
-        let subject = caught.flaw.as_ref().map_or_else(|| caught.subject(), |flaw| flaw.subject());
-        tell(
-            say,
-            &HuntNews::Found(Found {
-                kind,
-                subject,
-                events: small.events,
-                link: small.link,
-                is_branch: small.is_branch,
-            }),
-        );
+        tell(say, &SearchNews::Found(Found::of(&caught, small)));
     }
     Ok(())
 }
