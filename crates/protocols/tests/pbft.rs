@@ -172,6 +172,16 @@ fn a_replica_that_lacks_the_state_restarts_at_any_moment_and_takes_part_all_the_
 }
 
 #[test]
+fn a_replica_that_has_long_lacked_the_state_asks_those_who_come_back() {
+    let mut service = left_behind(None);
+    assert!((0..2_000).any(|_| service.run(1).ran(Line::Fetch)));
+    // Its fourth try is after 3.5 s, and its fifth after 7.5 s.
+    service.crash(1).crash(2).run(4_000);
+    assert!(!service.ran(Line::Install));
+    assert!(service.restart(1).restart(2).run(500).ran(Line::Install));
+}
+
+#[test]
 fn whoever_forgets_that_it_lacks_the_state_is_shut_out_for_ever() {
     let shut_out = std::cell::Cell::new(0);
     left_behind(Some(Bug::NoCatchUp)).crash_everywhere(2_200, &[3], 15_000, |service| {

@@ -80,6 +80,15 @@ impl Replica {
         }
     }
 
+    /// After several tries the pauses are long. So whoever turns out to be there, and to know the checkpoint, is asked at once.
+    pub(super) fn fetch_from(&self, other: NodeId, their_stable: Seq, cx: &mut Cx<Pbft>) {
+        let seq = self.disk.stable.seq;
+        if self.lacks_state() && self.fetches > 2 && their_stable >= seq {
+            cx.line(Line::Fetch);
+            cx.send(other, Msg::Fetch { seq });
+        }
+    }
+
     /// One after another: a state is large. Of those who have signed that it is theirs, f + 1 are correct.
     fn ask_for_state(&mut self, stable: &Stable, cx: &mut Cx<Pbft>) {
         let others: Vec<NodeId> = stable.proof.iter().map(Signed::by).filter(|by| *by != cx.me).collect();

@@ -93,6 +93,7 @@ impl Replica {
         if self.is_behind(status) {
             self.report_soon(cx);
         }
+        self.fetch_from(from, status.stable, cx);
         self.send_checkpoints(from, status.stable, cx);
         for (seq, phase) in status.lacks.iter().take(AT_ONCE) {
             self.say_again(from, status.view, *phase, *seq, cx);
