@@ -142,6 +142,19 @@ fn if_all_were_down_they_wait_until_all_are_back() {
 }
 
 #[test]
+fn if_all_were_down_they_do_not_abort_without_the_coordinator() {
+    // All miss the pre-commit. The coordinator crashes before it stops waiting for them, or after.
+    for (waited, outcome) in [(50, "aborted"), (200, "committed")] {
+        let mut site = site();
+        site.ask(0, commit("1")).run(27).crash(1).crash(2).crash(3).run(waited).crash(0);
+        site.restart(1).restart(2).restart(3).run(2_000);
+        assert_eq!(in_doubt(&site), 3);
+        site.restart(0).run(1_000);
+        assert_eq!((roles(&site), site.violation()), ([outcome; 3], None));
+    }
+}
+
+#[test]
 fn who_has_not_voted_aborts_when_asked() {
     let mut site = site();
     site.ask(0, commit("1")).run(3).crash(0).run(600); // only p1 was asked
@@ -293,4 +306,6 @@ rules::rules! {
     TakeOver => if_nobody_is_pre_committed_the_participants_abort_without_the_coordinator,
     NobodyKnows => if_nobody_is_pre_committed_the_participants_abort_without_the_coordinator,
     SomebodyKnows => if_somebody_is_pre_committed_the_participants_commit_without_the_coordinator,
+    AskCoordinators => if_all_were_down_they_do_not_abort_without_the_coordinator,
+    GiveUp => if_all_were_down_they_do_not_abort_without_the_coordinator,
 }

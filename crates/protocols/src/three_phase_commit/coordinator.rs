@@ -2,7 +2,7 @@
 
 use super::log::{Log, Record};
 use super::outbox::Outbox;
-use super::{Bug, Line, Msg, Op, Outcome, Ret, Settings, ThreePhaseCommit, Timer, Txn, View};
+use super::{Bug, Line, Msg, Op, Outcome, Ret, Settings, Stage, ThreePhaseCommit, Timer, Txn, View};
 use crate::shared::commit::log;
 use netsplit_sim::ordered::{Map, Set};
 use netsplit_sim::{Cx, Face, Fixed, Level, NodeId, OpId, Process, Prominence, told};
@@ -77,6 +77,10 @@ impl Process<ThreePhaseCommit> for Coordinator {
                     cx.line(Line::CoordinatorAnswers);
                     cx.send(from, Msg::Decision { txn, outcome });
                 }
+            }
+            Msg::Tell { txn, .. } if !self.open.contains_key(&txn) && log::outcome(&self.log, txn).is_none() => {
+                cx.line(Line::GiveUp);
+                cx.send(from, Msg::Tell { txn, stage: Stage::Waiting, recovered: true });
             }
             Msg::Decision { txn, outcome } if self.open.contains_key(&txn) => {
                 cx.line(Line::Overtaken);

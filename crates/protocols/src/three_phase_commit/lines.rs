@@ -126,5 +126,15 @@ crate::about::lines! {
             | "有人预提交：说明全体赞成。先让所有人预提交；在线者全部确认后，提交。"
             => "{node} takes over: one participant is pre-committed, so it brings all to that state before it commits"
             | "{node} 接管：有人预提交，于是让所有人预提交，准备提交";
+        AskCoordinators 7:
+            "If all participants were down, a coordinator may have committed without them. Ask every coordinator before you abort."
+            | "若所有参与者都崩溃过，协调者可能已独自提交。中止之前，先询问每个协调者。"
+            => "{node} asks the coordinators, because all participants were down"
+            | "{node} 询问协调者，因为所有参与者都崩溃过";
+        GiveUp 7:
+            "As a coordinator, agree to that only if you have not decided and no longer work on the transaction."
+            | "协调者只有在尚未决定、且不再处理该事务时才同意。"
+            => "{node} tells {from} that it will not decide the transaction"
+            | "{node} 告诉 {from}：自己不会决定该事务";
     }
 }

@@ -85,7 +85,8 @@ pub enum Msg {
         /// The transaction.
         txn: Txn,
     },
-    /// A participant that does not know the outcome either says how far it is.
+    /// A participant that does not know the outcome either says how far it is. After all participants were down, a
+    /// coordinator that will never decide answers this in kind.
     Tell {
         /// The transaction.
         txn: Txn,

@@ -261,6 +261,9 @@ impl Participant {
         let everybody = self.settings.participants.len();
         let Some(doubt) = self.holdings.in_doubt.get_mut(&txn) else { return };
         let mut told = doubt.told.take().unwrap_or_default();
+        let coordinators = &self.settings.coordinators;
+        let given_up = coordinators.iter().all(|coordinator| told.contains_key(coordinator));
+        told.retain(|node, _| !coordinators.contains(node));
         told.insert(cx.me, (doubt.stage, doubt.recovered));
         let all_were_down = told.values().all(|(_, recovered)| *recovered) && told.len() == everybody;
         told.retain(|_, (_, recovered)| all_were_down || !*recovered);
@@ -268,8 +271,12 @@ impl Participant {
             cx.line(Line::LeaveIt);
             return self.wait(txn, cx);
         }
+        let all_wait = told.values().all(|(stage, _)| *stage == Stage::Waiting);
+        if all_wait && all_were_down && !given_up {
+            return self.ask_coordinators(txn, cx);
+        }
         cx.line(Line::TakeOver);
-        if told.values().all(|(stage, _)| *stage == Stage::Waiting) {
+        if all_wait {
             cx.line(Line::NobodyKnows);
             return self.end(txn, Outcome::Aborted, cx);
         }
@@ -281,6 +288,16 @@ impl Participant {
         let patience = self.settings.config.answer_timeout;
         cx.set_timer(Timer::Acks(txn), patience..patience);
         self.count_acks(txn, cx);
+    }
+
+    /// All participants may have missed the pre-commit, and a coordinator commits without those that are down. The log does not
+    /// say whose transaction it is, so every coordinator must answer.
+    fn ask_coordinators(&mut self, txn: Txn, cx: &mut Cx<ThreePhaseCommit>) {
+        cx.line(Line::AskCoordinators);
+        for &coordinator in &self.settings.coordinators {
+            cx.send(coordinator, Msg::Tell { txn, stage: Stage::Waiting, recovered: true });
+        }
+        self.poll(txn, cx);
     }
 
     fn count_acks(&mut self, txn: Txn, cx: &mut Cx<ThreePhaseCommit>) {
