@@ -6,7 +6,7 @@ use std::process::{Command, ExitCode};
 
 use crate::project::Project;
 use crate::setup::{self, Need};
-use crate::{Failure, process, report};
+use crate::{Failure, report};
 
 /// What somebody may be asked to download before anything runs, compressed: the start of the program (`crates/code-split`).
 const START_BUDGET: usize = 800 * 1024;
@@ -43,7 +43,7 @@ fn of_protocols(project: &Project) -> Result<String, Failure> {
     let others = other_protocols(&project.root)?.len();
     let lone = project.root.join("target/xtask/lone");
     let dist = lone.to_str().ok_or_else(|| format!("{} is no text", lone.display()))?;
-    build(project, "size-lone", &["build", "--release", "--features", "lone", "--dist", dist])?;
+    build(project, &["build", "--release", "--features", "lone", "--dist", dist])?;
     let (whole, first) = (wasm(&weigh_all(&project.dist())?), wasm(&weigh_all(&lone)?));
     let added = whole.saturating_sub(first);
     Ok(format!(
@@ -71,12 +71,14 @@ fn protocols(catalogue: &str) -> impl Iterator<Item = &str> {
 
 /// Builds the released page into dist/, which may hold the debug build of a `serve` before.
 pub fn build_release(project: &Project) -> Result<(), Failure> {
-    build(project, "release", &["build", "--release"])
+    build(project, &["build", "--release"])
 }
 
-fn build(project: &Project, log: &str, args: &[&str]) -> Result<(), Failure> {
-    let finished = process::run(project.command("trunk", args), &project.log(log))?;
-    if finished.success { Ok(()) } else { Err(report::excerpt(&finished.output)) }
+/// Runs Trunk quietly, for as long as it takes: beside other builds, its hook waits many minutes for Cargo's lock.
+fn build(project: &Project, args: &[&str]) -> Result<(), Failure> {
+    let ended = project.command("trunk", args).output().map_err(|error| format!("cannot run trunk: {error}"))?;
+    let output = [ended.stdout, ended.stderr].concat();
+    if ended.status.success() { Ok(()) } else { Err(report::excerpt(&String::from_utf8_lossy(&output))) }
 }
 
 /// The table of `dist`, as an error if the WebAssembly is over its budget.
