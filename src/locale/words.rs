@@ -594,10 +594,10 @@ catalogue! {
     ExploredAll = "Nothing found in all {states} states.", "全部 {states} 个状态中都没有发现。";
     ExploredFull = "Nothing found in the first {states} states, and there is no memory for more. All orders are checked up to step {depth}. Try fewer nodes or lower limits.", "前 {states} 个状态中没有发现，内存已容不下更多状态。第 {depth} 步以内的所有顺序均已检查。请减少节点或降低限制。";
     ExploredViolated = "{invariant} can be violated at step {step}, and no sooner.", "{invariant} 最早可在第 {step} 步被违反。";
-    ExploreWithin = "Limits: requests {requests}, timeouts {timeouts}, crashes {crashes}. Messages arrive in any order, again or never. Clocks stand still, and only invariants about the nodes' states are checked.", "限制：请求 {requests}，超时 {timeouts}，崩溃 {crashes}。消息可以按任意顺序到达、重复到达或永不到达。时钟静止，且只检查关于节点状态的不变式。";
+    ExploreWithin = "Limits: requests {requests}, timeouts {timeouts}, crashes {crashes}. Messages may be reordered, duplicated or lost. Clocks stand still, and only invariants about the nodes' states are checked.", "限制：请求 {requests}，超时 {timeouts}，崩溃 {crashes}。消息可以按任意顺序到达、重复到达或永不到达。时钟静止，且只检查关于节点状态的不变式。";
     ExploreGambled = "Some random choices have so many results that not all were tried.", "有些随机选择的结果太多，没有全部尝试。";
     ExploreNoInvariants = "The invariants of this protocol need more than the nodes' states. Use “Search other runs”.", "此协议的不变式不能只凭节点状态检查。请使用“搜索其他运行”。";
-    ExploreTooLarge = "More than {nodes} nodes have too many orders of events. Use “Search other runs”.", "节点超过 {nodes} 个时，事件顺序太多。请使用“搜索其他运行”。";
+    ExploreTooLarge = "With more than {nodes} nodes, there are too many orders to try. Use “Search other runs”.", "节点超过 {nodes} 个时，事件顺序太多。请使用“搜索其他运行”。";
     NoWorker = "This browser cannot search: it did not start a worker.", "此浏览器无法搜索：没有启动工作线程。";
     FoundInvariant = "{subject} is violated", "{subject} 被违反";
     FoundConsistency = "What clients saw is not {subject}", "客户端所见不满足 {subject}";

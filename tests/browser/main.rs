@@ -14,8 +14,3 @@ wasm_bindgen_test_configure!(run_in_browser);
 fn every_run_has_the_hash_it_has_natively() {
     parity::compare(&parity::hashes());
 }
-
-#[wasm_bindgen_test]
-fn finds_replay_to_the_same_violation() {
-    parity::replay_finds();
-}

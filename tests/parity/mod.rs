@@ -62,7 +62,9 @@ pub fn compare(found: &[String]) {
 }
 
 /// Opens links that `netsplit hunt` and `netsplit explore` have printed. Each must show the violation that they have found.
-pub fn replay_finds() {
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
+#[cfg_attr(not(target_arch = "wasm32"), test)]
+fn finds_replay_to_the_same_violation() {
     for line in include_str!("finds.txt").lines() {
         let (invariant, text) = line.split_once(' ').expect("an invariant and a link");
         let opened = open_link(&link::decode(text).expect("a link")).expect("it can be played");

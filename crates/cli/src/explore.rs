@@ -17,7 +17,7 @@ pub fn explore(how: &ExploreArgs, out: &mut impl Write) -> Result<ExitStatus, Co
     let base = input.scenario.with_deeds(&input.interventions);
     let about = check(&base).map_err(InputError::Unplayable)?;
     if names::size(&base) > MOST_NODES {
-        let large = format!("more than {MOST_NODES} nodes have too many orders of events: use `netsplit hunt`");
+        let large = format!("with more than {MOST_NODES} nodes, there are too many orders to try: use `netsplit hunt`");
         return Err(InputError::Unknown(large).into());
     }
     let asks = requests(about, &base, how.requests);

@@ -13,8 +13,3 @@ fn every_run_has_the_hash_it_has_everywhere() {
     }
     runs::compare(&found);
 }
-
-#[test]
-fn finds_replay_to_the_same_violation() {
-    runs::replay_finds();
-}
