@@ -13,7 +13,8 @@ const MOST_TURNS: u64 = 3_000;
 pub fn compare() {
     println!("{:44} random seeds  turns of a hunt  ratio", "Rare bugs, median of five hunts");
     let (mut found, mut all, mut slowest) = (0, 0, (0.0, String::new()));
-    for (about, bug) in catalogue::protocols().flat_map(|about| about.bugs.iter().map(move |bug| (about, bug))) {
+    let bugs = catalogue::protocols().iter().flat_map(|about| about.bugs.iter().map(move |bug| (*about, bug)));
+    for (about, bug) in bugs {
         let (name, start) = (format!("{}/{}", about.name, bug.name), Instant::now());
         all += 1;
         let Some(turns) = turns_to_find(about, bug, MOST_TURNS).expect("it can be played") else {
