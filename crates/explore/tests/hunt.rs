@@ -142,3 +142,11 @@ fn a_find_loses_the_long_pause_before_its_first_fault() {
     let small = Catch { number: 0, flaw: None, scenario: late, events: 0, wanted, trunk: None }.made_small().unwrap();
     assert!(small.scenario.timeline.len() == 1 && small.events < 200, "{} events", small.events);
 }
+
+#[test]
+fn a_find_in_which_every_fault_changes_the_timing_becomes_small() {
+    let mut hunt = Hunter::new(broken("raft", "commit-older-terms"), None, 0, 1_009).unwrap().among_branches();
+    let caught = (0..150).find_map(|_| hunt.turn().unwrap()).unwrap();
+    let (before, after) = (&caught.scenario.timeline, hunt.news(&caught).unwrap().unwrap().scenario.timeline);
+    assert!(before.len() > 300 && after.len() < 30, "{} of {} interventions", after.len(), before.len());
+}

@@ -85,8 +85,8 @@ const WALKED: usize = 4_000;
 /// A run has phases until it has so many events, or so many phases.
 const LONG_RUN: u32 = 16_000;
 const MOST_PHASES: u32 = 32;
-/// So many events are spent on finding the same again in a shorter run.
-const SHORTENING: u64 = 300_000;
+/// At most so many events are spent on finding the same again in a shorter run.
+const SHORTENING: u64 = 2_000_000;
 /// A find with no more events than this is short enough.
 const SHORT: u32 = 500;
 /// No stretch of a run has more events than this.
@@ -212,7 +212,9 @@ impl Hunter {
     fn shorten(&mut self, mut catch: Catch) -> Result<Catch, Unplayable> {
         let Some((scenario, phase)) = self.latest.take() else { return Ok(catch) };
         let (mut draw, begun) = (Draw::new(catch.number), self.done.events);
-        while self.done.events - begun < SHORTENING.min(50 * u64::from(catch.events)) {
+        // The more interventions a run has, the more replays it would take to shrink it.
+        let worth = |catch: &Catch| u64::from(catch.events) * (catch.scenario.timeline.len() as u64 / 4).max(50);
+        while self.done.events - begun < SHORTENING.min(worth(&catch)) {
             let mut attack = self.begin(&Scenario { seed: draw.0.below(1 << 20), ..scenario.clone() }, &mut draw)?;
             attack.play(phase.clone(), catch.events.min(500 << draw.0.below(4)));
             let other = self.conclude(catch.number, attack);

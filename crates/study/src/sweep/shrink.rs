@@ -1,18 +1,25 @@
 //! What it takes: a failing seed draws many faults, of which a few matter. The others are left out, half of them at a time,
 //! then a quarter, down to single ones, for as long as the run fails in the same way (Zeller, Hildebrandt: Simplifying and
 //! Isolating Failure-Inducing Input, 2002). Then the long pauses between the remaining ones are cut short.
+//!
+//! In a long run, leaving out any one fault changes the timing of all that follows. So whole kinds of faults are left out as
+//! well, and stretches of the run together with their time.
 
 use super::{Judge, cut_short, first_flaw};
 use crate::flaws::Flaw;
 use netsplit_scenario::model::{Prose, Scenario};
 use netsplit_scenario::open::open_to_judge;
 use netsplit_scenario::session::Session;
+use netsplit_sim::intervention::DEEDS;
 use netsplit_sim::{Span, Time};
+use std::ops::Range;
 
 /// How many events may be replayed in all: some seconds of work at most.
 pub const SHRINK_BUDGET: u32 = 3_000_000;
 /// A shorter pause between two interventions is left as it is.
 const LONG_PAUSE: Span = Span::millis(500);
+/// With no more interventions than this, leaving them out one by one is enough.
+const FEW: usize = 12;
 
 /// The scenario with what it takes to fail like this, and little else. It ends soon after.
 pub fn shrink(scenario: Scenario, flaw: &Flaw) -> Scenario {
@@ -52,12 +59,24 @@ pub fn smallest(scenario: Scenario, settled: bool, happens: &mut dyn FnMut(&Scen
     let mut smaller = Smaller { scenario, settled, happens };
     if smaller.try_instead(smaller.scenario.clone()) {
         smaller.drop_workloads();
+        smaller.drop_kinds();
         smaller.drop_faults();
+        while smaller.drop_kinds() | smaller.cut_beginning() {
+            smaller.drop_faults();
+        }
         if smaller.cut_pauses() {
             smaller.drop_faults();
         }
     }
     smaller.scenario
+}
+
+/// The scenario in which all interventions from a time on come so much sooner.
+fn sooner(mut scenario: Scenario, from: Time, by: Span) -> Scenario {
+    for planned in scenario.timeline.iter_mut().filter(|planned| planned.when.at >= from) {
+        planned.when.at.0 -= by.0;
+    }
+    scenario
 }
 
 struct Smaller<'a> {
@@ -76,6 +95,38 @@ impl Smaller<'_> {
         }
     }
 
+    fn is_long(&self) -> bool {
+        self.scenario.timeline.len() > FEW
+    }
+
+    /// Leaves out all interventions of one kind at once; says whether any have gone.
+    fn drop_kinds(&mut self) -> bool {
+        let mut dropped = false;
+        for kind in DEEDS {
+            if self.is_long() && self.scenario.timeline.iter().any(|planned| planned.what.name() == kind) {
+                let mut without = self.scenario.clone();
+                without.timeline.retain(|planned| planned.what.name() != kind);
+                dropped |= self.try_instead(without);
+            }
+        }
+        dropped
+    }
+
+    /// Begins with as late an intervention as possible; says whether that is another one.
+    fn cut_beginning(&mut self) -> bool {
+        (1..self.scenario.timeline.len()).rev().any(|first| self.cut_out(0..first))
+    }
+
+    /// Leaves out some interventions of a long run, and moves the later ones to where those began; says whether that worked.
+    fn cut_out(&mut self, stretch: Range<usize>) -> bool {
+        let time = |nth: usize| self.scenario.timeline.get(nth).map(|planned| planned.when.at);
+        let ends = time(stretch.start).zip(time(stretch.end));
+        let Some((from, to)) = ends.filter(|(from, to)| from < to && self.is_long()) else { return false };
+        let mut without = self.scenario.clone();
+        without.timeline.drain(stretch);
+        self.try_instead(sooner(without, to, to.since(from)))
+    }
+
     fn drop_faults(&mut self) {
         let mut chunk = self.scenario.timeline.len().div_ceil(2);
         while chunk > 0 {
@@ -84,7 +135,7 @@ impl Smaller<'_> {
                 let mut without = self.scenario.clone();
                 let end = (at + chunk).min(without.timeline.len());
                 without.timeline.drain(at..end);
-                if !self.try_instead(without) {
+                if !self.try_instead(without) && (chunk == 1 || !self.cut_out(at..end)) {
                     at = end;
                 }
             }
@@ -105,11 +156,7 @@ impl Smaller<'_> {
             }
             // A move changes how timers and messages fall, so several lengths are tried.
             moved |= (1..=8).rev().any(|halvings| {
-                let mut sooner = self.scenario.clone();
-                for planned in sooner.timeline.iter_mut().filter(|planned| planned.when.at >= end) {
-                    planned.when.at.0 -= pause.0 - (pause.0 >> halvings);
-                }
-                self.try_instead(sooner)
+                self.try_instead(sooner(self.scenario.clone(), end, Span(pause.0 - (pause.0 >> halvings))))
             });
         }
         moved
