@@ -63,6 +63,7 @@ const FREE: u32 = u32::MAX;
 
 impl Memo {
     /// The number that was kept under a key.
+    #[inline(always)] // also in the page, which is built for size
     pub fn get(&self, key: u64) -> Option<u32> {
         let (.., number) = *self.slots.get(self.place(key))?;
         Some(number).filter(|number| *number != FREE)
@@ -87,6 +88,7 @@ impl Memo {
         size_of_val(&*self.slots)
     }
     /// Where a key is, or would be.
+    #[inline(always)]
     fn place(&self, key: u64) -> usize {
         let (high, low) = ((key >> 32) as u32, key as u32);
         let is_other = |slot: &(u32, u32, u32)| slot.2 != FREE && (slot.0, slot.1) != (high, low);

@@ -44,6 +44,8 @@ impl Arrivals {
 pub struct Sent {
     registry: Arc<Registry>,
     sets: Vec<Option<Set>>,
+    /// For each set, the nodes for which it is known to have no message, as [`bit`]s.
+    spared: Vec<u16>,
     /// The sets that others become with the messages of an outcome.
     added: Memo,
     /// The sets that two others make up.
@@ -57,12 +59,16 @@ pub struct Sent {
 /// The set of no messages.
 pub const NO_LETTERS: u32 = 0;
 
+/// A node in a set of nodes. Every sixteenth has the same bit.
+fn bit(node: NodeId) -> u16 {
+    1 << (node.0 % 16)
+}
+
 impl Sent {
     /// Knows nothing yet.
     pub fn new(registry: Arc<Registry>) -> Sent {
-        let (added, united, met) = Default::default();
-        let mut sent =
-            Sent { registry, sets: Vec::new(), added, united, met, arrivals: Vec::new(), outcomes: Vec::new() };
+        let (sets, spared, added, united, met, arrivals, outcomes) = Default::default();
+        let mut sent = Sent { registry, sets, spared, added, united, met, arrivals, outcomes };
         sent.number(Set { letters: Arc::default(), digest: 0 });
         sent
     }
@@ -71,7 +77,7 @@ impl Sent {
     pub fn bytes(&self) -> usize {
         let sets: usize = self.sets.iter().flatten().map(|set| 56 + 4 * set.letters.len()).sum();
         let memos = self.added.bytes() + self.united.bytes() + self.met.bytes();
-        sets + memos + 20 * self.arrivals.capacity() + 4 * self.outcomes.capacity()
+        sets + memos + 2 * self.spared.capacity() + 20 * self.arrivals.capacity() + 4 * self.outcomes.capacity()
     }
     /// Forgets what comes of sets if that is a lot. Later configurations seldom need what earlier ones did.
     pub fn make_room(&mut self) {
@@ -118,7 +124,15 @@ impl Sent {
     }
 
     /// What can come of the messages of a set that arrive at a node in this local state.
+    #[inline(always)] // the page is built for size, and would spend half of an exploration in these calls
     pub fn arrive(&mut self, steps: &mut Steps, at: NodeId, state: u32, set: u32) -> Arrivals {
+        if self.spared.get(set as usize).is_some_and(|spared| spared & bit(at) != 0) {
+            return Arrivals { start: 0, answers: 0, end: 0, answered: NO_LETTERS, rest: set };
+        }
+        *self.look_up(steps, at, state, set)
+    }
+
+    fn look_up(&mut self, steps: &mut Steps, at: NodeId, state: u32, set: u32) -> &Arrivals {
         let key = u64::from(set) << 32 | u64::from(state);
         let place = self.met.get(key).unwrap_or_else(|| {
             let arrivals = self.work_out(steps, at, state, set);
@@ -126,14 +140,17 @@ impl Sent {
             self.met.keep(key, self.arrivals.len() as u32 - 1);
             self.arrivals.len() as u32 - 1
         });
-        self.arrivals[place as usize]
+        &self.arrivals[place as usize]
     }
 
+    #[inline(never)] // rare, and it would slow down every look-up
     fn work_out(&mut self, steps: &mut Steps, at: NodeId, state: u32, set: u32) -> Arrivals {
         let (start, letters) = (self.outcomes.len() as u32, self.set(steps, set).letters.clone());
         let (mut rest, mut answers, mut answered) = (Vec::new(), Vec::new(), NO_LETTERS);
+        let mut spared = u16::MAX;
         for letter in letters.iter().copied() {
             let (to, _) = steps.letter(letter);
+            spared &= !bit(to);
             if to == at && steps.is_outdated(letter, state) {
                 continue;
             }
@@ -149,6 +166,7 @@ impl Sent {
                 }
             }
         }
+        keep(&mut self.spared, set, spared);
         let middle = self.outcomes.len() as u32;
         self.outcomes.append(&mut answers);
         let rest = if rest.len() == letters.len() { set } else { self.with(steps, NO_LETTERS, &rest) };

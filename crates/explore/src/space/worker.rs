@@ -23,6 +23,8 @@ pub struct Worker {
     asked: Vec<NodeId>,
     bounds: Bounds,
     found: Rows,
+    /// The nodes that have sent something which the others are yet to hear.
+    speakers: Vec<usize>,
     /// So many bytes it took after the latest round.
     bytes: usize,
 }
@@ -43,7 +45,8 @@ impl Worker {
         let mut asked = locals.asked();
         asked.truncate(usize::from(bounds.requests));
         let sent = Sent::new(registry.clone());
-        Worker { steps: Steps::new(locals, registry), sent, nodes, asked, bounds, found: Rows::default(), bytes: 0 }
+        let steps = Steps::new(locals, registry);
+        Worker { steps, sent, nodes, asked, bounds, found: Rows::default(), speakers: Vec::new(), bytes: 0 }
     }
 
     /// The configurations in which every node has started; there are several if nodes toss coins at once.
@@ -199,24 +202,32 @@ impl Worker {
         for from in 0..self.nodes {
             spoke |= self.hear(row, at, from);
         }
-        let mut news = Vec::new();
-        news.extend(spoke.then_some(at));
-        while let Some(from) = news.pop() {
-            news.extend((0..self.nodes).filter(|at| self.hear(row, *at, from)));
+        if spoke {
+            self.speakers.push(at);
+        }
+        while let Some(from) = self.speakers.pop() {
+            for at in 0..self.nodes {
+                if self.hear(row, at, from) {
+                    self.speakers.push(at);
+                }
+            }
         }
     }
 
     /// A node hears all that another has sent. True if it answers something new.
+    #[inline(always)] // also in the page, which is built for size
     fn hear(&mut self, row: &mut [u32], at: usize, from: usize) -> bool {
+        let arrivals = self.sent.arrive(&mut self.steps, NodeId(at as u16), row[at], row[self.nodes + from]);
+        row[self.nodes + from] = arrivals.rest;
+        arrivals.answered != NO_LETTERS && self.answer(row, at, from, arrivals.answered)
+    }
+
+    /// A node sends a set of answers to what another has sent. True if one of them is new.
+    fn answer(&mut self, row: &mut [u32], at: usize, from: usize, answers: u32) -> bool {
         let Worker { steps, sent, nodes, .. } = self;
-        let arrivals = sent.arrive(steps, NodeId(at as u16), row[at], row[*nodes + from]);
-        row[*nodes + from] = arrivals.rest;
         let own = row[*nodes + at];
-        if arrivals.answered == NO_LETTERS {
-            return false;
-        }
         // Most answers go back there, and most have become meaningless there.
-        let answered = sent.arrive(steps, NodeId(from as u16), row[from], arrivals.answered).rest;
+        let answered = sent.arrive(steps, NodeId(from as u16), row[from], answers).rest;
         let mut all = sent.unite(steps, own, answered);
         if all == own {
             return false;
