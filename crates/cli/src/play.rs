@@ -157,6 +157,11 @@ fn of(session: &dyn Session) -> String {
 /// happened.
 pub fn show(run: &str, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
     let input = input::read(run)?;
-    out.write_all(file::print(&input.scenario.with_deeds(&input.interventions)).as_bytes())?;
+    let text = file::print(&input.scenario.with_deeds(&input.interventions));
+    if text.len() > file::LONGEST_FILE {
+        let (bytes, most) = (text.len(), file::LONGEST_FILE);
+        remark(&format!("this file has {bytes} bytes, and at most {most} can be read back: keep the link"));
+    }
+    out.write_all(text.as_bytes())?;
     Ok(ExitStatus::Well)
 }

@@ -145,3 +145,12 @@ fn a_flawed_log_is_refused_with_its_line() {
     let odd = file("odd.log", b"caf\xe9\na {\"a\":1}\n");
     assert!(out(&run(&["import-shiviz", &odd])).contains("caf\u{fffd}"));
 }
+
+#[test]
+fn a_file_that_is_too_long_to_be_read_back_is_written_with_a_warning() {
+    let entries: String = (1..3_800).map(|nth| format!("{{at='{}ns',heal=true}},", nth * nth)).collect();
+    let dense = file("dense.toml", format!("protocol = 'raft'\ntimeline = [{entries}]").as_bytes());
+    let shown = run(&["show", &dense]);
+    assert_eq!(code(&shown), 0, "{}", err(&shown));
+    assert!(err(&shown).contains("at most 131072 can be read back"), "{} bytes", out(&shown).len());
+}

@@ -66,6 +66,8 @@ fn an_exploration_says_what_it_went_through() {
     assert_eq!(code(&output), 0, "{}", err(&output));
     assert!(out(&output).contains("states of up to 1 step with"), "{}", out(&output));
     refused(&["explore", "two-phase-commit/calm", "--depth", "0"], &["--depth"]);
+    let crowd = file("crowd.toml", b"protocol = 'raft'\nnodes = { server = 5, client = 60 }");
+    refused(&["explore", &crowd], &["more than 64 nodes", "netsplit hunt"]);
 }
 
 #[test]
