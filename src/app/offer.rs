@@ -216,7 +216,7 @@ pub(crate) fn to_try(lab: &Lab, language: Language) -> Vec<Offer> {
     }
     let nodes = lab.session().nodes();
     let mut list = Vec::new();
-    let down = nodes.iter().find(|node| node.condition != Condition::Up);
+    let down = nodes.iter().find(|node| node.condition != Condition::Up && node.latest.is_some());
     match (lab.leader(), down) {
         (leader, None) => list.extend(crash(lab, leader, language)),
         (Some(leader), Some(_)) if nodes.iter().filter(|node| node.condition != Condition::Up).count() < 2 => {

@@ -36,6 +36,8 @@ impl Language {
 pub enum Term {
     /// A node that is not there.
     Down,
+    /// A node before its first event.
+    NotStarted,
     /// A node that stands still.
     Paused,
     /// A node that says other things than its protocol has it say.
@@ -64,6 +66,7 @@ pub enum Term {
 pub fn say(lang: Language, term: Term) -> &'static str {
     lang.of(match term {
         Term::Down => Words { en: "down", zh: "已崩溃" },
+        Term::NotStarted => Words { en: "not started", zh: "未启动" },
         Term::Paused => Words { en: "paused", zh: "已暂停" },
         Term::Liar => Words { en: "liar", zh: "说谎者" },
         Term::Starts => Words { en: "starts", zh: "启动" },

@@ -1,6 +1,6 @@
 //! Searching other runs of the scenario.
 
-use super::{edit, find, link};
+use super::{edit, find, link, run};
 use crate::app::desk::Desk;
 use crate::app::lab::Lab;
 use crate::app::state::State;
@@ -76,5 +76,6 @@ fn open_find(desk: &Desk, found: &Found, name: &str) -> Result<(), Complaint> {
         }
         None => edit::begin_anew(desk, Lab::follow(&find)?, false, None),
     }
+    run::enlarge_short_run(desk);
     Ok(())
 }

@@ -82,11 +82,23 @@ pub(crate) fn follow(desk: &Desk, link: &Link) -> Result<(), Unplayable> {
     let differs = lab.standing == Standing::Differs;
     put(desk, lab, false);
     desk.stage().borrow_mut().set_places(&link.view.places);
+    if desk.state().lab.alarm().is_some() {
+        enlarge_short_run(desk);
+    }
     desk.dress(|ui| {
         ui.set_folded(link.view.folded);
         ui.trouble = differs.then(|| (Place::Link, Gripe(Word::DiffersWhy, Vec::new()).into()));
     });
     Ok(())
+}
+
+/// Lets a run fill the diagram if it is over within a second of watching, as many that searches find are.
+pub(super) fn enlarge_short_run(desk: &Desk) {
+    let state = desk.state();
+    let session = state.lab.session();
+    if (1..session.scenario().pace.0).contains(&session.recorded_until().0) {
+        desk.stage().borrow_mut().show_whole();
+    }
 }
 
 /// Selects something, and shows it.

@@ -7,13 +7,15 @@ use crate::draw::surface::Align;
 use crate::draw::wording::{self, Term};
 use netsplit_protocols::label;
 use netsplit_scenario::NodeNow;
-use netsplit_sim::{Cell, Condition, Level, Manner, NodeId};
+use netsplit_sim::{Cell, Condition, Face, Level, Manner, NodeId};
 
 /// How large a cell of a strip is, and how far it is to the next.
 const SIZE: f64 = 9.0;
 const STEP: f64 = SIZE + 2.0;
 /// How high the busiest cell's load stands on it.
 const TALLEST: f64 = 8.0;
+/// How wide a bar is at most.
+const WIDEST_BAR: f64 = 12.0;
 /// So many cells have room beside a figure.
 const BESIDE: usize = 2;
 
@@ -27,6 +29,7 @@ impl Brush<'_> {
         let condition = match now.condition {
             Condition::Up => None,
             Condition::Paused => Some(Term::Paused),
+            Condition::Down if now.latest.is_none() => Some(Term::NotStarted),
             Condition::Down => Some(Term::Down),
         };
         let liar = (now.manner != Manner::Honest).then_some(Term::Liar);
@@ -50,17 +53,7 @@ impl Brush<'_> {
             line += 15.0;
         }
         let Some(face) = now.face.as_ref().filter(|_| full) else { return };
-        if !face.strip.is_empty() {
-            // How busy shared parts are stands on their cells.
-            let loads = if face.shares { &face.levels[..] } else { &[] };
-            line += if face.shares { TALLEST } else { 0.0 };
-            self.strip(point(x, line), &face.strip, face.strip_start, loads);
-            line += 16.0;
-        }
-        if !face.levels.is_empty() && !face.shares {
-            self.levels(point(x, line + 2.0), &face.levels);
-            line += 20.0;
-        }
+        line += self.strip_and_levels(point(x, line), face);
         if let Some(note) = &face.note {
             let note = self.surface.shortened(
                 self.glance.lang.told(note, face.note_zh.as_deref().unwrap_or_default()),
@@ -70,6 +63,30 @@ impl Brush<'_> {
             let left = x - self.surface.width_of(&note, &fonts.small) / 2.0;
             self.surface.haloed(&note, left, line, &fonts.small, &self.palette.faint, &self.palette.surface);
         }
+    }
+
+    /// The cells and the bars of a node, on one line if both are few. Gives the height that they take.
+    fn strip_and_levels(&self, Point { x, y }: Point, face: &Face) -> f64 {
+        // How busy shared parts are stands on their cells.
+        let (loads, levels) = if face.shares { (&face.levels[..], &[][..]) } else { (&[][..], &face.levels[..]) };
+        if (1..=2 * BESIDE).contains(&face.strip.len()) && (1..=BESIDE).contains(&levels.len()) {
+            let (cells, bars) =
+                (self.strip_width(face.strip.len(), face.strip_start), WIDEST_BAR * levels.len() as f64);
+            self.strip(point(x - bars / 2.0 - 2.0, y + 1.0), &face.strip, face.strip_start, loads);
+            self.levels(point(x + cells / 2.0 + 2.0, y + 1.0), levels);
+            return 18.0;
+        }
+        let mut line = y;
+        if !face.strip.is_empty() {
+            line += if face.shares { TALLEST } else { 0.0 };
+            self.strip(point(x, line), &face.strip, face.strip_start, loads);
+            line += 16.0;
+        }
+        if !levels.is_empty() {
+            self.levels(point(x, line + 2.0), levels);
+            line += 20.0;
+        }
+        line - y
     }
 
     /// How wide a row of cells is, of which so many more are not shown.
@@ -117,7 +134,7 @@ impl Brush<'_> {
     /// Small bars side by side, filled from the foot; the fewer, the wider.
     fn levels(&self, middle: Point, levels: &[Level]) {
         const GAP: f64 = 3.0;
-        let width = (self.view.radius * 2.4 / levels.len().max(1) as f64 - GAP).clamp(5.0, 12.0).floor();
+        let width = (self.view.radius * 2.4 / levels.len().max(1) as f64 - GAP).clamp(5.0, WIDEST_BAR).floor();
         let (size, step) = ((width, 16.0), width + GAP);
         let longest = levels.iter().map(|level| level.value).max().unwrap_or(0).max(1);
         let left = middle.x - (step * levels.len() as f64 - GAP) / 2.0;

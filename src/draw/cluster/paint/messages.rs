@@ -119,7 +119,7 @@ impl Brush<'_> {
         let radius = self.view.radius;
         let on_node = self.view.nodes.iter().any(|node| {
             let written = node.at.plus(point(0.0, radius + 10.0));
-            label.touches_disc(node.at, radius + 8.0) || label.touches_box(written, 48.0, seats::WRITING - 6.0)
+            label.touches_disc(node.at, radius + 8.0) || label.touches_box(written, 48.0, seats::WRITING + 2.0)
         });
         in_picture && !on_node && !taken.iter().any(|other| label.touches(other))
     }
