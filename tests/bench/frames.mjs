@@ -1,6 +1,6 @@
-// A thousand nodes at normal speed: how long frames are in Chromium, while gossip and membership play.
+// How long frames are in Chromium: while a thousand nodes play at normal speed, and during searches.
 //
-//     trunk build --release && node tests/bench/frames.mjs [PROTOCOL...]
+//     trunk build --release && node tests/bench/frames.mjs [CASE...]
 
 import { launch } from "../e2e/browser.mjs";
 import { DIST, openPage, started } from "../e2e/lab.mjs";
@@ -47,21 +47,40 @@ function measure(page) {
   );
 }
 
+async function runFile(page, text) {
+  await page.keyboard.press("g");
+  const gallery = page.locator("#gallery");
+  await gallery.getByRole("tab", { name: "Scenario file" }).click();
+  await gallery.locator(".writing-text").fill(text);
+  await gallery.getByRole("button", { name: "Run it", exact: true }).click();
+  await page.locator("dialog[open]").waitFor({ state: "detached" }).catch(async (error) => {
+    throw new Error(`${await page.locator("[data-file-error]").innerText().catch(() => error)}`);
+  });
+}
+
+/** Starts a search, which pauses the run. */
+async function search(page, button) {
+  await page.keyboard.press("f");
+  await page.getByRole("button", { name: button }).click();
+}
+
+const CASES = {
+  gossip: (page) => runFile(page, RUNS.gossip),
+  membership: (page) => runFile(page, RUNS.membership),
+  hunt: (page) => search(page, "Search other runs"),
+  explore: (page) => search(page, "Try every order of events"),
+  play: (page) => page.keyboard.press("f"),
+  "hunt-and-play": (page) => CASES.hunt(page).then(() => page.locator('[data-action="play"]').click()),
+};
+
 const server = await serve(DIST);
 const browser = await launch();
 try {
-  for (const [name, text] of Object.entries(RUNS)) {
+  for (const [name, begin] of Object.entries(CASES)) {
     if (ASKED.length > 0 && !ASKED.includes(name)) continue;
     const { context, page, errors } = await openPage(browser, server.url);
     await started(page);
-    await page.keyboard.press("g");
-    const gallery = page.locator("#gallery");
-    await gallery.getByRole("tab", { name: "Scenario file" }).click();
-    await gallery.locator(".writing-text").fill(text);
-    await gallery.getByRole("button", { name: "Run it", exact: true }).click();
-    await page.locator("dialog[open]").waitFor({ state: "detached" }).catch(async (error) => {
-      throw new Error(`${await page.locator("[data-file-error]").innerText().catch(() => error)}`);
-    });
+    await begin(page);
     await page.waitForTimeout(2_000);
     const from = Number(await page.locator(".lab").getAttribute("data-events"));
     const { between, busy } = await measure(page);
@@ -73,6 +92,7 @@ try {
     console.log(`${name}: ${told}, ${to - from} events in ${WATCH_MS / 1000} s`);
     console.log(`  between frames: ${frames} (60 a second are ${LONGEST_MS.toFixed(1)} ms); ${between.length} frames`);
     console.log(`  a frame's work: ${work}`);
+    for (const status of await page.locator(".hunt [role=status]").allInnerTexts()) console.log(`  ${status}`);
     if (process.env.SHOT) await page.screenshot({ path: `${process.env.SHOT}-${name}.png` });
     errors.forEach((error) => console.log(`  ${error}`));
     await context.close();

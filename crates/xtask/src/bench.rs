@@ -85,6 +85,11 @@ const BENCHES: &[Bench] = &[
         about: "a first visit on a slow line with a slow processor, in Chromium; the page must have been built",
         runs: Runs::Command(&["node", "tests/bench/start.mjs"]),
     },
+    Bench {
+        name: "frames",
+        about: "frames with 1,000 nodes and during searches, in Chromium; the page must have been built",
+        runs: Runs::Command(&["node", "tests/bench/frames.mjs"]),
+    },
     Bench { name: "draw", about: "main-thread work of the drawings, in Chromium", runs: Runs::InBrowser("draw_bench") },
     Bench {
         name: "diagram",
