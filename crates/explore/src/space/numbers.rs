@@ -91,10 +91,12 @@ impl Memo {
     #[inline(always)]
     fn place(&self, key: u64) -> usize {
         let (high, low) = ((key >> 32) as u32, key as u32);
-        let is_other = |slot: &(u32, u32, u32)| slot.2 != FREE && (slot.0, slot.1) != (high, low);
         let mask = self.slots.len().wrapping_sub(1);
         let mut place = spread(key) as usize & mask;
-        while self.slots.get(place).is_some_and(is_other) {
+        while let Some(slot) = self.slots.get(place)
+            && slot.2 != FREE
+            && (slot.0 != high || slot.1 != low)
+        {
             place = (place + 1) & mask;
         }
         place

@@ -88,7 +88,10 @@ impl Sent {
 
     /// The digest of a set.
     pub fn digest(&mut self, steps: &mut Steps, set: u32) -> u64 {
-        self.set(steps, set).digest
+        match self.sets.get(set as usize) {
+            Some(Some(known)) => known.digest,
+            _ => self.set(steps, set).digest,
+        }
     }
     /// The outcome at a place.
     pub fn outcome(&self, place: u32) -> u32 {

@@ -212,6 +212,11 @@ impl Steps {
     }
     /// The digest of a local state.
     pub fn digest(&mut self, number: u32) -> u64 {
+        if let Some(known) = self.states.get(number as usize)
+            && known.digest != 0
+        {
+            return known.digest;
+        }
         self.need(number);
         self.states[number as usize].digest
     }
