@@ -251,6 +251,7 @@ catalogue! {
     Clients = "Clients", "客户端";
     NothingSelected = "Nothing is selected. Click a node, a message, a link or an event.", "没有选择。请点击节点、消息、链路或事件。";
     Actions = "Actions", "可执行的操作";
+    IsNotStarted = "not started", "未启动";
     IsDown = "down", "已崩溃";
     IsPaused = "paused", "已暂停";
     IsSilent = "liar: says nothing", "说谎者：沉默";

@@ -54,6 +54,7 @@ fn node_row(
     let id = node.id;
     let face = node.face.as_ref();
     let (tone, role) = match (node.condition, face) {
+        (Condition::Down, _) if node.latest.is_none() => ("down", language.say(Word::IsNotStarted).to_owned()),
         (Condition::Down, _) => ("down", language.say(Word::IsDown).to_owned()),
         (Condition::Paused, _) => ("paused", language.say(Word::IsPaused).to_owned()),
         (Condition::Up, Some(face)) => (tone(face.prominence), role_word(lab, face.role, language)),

@@ -95,6 +95,7 @@ impl Look<'_> {
         let nodes = self.lab.session().nodes();
         let Some(now) = nodes.get(node.index()) else { return String::new() };
         let stands = match now.condition {
+            Condition::Down if now.latest.is_none() => self.say(Word::IsNotStarted).to_owned(),
             Condition::Down => self.say(Word::IsDown).to_owned(),
             Condition::Paused => self.say(Word::IsPaused).to_owned(),
             Condition::Up => {
