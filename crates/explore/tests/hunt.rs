@@ -150,3 +150,11 @@ fn a_find_in_which_every_fault_changes_the_timing_becomes_small() {
     let (before, after) = (&caught.scenario.timeline, hunt.news(&caught).unwrap().unwrap().scenario.timeline);
     assert!(before.len() > 300 && after.len() < 30, "{} of {} interventions", after.len(), before.len());
 }
+
+/// Two servers have their removal in their logs, never hear that it is committed, and depose one leader after the other.
+#[test]
+fn removed_servers_that_still_stand_for_election_raise_no_false_alarm() {
+    let opened = open_link(&decode(include_str!("removed-servers.link").trim()).unwrap()).unwrap();
+    assert_eq!(opened.verdict, Verdict::Verified);
+    assert!(opened.session.violations().is_empty());
+}

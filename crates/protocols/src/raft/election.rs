@@ -121,6 +121,8 @@ impl Server {
     fn lead(&mut self, cx: &mut Cx<Raft>) {
         let next_index = self.disk.log.last_index() + 1;
         let peers = self.configuration().others(cx.me).map(|server| Peer::new(server, next_index)).collect();
+        // Rounds are counted anew. A leader that has removed itself still noted the answer that made it step down.
+        *self.queries = Default::default();
         self.role = Role::Leader { peers };
         self.leader_id = Some(cx.me);
         self.end_transfer(cx.me, cx);

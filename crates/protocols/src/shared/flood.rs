@@ -16,7 +16,7 @@
 
 use crate::about::{Invariant, words};
 use netsplit_sim::trace::{Trace, What};
-use netsplit_sim::{EventId, Evidence, Protocol, Scene, Violation, told};
+use netsplit_sim::{EventId, Evidence, NodeId, Protocol, Scene, Violation, told};
 
 /// The invariant.
 pub const BOUNDED: Invariant = Invariant {
@@ -42,13 +42,23 @@ pub struct Flood {
 impl Flood {
     /// Looks at the event; called after every one. The violation is reported once.
     pub fn after<P: Protocol>(&mut self, scene: &Scene<P>, usual: usize) -> Result<(), Violation> {
+        self.after_except(scene, usual, |_| false)
+    }
+
+    /// The same without the messages to some nodes, such as clients: many of their requests may be answered at once.
+    pub fn after_except<P: Protocol>(
+        &mut self,
+        scene: &Scene<P>,
+        usual: usize,
+        is_exempt: impl Fn(NodeId) -> bool,
+    ) -> Result<(), Violation> {
         let Scene { world, trace, event, .. } = *scene;
         let limit = FLOOD * usual;
         if self.told || world.upcoming() <= limit.max(2 * self.at_last_look) {
             return Ok(());
         }
         self.at_last_look = world.upcoming();
-        let own = world.in_flight().filter(|(_, mail)| !mail.name.is_duplicated());
+        let own = world.in_flight().filter(|(_, mail)| !mail.name.is_duplicated() && !is_exempt(mail.name.to));
         let origins = own.filter_map(|(_, mail)| origin(trace, mail.cause)).collect();
         let Some((origin, messages)) = most_frequent(origins).filter(|(_, messages)| *messages > limit) else {
             return Ok(());
@@ -93,7 +103,7 @@ fn most_frequent(mut events: Vec<EventId>) -> Option<(EventId, usize)> {
 mod tests {
     use super::*;
     use crate::shared::echo::{Echo, Op, lab};
-    use netsplit_sim::{Intervention, Monitor, NodeId, Played, Span, Time};
+    use netsplit_sim::{Intervention, Monitor, Played, Span, Time};
 
     #[derive(Clone, Default)]
     struct Bounded(Flood);

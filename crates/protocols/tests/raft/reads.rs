@@ -1,7 +1,7 @@
 //! Reads that are no entries of the log (thesis, §6.4), and what each way of reading promises.
 
 use crate::raft::cluster::{Cluster, Plan};
-use crate::raft::lone::{Lone, heartbeat, n, refused, stored};
+use crate::raft::lone::{Lone, append, heartbeat, n, refused, stored};
 use netsplit_protocols::raft::{
     self, AppendEntries, AppendEntriesReply, Bug, ClientQuery, Config, Line, Msg, Raft, Reads, Response, Ret,
 };
@@ -223,4 +223,33 @@ fn a_lease_needs_servers_that_keep_to_the_leader_they_hear() {
     let cast = Cast { parts: vec![0; 3] };
     let refused = Raft::processes(&alone, Bugs::NONE, &cast).err().map(|why| why.setting);
     assert_eq!(refused, Some("reads"));
+}
+
+#[test]
+fn a_leader_that_has_removed_itself_counts_no_old_round_when_it_leads_again() {
+    let mut server = Lone::set(&Config { members: 2, ..reading(Reads::ReadIndex) }, 1, &[]);
+    let vote = |term| raft::RequestVoteReply { term, vote_granted: true };
+    server.times_out().hears(n(2), vote(2)).beats().beats().beats();
+    server.is_asked(0, raft::Op::Configure { servers: vec![n(2)] });
+    server.hears(n(2), confirmed(4, 2)).hears(n(2), confirmed(4, 3));
+    assert!(server.ran(Line::LeaveOffice));
+    let both = raft::Command::Configure(Arc::new(raft::Configuration::of(vec![n(1), n(2)])));
+    server.hears(n(2), append(3, n(2), (3, 2), vec![raft::Entry { term: 3, command: both }], 4));
+    server.times_out().hears(n(2), vote(4)).hears(n(2), AppendEntriesReply { round: Added(1), ..stored(4, 5) });
+    assert_eq!(server.server.commit_index(), 5);
+    server.hears(n(9), query(7));
+    assert_eq!((rounds(&server), to_client(&server)), (vec![2], vec![]));
+}
+
+#[test]
+fn many_repeated_queries_that_are_answered_at_once_are_no_flood() {
+    let plan = Plan::by_hand(2).clients(1);
+    let (election_timeout, client_timeout) = (plan.config.election_timeout, Span::millis(20));
+    let mut cluster =
+        Plan { config: Config { election_timeout, client_timeout, ..reading(Reads::ReadIndex) }, ..plan }.start();
+    cluster.times_out(1).run(Span::secs(1)).crash(2).invoke(3, get()).run(Span::secs(10));
+    cluster.count_from_here();
+    cluster.restart(2).run(Span::secs(1));
+    assert!(cluster.sent("Response") > 200);
+    assert_eq!(cluster.violation(), None);
 }

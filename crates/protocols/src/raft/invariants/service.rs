@@ -49,7 +49,8 @@ impl Service {
         let Some(settings) = scene.world.ids().find_map(|node| scene.world.view(node)).map(View::settings) else {
             return Ok(()); // everybody is down
         };
-        self.flood.after(scene, scene.world.size() * settings.config.pipeline as usize)?;
+        let is_client = |node| !settings.servers.contains(&node);
+        self.flood.after_except(scene, scene.world.size() * settings.config.pipeline as usize, is_client)?;
         let now = scene.world.now();
         // Those who agree on the members of the cluster have done so since one of them last went over to others.
         let agreed = |span| now.since(self.members.changed) > span && agree_on_members(scene.world);
@@ -98,9 +99,9 @@ fn can_elect(world: &World<Raft>, settings: &Settings) -> bool {
 }
 
 /// Whether all who take part go by the same configuration: a server that was removed without hearing of it deposes leaders (§6).
+/// So does one that has its removal in its log, and has not heard that it is committed.
 fn agree_on_members(world: &World<Raft>) -> bool {
-    let taking_part = servers(world).filter(|(node, server)| server.configuration().has(*node));
-    let mut known = taking_part.map(|(_, server)| server.configuration());
-    let first = known.next();
-    known.all(|configuration| Some(configuration) == first)
+    let taking_part = || servers(world).filter(|(_, server)| !server.is_outside());
+    let first = taking_part().next().map(|(_, server)| server.configuration());
+    taking_part().all(|(node, server)| Some(server.configuration()) == first && server.configuration().has(node))
 }
