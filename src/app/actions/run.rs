@@ -92,7 +92,7 @@ pub(crate) fn follow(desk: &Desk, link: &Link) -> Result<(), Unplayable> {
     Ok(())
 }
 
-/// Lets a run fill the diagram if it is over within a second of watching, as many that searches find are.
+/// Lets a run fill the diagram if it plays for less than a second. Many finds are that short.
 pub(super) fn enlarge_short_run(desk: &Desk) {
     let state = desk.state();
     let session = state.lab.session();

@@ -88,6 +88,7 @@ impl Sent {
 
     /// The digest of a set.
     pub fn digest(&mut self, steps: &mut Steps, set: u32) -> u64 {
+        // The usual case saves a call, which the page would not inline.
         match self.sets.get(set as usize) {
             Some(Some(known)) => known.digest,
             _ => self.set(steps, set).digest,
