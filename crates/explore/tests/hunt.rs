@@ -114,6 +114,7 @@ fn rare_bugs_take_a_fifth_of_the_runs_that_random_faults_take() {
     for (protocol, bug, seeds) in [
         ("raft", "vote-not-durable", 50),
         ("raft-kv", "stale-read", 146),
+        ("raft-kv", "leader-forgotten", 5_000), // none of so many finds it
         ("abd", "no-write-back", 160),
         ("paxos", "promise-not-durable", 89),
         ("pbft", "view-change-without-proofs", 287),

@@ -148,14 +148,14 @@ impl Hunter {
         if self.only.is_some() {
             return if number == 0 && self.wanted.is_none() { self.look_at_base() } else { self.trial(draw, number) };
         }
-        let way = Way::of_turn(number / self.step);
+        let way = Way::of_turn(number / self.step, self.reached.has_leaders());
         let scenario = match way {
             Way::Walk if self.walker.is_some() => return self.walk(draw, number),
             Way::Further if !self.kept.is_empty() => return self.go_further(draw, number),
             Way::Storm => return self.storm(draw, number),
             Way::Accidents | Way::Crashes => weather::endless(&self.base, number),
             Way::Crawl => weather::slow(&mut draw, &self.base, number),
-            Way::Siege | Way::Walk | Way::Further => weather::draw(&mut draw, &self.base, number),
+            Way::Siege | Way::Erosion | Way::Walk | Way::Further => weather::draw(&mut draw, &self.base, number),
         };
         self.phases(way, scenario, draw, number)
     }

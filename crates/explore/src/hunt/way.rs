@@ -12,6 +12,8 @@ pub enum Way {
     Storm,
     /// Phases with many faults, on a network of its own.
     Siege,
+    /// The same with one tactic, in which a partial partition becomes a complete one. It takes many tries to get through.
+    Erosion,
     /// A single fault on a network that stays slow to the end: protocols promise to recover there, too.
     Crawl,
     /// Phases with few faults, on the scenario's network.
@@ -24,12 +26,13 @@ pub enum Way {
 
 impl Way {
     /// The way of a hunt's nth turn. Short runs and walks cost little, and begin when the long runs have had their chance.
-    pub fn of_turn(nth: u64) -> Way {
-        use Way::{Accidents, Crashes, Crawl, Further, Siege, Storm, Walk};
+    /// Where no node ever `leads`, the turns of [`Way::Erosion`] go to sieges.
+    pub fn of_turn(nth: u64, leads: bool) -> Way {
+        use Way::{Accidents, Crashes, Crawl, Erosion, Further, Siege, Storm, Walk};
         const FIRST: [Way; 8] = [Siege, Siege, Crashes, Siege, Siege, Siege, Crashes, Accidents];
-        const LATER: [Way; 12] =
-            [Walk, Storm, Siege, Crawl, Siege, Further, Siege, Crashes, Siege, Storm, Accidents, Siege];
-        if nth < 32 { FIRST[nth as usize % FIRST.len()] } else { LATER[(nth % LATER.len() as u64) as usize] }
+        let erosion = if leads { Erosion } else { Siege };
+        let later = [Walk, Storm, Siege, Crawl, Siege, Further, Siege, Crashes, erosion, Storm, Accidents, Siege];
+        if nth < 32 { FIRST[nth as usize % FIRST.len()] } else { later[(nth % later.len() as u64) as usize] }
     }
 
     /// The tactic of a run's nth phase.
@@ -38,6 +41,7 @@ impl Way {
         let tactics: &[Tactic] = match self {
             // Some protocols decide only once, right at the start.
             Way::Siege if nth == 0 && !draw.one_in(4) => &[Race],
+            Way::Erosion => &[Erosion],
             Way::Crashes => &[Cascade],
             Way::Crawl => &[Accident],
             Way::Accidents => &[Accident, Accident, Stall, Stall, Echoes],

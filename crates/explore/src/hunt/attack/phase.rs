@@ -49,6 +49,8 @@ pub enum Tactic {
     Split,
     /// Old messages arrive again just when another node takes over.
     Stragglers,
+    /// The same, but the leader loses a few followers first: they are in a later term when it loses the others.
+    Erosion,
     /// Messages arrive again much later, while clients write the same few values.
     Echoes,
     /// Messages of some types are lost, while the others arrive.
@@ -94,7 +96,8 @@ impl Attack {
             Tactic::Stragglers if !self.reached.has_leaders() && !self.draw.one_in(4) => self.split(plain),
             Tactic::Seesaw => self.seesaw(plain),
             Tactic::Split => self.split(plain),
-            Tactic::Stragglers => self.stragglers(plain),
+            Tactic::Stragglers => self.stragglers(plain, Outage::Partition, 5..6),
+            Tactic::Erosion => self.stragglers(plain, Outage::Creeping, 6..7),
             Tactic::Echoes => self.echoes(plain),
             Tactic::Churn if self.about.ops.iter().any(|op| op.cluster) => self.churn(),
             Tactic::Filter | Tactic::Churn => self.filter(plain),
@@ -150,15 +153,15 @@ impl Attack {
         Phase { rounds: Some(Rounds { length, outage, timers: 0, requests: 1 }), pace, ..plain }
     }
 
-    fn stragglers(&mut self, mut plain: Phase) -> Phase {
-        let length = self.long(5..6);
+    fn stragglers(&mut self, mut plain: Phase, outage: Outage, doublings: Range<u64>) -> Phase {
+        let length = self.long(doublings);
         let deeds = (0..24).map(|nth| (self.tempo.scale(nth, 3), Deed::Ask(Whom::Leader))).collect();
         let traps = vec![
             Trap { deeds, ..Trap::at(Cue::Rivals, 1, &[]) },
             Trap::at(Cue::Broadcast, 1, &[Deed::Again(Share::All, length.scale(6, 1))]),
         ];
         plain.demand.keys = 1;
-        let rounds = Rounds { length, outage: Outage::Partition, timers: self.any([4, 8]), requests: 0 };
+        let rounds = Rounds { length, outage, timers: self.any([4, 8]), requests: 0 };
         Phase { traps, rounds: Some(rounds), ..plain }
     }
 

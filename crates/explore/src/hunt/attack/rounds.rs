@@ -22,6 +22,8 @@ pub struct Rounds {
 pub enum Outage {
     /// A node and some others are cut off.
     Partition,
+    /// A node is cut off. Up to two others have not heard it for most of the round before that.
+    Creeping,
     /// A node and one client are cut off.
     Island,
     /// Some links of a node are cut.
@@ -49,7 +51,13 @@ impl Attack {
         for nth in 0..rounds.requests {
             deeds.push((Span::ZERO, Deed::Ask(if nth == 0 { Whom::Here } else { Whom::Another })));
         }
-        let begin = if self.draw.one_in(2) { Span::ZERO } else { soon };
+        let mut begin = if self.draw.one_in(2) { Span::ZERO } else { soon };
+        if let Outage::Creeping = rounds.outage {
+            begin = length.scale(2, 3);
+            for _ in 0..2 {
+                deeds.push((Span::ZERO, Deed::Cut(Whom::Here, Whom::This(self.server()), begin)));
+            }
+        }
         deeds.extend(self.outage(rounds.outage, victim, length - begin).into_iter().map(|deed| (begin, deed)));
         for _ in 0..rounds.timers {
             deeds.push((
@@ -74,6 +82,7 @@ impl Attack {
             Outage::Partition => {
                 vec![Deed::Part(Whom::Here, self.draw.between(0, self.shown.len() as u64 / 2) as u16, length)]
             }
+            Outage::Creeping => vec![Deed::Part(Whom::Here, 0, length)],
             Outage::Island => {
                 let client = self.draw.0.pick(&self.clients).copied().unwrap_or(victim);
                 vec![Deed::PartWith(Whom::Here, Whom::This(client), length)]
