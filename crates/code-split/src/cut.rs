@@ -1,6 +1,6 @@
 //! One module becomes two that share memory, tables and globals.
 
-use crate::choice;
+use crate::{choice, order};
 use anyhow::{Context, bail};
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use walrus::ir::{CallIndirect, UnaryOp, Value};
@@ -48,14 +48,14 @@ pub fn in_two(program: &[u8], paths: &[String]) -> anyhow::Result<Halves> {
     for module in [&mut start, &mut rest] {
         passes::gc::run(module);
     }
-    Ok(Halves { start: start.emit_wasm(), rest: rest.emit_wasm(), entrances })
+    Ok(Halves { start: order::sorted(&start.emit_wasm())?, rest: order::sorted(&rest.emit_wasm())?, entrances })
 }
 
 /// Where functions stand in the table, by their place in the module.
 type Places = BTreeMap<usize, Vec<u32>>;
 
 fn parse(program: &[u8]) -> anyhow::Result<Module> {
-    ModuleConfig::new().generate_name_section(false).generate_producers_section(false).parse(program)
+    ModuleConfig::new().generate_producers_section(false).parse(program)
 }
 
 /// Where each function of the rest stands in the table. Those that the start calls by name get a place, too.

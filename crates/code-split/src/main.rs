@@ -5,6 +5,7 @@
 mod choice;
 mod cut;
 mod names;
+mod order;
 
 use anyhow::{Context, bail};
 use std::fs;

@@ -17,6 +17,22 @@ pub fn is_of(name: &str, paths: &[String]) -> bool {
     paths.iter().any(|path| name.starts_with(path.as_str()))
 }
 
+/// The name without the types that the function was compiled for, as `sim::World>::step`. It is for sorting, not for reading.
+pub fn without_types(name: &str) -> String {
+    let (mut bare, mut depth, mut before) = (String::new(), 0, ' ');
+    for character in plain(name).chars() {
+        match character {
+            '<' if depth > 0 || is_word(before) || before == ':' => depth += 1,
+            '>' if depth > 0 && before != '-' => depth -= 1,
+            '<' => {}
+            _ if depth == 0 => bare.push(character),
+            _ => {}
+        }
+        before = character;
+    }
+    bare
+}
+
 fn is_word(character: char) -> bool {
     character.is_alphanumeric() || character == '_'
 }
@@ -41,6 +57,14 @@ fn plain(name: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn copies_of_a_generic_function_have_the_same_name_without_their_types() {
+        for types in ["paxos::Paxos", "Vec<fn() -> u8>"] {
+            let name = format!("<sim[e5135a449231ee77]::World<{types}>>::step::<{types}>");
+            assert_eq!(without_types(&name), "sim::World>::step::");
+        }
+    }
 
     #[test]
     fn a_type_is_mentioned_and_a_function_stands_below_a_path() {
