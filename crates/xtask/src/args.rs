@@ -18,7 +18,8 @@ cargo xtask test [FILTER] [--only STEP]... [--skip STEP]... [--again]
     files is not run again, unless you name it.
     FILTER       run only tests whose name contains it, and no lints
     --again      run also what has passed on the same files
-    Steps: fmt, javascript, clippy, example, clippy-wasm, native, wasm-node, wasm-browser, page, firefox, webkit, size
+    Steps: fmt, javascript, clippy, example, clippy-wasm, native, mermaid, wasm-node, wasm-browser, page, firefox,
+    webkit, size
 
 cargo xtask bench [NAME]
     Runs the benchmarks, or the one of that name.

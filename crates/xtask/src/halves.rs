@@ -53,7 +53,8 @@ pub fn cut(project: &Project, folder: &Path, html: &str) -> Result<String, Failu
     let others =
         size::other_protocols(&project.root)?.into_iter().map(|protocol| format!("netsplit_protocols::{protocol}"));
     let paths = LATER.into_iter().map(str::to_owned).chain(others).map(|path| path + "::");
-    let mut command = project.command("cargo", &["run", "--quiet", "--package", "code-split", "--"]);
+    let mut command =
+        project.command("cargo", &["run", "--quiet", "--profile", "tool", "--package", "code-split", "--"]);
     command.args([&folder.join(name), &start, &rest]).args(paths);
     let finished = process::run(command, &project.log("code-split"))?;
     if !finished.success {

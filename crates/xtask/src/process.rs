@@ -23,13 +23,13 @@ pub struct Finished {
     pub output: String,
 }
 
-/// Runs `command`, appending what it writes to `log`.
+/// Runs `command`, appending what it writes to `log`. Its signs of life have the name of that file.
 pub fn run(command: Command, log: &Path) -> Result<Finished, Failure> {
     let shown = shown(&command);
     let (child, lines) = spawn(command).map_err(|error| format!("cannot run `{shown}`: {error}"))?;
     let mut file = open(log)?;
     let _ = writeln!(file, "$ {shown}");
-    let (success, output) = follow(child, &lines, &mut file);
+    let (success, output) = follow(&log.file_stem().unwrap_or_default().to_string_lossy(), child, &lines, &mut file);
     Ok(Finished { success, output })
 }
 
@@ -70,7 +70,7 @@ fn read_lines(reader: PipeReader) -> Receiver<String> {
     receiver
 }
 
-fn follow(mut child: Child, lines: &Receiver<String>, file: &mut fs::File) -> (bool, String) {
+fn follow(name: &str, mut child: Child, lines: &Receiver<String>, file: &mut fs::File) -> (bool, String) {
     let start = Instant::now();
     let mut last_sign = start;
     let mut last_line = start;
@@ -88,7 +88,7 @@ fn follow(mut child: Child, lines: &Receiver<String>, file: &mut fs::File) -> (b
         }
         if last_sign.elapsed() >= HEARTBEAT {
             last_sign = Instant::now();
-            report::still_running(start.elapsed(), output.lines().last().unwrap_or_default());
+            report::still_running(name, start.elapsed(), output.lines().last().unwrap_or_default());
         }
         if last_line.elapsed() >= SILENCE {
             let minutes = SILENCE.as_secs() / 60;

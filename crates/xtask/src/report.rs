@@ -17,9 +17,14 @@ pub fn note(text: &str) {
     println!("    {text}");
 }
 
-pub fn still_running(elapsed: Duration, last_line: &str) {
+/// Steps run beside each other, so a line says which one it is about.
+pub fn of_step(step: &str, text: &str) {
+    note(&format!("{step}: {text}"));
+}
+
+pub fn still_running(step: &str, elapsed: Duration, last_line: &str) {
     let line: String = last_line.trim().chars().take(100).collect();
-    println!("    {:>4} s … {line}", elapsed.as_secs());
+    of_step(step, &format!("{} s … {line}", elapsed.as_secs()));
 }
 
 pub fn seconds(elapsed: Duration) -> String {

@@ -74,7 +74,7 @@ pub fn build_release(project: &Project) -> Result<(), Failure> {
     build(project, &["build", "--release"])
 }
 
-/// Runs Trunk quietly, for as long as it takes: beside other builds, its hook waits many minutes for Cargo's lock.
+/// Runs Trunk quietly, for as long as it takes: beside other builds, one crate can take many minutes.
 fn build(project: &Project, args: &[&str]) -> Result<(), Failure> {
     let ended = project.command("trunk", args).output().map_err(|error| format!("cannot run trunk: {error}"))?;
     let output = [ended.stdout, ended.stderr].concat();

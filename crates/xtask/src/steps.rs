@@ -28,7 +28,8 @@ pub enum Action {
 /// Reads a runner's counts from its output.
 pub type Parser = fn(&str) -> Counts;
 
-/// Every step, in the order they run: cheap before dear, each building on what the one before has compiled.
+/// Every step, in the order they run: cheap before dear, each building on what the one before has compiled. Those that need
+/// Trunk run beside the others.
 pub const STEPS: &[Step] = &[
     Step {
         name: "fmt",
@@ -75,6 +76,15 @@ pub const STEPS: &[Step] = &[
         about: "every test of every crate",
         needs: &[Need::Node],
         action: Action::Tests(native, counts::libtest),
+    },
+    Step {
+        name: "mermaid",
+        about: "Mermaid reads the diagrams that the command exports",
+        needs: &[Need::Browser, Need::Node],
+        action: Action::Tests(
+            |project, filter| page_tests(project, filter, &["tests/e2e/mermaid.mjs".to_owned()]),
+            counts::node,
+        ),
     },
     Step {
         name: "wasm-node",

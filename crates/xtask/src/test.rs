@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::process::{Command, ExitCode};
-use std::thread::{self, JoinHandle};
+use std::thread;
 use std::time::Instant;
 
 use crate::args::TestOptions;
@@ -20,33 +20,25 @@ pub fn test(project: &Project, options: &TestOptions) -> Result<ExitCode, Failur
     let start = Instant::now();
     let steps = chosen(options)?;
     let files = if options.runs_all() { None } else { passed::files(project) };
-    let passed_before = |step: &Step| passed::before(project, step.name, files?);
-    let left: Vec<&Step> = steps.iter().copied().filter(|step| passed_before(step).is_none()).collect();
-    let mut unmet = set_up(project, &left);
-    let mut page = begin_page(project, &left, &unmet);
-    let mut rows = Vec::new();
+    let (mut rows, mut left) = (Vec::new(), Vec::new());
     for step in steps {
-        if let Some(passed) = passed_before(step) {
-            report::heading(&format!("{}: {passed} passed on the same files before", step.name));
-            rows.push(Row { step: step.name, counts: Counts { passed, failed: 0 }, elapsed: None });
-            continue;
-        }
-        if let Some(build) = page.take_if(|_| step.needs.contains(&Need::Trunk)) {
-            report::heading("waiting for trunk build --release");
-            let built = build.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
-            unmet.extend(built.err().map(|failure| (Need::Trunk, failure)));
-        }
-        let started = Instant::now();
-        report::heading(&format!("{}: {}", step.name, step.about));
-        let counts = run(project, step, options.filter.as_deref(), &unmet);
-        let Counts { passed, failed } = counts;
-        let elapsed = started.elapsed();
-        report::note(&format!("{}: {passed} passed, {failed} failed", report::seconds(elapsed)));
-        rows.push(Row { step: step.name, counts, elapsed: Some(elapsed) });
-        if let Some(files) = files {
-            passed::keep(project, step.name, counts, files);
+        match files.and_then(|files| passed::before(project, step.name, files)) {
+            Some(passed) => rows.push(Row { step: step.name, counts: Counts { passed, failed: 0 }, elapsed: None }),
+            None => left.push(step),
         }
     }
+    let unmet = set_up(project, &left);
+    // Cargo builds one thing at a time in a folder, and many steps leave a core idle. The page has a folder of its own.
+    let (of_page, others): (Vec<&Step>, Vec<&Step>) = left.iter().partition(|step| step.needs.contains(&Need::Trunk));
+    let run_all = |steps: &[&Step], unmet: &Unmet| -> Vec<Row> {
+        steps.iter().map(|step| timed(project, step, options.filter.as_deref(), unmet, files)).collect()
+    };
+    thread::scope(|scope| {
+        let page = scope.spawn(|| run_all(&of_page, &build_page(project, &of_page, unmet.clone())));
+        rows.extend(run_all(&others, &unmet));
+        rows.extend(page.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
+    });
+    rows.sort_by_key(|row| STEPS.iter().position(|step| step.name == row.step));
     let all: Counts = rows.iter().map(|row| row.counts).sum();
     if all.total() == 0 {
         report::heading("no test ran: nothing that is here has that name");
@@ -89,23 +81,36 @@ fn set_up(project: &Project, steps: &[&Step]) -> Unmet {
     unmet
 }
 
-/// Builds the released page, once for all steps that need Trunk. Linking it takes minutes on one core, so that is done beside
-/// the steps before them.
-fn begin_page(project: &Project, steps: &[&Step], unmet: &Unmet) -> Option<JoinHandle<Result<(), Failure>>> {
-    let can_run = |step: &Step| step.needs.iter().all(|need| !unmet.contains_key(need));
-    let is_needed = steps.iter().any(|step| step.needs.contains(&Need::Trunk) && can_run(step));
-    let project = project.clone();
-    is_needed.then(|| thread::spawn(move || size::build_release(&project)))
+/// Builds the released page, once for all these steps. If that fails, they cannot run.
+fn build_page(project: &Project, steps: &[&Step], mut unmet: Unmet) -> Unmet {
+    if steps.iter().any(|step| step.needs.iter().all(|need| !unmet.contains_key(need))) {
+        report::heading("building the released page, beside the other steps");
+        unmet.extend(size::build_release(project).err().map(|failure| (Need::Trunk, failure)));
+    }
+    unmet
+}
+
+/// Runs a step, and keeps that it has passed on these `files`.
+fn timed(project: &Project, step: &Step, filter: Option<&str>, unmet: &Unmet, files: Option<u64>) -> Row {
+    let start = Instant::now();
+    report::heading(&format!("{}: {}", step.name, step.about));
+    let counts = run(project, step, filter, unmet);
+    let (Counts { passed, failed }, elapsed) = (counts, start.elapsed());
+    report::of_step(step.name, &format!("{passed} passed, {failed} failed in {}", report::seconds(elapsed)));
+    if let Some(files) = files {
+        passed::keep(project, step.name, counts, files);
+    }
+    Row { step: step.name, counts, elapsed: Some(elapsed) }
 }
 
 fn run(project: &Project, step: &Step, filter: Option<&str>, unmet: &Unmet) -> Counts {
     let missing = |extra: bool| step.needs.iter().filter(move |need| need.is_extra() == extra);
     if let Some(failure) = missing(true).find_map(|need| unmet.get(need)) {
-        report::note(&format!("left out: {failure}"));
+        report::of_step(step.name, &format!("left out: {failure}"));
         return Counts::default();
     }
     if let Some(failure) = missing(false).find_map(|need| unmet.get(need)) {
-        report::note(&format!("cannot run: {failure}"));
+        report::of_step(step.name, &format!("cannot run: {failure}"));
         return Counts::FAIL;
     }
     let log = project.log(step.name);
@@ -127,7 +132,7 @@ fn run(project: &Project, step: &Step, filter: Option<&str>, unmet: &Unmet) -> C
 }
 
 fn run_lint(project: &Project, step: &Step, lint: Command) -> Result<Counts, Failure> {
-    report::note(&process::shown(&lint));
+    report::of_step(step.name, &process::shown(&lint));
     let finished = process::run(lint, &project.log(step.name))?;
     if finished.success { Ok(Counts::PASS) } else { Err(explained(project, step, &finished.output)) }
 }
@@ -139,7 +144,7 @@ fn run_tests(
     parser: Parser,
     filter: Option<&str>,
 ) -> Result<Counts, Failure> {
-    report::note(&process::shown(&tests));
+    report::of_step(step.name, &process::shown(&tests));
     let finished = process::run(tests, &project.log(step.name))?;
     let counts = parser(&finished.output).agreeing_with(finished.success);
     if counts.failed > 0 {
@@ -178,12 +183,13 @@ mod tests {
     #[test]
     fn a_filter_leaves_out_what_has_no_test_names() {
         let left = names(Some("raft"), &[], &[]).expect("no step is named");
-        assert_eq!(left, ["native", "wasm-node", "wasm-browser", "page", "firefox", "webkit"]);
+        assert_eq!(left, ["native", "mermaid", "wasm-node", "wasm-browser", "page", "firefox", "webkit"]);
     }
 
     #[test]
     fn the_help_names_every_step() {
         let listed: Vec<_> = STEPS.iter().map(|step| step.name).collect();
-        assert!(crate::args::HELP.contains(&format!("Steps: {}", listed.join(", "))));
+        let help = crate::args::HELP.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(help.contains(&format!("Steps: {}", listed.join(", "))));
     }
 }
