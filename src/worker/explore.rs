@@ -1,6 +1,6 @@
 //! An exploration in a worker: every order of events within limits. One worker does it alone, because workers share no memory.
 
-use super::news::{Coverage, Extent, Found, SearchNews};
+use super::news::{Coverage, Extent, Found, Pace, SearchNews};
 use netsplit_explore::hunt::Hunter;
 use netsplit_explore::space::{Bounds, MOST_NODES, Standing, requests, shared};
 use netsplit_scenario::{Scenario, Unplayable, check::check, names};
@@ -37,8 +37,11 @@ pub fn explore(base: &Scenario, limits: Limits, tell: &mut dyn FnMut(SearchNews)
         return Ok(());
     }
     let bounds = Bounds { requests, timeouts, crashes, depth: u32::MAX, memory: MEMORY, judging: true, reduced: true };
+    let mut pace = Pace::begin();
     let explored = shared::explore(base, &asks, bounds, 1, &mut |space| {
-        tell(news(Extent::Underway, space.len(), space.depth(), space.has_gambled()));
+        if pace.is_due() {
+            tell(news(Extent::Underway, space.len(), space.depth(), space.has_gambled()));
+        }
         false
     })?;
     let Some(explored) = explored else {

@@ -7,9 +7,10 @@ mod news;
 pub use explore::Limits;
 pub use news::{Coverage, Extent, Found, SearchNews};
 
-use js_sys::{Date, Function};
+use js_sys::Function;
 use netsplit_explore::hunt::{Hunter, Tally, Wanted};
 use netsplit_scenario::{JUDGED_WITHIN, OpNow, catalogue, file, gallery, verdicts};
+use news::Pace;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
 
@@ -50,9 +51,6 @@ pub enum Task {
     },
 }
 
-/// A hunt says how far it is after so many milliseconds.
-const NEWS: f64 = 400.0;
-
 /// Brings the scenarios that are not part of the program ([`gallery::shelve`]).
 #[wasm_bindgen]
 pub fn shelve(scenarios: String) {
@@ -89,13 +87,12 @@ pub fn work(task: &str, say: &Function) -> Result<(), JsError> {
 }
 
 fn hunt(mut hunt: Hunter, runs: u64, say: &Function) -> Result<(), JsError> {
-    let mut told = Date::now();
+    let mut pace = Pace::begin();
     while hunt.done.runs < runs {
         let caught = hunt.turn()?;
-        if Date::now() - told > NEWS {
+        if pace.is_due() {
             let Tally { runs, walks, events, reached } = hunt.done;
             tell(say, &SearchNews::Done { runs: runs + walks, events, reached });
-            told = Date::now();
         }
         let Some(caught) = caught else { continue };
         let Some(small) = hunt.news(&caught)? else { continue };

@@ -1,7 +1,31 @@
 //! What a worker tells the page while it searches.
 
+use js_sys::Date;
 use netsplit_explore::hunt::{Catch, Small};
 use serde::{Deserialize, Serialize};
+
+/// A search says how far it is after so many milliseconds. The page renders each time, and takes a core from the search.
+const EVERY: f64 = 400.0;
+
+/// When a search says how far it is.
+pub(super) struct Pace {
+    next: f64,
+}
+
+impl Pace {
+    /// Begins to wait.
+    pub fn begin() -> Pace {
+        Pace { next: Date::now() + EVERY }
+    }
+    /// Whether it is time. If so, the next wait begins.
+    pub fn is_due(&mut self) -> bool {
+        let is_due = Date::now() >= self.next;
+        if is_due {
+            *self = Pace::begin();
+        }
+        is_due
+    }
+}
 
 /// What a search says.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -90,6 +90,11 @@ const BENCHES: &[Bench] = &[
         about: "frames with 1,000 nodes and during searches, in Chromium; the page must have been built",
         runs: Runs::Command(&["node", "tests/bench/frames.mjs"]),
     },
+    Bench {
+        name: "explore",
+        about: "states a second of an exploration in Chromium, beside the command; the page must have been built",
+        runs: Runs::Command(&["node", "tests/bench/explore.mjs"]),
+    },
     Bench { name: "draw", about: "main-thread work of the drawings, in Chromium", runs: Runs::InBrowser("draw_bench") },
     Bench {
         name: "diagram",

@@ -9,30 +9,48 @@ use crate::{Failure, process};
 /// What `cargo xtask bench` calls it.
 pub const NAME: &str = "wasm";
 /// What is measured.
-pub const ABOUT: &str = "the share of native speed that wasm reaches in Node (at least 60 %)";
+pub const ABOUT: &str = "the share of native speed that wasm reaches in Node (at least 60 %, in explorations 50 %)";
 
-/// The least share, in percent.
-const LEAST: f64 = 60.0;
+/// The least share in percent: of events played, and of states explored.
+const LEAST: (f64, f64) = (60.0, 50.0);
+/// The two programs take turns so many times. A shared machine can be half as fast for a minute, and never faster than it
+/// is, so the best turn of each counts.
+const TURNS: usize = 3;
 
 const NATIVE: [&str; 8] = natively("native");
 const UNIT: &str = " million events a second";
 
 /// Measures and prints. Says whether both ran and every share is reached.
 pub fn bench(project: &Project) -> Result<bool, Failure> {
-    let native = output(project, &NATIVE)?;
-    let wasm = printed(wasm_tests::bench(project, Place::Node, "netsplit", "bench_node"))?;
-    let wasm = figures(&wasm, UNIT);
+    let (mut native, mut wasm) = (String::new(), String::new());
+    for _ in 0..TURNS {
+        native += &output(project, &NATIVE)?;
+        wasm += &printed(wasm_tests::bench(project, Place::Node, "netsplit", "bench_node"))?;
+    }
+    let wasm = best(figures(&wasm, UNIT));
     let mut well = !wasm.is_empty();
-    println!("{:<44} {:>8} {:>8} {:>8}", "million events a second", "native", "wasm", "share");
-    for (name, natively) in figures(&native, UNIT) {
+    println!("{:<44} {:>8} {:>8} {:>8}", "million a second", "native", "wasm", "share");
+    for (name, natively) in best(figures(&native, UNIT)) {
         let Some((_, here)) = wasm.iter().find(|(other, _)| *other == name) else {
             return Err(format!("{name} was not measured in Node"));
         };
         let share = 100.0 * here / natively;
-        well &= share >= LEAST;
+        well &= share >= if name.starts_with("states") { LEAST.1 } else { LEAST.0 };
         println!("{name:<44} {natively:>8.2} {here:>8.2} {share:>6.0} %");
     }
     Ok(well)
+}
+
+/// The highest figure of each name, in the order in which the names first come.
+fn best(figures: Vec<(&str, f64)>) -> Vec<(&str, f64)> {
+    let mut best: Vec<(&str, f64)> = Vec::new();
+    for (name, rate) in figures {
+        match best.iter_mut().find(|(known, _)| *known == name) {
+            Some((_, known)) => *known = known.max(rate),
+            None => best.push((name, rate)),
+        }
+    }
+    best
 }
 
 /// The command that runs a program of crates/bench.
@@ -75,6 +93,11 @@ pub fn figures<'a>(output: &'a str, unit: &str) -> Vec<(&'a str, f64)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_best_turn_of_each_figure_counts() {
+        assert_eq!(best(vec![("b", 1.0), ("a", 5.0), ("b", 2.0), ("a", 4.0)]), [("b", 2.0), ("a", 5.0)]);
+    }
 
     #[test]
     fn figures_are_found_among_other_lines() {

@@ -63,7 +63,7 @@ const FREE: u32 = u32::MAX;
 
 impl Memo {
     /// The number that was kept under a key.
-    #[inline(always)] // also in the page, which is built for size
+    #[inline(always)] // it is called many times for each event
     pub fn get(&self, key: u64) -> Option<u32> {
         let (.., number) = *self.slots.get(self.place(key))?;
         Some(number).filter(|number| *number != FREE)

@@ -88,7 +88,7 @@ impl Sent {
 
     /// The digest of a set.
     pub fn digest(&mut self, steps: &mut Steps, set: u32) -> u64 {
-        // The usual case saves a call, which the page would not inline.
+        // The usual case saves a call.
         match self.sets.get(set as usize) {
             Some(Some(known)) => known.digest,
             _ => self.set(steps, set).digest,
@@ -128,7 +128,7 @@ impl Sent {
     }
 
     /// What can come of the messages of a set that arrive at a node in this local state.
-    #[inline(always)] // the page is built for size, and would spend half of an exploration in these calls
+    #[inline(always)] // it is called many times for each event
     pub fn arrive(&mut self, steps: &mut Steps, at: NodeId, state: u32, set: u32) -> Arrivals {
         if self.spared.get(set as usize).is_some_and(|spared| spared & bit(at) != 0) {
             return Arrivals { start: 0, answers: 0, end: 0, answered: NO_LETTERS, rest: set };

@@ -212,7 +212,7 @@ impl Steps {
     }
     /// The digest of a local state.
     pub fn digest(&mut self, number: u32) -> u64 {
-        // The usual case saves a call, which the page would not inline.
+        // The usual case saves a call.
         if let Some(known) = self.states.get(number as usize)
             && known.digest != 0
         {

@@ -215,7 +215,7 @@ impl Worker {
     }
 
     /// A node hears all that another has sent. True if it answers something new.
-    #[inline(always)] // also in the page, which is built for size
+    #[inline(always)] // it is called many times for each event
     fn hear(&mut self, row: &mut [u32], at: usize, from: usize) -> bool {
         let arrivals = self.sent.arrive(&mut self.steps, NodeId(at as u16), row[at], row[self.nodes + from]);
         row[self.nodes + from] = arrivals.rest;
