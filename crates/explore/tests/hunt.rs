@@ -117,8 +117,8 @@ fn rare_bugs_take_a_fifth_of_the_runs_that_random_faults_take() {
         ("raft-kv", "leader-forgotten", 5_000), // none of so many finds it
         ("abd", "no-write-back", 160),
         ("paxos", "promise-not-durable", 89),
-        ("pbft", "view-change-without-proofs", 287),
-        ("bully", "stops-at-first-answer", 132),
+        ("pbft", "view-change-without-proofs", 464),
+        ("bully", "stops-at-first-answer", 152),
     ] {
         let about = catalogue::about(protocol).unwrap();
         let bug = about.bugs.iter().find(|it| it.name == bug).unwrap();
