@@ -1,7 +1,7 @@
 //! What a node shows on its face and a message on its sleeve: small plain data that a protocol returns, not drawing
 //! code. The page draws every protocol from this alone.
 
-use crate::told::Bilingual;
+use crate::Bilingual;
 use serde::Serialize;
 
 /// A node at a glance.

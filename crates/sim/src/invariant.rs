@@ -1,10 +1,10 @@
 //! Invariants: what must hold after every event, and what is said when it does not.
 
+use crate::Bilingual;
 use crate::digest::StateHasher;
 use crate::history::History;
 use crate::ids::{EventId, NodeId};
 use crate::process::Protocol;
-use crate::told::Bilingual;
 use crate::trace::Trace;
 use crate::world::World;
 use serde::Serialize;

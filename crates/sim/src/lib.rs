@@ -33,7 +33,6 @@ pub mod ratio;
 pub mod recorder;
 pub mod recording;
 pub mod time;
-mod told;
 pub mod topology;
 pub mod trace;
 pub mod world;
@@ -53,13 +52,16 @@ pub use intervention::{DEEDS, Intervention, InterventionKind, Moment, Planned, T
 pub use invariant::{Evidence, Monitor, Reported, Scene, Violation};
 pub use latency::Latency;
 pub use liar::Manner;
+pub use netsplit_text::told;
 pub use network::{Link, Network, Timing};
 pub use process::{Choose, Cx, Effect, ErasedSerialize, Fixed, Input, Node, Process, Protocol, Seat};
 pub use ratio::Ratio;
 pub use recorder::{Ending, Kind, Recorder, Sent};
 pub use recording::{Gauge, Played, Recording};
 pub use time::{Span, Time};
-pub use told::Bilingual;
 pub use topology::Topology;
 pub use trace::{Trace, Tracer};
 pub use world::{Aim, Condition, Mail, Setup, Step, World};
+
+/// A text in English and in Simplified Chinese, as [`told!`] formats it.
+pub type Bilingual = netsplit_text::Bilingual<String>;

@@ -1,10 +1,13 @@
-//! Text from outside: decoded where it comes in, escaped where it is shown. And numbers as people read them.
+//! Text from outside: decoded where it comes in, escaped where it is shown. Also texts in two languages, and
+//! numbers as people read them.
 
+mod bilingual;
 mod decode;
 mod escape;
 mod number;
 pub mod words;
 
+pub use bilingual::{Bilingual, Localise, Words, words};
 pub use decode::{BEGINNING, decode, reader, text};
 pub use escape::{Printed, cell, line, lines, markup};
 pub use number::grouped;
