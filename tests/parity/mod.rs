@@ -20,7 +20,7 @@ pub fn hashes() -> Vec<String> {
 fn solved() -> impl Iterator<Item = (String, Scenario)> {
     macro_rules! solutions {
         ($($name:literal)*) => {
-            [$(($name, include_str!(concat!("../../crates/protocols/src/script/solutions/", $name, ".script")))),*]
+            [$(($name, include_str!(concat!("../../crates/script/src/script/solutions/", $name, ".script")))),*]
         };
     }
     let all = solutions! {

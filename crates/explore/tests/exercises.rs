@@ -11,7 +11,7 @@ const RUNS: u64 = 40;
 
 /// The exercises, each with its solution.
 fn exercises() -> Vec<(Scenario, String)> {
-    let solutions = Path::new(env!("CARGO_MANIFEST_DIR")).join("../protocols/src/script/solutions");
+    let solutions = Path::new(env!("CARGO_MANIFEST_DIR")).join("../script/src/script/solutions");
     let all = gallery::entries().filter_map(|entry| {
         let scenario = entry.scenario().expect("the gallery is right");
         scenario.exam()?;

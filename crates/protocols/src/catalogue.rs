@@ -1,6 +1,7 @@
 //! Every protocol there is. Adding one is adding its line here. A program that has protocols of its own adds them when it starts.
 
-use crate::any::AnyProtocol;
+use netsplit_common::any::AnyProtocol;
+use netsplit_common::{Listed, Words};
 use std::sync::OnceLock;
 
 static OWN: OnceLock<Vec<AnyProtocol>> = OnceLock::new();
@@ -16,50 +17,64 @@ pub fn all() -> impl Iterator<Item = &'static AnyProtocol> {
     PROTOCOLS.iter().chain(OWN.get_or_init(Vec::new).iter())
 }
 
+/// A label at a node in both languages. One that no protocol of Netsplit has, such as a log's, stays as it is.
+pub fn label(en: &'static str) -> Words {
+    let mut known = LABELS.iter().copied().flatten();
+    known.find(|label| label.en == en).copied().unwrap_or(Words { en, zh: en })
+}
+
 macro_rules! catalogue {
-    ($($folder:ident :: $protocol:ident),+ $(,)?) => {
+    ($($family:ident :: $folder:ident :: $protocol:ident),+ $(,)?) => {
         /// The protocols that come with Netsplit.
-        pub static PROTOCOLS: &[AnyProtocol] = &[$(AnyProtocol::of::<crate::$folder::$protocol>()),+];
+        // Each function calls through the family's static. A copy of its pointers would compile the engine here again.
+        pub static PROTOCOLS: &[AnyProtocol] = &[$({
+            use $family::$folder::PROTOCOL;
+            AnyProtocol {
+                about: PROTOCOL.about,
+                about_with: |settings| (PROTOCOL.about_with)(settings),
+                start: |outset| (PROTOCOL.start)(outset),
+                refuses: |settings| (PROTOCOL.refuses)(settings),
+                locals: match PROTOCOL.locals {
+                    Some(_) => Some(|outset| PROTOCOL.locals.expect("it was there at compile time")(outset)),
+                    None => None,
+                },
+            }
+        }),+];
+
+        static LABELS: &[&[Words]] = &[netsplit_common::LABELS, $(<$family::$folder::$protocol as Listed>::LABELS),+];
     };
 }
 
-// What the others weigh in the page is what it weighs without them (`cargo xtask size`).
-#[cfg(feature = "lone")]
 catalogue! {
-    raft::Raft,
-}
-
-#[cfg(not(feature = "lone"))]
-catalogue! {
-    raft::Raft,
-    raft_kv::RaftKv,
-    ping::Ping,
-    lamport_clock::LamportClock,
-    gossip::Gossip,
-    vector_clock::VectorClock,
-    two_phase_commit::TwoPhaseCommit,
-    three_phase_commit::ThreePhaseCommit,
-    failure_detector::FailureDetection,
-    causal_broadcast::CausalBroadcast,
-    bully::Bully,
-    chandy_lamport::ChandyLamport,
-    routing::Routing,
-    reliable_link::ReliableLink,
-    clock_sync::ClockSync,
-    membership::Membership,
-    lock::Lock,
-    ring_election::RingElection,
-    paxos::Paxos,
-    multi_paxos::MultiPaxos,
-    ben_or::BenOr,
-    abd::Abd,
-    crdt::Crdt,
-    pbft::Pbft,
-    sharded_kv::ShardedKv,
-    quorum_kv::QuorumKv,
-    causal_kv::CausalKv,
-    region_kv::RegionKv,
-    device_coordinator::DeviceCoordinator,
-    load_balancer::LoadBalancer,
-    script::Script,
+    netsplit_raft::raft::Raft,
+    netsplit_raft::raft_kv::RaftKv,
+    netsplit_clocks::ping::Ping,
+    netsplit_clocks::lamport_clock::LamportClock,
+    netsplit_groups::gossip::Gossip,
+    netsplit_clocks::vector_clock::VectorClock,
+    netsplit_coordination::two_phase_commit::TwoPhaseCommit,
+    netsplit_coordination::three_phase_commit::ThreePhaseCommit,
+    netsplit_groups::failure_detector::FailureDetection,
+    netsplit_clocks::causal_broadcast::CausalBroadcast,
+    netsplit_coordination::bully::Bully,
+    netsplit_clocks::chandy_lamport::ChandyLamport,
+    netsplit_groups::routing::Routing,
+    netsplit_clocks::reliable_link::ReliableLink,
+    netsplit_clocks::clock_sync::ClockSync,
+    netsplit_groups::membership::Membership,
+    netsplit_coordination::lock::Lock,
+    netsplit_coordination::ring_election::RingElection,
+    netsplit_consensus::paxos::Paxos,
+    netsplit_consensus::multi_paxos::MultiPaxos,
+    netsplit_consensus::ben_or::BenOr,
+    netsplit_stores::abd::Abd,
+    netsplit_stores::crdt::Crdt,
+    netsplit_consensus::pbft::Pbft,
+    netsplit_stores::sharded_kv::ShardedKv,
+    netsplit_stores::quorum_kv::QuorumKv,
+    netsplit_stores::causal_kv::CausalKv,
+    netsplit_systems::region_kv::RegionKv,
+    netsplit_systems::device_coordinator::DeviceCoordinator,
+    netsplit_groups::load_balancer::LoadBalancer,
+    netsplit_script::script::Script,
 }

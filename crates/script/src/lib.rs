@@ -2,12 +2,16 @@
 //! runs it on the simulated network. A script sees nothing but its own state and messages. It runs the same to the last bit
 //! everywhere: it has no fractions, no clock but the node's, and draws from the run's seed alone.
 
+// No float decides anything in a run: rounding differs between machines and optimisers.
+#![cfg_attr(not(test), deny(clippy::float_arithmetic))]
+
 pub mod machine;
 mod mistake;
 mod names;
 mod node;
 pub mod program;
 mod read;
+pub mod script;
 pub mod token;
 mod value;
 

@@ -1,0 +1,83 @@
+//! The consistency models by name. Protocols promise them and `netsplit-check` judges them; neither needs the other.
+
+use serde::{Deserialize, Serialize};
+
+/// What the one order must keep.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Order {
+    /// What was over before something else began comes first: linearizability.
+    RealTime,
+    /// What a client had answered before it asked for something else comes first: sequential consistency.
+    Client,
+}
+
+/// A consistency model: what clients may count on.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Level {
+    /// As if each operation had taken place at one instant between its question and its answer (Herlihy, Wing 1990).
+    Linearizable,
+    /// As if all operations had taken place one after the other, those of each client in its order (Lamport 1979).
+    Sequential,
+    /// As if each client saw what had caused what it sees (Ahamad et al. 1995).
+    Causal,
+    /// A client sees its own writes (Terry et al. 1994).
+    ReadYourWrites,
+    /// What a client has seen it does not see undone.
+    MonotonicReads,
+    /// The writes of a client are seen in its order.
+    MonotonicWrites,
+    /// Who sees a write sees what its client had seen before it.
+    WritesFollowReads,
+    /// Once nobody writes and all is delivered, all read the same (Terry et al. 1995).
+    Convergent,
+}
+
+impl Level {
+    /// All, the strongest first.
+    pub const ALL: [Level; 8] = [
+        Level::Linearizable,
+        Level::Sequential,
+        Level::Causal,
+        Level::ReadYourWrites,
+        Level::MonotonicReads,
+        Level::MonotonicWrites,
+        Level::WritesFollowReads,
+        Level::Convergent,
+    ];
+
+    /// Its name, as the command takes it and the page's links have it.
+    pub fn name(self) -> &'static str {
+        match self {
+            Level::Linearizable => "linearizable",
+            Level::Sequential => "sequential",
+            Level::Causal => "causal",
+            Level::ReadYourWrites => "read-your-writes",
+            Level::MonotonicReads => "monotonic-reads",
+            Level::MonotonicWrites => "monotonic-writes",
+            Level::WritesFollowReads => "writes-follow-reads",
+            Level::Convergent => "convergent",
+        }
+    }
+
+    /// The one order of all operations that it asks for, if it asks for one.
+    pub fn order(self) -> Option<Order> {
+        match self {
+            Level::Linearizable => Some(Order::RealTime),
+            Level::Sequential => Some(Order::Client),
+            _ => None,
+        }
+    }
+
+    /// The next weaker ones: whoever has this has those.
+    pub fn implies(self) -> &'static [Level] {
+        match self {
+            Level::Linearizable => &[Level::Sequential],
+            Level::Sequential => &[Level::Causal],
+            Level::Causal => {
+                &[Level::ReadYourWrites, Level::MonotonicReads, Level::MonotonicWrites, Level::WritesFollowReads]
+            }
+            _ => &[],
+        }
+    }
+}

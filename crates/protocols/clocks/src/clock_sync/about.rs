@@ -1,0 +1,99 @@
+//! What clock synchronisation says about itself.
+
+use netsplit_common::about::{About, Bug, Invariant, Measure, OpForm, Part, Role, scenario, words};
+use netsplit_sim::Span;
+
+/// Clock synchronisation, described.
+pub const ABOUT: About = About {
+    name: "clock-sync",
+    title: words("Clock synchronisation", "时钟同步"),
+    summary: words(
+        "Clocks that drift are synchronised over a network with unknown delays.",
+        "在延迟未知的网络上，把走不准的时钟校到一起。",
+    ),
+    source: "Cristian 1989; Gusella, Zatti 1989 (Berkeley); Mills 1991 (NTP)",
+    parts: &[
+        Part { name: "server", prefix: "s", usual: 1, least: 1 },
+        Part { name: "client", prefix: "c", usual: 3, least: 0 },
+    ],
+    roles: &[
+        Role { name: "server", word: words("time server", "时间服务器"), letter: "S" },
+        Role { name: "unset", word: words("never set", "从未设置"), letter: "U" },
+        Role { name: "client", word: words("client", "客户端"), letter: "C" },
+        Role { name: "slowed", word: words("ahead, slowing down", "超前，放慢中"), letter: "A" },
+    ],
+    invariants: &[
+        Invariant {
+            name: "half-the-round-trip",
+            statement: words(
+                "Apart from drift, a measurement is wrong by at most half of its round trip.",
+                "不计漂移，一次测量的误差不超过往返时间的一半。",
+            ),
+            source: "Cristian 1989, section 3",
+        },
+        Invariant {
+            name: "clocks-converge",
+            statement: words(
+                "A clock that was set is as accurate as its measurement, apart from the drift since then.",
+                "已设置的时钟与其所依据的测量一样准，只差此后的漂移。",
+            ),
+            source: "Cristian 1989, section 4",
+        },
+        Invariant {
+            name: "never-backwards",
+            statement: words("A clock that was set never goes back.", "已设置的时钟绝不倒退。"),
+            source: "Cristian 1989, section 4; Gusella, Zatti 1989",
+        },
+        Invariant {
+            name: "false-servers-outvoted",
+            statement: words(
+                "If most servers agree, a client's clock is close to theirs, whatever the others say.",
+                "只要多数服务器一致，客户端的时钟就与它们接近，无论其余服务器说什么。",
+            ),
+            source: "RFC 5905, section 11.2.1",
+        },
+    ],
+    bugs: &[
+        Bug {
+            name: "round-trip-not-halved",
+            what: words(
+                "The whole round trip is added to the server's time, as if the answer alone had taken that long.",
+                "把整个往返时间加到服务器的时间上，仿佛全部都花在回程。",
+            ),
+            breaks: "half-the-round-trip",
+        },
+        Bug {
+            name: "adjusts-backwards",
+            what: words("A clock that is ahead is set back at once.", "超前的时钟被立即往回拨。"),
+            breaks: "never-backwards",
+        },
+    ],
+    lines: super::LINES,
+    ops: &[
+        OpForm { name: "sync", word: words("measure now", "立即测量"), fields: &[], cluster: false },
+        OpForm { name: "read", word: words("read the clock", "读取时钟"), fields: &[], cluster: false },
+    ],
+    measures: &[Measure {
+        name: "spread",
+        word: words("difference between the fastest and the slowest clock", "最快与最慢时钟之差"),
+        unit: words("µs", "µs"),
+    }],
+    settles: Span::ZERO,
+    liars: None,
+    page: "",
+    scenarios: &[
+        scenario!("calm"),
+        scenario!("server-gone"),
+        scenario!("lopsided"),
+        scenario!("never-back"),
+        scenario!("ntp"),
+        scenario!("false-server"),
+        scenario!("berkeley"),
+        scenario!("round-trip-not-halved"),
+        scenario!("adjusts-backwards"),
+    ],
+};
+
+/// The labels at nodes that only this protocol uses.
+pub(super) const LABELS: &[netsplit_common::Words] =
+    &[words("slowed", "已放慢"), words("settle", "稳定"), words("sync", "同步")];

@@ -1,0 +1,63 @@
+//! The rules, one by one.
+
+netsplit_common::lines! {
+    /// A rule of the link.
+    pub enum Line, LINES;
+
+    "Sender" | "发送者" {
+        Accept 5:
+            "To send a parcel, give it the next number and keep it in the outbox on the disk."
+            | "发送：给包裹编上下一个号，存入磁盘上的发件箱。"
+            => "{node} accepts a message"
+            | "{node} 收下一条消息";
+        Window 2:
+            "Send the first `window` parcels of the outbox, with the lowest number that is still in it."
+            | "发送发件箱中前 `window` 个包裹，并附上仍在提供的最小编号。";
+        Retry 4:
+            "If there is no acknowledgement in time, send the window again."
+            | "未及时收到确认：重发窗口中的包裹。"
+            => "{node} has waited {waited} for an acknowledgement and sends again"
+            | "{node} 等待确认 {waited} 未果，重新发送";
+        GiveUp 7:
+            "If a parcel was tried `give-up` times, give it up and say so."
+            | "某包裹已尝试 `give-up` 次：放弃，并如实说明。"
+            => "{node} gives up a message and does not know whether it arrived"
+            | "{node} 放弃一条消息，并不知道它是否送达";
+        Acknowledged 4:
+            "An acknowledgement names the next expected number. All lower ones are delivered, so move the window."
+            | "确认：到期编号以下的都已送达；窗口前移。"
+            => "{node} learns that its messages have arrived"
+            | "{node} 得知消息已送达";
+        Resume 5:
+            "After a crash, continue with the outbox and the next number on the disk."
+            | "崩溃之后：从磁盘取回发件箱和下一个编号，继续工作。"
+            => "{node} continues with the messages in its outbox"
+            | "{node} 在发件箱里找到未完成的消息";
+    }
+
+    "Receiver" | "接收者" {
+        Skip 4:
+            "Do not wait for numbers below the sender's lowest one: it no longer sends them."
+            | "低于发送者最小编号的已不再提供：不再等待。"
+            => "{node} stops waiting for what {from} gave up"
+            | "{node} 不再等待 {from} 已放弃的消息";
+        Again 4:
+            "If a parcel's number is below the expected one, ignore it: it was delivered before."
+            | "编号小于到期编号：之前已送达，丢弃。"
+            => "{node} has already received this message"
+            | "{node} 早已收到过这条消息";
+        Early 4:
+            "If it is above the expected one, keep the parcel until the missing ones arrive."
+            | "编号大于到期编号：先留着，等中间的到齐。"
+            => "{node} keeps a message from {from} that arrived too early"
+            | "{node} 暂存 {from} 提前到达的消息";
+        Deliver 6:
+            "If it is the expected one, deliver the parcel and those that waited for it. Write the next expected number down."
+            | "正是到期编号：交付该包裹及等待它的后续包裹，并写下进度。"
+            => "{node} delivers a message from {from}"
+            | "{node} 交付 {from} 的消息";
+        Ack 2:
+            "When that is on the disk, acknowledge it."
+            | "进度写入磁盘后，立即确认交付进度。";
+    }
+}

@@ -1,0 +1,197 @@
+//! How a run of any protocol begins: from settings and operations as trees, which are read as the protocol's own here.
+
+use super::locals::{AnyLocals, Held};
+use super::{AnyRecording, write_back};
+use crate::{Bugs, Cast, Entry, Impossible, Listed};
+use netsplit_consistency::Level;
+use netsplit_sim::locals::Locals;
+use netsplit_sim::{
+    ClosedLoop, Intervention, Network, Node, Planned, Protocol, Recording, Seed, Setup, Span, Target, Time, Topology,
+    World,
+};
+use serde_json::{Error, Value};
+use std::ops::Range;
+use std::rc::Rc;
+
+/// What a run starts from.
+pub struct Outset<'a> {
+    /// From what everything random is drawn.
+    pub seed: Seed,
+    /// The protocol's settings that differ from the usual ones.
+    pub settings: Value,
+    /// Which rules are broken.
+    pub bugs: Bugs,
+    /// Who plays what.
+    pub cast: &'a Cast,
+    /// Who has a link to whom.
+    pub topology: Topology,
+    /// How links behave.
+    pub network: Network,
+    /// How long a write takes, and whether disks say so before it is done.
+    pub disk: (Span, bool),
+    /// All that is planned, in the order it is written; and which stretches of it are not for fixed moments, but for clients
+    /// that wait for answers.
+    pub timeline: &'a mut dyn Iterator<Item = Planned<Value>>,
+    /// These stretches.
+    pub loops: Vec<Looped>,
+    /// Whether to keep the run's hash.
+    pub hashing: bool,
+}
+
+/// What of a plan a client asks in a closed loop, and how.
+pub struct Looped {
+    /// Which entries of the timeline.
+    pub asks: Range<usize>,
+    /// When it begins.
+    pub from: Time,
+    /// When it asks no more.
+    pub until: Time,
+    /// How long it waits after an answer.
+    pub think: Span,
+    /// How long it waits for an answer.
+    pub patience: Span,
+}
+
+/// Which of the interventions has an operation that the protocol does not understand, and why.
+pub struct Misunderstood(pub usize, pub Error);
+
+/// A run that has just begun.
+pub struct Begun {
+    /// Its recording.
+    pub recording: Box<dyn AnyRecording>,
+    /// What clients may count on with these settings.
+    pub promise: Option<Level>,
+}
+
+/// Why a run cannot start.
+pub enum Obstacle {
+    /// The settings are not such as the protocol has. An error of all together does not always say which one is to blame:
+    /// [`AnyProtocol::refuses`] tells of each.
+    Unreadable(Error),
+    /// The settings do not go together.
+    Impossible(Impossible),
+    /// An operation is not one of the protocol's.
+    Timeline(Misunderstood),
+}
+
+/// How the processes of a run outside time are made.
+pub type BeginLocals = fn(Outset) -> Result<Box<dyn AnyLocals>, Obstacle>;
+
+/// A protocol of the catalogue.
+pub struct AnyProtocol {
+    /// What it says about itself.
+    pub about: &'static crate::About,
+    /// What it says about itself with these settings.
+    pub about_with: fn(Value) -> Result<&'static crate::About, Obstacle>,
+    /// Starts a run.
+    pub start: fn(Outset) -> Result<Begun, Obstacle>,
+    /// Why settings cannot be read, if they cannot.
+    pub refuses: fn(Value) -> Option<Error>,
+    /// The processes of a run outside time, with what clients ask on its timeline; nothing without [`Entry::EXPLORED`].
+    pub locals: Option<BeginLocals>,
+}
+
+impl AnyProtocol {
+    /// A protocol with its type erased.
+    pub const fn of<L: Listed>() -> AnyProtocol {
+        AnyProtocol {
+            about: L::ABOUT,
+            about_with: |settings| {
+                let config = config::<L>(settings).map_err(Obstacle::Unreadable)?;
+                L::about(&config).map_err(Obstacle::Impossible)
+            },
+            start: start::<L>,
+            refuses: |settings| config::<L>(settings).err(),
+            locals: if <L::Of as Entry>::EXPLORED { Some(locals::<L>) } else { None },
+        }
+    }
+}
+
+type Config<L> = <<L as Listed>::Of as Entry>::Config;
+
+fn config<L: Listed>(settings: Value) -> Result<Config<L>, Error> {
+    serde_json::from_value(over(L::USUAL, settings))
+}
+
+/// Settings laid over the usual ones, which are JSON: what both have is as the scenario sets it.
+fn over(usual: &str, settings: Value) -> Value {
+    match (serde_json::from_str(usual), settings) {
+        (Ok(Value::Object(mut all)), Value::Object(these)) => {
+            all.extend(these);
+            Value::Object(all)
+        }
+        (_, settings) => settings,
+    }
+}
+
+/// What runs and explorations begin with.
+struct Start<L: Listed> {
+    config: Config<L>,
+    /// The processes, before they start.
+    nodes: Vec<Rc<dyn Node<L::Of>>>,
+    world: World<L::Of>,
+    timeline: Vec<Planned<<L::Of as Protocol>::Op>>,
+    /// Which entries of it need a number that the client has read.
+    depends: Vec<bool>,
+}
+
+fn begin<L: Listed>(outset: Outset) -> Result<Start<L>, Obstacle> {
+    let Outset { seed, settings, bugs, cast, topology, network, disk, timeline, hashing, .. } = outset;
+    let config = config::<L>(settings).map_err(Obstacle::Unreadable)?;
+    let nodes = L::processes(&config, bugs, cast).map_err(Obstacle::Impossible)?;
+    let mut depends = Vec::new();
+    let noted = &mut timeline.inspect(|planned| depends.push(write_back::depends(&planned.what)));
+    let timeline = typed_all::<L::Of>(noted).map_err(Obstacle::Timeline)?;
+    let world = World::new(Setup { seed, nodes: nodes.clone(), topology, network, disk, hashing });
+    Ok(Start { config, nodes, world, timeline, depends })
+}
+
+fn start<L: Listed>(mut outset: Outset) -> Result<Begun, Obstacle> {
+    let loops = std::mem::take(&mut outset.loops);
+    let Start { config, nodes, world, mut timeline, depends } = begin::<L>(outset)?;
+    drop(nodes); // a process that is held here would be copied when it acts
+    let depends = loops.iter().map(|looped| depends[looped.asks.clone()].to_vec());
+    let depends: Vec<_> = depends.collect();
+    let loops = take_loops(&mut timeline, loops);
+    let mut recording = Recording::<L::Of, <L::Of as Entry>::Monitor>::planned(world, timeline, loops, L::measure);
+    if depends.iter().flatten().any(|depends| *depends) {
+        recording.write_back(write_back::of(depends));
+    }
+    Ok(Begun { recording: Box::new(recording), promise: L::promise(&config) })
+}
+
+fn locals<L: Listed>(outset: Outset) -> Result<Box<dyn AnyLocals>, Obstacle> {
+    let Start { config, nodes, world, timeline, .. } = begin::<L>(Outset { hashing: false, ..outset })?;
+    let asks = timeline.into_iter().filter_map(|planned| match planned.what {
+        Intervention::Invoke(Target::Node(node), op) => Some((node, op)),
+        _ => None,
+    });
+    let invariants = <L::Of as Entry>::timeless(&config);
+    Ok(Box::new(Held::<L::Of> { locals: Locals::new(nodes, world, asks.collect()), invariants }))
+}
+
+/// Takes the stretches out that closed loops ask, the last one first: those before it stay where they are.
+fn take_loops<Op>(timeline: &mut Vec<Planned<Op>>, loops: Vec<Looped>) -> Vec<ClosedLoop<Op>> {
+    let taken = loops.into_iter().rev().map(|Looped { asks, from, until, think, patience }| {
+        let asks = timeline.drain(asks).map(|planned| planned.what).collect();
+        ClosedLoop { from, until, think, patience, asks }
+    });
+    let mut taken: Vec<_> = taken.collect();
+    taken.reverse();
+    taken
+}
+
+pub(super) fn typed<P: Entry>(what: Intervention<Value>) -> Result<Intervention<P::Op>, Error> {
+    what.try_map_op(serde_json::from_value)
+}
+
+pub(super) fn typed_all<P: Entry>(
+    planned: &mut dyn Iterator<Item = Planned<Value>>,
+) -> Result<Vec<Planned<P::Op>>, Misunderstood> {
+    let mut all = Vec::new();
+    for Planned { when, what } in planned {
+        let what = typed::<P>(what).map_err(|error| Misunderstood(all.len(), error))?;
+        all.push(Planned { when, what });
+    }
+    Ok(all)
+}

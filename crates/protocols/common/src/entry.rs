@@ -1,0 +1,156 @@
+//! The traits that make a protocol an entry of the catalogue.
+
+use crate::about::{About, Bugs, Words, words};
+use crate::impossible::Impossible;
+use netsplit_consistency::Level;
+use netsplit_sim::{Monitor, Node, NodeId, Protocol, World};
+use serde::{Serialize, de::DeserializeOwned};
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// What makes a protocol an entry of the catalogue.
+pub trait Entry: Protocol {
+    /// What it says about itself.
+    const ABOUT: &'static About;
+    /// Its names of figures, flags and timers in both languages, other than the common [`LABELS`](crate::LABELS).
+    const LABELS: &'static [Words] = &[];
+    /// Its settings, with the usual values as default. Unknown settings are refused.
+    type Config: Clone + Default + Serialize + DeserializeOwned + 'static;
+    /// Checks its invariants.
+    type Monitor: Monitor<Self>;
+    /// The invariants that speak of nodes' states alone, now and before, and of no time: all orders of events can be gone
+    /// through for them. The monitor says by [`Monitor::hash_memory`] what it remembers for them.
+    const TIMELESS: &'static [&'static str] = &[];
+    /// Whether there can be such invariants. Without any, nobody goes through orders of events, and the page's module does
+    /// without what that takes.
+    const EXPLORED: bool = !Self::TIMELESS.is_empty();
+    /// The same with these settings, if they hold the invariants.
+    fn timeless(_config: &Self::Config) -> Vec<&'static str> {
+        Self::TIMELESS.to_vec()
+    }
+
+    /// What it says about itself with these settings; the same as ever, unless the settings hold the protocol.
+    ///
+    /// # Errors
+    /// The settings are impossible.
+    fn about(_config: &Self::Config) -> Result<&'static About, Impossible> {
+        Ok(Self::ABOUT)
+    }
+
+    /// The processes of a world, in the order of `cast`, or which setting is impossible and what would be accepted.
+    fn processes(config: &Self::Config, bugs: Bugs, cast: &Cast) -> Result<Vec<Rc<dyn Node<Self>>>, Impossible>;
+
+    /// The strongest consistency model that clients may count on with these settings; nothing if it is no store.
+    fn promise(_config: &Self::Config) -> Option<Level> {
+        None
+    }
+
+    /// What [`About::measures`] come to at this moment, with the help of what the monitor remembers of the run.
+    fn measure(_world: &World<Self>, _monitor: &Self::Monitor) -> Vec<u64> {
+        Vec::new()
+    }
+
+    /// The circle that says which keys belong to which node, if it has one.
+    fn ring(_world: &World<Self>) -> Option<HashRing> {
+        None
+    }
+}
+
+/// A circle of consistent hashing, to be drawn. Places on it are counted in 65,536ths, from the top to the right.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct HashRing {
+    /// The places of nodes, in ascending order: a key belongs to the node that comes next.
+    pub nodes: Vec<(u16, NodeId)>,
+    /// The places of keys.
+    pub keys: Vec<u16>,
+}
+
+/// What the catalogue lists: a protocol; or the same processes under another name, with other settings to begin with and
+/// told of in other words.
+pub trait Listed {
+    /// Whose processes play.
+    type Of: Entry;
+    /// What is said about it.
+    const ABOUT: &'static About;
+    /// As [`Entry::LABELS`].
+    const LABELS: &'static [Words] = <Self::Of as Entry>::LABELS;
+    /// The settings that begin otherwise than those of the protocol, as JSON.
+    const USUAL: &'static str = "{}";
+
+    /// As [`Entry::about`].
+    fn about(_config: &<Self::Of as Entry>::Config) -> Result<&'static About, Impossible> {
+        Ok(Self::ABOUT)
+    }
+    /// As [`Entry::processes`].
+    fn processes(
+        config: &<Self::Of as Entry>::Config,
+        bugs: Bugs,
+        cast: &Cast,
+    ) -> Result<Vec<Rc<dyn Node<Self::Of>>>, Impossible>;
+    /// As [`Entry::promise`].
+    fn promise(config: &<Self::Of as Entry>::Config) -> Option<Level> {
+        <Self::Of as Entry>::promise(config)
+    }
+    /// As [`Entry::measure`].
+    fn measure(world: &World<Self::Of>, monitor: &<Self::Of as Entry>::Monitor) -> Vec<u64>;
+}
+
+impl<E: Entry> Listed for E {
+    type Of = E;
+    const ABOUT: &'static About = E::ABOUT;
+
+    fn about(config: &E::Config) -> Result<&'static About, Impossible> {
+        <E as Entry>::about(config)
+    }
+    fn processes(config: &E::Config, bugs: Bugs, cast: &Cast) -> Result<Vec<Rc<dyn Node<E>>>, Impossible> {
+        <E as Entry>::processes(config, bugs, cast)
+    }
+    fn promise(config: &E::Config) -> Option<Level> {
+        <E as Entry>::promise(config)
+    }
+    fn measure(world: &World<E>, monitor: &E::Monitor) -> Vec<u64> {
+        <E as Entry>::measure(world, monitor)
+    }
+}
+
+/// Who plays what: one part (an index into [`About::parts`]) per node, in order of node id.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Cast {
+    /// The part of each node.
+    pub parts: Vec<usize>,
+}
+
+/// How a node is made from the settings that all of a world share.
+pub type MakeSeat<S, N> = fn(Arc<S>) -> Rc<N>;
+
+impl Cast {
+    /// The nodes that play a part.
+    pub fn playing(&self, part: usize) -> Vec<NodeId> {
+        let nodes = self.parts.iter().enumerate().filter(|(_, p)| **p == part);
+        nodes.map(|(id, _)| NodeId(id as u16)).collect()
+    }
+    /// A seat for each node: `seats` has one way to make them for each part, in the order of [`About::parts`].
+    ///
+    /// # Errors
+    /// A node plays a part that there is not.
+    pub fn seats<S, N: ?Sized>(
+        &self,
+        about: &About,
+        settings: &Arc<S>,
+        seats: &[MakeSeat<S, N>],
+    ) -> Result<Vec<Rc<N>>, Impossible> {
+        let seat = |part: &usize| match seats.get(*part) {
+            Some(seat) => Ok(seat(settings.clone())),
+            None => {
+                let known = |is: &str, comma: &str| {
+                    let parts = about.parts.iter().enumerate().map(|(at, part)| format!("{at}{is}{}", part.name));
+                    parts.collect::<Vec<_>>().join(comma)
+                };
+                let words = words("there is no part number {part}: {known}", "没有编号为 {part} 的部分：{parts}");
+                let wrong = Impossible::new("parts", words).with("part", part);
+                Err(wrong.with("known", known(" is a ", ", ")).with("parts", known(" 是 ", "，")))
+            }
+        };
+        self.parts.iter().map(seat).collect()
+    }
+}

@@ -1,0 +1,107 @@
+//! Settings that a protocol cannot work with, and why not.
+
+use crate::{Words, words};
+use netsplit_sim::Span;
+use std::fmt;
+use std::ops::RangeInclusive;
+
+/// A setting that a protocol cannot work with.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Impossible {
+    /// The setting's name.
+    pub setting: &'static str,
+    /// What is wrong with it, and what would be accepted, with gaps like `{least}`.
+    pub words: Words,
+    /// What stands in the gaps.
+    pub gaps: Vec<(&'static str, String)>,
+    /// Where in the setting it is, if that is a text of many lines: line and column, from 1.
+    pub place: Option<(u32, u32)>,
+}
+
+impl Impossible {
+    /// A setting, and what is wrong with it.
+    pub fn new(setting: &'static str, words: Words) -> Impossible {
+        Impossible { setting, words, gaps: Vec::new(), place: None }
+    }
+    /// Says what stands in a gap.
+    #[must_use]
+    pub fn with(mut self, gap: &'static str, value: impl fmt::Display) -> Impossible {
+        self.gaps.push((gap, value.to_string()));
+        self
+    }
+    /// What is wrong, in Simplified Chinese.
+    pub fn chinese(&self) -> String {
+        self.fill(self.words.chinese())
+    }
+    fn fill(&self, text: &str) -> String {
+        self.gaps.iter().fold(text.to_owned(), |text, (gap, value)| text.replace(&format!("{{{gap}}}"), value))
+    }
+}
+
+/// What is wrong, in English.
+impl fmt::Display for Impossible {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.fill(self.words.en))
+    }
+}
+
+/// Below this a run would be nothing but timers.
+const SHORTEST: Span = Span::millis(1);
+
+/// Refuses a time after which something happens again and again if it is too short.
+pub fn long_enough(setting: &'static str, span: Span) -> Result<(), Impossible> {
+    if span >= SHORTEST {
+        return Ok(());
+    }
+    let words = words("{span} is too short: {least} at least", "{span} 太短：至少 {least}");
+    Err(Impossible::new(setting, words).with("span", span).with("least", SHORTEST))
+}
+
+/// Refuses a range of times that ends before it begins.
+pub fn in_order(setting: &'static str, (low, high): (Span, Span)) -> Result<(), Impossible> {
+    if low <= high {
+        return Ok(());
+    }
+    let words = words(
+        "the range ends at {high}, before it begins at {low}: the shorter first",
+        "范围止于 {high}，早于起点 {low}：较短的写在前面",
+    );
+    Err(Impossible::new(setting, words).with("high", high).with("low", low))
+}
+
+/// Refuses what is not in a range.
+pub fn within<T: PartialOrd + fmt::Display>(
+    setting: &'static str,
+    given: T,
+    range: RangeInclusive<T>,
+) -> Result<(), Impossible> {
+    if range.contains(&given) {
+        return Ok(());
+    }
+    let words = words("{given} is not possible: from {least} to {most}", "不能是 {given}：须在 {least} 到 {most} 之间");
+    Err(Impossible::new(setting, words).with("given", given).with("least", range.start()).with("most", range.end()))
+}
+
+/// Refuses a cast in which nobody plays a part.
+pub fn somebody(part: &'static str, nodes: usize) -> Result<(), Impossible> {
+    if nodes > 0 {
+        return Ok(());
+    }
+    let words = words("there must be at least 1 {part}", "至少需要 1 个 {part}");
+    Err(Impossible::new(part, words).with("part", part))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_is_wrong_is_said_in_both_languages() {
+        assert_eq!(within("points", 5, 1..=5), Ok(()));
+        let wrong = within("points", 6, 1..=5).expect_err("it is one too many");
+        assert_eq!(wrong.to_string(), "6 is not possible: from 1 to 5");
+        assert_eq!(wrong.chinese(), "不能是 6：须在 1 到 5 之间");
+        let wrong = long_enough("retry", Span::ZERO).expect_err("it is too short");
+        assert_eq!((wrong.setting, wrong.to_string()), ("retry", "0s is too short: 1ms at least".to_owned()));
+    }
+}

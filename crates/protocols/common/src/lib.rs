@@ -1,0 +1,20 @@
+//! What every protocol needs. A protocol implements [`Entry`] and describes itself in an [`About`]. The page, the command and
+//! the searches know protocols only through these two and through [`any`].
+
+// No float decides anything in a run: rounding differs between machines and optimisers.
+#![cfg_attr(not(test), deny(clippy::float_arithmetic))]
+
+pub mod about;
+pub mod any;
+mod entry;
+pub mod impossible;
+mod labels;
+mod macros;
+pub mod shared;
+
+pub use about::{
+    About, Bug, Bugs, Field, FieldKind, Invariant, Liars, Line, Measure, OpForm, Part, Role, Words, words,
+};
+pub use entry::{Cast, Entry, HashRing, Listed, MakeSeat};
+pub use impossible::Impossible;
+pub use labels::LABELS;

@@ -1,0 +1,198 @@
+//! Nobody waits for ever: once everything has worked for long enough, every request that was made is answered.
+//!
+//! A protocol promises it by [`EVERY_REQUEST`] in its `About`, a line on its page, and an [`Answers`] in its monitor,
+//! which is told of events:
+//!
+//! ```text
+//! self.healed.after(scene);
+//! self.answers.after(scene, || settings.patience(), |span| self.healed.lasted(scene, span))
+//! ```
+//!
+//! The first closure says how long an answer takes at most. This is about the request that has waited longest: one that
+//! queues behind others has more time, so a busy cluster breaks no promise, but nobody is passed over for ever.
+//!
+//! The second says whether everything that an answer needs has worked for that long, in the sense of `calm.rs`: `Healed`
+//! if all nodes must be up; where a majority is enough, `|span| majority_is_up && self.calm.holds(scene, span, bound)`.
+//! Both are asked only while somebody waits.
+
+use crate::about::{Invariant, words};
+use crate::shared::ghost::name_of;
+use netsplit_sim::ordered::Set;
+use netsplit_sim::{EventId, Evidence, NodeId, OpId, Operation, Protocol, Scene, Span, Time, Violation, told};
+use std::collections::VecDeque;
+
+/// The invariant.
+pub const EVERY_REQUEST: Invariant = Invariant {
+    name: "every-request-answered",
+    statement: words(
+        "Every request is answered once everything has worked for long enough.",
+        "只要一切正常运行了足够长的时间，每个请求都会得到答复。",
+    ),
+    source: "docs/architecture.md",
+};
+
+/// The requests that may still be waiting, in the order in which they were made.
+#[derive(Clone, Debug, Default)]
+pub struct Answers {
+    waiting: VecDeque<OpId>,
+    /// When a request that was made before the first of them, or that one, was last answered: until then it was behind others.
+    first_since: Time,
+    /// How many events it has taken note of.
+    events: u32,
+    down: Set<NodeId>,
+    paused: Set<NodeId>,
+    told: bool,
+}
+
+impl Answers {
+    /// Looks at the event; called after every one. The violation is reported once.
+    pub fn after<P: Protocol>(
+        &mut self,
+        scene: &Scene<P>,
+        patience: impl FnOnce() -> Span,
+        works: impl FnOnce(Span) -> bool,
+    ) -> Result<(), Violation> {
+        self.after_unless(scene, |_| false, patience, works)
+    }
+
+    /// The same for a protocol in which a request can be given up: nobody can know any more whether it took effect.
+    pub fn after_unless<P: Protocol>(
+        &mut self,
+        scene: &Scene<P>,
+        given_up: impl Fn(&Operation<P>) -> bool,
+        patience: impl FnOnce() -> Span,
+        works: impl FnOnce(Span) -> bool,
+    ) -> Result<(), Violation> {
+        // A monitor may have had nothing to ask about while all nodes were down.
+        for event in self.events..=scene.event.0 {
+            self.take_note(scene, EventId(event));
+        }
+        self.events = scene.event.0 + 1;
+        let Some(first) = self.first_waiting(scene, given_up).filter(|_| !self.told) else { return Ok(()) };
+        let (node, (event, asked)) = (first.node, first.invoked);
+        let patience = patience();
+        if scene.world.now().since(asked.max(self.first_since)) <= patience || !works(patience) {
+            return Ok(());
+        }
+        self.told = true;
+        let text = told!(
+            "has not answered this request, although everything has worked for {patience}",
+            "一直没有答复此请求，尽管一切已正常 {patience}"
+        );
+        Err(Violation {
+            invariant: EVERY_REQUEST.name,
+            event: scene.event,
+            evidence: vec![Evidence::new(node, event, text)],
+        })
+    }
+
+    /// A request is lost with the process that got it, and nobody gets it where no process runs.
+    fn take_note<P: Protocol>(&mut self, scene: &Scene<P>, event: EventId) {
+        let Some(row) = scene.trace.event(event) else { return };
+        let is_earlier = |request: &Operation<P>| self.waiting.front().is_some_and(|first| request.id <= *first);
+        if scene.history.answered_in(event).any(is_earlier) {
+            self.first_since = row.at;
+        }
+        let Some((fault, node)) = name_of(scene, row.what).zip(row.somewhere()) else { return };
+        match fault {
+            "invoke" if !self.down.contains(&node) && !self.paused.contains(&node) => {
+                self.waiting.extend(scene.history.invoked_in(event).map(|request| request.id));
+            }
+            "crash" | "wipe" => {
+                self.down.insert(node);
+                self.paused.remove(&node);
+                let elsewhere = |request: &Operation<P>| request.node != node;
+                self.waiting.retain(|id| scene.history.operation(*id).is_some_and(elsewhere));
+            }
+            "restart" => drop(self.down.remove(&node)),
+            "pause" if !self.down.contains(&node) => drop(self.paused.insert(node)),
+            "resume" => drop(self.paused.remove(&node)),
+            _ => {}
+        }
+    }
+
+    fn first_waiting<'a, P: Protocol>(
+        &mut self,
+        scene: &Scene<'a, P>,
+        given_up: impl Fn(&Operation<P>) -> bool,
+    ) -> Option<&'a Operation<P>> {
+        loop {
+            let first = scene.history.operation(*self.waiting.front()?)?;
+            let answered = first.answer.as_ref().is_some_and(|(event, ..)| *event <= scene.event);
+            if !answered && !scene.world.has_lied(first.node) && !given_up(first) {
+                return Some(first);
+            }
+            self.waiting.pop_front();
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::shared::calm::Healed;
+    use crate::shared::echo::{Echo, Op, lab};
+    use netsplit_sim::{Intervention, Monitor};
+
+    #[derive(Clone, Default)]
+    struct Answered {
+        healed: Healed,
+        answers: Answers,
+    }
+
+    impl Monitor<Echo> for Answered {
+        fn after(&mut self, scene: &Scene<Echo>) -> Result<(), Violation> {
+            self.healed.after(scene);
+            self.answers.after(scene, || Span::secs(1), |span| self.healed.lasted(scene, span))
+        }
+    }
+
+    /// When the violation was found, and since when who waits, after some interventions by their milliseconds.
+    fn found(done: &[(u64, Intervention<Op>)]) -> Option<(Time, Time)> {
+        let mut run = netsplit_lab::<Answered>(1);
+        for (at, what) in done {
+            run.advance(Time::ZERO + Span::millis(*at), u32::MAX);
+            run.intervene(what.clone());
+        }
+        while run.advance(Time::ZERO + Span::secs(10), u32::MAX) == netsplit_sim::Played::Violated {}
+        let at = |event| run.trace().event(event).expect("it happened").at;
+        assert!(run.violations().len() <= 1, "it is reported once");
+        run.violations().first().map(|violation| (at(violation.event), at(violation.evidence[0].event)))
+    }
+
+    fn at(millis: u64) -> Time {
+        Time::ZERO + Span::millis(millis)
+    }
+
+    const ASKED: NodeId = NodeId(0);
+
+    #[test]
+    fn a_request_without_an_answer_is_found_when_its_time_is_over() {
+        let (answered, ignored) =
+            (Intervention::Invoke(ASKED.into(), Op::Answer), Intervention::Invoke(ASKED.into(), Op::Ignore));
+        assert_eq!(found(&[(50, answered.clone()), (60, answered.clone())]), None);
+        let (when, since) =
+            found(&[(50, answered.clone()), (250, ignored.clone()), (300, answered)]).expect("one waits");
+        assert_eq!(since, at(250));
+        assert!(when > at(1_250) && when <= at(1_400), "{when}");
+        let crash = Intervention::Crash(NodeId(1).into());
+        assert_eq!(found(&[(50, ignored.clone()), (60, crash.clone())]), None, "a node is down");
+        let restart = Intervention::Restart(NodeId(1).into());
+        let (when, _) = found(&[(50, ignored), (60, crash), (3_000, restart)]).expect("all are up");
+        assert!(when > at(4_000) && when <= at(4_200), "time counts from when everything works: {when}");
+    }
+
+    #[test]
+    fn a_queue_that_moves_is_no_wait_for_ever() {
+        let queued = (50, Intervention::Invoke(ASKED.into(), Op::Queue));
+        assert_eq!(found(&vec![queued; 40]), None, "the last is answered after 4 s");
+    }
+
+    #[test]
+    fn nobody_answers_for_a_process_that_is_gone() {
+        let ignored = Intervention::Invoke(ASKED.into(), Op::Ignore);
+        let (crash, restart) = (Intervention::Crash(ASKED.into()), Intervention::Restart(ASKED.into()));
+        assert_eq!(found(&[(50, ignored.clone()), (60, crash.clone()), (70, restart.clone())]), None);
+        assert_eq!(found(&[(50, crash), (60, ignored), (70, restart)]), None);
+    }
+}

@@ -1,0 +1,154 @@
+//! Messages stay bounded: nothing that happens once sets off more and more messages.
+//!
+//! Every message comes of a timeout, a request or another intervention, perhaps by way of other messages. However large
+//! and busy a healthy cluster is, only so many messages of one such origin are on their way at once. In a flood each
+//! message causes more than one other, and their number knows no end.
+//!
+//! A protocol promises it by [`BOUNDED`] in its `About`, a line on its page, and a [`Flood`] in its monitor, which is told of
+//! every event:
+//!
+//! ```text
+//! self.flood.after(scene, world.size())
+//! ```
+//!
+//! The number says about how many messages one timeout or request puts on their way at once: the number of nodes if
+//! somebody asks all, its square if all then tell all. Sixteen times as many are a flood.
+
+use crate::about::{Invariant, words};
+use netsplit_sim::trace::{Trace, What};
+use netsplit_sim::{EventId, Evidence, NodeId, Protocol, Scene, Violation, told};
+
+/// The invariant.
+pub const BOUNDED: Invariant = Invariant {
+    name: "messages-bounded",
+    statement: words(
+        "No single timeout or request sets off more and more messages.",
+        "任何一次超时或请求都不会引发越来越多的消息。",
+    ),
+    source: "docs/architecture.md",
+};
+
+/// More than so many times the usual number is a flood.
+const FLOOD: usize = 16;
+
+/// Watches how many messages are on their way. It looks at them only when there may be twice as many as at the last look, so
+/// that a run, however long, is charged for a few looks.
+#[derive(Clone, Debug, Default)]
+pub struct Flood {
+    at_last_look: usize,
+    told: bool,
+}
+
+impl Flood {
+    /// Looks at the event; called after every one. The violation is reported once.
+    pub fn after<P: Protocol>(&mut self, scene: &Scene<P>, usual: usize) -> Result<(), Violation> {
+        self.after_except(scene, usual, |_| false)
+    }
+
+    /// The same without the messages to some nodes, such as clients: many of their requests may be answered at once.
+    pub fn after_except<P: Protocol>(
+        &mut self,
+        scene: &Scene<P>,
+        usual: usize,
+        is_exempt: impl Fn(NodeId) -> bool,
+    ) -> Result<(), Violation> {
+        let Scene { world, trace, event, .. } = *scene;
+        let limit = FLOOD * usual;
+        if self.told || world.upcoming() <= limit.max(2 * self.at_last_look) {
+            return Ok(());
+        }
+        self.at_last_look = world.upcoming();
+        let own = world.in_flight().filter(|(_, mail)| !mail.name.is_duplicated() && !is_exempt(mail.name.to));
+        let origins = own.filter_map(|(_, mail)| origin(trace, mail.cause)).collect();
+        let Some((origin, messages)) = most_frequent(origins).filter(|(_, messages)| *messages > limit) else {
+            return Ok(());
+        };
+        self.told = true;
+        let Some(node) = trace.event(origin).and_then(|row| row.somewhere()) else { return Ok(()) };
+        let text = told!(
+            "set off messages that set off others: {messages} are in transit at once",
+            "引发的消息又引发更多消息：同时有 {messages} 条在途"
+        );
+        Err(Violation { invariant: BOUNDED.name, event, evidence: vec![Evidence::new(node, origin, text)] })
+    }
+}
+
+/// An origin is not looked for beyond so many messages that caused each other: a token may go round for ever.
+const FAR: usize = 256;
+
+/// The timeout, request or start that an event comes of, by way of messages alone.
+fn origin(trace: &Trace, mut event: EventId) -> Option<EventId> {
+    for _ in 0..FAR {
+        let row = trace.event(event)?;
+        match row.what {
+            // Somebody has copied the message, so it comes of that intervention.
+            What::Deliver(id) if trace.message(id)?.name.is_duplicated() => break,
+            What::Deliver(_) => event = row.cause,
+            // Other handlers may have waited for the same write: whose message this is, the trace does not say.
+            What::Durable if row.before != row.cause => return None,
+            What::Durable => event = row.cause,
+            What::Boot | What::Timer(_) | What::Fault(_) => break,
+        }
+    }
+    Some(event)
+}
+
+fn most_frequent(mut events: Vec<EventId>) -> Option<(EventId, usize)> {
+    events.sort_unstable();
+    let runs = events.chunk_by(|a, b| a == b);
+    runs.map(|run| (run[0], run.len())).max_by_key(|(_, times)| *times)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::shared::echo::{Echo, Op, lab};
+    use netsplit_sim::{Intervention, Monitor, Played, Span, Time};
+
+    #[derive(Clone, Default)]
+    struct Bounded(Flood);
+
+    impl Monitor<Echo> for Bounded {
+        fn after(&mut self, scene: &Scene<Echo>) -> Result<(), Violation> {
+            self.0.after(scene, scene.world.size())
+        }
+    }
+
+    #[test]
+    fn answers_to_answers_are_a_flood_as_soon_as_there_are_two_for_one() {
+        let mut run = netsplit_lab::<Bounded>(2);
+        run.intervene(Intervention::Invoke(NodeId(0).into(), Op::Answer));
+        assert_eq!(run.advance(Time::ZERO + Span::secs(10), u32::MAX), Played::Violated);
+        let violation = &run.violations()[0];
+        let origin = run.trace().event(violation.evidence[0].event).expect("it happened");
+        assert!(matches!(origin.what, What::Fault(_)), "the request is to blame");
+        assert!(run.trace().len() < 1_000, "found after {} events", run.trace().len());
+    }
+
+    #[test]
+    fn copies_that_somebody_makes_are_no_flood_of_the_protocol() {
+        let mut run = netsplit_lab::<Bounded>(1);
+        run.intervene(Intervention::Invoke(NodeId(0).into(), Op::Answer));
+        for _ in 0..200 {
+            let name = run.world().in_flight().map(|(_, mail)| mail.name).next().expect("a message");
+            run.intervene(Intervention::Duplicate(name));
+            run.step();
+        }
+        assert!(run.world().in_flight().count() > 200 && run.violations().is_empty());
+    }
+
+    #[test]
+    fn many_requests_and_much_patience_of_the_network_are_no_flood() {
+        let mut run = netsplit_lab::<Bounded>(1);
+        for millis in 0..2_000 {
+            run.advance(Time::ZERO + Span::millis(millis), u32::MAX);
+            run.intervene(Intervention::Invoke(NodeId(0).into(), Op::Answer));
+        }
+        assert!(run.world().in_flight().count() >= 2_000, "each goes back and forth for ever");
+        run.intervene(Intervention::Pause(NodeId(1).into()));
+        run.advance(Time::ZERO + Span::secs(3), u32::MAX);
+        run.intervene(Intervention::Resume(NodeId(1).into()));
+        assert_ne!(run.advance(Time::ZERO + Span::secs(4), u32::MAX), Played::Violated);
+        assert!(run.violations().is_empty());
+    }
+}

@@ -1,0 +1,65 @@
+//! The rules, one by one.
+
+netsplit_common::lines! {
+    /// A rule of a process.
+    pub enum Line, LINES;
+
+    "Phase 1: report" | "第一阶段：报告" {
+        Begin 5:
+            "Begin with your own bit."
+            | "以自己的比特开始。"
+            => "{node} begins with its own bit"
+            | "{node} 以自己的比特开始";
+        Report 4:
+            "Report your bit to all processes. Wait for n - f reports, including your own."
+            | "向所有进程报告自己的比特，等待 n - f 份报告（含自己的）。"
+            => "{node} reports its bit in round {figure}"
+            | "{node} 在第 {figure} 轮报告自己的比特";
+        ProposeBit 7:
+            "If more than n / 2 reports have the same bit, propose it."
+            | "其中超过 n / 2 份相同：提议该比特。"
+            => "{node} proposes the bit that more than half have reported"
+            | "{node} 看到过半报告同一比特，便提议它";
+        ProposeNothing 6:
+            "Otherwise, propose nothing."
+            | "否则什么也不提议。"
+            => "{node} has seen no majority and proposes nothing"
+            | "{node} 没有看到多数，什么也不提议";
+    }
+
+    "Phase 2: propose" | "第二阶段：提议" {
+        Decide 10:
+            "Send your proposal to all and wait for n - f proposals, including your own. If f + 1 of them have the same bit, decide it."
+            | "告诉所有进程，等待 n - f 份提议（含自己的）。某比特被提议 f + 1 次：决定它。"
+            => "{node} has seen f + 1 proposals of one bit and decides"
+            | "{node} 看到 f + 1 份相同的提议，作出决定";
+        TakeOver 7:
+            "If any of them has a bit, use it in the next round."
+            | "某比特有人提议：以它为自己的下一个比特。"
+            => "{node} continues with the bit that another process proposed"
+            | "{node} 采用别人提议的比特";
+        Toss 8:
+            "If none has, toss a coin for your next bit."
+            | "无人提议：抛硬币决定自己的下一个比特。"
+            => "{node} has seen no proposal and tosses a coin for round {figure}"
+            | "{node} 没有看到任何提议，为第 {figure} 轮抛硬币";
+    }
+
+    "Faults" | "故障" {
+        SayAgain 3:
+            "If answers are missing for a while, repeat your message to the silent processes. They repeat theirs."
+            | "一段时间内答复不足：向没有消息者重说一遍。它们会重复自己的话。"
+            => "{node} repeats its message to the processes that are silent"
+            | "{node} 向没有消息的进程重发自己的消息";
+        Restart 6:
+            "After a crash, keep to what you said: it is on the disk. Ask again for what you heard."
+            | "崩溃之后：说过的话都在磁盘上。听到的须重新听取。"
+            => "{node} restarts in round {figure} and keeps to what it said"
+            | "{node} 回到第 {figure} 轮，坚持自己说过的话";
+        GoOn 8:
+            "After deciding, stop asking. If another process still needs your next proposal, collect what you need to make it."
+            | "已作出决定：不再询问。若有进程缺少你的下一份提议，则索取作出提议所需的消息。"
+            => "{node} has decided, but continues because {from} needs its next proposal"
+            | "{node} 已决定，但 {from} 缺少它的下一份提议，因此继续";
+    }
+}

@@ -1,0 +1,108 @@
+//! What Multi-Paxos says about itself.
+
+use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
+use netsplit_sim::Span;
+
+/// Multi-Paxos, described.
+pub const ABOUT: About = About {
+    name: "multi-paxos",
+    title: words("Multi-Paxos", "Multi-Paxos"),
+    summary: words(
+        "Paxos decides every slot of a log. A leader wins the support of a majority once, and then needs one round trip for each command.",
+        "日志的每个槽位由 Paxos 决定；领导者只需请求一次支持，之后每条命令一个来回。",
+    ),
+    source: "van Renesse, Altinbuken: Paxos Made Moderately Complex, 2015",
+    parts: &[
+        Part { name: "replica", prefix: "r", usual: 2, least: 1 },
+        Part { name: "leader", prefix: "l", usual: 2, least: 0 },
+        Part { name: "acceptor", prefix: "a", usual: 3, least: 0 },
+    ],
+    roles: &[
+        Role { name: "replica", word: words("replica", "副本"), letter: "R" },
+        Role { name: "passive", word: words("passive leader", "被动领导者"), letter: "P" },
+        Role { name: "scouting", word: words("scouting", "侦察中"), letter: "S" },
+        Role { name: "active", word: words("active leader", "主动领导者"), letter: "L" },
+        Role { name: "acceptor", word: words("acceptor", "接受者"), letter: "A" },
+    ],
+    invariants: INVARIANTS,
+    bugs: BUGS,
+    lines: super::LINES,
+    ops: netsplit_common::shared::kv::OPS_AND_KEYS,
+    measures: &[
+        Measure { name: "performed", word: words("performed slots", "已执行的槽位"), unit: words("", "") },
+        Measure {
+            name: "behind",
+            word: words("slots that the slowest replica lacks", "最慢副本落后的槽位"),
+            unit: words("", ""),
+        },
+    ],
+    settles: Span::millis(3_500), // the patience of log-goes-on, and some
+    liars: None,
+    page: "",
+    scenarios: &[
+        scenario!("calm"),
+        scenario!("leader-crash"),
+        scenario!("same-slot"),
+        scenario!("cut-off-leader"),
+        scenario!("replica-returns"),
+        scenario!("slot-reused-after-restart"),
+        scenario!("preempted-goes-on"),
+    ],
+};
+
+const SOURCE: &str = "van Renesse, Altinbuken 2015, section 2";
+
+const INVARIANTS: &[Invariant] = &[
+    Invariant {
+        name: "slot-agreement",
+        statement: words("At most one command is chosen for a slot.", "每个槽位至多选定一条命令。"),
+        source: SOURCE,
+    },
+    Invariant {
+        name: "performed-is-chosen",
+        statement: words(
+            "A replica performs only commands that a majority of the acceptors has accepted for that slot in one ballot.",
+            "副本在某槽位只执行多数接受者在同一轮次中接受的命令。",
+        ),
+        source: SOURCE,
+    },
+    Invariant {
+        name: "one-history",
+        statement: words(
+            "All replicas perform the same commands in the same slots.",
+            "所有副本在相同的槽位执行相同的命令。",
+        ),
+        source: SOURCE,
+    },
+    Invariant {
+        name: "log-goes-on",
+        statement: words(
+            "The log grows while clients wait, a leader and a majority of acceptors are up, and nothing fails for long enough.",
+            "只要有客户端等待、有领导者和多数接受者在线且足够久没有故障，日志就会增长。",
+        ),
+        source: "van Renesse, Altinbuken 2015, section 3",
+    },
+];
+
+/// In the order of [`super::Bug`].
+const BUGS: &[Bug] = &[
+    Bug {
+        name: "slot-reused-after-restart",
+        what: words(
+            "A restarted leader continues in its old ballot without asking which slots are used.",
+            "领导者恢复后沿用旧轮次，不询问哪些槽位已被使用。",
+        ),
+        breaks: "slot-agreement",
+    },
+    Bug {
+        name: "preempted-goes-on",
+        what: words(
+            "A pre-empted leader takes a higher ballot and continues without asking the acceptors to adopt it.",
+            "领导者被抢占后换一个更高的轮次继续，不请任何人采用。",
+        ),
+        breaks: "slot-agreement",
+    },
+];
+
+/// The labels at nodes that only this protocol uses.
+pub(super) const LABELS: &[netsplit_common::Words] = &[words("slot", "槽位"), words("beat", "心跳")];

@@ -1,0 +1,91 @@
+//! The rules, one by one.
+
+netsplit_common::lines! {
+    /// A rule of a server, by the part it plays.
+    pub enum Line, LINES;
+
+    "Proposer: phase 1" | "提议者：第一阶段" {
+        Prepare 7:
+            "If asked for a value, or without a result for long, choose a ballot above all that you know. Force its number to the disk, and ask all acceptors to prepare."
+            | "被请求提议，或久久不知结果：取一个高于自己用过或听说过的所有编号的投票轮次，把编号强制写盘，再请大家为它做准备。"
+            => "{node} begins round {figure} and asks for promises"
+            | "{node} 开始第 {figure} 轮，请求承诺";
+        CountPromise 3:
+            "Count the promises."
+            | "统计收到的承诺。"
+            => "{node} has a promise from {from}"
+            | "{node} 得到 {from} 的承诺";
+    }
+
+    "Proposer: phase 2" | "提议者：第二阶段" {
+        OwnValue 8:
+            "If a majority has promised and none of them has accepted a value, ask all acceptors to accept yours."
+            | "得到多数承诺，且其中无人接受过任何值：请所有接受者接受自己的值。"
+            => "{node} has promises from a majority and proposes its own value"
+            | "{node} 得到多数承诺，提出自己的值";
+        TakeOver 9:
+            "If some of them have accepted a value, ask all acceptors to accept the one of the highest ballot."
+            | "得到多数承诺，且其中有人接受过：请所有接受者接受其中最高轮次的值。"
+            => "{node} finds an accepted value and proposes it instead of its own"
+            | "{node} 发现已有被接受的值，放弃自己的值而提出它";
+    }
+
+    "Proposer: failure" | "提议者：失败时" {
+        Outbid 8:
+            "If an acceptor has promised a higher ballot, give up this one and wait for a random time."
+            | "某接受者已向他人承诺更高的轮次：放弃本轮，随机等待一段时间。"
+            => "{node} learns from {from} of a higher ballot, and waits"
+            | "{node} 从 {from} 得知更高的轮次，于是等待";
+        NotThrough 7:
+            "If the ballot does not succeed in time, do the same."
+            | "本轮没有及时完成：同样处理。"
+            => "{node} has not succeeded for {waited}, and waits"
+            | "{node} 过了 {waited} 仍未完成，等待一会儿";
+        Restart 6:
+            "After a crash, continue: your promises, accepted values and last round are on the disk."
+            | "崩溃之后：承诺过和接受过的都在磁盘上，开始过的最后一轮也在。"
+            => "{node} restarts with its promises and accepted values"
+            | "{node} 恢复，带着它的承诺和接受的值";
+    }
+
+    "Acceptor" | "接受者" {
+        Promise 5:
+            "If asked to prepare and you have promised no higher ballot, force the promise to the disk. Then answer with the value that you accepted in your highest ballot."
+            | "收到准备请求，且未承诺过更高轮次：把承诺强制写盘；然后答复，并附上自己在最高轮次中接受的值。"
+            => "{node} promises {from} to ignore all lower ballots"
+            | "{node} 向 {from} 承诺不再参与更低的轮次";
+        RefusePrepare 6:
+            "If you have promised a higher ballot, answer with that one."
+            | "收到准备请求，但已承诺更高轮次：说明是哪一轮。"
+            => "{node} refuses {from}: it has promised a higher ballot"
+            | "{node} 拒绝 {from}：它已承诺更高的轮次";
+        Accept 6:
+            "If asked to accept and you have promised no higher ballot, force the vote to the disk. Then tell the proposer."
+            | "收到接受请求，且未承诺过更高轮次：把投票强制写盘；然后告诉提议者。"
+            => "{node} accepts the value from {from}"
+            | "{node} 接受 {from} 的值";
+        RefuseAccept 7:
+            "If you have promised a higher ballot, answer with that one."
+            | "收到接受请求，但已承诺更高轮次：说明是哪一轮。"
+            => "{node} refuses the value from {from}: it has since promised a higher ballot"
+            | "{node} 拒绝 {from} 的值：它已承诺更高的轮次";
+    }
+
+    "Learner" | "学习者" {
+        CountAccepted 2:
+            "Count the acceptors that accept."
+            | "统计已接受的接受者。"
+            => "{node} learns that {from} has accepted"
+            | "{node} 得知 {from} 已接受";
+        Chosen 10:
+            "When a majority has accepted in one ballot, the value is chosen. Tell all servers."
+            | "同一轮次被多数接受：该值被选定。告诉所有人。"
+            => "{node} has a majority: the value is chosen"
+            | "{node} 得知多数已接受，值被选定";
+        Learn 9:
+            "If another server tells you the chosen value, keep it."
+            | "若其他服务器告知选定的值，就记下。"
+            => "{node} learns the chosen value from {from}"
+            | "{node} 由 {from} 告知选定的值";
+    }
+}

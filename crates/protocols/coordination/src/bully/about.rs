@@ -1,0 +1,90 @@
+//! What the bully algorithm says about itself.
+
+use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
+use netsplit_common::shared::election;
+use netsplit_sim::Span;
+
+/// The bully algorithm, described.
+pub const ABOUT: About = About {
+    name: "bully",
+    title: words("Bully election", "霸王选举"),
+    summary: words(
+        "A node that misses the leader asks all higher nodes. If none answers in time, it leads. So the highest node that is up wins, as long as messages are on time.",
+        "发现领导者失效者询问所有更高的节点；若无人及时回答便自任领导者，只要时间可信，在线的最高者获胜。",
+    ),
+    source: "Garcia-Molina: Elections in a Distributed Computing System, 1982",
+    parts: &[Part { name: "node", prefix: "n", usual: 5, least: 1 }],
+    roles: &[
+        Role { name: "electing", word: words("electing", "选举中"), letter: "E" },
+        Role { name: "waiting", word: words("waiting", "等待中"), letter: "W" },
+        Role { name: "follower", word: words("follower", "跟随者"), letter: "F" },
+        Role { name: "leader", word: words("leader", "领导者"), letter: "L" },
+    ],
+    invariants: &[
+        Invariant {
+            name: "followed-has-led",
+            statement: words("Every node that is followed has been a leader.", "没有节点跟随从未领导过的节点。"),
+            source: "docs/protocols/bully.md",
+        },
+        Invariant {
+            name: "one-leader",
+            statement: words(
+                "Once messages have been on time for long enough, at most one node leads.",
+                "消息足够久地按时到达之后，至多有一个领导者。",
+            ),
+            source: "Garcia-Molina 1982, assertion 1",
+        },
+        Invariant {
+            name: "highest-leads",
+            statement: words(
+                "Once messages have been on time for long enough, the highest node that is up leads, and all nodes know it.",
+                "时限成立足够久之后，在线的最高节点领导，且人尽皆知。",
+            ),
+            source: "Garcia-Molina 1982, assertion 2",
+        },
+    ],
+    bugs: &[
+        Bug {
+            name: "stops-at-first-answer",
+            what: words(
+                "A node that gets an answer waits for ever, even if the node that answered has failed.",
+                "得到回答后永远等待，哪怕回答者已经失效。",
+            ),
+            breaks: "highest-leads",
+        },
+        Bug {
+            name: "no-contest-on-recovery",
+            what: words(
+                "A restarted node follows the leader that it finds, even a lower one.",
+                "恢复者直接跟随现任领导者，即使它更低。",
+            ),
+            breaks: "highest-leads",
+        },
+    ],
+    lines: super::LINES,
+    ops: election::OPS,
+    measures: &[
+        election::LEADERS,
+        election::AGREED,
+        Measure {
+            name: "messages",
+            word: words("election messages in transit", "途中的选举消息"),
+            unit: words("messages", "消息"),
+        },
+    ],
+    settles: Span::millis(1_500),
+    liars: None,
+    page: "",
+    scenarios: &[
+        scenario!("calm"),
+        scenario!("worst-case"),
+        scenario!("comeback"),
+        scenario!("slow-is-dead"),
+        scenario!("two-sides"),
+        scenario!("stops-at-first-answer"),
+        scenario!("no-contest-on-recovery"),
+    ],
+};
+
+/// The labels at nodes that only this protocol uses.
+pub(super) const LABELS: &[netsplit_common::Words] = &[words("number", "编号"), words("normal", "恢复正常")];

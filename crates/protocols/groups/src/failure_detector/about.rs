@@ -1,0 +1,99 @@
+//! What failure detection says about itself.
+
+use netsplit_common::about::{About, Bug, Invariant, Measure, OpForm, Part, Role, scenario, words};
+use netsplit_sim::Span;
+
+/// Failure detection, described.
+pub const ABOUT: About = About {
+    name: "failure-detector",
+    title: words("Failure detector", "故障检测器"),
+    summary: words(
+        "Nodes send heartbeats and suspect a neighbour that is silent for too long. What is too long is a fixed timeout, or depends on how unlikely the silence is.",
+        "节点互发心跳，怀疑沉默过久者：依固定超时，或依这段沉默的不可能程度。",
+    ),
+    source: "Chandra, Toueg: Unreliable Failure Detectors for Reliable Distributed Systems, 1996; Hayashibara et al.: The φ Accrual Failure Detector, 2004",
+    parts: &[Part { name: "node", prefix: "n", usual: 4, least: 1 }],
+    roles: &[
+        Role { name: "trusting", word: words("trusts all", "信任所有"), letter: "T" },
+        Role { name: "suspecting", word: words("suspects a node", "有所怀疑"), letter: "S" },
+    ],
+    invariants: &[
+        Invariant {
+            name: "completeness",
+            statement: words(
+                "A node without a new heartbeat for the timeout is suspected until it sends one. So a crashed node stays suspected for ever.",
+                "超时内没有新心跳的节点会被怀疑，直到有新心跳为止：崩溃的节点将永远被怀疑。",
+            ),
+            source: "Chandra, Toueg 1996, strong completeness",
+        },
+        Invariant {
+            name: "accuracy",
+            statement: words(
+                "A node is not suspected before its silence has lasted for the timeout, by the clock of the waiting node. So if delays are short enough, no node that is up is suspected.",
+                "按等待者自己的时钟，沉默未达超时者不被怀疑；因此在延迟有界且小于超时时，在线节点不会被怀疑。",
+            ),
+            source: "Chandra, Toueg 1996, strong accuracy, where delays are bounded",
+        },
+        Invariant {
+            name: "withdrawal",
+            statement: words("A suspicion ends with the next new heartbeat.", "下一个新心跳到来时，怀疑即告结束。"),
+            source: "Chandra, Toueg 1996, section 9",
+        },
+    ],
+    bugs: &[
+        Bug {
+            name: "number-ignored",
+            what: words(
+                "Heartbeats count whatever their number, so a late one makes a crashed node look alive.",
+                "不看心跳编号，于是迟到的心跳会让死者复活。",
+            ),
+            breaks: "completeness",
+        },
+        Bug {
+            name: "senders-clock",
+            what: words(
+                "Silence is counted from the sender's time stamp, as if all clocks agreed.",
+                "沉默从发送者时钟所说的发送时刻算起，仿佛存在全局时间。",
+            ),
+            breaks: "accuracy",
+        },
+        Bug {
+            name: "never-forgives",
+            what: words("A node that was suspected once stays suspected.", "一旦被怀疑，永远被怀疑。"),
+            breaks: "withdrawal",
+        },
+    ],
+    lines: super::LINES,
+    ops: &[OpForm {
+        name: "suspects",
+        word: words("list suspected nodes", "列出被怀疑的节点"),
+        fields: &[],
+        cluster: false,
+    }],
+    measures: &[
+        Measure {
+            name: "wrong", word: words("suspected nodes that are up", "在线却被怀疑"), unit: words("", "")
+        },
+        Measure {
+            name: "missed", word: words("crashed nodes not suspected", "已宕机却仍被信任"), unit: words("", "")
+        },
+        Measure {
+            name: "detection",
+            word: words("from the latest crash to suspicion by all", "最近一次崩溃到人人怀疑的时间"),
+            unit: words("ms", "ms"),
+        },
+    ],
+    settles: Span::secs(1),
+    liars: None,
+    page: "",
+    scenarios: &[
+        scenario!("calm"),
+        scenario!("crash"),
+        scenario!("slow-or-dead"),
+        scenario!("jitter-timeout"),
+        scenario!("jitter-phi"),
+        scenario!("number-ignored"),
+        scenario!("senders-clock"),
+        scenario!("never-forgives"),
+    ],
+};

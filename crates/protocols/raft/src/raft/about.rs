@@ -1,0 +1,182 @@
+//! What Raft says about itself.
+
+use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
+use netsplit_common::shared::answers::EVERY_REQUEST;
+use netsplit_common::shared::flood::BOUNDED;
+use netsplit_sim::Span;
+
+/// Raft, described.
+pub const ABOUT: About = About {
+    name: "raft",
+    title: words("Raft", "Raft 共识"),
+    summary: words(
+        "Servers keep one log together, and one of them leads. So a key-value store stays available when a minority of them fails.",
+        "多台服务器共同维护一份日志，其中一台是领导者。因此少数服务器失效时，键值存储依然可用。",
+    ),
+    source: "Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), 2014",
+    parts: &[
+        Part { name: "server", prefix: "n", usual: 5, least: 1 },
+        Part { name: "client", prefix: "c", usual: 1, least: 0 },
+    ],
+    roles: &[
+        Role { name: "follower", word: words("follower", "跟随者"), letter: "F" },
+        Role { name: "candidate", word: words("candidate", "候选人"), letter: "C" },
+        Role { name: "leader", word: words("leader", "领导者"), letter: "L" },
+        Role { name: "non-voter", word: words("non-voter", "无投票权者"), letter: "N" },
+        Role { name: "client", word: words("client", "客户端"), letter: "K" },
+    ],
+    invariants: INVARIANTS,
+    bugs: BUGS,
+    lines: super::LINES,
+    ops: super::OPS,
+    measures: &[
+        Measure { name: "term", word: words("highest term", "最高任期"), unit: words("", "") },
+        Measure {
+            name: "committed",
+            word: words("committed entries", "已提交的条目"),
+            unit: words("entries", "个条目"),
+        },
+        Measure {
+            name: "uncommitted",
+            word: words("uncommitted entries", "未提交的条目"),
+            unit: words("entries", "个条目"),
+        },
+    ],
+    settles: Span::ZERO,
+    liars: None,
+    page: "",
+    scenarios: &[
+        // Newcomers to the page see it at once.
+        ("calm", include_str!("scenarios/calm.toml")),
+        scenario!("leader-crash"),
+        scenario!("figure-16"),
+        scenario!("minority-partition"),
+        scenario!("majority-partition"),
+        scenario!("pre-vote"),
+        scenario!("check-quorum"),
+        scenario!("transfer"),
+        scenario!("snapshots"),
+        scenario!("membership"),
+        scenario!("removed-server"),
+        scenario!("complete"),
+        scenario!("no-majority"),
+        scenario!("split-vote"),
+        scenario!("slow-disk"),
+        scenario!("lost-disk"),
+        scenario!("flapping-link"),
+        scenario!("figure-8-rule-on"),
+        scenario!("figure-8-rule-off"),
+        scenario!("vote-not-durable"),
+        scenario!("no-up-to-date-check"),
+        scenario!("no-conflict-truncation"),
+        scenario!("liar"),
+        scenario!("single-step-change"),
+    ],
+};
+
+const FIGURE_3: &str = "Raft (extended version), Figure 3";
+
+const INVARIANTS: &[Invariant] = &[
+    Invariant {
+        name: "election-safety",
+        statement: words("A term has at most one leader.", "每个任期至多有一个领导者。"),
+        source: FIGURE_3,
+    },
+    Invariant {
+        name: "leader-append-only",
+        statement: words(
+            "A leader only appends to its log. It never overwrites or deletes entries.",
+            "领导者只向自己的日志追加条目，从不覆盖或删除。",
+        ),
+        source: FIGURE_3,
+    },
+    Invariant {
+        name: "log-matching",
+        statement: words(
+            "If two logs have an entry with the same index and term, they are equal up to that entry.",
+            "若两个日志在同一索引处有同一任期的条目，则它们到此为止完全相同。",
+        ),
+        source: FIGURE_3,
+    },
+    Invariant {
+        name: "leader-completeness",
+        statement: words(
+            "An entry that was committed in a term is in the log of every leader of a later term.",
+            "某任期内提交的条目，必在之后所有任期的领导者日志中。",
+        ),
+        source: FIGURE_3,
+    },
+    Invariant {
+        name: "state-machine-safety",
+        statement: words(
+            "No two servers ever apply different entries at the same index.",
+            "任何两台服务器都不会在同一索引处应用不同的条目。",
+        ),
+        source: FIGURE_3,
+    },
+    Invariant {
+        name: "exactly-once",
+        statement: words(
+            "With sessions, a confirmed command has taken effect exactly once, with the answer that the client got.",
+            "使用会话时，得到答复的命令恰好生效一次，且结果与答复一致。",
+        ),
+        source: "Ongaro (dissertation), §6.3",
+    },
+    Invariant {
+        name: "fresh-reads",
+        statement: words(
+            "A read shows every write that was already observed when the read began.",
+            "读到的值包含发起读取时已有人得知的所有写入。",
+        ),
+        source: "Ongaro (dissertation), §6.4",
+    },
+    EVERY_REQUEST,
+    BOUNDED,
+];
+
+/// In the order of [`super::Bug`]; those that clients' options bring with them are for raft-kv to list.
+const BUGS: &[Bug] = &[
+    Bug {
+        name: "vote-not-durable",
+        what: words(
+            "A server does not write its vote to the disk. After a restart it may vote twice in one term.",
+            "投票没有写入磁盘：重启后的服务器可能在同一任期投两次票。",
+        ),
+        breaks: "election-safety",
+    },
+    Bug {
+        name: "commit-older-terms",
+        what: words(
+            "A leader counts copies of entries from earlier terms and considers them committed (Figure 8).",
+            "领导者对旧任期的条目也按副本数判定为已提交（图 8）。",
+        ),
+        breaks: "leader-completeness",
+    },
+    Bug {
+        name: "no-up-to-date-check",
+        what: words(
+            "Servers vote for any candidate, even if its log is older than their own (§5.4.1).",
+            "不比较日志新旧就投票，即使候选人的日志更旧（§5.4.1）。",
+        ),
+        breaks: "leader-completeness",
+    },
+    Bug {
+        name: "no-conflict-truncation",
+        what: words(
+            "A follower keeps entries that conflict with the leader's, and still confirms that it has the leader's.",
+            "跟随者保留与领导者冲突的条目，却仍答复已有领导者的条目。",
+        ),
+        breaks: "state-machine-safety",
+    },
+    Bug {
+        name: "single-step-change",
+        what: words(
+            "The set of servers changes in one step, without a joint configuration.",
+            "服务器集合一步切换：新旧之间没有联合配置。",
+        ),
+        breaks: "leader-completeness",
+    },
+];
+
+/// The labels at nodes that only this protocol uses.
+pub(super) const LABELS: &[netsplit_common::Words] = &[words("catch-up", "追赶"), words("election", "选举")];

@@ -1,0 +1,107 @@
+//! That the cluster serves its clients: once everything works, every request is answered, and nothing sets off more and more
+//! messages. Raft promises the first only where timing allows it to elect a leader (§5.6).
+
+use crate::raft::{Configuration, Raft, Server, Settings, View};
+use netsplit_common::shared::answers::Answers;
+use netsplit_common::shared::calm::{Healed, usual_latency};
+use netsplit_common::shared::flood::Flood;
+use netsplit_sim::{NodeId, Operation, Scene, Span, Time, Violation, World};
+use std::sync::Arc;
+
+/// What has been seen so far.
+#[derive(Clone, Default)]
+pub(super) struct Service {
+    healed: Healed,
+    answers: Answers,
+    flood: Flood,
+    members: Members,
+}
+
+/// The configurations that servers go by.
+#[derive(Clone, Default)]
+struct Members {
+    known: Vec<Option<Arc<Configuration>>>,
+    /// When a server last went over to another one.
+    changed: Time,
+}
+
+impl Members {
+    fn after(&mut self, scene: &Scene<Raft>) {
+        let Some(node) = scene.node else { return };
+        let Some(View::Server(server)) = scene.world.view(node) else { return };
+        let configuration = server.shared_configuration();
+        if self.known.len() <= node.index() {
+            self.known.resize(node.index() + 1, None);
+        }
+        let known = &mut self.known[node.index()];
+        if !known.as_ref().is_some_and(|known| Arc::ptr_eq(known, configuration)) {
+            *known = Some(configuration.clone());
+            self.changed = scene.world.now();
+        }
+    }
+}
+
+impl Service {
+    /// Looks at the event; called after every one.
+    pub fn after(&mut self, scene: &Scene<Raft>) -> Result<(), Violation> {
+        self.healed.after(scene);
+        self.members.after(scene);
+        let Some(settings) = scene.world.ids().find_map(|node| scene.world.view(node)).map(View::settings) else {
+            return Ok(()); // everybody is down
+        };
+        let is_client = |node| !settings.servers.contains(&node);
+        self.flood.after_except(scene, scene.world.size() * settings.config.pipeline as usize, is_client)?;
+        let now = scene.world.now();
+        // Those who agree on the members of the cluster have done so since one of them last went over to others.
+        let agreed = |span| now.since(self.members.changed) > span && agree_on_members(scene.world);
+        let protected = settings.config.check_quorum || settings.config.pre_vote;
+        let works =
+            |span| self.healed.lasted(scene, span) && can_elect(scene.world, settings) && (protected || agreed(span));
+        self.answers.after_unless(scene, |request| is_given_up(scene.world, request), || patience(settings), works)
+    }
+}
+
+/// The process has let go of a request, because nobody can know whether it took effect: a leader's entry was overwritten, or a
+/// client's session has expired. Or the cluster has removed the server, which may never hear of it.
+fn is_given_up(world: &World<Raft>, request: &Operation<Raft>) -> bool {
+    match world.view(request.node) {
+        Some(View::Server(server)) => !server.owes(request.id) || is_removed(world, request.node),
+        Some(View::Client(client)) => !client.waits_for(request.id),
+        None => false,
+    }
+}
+
+/// Whether the server is no part of the cluster that the latest leader leads.
+fn is_removed(world: &World<Raft>, server: NodeId) -> bool {
+    let leader = servers(world).map(|(_, it)| it).filter(|it| it.is_leader()).max_by_key(|it| it.current_term());
+    leader.is_some_and(|leader| !leader.configuration().has(server))
+}
+
+fn servers(world: &World<Raft>) -> impl Iterator<Item = (NodeId, &Server)> {
+    world.ids().filter_map(|node| match world.view(node) {
+        Some(View::Server(server)) => Some((node, server)),
+        _ => None,
+    })
+}
+
+/// Elections may fail a few times, and then the client has to find the leader.
+fn patience(settings: &Settings) -> Span {
+    let (_, longest) = settings.config.election_timeout;
+    longest.scale(10, 1) + settings.config.client_timeout.scale(2 * settings.servers.len() as u64, 1)
+}
+
+/// Whether a leader is heard in time, and votes are seldom split (§5.6, §9.3).
+fn can_elect(world: &World<Raft>, settings: &Settings) -> bool {
+    let (shortest, longest) = settings.config.election_timeout;
+    let latency = usual_latency(world);
+    let honest = world.ids().all(|node| !world.has_lied(node));
+    honest && settings.config.heartbeat + latency.scale(3, 1) < shortest && shortest + latency.scale(2, 1) < longest
+}
+
+/// Whether all who take part go by the same configuration: a server that was removed without hearing of it deposes leaders (§6).
+/// So does one that has its removal in its log, and has not heard that it is committed.
+fn agree_on_members(world: &World<Raft>) -> bool {
+    let taking_part = || servers(world).filter(|(_, server)| !server.is_outside());
+    let first = taking_part().next().map(|(_, server)| server.configuration());
+    taking_part().all(|(node, server)| Some(server.configuration()) == first && server.configuration().has(node))
+}

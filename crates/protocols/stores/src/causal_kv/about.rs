@@ -1,0 +1,115 @@
+//! What the store says about itself.
+
+use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
+use netsplit_common::shared::answers::EVERY_REQUEST;
+use netsplit_sim::Span;
+
+/// The store, described.
+pub const ABOUT: About = About {
+    name: "causal-kv",
+    title: words("Causal store (COPS)", "因果存储（COPS）"),
+    summary: words(
+        "Every site answers at once, by itself. It shows a write from another site only when everything that the write depends on is visible there.",
+        "每个站点都独立、立即作答；写入在别的站点显示之前，它所依赖的一切必须已在那里可见。",
+    ),
+    source: "Lloyd, Freedman, Kaminsky, Andersen: Don't Settle for Eventual (COPS), 2011",
+    parts: &[
+        Part { name: "node", prefix: "n", usual: 6, least: 1 },
+        Part { name: "client", prefix: "c", usual: 3, least: 0 },
+    ],
+    roles: &[
+        Role { name: "node", word: words("node", "节点"), letter: "N" },
+        Role {
+            name: "waiting", word: words("node that holds a write back", "暂缓显示写入的节点"), letter: "W"
+        },
+        Role { name: "client", word: words("client", "客户端"), letter: "K" },
+        Role { name: "asking", word: words("client that waits", "等待中的客户端"), letter: "A" },
+    ],
+    invariants: INVARIANTS,
+    bugs: BUGS,
+    lines: super::LINES,
+    ops: netsplit_common::shared::kv::OPS,
+    measures: &[
+        Measure {
+            name: "waiting", word: words("writes held back", "暂缓显示的写入"), unit: words("writes", "写入")
+        },
+        Measure {
+            name: "differing",
+            word: words("keys that differ between sites", "各站点不同的键"),
+            unit: words("keys", "个键"),
+        },
+    ],
+    settles: Span::millis(2_000),
+    liars: None,
+    page: "",
+    scenarios: &[
+        scenario!("calm"),
+        scenario!("photo-first"),
+        scenario!("not-sequential"),
+        scenario!("site-alone"),
+        scenario!("no-dependency-check"),
+        scenario!("forgets-reads"),
+        scenario!("clock-not-raised"),
+    ],
+};
+
+const INVARIANTS: &[Invariant] = &[
+    Invariant {
+        name: "causal",
+        statement: words(
+            "Where a write is visible, everything that it depends on is visible too. No client sees less than it saw before.",
+            "一个写入可见之处，它所依赖的一切也可见；客户端不会看到比先前更少。",
+        ),
+        source: "Lloyd et al. 2011, section 3 (causal+ consistency)",
+    },
+    Invariant {
+        name: "convergence",
+        statement: words(
+            "Some time after the last activity, all sites have the same data and hold nothing back.",
+            "安静一段时间后，所有站点相同，且没有暂缓显示的写入。",
+        ),
+        source: "Lloyd et al. 2011, section 3 (convergent conflict handling)",
+    },
+    Invariant {
+        name: "stamps-follow-causes",
+        statement: words(
+            "A write has a higher time stamp than everything that it depends on.",
+            "写入的时间戳高于它所依赖的一切。",
+        ),
+        source: "Lamport 1978; Lloyd et al. 2011, section 4.2",
+    },
+    EVERY_REQUEST,
+];
+
+/// In the order of [`super::Bug`].
+const BUGS: &[Bug] = &[
+    Bug {
+        name: "no-dependency-check",
+        what: words("A write from another site is shown as soon as it arrives.", "其他站点的写入一到就显示。"),
+        breaks: "causal",
+    },
+    Bug {
+        name: "forgets-reads",
+        what: words(
+            "A client remembers what it has written, but not what it has read.",
+            "客户端记得所写，却不记得所读。",
+        ),
+        breaks: "causal",
+    },
+    Bug {
+        name: "clock-not-raised",
+        what: words("A node counts only its own writes.", "节点只数自己的写入。"),
+        breaks: "stamps-follow-causes",
+    },
+];
+
+/// The labels at nodes that only this protocol uses.
+pub(super) const LABELS: &[netsplit_common::Words] = &[
+    words("context", "上下文"),
+    words("SITE A", "站点 A"),
+    words("SITE B", "站点 B"),
+    words("SITE C", "站点 C"),
+    words("SITE D", "站点 D"),
+    words("SITE E", "站点 E"),
+    words("SITE F", "站点 F"),
+];

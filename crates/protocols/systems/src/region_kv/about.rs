@@ -1,0 +1,170 @@
+//! What the store says about itself.
+
+use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
+use netsplit_common::shared::answers::EVERY_REQUEST;
+use netsplit_sim::Span;
+
+/// The store, described.
+pub const ABOUT: About = About {
+    name: "region-kv",
+    title: words("Regions and transactions", "区域与事务"),
+    summary: words(
+        "Keys are cut into regions, each a Raft cluster. Regions split, merge and move to where there is room, and transactions cross them.",
+        "键空间分为多个区域，每个区域是一个 Raft 集群。区域会拆分、合并并迁移到空闲的节点，事务可以跨越多个区域。",
+    ),
+    source: "The TiKV documentation: Deep Dive; Peng, Dabek: Large-scale Incremental Processing Using Distributed Transactions and Notifications, 2010",
+    parts: &[
+        Part { name: "store", prefix: "n", usual: 4, least: 2 },
+        Part { name: "driver", prefix: "d", usual: 3, least: 1 },
+        Part { name: "client", prefix: "c", usual: 2, least: 0 },
+    ],
+    roles: &[
+        Role { name: "leader", word: words("leads regions", "领导区域"), letter: "L" },
+        Role { name: "store", word: words("store", "存储节点"), letter: "S" },
+        Role { name: "leading-driver", word: words("leading driver", "主调度器"), letter: "D" },
+        Role { name: "driver", word: words("driver", "调度器"), letter: "R" },
+        Role { name: "asking", word: words("asking", "请求中"), letter: "A" },
+        Role { name: "client", word: words("client", "客户端"), letter: "K" },
+    ],
+    invariants: &[
+        Invariant {
+            name: "one-region",
+            statement: words("Every key belongs to exactly one region.", "每个键恰好属于一个区域。"),
+            source: "docs/protocols/region-kv.md",
+        },
+        Invariant {
+            name: "one-lease",
+            statement: words("At most one store has the lease of a region.", "一个区域的租约至多由一个节点持有。"),
+            source: "Ongaro: Consensus, 2014, §6.4.1",
+        },
+        Invariant {
+            name: "replicas-remember",
+            statement: words(
+                "A replica that counts never goes back to an earlier state.",
+                "有表决权的副本绝不会退回更早的状态。",
+            ),
+            source: "docs/protocols/region-kv.md",
+        },
+        Invariant {
+            name: "nothing-lost",
+            statement: words(
+                "A write that was answered is in the region that has its key.",
+                "已答复的写操作，存在于拥有该键的区域中。",
+            ),
+            source: "docs/protocols/region-kv.md",
+        },
+        Invariant {
+            name: "all-or-nothing",
+            statement: words(
+                "A transaction that is committed for one key is not rolled back for another.",
+                "事务若在一个键上已提交，就不会在另一个键上回滚。",
+            ),
+            source: "Peng, Dabek 2010, §2.2",
+        },
+        Invariant {
+            name: "time-goes-forward",
+            statement: words(
+                "A transaction begins after all that were answered before it was asked for.",
+                "事务的开始时间晚于在它被请求之前已答复的所有事务。",
+            ),
+            source: "Peng, Dabek 2010, §2.3",
+        },
+        Invariant {
+            name: "snapshot",
+            statement: words(
+                "A transaction reads every key as it was when the transaction began.",
+                "事务读到的每个键，都是事务开始时的值。",
+            ),
+            source: "Peng, Dabek 2010, §2.2",
+        },
+        Invariant {
+            name: "balance-settles",
+            statement: words(
+                "While nothing changes outside, the driver stops moving regions.",
+                "外部没有变化时，调度器会停止迁移区域。",
+            ),
+            source: "docs/protocols/region-kv.md",
+        },
+        EVERY_REQUEST,
+    ],
+    bugs: &[
+        Bug {
+            name: "old-epoch-accepted",
+            what: words(
+                "A region's epoch is looked at when a request comes, and not again when it is applied.",
+                "只在请求到达时检查区域的纪元，应用时不再检查。",
+            ),
+            breaks: "nothing-lost",
+        },
+        Bug {
+            name: "split-starts-early",
+            what: words(
+                "A replica of a new region starts with the first message for it, before its store has applied the split.",
+                "新区域的副本收到第一条消息就启动，而所在节点尚未应用拆分。",
+            ),
+            breaks: "replicas-remember",
+        },
+        Bug {
+            name: "primary-not-looked-up",
+            what: words(
+                "A lock that has been there for long is removed, without asking the primary key.",
+                "存在已久的锁直接被移除，而不询问主键。",
+            ),
+            breaks: "all-or-nothing",
+        },
+        Bug {
+            name: "timestamps-not-reserved",
+            what: words(
+                "The driver hands out timestamps that it has not reserved. The next leader hands them out again.",
+                "调度器发放未预留的时间戳，下一任领导者会再次发放。",
+            ),
+            breaks: "time-goes-forward",
+        },
+        Bug {
+            name: "removed-twice",
+            what: words(
+                "A late order to remove a replica removes the one that has been added since.",
+                "迟到的移除命令移除了后来新增的副本。",
+            ),
+            breaks: "replicas-remember",
+        },
+    ],
+    lines: super::LINES,
+    ops: super::OPS,
+    measures: &[
+        Measure { name: "regions", word: words("regions", "区域"), unit: words("", "") },
+        Measure {
+            name: "busiest-store",
+            word: words("requests at the busiest store", "最忙节点的请求"),
+            unit: words("per second", "每秒"),
+        },
+        Measure {
+            name: "average-store",
+            word: words("requests at an average store", "各节点平均请求"),
+            unit: words("per second", "每秒"),
+        },
+    ],
+    settles: Span::secs(6),
+    page: "",
+    scenarios: &[
+        scenario!("calm"),
+        scenario!("split"),
+        scenario!("hot-key"),
+        scenario!("capacity"),
+        scenario!("store-lost"),
+        scenario!("site-lost"),
+        scenario!("client-dies"),
+        scenario!("write-skew"),
+        scenario!("pessimistic"),
+        scenario!("driver-gone"),
+        scenario!("old-epoch-accepted"),
+        scenario!("split-starts-early"),
+        scenario!("primary-not-looked-up"),
+        scenario!("timestamps-not-reserved"),
+        scenario!("removed-twice"),
+    ],
+    ..About::PLAIN
+};
+
+/// The labels at nodes that only this protocol uses.
+pub(super) const LABELS: &[netsplit_common::Words] = &[words("regions", "区域"), words("later", "稍后重试")];

@@ -1,0 +1,375 @@
+//! A store: many replicas, each of another region, on one disk and one network.
+//!
+//! To a region it is a Raft server; what Raft asks for is carried out here. What a leader is asked for goes through its log, and
+//! everybody applies it; the leader answers. A read goes through no log: Raft confirms that the replica leads, mostly by its lease,
+//! and then the state is right.
+
+use super::replica::{Kept, Replica};
+use super::request::{Command, Merge, Txn};
+use super::state::{Outcome, State};
+use super::{Bug, Line, Msg, Peer, Region, RegionId, RegionKv, Settings, Timer, View};
+use netsplit_common::shared::kv;
+use netsplit_raft::raft::{self, Raft};
+use netsplit_sim::digest::{Derived, Digested};
+use netsplit_sim::ordered::Map;
+use netsplit_sim::{Cell, Cx, Effect, Face, Fixed, Input, Level, NodeId, OpId, Process, Prominence};
+use serde::Serialize;
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+/// What a store has on its disk.
+#[derive(Clone, Hash, Default, Serialize)]
+pub struct StoreDisk {
+    /// Whether it has ever been up.
+    founded: bool,
+    /// Its replicas, by region.
+    pub replicas: Map<RegionId, Digested<Kept>>,
+    /// The latest replica of each region that it had and has no more.
+    gone: Map<RegionId, Peer>,
+}
+
+/// A store.
+#[derive(Clone, Hash, Serialize)]
+pub struct Store {
+    #[serde(skip)]
+    pub(super) settings: Fixed<Settings>,
+    #[serde(skip)]
+    me: Derived<NodeId>,
+    #[serde(skip)]
+    pub(super) disk: StoreDisk,
+    /// Its replicas, by region.
+    pub(super) replicas: Map<RegionId, Digested<Replica>>,
+    /// How many reads and writes it has passed on to Raft: their names there.
+    pub(super) given: u32,
+    /// What Raft has told it to do and it has not done yet; nothing between two events.
+    #[serde(skip)]
+    todo: Derived<VecDeque<(RegionId, Input<Raft>)>>,
+    /// The regions of which something changed here in this event, for whoever watches.
+    #[serde(skip)]
+    pub(super) touched: Derived<Vec<RegionId>>,
+    /// The transactions that were ended for some key, and whether they were committed.
+    #[serde(skip)]
+    pub(super) ended: Derived<Vec<(Txn, bool)>>,
+}
+
+impl Process<RegionKv> for Store {
+    type Config = Settings;
+    type Disk = StoreDisk;
+
+    fn boot(settings: &Arc<Settings>, disk: StoreDisk, cx: &mut Cx<RegionKv>) -> Store {
+        let mut store = Store {
+            settings: Fixed::new(settings),
+            me: Derived(cx.me),
+            disk,
+            replicas: Map::new(),
+            given: 0,
+            todo: Derived::default(),
+            touched: Derived::default(),
+            ended: Derived::default(),
+        };
+        if !std::mem::replace(&mut store.disk.founded, true) {
+            for region in settings.regions.clone() {
+                store.found(State::new(region), cx);
+            }
+        } else {
+            for id in store.disk.replicas.keys().copied().collect::<Vec<_>>() {
+                store.start(id, cx);
+            }
+        }
+        store.work(None, cx);
+        cx.set_timer(Timer::Tick, settings.config.tick..settings.config.tick);
+        store
+    }
+
+    fn disk(&self) -> &StoreDisk {
+        &self.disk
+    }
+
+    fn on_op(&mut self, id: OpId, _op: super::Op, cx: &mut Cx<RegionKv>) {
+        cx.reply(id, super::Ret::Key(kv::Ret::NotHere));
+    }
+
+    fn on_msg(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<RegionKv>) {
+        self.forget_what_was_seen();
+        match msg {
+            Msg::Raft { region, from, to, body, state } => self.on_raft(region, (from, to), body, state, cx),
+            Msg::Ask { call, region, request } => self.on_ask(from, call, region, request, cx),
+            Msg::Beat { regions } => self.on_beat(from, regions, cx),
+            Msg::Awake { region } => {
+                self.wake(region, cx);
+            }
+            Msg::Order(order) => self.on_order(order, cx),
+            Msg::Route { route } => self.offer(route, cx),
+            Msg::Absorb { source } => {
+                let Some(Merge { start, .. }) = &source.merging else { return };
+                if let Some(id) = self.leading(start) {
+                    self.propose(id, Command::Absorb { source, asks: from }, cx);
+                }
+            }
+            Msg::RefuseMerge { region, version } => {
+                cx.line(Line::Thaw);
+                self.propose(region, Command::Thaw { version }, cx);
+            }
+            _ => {} // for others
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<RegionKv>) {
+        self.forget_what_was_seen();
+        match timer {
+            Timer::Tick => self.on_tick(cx),
+            Timer::Raft(region, timer) => {
+                let asleep = self.replicas.get_mut(&region).is_some_and(|replica| replica.sleeps_through(timer));
+                if !asleep {
+                    self.todo.0.push_back((region, Input::Timer(timer)));
+                    self.work(None, cx);
+                }
+            }
+            _ => {} // for others
+        }
+    }
+
+    fn view(&self) -> View<'_> {
+        View::Store(self)
+    }
+
+    fn face(&self) -> Face {
+        let leads = self.replicas.values().filter(|replica| replica.leads()).count() as u64;
+        let mut held: Vec<(&Region, bool)> =
+            self.regions().map(|(kept, replica)| (&kept.state.region, replica.leads())).collect();
+        held.sort_by_key(|(region, _)| &region.start);
+        let cell = |(region, leads): (&Region, bool)| Cell {
+            tone: region.id,
+            solid: leads,
+            text: if region.start.is_empty() { "-".to_owned() } else { region.start.to_string() },
+        };
+        let tick = self.settings.config.tick;
+        let load = |(kept, replica): (&Kept, &Replica)| {
+            let value = replica.load(&kept.state, tick).requests.into();
+            (replica.leads() && value > 0).then_some(Level { tone: kept.state.region.id, value, of: 0 })
+        };
+        Face {
+            role: if leads > 0 { "leader" } else { "store" },
+            prominence: if leads > 0 { Prominence::Leading } else { Prominence::Plain },
+            headline: Some(("leads", leads)),
+            strip: held.into_iter().map(cell).collect(),
+            shares: true,
+            levels: self.regions().filter_map(load).collect(),
+            site: (self.settings.config.sites > 1).then(|| self.settings.site(self.me.0)),
+            ..Face::default()
+        }
+    }
+}
+
+impl Store {
+    /// Its replicas.
+    pub fn regions(&self) -> impl Iterator<Item = (&Kept, &Replica)> {
+        self.disk.replicas.values().map(|kept| &**kept).zip(self.replicas.values().map(|replica| &**replica))
+    }
+    /// A replica.
+    pub fn replica(&self, region: RegionId) -> Option<(&Kept, &Replica)> {
+        Some((self.disk.replicas.get(&region)?, self.replicas.get(&region)?))
+    }
+    /// How much the regions that it leads are asked for, per second.
+    pub fn load(&self) -> u32 {
+        let tick = self.settings.config.tick;
+        self.regions()
+            .filter(|(_, replica)| replica.leads())
+            .map(|(kept, it)| it.load(&kept.state, tick).requests)
+            .sum()
+    }
+    /// What it knows from the start.
+    pub fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
+    fn forget_what_was_seen(&mut self) {
+        self.touched.0.clear();
+        self.ended.0.clear();
+    }
+
+    // --- Replicas come and go
+
+    /// A region begins here, if this store is to have a replica of it.
+    fn found(&mut self, state: State, cx: &mut Cx<RegionKv>) {
+        let (id, me) = (state.region.id, self.settings.peer(cx.me, 0));
+        let Some(peer) = me.filter(|peer| state.region.peers.contains(peer)) else { return };
+        if self.disk.gone.contains_key(&id) {
+            return;
+        }
+        self.touched.0.push(id);
+        self.disk.replicas.insert(id, Digested::new(Kept::founded(peer, state, &self.settings)));
+        self.start(id, cx);
+    }
+
+    fn start(&mut self, id: RegionId, cx: &mut Cx<RegionKv>) {
+        let Some(kept) = self.disk.replicas.get(&id) else { return };
+        let (replica, effects) = kept.boot(cx);
+        self.replicas.insert(id, Digested::new(replica));
+        self.carry_out(id, effects, cx);
+    }
+
+    pub(super) fn remove(&mut self, id: RegionId, cx: &mut Cx<RegionKv>) {
+        let Some(kept) = self.disk.replicas.remove(&id) else { return };
+        cx.line(Line::Remove);
+        self.touched.0.push(id);
+        self.disk.gone.insert(id, kept.peer);
+        self.replicas.remove(&id);
+        for timer in raft::Timer::ALL {
+            cx.cancel_timer(Timer::Raft(id, timer));
+        }
+    }
+
+    /// Whether a message for a replica is for one that is here. One that was added is begun by its first message; one that
+    /// is as old as its region is not: it begins when this store applies the split.
+    fn is_here(&mut self, id: RegionId, peer: Peer, cx: &mut Cx<RegionKv>) -> bool {
+        let generation = |peer| self.settings.generation(peer);
+        let here = self.disk.replicas.get(&id).map(|kept| kept.peer);
+        if here == Some(peer) {
+            return true;
+        }
+        let latest = here.or(self.disk.gone.get(&id).copied());
+        let early = generation(peer) == 0 && !self.settings.broken(Bug::SplitStartsEarly);
+        if early || latest.is_some_and(|latest| generation(latest) >= generation(peer)) {
+            return false;
+        }
+        self.remove(id, cx);
+        cx.line(Line::Add);
+        let region = Region { id, start: "".into(), end: Some("".into()), version: 0, configuration: 0, peers: vec![] };
+        self.disk.replicas.insert(id, Digested::new(Kept::added(peer, region, &self.settings)));
+        self.start(id, cx);
+        true
+    }
+
+    // --- Raft
+
+    fn on_raft(
+        &mut self,
+        id: RegionId,
+        (from, to): (Peer, Peer),
+        body: raft::Msg,
+        state: Option<Arc<State>>,
+        cx: &mut Cx<RegionKv>,
+    ) {
+        if self.is_here(id, to, cx) {
+            // The answers to the last heartbeats come when the leader sleeps already.
+            if !matches!(body, raft::Msg::AppendEntriesReply(_)) {
+                self.wake(id, cx);
+            }
+            self.todo.0.push_back((id, Input::Msg(from, body)));
+            self.work(state.as_ref(), cx);
+        }
+    }
+
+    /// Does what there is to do, and what follows from it. `sent` is the state that came with a snapshot.
+    pub(super) fn work(&mut self, sent: Option<&Arc<State>>, cx: &mut Cx<RegionKv>) {
+        while let Some((id, input)) = self.todo.0.pop_front() {
+            self.touched.0.push(id);
+            let (Some(replica), Some(kept)) = (self.replicas.get_mut(&id), self.disk.replicas.get(&id)) else {
+                continue;
+            };
+            let effects = replica.on(input, kept.peer, cx);
+            self.apply(id, sent, cx);
+            self.carry_out(id, effects, cx);
+            if let (Some(replica), Some(kept)) = (self.replicas.get(&id), self.disk.replicas.get_mut(&id))
+                && kept.is_behind(replica)
+            {
+                kept.write(replica);
+            }
+        }
+    }
+
+    fn carry_out(&mut self, id: RegionId, effects: Vec<Effect<Raft>>, cx: &mut Cx<RegionKv>) {
+        let Some(kept) = self.disk.replicas.get(&id) else { return };
+        let (from, state) = (kept.peer, kept.state.clone());
+        for effect in effects {
+            match effect {
+                Effect::Send(to, body) => {
+                    // A snapshot of the log is nothing without what the log has made.
+                    let state = matches!(body, raft::Msg::InstallSnapshot(_)).then(|| state.clone());
+                    cx.send(self.settings.store_of(to), Msg::Raft { region: id, from, to, body, state });
+                }
+                Effect::SetTimer(timer, after) => cx.set_timer(Timer::Raft(id, timer), after),
+                Effect::CancelTimer(timer) => cx.cancel_timer(Timer::Raft(id, timer)),
+                Effect::Reply(name, ret) => self.on_confirmed(id, name, &ret, cx),
+                Effect::Line(_) => {} // Raft's own page tells of it
+            }
+        }
+    }
+
+    /// What is committed becomes part of the state.
+    fn apply(&mut self, id: RegionId, sent: Option<&Arc<State>>, cx: &mut Cx<RegionKv>) {
+        while let (Some(replica), Some(kept)) = (self.replicas.get(&id), self.disk.replicas.get_mut(&id)) {
+            let (server, next) = (replica.server(), kept.state.applied + 1);
+            if next > server.last_applied() {
+                return;
+            }
+            let Some(entry) = server.applied_entry(next) else {
+                let Some(sent) = sent.filter(|sent| sent.region.id == id && sent.applied >= next) else { return };
+                cx.line(Line::TakeState);
+                kept.state = sent.clone();
+                continue;
+            };
+            let (command, leads) = (entry.command.clone(), replica.leads());
+            let state = Arc::make_mut(&mut kept.state);
+            state.applied = next;
+            let outcome = match command {
+                raft::Command::Foreign(command) => command.get().map(|command| state.run(command, &self.settings)),
+                raft::Command::Configure(it) if !it.is_joint() => {
+                    state.configure(it.servers.clone());
+                    None
+                }
+                _ => None,
+            };
+            self.ended.0.extend(state.unlocked.0);
+            self.on_outcome(id, outcome.unwrap_or(Outcome::Nothing), leads, cx);
+        }
+    }
+
+    fn on_outcome(&mut self, old: RegionId, outcome: Outcome, leads: bool, cx: &mut Cx<RegionKv>) {
+        match outcome {
+            Outcome::Answer(client, call, answer) if leads => {
+                cx.line(Line::Answer);
+                cx.send(client, Msg::Answer { call, answer });
+            }
+            Outcome::Split(state) => {
+                cx.line(Line::Split);
+                let id = state.region.id;
+                self.found(*state, cx);
+                if leads {
+                    // The others hear at once that the split is committed. Who led both parts is the first to stand for
+                    // election in the new one.
+                    self.todo.0.push_back((old, Input::Timer(raft::Timer::Heartbeat)));
+                    self.todo.0.push_back((id, Input::Timer(raft::Timer::Election)));
+                }
+            }
+            Outcome::Refused(store, region, version) if leads => {
+                cx.line(Line::RefuseMerge);
+                cx.send(store, Msg::RefuseMerge { region, version });
+            }
+            _ => {}
+        }
+    }
+
+    /// Something is to stand in a region's log, if this replica leads.
+    pub(super) fn propose(&mut self, id: RegionId, command: Command, cx: &mut Cx<RegionKv>) {
+        self.manage(id, raft::Op::Foreign(raft::Foreign::new(command)), cx);
+    }
+
+    /// Asks Raft for something.
+    pub(super) fn manage(&mut self, id: RegionId, op: raft::Op, cx: &mut Cx<RegionKv>) {
+        let name = self.name();
+        self.ask_raft(id, name, op, cx);
+    }
+    /// The same under a name by which the answer is known.
+    pub(super) fn ask_raft(&mut self, id: RegionId, name: OpId, op: raft::Op, cx: &mut Cx<RegionKv>) {
+        self.wake(id, cx);
+        self.todo.0.push_back((id, Input::Op(name, op)));
+        self.work(None, cx);
+    }
+
+    pub(super) fn name(&mut self) -> OpId {
+        self.given = self.given.wrapping_add(1);
+        OpId(self.given)
+    }
+}

@@ -1,0 +1,199 @@
+//! A transaction, as its client carries it out (Percolator, Figure 6).
+//!
+//! It reads everything as it was when it began. To write, it first locks all keys with their new values, then gets a second
+//! timestamp, and commits the *primary* key: in that instant all of it is done, for whoever meets another key's lock asks the
+//! primary how it ended. If somebody else has changed a key meanwhile, it begins anew.
+//!
+//! That is snapshot isolation. Two transactions that each write what the other reads can both commit (*write skew*). A
+//! pessimistic transaction locks what it reads, and nothing of the kind happens; but two can wait for each other then.
+
+use super::deal::Settled;
+use super::request::{Answer, Request, Txn};
+use super::{Deal, Line, Outcome, Text, Timestamp};
+use netsplit_common::shared::record::Record;
+use netsplit_sim::ordered::Map;
+use serde::Serialize;
+
+/// A transaction under way.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Transaction {
+    /// What it is to do.
+    pub deal: Deal,
+    /// Its name; without a start before it has one.
+    pub txn: Txn,
+    /// What it is doing.
+    pub phase: Phase,
+    /// What it has read, and who wrote that.
+    read: Map<Text, Option<(Text, Timestamp)>>,
+    /// What it writes. The first key is the primary.
+    writes: Vec<(Text, Text)>,
+    commit: Timestamp,
+    locks: bool,
+}
+
+/// What a transaction is doing.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Phase {
+    /// It gets a timestamp.
+    Begin,
+    /// It reads.
+    Read,
+    /// It locks what it writes.
+    Prewrite,
+    /// It gets another timestamp.
+    Time,
+    /// It commits the primary key.
+    Commit,
+    /// It is done, and unlocks the other keys.
+    Finish,
+    /// It unlocks all keys, to begin anew...
+    Restart,
+    /// ...or because there is nothing to write.
+    Release,
+    /// There is nothing left to do.
+    Over,
+}
+
+impl Phase {
+    /// The rule that it follows.
+    pub fn line(self) -> Line {
+        match self {
+            Phase::Begin | Phase::Over => Line::GetStart,
+            Phase::Read => Line::ReadAll,
+            Phase::Prewrite => Line::PrewriteAll,
+            Phase::Time => Line::GetCommit,
+            Phase::Commit => Line::CommitPrimary,
+            Phase::Finish => Line::CommitOthers,
+            Phase::Restart | Phase::Release => Line::RollBackAll,
+        }
+    }
+}
+
+/// What a phase asks for.
+pub enum Wanted {
+    /// A timestamp.
+    Time,
+    /// These, all at once.
+    Requests(Vec<Request>),
+}
+
+impl Transaction {
+    /// One that has not begun.
+    pub fn new(deal: Deal, session: Timestamp, pessimistic: bool) -> Transaction {
+        let locks = pessimistic && !matches!(deal, Deal::Audit { .. });
+        let txn = Txn { session, start: 0 };
+        let (read, writes) = (Map::new(), Vec::new());
+        Transaction { deal, txn, phase: Phase::Begin, read, writes, commit: 0, locks }
+    }
+
+    /// What it needs for its phase.
+    pub fn wants(&self) -> Wanted {
+        let txn = self.txn;
+        let primary = self.primary();
+        let requests = match self.phase {
+            Phase::Begin | Phase::Time => return Wanted::Time,
+            Phase::Read => {
+                let mut keys = self.deal.keys().into_iter().filter(|key| !self.read.contains_key(key));
+                match self.locks {
+                    // One after the other, in the order in which they are named.
+                    true => keys.next().map(|key| Request::Lock { key, txn, primary }).into_iter().collect(),
+                    false => keys.map(|key| Request::Read { key, at: txn.start }).collect(),
+                }
+            }
+            Phase::Prewrite => {
+                let request = |(key, value): &(Text, Text)| {
+                    let (key, value, primary) = (key.clone(), value.clone(), primary.clone());
+                    Request::Prewrite { key, txn, primary, value, locked: self.locks }
+                };
+                self.writes.iter().map(request).collect()
+            }
+            Phase::Commit => vec![Request::Commit { key: primary, txn, at: self.commit }],
+            Phase::Finish => {
+                let others = self.writes.iter().skip(1);
+                others.map(|(key, _)| Request::Commit { key: key.clone(), txn, at: self.commit }).collect()
+            }
+            Phase::Over => Vec::new(),
+            Phase::Restart | Phase::Release => {
+                let keys = self.deal.keys().into_iter();
+                keys.map(|key| Request::RollBack { key, txn, primary: primary.clone() }).collect()
+            }
+        };
+        Wanted::Requests(requests)
+    }
+
+    /// The key that decides: whoever reads or writes any of them knows it.
+    fn primary(&self) -> Text {
+        self.deal.keys().into_iter().next().unwrap_or_else(|| "".into())
+    }
+
+    /// Something that it wanted. Returns whether it can go on with this attempt.
+    pub fn take(&mut self, request: Option<&Request>, answer: Answer) -> bool {
+        match (answer, request) {
+            (Answer::Time(at), _) if self.phase == Phase::Begin => {
+                let session = if self.txn.session == 0 { at } else { self.txn.session };
+                self.txn = Txn { session, start: at };
+            }
+            (Answer::Time(at), _) => self.commit = at,
+            (Answer::Value(value), Some(request)) => drop(self.read.insert(request.key().clone(), value)),
+            (Answer::Conflict, _) => return matches!(self.phase, Phase::Restart | Phase::Release | Phase::Finish),
+            _ => {}
+        }
+        true
+    }
+
+    /// Somebody else was quicker: it gives back what it has locked, and begins anew.
+    pub fn restart(&mut self) {
+        self.phase = Phase::Restart;
+        if !self.locks && self.writes.is_empty() {
+            self.go_on(0);
+        }
+    }
+
+    /// It has all that it wanted: goes on to the next phase. Returns what came of it, once that is certain.
+    pub fn go_on(&mut self, funds: u32) -> Option<Outcome> {
+        let (phase, outcome) = match self.phase {
+            Phase::Begin => (Phase::Read, None),
+            Phase::Read if self.read.len() < self.deal.keys().len() => (Phase::Read, None),
+            Phase::Read => match self.deal.settle(|key| self.amount(key, funds)) {
+                Settled::Insufficient => (Phase::Release, Some(Outcome::Insufficient { record: self.record() })),
+                Settled::Total(sum) => (Phase::Release, Some(Outcome::Total { sum, record: self.record() })),
+                Settled::Writes(writes) => {
+                    // What is only locked is written as it is: so it is unlocked with the rest.
+                    let value = |key: &Text| {
+                        let changed = writes.iter().find(|(written, _)| written == key).map(|(_, amount)| *amount);
+                        changed.or_else(|| self.locks.then(|| self.amount(key, funds)))
+                    };
+                    let keys = self.deal.keys().into_iter();
+                    self.writes = keys.filter_map(|key| Some((key.clone(), value(&key)?.to_string().into()))).collect();
+                    (Phase::Prewrite, None)
+                }
+            },
+            Phase::Prewrite => (Phase::Time, None),
+            Phase::Time => (Phase::Commit, None),
+            Phase::Commit => (Phase::Finish, Some(Outcome::Done { record: self.record() })),
+            Phase::Restart => {
+                self.read.clear();
+                self.writes.clear();
+                (Phase::Begin, None)
+            }
+            Phase::Finish | Phase::Release | Phase::Over => (Phase::Over, None),
+        };
+        let unlocked = phase == Phase::Finish && self.writes.len() == 1 || phase == Phase::Release && !self.locks;
+        self.phase = if unlocked { Phase::Over } else { phase };
+        outcome
+    }
+
+    fn amount(&self, key: &Text, funds: u32) -> i64 {
+        let read = self.read.get(key).and_then(Option::as_ref);
+        read.map_or(i64::from(funds), |(value, _)| value.parse().unwrap_or(0))
+    }
+
+    fn record(&self) -> Record {
+        let read =
+            self.read.iter().map(|(key, value)| (key.clone(), value.as_ref().map_or(0, |(_, written)| *written)));
+        let wrote = self.writes.iter().map(|(key, _)| key.clone());
+        Record { start: self.txn.start, commit: self.commit, read: read.collect(), wrote: wrote.collect() }
+    }
+}

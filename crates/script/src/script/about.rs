@@ -1,0 +1,120 @@
+//! What a script says about itself. The rest of Netsplit learns of a protocol from data that lives as long as the program, so
+//! each script's is kept, once for each text: some kilobytes for a version that somebody tries.
+
+use super::judge::NO_MISTAKES;
+use crate::{NODE, Program, lasting};
+use netsplit_common::about::{About, Field, FieldKind, Invariant, Line, Measure, OpForm, Part, Role, Words, words};
+use netsplit_common::shared::answers::EVERY_REQUEST;
+use netsplit_common::shared::flood::BOUNDED;
+use netsplit_common::shared::kv;
+use netsplit_sim::Span;
+use std::collections::BTreeMap;
+use std::sync::Mutex;
+
+/// Scripts in general, described.
+pub const ABOUT: About = About {
+    name: "script",
+    title: words("Your own protocol", "自己的协议"),
+    summary: words(
+        "Write what nodes do, in a few lines that read like pseudo-code, and see it run and break.",
+        "用几行类似伪代码的文字写出节点的行为，看它运行，也看它出错。",
+    ),
+    source: "You",
+    parts: &[Part { name: "node", prefix: "n", usual: 5, least: 1 }],
+    roles: &[ROLE],
+    invariants: &[NO_MISTAKE, BOUNDED],
+    bugs: &[],
+    lines: &[],
+    ops: kv::OPS,
+    measures: &[],
+    settles: Span::secs(2),
+    liars: None,
+    page: "",
+    scenarios: super::starts::SCENARIOS,
+};
+
+const ROLE: Role = Role { name: NODE, word: words("node", "节点"), letter: "N" };
+const NO_MISTAKE: Invariant = Invariant {
+    name: NO_MISTAKES,
+    statement: words("The script makes no mistake while it runs.", "脚本运行时没有错误。"),
+    source: "docs/protocols/script.md",
+};
+
+static KNOWN: Mutex<BTreeMap<(String, String), &'static About>> = Mutex::new(BTreeMap::new());
+
+/// What a script says about itself, with the invariants of its exam.
+pub fn of(program: &Program, exam: Option<&Program>) -> &'static About {
+    let texts = (program.text.clone(), exam.map_or(String::new(), |exam| exam.text.clone()));
+    let mut known = KNOWN.lock().unwrap_or_else(|poisoned| poisoned.into_inner());
+    known.entry(texts).or_insert_with(|| Box::leak(Box::new(described(program, exam))))
+}
+
+fn described(program: &Program, exam: Option<&Program>) -> About {
+    let own = program.invariants.iter().chain(exam.iter().flat_map(|exam| &exam.invariants));
+    let usual = [Some(NO_MISTAKE), Some(BOUNDED), exam.map(|_| EVERY_REQUEST)];
+    let invariants = usual.into_iter().flatten().chain(own.map(|invariant| Invariant {
+        name: invariant.name,
+        statement: same(&invariant.statement),
+        source: "docs/protocols/script.md",
+    }));
+    let role = |name: &&'static str| Role {
+        name,
+        word: same(name),
+        letter: lasting(&name.chars().take(1).flat_map(char::to_uppercase).collect::<String>()),
+    };
+    let line = |line: &crate::program::Line| Line {
+        block: same(&line.block),
+        text: same(&line.text),
+        say: Words { en: lasting(&line.says.en), zh: lasting(&line.says.zh) },
+        weight: weight(line),
+    };
+    let measure = |name| Measure { name, word: words(name, name), unit: words("", "") };
+    About {
+        roles: lasting_slice(std::iter::once(ROLE).chain(program.roles.iter().map(role))),
+        invariants: lasting_slice(invariants),
+        lines: lasting_slice(program.lines.iter().map(line)),
+        ops: lasting_slice(program.requests.iter().map(|request| op(request.name, request.fields))),
+        measures: lasting_slice(measured(program).into_iter().map(measure)),
+        scenarios: &[],
+        ..ABOUT
+    }
+}
+
+/// What changes a role matters most, and then what came from outside.
+fn weight(line: &crate::program::Line) -> u8 {
+    match (line.says.en.is_empty(), line.text.starts_with("on ")) {
+        (true, _) => 0,
+        (false, true) => 2,
+        (false, false) => 7,
+    }
+}
+
+/// A request as a form. Those of stores are the usual ones; others take numbers or texts.
+fn op(name: &'static str, fields: &'static [&'static str]) -> OpForm {
+    let field = |name: &&'static str| Field { name, sample: "1", kind: FieldKind::Number };
+    let usual = |form: &OpForm| OpForm { name: form.name, word: form.word, fields: form.fields, cluster: form.cluster };
+    kv::OPS.iter().find(|form| form.name == name).map_or_else(
+        || OpForm {
+            name,
+            word: same(&name.replace('_', " ")),
+            fields: lasting_slice(fields.iter().map(field)),
+            cluster: false,
+        },
+        usual,
+    )
+}
+
+/// The variables whose course is kept: all that are shown, but for the role.
+pub(super) fn measured(program: &Program) -> Vec<&'static str> {
+    program.shown.iter().map(|shown| shown.name).filter(|name| *name != "role").collect()
+}
+
+/// Words of the script's author, the same in every language.
+fn same(text: &str) -> Words {
+    let text = lasting(text);
+    words(text, text)
+}
+
+fn lasting_slice<T>(items: impl Iterator<Item = T>) -> &'static [T] {
+    Box::leak(items.collect::<Vec<_>>().into_boxed_slice())
+}
