@@ -33,11 +33,11 @@ impl Events {
     }
 }
 
-/// The causal past of an event: what happened before it, and itself.
+/// The causal past of an event: the event itself and every event that happened before it.
 pub fn past(trace: &Trace, event: EventId) -> Events {
     let mut past = Events::up_to(event.0);
     past.add(event);
-    // Causes come before their effects, so one sweep backwards meets every event after all that it led to.
+    // Causes precede their effects, so one backward pass visits every event after all of its effects.
     for id in (0..=event.0).rev().map(EventId) {
         if past.contains(id) {
             trace.causes(id).for_each(|cause| past.add(cause));
@@ -46,7 +46,7 @@ pub fn past(trace: &Trace, event: EventId) -> Events {
     past
 }
 
-/// The causal future of an event: all that it led to, and itself.
+/// The causal future of an event: the event itself and every event that it happened before.
 pub fn future(trace: &Trace, event: EventId) -> Events {
     let mut future = Events::up_to(trace.len());
     future.add(event);
@@ -61,13 +61,13 @@ pub fn future(trace: &Trace, event: EventId) -> Events {
 /// How two events are ordered.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Relation {
-    /// They are one.
+    /// They are the same event.
     Same,
     /// The first happened before the second.
     Before,
     /// The second happened before the first.
     After,
-    /// Neither could know of the other.
+    /// Neither happened before the other.
     Concurrent,
 }
 
@@ -81,20 +81,20 @@ pub fn relation(trace: &Trace, one: EventId, other: EventId) -> Relation {
     }
 }
 
-/// A way from one event to a later one over direct causes, both included, by as few messages as there can be; `None` if the
-/// first did not happen before the second.
+/// A chain of direct causes from `from` to `to`, both included, with the fewest messages. `None` if `from` did not
+/// happen before `to`.
 pub fn path(trace: &Trace, from: EventId, to: EventId) -> Option<Vec<EventId>> {
     if from > to || trace.event(to).is_none() {
         return None;
     }
-    // By event from the first on: how many messages lead there, and by which direct cause.
+    // For each event from `from` on: the fewest messages on a path to it, and its predecessor on that path.
     let mut ways: Vec<Option<(u32, EventId)>> = vec![None; (to.0 - from.0 + 1) as usize];
     ways[0] = Some((0, from));
     for id in (from.0 + 1..=to.0).map(EventId) {
         let row = trace.event(id)?;
         let over = |cause: EventId| {
             let so_far = ways[cause.0.checked_sub(from.0)? as usize]?.0;
-            // What the node itself had done, or a timer that it had armed, is no message.
+            // A step within one node (its previous event, or a timer that it armed) is not a message.
             let elsewhere = trace.event(cause).is_some_and(|cause| cause.node != row.node);
             Some((so_far + u32::from(elsewhere), cause))
         };
@@ -133,7 +133,7 @@ pub fn latest_at(trace: &Trace, node: NodeId, events: u32) -> Option<EventId> {
 /// A cut through a run: for each node, how far it has come.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Cut {
-    /// By node: the first of its events that the cut leaves out is at this number or after it.
+    /// For each node, the exclusive end of the cut: the node's events with a lower number are inside it.
     pub events: Vec<u32>,
 }
 
@@ -146,13 +146,13 @@ impl Cut {
     pub fn keeps(&self, node: NodeId, event: EventId) -> bool {
         self.events.get(node.index()).is_some_and(|end| event.0 < *end)
     }
-    /// The messages that were received before the cut and sent after it: none if and only if the cut is consistent
-    /// (Chandy, Lamport 1985; Mattern 1989).
+    /// The messages that were received before the cut but sent after it. The cut is consistent if and only if there are
+    /// none (Chandy, Lamport 1985; Mattern 1989).
     pub fn backwards(&self, trace: &Trace) -> Vec<MsgId> {
         self.crossing(trace, false)
     }
-    /// The messages that were sent before the cut, and not received before it: what a consistent cut finds in the channels.
-    /// Those that were lost before the node that they were for had come that far are not among them.
+    /// The channel state of the cut: the messages sent before it and not received before it. A message that was lost
+    /// before its receiver reached the cut is left out.
     pub fn channels(&self, trace: &Trace) -> Vec<MsgId> {
         self.crossing(trace, true)
     }

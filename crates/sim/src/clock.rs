@@ -5,11 +5,11 @@ use crate::time::{Span, Time};
 /// How a node's clock differs from the world's time.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Clock {
-    /// What it showed when it last changed its pace or was set...
+    /// The reading at the last adjustment, in nanoseconds.
     shown: u64,
-    /// ...and when that was.
+    /// The world's time at the last adjustment.
     since: Time,
-    /// By how much it was set forward in all; negative for back.
+    /// The sum of all offsets so far, in nanoseconds; negative if the clock was set back.
     set: i64,
     /// How much too fast it runs, in parts per million; negative for too slow.
     drift: i32,
@@ -18,10 +18,10 @@ pub struct Clock {
 const MILLION: i64 = 1_000_000;
 
 impl Clock {
-    /// The most a clock can drift either way: half as fast again, or half as slow.
+    /// The largest drift in either direction, in parts per million: 50 %.
     pub const MAX_DRIFT: i32 = 500_000;
 
-    /// What it shows now.
+    /// The clock's reading at world time `now`.
     pub fn read(&self, now: Time) -> Time {
         if self.drift == 0 && self.since == Time::ZERO {
             return Time(self.shown.saturating_add(now.0));
@@ -29,12 +29,12 @@ impl Clock {
         Time(self.shown).add_scaled(now.since(self.since), self.pace())
     }
 
-    /// How much time it has counted: what it would show had nobody ever set it. Such a clock is called monotonic.
+    /// The monotonic reading: it includes drift, but no offsets.
     pub fn counted(&self, now: Time) -> Span {
         Span(self.read(now).0.saturating_add_signed(-self.set))
     }
 
-    /// How long the world takes while this clock counts `local`.
+    /// The world time that passes while this clock advances by `local`.
     pub fn world_span(&self, local: Span) -> Span {
         if self.drift == 0 { local } else { local.scale(MILLION as u64, self.pace()) }
     }

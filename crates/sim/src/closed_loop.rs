@@ -1,5 +1,5 @@
-//! Closed loops: clients each of which asks for the next thing only when it has been answered, or has waited long enough,
-//! and has thought for a while. A loaded system slows them down, where operations at fixed moments would pile up.
+//! Closed-loop clients. A client waits for an answer or a timeout, then for its think time, and only then sends the
+//! next request. A loaded system slows such clients down, while operations at fixed times would pile up.
 
 use crate::ids::{EventId, NodeId, OpId};
 use crate::intervention::{Intervention, Moment};
@@ -7,69 +7,69 @@ use crate::process::Protocol;
 use crate::recorder::Recorder;
 use crate::time::{Span, Time};
 
-/// A client that asks for one thing after another.
+/// A client that sends one request at a time.
 #[derive(Clone, Debug)]
 pub struct ClosedLoop<Op> {
-    /// When it asks for the first.
+    /// The time of the first request.
     pub from: Time,
-    /// From when on it asks for nothing more.
+    /// No request is sent at or after this time.
     pub until: Time,
-    /// How long it thinks after each; never zero, or a client that is answered at once would ask for ever.
+    /// The think time between requests. Never zero, or a client that is answered at once would loop for ever.
     pub think: Span,
-    /// How long it waits for an answer.
+    /// The timeout for an answer.
     pub patience: Span,
-    /// What it asks for, in turn.
+    /// The requests, in order.
     pub asks: Vec<Intervention<Op>>,
 }
 
-/// Questions that depend on the latest answer: a client has read a number, and writes another one back. It leaves them out if
-/// it was not told a number.
+/// Read-modify-write requests: a client reads a number and writes another one back. It skips the write if the latest
+/// answer held no number.
 #[derive(Clone)]
 pub struct WriteBack<P: Protocol> {
-    /// For each loop, which of its questions are of this kind.
+    /// For each loop, which of its requests depend on the latest answer.
     pub which: Vec<Vec<bool>>,
-    /// The number that an answer tells.
+    /// Extracts the number from an answer.
     pub number: fn(&P::Ret) -> Option<u64>,
-    /// What the client asks for once it knows the number.
+    /// Builds the request from that number.
     pub ask: Changed<P::Op>,
 }
 
-/// A question with a number in it.
+/// Builds a request from the planned one and the number that the client read.
 pub type Changed<Op> = fn(&Intervention<Op>, u64) -> Intervention<Op>;
 
-/// How far a loop has come.
+/// The progress of one loop.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Turn {
-    /// How many of its questions are behind it.
+    /// The number of requests sent or skipped so far.
     asked: usize,
-    /// The number that the latest answer told.
+    /// The number in the latest answer.
     pub told: Option<u64>,
-    /// What it waits for.
+    /// The pending operation.
     waits_for: Option<OpId>,
-    /// When it asks again, unless it is answered before.
+    /// The time of the next request; an answer brings it forward.
     next: Time,
 }
 
 impl<Op> ClosedLoop<Op> {
-    /// Before its first turn.
+    /// The state before the first request.
     pub(crate) fn start(&self) -> Turn {
         Turn { asked: 0, told: None, waits_for: None, next: self.from }
     }
 
-    /// Which question comes next; `depends` says which ones need a number.
+    /// The index of the next request; `depends` marks the requests that need a number.
     fn nth(turn: &Turn, depends: &[bool]) -> usize {
         let left_out = depends.iter().skip(turn.asked).take_while(|depends| **depends && turn.told.is_none());
         turn.asked + left_out.count()
     }
 
-    /// When it asks next, as things stand; nothing if it does not.
+    /// When the next request is due; `None` if the loop has ended.
     pub(crate) fn next(&self, turn: &Turn, depends: &[bool]) -> Option<Moment> {
         let goes_on = Self::nth(turn, depends) < self.asks.len() && turn.next < self.until;
         goes_on.then_some(Moment { at: turn.next, after: 0 })
     }
 
-    /// It asks: when, for what, and whether that needs the number that it was told. Whom it asks may not be there, and then
-    /// there is only time to wait for.
+    /// Takes the next request. Returns its time, the request, and the number that it depends on, if any. The target may
+    /// not exist; the loop then waits for the timeout.
     pub(crate) fn ask(&self, turn: &mut Turn, depends: &[bool]) -> (Time, &Intervention<Op>, Option<u64>) {
         let (now, nth, told) = (turn.next, Self::nth(turn, depends), turn.told);
         *turn = Turn { asked: nth + 1, told: None, waits_for: None, next: now + self.patience + self.think };
@@ -77,12 +77,12 @@ impl<Op> ClosedLoop<Op> {
     }
 }
 
-/// Listens for the answers that loops wait for.
+/// A recorder that passes answers to the loops that wait for them.
 pub(crate) struct Ears<'a, P: Protocol> {
     pub loops: &'a [ClosedLoop<P::Op>],
     pub turns: &'a mut [Turn],
     pub write_back: Option<&'a WriteBack<P>>,
-    /// The loop that is asking in this very event.
+    /// The loop that sends a request in this event.
     pub asking: Option<usize>,
 }
 

@@ -1,42 +1,42 @@
-//! Figures of the whole world over a run, sampled while it is recorded.
+//! Time series of metrics ("figures") of the whole world, sampled while a run is recorded.
 
 use crate::time::{Span, Time};
 
-/// Figures at a moment.
+/// The metrics at one moment.
 #[derive(Clone, PartialEq, Eq, Debug, serde::Serialize)]
 pub struct Sample {
     /// When.
     pub at: Time,
-    /// How many events were over.
+    /// The number of events so far.
     pub events: u32,
-    /// The figures, in the order of whoever measures them.
+    /// The metrics, in the order in which the gauge returns them.
     pub figures: Vec<u64>,
 }
 
-/// Step curves: a sample wherever a figure had changed, the earliest first. What happens within a tick is seen as it
-/// was at the tick's end; a tick is a millisecond at first (longer in a world so large that measuring it takes a while),
-/// and grows with the run so that curves stay small.
+/// Step curves: one sample for each tick in which a metric changed, oldest first. A sample holds the values at the end
+/// of its tick. A tick starts at one millisecond (longer in a large world, which is slow to measure) and grows with the
+/// run, so that the curves stay small.
 #[derive(Clone, Debug)]
 pub struct Curves {
     samples: Vec<Sample>,
     tick: Span,
-    /// The end of the tick that is being waited for.
+    /// The end of the current tick.
     due: Time,
 }
 
-/// More samples than this are thinned out: a screen has not many more columns.
+/// Above this number, samples are thinned out: a screen has not many more pixel columns.
 const MOST_SAMPLES: usize = 1_024;
 
-/// So many nodes are measured about as quickly as a millisecond of theirs is played.
+/// Measuring this many nodes takes about as long as simulating them for a millisecond.
 const NODES_PER_MILLI: u64 = 64;
 
 impl Curves {
-    /// Curves of a world of so many nodes, yet without a sample.
+    /// Empty curves for a world of `nodes` nodes.
     pub fn of(nodes: usize) -> Curves {
         let tick = Span::millis((nodes as u64).div_ceil(NODES_PER_MILLI).max(1));
         Curves { samples: Vec::new(), tick, due: Time::ZERO }
     }
-    /// From now on no tick ends, so that only who asks gets figures.
+    /// Stops periodic sampling. Metrics are then measured only on request.
     pub(crate) fn stop(&mut self) {
         self.tick = Span(u64::MAX);
         self.due = Time::NEVER;
@@ -46,7 +46,7 @@ impl Curves {
         &self.samples
     }
 
-    /// Whether a tick is over before something that happens at `next`.
+    /// Whether the current tick ends before an event at time `next`.
     pub(crate) fn due_before(&self, next: Time) -> bool {
         next >= self.due
     }
@@ -68,7 +68,7 @@ impl Curves {
         self.due = self.samples.last().map_or(Time::ZERO, |latest| self.end_of_tick(latest.at));
     }
 
-    /// Makes ticks twice as long; of each the last sample stays.
+    /// Doubles the tick, and keeps the last sample of each tick.
     fn thin_out(&mut self) {
         self.tick = Span(self.tick.0 * 2);
         let tick = self.tick.0;

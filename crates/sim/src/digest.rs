@@ -1,4 +1,4 @@
-//! Hashing that is the same on every machine: the proof that two runs are one run.
+//! Hashing that gives the same result on every machine. It shows that two runs are identical.
 
 mod chained;
 
@@ -7,13 +7,12 @@ use std::cell::Cell;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// A 64-bit hasher whose result depends on nothing but what is hashed: not on the width of a pointer, not on the byte
-/// order, not on the release of a library. It is no defence against people who look for collisions; it is made to
-/// notice an accidental difference.
+/// A 64-bit hasher whose result depends only on its input: not on pointer width, byte order or library version. It
+/// detects accidental differences and does not resist deliberate collisions.
 #[derive(Clone, Debug)]
 pub struct StateHasher {
     state: u64,
-    /// Whether it notices what [`Added`] leaves out.
+    /// Whether an idle [`Added`] field changes the hash.
     thorough: bool,
 }
 
@@ -26,12 +25,12 @@ impl Default for StateHasher {
 }
 
 impl StateHasher {
-    /// A hasher that goes on from an earlier digest.
+    /// A hasher that continues from an earlier digest.
     pub fn after(digest: u64) -> StateHasher {
         StateHasher { state: digest, thorough: false }
     }
-    /// A hasher for telling any two states apart. Runs have another, since their hashes may never change: there, two states can
-    /// be equal that differ in which of several [`Added`] parts is in use.
+    /// A hasher that also distinguishes states that differ only in which of several [`Added`] fields is in use. Runs
+    /// use the default hasher, which may not distinguish them, because run hashes must never change.
     pub fn thorough() -> StateHasher {
         StateHasher { state: 0x1319_8a2e_0370_7344, thorough: true } // the next bits of pi
     }
@@ -113,11 +112,11 @@ pub fn digest<T: Hash + ?Sized>(value: &T) -> u64 {
     hasher.finish()
 }
 
-/// A large value that is often copied, sent and hashed, and seldom changed: copies share it, and hashing it again from
-/// where it has been hashed before costs next to nothing.
+/// A large value that is often copied, sent and hashed, and seldom changed. Copies share it, and the result of hashing
+/// it is cached for each recent starting state of the hasher.
 ///
-/// [`Hash`] goes through all of it. [`Shared::hash_into`] comes to the same, by what is remembered: [`Process::hash_state`]
-/// and [`Protocol::hash_msg`] are the places for it.
+/// [`Hash`] reads the whole value. [`Shared::hash_into`] gives the same result from the cache; call it in
+/// [`Process::hash_state`] and [`Protocol::hash_msg`].
 ///
 /// [`Process::hash_state`]: crate::Process::hash_state
 /// [`Protocol::hash_msg`]: crate::Protocol::hash_msg
@@ -127,11 +126,11 @@ pub struct Shared<T>(Rc<Known<T>>);
 #[derive(Debug, Default)]
 struct Known<T> {
     value: T,
-    /// The hasher's state before and after, for the latest places where it was hashed; the latest comes first.
+    /// The cache: pairs of the hasher's state before and after hashing the value, most recent first.
     hashed: Cell<[Option<(u64, u64)>; PLACES]>,
 }
 
-/// In a process's own state, and in a few kinds of messages.
+/// The size of the cache: enough for a process's own state and a few kinds of messages.
 const PLACES: usize = 4;
 
 impl<T> Shared<T> {
@@ -139,14 +138,14 @@ impl<T> Shared<T> {
     pub fn new(value: T) -> Shared<T> {
         Shared(Rc::new(Known { value, hashed: Cell::default() }))
     }
-    /// Whether two are one and the same, and not just equal.
+    /// Whether both point to the same allocation, like `Rc::ptr_eq`.
     pub fn is(&self, other: &Shared<T>) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
 impl<T: Clone> Shared<T> {
-    /// The value, to be changed; others that share it keep it as it is.
+    /// Mutable access, with copy on write: other copies keep the old value.
     pub fn to_mut(&mut self) -> &mut T {
         if Rc::get_mut(&mut self.0).is_none() {
             *self = Shared::new(self.0.value.clone());
@@ -158,7 +157,7 @@ impl<T: Clone> Shared<T> {
 }
 
 impl<T: Hash> Shared<T> {
-    /// Takes the value into a hash, as [`Hash`] does.
+    /// Hashes the value as [`Hash`] does, from the cache if possible.
     pub fn hash_into(&self, hasher: &mut StateHasher) {
         let (before, mut hashed) = (hasher.state, self.0.hashed.get());
         if let Some((_, after)) = hashed.iter().flatten().find(|(start, _)| *start == before) {
@@ -205,13 +204,13 @@ impl<T: serde::Serialize> serde::Serialize for Shared<T> {
     }
 }
 
-/// One of many parts of a state, of which an event changes few. Copies share it, and its digest is kept until it changes: that
-/// is what [`Hash`] takes of it.
+/// A copy-on-write value that caches its digest until it changes; [`Hash`] hashes only that digest. Use it for a state
+/// with many parts, of which an event changes few.
 #[derive(Debug)]
 pub struct Digested<T>(Rc<T>, Cell<Option<u64>>);
 
 impl<T> Digested<T> {
-    /// A part.
+    /// Wraps a value.
     pub fn new(value: T) -> Digested<T> {
         Digested(Rc::new(value), Cell::new(None))
     }
@@ -228,7 +227,7 @@ impl<T> std::ops::Deref for Digested<T> {
         &self.0
     }
 }
-/// Others that share it keep it as it is.
+/// Copy on write: other copies keep the old value.
 impl<T: Clone> std::ops::DerefMut for Digested<T> {
     fn deref_mut(&mut self) -> &mut T {
         self.1.set(None);
@@ -254,7 +253,7 @@ impl<T: serde::Serialize> serde::Serialize for Digested<T> {
     }
 }
 
-/// What follows from the rest of a state, and is kept only so as not to be worked out again: no part of its hash.
+/// A cached value that is derived from the rest of the state. Hashing and equality ignore it.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Derived<T>(pub T);
 
@@ -268,15 +267,15 @@ impl<T> PartialEq for Derived<T> {
 }
 impl<T> Eq for Derived<T> {}
 
-/// State that a protocol had not at first, such as that of a feature which is off unless set: no part of a hash while it is
-/// as it begins, so that runs from before there was the feature keep theirs. Written as
-/// `#[serde(skip_serializing_if = "Added::is_idle")]` it is not shown then either.
+/// A field that is left out of the hash while it has its default value. Use it to add state to a protocol, such as that
+/// of an optional feature, without changing the hashes of existing runs. With
+/// `#[serde(skip_serializing_if = "Added::is_idle")]`, the default value is not shown either.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, serde::Serialize)]
 #[serde(transparent)]
 pub struct Added<T>(pub T);
 
 impl<T: Default + PartialEq> Added<T> {
-    /// Whether it is as it begins.
+    /// Whether it has its default value.
     pub fn is_idle(&self) -> bool {
         self.0 == T::default()
     }

@@ -1,8 +1,8 @@
 //! Keyed randomness: every draw is a pure function of the run's seed and of *what* it is drawn for.
 //!
-//! A stream of random numbers would tie everything together: one message fewer, and every later draw of the run is
-//! another one. Here the latency of the third message from n1 to n2 depends on (seed, n1, n2, 3) alone, so a change
-//! to a run changes only what causally depends on it.
+//! With one stream of random numbers, a single missing message would shift every later draw of the run. Here the
+//! latency of the third message from n1 to n2 depends on (seed, n1, n2, 3) alone, so a change to a run affects only
+//! what causally depends on it.
 
 use crate::digest::avalanche;
 use crate::ids::NodeId;
@@ -22,11 +22,11 @@ pub enum Purpose {
     Reorder,
     /// When a timer fires within its range.
     Timer,
-    /// What a process chooses.
+    /// A random choice of a process.
     Choice,
-    /// How a generated workload goes.
+    /// Generating a workload.
     Workload,
-    /// How a generated scenario goes.
+    /// Generating a scenario.
     Scenario,
     /// How a liar lies.
     Lie,
@@ -55,7 +55,7 @@ pub fn below(draw: u64, n: u64) -> u64 {
     ((u128::from(draw) * u128::from(n)) >> 64) as u64
 }
 
-/// Numbers for generating a scenario: the same keyed draws, taken in order.
+/// A sequential random number generator for generating scenarios, built on keyed draws.
 #[derive(Clone, Debug)]
 pub struct Dice {
     seed: Seed,
@@ -72,7 +72,7 @@ impl Dice {
         self.rolled += 1;
         below(self.seed.draw(Purpose::Scenario, 0, 0, self.rolled), n)
     }
-    /// One of the items, none if there are none.
+    /// A random item; `None` if the slice is empty.
     pub fn pick<'a, T>(&mut self, items: &'a [T]) -> Option<&'a T> {
         let at = self.below(items.len() as u64);
         items.get(at as usize)

@@ -1,11 +1,10 @@
-//! A part of a run by itself: some of its events happen again, each at its time and with the same draws, and the others do
-//! not. What a message says, and whether it is sent at all, then depends on the part alone: so one can ask what an outcome
-//! needed.
+//! Replays a subset of a run's events, each at its original time and with the same random draws. Which messages are
+//! sent, and what they contain, then depends on that subset alone. This shows which events an outcome needs.
 //!
-//! An event happens again if it can. A message must have been sent, in the same event as in the run; a timer must be armed,
-//! and by the same event if it is not overdue; a write must have been made; a node must be up, and a link whole. What comes
-//! from outside can always happen, and every node starts. So a part of a run is a run of the same processes on an
-//! asynchronous network, in which all other messages are lost, and all other timers late.
+//! An event is replayed only if it is still possible. A message must have been sent by the same event as in the run. A
+//! timer must be armed, and by the same event unless it is overdue. A write must have been made, the node must be up,
+//! and the link must work. Interventions are always possible, and every node starts. So an excerpt is a valid run of
+//! the same processes on an asynchronous network, in which all other messages are lost and all other timers are late.
 
 use crate::history::History;
 use crate::ids::{EventId, MsgName, NodeId, OpId};
@@ -19,21 +18,21 @@ use crate::trace::{Trace, Tracer, What};
 use crate::world::{Aim, World};
 use std::marker::PhantomData;
 
-/// The events of a recorded run, ready to be played again in part.
+/// The events of a recorded run, prepared for replaying subsets of them.
 pub struct Excerpts<P: Protocol, M> {
-    /// Before its first event.
+    /// The world before the first event.
     world: World<P>,
     given: Vec<Given<P>>,
-    /// The messages that the events sent: to whom, and how many had gone there before.
+    /// For the messages that the events sent: the receiver, and the number of earlier messages on that link.
     sent: Vec<(NodeId, u32)>,
     monitor: PhantomData<M>,
 }
 
-/// What an event was given.
+/// The inputs of one event.
 struct Given<P: Protocol> {
     at: Time,
     node: Option<NodeId>,
-    /// What sent the message, armed the timer or wrote.
+    /// The event that sent the message, armed the timer or started the write.
     cause: EventId,
     /// How many random choices its node had made.
     choices: u64,
@@ -46,22 +45,22 @@ enum Input<P: Protocol> {
     Mail(MsgName),
     Timer(P::Timer),
     Durable,
-    /// With the number of the operation, if it is one.
+    /// An intervention, with the operation's id if it invokes one.
     Fault(Intervention<P::Op>, Option<OpId>),
 }
 
-/// A part of a run, played.
+/// The result of replaying a subset of a run.
 #[derive(Debug)]
 pub struct Excerpt {
-    /// By the event's number here: which event of the run it is.
+    /// For each event of the excerpt, its id in the original run.
     pub came: Vec<EventId>,
-    /// What happened here.
+    /// The trace of the excerpt.
     pub trace: Trace,
-    /// What was violated here, by the numbers of events here; the first of each invariant.
+    /// The first violation of each invariant, with the excerpt's event ids.
     pub violations: Vec<Violation>,
 }
 
-/// Takes note of what comes from outside.
+/// Records the intervention and the operation of an event.
 struct Outside<P: Protocol> {
     fault: Option<Intervention<P::Op>>,
     op: Option<OpId>,
@@ -79,7 +78,7 @@ impl<P: Protocol> Recorder<P> for Outside<P> {
 }
 
 impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
-    /// The first `events` events, ready to be played again in part.
+    /// Prepares the first `events` events for replaying subsets of them.
     pub fn excerpts(&self, events: u32) -> Excerpts<P, M> {
         let mut world = self.world_after(0);
         let mut excerpts = Excerpts { world: world.clone(), given: Vec::new(), sent: Vec::new(), monitor: PhantomData };
@@ -143,8 +142,8 @@ impl<P: Protocol, M: Monitor<P>> Excerpts<P, M> {
         self.given.is_empty()
     }
 
-    /// Plays the starts of all nodes and, of the other events, those in `keep`, in order, as far as they can happen. `see`
-    /// is shown each, by its number in the run, with the world that it leaves.
+    /// Starts all nodes, then replays the events in `keep` in order, skipping those that are impossible. Calls `see`
+    /// with each replayed event's id in the original run, and the world after it.
     pub fn play(&self, keep: &[EventId], see: &mut dyn FnMut(EventId, &World<P>)) -> Excerpt {
         let mut part = Part {
             all: self,
@@ -170,13 +169,13 @@ struct Part<'a, P: Protocol, M> {
     world: World<P>,
     history: History<P>,
     monitor: M,
-    /// By the event's number in the run: its number here.
+    /// For each event of the original run, its id in the excerpt.
     here: Vec<EventId>,
     excerpt: Excerpt,
 }
 
 impl<P: Protocol, M: Monitor<P>> Part<'_, P, M> {
-    /// Lets an event happen again; false if it cannot.
+    /// Replays an event; false if it is impossible.
     fn happen(&mut self, event: EventId) -> bool {
         let given = &self.all.given[event.index()];
         self.world.pass(given.at);
@@ -219,7 +218,7 @@ impl<P: Protocol, M: Monitor<P>> Part<'_, P, M> {
                 self.world.apply(what, &mut record);
                 self.world.distrust();
             }
-            // What caused it has not happened here.
+            // Its cause was not replayed.
             (Input::Mail(_) | Input::Durable, _) if cause == EventId::NONE => {}
             (Input::Mail(name), _) => {
                 self.world.deliver_again(*name, cause, &mut record);

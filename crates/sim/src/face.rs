@@ -1,34 +1,34 @@
-//! What a node shows on its face and a message on its sleeve: small plain data that a protocol returns, not drawing
-//! code. The page draws every protocol from this alone.
+//! Display data of nodes and messages. A protocol returns this plain data and has no drawing code; the page draws every
+//! protocol from it alone.
 
 use crate::told::Bilingual;
 use serde::Serialize;
 
-/// A node at a glance.
+/// The display data of a node.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 pub struct Face {
-    /// The role it plays now, `leader`. Scenarios name nodes by it, and the page looks its words up by it.
+    /// Its current role, such as `leader`. Scenarios select nodes by role, and the page uses it to look up the label.
     pub role: &'static str,
     /// How the role stands out.
     pub prominence: Prominence,
-    /// The figure under the node: what it is called and its value, `term 3`. Among nodes of one role, the one with
-    /// the highest figure is meant when a scenario names the role.
+    /// The label and number under the node, such as `term 3`. When a scenario names a role that several nodes have, it
+    /// means the node with the highest number.
     pub headline: Option<(&'static str, u64)>,
     /// A strip of cells, such as a log.
     pub strip: Vec<Cell>,
     /// How many cells precede the first one shown.
     pub strip_start: u64,
-    /// Whether the cells are parts of one whole, such as regions of keys, each of which several nodes have. A cell is then named
-    /// after where its part begins, and a level of the same tone says how busy that is.
+    /// Whether the cells are replicated shards of one whole, such as key ranges. A cell is then named after the start
+    /// of its shard, and the level with the same tone shows the shard's load.
     #[serde(skip)]
     pub shares: bool,
-    /// The timer whose running down is drawn as a ring round the node.
+    /// The timer whose countdown is drawn as a ring round the node.
     pub ring: Option<&'static str>,
     /// Small bars, such as the entries of a clock vector, a level of suspicion, a share of votes.
     pub levels: Vec<Level>,
-    /// A word on a small flag: what it holds, such as a token or a lock.
+    /// A one-word badge for something that the node holds, such as a token or a lock.
     pub badge: Option<&'static str>,
-    /// Which site it is at: nodes of one site sit together in the picture.
+    /// The node's site. Nodes of one site are drawn together.
     #[serde(skip)]
     pub site: Option<u16>,
     /// A short remark: what it is waiting for, what it believes.
@@ -39,7 +39,7 @@ pub struct Face {
 }
 
 impl Face {
-    /// With a short remark in both languages; [`told!`](crate::told) makes the words.
+    /// Adds a short remark in both languages; build it with [`told!`](crate::told).
     #[must_use]
     pub fn noting(self, note: Option<Bilingual>) -> Face {
         let (note, note_zh) = note.map(|Bilingual { en, zh }| (en, zh)).unzip();
@@ -54,7 +54,7 @@ pub enum Prominence {
     /// One of many: a follower, a participant.
     #[default]
     Plain,
-    /// Striving: a candidate, a proposer.
+    /// Trying to lead: a candidate, a proposer.
     Striving,
     /// In charge: a leader, a coordinator.
     Leading,
@@ -65,18 +65,18 @@ pub enum Prominence {
 /// One small bar.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Level {
-    /// What decides the colour: equal numbers look alike.
+    /// Selects the colour: equal numbers get the same colour.
     pub tone: u64,
-    /// How far it is filled...
+    /// The bar's value.
     pub value: u64,
-    /// ...of this much; zero for bars that are as long as the longest beside them.
+    /// The value of a full bar; zero scales the bar against the longest one beside it.
     pub of: u64,
 }
 
 /// One cell of a strip.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Cell {
-    /// What decides the colour: equal numbers look alike, such as the term of a log entry.
+    /// Selects the colour: equal numbers get the same colour. For a log entry, its term.
     pub tone: u64,
     /// Settled (committed, stable) or not yet.
     pub solid: bool,
@@ -84,7 +84,7 @@ pub struct Cell {
     pub text: String,
 }
 
-/// How a message is drawn and called.
+/// The display data of a message: its name and shape.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub struct Tag {
     /// Its type, as the paper writes it: `AppendEntries`.
@@ -93,7 +93,7 @@ pub struct Tag {
     pub shape: Shape,
 }
 
-/// The part a message plays in a conversation.
+/// Whether a message is a request, a reply or client traffic.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Shape {

@@ -1,10 +1,10 @@
-//! How what a liar says is altered.
+//! Random mutation of the messages of a Byzantine node.
 
 use crate::draw::{Dice, Seed};
 use crate::ids::NodeId;
 use std::sync::Arc;
 
-/// Draws how a liar alters what it says.
+/// The source of random choices for altering a liar's message.
 pub struct Forger {
     /// The liar.
     pub me: NodeId,
@@ -14,7 +14,7 @@ pub struct Forger {
 }
 
 impl Forger {
-    /// A forger for one lie; the same draw makes the same lie of the same words.
+    /// A forger for one lie. The same draw alters the same message in the same way.
     pub fn new(me: NodeId, nodes: u16, draw: u64) -> Forger {
         Forger { me, nodes, dice: Dice::new(Seed(draw)) }
     }
@@ -22,7 +22,7 @@ impl Forger {
     pub fn below(&mut self, n: u64) -> u64 {
         self.dice.below(n)
     }
-    /// Alters one of the parts that a message is made of.
+    /// Alters one of `parts`, chosen at random.
     pub fn one(&mut self, parts: &mut [&mut dyn Alter]) {
         let at = self.dice.below(parts.len() as u64) as usize;
         if let Some(part) = parts.get_mut(at) {
@@ -31,9 +31,9 @@ impl Forger {
     }
 }
 
-/// What can be altered. Numbers stay close to what they were: a liar wants to be believed.
+/// A value that a liar can alter. Numbers change only slightly, so that the lie stays plausible.
 pub trait Alter {
-    /// Becomes something else, if there is something else to become.
+    /// Changes to a different value, if there is one.
     fn alter(&mut self, forger: &mut Forger);
 }
 

@@ -1,4 +1,4 @@
-//! What clients asked and were told, recorded where they stand: the input of every consistency checker.
+//! The history of client operations, recorded at the clients: the input of every consistency checker.
 
 use crate::ids::{EventId, NodeId, OpId};
 use crate::process::Protocol;
@@ -12,7 +12,7 @@ pub struct Operation<P: Protocol> {
     pub id: OpId,
     /// Where it was invoked.
     pub node: NodeId,
-    /// What was asked.
+    /// The request.
     pub op: P::Op,
     /// The event and time of the invocation.
     pub invoked: (EventId, Time),
@@ -24,7 +24,7 @@ pub struct Operation<P: Protocol> {
 #[derive(Clone, Debug)]
 pub struct History<P: Protocol> {
     operations: Vec<Operation<P>>,
-    /// The events in which operations were answered, and which.
+    /// Each response, as (event, operation).
     answers: Vec<(EventId, OpId)>,
 }
 
@@ -43,7 +43,7 @@ impl<P: Protocol> History<P> {
     pub fn operation(&self, id: OpId) -> Option<&Operation<P>> {
         self.place(id).and_then(|place| self.operations.get(place))
     }
-    /// Numbers go up, but in a part of a run some are left out.
+    /// The index of an operation. Ids ascend, but an excerpt skips some.
     fn place(&self, id: OpId) -> Option<usize> {
         let own = id.0 as usize;
         if self.operations.get(own).is_some_and(|operation| operation.id == id) {
@@ -51,7 +51,7 @@ impl<P: Protocol> History<P> {
         }
         self.operations.binary_search_by_key(&id, |operation| operation.id).ok()
     }
-    /// The operation that was invoked in an event, if that is what the event is.
+    /// The operation that an event invoked, if any.
     pub fn invoked_in(&self, event: EventId) -> Option<&Operation<P>> {
         let at = self.operations.binary_search_by_key(&event, |operation| operation.invoked.0).ok()?;
         self.operations.get(at)
@@ -77,7 +77,7 @@ impl<P: Protocol> Recorder<P> for History<P> {
         self.operations.push(Operation { id, node, op: op.clone(), invoked: (event, at), answer: None });
     }
     fn replied(&mut self, op: OpId, ret: &P::Ret, event: EventId, at: Time) {
-        // The first answer counts; a client has gone its way when a second one comes.
+        // Only the first answer counts: the client has moved on when a second one arrives.
         let place = self.place(op).map(|place| &mut self.operations[place]);
         if let Some(operation) = place.filter(|operation| operation.answer.is_none()) {
             operation.answer = Some((event, at, ret.clone()));

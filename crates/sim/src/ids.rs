@@ -1,9 +1,9 @@
-//! Names of the things in a run.
+//! Identifiers of nodes, operations, events and messages.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// A node of the world, counted from 0; people see the world's name for it (`n1`, `c1`).
+/// A node of the world, counted from 0. Users see its name instead (`n1`, `c1`).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct NodeId(pub u16);
 
@@ -19,25 +19,25 @@ pub struct EventId(pub u32);
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct MsgId(pub u32);
 
-/// A message by where it went: the `nth` one (from 0) that `from` sent to `to`, and which copy of it. Unlike a
-/// [`MsgId`] it stays the same when something unrelated in the run is changed.
+/// A stable name for a message: the `nth` one (from 0) that `from` sent to `to`, and which copy of it. Unlike a
+/// [`MsgId`], it stays the same when an unrelated part of the run changes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct MsgName {
     /// The sender.
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// How many messages went this way before it.
+    /// The number of earlier messages from this sender to this receiver.
     pub nth: u32,
     /// 0 for the message itself, 1 and up for its duplicates.
     pub copy: u8,
 }
 
 impl MsgName {
-    /// Copies that interventions make are numbered from here on, apart from those that a link makes.
+    /// Copies made by interventions are numbered from here, so that they differ from copies made by a link.
     const BY_HAND: u8 = 128;
 
-    /// What the copy is called that an intervention makes of this message.
+    /// The name of the copy that an intervention makes of this message.
     #[must_use]
     pub fn duplicated(self) -> MsgName {
         MsgName { copy: self.copy.saturating_add(Self::BY_HAND), ..self }
@@ -55,7 +55,7 @@ impl NodeId {
     }
 }
 impl EventId {
-    /// No event: the cause of what comes from outside the run.
+    /// No event. It is the cause of events that come from outside the run.
     pub const NONE: EventId = EventId(u32::MAX);
     /// This event, unless it is [`EventId::NONE`].
     pub fn some(self) -> Option<EventId> {

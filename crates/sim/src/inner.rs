@@ -1,8 +1,8 @@
-//! A protocol inside a protocol: a process of one kept as a part of the state of another's, as it is.
+//! Nested protocols: a process embeds an unmodified process of another protocol in its own state.
 //!
-//! What the inner process asks for comes back to the outer one, which carries it out in its own way: it wraps messages
-//! and timers into its own, and keeps the inner disk on its own. Time and choices are those of the node; who the inner
-//! process is, and who is beside it, the outer one says.
+//! The inner process returns its effects to the outer one. The outer process wraps the messages and timers in its own
+//! types, and stores the inner disk on its own disk. The inner process uses the node's clock and random choices; the
+//! outer process gives it an id and neighbours.
 
 use crate::face::Face;
 use crate::ids::NodeId;
@@ -12,22 +12,22 @@ use std::cell::Cell;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// A running process of another protocol. Copies share it until one of them changes it. Its digest is kept until then: a node
-/// may have many, of which an event concerns one.
+/// A running process of another protocol. It is copied on write and caches its digest, because a node may have many
+/// inner processes, and an event changes only one.
 pub struct Inner<Q: Protocol>(Rc<dyn Node<Q>>, Cell<Option<u64>>);
 
-/// What a crash leaves of it, with its digest.
+/// The durable state of an inner process, with its digest.
 pub struct InnerDisk<Q: Protocol>(Rc<dyn Node<Q>>, u64);
 
 impl<Q: Protocol> InnerDisk<Q> {
-    /// The disk of a process that has perhaps never run, as a protocol makes them for a world.
+    /// The disk of a node as a protocol builds it for a world. The node need not have run.
     pub fn new(node: &dyn Node<Q>) -> InnerDisk<Q> {
         InnerDisk(node.durable(), node.disk_digest())
     }
 }
 
 impl<Q: Protocol> Inner<Q> {
-    /// Starts a process from its disk, under a name and beside these. Returns what it asks for as well.
+    /// Starts a process from its disk, with id `me` and neighbours `beside`. Returns the process and its effects.
     pub fn boot<P: Protocol>(
         disk: &InnerDisk<Q>,
         me: NodeId,
@@ -38,7 +38,7 @@ impl<Q: Protocol> Inner<Q> {
         let effects = inner.act(me, beside, cx, |node, cx| node.boot(cx));
         (inner, effects)
     }
-    /// Runs a handler. Returns what the process asks for.
+    /// Runs a handler and returns its effects.
     pub fn on<P: Protocol>(
         &mut self,
         input: Input<Q>,
@@ -48,16 +48,16 @@ impl<Q: Protocol> Inner<Q> {
     ) -> Vec<Effect<Q>> {
         self.act(me, beside, cx, |node, cx| node.on(input, cx))
     }
-    /// What a crash would leave now, if that is something else than before.
+    /// The current durable state, if it differs from `before`.
     pub fn written_since(&self, before: &InnerDisk<Q>) -> Option<InnerDisk<Q>> {
         let digest = self.0.disk_digest();
         (digest != before.1).then(|| InnerDisk(self.0.durable(), digest))
     }
-    /// What invariants of its own protocol see.
+    /// The view that the inner protocol's invariants check.
     pub fn view(&self) -> Option<Q::View<'_>> {
         self.0.view()
     }
-    /// What people would see at a glance.
+    /// The display data of the inner process.
     pub fn face(&self) -> Face {
         self.0.face().unwrap_or_default()
     }

@@ -1,4 +1,4 @@
-//! What people, scenarios and sweeps do to a run, as data.
+//! Interventions: the faults and client requests that users, scenarios and sweeps inject into a run, as data.
 
 use crate::ids::{MsgName, NodeId};
 use crate::liar::Manner;
@@ -6,13 +6,13 @@ use crate::network::Link;
 use crate::time::{Span, Time};
 use serde::{Deserialize, Serialize};
 
-/// Which node an intervention means.
+/// The node that an intervention applies to.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum Target {
     /// This one.
     Node(NodeId),
-    /// The one that plays this role at that moment, as its [`Face`](crate::Face) says; of several, the one with the
-    /// highest headline, then the lowest id. If none does, the intervention does nothing.
+    /// The node that has this role at that moment, according to its [`Face`](crate::Face). Ties go to the highest
+    /// headline, then to the lowest id. If no node has the role, the intervention does nothing.
     Role(String),
 }
 
@@ -31,28 +31,28 @@ pub enum Intervention<Op> {
     Restart(Target),
     /// The process stops for a while without noticing, as in a long garbage collection.
     Pause(Target),
-    /// A paused process goes on: what came meanwhile is handled now.
+    /// A paused process resumes and handles everything that arrived in the meantime.
     Resume(Target),
-    /// A timer runs out now: the named one, or the one that is due first.
+    /// A timer fires now: the named one, or else the one that is due first.
     Fire(Target, Option<String>),
     /// A clock is set forward or back by nanoseconds, and drifts by parts per million from now on.
     Clock(Target, i64, i32),
-    /// A disk takes this long from now on to make a write durable; if it lies, it says so at once, and a crash loses
-    /// what was written in that time.
+    /// Sets how long a disk takes to make a write durable. A lying disk confirms the write at once, and a crash within
+    /// that time loses it.
     Disk(Target, Span, Lying),
     /// A client invokes an operation at a node.
     Invoke(Target, Op),
-    /// The link from one node to another carries nothing, what is on its way included.
+    /// The link from one node to another drops all messages, including those in flight.
     Cut(Target, Target),
     /// The link works again.
     Mend(Target, Target),
-    /// The network falls apart: each group on its own, and all nodes that are in none together.
+    /// Partitions the network into these groups. The nodes that are in no group form one more group.
     Partition(Vec<Vec<Target>>),
     /// Partitions and cuts end.
     Heal,
-    /// The link from one node to another behaves like this from now on.
+    /// Sets the behaviour of the link from one node to another.
     Relink(Target, Target, Link),
-    /// All links that have no behaviour of their own behave like this from now on.
+    /// Sets the behaviour of all links that have no custom behaviour.
     Network(Link),
     /// A message in flight vanishes.
     Drop(MsgName),
@@ -62,12 +62,12 @@ pub enum Intervention<Op> {
     Deliver(MsgName),
     /// A message in flight takes this much longer.
     Delay(MsgName, Span),
-    /// A node becomes a liar, or honest again: its process goes on as it should, and what it says is altered.
+    /// A node becomes a liar (Byzantine), or honest again. A liar's process runs correctly, but its output is altered.
     Turn(Target, Manner),
     /// A node loses its disk: the process stops, and the next start is like its first.
     Wipe(Target),
-    /// A field of a message in flight comes to say something else ([`Protocol::forge`](crate::Protocol::forge)); nothing
-    /// happens if the protocol does not say which fields can.
+    /// Corrupts a field of a message in flight, using [`Protocol::forge`](crate::Protocol::forge). Nothing happens if
+    /// the protocol does not implement that method.
     Damage(MsgName),
 }
 
@@ -84,7 +84,7 @@ pub struct Moment {
     pub after: u32,
 }
 
-/// An intervention in its place.
+/// An intervention and the moment at which it applies.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Planned<Op> {
     /// When.
@@ -93,21 +93,21 @@ pub struct Planned<Op> {
     pub what: Intervention<Op>,
 }
 
-/// By moment; those of one moment stay in the order they were in.
+/// Sorts interventions by moment. The sort is stable.
 pub fn in_order<Op>(planned: Vec<Planned<Op>>) -> Vec<Planned<Op>> {
     let order = order(planned.iter().map(|entry| entry.when).collect());
     let mut planned: Vec<_> = planned.into_iter().map(Some).collect();
     order.into_iter().filter_map(|place| planned[place].take()).collect()
 }
 
-/// The places of moments in their order. Sorting is much code: here it is compiled once, whatever the operations are.
+/// The indices of `moments` in sorted order. Not generic, so that the large sorting code is compiled only once.
 fn order(moments: Vec<Moment>) -> Vec<usize> {
     let mut places: Vec<usize> = (0..moments.len()).collect();
     places.sort_by_key(|place| moments[*place]);
     places
 }
 
-/// The targets of an intervention, to be looked at or to be changed.
+/// The targets of an intervention, as shared or mutable references.
 macro_rules! targets {
     ($of:expr, $iter:ident) => {
         match $of {
@@ -138,7 +138,7 @@ macro_rules! targets {
 
 macro_rules! kinds {
     ($($kind:ident = $name:literal, $about:literal;)*) => {
-        /// What sort of thing an intervention does; a liar's are told apart by how it lies.
+        /// The kind of an intervention. Each way of lying is a kind of its own.
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
         pub enum InterventionKind { $(#[doc = $about] $kind),* }
 
@@ -149,7 +149,7 @@ macro_rules! kinds {
             }
         }
 
-        /// What interventions are called, all of them ([`Intervention::name`]).
+        /// The names of all kinds of intervention ([`Intervention::name`]).
         pub const DEEDS: [&str; [$($name),*].len()] = [$($name),*];
     };
 }
@@ -184,7 +184,7 @@ kinds! {
 }
 
 impl<Op> Intervention<Op> {
-    /// What sort of thing it does.
+    /// Its kind.
     pub fn kind(&self) -> InterventionKind {
         match self {
             Intervention::Crash(_) => InterventionKind::Crash,
@@ -220,7 +220,7 @@ impl<Op> Intervention<Op> {
         self.kind().name()
     }
 
-    /// The same intervention with its operation in another form.
+    /// Converts the operation to another type, and keeps the rest.
     pub fn try_map_op<To, E>(self, form: impl FnOnce(Op) -> Result<To, E>) -> Result<Intervention<To>, E> {
         Ok(match self {
             Intervention::Invoke(target, op) => Intervention::Invoke(target, form(op)?),
@@ -247,14 +247,14 @@ impl<Op> Intervention<Op> {
         })
     }
 
-    /// The same intervention at those nodes that it was aimed at once roles had become nodes.
+    /// A copy whose targets are replaced by `at`, the nodes that they resolved to.
     pub fn aimed(&self, at: &[NodeId]) -> Intervention<Op>
     where
         Op: Clone,
     {
         let mut aimed = self.clone();
         let targets = aimed.targets_mut();
-        // If somebody was not there, nobody knows any more who it was.
+        // If a target did not resolve, the nodes cannot be matched to the targets.
         if targets.len() == at.len() {
             for (target, node) in targets.into_iter().zip(at) {
                 *target = Target::Node(*node);
@@ -263,7 +263,7 @@ impl<Op> Intervention<Op> {
         aimed
     }
 
-    /// The message that it is about.
+    /// The message that it applies to, if any.
     pub fn message(&self) -> Option<MsgName> {
         match self {
             Intervention::Drop(name)
@@ -293,7 +293,7 @@ impl<Op> Intervention<Op> {
     fn targets_mut(&mut self) -> Vec<&mut Target> {
         targets!(self, iter_mut)
     }
-    /// The nodes it speaks of.
+    /// The nodes that it applies to.
     pub fn targets(&self) -> Vec<&Target> {
         targets!(self, iter)
     }

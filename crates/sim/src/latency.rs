@@ -10,13 +10,13 @@ use serde::{Deserialize, Serialize};
 pub enum Latency {
     /// Always the same.
     Constant(Span),
-    /// Any value from the first up to, not including, the second, equally likely.
+    /// Uniform from the first value up to, but not including, the second.
     Uniform(Span, Span),
     /// Bell-shaped around a mean, with a standard deviation; never below zero.
     Normal(Span, Span),
-    /// A least value, plus an exponentially distributed time with the given mean (a memoryless queue).
+    /// A minimum, plus an exponentially distributed time with the given mean (a memoryless queue).
     Exponential(Span, Span),
-    /// Heavy tail (Pareto, shape 1.5: finite mean, infinite variance) from a least value, held below the second.
+    /// Heavy tail (Pareto, shape 1.5: finite mean, infinite variance), with a minimum and a cap.
     HeavyTail(Span, Span),
 }
 
@@ -27,7 +27,7 @@ impl Default for Latency {
 }
 
 impl Latency {
-    /// The latency that a uniform 64-bit draw stands for.
+    /// Maps a uniform 64-bit draw to a latency.
     pub fn sample(self, draw: u64) -> Span {
         match self {
             Latency::Constant(span) => span,
@@ -105,7 +105,7 @@ fn scale_by_exp2(value: u64, power: u64) -> u64 {
     u64::try_from((scaled >> 32).checked_shl(whole).unwrap_or(u128::MAX)).unwrap_or(u64::MAX)
 }
 
-/// The sum of twelve uniform numbers has variance 1 and is normal to the eye (Irwin-Hall); its tails end at six
+/// The sum of twelve uniform numbers has variance 1 and is approximately normal (Irwin-Hall); its tails end at six
 /// standard deviations.
 fn normal(mean: Span, deviation: Span, draw: u64) -> Span {
     let mut sum = 0u64; // twelve numbers of 16 bits

@@ -1,28 +1,29 @@
-//! Liars: nodes that do not say what their protocol has them say (Byzantine faults: Lamport, Shostak, Pease 1982).
+//! Liars: nodes that send messages which their protocol does not allow (Byzantine faults: Lamport, Shostak, Pease
+//! 1982).
 //!
-//! A liar's process runs as it should; what it says is altered where it leaves the node. Nobody can speak in another's
-//! name: the network says truthfully who sent a message, and what a message carries of others' words is for the
-//! protocol to protect, by [`Protocol::forge`] altering only what is the liar's own.
+//! A liar's process runs correctly; its messages are altered as they leave the node. A liar cannot impersonate another
+//! node, because the network always reports the true sender. The protocol protects signed content from other nodes: its
+//! [`Protocol::forge`] must alter only the liar's own fields.
 
 pub use crate::forger::{Alter, Forger};
 use crate::process::Protocol;
 use serde::{Deserialize, Serialize};
 use std::hash::{Hash, Hasher};
 
-/// Whether a node says what it should, or how it does not.
+/// Whether a node is honest, or how it lies.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Manner {
-    /// It says what its protocol has it say.
+    /// It follows the protocol.
     #[default]
     Honest,
-    /// It says nothing.
+    /// It sends nothing.
     Silent,
-    /// It tells some of its peers one thing and the others another, and sticks to that.
+    /// It sends altered messages to some of its peers, always the same ones, and true messages to the rest.
     Equivocating,
-    /// It says old things again.
+    /// It sends old messages again.
     Replaying,
-    /// Now and then it says something else.
+    /// It alters some messages, chosen at random.
     Corrupting,
     /// It is honest with its peers, and lies to clients.
     Deceiving,
@@ -33,7 +34,7 @@ impl Manner {
     pub const LIES: [Manner; 5] =
         [Manner::Silent, Manner::Equivocating, Manner::Replaying, Manner::Corrupting, Manner::Deceiving];
 
-    /// What it is called to turn a node into such a one, in scenario files and transcripts.
+    /// The name of the intervention that gives a node this manner, in scenario files and transcripts.
     pub fn turning(self) -> &'static str {
         match self {
             Manner::Honest => "honest",
@@ -44,32 +45,32 @@ impl Manner {
             Manner::Deceiving => "deceive",
         }
     }
-    /// The manner of that name.
+    /// The inverse of [`Manner::turning`].
     pub fn turned(name: &str) -> Option<Manner> {
         Manner::LIES.into_iter().chain([Manner::Honest]).find(|manner| manner.turning() == name)
     }
 }
 
-/// What is kept of a liar.
+/// The state of a liar.
 pub(crate) struct Liar<P: Protocol> {
     pub manner: Manner,
-    /// The latest things that it had to say.
+    /// The latest messages of its process, in a ring buffer.
     said: Vec<P::Msg>,
     heard: u32,
     /// The latest answer that it gave to a client.
     answer: Option<P::Ret>,
 }
 
-/// How much a liar remembers of what it had to say.
+/// The number of messages that a liar remembers.
 const MEMORY: u32 = 32;
 
 impl<P: Protocol> Liar<P> {
-    /// Somebody who never lied before.
+    /// An honest node with no remembered messages.
     pub fn new() -> Liar<P> {
         Liar { manner: Manner::Honest, said: Vec::new(), heard: 0, answer: None }
     }
 
-    /// Notes what its process has to say.
+    /// Remembers a message of its process.
     pub fn remember(&mut self, body: &P::Msg) {
         let at = (self.heard % MEMORY) as usize;
         self.heard = self.heard.wrapping_add(1);
@@ -79,12 +80,12 @@ impl<P: Protocol> Liar<P> {
         }
     }
 
-    /// Something that it had to say before.
+    /// A random remembered message.
     pub fn old(&self, forger: &mut Forger) -> Option<P::Msg> {
         self.said.get(forger.below(self.said.len() as u64) as usize).cloned()
     }
 
-    /// Something else in place of a message: what the protocol can make of it, else an earlier message of the same kind.
+    /// A false version of a message: the protocol's forgery, or else an earlier message of the same type.
     pub fn forged(&self, body: &P::Msg, forger: &mut Forger) -> Option<P::Msg> {
         let mut other = body.clone();
         P::forge(&mut other, forger);
@@ -95,7 +96,7 @@ impl<P: Protocol> Liar<P> {
         self.said.iter().find(alike).cloned()
     }
 
-    /// The same for an answer to a client.
+    /// A false answer to a client: the protocol's forgery, or else the previous answer.
     pub fn forged_answer(&mut self, ret: P::Ret, forger: &mut Forger) -> P::Ret {
         let mut other = ret.clone();
         P::forge_answer(&mut other, forger);

@@ -1,12 +1,11 @@
-//! Processes outside time, for going through every order of events.
+//! Processes without time, for a model checker that explores every order of events.
 //!
-//! A configuration of an asynchronous system is a local state for each node, and the messages on their way. What a process
-//! does depends on its local state and on what it gets, and on nothing else; so each such step is worked out once, however
-//! many configurations have it. Local states and messages are kept under numbers, which whoever searches gives them:
-//! equal ones have equal digests.
+//! A configuration of an asynchronous system is a local state for each node, plus the messages in flight. A step
+//! depends only on the local state and the input, so each step is computed once, however many configurations contain
+//! it. The caller stores local states and messages under numbers of its choice; equal ones have equal digests.
 //!
-//! No time passes here. A timer that is armed can run out at any moment, a message can take any time or never arrive, and
-//! a disk has written what a handler wrote when it returns. [`Came::clock`] says if a process wanted to know the time.
+//! No time passes here. An armed timer can fire at any moment, a message can take any time or never arrive, and a write
+//! is durable when its handler returns. [`Came::clock`] reports whether a process read its clock.
 
 use crate::digest::StateHasher;
 use crate::history::History;
@@ -28,41 +27,41 @@ pub enum Act {
     Boot,
     /// The message of that number arrives.
     Deliver(u32),
-    /// One of its armed timers runs out, by its place among them.
+    /// The armed timer at this index fires.
     Fire(u8),
-    /// A client asks for the n-th thing.
+    /// The n-th client request is invoked.
     Ask(u8),
     /// It crashes, and starts from its disk.
     Restart,
 }
 
-/// What came of an act.
+/// The result of an [`Act`].
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Came {
-    /// The digest of the local state that it left.
+    /// The digest of the resulting local state.
     pub state: u64,
     /// How many timers are armed.
     pub timers: u8,
-    /// The messages that were sent: to whom, and a digest of sender, receiver and content.
+    /// The messages sent, each as its receiver and a digest of sender, receiver and content.
     pub sent: Vec<(NodeId, u64)>,
-    /// For each random choice, out of how many. The first choices were as they were asked for, the rest zero.
+    /// The number of alternatives of each random choice. The first choices took the requested values, the rest zero.
     pub choices: Vec<u64>,
-    /// The process looked at its clock, which stands still here.
+    /// Whether the process read its clock, which stands still here.
     pub clock: bool,
 }
 
-/// What a monitor says of an event.
+/// A monitor's verdict on an event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Judged {
-    /// The digest of what it remembers.
+    /// The digest of the monitor's ghost state.
     pub memory: u64,
-    /// At whose local states it looked, a bit for each node.
+    /// The nodes whose local states the monitor read, one bit for each.
     pub looked: u64,
     /// The invariant that the event violates.
     pub violated: Option<&'static str>,
 }
 
-/// The local states and messages that somebody has given numbers to, and what a monitor remembers of ways to them.
+/// A store of local states, messages and monitor states, each under a number that the caller chooses.
 pub struct Locals<P: Protocol, M> {
     /// The processes, as they were before they ever ran.
     first: Vec<Rc<dyn Node<P>>>,
@@ -70,17 +69,17 @@ pub struct Locals<P: Protocol, M> {
     asks: Vec<(NodeId, P::Op)>,
     states: Vec<Option<Local<P>>>,
     messages: Vec<Option<Letter<P>>>,
-    /// What the latest act left: not under any number yet.
+    /// The local state after the latest act, not yet stored under a number.
     fresh: Option<Local<P>>,
     sent: Vec<Letter<P>>,
     effects: Vec<Effect<P>>,
     memories: Vec<Option<M>>,
     fresh_memory: Option<M>,
-    /// Where monitors see what happened.
+    /// The world that monitors inspect.
     stage: Stage<P>,
 }
 
-/// A world without time, set up anew for each look. All its events have the numbers of the first few.
+/// A world without time, set up again for each check. It reuses the first few event ids.
 struct Stage<P: Protocol> {
     world: World<P>,
     trace: Trace,
@@ -99,7 +98,7 @@ struct Letter<P: Protocol> {
     body: P::Msg,
 }
 
-/// Choices by list: the first ones as given, and zero from there on.
+/// Choices from a list, and zero once the list is used up.
 struct Listed<'a> {
     given: &'a [u64],
     made: &'a mut Vec<u64>,
@@ -114,7 +113,7 @@ impl Choose for Listed<'_> {
 }
 
 impl<P: Protocol, M: Monitor<P>> Locals<P, M> {
-    /// The processes of a world that has not begun, and what clients ask, in this order.
+    /// Takes the processes of a world that has not started, and the client requests in order.
     pub fn new(first: Vec<Rc<dyn Node<P>>>, world: World<P>, asks: Vec<(NodeId, P::Op)>) -> Locals<P, M> {
         let neighbours = world.ids().map(|node| world.neighbours(node).to_vec()).collect();
         let mut trace = Trace::default();
@@ -137,32 +136,32 @@ impl<P: Protocol, M: Monitor<P>> Locals<P, M> {
         }
     }
 
-    /// Who is asked for what clients ask, one after the other.
+    /// The target node of each client request, in order.
     pub fn asked(&self) -> Vec<NodeId> {
         self.asks.iter().map(|(node, _)| *node).collect()
     }
-    /// Whether the local state of that number is here.
+    /// Whether a local state is stored under this number.
     pub fn has_state(&self, number: u32) -> bool {
         self.states.get(number as usize).is_some_and(Option::is_some)
     }
-    /// Whether the message of that number is here.
+    /// Whether a message is stored under this number.
     pub fn has_message(&self, number: u32) -> bool {
         self.messages.get(number as usize).is_some_and(Option::is_some)
     }
-    /// What a timer is called that is armed in a local state, by its place.
+    /// The name of the armed timer at index `place` in a local state.
     pub fn timer(&self, state: u32, place: u8) -> &'static str {
         P::timer_name(self.local(state).timers[usize::from(place)])
     }
-    /// Keeps the local state that the latest act left, under a number.
+    /// Stores the local state after the latest act under `number`.
     pub fn keep_state(&mut self, number: u32) {
         put(&mut self.states, number, self.fresh.take());
     }
-    /// Keeps a message that the latest act sent, by its place among them, under a number.
+    /// Stores the latest act's message at index `place` under `number`.
     pub fn keep_message(&mut self, place: usize, number: u32) {
         put(&mut self.messages, number, self.sent.get(place).cloned());
     }
 
-    /// Whether a message has become meaningless to its receiver, which is in some local state ([`Protocol::is_outdated`]).
+    /// Whether a receiver in this local state will always ignore the message ([`Protocol::is_outdated`]).
     ///
     /// # Panics
     /// There is no such state or message.
@@ -171,7 +170,7 @@ impl<P: Protocol, M: Monitor<P>> Locals<P, M> {
         self.local(state).node.view().is_some_and(|receiver| P::is_outdated(&letter.body, receiver))
     }
 
-    /// Lets something happen at a node in a local state; its random choices come out as listed.
+    /// Runs one step of a node from a local state. Its random choices take the values in `choices`.
     ///
     /// # Panics
     /// There is no such state or message.
@@ -213,18 +212,19 @@ impl<P: Protocol, M: Monitor<P>> Locals<P, M> {
         came
     }
 
-    /// Whether what a monitor remembers is here, by its number.
+    /// Whether a monitor state is stored under this number.
     pub fn has_memory(&self, number: u32) -> bool {
         self.memories.get(number as usize).is_some_and(Option::is_some)
     }
-    /// Keeps what the monitor remembers after the latest judgement, under a number.
+    /// Stores the monitor's state after the latest [`Locals::judge`] under `number`.
     pub fn keep_memory(&mut self, number: u32) {
         put(&mut self.memories, number, self.fresh_memory.take());
     }
 
-    /// Shows a monitor what happened at a node: `before` has the local states of the nodes that have started, and `after` is
-    /// that of the node since. What the monitor remembers of the node itself it forgets first, as if the node had been down:
-    /// the same memory serves wherever the past was the same, whatever that node is now.
+    /// Runs the monitor on one step of a node. `before` holds the local states of the nodes that have started, and
+    /// `after` is the node's state after the step. The monitor first sees a simulated crash of the node, so that it
+    /// drops what it cached about that node. One monitor state then serves all configurations with the same past,
+    /// whatever the node's current state.
     pub fn judge(&mut self, memory: Option<u32>, before: &[u32], at: NodeId, act: Act, after: u32) -> Judged {
         let remembered = |memories: &[Option<M>]| memories.get(memory? as usize)?.clone();
         let mut monitor = remembered(&self.memories).unwrap_or_default();
@@ -241,7 +241,7 @@ impl<P: Protocol, M: Monitor<P>> Locals<P, M> {
             let Stage { world, trace, history } = stage;
             match monitor.after(&Scene { world, trace, history, event, node: Some(at) }) {
                 Err(violation) if really => violated = Some(violation.invariant),
-                // The node was not down, so nothing is wrong; and the monitor must not think that it has said so.
+                // The crash was only simulated. Reset the monitor, so that it does not count this as reported.
                 Err(_) => monitor = remembered(&self.memories).unwrap_or_default(),
                 Ok(()) => {}
             }
@@ -311,12 +311,12 @@ impl<P: Protocol, M: Monitor<P>> Locals<P, M> {
 }
 
 impl<P: Protocol> Stage<P> {
-    /// Something happens at a node, and leaves its process like this.
+    /// Records an event at a node, and installs the resulting process.
     fn go_on(&mut self, event: EventId, at: NodeId, kind: Kind<P>, process: Rc<dyn Node<P>>) {
         Tracer::new(&mut self.trace).event(event, Time::ZERO, Some(at), EventId::NONE, kind);
         self.world.seat(at, process, event);
     }
-    /// Somebody intervenes there.
+    /// Records an intervention at a node, and installs the resulting process.
     fn happen(&mut self, event: EventId, at: NodeId, what: &Intervention<P::Op>, process: Rc<dyn Node<P>>) {
         let aim = Aim { nodes: vec![at], message: None };
         self.go_on(event, at, Kind::Fault(what, &aim), process);

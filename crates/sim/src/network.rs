@@ -17,17 +17,17 @@ pub struct Link {
     pub loss: Ratio,
     /// The share of messages that arrive twice, each copy with a latency of its own.
     pub duplicate: Ratio,
-    /// The share of messages that are held back for up to four times as long again.
+    /// The share of messages that get an extra delay of up to four times their latency.
     pub reorder: Ratio,
     /// Whether messages arrive in the order of sending: none overtakes another.
     pub fifo: bool,
 }
 
-/// What is promised about time.
+/// The timing model: synchronous, partially synchronous or asynchronous.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Timing {
-    /// Nothing: messages take as long as they take.
+    /// Message delays have no bound.
     #[default]
     Asynchronous,
     /// After the global stabilisation time nothing is lost and every message arrives within the bound; one sent
@@ -38,7 +38,7 @@ pub enum Timing {
         /// The bound that holds from then on.
         bound: Span,
     },
-    /// Lock step: what is sent in one round arrives at the start of the next, and timers run out on the same beat.
+    /// Lock step: a message sent in one round arrives at the start of the next, and timers fire at round boundaries.
     Synchronous {
         /// How long a round is.
         round: Span,
@@ -48,13 +48,13 @@ pub enum Timing {
 /// The links of a world as they are now.
 #[derive(Clone, Debug, Default)]
 pub struct Network {
-    /// How links behave that are not listed below.
+    /// The default behaviour of links.
     pub link: Link,
-    /// What is promised about time.
+    /// The timing model.
     pub timing: Timing,
-    /// Links that behave otherwise, by direction.
+    /// Links with custom behaviour, as (from, to).
     pub special: BTreeMap<(NodeId, NodeId), Link>,
-    /// Links that carry nothing, by direction.
+    /// Links that are cut, as (from, to).
     pub cut: BTreeSet<(NodeId, NodeId)>,
     /// The side of each node while the network is partitioned; empty while it is whole.
     pub sides: Vec<u16>,
@@ -67,7 +67,7 @@ pub(crate) enum Fate {
     LostAt(Time),
 }
 
-/// One copy of a message on its way: everything its fate may depend on.
+/// One copy of a message in flight, with everything that its fate may depend on.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Passage {
     pub from: NodeId,
@@ -86,7 +86,7 @@ impl Network {
         self.special.get(&(from, to)).unwrap_or(&self.link)
     }
 
-    /// Whether messages from one node to another are held up by a cut or a partition.
+    /// Whether a cut or a partition blocks messages from one node to another.
     pub fn severed(&self, from: NodeId, to: NodeId) -> bool {
         if self.sides.is_empty() && self.cut.is_empty() {
             return false;
@@ -129,7 +129,7 @@ impl Network {
         matches!(self.timing, Timing::PartiallySynchronous { gst, .. } if sent >= gst)
     }
 
-    /// When something due at `due` happens under the timing model.
+    /// The arrival time of a message, after applying the timing model to `due`.
     fn in_time(&self, sent: Time, due: Time) -> Time {
         match self.timing {
             Timing::Asynchronous => due,
@@ -138,7 +138,7 @@ impl Network {
         }
     }
 
-    /// When a timer due at `due` runs out: in lock step, on the next beat.
+    /// When a timer due at `due` fires. In lock step, that is the next round boundary.
     pub(crate) fn timer_due(&self, due: Time) -> Time {
         match self.timing {
             Timing::Synchronous { round } => self.on_the_beat(due, round),

@@ -1,5 +1,5 @@
-//! What is planned for a run, and what comes next of it: what the scenario has at fixed moments, what clients ask for in
-//! closed loops, and what people did. A plan is fixed; how much of it is done belongs to each moment of a run.
+//! The inputs planned for a run: the scenario's timeline, closed-loop clients, and the user's interventions ("deeds").
+//! Playing does not change the [`Plan`]; [`Done`] holds the progress at one moment of the run.
 
 use crate::closed_loop::{ClosedLoop, Ears, Turn, WriteBack};
 use crate::ids::EventId;
@@ -10,16 +10,16 @@ use crate::time::Time;
 use crate::world::{Step, World};
 use std::borrow::Cow;
 
-/// All that is planned.
+/// All planned inputs of a run.
 #[derive(Clone)]
 pub(crate) struct Plan<P: Protocol> {
-    /// What the scenario has at fixed moments, by moment.
+    /// The scenario's interventions at fixed moments, sorted by moment.
     timeline: Vec<Planned<P::Op>>,
-    /// Its clients that wait for answers.
+    /// The scenario's closed-loop clients.
     loops: Vec<ClosedLoop<P::Op>>,
-    /// What they ask because of an answer.
+    /// Their requests that depend on an answer.
     pub write_back: Option<WriteBack<P>>,
-    /// What people did, by moment, and the event it became.
+    /// The user's interventions, sorted by moment, each with the event that it became.
     pub deeds: Vec<(Planned<P::Op>, EventId)>,
 }
 
@@ -31,7 +31,7 @@ pub(crate) struct Done {
     pub deeds: usize,
 }
 
-/// What comes next.
+/// The source of the next event.
 #[derive(Clone, Copy)]
 pub(crate) enum Next {
     Boot,
@@ -47,18 +47,17 @@ impl<P: Protocol> Plan<P> {
         Plan { timeline, loops, write_back: None, deeds: Vec::new() }
     }
 
-    /// Nothing of it.
+    /// The progress at the start of a run.
     pub fn start(&self) -> Done {
         Done { turns: self.loops.iter().map(ClosedLoop::start).collect(), ..Done::default() }
     }
 
-    /// Which questions of a loop need a number.
+    /// Which requests of a loop need a number from the previous answer.
     fn depends(&self, at: usize) -> &[bool] {
         self.write_back.as_ref().and_then(|back| back.which.get(at)).map_or(&[], Vec::as_slice)
     }
 
-    /// What the scenario has next, and when: of one moment, what stands on the timeline comes first, then the loops in
-    /// their order.
+    /// The scenario's next input and its moment. Within one moment, the timeline comes first, then the loops in order.
     fn of_the_scenario(&self, done: &Done) -> Option<(Moment, Next)> {
         let timeline = self.timeline.get(done.timeline).map(|planned| (planned.when, Next::Timeline));
         let turns = self.loops.iter().zip(&done.turns).enumerate();
@@ -69,13 +68,13 @@ impl<P: Protocol> Plan<P> {
         })
     }
 
-    /// Whether the scenario has something before a moment, or at it, that is yet to be done.
+    /// Whether the scenario has a pending input at or before `now`.
     pub fn is_behind(&self, done: &Done, now: Moment) -> bool {
         self.of_the_scenario(done).is_some_and(|(when, _)| when <= now)
     }
 
-    /// What comes next by `until`, and when, in this order: nodes that were never started, then the earlier of what is
-    /// planned and what is due.
+    /// The time and source of the next event, if it comes by `until`. Nodes that have never started come first; then
+    /// the earlier of the next planned input and the head of the world's queue.
     pub fn next(&self, world: &mut World<P>, done: &Done, until: Time) -> Option<(Time, Next)> {
         if (world.events() as usize) < world.size() {
             return Some((world.now(), Next::Boot));
@@ -96,8 +95,8 @@ impl<P: Protocol> Plan<P> {
         (next.0 <= until).then_some(next)
     }
 
-    /// Does what comes next. Whoever listens does so behind `dyn`: the page carries all that worlds do once for every
-    /// protocol, not twice.
+    /// Carries out the next step. The recorder is `dyn`, so that the engine is compiled into the page once for each
+    /// protocol, not once for each recorder too.
     pub fn carry_out(&self, world: &mut World<P>, done: &mut Done, next: Next, mut record: &mut dyn Recorder<P>) {
         let planned = self.take(done, next);
         let planned = planned.as_ref().map(|(when, what)| (*when, &**what));
@@ -110,7 +109,7 @@ impl<P: Protocol> Plan<P> {
         perform(world, next, planned, &mut (&mut ears, &mut record));
     }
 
-    /// What is planned next, and when, if that is what comes next; it counts as done from now on.
+    /// Takes the next planned intervention and its time, and marks it as done. `None` for a boot or a queued event.
     fn take(&self, done: &mut Done, next: Next) -> Option<(Time, Cow<'_, Intervention<P::Op>>)> {
         let planned = match next {
             Next::Boot | Next::Queue => return None,
@@ -153,7 +152,7 @@ fn perform<P: Protocol>(
     }
 }
 
-/// Whether something due comes before something planned, as of a moment.
+/// Whether the queued event at `due` comes before the intervention at `planned`, seen from `now`.
 fn queue_first(now: Moment, due: Time, planned: Moment) -> bool {
     let so_far = if now.at == due { now.after } else { 0 };
     due < planned.at || (due == planned.at && so_far < planned.after)

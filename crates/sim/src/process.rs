@@ -21,52 +21,52 @@ use std::sync::Arc;
 /// Any value that can be serialised, behind `dyn`.
 pub use erased_serde::Serialize as ErasedSerialize;
 
-/// What the processes of one protocol say, wait for, and are asked. Implemented by a unit type.
+/// The types that the processes of one protocol share: messages, timers and operations. Implemented by a unit type.
 pub trait Protocol: Copy + Debug + 'static {
     /// What processes send each other.
     type Msg: Clone + Eq + Hash + Debug + Serialize;
-    /// What processes wait for.
+    /// The timers that processes can arm.
     type Timer: Copy + Ord + Hash + Debug;
     /// What a client invokes.
     type Op: Clone + Hash + Debug + Serialize + DeserializeOwned;
-    /// What the history records in answer.
+    /// The result of an operation, as the history records it.
     type Ret: Clone + Hash + Debug + Serialize;
     /// The numbered lines of the protocol's pseudo-code; converts to the line's index.
     type Line: Copy + Into<u16>;
     /// What invariants see of a process: a reference to it, by role.
     type View<'a>: Copy;
 
-    /// How a message is drawn and called.
+    /// The name and shape that a message is drawn with.
     fn tag(msg: &Self::Msg) -> Tag;
-    /// What a timer is called.
+    /// The name of a timer.
     fn timer_name(timer: Self::Timer) -> &'static str;
-    /// Takes a message into the run's hash, as its [`Hash`] does; for messages that can do it quicker
+    /// Hashes a message for the run's hash. Override it to compute the same result as [`Hash`] faster
     /// ([`Shared`](crate::digest::Shared)).
     fn hash_msg(msg: &Self::Msg, hasher: &mut StateHasher) {
         msg.hash(hasher);
     }
-    /// Whether a process will never do anything because of a message, whatever happens to it before the message arrives: an
-    /// answer of an earlier term, for example. Whoever goes through all orders of events has fewer states to tell apart then.
+    /// Whether the receiver will ignore this message in every future state, such as a reply from an earlier term. The
+    /// model checker then has fewer states to distinguish.
     fn is_outdated(_msg: &Self::Msg, _receiver: Self::View<'_>) -> bool {
         false
     }
 
-    /// Alters what a message says, for a node that lies: only what its sender says there on its own account, and not what
-    /// others have signed. Where a message stays as it was, a liar says something earlier again.
+    /// Alters a message for a liar. It must change only the sender's own claims, not what other nodes have signed. If
+    /// it changes nothing, the liar sends an earlier message of the same type instead.
     fn forge(_msg: &mut Self::Msg, _forger: &mut Forger) {}
-    /// Alters an answer to a client. Where it stays as it was, a liar gives the answer that was another's.
+    /// Alters a liar's answer to a client. If it changes nothing, the liar repeats its previous answer.
     fn forge_answer(_ret: &mut Self::Ret, _forger: &mut Forger) {}
 }
 
-/// One part a process can play: server, client, coordinator, liar.
+/// The state machine of one kind of node: a server, a client, a coordinator, a liar.
 pub trait Process<P: Protocol>: Clone + Hash + Serialize + 'static {
-    /// Fixed for the process's life: shared, never hashed, never forked.
+    /// Settings that are fixed for the process's life. They are shared, and never hashed or copied.
     type Config: Send + Sync + 'static;
-    /// What a crash leaves; nothing else survives. A process keeps it in a field that its own `Serialize` skips, so
-    /// that an inspector can show the durable and the volatile part apart.
+    /// The durable state: only this survives a crash. Keep it in a field that the process's own `Serialize` skips, so
+    /// that an inspector can show durable and volatile state separately.
     type Disk: Clone + Hash + Default + Serialize;
 
-    /// First start and every restart.
+    /// Builds the process from its disk, at the first start and at every restart.
     fn boot(config: &Arc<Self::Config>, disk: Self::Disk, cx: &mut Cx<P>) -> Self;
     /// The durable part.
     fn disk(&self) -> &Self::Disk;
@@ -78,9 +78,9 @@ pub trait Process<P: Protocol>: Clone + Hash + Serialize + 'static {
     fn on_op(&mut self, _id: OpId, _op: P::Op, _cx: &mut Cx<P>) {}
     /// What invariants see.
     fn view(&self) -> P::View<'_>;
-    /// What people see at a glance.
+    /// The display data that the page draws.
     fn face(&self) -> Face;
-    /// Takes the whole state into the run's hash, as [`Hash`] does; for a large state that can do it quicker
+    /// Hashes the whole state for the run's hash. Override it to compute the same result as [`Hash`] faster
     /// ([`Shared`](crate::digest::Shared)).
     fn hash_state(&self, hasher: &mut StateHasher) {
         self.hash(hasher);
@@ -92,8 +92,8 @@ pub trait Process<P: Protocol>: Clone + Hash + Serialize + 'static {
 pub enum Effect<P: Protocol> {
     /// Send a message.
     Send(NodeId, P::Msg),
-    /// (Re)arm a timer, to run out after a time drawn from the range on the process's own clock. The world draws; a
-    /// model checker need not.
+    /// Arm or re-arm a timer. The world draws the timeout from the range, and measures it on the process's own clock. A
+    /// model checker can ignore the range.
     SetTimer(P::Timer, Range<Span>),
     /// Disarm a timer.
     CancelTimer(P::Timer),
@@ -109,17 +109,17 @@ pub trait Choose {
     fn choose(&mut self, n: u64) -> u64;
 }
 
-/// What a process can know and do during one handler.
+/// The context of a handler: the node's id, neighbours, clock and random choices, and its list of effects.
 pub struct Cx<'a, P: Protocol> {
     /// This node.
     pub me: NodeId,
-    /// The nodes it has links to, in ascending order, itself left out.
+    /// The nodes it has links to, in ascending order, without itself.
     pub neighbours: &'a [NodeId],
     pub(crate) clock: Clock,
     pub(crate) now: Time,
     pub(crate) choices: &'a mut dyn Choose,
     pub(crate) out: &'a mut Vec<Effect<P>>,
-    /// Whether the process has wanted to know the time.
+    /// Whether the process has read its clock.
     pub(crate) looked: Cell<bool>,
 }
 
@@ -142,7 +142,7 @@ impl<'a, P: Protocol> Cx<'a, P> {
     pub fn send(&mut self, to: NodeId, msg: impl Into<P::Msg>) {
         self.out.push(Effect::Send(to, msg.into()));
     }
-    /// Arms a timer, or arms it anew, to run out after a time drawn from the range.
+    /// Arms or re-arms a timer, with a timeout drawn from the range.
     pub fn set_timer(&mut self, timer: P::Timer, after: Range<Span>) {
         self.out.push(Effect::SetTimer(timer, after));
     }
@@ -163,12 +163,12 @@ impl<'a, P: Protocol> Cx<'a, P> {
         self.looked.set(true);
         self.clock.read(self.now)
     }
-    /// How much time the node's own clock has counted: it drifts, but nobody sets it, so that it measures lengths of time.
+    /// The node's monotonic clock. It drifts but is never set, so use it to measure durations.
     pub fn counted(&self) -> Span {
         self.looked.set(true);
         self.clock.counted(self.now)
     }
-    /// A number of `0..n`.
+    /// A random number in `0..n`.
     pub fn choose(&mut self, n: u64) -> u64 {
         self.choices.choose(n)
     }
@@ -199,7 +199,7 @@ impl<T> Hash for Fixed<T> {
     fn hash<H: Hasher>(&self, _state: &mut H) {}
 }
 
-/// What happens to a process.
+/// An input to a process.
 #[derive(Clone, Debug)]
 pub enum Input<P: Protocol> {
     /// A message arrives.
@@ -210,21 +210,21 @@ pub enum Input<P: Protocol> {
     Op(OpId, P::Op),
 }
 
-/// What the world holds: any process of one protocol, up or down. Implemented once, for every [`Process`].
+/// A type-erased process of one protocol, up or down, as the world holds it. Implemented once, for every [`Process`].
 pub trait Node<P: Protocol> {
-    /// Starts the process from its disk; returns the disk's digest.
+    /// Starts the process from its disk.
     fn boot(&mut self, cx: &mut Cx<P>);
     /// Runs a handler.
     fn on(&mut self, input: Input<P>, cx: &mut Cx<P>);
     /// The digest of the durable part: it changes exactly when there is something to write.
     fn disk_digest(&self) -> u64;
-    /// A copy of this node, down, with the disk as it is now: what a crash would leave if all of it were durable.
+    /// A stopped copy of this node with its current disk: the state after a crash, if all writes were durable.
     fn durable(&self) -> Rc<dyn Node<P>>;
     /// The same node as if it had never run: down, with an empty disk.
     fn blank(&self) -> Rc<dyn Node<P>>;
     /// A copy to change while others keep the original.
     fn fork(&self) -> Rc<dyn Node<P>>;
-    /// Takes the whole state into a hash.
+    /// Hashes the whole state.
     fn hash_into(&self, hasher: &mut StateHasher);
     /// The digest of the whole state.
     fn digest(&self) -> u64 {
@@ -234,7 +234,7 @@ pub trait Node<P: Protocol> {
     }
     /// What invariants see; nothing while the process is down.
     fn view(&self) -> Option<P::View<'_>>;
-    /// What people see at a glance; nothing while the process is down.
+    /// The display data; `None` while the process is down.
     fn face(&self) -> Option<Face>;
     /// The volatile state; nothing while the process is down.
     fn volatile(&self) -> Option<&dyn ErasedSerialize>;
@@ -242,7 +242,7 @@ pub trait Node<P: Protocol> {
     fn disk(&self) -> &dyn ErasedSerialize;
 }
 
-/// A process in its place, with the settings it starts from.
+/// A process, up or down, with the settings that it boots from. It adapts a [`Process`] to [`Node`].
 pub struct Seat<P: Protocol, R: Process<P>> {
     config: Arc<R::Config>,
     power: Power<R, R::Disk>,
@@ -260,7 +260,7 @@ impl<P: Protocol, R: Process<P>> Seat<P, R> {
     pub fn new(config: Arc<R::Config>) -> Rc<dyn Node<P>> {
         Seat::<P, R>::with_disk(config, R::Disk::default())
     }
-    /// A process that has not yet run here, with a disk from an earlier life.
+    /// A process that has not started yet, with an existing disk.
     pub fn with_disk(config: Arc<R::Config>, disk: R::Disk) -> Rc<dyn Node<P>> {
         Rc::new(Seat::<P, R> { config, power: Power::Down(disk) })
     }

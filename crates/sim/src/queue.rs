@@ -1,4 +1,4 @@
-//! What is yet to happen, in order: packed 16-byte keys in a heap, over a slab of payloads.
+//! The event queue: a heap of packed 16-byte keys over a slab of payloads.
 //!
 //! Moving whole events through a heap costs a third of the engine's speed; a key of (time, sequence, slot) in one
 //! 128-bit integer compares in two instructions and leaves the payload where it is.
@@ -7,7 +7,7 @@ use crate::time::Time;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// Items by time, and in the order of scheduling at one time.
+/// A priority queue ordered by time. Items with the same time come out in the order of scheduling.
 #[derive(Clone, Debug)]
 pub struct Queue<T> {
     heap: BinaryHeap<Reverse<u128>>,
@@ -29,13 +29,13 @@ impl<T> Queue<T> {
         self.push_in_turn(at, turn, item);
     }
 
-    /// Whose turn it is among items of the same time, if it is not added yet.
+    /// Reserves a sequence number, which orders items of the same time, for an item that is added later.
     pub fn turn(&mut self) -> u32 {
         self.scheduled += 1;
         self.scheduled - 1
     }
 
-    /// Adds an item where it would be if it had been added when it got its turn.
+    /// Adds an item with a sequence number from [`Queue::turn`], as if it had been added then.
     pub fn push_in_turn(&mut self, at: Time, turn: u32, item: T) {
         let slot = match self.free.pop() {
             Some(slot) => {

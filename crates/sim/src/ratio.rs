@@ -16,7 +16,7 @@ impl Ratio {
     /// Always.
     pub const ONE: Ratio = Ratio(WHOLE);
 
-    /// `num / den`, rounded down to a billionth and held to at most one.
+    /// `num / den`, rounded down to a billionth and capped at one.
     pub const fn new(num: u32, den: u32) -> Ratio {
         if den == 0 || num >= den {
             return Ratio::ONE;

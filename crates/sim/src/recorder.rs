@@ -1,4 +1,4 @@
-//! Who listens to a world. A world with nobody listening pays nothing.
+//! Recorders observe the events of a world. A world without a recorder has no overhead.
 
 use crate::ids::{EventId, MsgId, MsgName, NodeId, OpId};
 use crate::intervention::Intervention;
@@ -14,9 +14,9 @@ pub enum Kind<'a, P: Protocol> {
     Deliver(MsgId),
     /// A timer runs out.
     Timer(&'static str),
-    /// A write is durable, and what waited for it is released.
+    /// A write is durable, and the messages and replies that waited for it are released.
     Durable,
-    /// Somebody intervenes; for a client's operation and a restart, the handler runs in the same event.
+    /// An intervention. For a client operation or a restart, the handler runs in the same event.
     Fault(&'a Intervention<P::Op>, &'a Aim),
 }
 
@@ -31,11 +31,11 @@ pub struct Sent {
     pub cause: EventId,
     /// When it was sent.
     pub at: Time,
-    /// When it will arrive or vanish, as things stand.
+    /// When it is expected to arrive or be lost.
     pub due: Time,
-    /// Whether it will vanish.
+    /// Whether it will be lost.
     pub doomed: bool,
-    /// Whether it is something else than what the sender's process said.
+    /// Whether it differs from what the sender's process sent.
     pub lie: bool,
 }
 
@@ -50,7 +50,7 @@ pub enum Ending {
     NobodyThere,
 }
 
-/// Listens to a world. Calls about one event follow its `event` call.
+/// Observes a world. Calls about one event follow its `event` call.
 pub trait Recorder<P: Protocol> {
     /// An event begins, at a node unless it is about the network. `cause` is the sending or arming event, or
     /// [`EventId::NONE`].
@@ -69,10 +69,10 @@ pub trait Recorder<P: Protocol> {
     fn replied(&mut self, _op: OpId, _ret: &P::Ret, _event: EventId, _at: Time) {}
 }
 
-/// Nobody listens.
+/// Records nothing.
 impl<P: Protocol> Recorder<P> for () {}
 
-/// Somebody listens, whoever it is.
+/// Forwards to the borrowed recorder.
 impl<P: Protocol, R: Recorder<P> + ?Sized> Recorder<P> for &mut R {
     fn event(&mut self, id: EventId, at: Time, node: Option<NodeId>, cause: EventId, kind: Kind<'_, P>) {
         (**self).event(id, at, node, cause, kind);
@@ -97,7 +97,7 @@ impl<P: Protocol, R: Recorder<P> + ?Sized> Recorder<P> for &mut R {
     }
 }
 
-/// Two listen.
+/// Forwards to both recorders.
 impl<P: Protocol, A: Recorder<P>, B: Recorder<P>> Recorder<P> for (&mut A, &mut B) {
     fn event(&mut self, id: EventId, at: Time, node: Option<NodeId>, cause: EventId, kind: Kind<'_, P>) {
         self.0.event(id, at, node, cause, kind.again());

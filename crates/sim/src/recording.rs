@@ -18,7 +18,7 @@ use std::ops::{ControlFlow, Range};
 /// A run of one protocol, watched by a monitor.
 #[derive(Clone)]
 pub struct Recording<P: Protocol, M> {
-    /// At the cursor.
+    /// The world at the cursor.
     world: World<P>,
     /// How much of the plan has been carried out at the cursor.
     done: Done,
@@ -27,21 +27,21 @@ pub struct Recording<P: Protocol, M> {
     history: History<P>,
     /// The run's hash after each event.
     hashes: Column<u64>,
-    /// By event: what arrived, and the state that it left.
+    /// For each event, the digest of its input and the resulting state.
     digests: Column<u64>,
-    /// As of the end of the trace.
+    /// The monitor at the end of the trace.
     monitor: M,
     violations: Vec<Violation>,
     gauge: Gauge<P, M>,
     curves: Curves,
-    /// Nothing is left to be recorded up to this time.
+    /// The run is fully recorded up to this time.
     recorded_until: Time,
     checkpoints: Vec<Checkpoint<P, M>>,
     spacing: u32,
     diverged: Option<EventId>,
 }
 
-/// Measures a world, with the help of what its monitor remembers.
+/// Computes the metrics ("figures") of a world from the world and its monitor.
 pub type Gauge<P, M> = fn(&World<P>, &M) -> Vec<u64>;
 
 #[derive(Clone)]
@@ -51,36 +51,36 @@ struct Checkpoint<P: Protocol, M> {
     monitor: M,
 }
 
-/// Events between checkpoints at first, or so many a node if that is more: recomputing them takes some milliseconds, and
-/// most of what two checkpoints of a large world hold they then share.
+/// The initial number of events between checkpoints; `SPACING_PER_NODE` for each node, if that is more. Recomputing
+/// them takes a few milliseconds, and two checkpoints of a large world then share most of their data.
 const SPACING: u32 = 2_048;
 const SPACING_PER_NODE: u32 = 8;
-/// When there are more checkpoints than this, every other one goes and the spacing doubles.
+/// With more checkpoints than this, every second one is dropped and the spacing doubles.
 const MOST_CHECKPOINTS: usize = 64;
 
-/// What came of playing on.
+/// Why playing stopped.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Played {
     /// The time asked for is reached.
     Reached,
-    /// The budget is used up before.
+    /// The event budget ran out first.
     OutOfBudget,
     /// The latest event violates an invariant that held until then.
     Violated,
 }
 
 impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
-    /// A run at its beginning: not even started.
+    /// A run before its first event.
     pub fn new(world: World<P>, timeline: Vec<Planned<P::Op>>) -> Self {
         Recording::measured(world, timeline, |_, _| Vec::new())
     }
 
-    /// A run at its beginning, with figures to be sampled as it goes on.
+    /// A run before its first event, with a gauge that samples metrics as it plays.
     pub fn measured(world: World<P>, timeline: Vec<Planned<P::Op>>, gauge: Gauge<P, M>) -> Self {
         Recording::planned(world, timeline, Vec::new(), gauge)
     }
 
-    /// The same with clients that wait for answers.
+    /// Like [`Recording::measured`], with closed-loop clients.
     pub fn planned(
         world: World<P>,
         timeline: Vec<Planned<P::Op>>,
@@ -111,12 +111,13 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         }
     }
 
-    /// Some questions of its closed loops depend on answers; only before it is played.
+    /// Makes some requests of the closed loops depend on answers. Call it only before playing.
     pub fn write_back(&mut self, write_back: WriteBack<P>) {
         self.plan.write_back = Some(write_back);
     }
 
-    /// Samples no figures as it goes on, which takes some protocols longer than playing; those at the end can still be had.
+    /// Turns off the sampling of metrics, which for some protocols is slower than playing. [`Recording::figures`] still
+    /// returns the final values.
     pub fn without_curves(&mut self) {
         self.curves.stop();
     }
@@ -129,7 +130,7 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
     pub fn trace(&self) -> &Trace {
         &self.trace
     }
-    /// What clients asked and were told so far.
+    /// The history of client operations so far.
     pub fn history(&self) -> &History<P> {
         &self.history
     }
@@ -137,22 +138,22 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
     pub fn violations(&self) -> &[Violation] {
         &self.violations
     }
-    /// The figures at the end of what is recorded; nothing while the cursor is elsewhere, or nodes are yet to start.
+    /// The metrics at the end of the recording. `None` if the cursor is elsewhere, or some node has not started.
     pub fn figures(&self) -> Option<Vec<u64>> {
         let started = self.world.events() as usize >= self.world.size();
         (started && self.at_end()).then(|| (self.gauge)(&self.world, &self.monitor))
     }
-    /// How the figures went, as far as recorded.
+    /// The metrics over time, as far as recorded.
     pub fn curves(&self) -> Vec<Sample> {
         let mut curves = self.curves.clone();
         self.figures_now().into_iter().for_each(|now| curves.take(now));
         curves.samples().to_vec()
     }
-    /// What people did, in order.
+    /// The user's interventions, in order.
     pub fn deeds(&self) -> impl ExactSizeIterator<Item = &Planned<P::Op>> + DoubleEndedIterator {
         self.plan.deeds.iter().map(|(planned, _)| planned)
     }
-    /// Up to when everything is recorded.
+    /// The time up to which the run is fully recorded.
     pub fn recorded_until(&self) -> Time {
         self.recorded_until
     }
@@ -160,7 +161,7 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
     pub fn hash_after(&self, events: u32) -> u64 {
         events.checked_sub(1).and_then(|at| self.hashes.get(at as usize)).copied().unwrap_or(0)
     }
-    /// The digest of an event alone: what arrived, and the state that it left at its node.
+    /// The digest of one event alone: its input, and the resulting state of its node.
     pub fn digest(&self, event: EventId) -> Option<u64> {
         self.digests.get(event.index()).copied()
     }
@@ -170,7 +171,7 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         self.diverged
     }
 
-    /// Plans what people did in an earlier life of this run; only before it is played.
+    /// Plans the user's interventions from a saved run. Call it only before playing.
     pub fn replay_deeds(&mut self, deeds: Vec<Planned<P::Op>>) {
         self.plan.deeds = in_order(deeds).into_iter().map(|planned| (planned, EventId::NONE)).collect();
     }
@@ -191,11 +192,11 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         Played::OutOfBudget
     }
 
-    /// Plays to a moment that this run is known to reach: so many events, and a time not before the last of them.
-    /// Stops at the end of the run, or after `most` events.
+    /// Plays to a moment that this run is known to reach: after `events` events, at `time`, which is not before the
+    /// last of them. Stops early at the end of the run, or after `most` events.
     pub fn fast_forward(&mut self, events: u32, time: Time, most: u32) {
         while self.world.events() < events.min(most) && self.step().is_some() {}
-        // A moment in the middle of an instant has the time of its last event, and there is nothing to wait for.
+        // A moment between two events of one instant has the time of its last event, so no time needs to pass.
         if self.world.events() == events && time > self.world.now() {
             self.advance(time, 1);
         }
@@ -220,8 +221,8 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         self.advance(time, 1);
     }
 
-    /// Intervenes at the cursor, but not before every node has started, nor in the middle of what the scenario does at one
-    /// moment: replayed, all of that comes first. What was recorded after it, and what people did after it, is forgotten.
+    /// Intervenes at the cursor, and discards all later events and user interventions. First it starts the remaining
+    /// nodes and finishes the scenario's inputs of this moment, because a replay runs those first.
     pub fn intervene(&mut self, what: Intervention<P::Op>) -> EventId {
         while (self.world.events() as usize) < self.world.size() || self.plan.is_behind(&self.done, self.world.moment())
         {
@@ -233,7 +234,7 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         self.perform(Next::Deed)
     }
 
-    /// Takes back the last thing people did; the cursor keeps its time. False if there is nothing to take back.
+    /// Undoes the user's last intervention; the cursor keeps its time. False if there is none.
     pub fn undo(&mut self) -> bool {
         let now = self.world.now();
         let Some((_, event)) = self.plan.deeds.last() else {
@@ -263,8 +264,8 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         world
     }
 
-    /// Goes through recorded events once more, from one number up to another: `record` listens, and `see` is shown each
-    /// event and the world that it left, until it has seen enough. The cursor stays.
+    /// Replays a range of recorded events into `record`, without moving the cursor. Calls `see` with each event and the
+    /// world after it, until `see` breaks.
     pub fn review(
         &self,
         events: Range<u32>,
@@ -287,8 +288,8 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         }
     }
 
-    /// Goes from the beginning through the first `events` events once more, in a world before its first: `see` is shown each,
-    /// the timer that ran out if it is that, who listens, and the world that it left.
+    /// Replays the first `events` events in `world`, which must not have started. Calls `see` with each event, its
+    /// timer if it is a timer event, the recorder, and the world after it.
     pub(crate) fn repeat<R: Recorder<P>>(
         &self,
         world: &mut World<P>,
@@ -308,13 +309,13 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         }
     }
 
-    /// From which number on recorded events can be gone through, up to the first `events`, without going through others.
+    /// The range from the latest checkpoint before `events` up to `events`. Replaying it needs no other events.
     pub fn stretch(&self, events: u32) -> Range<u32> {
         let before = self.checkpoint_before(events.saturating_sub(1));
         before.world.events()..events
     }
 
-    /// What a message says; if it was damaged on its way, what it said then.
+    /// The content of a message; the damaged content if it was damaged before the cursor.
     pub fn message(&self, id: MsgId) -> Option<P::Msg> {
         let row = self.trace.message(id)?;
         let damage = self.trace.damage(row.name).filter(|event| event.0 < self.world.events());
@@ -322,7 +323,7 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         world.in_flight().find(|(_, mail)| mail.name == row.name).map(|(_, mail)| mail.body.clone())
     }
 
-    /// The next event that comes by `until`, if one does.
+    /// Plays the next event, if one comes by `until`.
     fn event_within(&mut self, until: Time) -> Option<EventId> {
         loop {
             let (at, next) = self.plan.next(&mut self.world, &self.done, until)?;
@@ -375,7 +376,7 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         Some(Sample { figures: self.figures()?, at: self.world.now(), events: self.world.events() })
     }
 
-    /// Takes note of a new event.
+    /// Hashes and checks a newly recorded event, and takes a checkpoint if one is due.
     fn witness(&mut self, event: EventId) {
         self.hashes.push(self.world.hash());
         self.digests.push(self.world.sealed());
@@ -407,10 +408,11 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         &self.checkpoints[after - 1] // the first one, at zero events, always stays
     }
 
-    /// Puts the cursor at or before `events`, as near as it can be had.
+    /// Moves the cursor to the nearest available state at or before `events`.
     fn rewind(&mut self, events: u32) {
         let point = self.checkpoint_before(events);
-        // The present moment serves if it lies between; but not if time has passed since its latest event.
+        // Keep the current world if it lies between checkpoint and target, unless it is at the target and time has
+        // passed since its latest event.
         let near = self.world.events() <= events && self.world.events() >= point.world.events();
         let idle = self.trace.event(EventId(self.world.events().wrapping_sub(1))).map(|row| row.at);
         let exact = self.world.events() < events || idle.is_none_or(|at| at == self.world.now());

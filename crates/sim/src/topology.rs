@@ -1,4 +1,4 @@
-//! Who has a link to whom.
+//! Network topologies: which nodes have links to each other.
 
 use crate::ids::NodeId;
 use serde::{Deserialize, Serialize};
@@ -18,11 +18,11 @@ pub enum Topology {
     Line,
     /// Each to its two children: node i has children 2i + 1 and 2i + 2.
     Tree,
-    /// Rows and columns, as square as can be.
+    /// A grid that is as square as possible.
     Grid,
     /// Every node with about this many links, drawn from the seed: the union of random rings, so it is connected.
     Random(u16),
-    /// Drawn by hand: pairs of nodes.
+    /// An explicit list of edges.
     Edges(Vec<(NodeId, NodeId)>),
 }
 

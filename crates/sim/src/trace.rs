@@ -1,5 +1,5 @@
-//! What happened: one row per event and per message, appended while a run plays, never changed but for how a message
-//! ends. Rows are plain numbers, so that a hundred thousand events fit in ten megabytes.
+//! The trace of a run: one row per event and per message, appended while the run plays. Only a message's fate changes
+//! later. Rows are plain numbers, so that a hundred thousand events fit in ten megabytes.
 
 use crate::Tag;
 use crate::ids::{EventId, MsgId, MsgName, NodeId};
@@ -105,7 +105,7 @@ pub enum What {
     Timer(&'static str),
     /// A write became durable.
     Durable,
-    /// Somebody intervened: the index of the trace's [`FaultRow`].
+    /// An intervention: the index of the trace's [`FaultRow`].
     Fault(u32),
 }
 
@@ -121,15 +121,15 @@ impl EventRow {
 /// One message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct MessageRow {
-    /// Its name: from, to, how-many-th.
+    /// Its name: sender, receiver and sequence number.
     pub name: MsgName,
-    /// How it is drawn and called.
+    /// The name and shape that it is drawn with.
     pub tag: Tag,
     /// The event that sent it.
     pub cause: EventId,
     /// When it was sent.
     pub sent: Time,
-    /// When it ended; while it is on its way, when it will, as things stand.
+    /// When it arrived or was lost; while it is in flight, the expected time.
     pub ends: Time,
     /// How it ended, or what is known of that.
     pub fate: Fate,
@@ -140,7 +140,7 @@ pub struct MessageRow {
 pub enum Fate {
     /// It is on its way.
     InFlight,
-    /// It is on its way and will vanish.
+    /// It is in flight and will be lost.
     Doomed,
     /// It caused this event.
     Delivered(EventId),
@@ -157,7 +157,7 @@ pub struct FaultRow {
     pub event: EventId,
     /// What was done.
     pub kind: InterventionKind,
-    /// What it hit.
+    /// The nodes or the message that it applied to.
     pub aim: Aim,
 }
 
@@ -175,9 +175,10 @@ pub struct Trace {
     messages: Column<MessageRow>,
     lines: Column<u16>,
     faults: Vec<FaultRow>,
-    /// The messages that are not what their sender's process said, in order: few, so that rows need not grow for them.
+    /// The forged messages, in order. They are few, so a separate list keeps the rows small.
     lies: Vec<MsgId>,
-    /// Causes beyond `cause` and `before`, as (event, cause), in order: logs know of events that hear of several at once.
+    /// Causes besides `cause` and `before`, as sorted (event, cause) pairs. In an imported log, one event can receive
+    /// from several events at once.
     joins: Vec<(EventId, EventId)>,
     /// The latest event of each node.
     latest: Vec<EventId>,
@@ -209,7 +210,7 @@ impl Trace {
         let end = range.end.min(self.len());
         (range.start.min(end)..end).filter_map(|id| Some((EventId(id), self.event(EventId(id))?)))
     }
-    /// The direct causes of an event: the one before it at its node, and those that it heard of.
+    /// The direct causes of an event: the previous event at its node, and the events that sent or armed its input.
     pub fn causes(&self, event: EventId) -> impl Iterator<Item = EventId> {
         let first = self.joins.partition_point(|(joined, _)| *joined < event);
         let joins = self.joins[first..].iter().take_while(move |(joined, _)| *joined == event).map(|(_, cause)| *cause);
@@ -220,7 +221,7 @@ impl Trace {
     pub fn message(&self, id: MsgId) -> Option<&MessageRow> {
         self.messages.get(id.index())
     }
-    /// Whether a liar sent it in place of, or besides, what its process said.
+    /// Whether a liar sent it instead of, or in addition to, the message of its process.
     pub fn is_lie(&self, id: MsgId) -> bool {
         self.lies.binary_search(&id).is_ok()
     }
@@ -266,13 +267,13 @@ impl Trace {
         }
         low
     }
-    /// How many messages had been sent when the first `events` events were over.
+    /// The number of messages that the first `events` events sent.
     pub fn sent_before(&self, events: u32) -> u32 {
         self.event(EventId(events)).map_or(self.sent(), |row| row.first_sent)
     }
 
-    /// Forgets all but the first `events` events, and of the messages' endings all that came after `now`. How those
-    /// in flight will end is for the world to say anew.
+    /// Keeps the first `events` events. Messages that ended after them, or after `now`, are in flight again; the caller
+    /// must then set their expected fates with `expect`.
     pub(crate) fn truncate(&mut self, events: u32, now: Time) {
         if let Some(row) = self.event(EventId(events)).copied() {
             self.events.truncate(events as usize);
@@ -305,7 +306,7 @@ impl Trace {
         }
     }
 
-    /// Says anew how a message in flight will end.
+    /// Sets the expected fate of a message in flight.
     pub(crate) fn expect(&mut self, id: MsgId, due: Time, doomed: bool) {
         if let Some(message) = self.messages.get_mut(id.index()) {
             message.ends = due;

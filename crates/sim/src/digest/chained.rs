@@ -3,12 +3,13 @@
 use super::StateHasher;
 use std::hash::{Hash, Hasher};
 
-/// A list that only grows, loses its end, or forgets its beginning, such as a replicated log, and knows the digest of each
-/// of its prefixes, what is forgotten included. Hashing it costs the same however long it is, and two lists agree up to an index exactly when their prefix
-/// digests there do (Raft's Log Matching in one comparison).
+/// A list with a hash chain, such as a replicated log. It can be appended to, truncated, or compacted by forgetting its
+/// first items. It keeps the digest of every prefix, forgotten items included. Hashing it takes constant time, and two
+/// lists agree up to an index exactly when their prefix digests there are equal (Raft's Log Matching in one
+/// comparison).
 #[derive(Debug)]
 pub struct Chained<T> {
-    /// The digest of what is forgotten.
+    /// The digest of the forgotten prefix.
     start: u64,
     items: Vec<T>,
     digests: Vec<u64>,
@@ -21,7 +22,7 @@ impl<T> Default for Chained<T> {
 }
 
 impl<T> Chained<T> {
-    /// A list of which all is forgotten but the digest.
+    /// An empty list that continues a forgotten prefix with this digest.
     pub fn after(digest: u64) -> Self {
         Chained { start: digest, items: Vec::new(), digests: Vec::new() }
     }
@@ -32,11 +33,11 @@ impl<T> Chained<T> {
         self.items.drain(..len);
         self.digests.drain(..len);
     }
-    /// Whether two lists are the same, what is forgotten included.
+    /// Whether two lists are equal, forgotten prefixes included.
     pub fn is_same(&self, other: &Self) -> bool {
         self.items.len() == other.items.len() && self.digest_of_first(usize::MAX) == other.digest_of_first(usize::MAX)
     }
-    /// The digest of the first `len` items and of what is forgotten before them; of all items if there are fewer.
+    /// The digest of the forgotten prefix and the first `len` items; of all items if there are fewer.
     pub fn digest_of_first(&self, len: usize) -> u64 {
         match len.min(self.digests.len()) {
             0 => self.start,
@@ -51,7 +52,7 @@ impl<T: Hash> Chained<T> {
         let mut hasher = StateHasher::after(self.digest_of_first(self.items.len()));
         item.hash(&mut hasher);
         if self.items.len() == self.items.capacity() {
-            // Not for twice as many, as `Vec` does: checkpoints keep many long lists that will not grow any more.
+            // Grow by an eighth instead of doubling as `Vec` does: checkpoints keep many long lists that never grow.
             let more = self.items.len() / 8 + 4;
             self.items.reserve_exact(more);
             self.digests.reserve_exact(more);
@@ -70,10 +71,10 @@ impl<T: Clone> Clone for Chained<T> {
     fn clone(&self) -> Self {
         Chained { start: self.start, items: self.items.clone(), digests: self.digests.clone() }
     }
-    /// Copies only what this list has not in common with the other.
+    /// Copies only the items after the common prefix.
     fn clone_from(&mut self, other: &Self) {
         if self.start != other.start {
-            // The other has perhaps forgotten more.
+            // The other list may have forgotten a longer prefix.
             match self.digests.iter().position(|digest| *digest == other.start) {
                 Some(last) => self.forget_first(last + 1),
                 None => *self = Chained::after(other.start),

@@ -8,7 +8,7 @@ use std::fmt::{self, Debug, Formatter};
 use std::hash::{Hash, Hasher};
 use std::ops::{Index, RangeBounds};
 
-/// Values by key.
+/// A map stored as a vector that is sorted by key.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Map<K, V> {
     rows: Vec<(K, V)>,
@@ -41,7 +41,7 @@ impl<K, V> Map<K, V> {
     pub fn iter(&self) -> Entries<'_, K, V> {
         self.rows.iter().map(|(key, value)| (key, value))
     }
-    /// All entries, with values to be changed.
+    /// All entries, with mutable values.
     pub fn iter_mut(&mut self) -> EntriesMut<'_, K, V> {
         self.rows.iter_mut().map(|(key, value)| (key, value))
     }
@@ -53,7 +53,7 @@ impl<K, V> Map<K, V> {
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> + ExactSizeIterator + Clone {
         self.rows.iter().map(|(_, value)| value)
     }
-    /// All values, to be changed.
+    /// All values, mutable.
     pub fn values_mut(&mut self) -> impl DoubleEndedIterator<Item = &mut V> + ExactSizeIterator {
         self.rows.iter_mut().map(|(_, value)| value)
     }
@@ -101,7 +101,7 @@ impl<K: Ord, V> Map<K, V> {
     {
         self.place(key).ok().map(|at| &self.rows[at].1)
     }
-    /// The value of a key, to be changed.
+    /// A mutable reference to the value of a key.
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
@@ -115,7 +115,7 @@ impl<K: Ord, V> Map<K, V> {
     {
         self.place(key).is_ok()
     }
-    /// Sets the value of a key; returns the one before.
+    /// Sets the value of a key, and returns the previous value.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.place(&key) {
             Ok(at) => Some(std::mem::replace(&mut self.rows[at].1, value)),
@@ -125,14 +125,14 @@ impl<K: Ord, V> Map<K, V> {
             }
         }
     }
-    /// Takes out a key with its value.
+    /// Removes a key, and returns its value.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
     {
         self.place(key).ok().map(|at| self.rows.remove(at).1)
     }
-    /// The place of a key, to look at and to fill.
+    /// The entry of a key, for updating or inserting in place.
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
         let place = self.place(&key);
         Entry { map: self, key, place }
@@ -142,14 +142,14 @@ impl<K: Ord, V> Map<K, V> {
         let [start, end] = bounds(&range, self.len(), |key| self.place(key));
         self.rows[start..end].iter().map(|(key, value)| (key, value))
     }
-    /// Takes out the entries from a key on.
+    /// Removes and returns the entries at or after `key`.
     pub fn split_off(&mut self, key: &K) -> Map<K, V> {
         let at = self.place(key).unwrap_or_else(|at| at);
         Map { rows: self.rows.split_off(at) }
     }
 }
 
-/// The place of a key in a map.
+/// An entry of a map, occupied or vacant.
 pub struct Entry<'a, K, V> {
     map: &'a mut Map<K, V>,
     key: K,
@@ -164,11 +164,11 @@ impl<'a, K, V> Entry<'a, K, V> {
         }
         self
     }
-    /// The value; this one if there is none.
+    /// The value, after inserting `value` if the entry is vacant.
     pub fn or_insert(self, value: V) -> &'a mut V {
         self.or_insert_with(|| value)
     }
-    /// The value; if there is none, that of a new entry.
+    /// The value, after inserting the result of `value` if the entry is vacant.
     pub fn or_insert_with(self, value: impl FnOnce() -> V) -> &'a mut V {
         let Entry { map, key, place } = self;
         let at = place.unwrap_or_else(|at| {
@@ -177,7 +177,7 @@ impl<'a, K, V> Entry<'a, K, V> {
         });
         &mut map.rows[at].1
     }
-    /// The value; the usual one if there is none.
+    /// The value, after inserting the default if the entry is vacant.
     pub fn or_default(self) -> &'a mut V
     where
         V: Default,
@@ -188,7 +188,7 @@ impl<'a, K, V> Entry<'a, K, V> {
 
 /// The entries of a map.
 pub type Entries<'a, K, V> = std::iter::Map<std::slice::Iter<'a, (K, V)>, fn(&'a (K, V)) -> (&'a K, &'a V)>;
-/// The entries of a map, with values to be changed.
+/// The entries of a map, with mutable values.
 pub type EntriesMut<'a, K, V> =
     std::iter::Map<std::slice::IterMut<'a, (K, V)>, fn(&'a mut (K, V)) -> (&'a K, &'a mut V)>;
 

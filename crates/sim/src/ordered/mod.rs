@@ -1,10 +1,9 @@
-//! Maps and sets in ascending order, kept in a row: searched by halving, and everything behind moves when something is put
-//! in or taken out.
+//! Maps and sets stored as sorted vectors. Look-up is a binary search; insertion and removal shift the later entries.
 //!
-//! They are what [`std::collections::BTreeMap`] and [`BTreeSet`](std::collections::BTreeSet) are, hash and text form
-//! included, and can stand in for them. Trees pay off beyond some thousand entries; the state of a process and the memory
-//! of a monitor hold fewer, or grow at the end. What counts for them is that copying is one block of memory, and that the
-//! code compiled anew for every type of key and value is small: with trees, each protocol weighed a sixth more in the page.
+//! They can replace [`std::collections::BTreeMap`] and [`BTreeSet`](std::collections::BTreeSet), and have the same hash
+//! and text form. Trees are faster beyond a few thousand entries, but the state of a process or a monitor holds fewer,
+//! or grows at the end. A vector is copied as one block of memory, and needs little code for each key and value type:
+//! trees make each protocol a sixth larger in the page.
 
 mod map;
 mod set;
@@ -16,7 +15,7 @@ pub use set::Set;
 
 use std::ops::{Bound, RangeBounds};
 
-/// From where to where a range goes among so many rows.
+/// The start and end index of a key range in a sorted vector of `rows` entries.
 fn bounds<K>(range: &impl RangeBounds<K>, rows: usize, place: impl Fn(&K) -> Result<usize, usize>) -> [usize; 2] {
     let before = |key| place(key).unwrap_or_else(|at| at);
     let after = |key| place(key).map_or_else(|at| at, |at| at + 1);

@@ -8,7 +8,7 @@ use std::fmt::{self, Debug, Formatter};
 use std::hash::{Hash, Hasher};
 use std::ops::RangeBounds;
 
-/// Items, each once.
+/// A set stored as a sorted vector.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Set<T> {
     rows: Vec<T>,
@@ -165,7 +165,7 @@ impl<T: Ord, const N: usize> From<[T; N]> for Set<T> {
 }
 impl<T: Hash> Hash for Set<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        // Item by item, as trees do: a row of plain numbers would otherwise be hashed as one block of bytes.
+        // Hash item by item, as `BTreeSet` does. A vector of plain numbers would be hashed as one block of bytes.
         state.write_usize(self.rows.len());
         self.rows.iter().for_each(|item| item.hash(state));
     }

@@ -1,5 +1,5 @@
-//! Traces of what happened elsewhere: of a log that says which event was where and of which others it had heard, so that
-//! cones, cuts and paths are found in it as in a run of one's own.
+//! Builds a trace from an external log that gives each event's node and direct causes. Causal pasts, cuts and paths
+//! then work on it as on a simulated run.
 
 use super::{EventRow, Fate, MessageRow, Trace, What};
 use crate::Tag;
@@ -7,27 +7,27 @@ use crate::ids::{EventId, MsgId, MsgName, NodeId};
 use crate::time::Time;
 use std::collections::BTreeMap;
 
-/// What events that heard of nobody are called: as if a timer had run out, for what set them off was at the node itself.
+/// The timer name for logged events that received nothing. They count as timer events, because their cause is local.
 pub const LOCAL: &str = "local";
 
-/// An event as a log knows it.
+/// An event of an external log.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Logged {
     /// Where.
     pub node: NodeId,
     /// When; no earlier than the event before it in the list.
     pub at: Time,
-    /// The events at other nodes that this one is the first of its node to have heard of.
+    /// The events at other nodes that this event is the first at its node to learn of.
     pub heard: Vec<EventId>,
 }
 
-/// An event that cannot be where a list has it.
+/// An event of a log with an earlier time than its predecessor, an invalid node, or an invalid cause.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Misplaced(pub EventId);
 
 impl Trace {
-    /// The trace of a log. Its events must be in causal order: each after all that it heard of. What one event heard of
-    /// another becomes a message, all of them of one type, under way from the one's time to the other's.
+    /// Builds the trace of a log, whose events must be in causal order. Each entry of [`Logged::heard`] becomes a
+    /// message of type `tag`, sent at the time of the cause and delivered at the time of the event.
     pub fn of_log(events: &[Logged], tag: Tag) -> Result<Trace, Misplaced> {
         let hearers = hearers(events)?;
         let mut trace = Trace::default();
@@ -62,7 +62,7 @@ impl Trace {
     }
 }
 
-/// Who heard of whom, as (cause, event), in order.
+/// All (cause, event) pairs of the log, sorted.
 fn hearers(events: &[Logged]) -> Result<Vec<(EventId, EventId)>, Misplaced> {
     let mut hearers = Vec::new();
     let mut now = Time::ZERO;
@@ -90,7 +90,7 @@ mod tests {
         Logged { node: NodeId(node), at: Time(at), heard: heard.iter().copied().map(EventId).collect() }
     }
 
-    /// Two nodes tell a third, which hears of both at once, and tells the first.
+    /// Two nodes send to a third, which receives both messages at once and then sends to the first.
     fn joined() -> Trace {
         let events =
             [logged(0, 1, &[]), logged(1, 1, &[]), logged(2, 2, &[0, 1]), logged(0, 3, &[2]), logged(1, 3, &[])];

@@ -1,5 +1,5 @@
-//! Letting something happen again that happened in another run of the same world, at its time and whatever else has or has
-//! not happened here. Nothing is taken from the queue but by whoever asks for it.
+//! Replays single events from another run of the same world, each at its original time, whichever other events were
+//! replayed. The queue does not run by itself: the caller picks every event.
 
 use super::{Due, World};
 use crate::ids::{EventId, MsgName, NodeId};
@@ -10,11 +10,11 @@ use crate::recorder::{Ending, Kind, Recorder};
 use crate::time::Time;
 use std::sync::Arc;
 
-/// After so many events, timers that nobody will ask for are cleared away.
+/// Unused timers are cleared from the queue once in this many events.
 const TIDY: u32 = 512;
 
 impl<P: Protocol> World<P> {
-    /// What would run out next, if what is due next is a timer.
+    /// The timer at the head of the queue, if the head is a timer.
     pub(crate) fn next_timer(&self) -> Option<P::Timer> {
         match self.queue.peek() {
             Some((_, Due::Timer { node, place, .. })) => Some(self.slots[node.index()].timers[*place as usize].timer),
@@ -26,13 +26,12 @@ impl<P: Protocol> World<P> {
         self.slots[node.index()].choices
     }
 
-    /// Keeps no hash from now on, and loses every message that nobody asks for: whoever watches knows that this network
-    /// promises nothing.
+    /// Turns off hashing and makes the network lossy, so that monitors do not assume reliable links.
     pub(crate) fn forsake(&mut self) {
         self.hashing = false;
         self.distrust();
     }
-    /// Loses every message that nobody asks for.
+    /// Sets the default loss to 100 %, so that only messages that are replayed explicitly arrive.
     pub(crate) fn distrust(&mut self) {
         if self.network.link.loss != Ratio::ONE {
             let network: &mut Network = Arc::make_mut(&mut self.network);
@@ -40,7 +39,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// It is a later time now. What took its time on its way to a disk, and was all that anybody waited for, is there.
+    /// Advances the time, and completes the writes that are due and hold back no effects.
     pub(crate) fn pass(&mut self, now: Time) {
         if now > self.now {
             self.now = now;
@@ -54,8 +53,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// A node is about to do again what it did when it had made so many choices, and had sent so many messages to those to
-    /// whom it then sent one: all that is drawn comes out the same.
+    /// Restores a node's counters of random choices and of messages per receiver to their values in the original run,
+    /// so that the next event makes the same draws.
     pub(crate) fn take_up(&mut self, node: NodeId, choices: u64, sent: &[(NodeId, u32)]) {
         let slot = &mut self.slots[node.index()];
         slot.choices = choices;
@@ -68,7 +67,7 @@ impl<P: Protocol> World<P> {
         self.ops = op;
     }
 
-    /// The message of that name arrives, if it was sent in this event, its receiver is up, and the link whole.
+    /// Delivers the named message, if `sent_in` sent it, its receiver is up, and the link works.
     pub(crate) fn deliver_again(
         &mut self,
         name: MsgName,
@@ -86,7 +85,7 @@ impl<P: Protocol> World<P> {
         Some(self.handle(name.to, input, Kind::Deliver(mail.id), mail.cause, record))
     }
 
-    /// A timer runs out that was armed in this event, or in any other and is overdue: timers may be late, but not early.
+    /// Fires a timer, if `armed_in` armed it or it is overdue: timers may be late, but not early.
     pub(crate) fn expire_again(
         &mut self,
         node: NodeId,
@@ -106,7 +105,7 @@ impl<P: Protocol> World<P> {
         Some(self.handle(node, Input::Timer(timer), kind, cause, record))
     }
 
-    /// What a node wrote in this event is durable, and all that it wrote before.
+    /// Completes the write of event `written_in`, and all earlier writes of the node.
     pub(crate) fn sync_again(
         &mut self,
         node: NodeId,

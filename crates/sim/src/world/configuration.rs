@@ -1,5 +1,5 @@
-//! What could still come, whatever the network does: a world without its time, as the theory of asynchronous systems sees
-//! it (Fischer, Lynch, Paterson 1985): the processes' states, and the messages that wait to be delivered.
+//! A world as a configuration of an asynchronous system (Fischer, Lynch, Paterson 1985): the states of the processes
+//! and the undelivered messages, without time.
 
 use super::{Condition, World};
 use crate::digest::StateHasher;
@@ -11,7 +11,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 impl<P: Protocol> World<P> {
-    /// The digest of the processes' states: what each is, and how many choices it has made.
+    /// The digest of all processes: each one's condition, state and number of random choices.
     pub fn states(&self) -> u64 {
         let mut hasher = StateHasher::default();
         for slot in &self.slots {
@@ -36,12 +36,12 @@ impl<P: Protocol> World<P> {
             self.arrive(mail, record);
         }
     }
-    /// Lets all draws from now on come out otherwise: whoever looks ahead must not see the coins that will fall.
+    /// Changes the seed for all later draws, so that a look-ahead cannot see the real run's coin flips.
     pub fn reseed(&mut self, seed: Seed) {
         self.seed = seed;
     }
 
-    /// Puts a process in its place as an event has left it, all that it wrote on its disk; or none, if it is down.
+    /// Installs a process, up or down, as its state after `event`, with all its writes durable.
     pub(crate) fn seat(&mut self, node: NodeId, process: Rc<dyn Node<P>>, event: EventId) {
         let slot = &mut self.slots[node.index()];
         slot.condition = if process.view().is_some() { Condition::Up } else { Condition::Down };
@@ -49,7 +49,7 @@ impl<P: Protocol> World<P> {
         slot.latest = event;
         slot.disk.keep(event);
     }
-    /// Whose views were looked at since this was last asked, a bit for each node.
+    /// The nodes whose views were read since the last call, one bit for each.
     pub(crate) fn looked_at(&self) -> u64 {
         self.looked.take()
     }

@@ -1,4 +1,4 @@
-//! Writes on their way to a disk. What a handler sends is released only when what it wrote is durable.
+//! Pending disk writes. A handler's messages are released only when its write is durable.
 
 use crate::ids::EventId;
 use crate::process::{Effect, Node, Protocol};
@@ -7,11 +7,11 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 #[derive(Clone)]
-/// A node's disk: what of the process's state is durable already, and what will be.
+/// A node's disk: the durable state and the pending writes.
 pub(super) struct Writes<P: Protocol> {
     latency: Span,
     lying: bool,
-    /// The durable state, where it differs from the process's own idea of it.
+    /// The durable state, while pending writes make it differ from the process's own copy.
     safe: Option<Rc<dyn Node<P>>>,
     pending: VecDeque<Write<P>>,
     started: u32,
@@ -27,7 +27,7 @@ pub(super) struct Write<P: Protocol> {
     pub cause: EventId,
     /// What becomes durable.
     contents: Rc<dyn Node<P>>,
-    /// What the world may not see before.
+    /// The messages and replies that are held back until the write is durable.
     pub effects: Vec<Effect<P>>,
 }
 
@@ -48,17 +48,17 @@ impl<P: Protocol> Writes<P> {
     pub fn kept(&self) -> EventId {
         self.kept
     }
-    /// What a handler did is durable at once.
+    /// Marks the state after `event` as durable at once.
     pub fn keep(&mut self, event: EventId) {
         self.kept = event;
     }
-    /// Whether handlers must be watched: a write may take time, or one is still on its way.
+    /// Whether writes must be tracked: they take time, or one is still pending.
     pub fn slow(&self) -> bool {
         self.latency != Span::ZERO || !self.pending.is_empty()
     }
 
-    /// A handler changed the durable state. Returns the write's number and when it will be done; a disk that lies
-    /// leaves the effects with the caller to release at once.
+    /// Starts a write after a handler changed the durable state. Returns the write's number and completion time. An
+    /// honest disk holds back messages and replies; a lying disk leaves them in `effects`, to be released at once.
     pub fn begin(
         &mut self,
         now: Time,
@@ -70,7 +70,7 @@ impl<P: Protocol> Writes<P> {
         if self.pending.is_empty() {
             self.safe = Some(before.durable());
         }
-        // A paused node's write is still to be completed though its time is past: none may be done before it.
+        // A paused node can have an overdue write. No later write may complete before it.
         let done = self.pending.back().map_or(now, |write| write.done.max(now)) + self.latency;
         let number = self.started;
         self.started += 1;
@@ -79,14 +79,15 @@ impl<P: Protocol> Writes<P> {
         (number, done)
     }
 
-    /// A handler changed nothing durable, but its effects may tell of what is not durable yet: they wait with it.
+    /// Holds back the effects of a handler that wrote nothing until the pending writes complete, because they may
+    /// reveal state that is not durable yet.
     pub fn join(&mut self, effects: &mut Vec<Effect<P>>) {
         if let (false, Some(last)) = (self.lying, self.pending.back_mut()) {
             last.effects.append(&mut externals(effects));
         }
     }
 
-    /// Whether a write is on its way, and others before it.
+    /// Whether a write is pending behind earlier ones.
     pub fn is_behind(&self, number: u32) -> bool {
         self.pending.iter().skip(1).any(|write| write.number == number)
     }
@@ -100,14 +101,14 @@ impl<P: Protocol> Writes<P> {
         Some(write)
     }
 
-    /// The writes that nobody waits for are durable if their time has come.
+    /// Completes the writes that are due and hold back no effects.
     pub fn settle(&mut self, now: Time) {
         while let Some(first) = self.pending.front().filter(|write| write.done <= now && write.effects.is_empty()) {
             let number = first.number;
             self.complete(number);
         }
     }
-    /// The write of a handler is durable now, and those before it: what waited for them.
+    /// Completes the write of event `cause` and all earlier ones. Returns the effects that they held back.
     pub fn complete_up_to(&mut self, cause: EventId) -> Option<Vec<Effect<P>>> {
         let place = self.pending.iter().position(|write| write.cause == cause)?;
         let mut effects = Vec::new();
@@ -118,18 +119,18 @@ impl<P: Protocol> Writes<P> {
         Some(effects)
     }
 
-    /// What a crash leaves of `node`; writes that are not durable are gone, and what waited for them was never sent.
+    /// The state of `node` after a crash. Pending writes are lost, and the effects that they held back are never sent.
     pub fn crash(&mut self, node: &dyn Node<P>) -> Rc<dyn Node<P>> {
         self.pending.clear();
         self.safe.take().unwrap_or_else(|| node.durable())
     }
-    /// Everything on it is gone.
+    /// Marks the disk as empty.
     pub fn wipe(&mut self) {
         self.kept = EventId::NONE;
     }
 }
 
-/// Takes out what others would see. Timers are the process's own affair and are armed at once.
+/// Removes and returns the sends and replies. Timers are local to the process, so they are armed at once.
 fn externals<P: Protocol>(effects: &mut Vec<Effect<P>>) -> Vec<Effect<P>> {
     let (outside, inside) =
         effects.drain(..).partition(|effect| matches!(effect, Effect::Send(..) | Effect::Reply(..)));

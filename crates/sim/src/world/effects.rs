@@ -1,4 +1,4 @@
-//! Carrying out what handlers ask for.
+//! Carries out the effects of handlers: messages, timers and replies.
 
 use super::{Armed, Due, Mail, World};
 use crate::digest::digest;
@@ -29,7 +29,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// A message to a node that is not there is not sent: a process can only know such a name from a lie.
+    /// Sends a message, unless the receiver does not exist. A process can only learn such an id from a lie.
     fn send(&mut self, from: NodeId, to: NodeId, body: P::Msg, cause: EventId, record: &mut impl Recorder<P>) {
         if !self.has(to) {
             return;
@@ -40,7 +40,7 @@ impl<P: Protocol> World<P> {
         self.post(from, to, body, false, cause, record);
     }
 
-    /// A message leaves its node; it is a lie if the node's process said something else.
+    /// Puts a message on the network. `lie` says that it differs from what the node's process sent.
     pub(super) fn post(
         &mut self,
         from: NodeId,
@@ -110,7 +110,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// An armed timer takes its place in the queue.
+    /// Puts an armed timer into the queue.
     pub(super) fn enqueue(&mut self, node: NodeId, place: usize) {
         let armed = &mut self.slots[node.index()].timers[place];
         let (Some(due), count) = (armed.due, armed.count) else { return };
@@ -125,7 +125,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// What was on its way to a node is gone with it.
+    /// Drops everything that was held for a paused node.
     pub(super) fn lose_held(&mut self, node: NodeId, record: &mut impl Recorder<P>) {
         for (_, due) in std::mem::take(&mut self.slots[node.index()].held) {
             if let Due::Mail(mail) = due {

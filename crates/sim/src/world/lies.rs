@@ -1,4 +1,4 @@
-//! What leaves a liar in place of what its process says.
+//! Alters the messages and answers of liars as they leave the node.
 
 use super::World;
 use crate::draw::Purpose;
@@ -10,11 +10,11 @@ use crate::recorder::Recorder;
 use crate::{Shape, draw::below};
 
 impl<P: Protocol> World<P> {
-    /// How a node speaks.
+    /// Whether a node is honest, or how it lies.
     pub fn manner(&self, node: NodeId) -> Manner {
         self.slots[node.index()].liar.as_ref().map_or(Manner::Honest, |liar| liar.manner)
     }
-    /// Whether a node is a liar, or was one: what it said then is still believed by others.
+    /// Whether a node is or was a liar. Other nodes may still believe its earlier lies.
     pub fn has_lied(&self, node: NodeId) -> bool {
         self.slots[node.index()].liar.is_some()
     }
@@ -26,7 +26,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Sends what a liar makes of a message.
+    /// Sends a liar's version of a message.
     pub(super) fn send_lie(
         &mut self,
         from: NodeId,
@@ -61,7 +61,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Tells a client what a liar makes of the answer.
+    /// Answers a client. A liar may alter or withhold the answer.
     pub(super) fn answer(
         &mut self,
         node: NodeId,
@@ -86,8 +86,7 @@ impl<P: Protocol> World<P> {
         Forger::new(node, self.slots.len() as u16, self.seed.draw(Purpose::Lie, u32::from(node.0), to, nth))
     }
 
-    /// Whether an equivocator tells this one something else than the truth: about half of its neighbours, always the
-    /// same ones.
+    /// Whether an equivocating node lies to `to`. It lies to about half of its neighbours, always the same ones.
     fn is_lied_to(&self, liar: NodeId, to: NodeId) -> bool {
         let draw = |to: u32| self.seed.draw(Purpose::Lie, u32::from(liar.0), to, u64::MAX);
         let mine = draw(u32::from(to.0));

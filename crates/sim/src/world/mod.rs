@@ -1,4 +1,4 @@
-//! The world: nodes, the network between them, and what is yet to happen.
+//! The world: nodes, the network between them, and the queue of pending events.
 //!
 //! A world is a value. Cloning it is a checkpoint: nodes are shared until one of the two copies changes them.
 
@@ -43,15 +43,15 @@ pub struct World<P: Protocol> {
     events: u32,
     messages: u32,
     ops: u32,
-    /// How many things have happened in the present instant, messages that came to nothing included.
+    /// The number of steps at the current time, including messages that caused no event.
     of_instant: u32,
     hashing: bool,
     chain: u64,
-    /// What arrived in the latest event and the state that it left, whatever happened before it elsewhere.
+    /// The digest of the latest event's input and resulting state, independent of events elsewhere.
     sealed: u64,
     /// Kept between handlers so that none has to allocate; empty between events.
     effects: Vec<Effect<P>>,
-    /// Whose views were looked at since somebody last asked: a bit for each node, and for each 64th after it.
+    /// The nodes whose views were read since the last call of `looked_at`. Node `n` sets bit `n % 64`.
     looked: Cell<u64>,
 }
 
@@ -71,7 +71,7 @@ pub struct Setup<P: Protocol> {
     pub hashing: bool,
 }
 
-/// A node in its place in the world.
+/// A node's process, and the state that the world keeps for it.
 #[derive(Clone)]
 struct Slot<P: Protocol> {
     /// Shared with checkpoints until it changes. An `Arc` would cost a fifth of the engine's speed in atomic
@@ -85,7 +85,7 @@ struct Slot<P: Protocol> {
     /// Its latest event.
     latest: EventId,
     disk: Writes<P>,
-    /// What came while it was paused, and when.
+    /// The inputs that arrived while it was paused, with their arrival times.
     held: Vec<(Time, Due<P>)>,
     /// If it lies, or has lied.
     liar: Option<Box<Liar<P>>>,
@@ -97,9 +97,9 @@ struct Slot<P: Protocol> {
 pub enum Condition {
     /// It runs.
     Up,
-    /// It stands still and does not notice.
+    /// It is suspended, and does not notice.
     Paused,
-    /// It is not there.
+    /// It has crashed, or has not started.
     Down,
 }
 
@@ -110,10 +110,10 @@ struct Armed<T> {
     count: u32,
     due: Option<Time>,
     cause: EventId,
-    /// Its turn in the queue among what is due at the same time.
+    /// Its sequence number among queue items of the same time.
     turn: u32,
-    /// Which arming stands for it in the queue, and when that is due. A timer that is armed anew before it runs out, as most are,
-    /// gets its new place there when the old one comes up.
+    /// The arming count and due time of its entry in the queue. Most timers are re-armed before they fire; the new
+    /// entry is queued only when the old one reaches the head.
     queued: Option<(u32, Time)>,
 }
 
@@ -139,13 +139,13 @@ pub struct Mail<P: Protocol> {
     pub id: MsgId,
     /// Its name, the same in runs that differ elsewhere.
     pub name: MsgName,
-    /// What it says.
+    /// Its content.
     pub body: P::Msg,
     /// When it was sent.
     pub sent: Time,
     /// The event that sent it.
     pub cause: EventId,
-    /// It vanishes where others would arrive.
+    /// It will be lost instead of delivered.
     pub doomed: bool,
     /// It is not what the sender's process said: a liar sent it, or it was damaged on its way.
     pub lie: bool,
@@ -198,8 +198,8 @@ impl<P: Protocol> World<P> {
     pub fn hash(&self) -> u64 {
         self.chain
     }
-    /// The digest of the latest event alone: what arrived, and the state that it left at its node. Neither its number nor its
-    /// time is in it, so that events of two runs can be compared. Zero with hashing off.
+    /// The digest of the latest event alone: its input, and the resulting state of its node. It excludes the event's id
+    /// and time, so that events of two runs can be compared. Zero with hashing off.
     pub fn sealed(&self) -> u64 {
         self.sealed
     }
@@ -228,7 +228,7 @@ impl<P: Protocol> World<P> {
         self.looked.set(self.looked.get() | 1 << (node.0 % 64));
         self.slots[node.index()].node.view()
     }
-    /// What people see of a node at a glance; nothing while it is down.
+    /// The display data of a node; `None` while it is down.
     pub fn face(&self, node: NodeId) -> Option<Face> {
         self.slots[node.index()].node.face()
     }
@@ -248,12 +248,12 @@ impl<P: Protocol> World<P> {
     pub fn unsynced(&self, node: NodeId) -> usize {
         self.slots[node.index()].disk.pending()
     }
-    /// The latest event of a node whose durable state is on its disk by now; [`EventId::NONE`] before its first. What a
-    /// node did after it, a crash would undo.
+    /// The latest event of a node whose writes are all durable; [`EventId::NONE`] before its first. A crash would undo
+    /// the node's later events.
     pub fn kept(&self, node: NodeId) -> EventId {
         self.slots[node.index()].disk.kept()
     }
-    /// The timers that a node has armed: name, when armed, when due.
+    /// The armed timers of a node, as (timer, arming event, due time).
     pub fn timers(&self, node: NodeId) -> impl Iterator<Item = (P::Timer, EventId, Time)> {
         self.slots[node.index()].timers.iter().filter_map(|armed| Some((armed.timer, armed.cause, armed.due?)))
     }
@@ -265,8 +265,8 @@ impl<P: Protocol> World<P> {
     pub fn network(&self) -> &Network {
         &self.network
     }
-    /// The messages on their way, each with when it arrives or vanishes, in no particular order; those held at a
-    /// paused node with when they arrived there.
+    /// The messages in flight, in no particular order, each with the time at which it arrives or is lost. A message
+    /// that is held at a paused node has the time at which it arrived there.
     pub fn in_flight(&self) -> impl Iterator<Item = (Time, &Mail<P>)> {
         let held = self.slots.iter().flat_map(|slot| slot.held.iter().map(|(at, due)| (*at, due)));
         self.queue.iter().chain(held).filter_map(|(at, due)| match due {
@@ -274,7 +274,7 @@ impl<P: Protocol> World<P> {
             _ => None,
         })
     }
-    /// How much is yet to happen: messages, timers and writes alike, some timers that were disarmed included.
+    /// The length of the queue: messages, timers and writes, including some disarmed timers.
     pub fn upcoming(&self) -> usize {
         self.queue.len()
     }

@@ -1,20 +1,20 @@
-//! What a node has sent to each other one so far. Among a thousand nodes these are a million numbers, so copies of a
-//! world share them in pieces until one of the two sends something.
+//! Per-link counters of sent messages. A thousand nodes need a million of them, so they are stored in copy-on-write
+//! chunks that copies of a world share.
 
 use crate::ids::NodeId;
 use crate::time::Time;
 use std::rc::Rc;
 
-/// The ways from one node to all others.
+/// The state of the links from one node to all others.
 #[derive(Clone, Default)]
 pub(super) struct Routes {
     /// How many messages have been sent.
     pub sent: Pieces<u32>,
-    /// When the latest of them arrives; kept for links that keep the order.
+    /// The arrival time of the latest message; kept only for FIFO links.
     pub last_due: Pieces<Time>,
 }
 
-/// A value for each node, in pieces, of which none is there before it is needed.
+/// A value for each node, in chunks that are allocated on first use.
 #[derive(Clone, Default)]
 pub(super) struct Pieces<T>(Vec<Option<Rc<[T; PIECE]>>>);
 

@@ -1,4 +1,4 @@
-//! One event after another.
+//! The event loop: takes the next item from the queue and runs its handler.
 
 use super::{Condition, Due, Mail, World};
 use crate::digest::{StateHasher, digest};
@@ -10,12 +10,12 @@ use std::cell::Cell;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// What came of asking for the next event.
+/// The result of one step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Step {
     /// An event happened.
     Event(EventId),
-    /// Something due came to nothing: a message that was lost, or whose receiver is paused.
+    /// The step caused no event: for example, a message was lost, or its receiver is paused.
     Nothing,
     /// There is nothing left to happen.
     Idle,
@@ -33,7 +33,7 @@ impl<P: Protocol> World<P> {
         while self.boot_next(record).is_some() {}
     }
 
-    /// When the next thing is due; stale timers in front are cleared away first.
+    /// The time of the next queued item. Stale timers at the head of the queue are removed first.
     pub fn next_due(&mut self) -> Option<Time> {
         while let Some((at, due)) = self.queue.peek() {
             let &Due::Timer { node, place, count } = due else { return Some(at) };
@@ -46,7 +46,7 @@ impl<P: Protocol> World<P> {
         None
     }
 
-    /// The place of a timer has come up in the queue, and it has been armed anew since, or disarmed.
+    /// Handles a stale timer entry from the head of the queue: queues the timer again if it was re-armed.
     fn requeue(&mut self, node: NodeId, place: u32, count: u32) {
         let armed = &mut self.slots[node.index()].timers[place as usize];
         if armed.queued.is_some_and(|(queued, _)| queued == count) {
@@ -55,7 +55,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Lets the next thing happen.
+    /// Takes the next item from the queue and handles it.
     pub fn step(&mut self, record: &mut impl Recorder<P>) -> Step {
         let (at, due) = loop {
             let Some((at, due)) = self.queue.pop() else { return Step::Idle };
@@ -128,7 +128,7 @@ impl<P: Protocol> World<P> {
             return None;
         }
         if slot.disk.is_behind(write) {
-            // The node wakes at the very moment at which this one is done: those that it slept through come first.
+            // The node resumed just as this write completed. The writes that came due during the pause go first.
             self.queue.push(self.now, Due::Durable { node, write });
             return None;
         }
@@ -143,7 +143,7 @@ impl<P: Protocol> World<P> {
         Some(event)
     }
 
-    /// Runs a handler as one event, and carries out what it asks for.
+    /// Runs a handler as one event, and carries out its effects.
     pub(super) fn handle(
         &mut self,
         node: NodeId,
@@ -171,7 +171,7 @@ impl<P: Protocol> World<P> {
         event
     }
 
-    /// Lets a process act; its effects wait for the disk if it wrote anything.
+    /// Runs `act` on a process. If it writes to the disk, its messages and replies wait for that write.
     fn run(
         &mut self,
         node: NodeId,
@@ -221,8 +221,8 @@ impl<P: Protocol> World<P> {
         self.queue.push(done, Due::Durable { node, write });
     }
 
-    /// Takes an event and the state it left into the run's hash. An event of the network is hashed with the first node's
-    /// state, but leaves none by itself.
+    /// Adds an event and the resulting state to the run's hash. For an event of the network, the run's hash uses the
+    /// first node's state, and the event's own digest uses none.
     pub(super) fn seal(&mut self, event: EventId, node: Option<NodeId>, said: u64) {
         if !self.hashing {
             return;
