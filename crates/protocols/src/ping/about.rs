@@ -1,9 +1,9 @@
-//! What ping says about itself.
+//! Ping's catalogue entry: its roles, invariants, bugs, operations and scenarios.
 
 use crate::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;
 
-/// Ping, described.
+/// The description of ping that the page and the command show.
 pub const ABOUT: About = About {
     name: "ping",
     title: words("Ping", "Ping 入门"),

@@ -1,15 +1,15 @@
-//! Every pong answers a ping that was asked.
+//! Ping's invariant: every pong answers a ping that was sent.
 
 use super::Ping;
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{EventId, Evidence, Monitor, NodeId, OpId, Scene, Violation, told};
 
-/// What has been seen so far.
+/// The monitor that checks the invariant.
 #[derive(Clone, Default)]
 pub struct AnsweredWasAsked {
-    /// All pings ever sent: which operation, by whom, to whom, and in which event.
+    /// All pings ever sent: maps (operation, sender, receiver) to the sending event.
     asked: Map<(OpId, NodeId, NodeId), EventId>,
-    /// For each node, how many pongs it had received.
+    /// For each node, the number of pongs it had received at its last event.
     pongs: Vec<u64>,
 }
 

@@ -1,7 +1,7 @@
-//! The rules, one by one.
+//! Ping's pseudo-code, line by line, in both languages.
 
 crate::about::lines! {
-    /// A rule of the node.
+    /// A line of the pseudo-code.
     pub enum Line, LINES;
 
     "On request" | "收到请求时" {

@@ -1,12 +1,12 @@
-//! Ping: the smallest process worth reading, with one of everything that a process can have.
+//! Ping: a minimal example protocol that uses messages, a timer, a disk and client operations.
 //!
-//! A node knows its neighbours. Asked to, it sends each of them a *ping* and is content when all have answered with a
-//! *pong*. It keeps data on its disk, and hands every new datum on to its neighbours. And it sends *heartbeats*, by
-//! which the others know that it is there.
+//! On request, a node sends a *ping* to each neighbour, and replies to the client when all have answered with a *pong*.
+//! It stores values on its disk, and sends each value that a client stores to its neighbours. It also sends periodic
+//! *heartbeats*, which tell its neighbours that it is up.
 //!
-//! What it cannot do is the lesson: a neighbour that is slow and one that is gone look just the same, so a ping may
-//! stay without an answer for ever; and two data stored under one key at two nodes cross on the way, so that the nodes
-//! end up with different ones.
+//! Its limits show two basic problems. A slow neighbour looks the same as a crashed one, so a ping may never be
+//! answered. And when two nodes store different values under one key at the same time, their messages cross, and the
+//! nodes end up with different values.
 
 mod about;
 mod invariants;
@@ -36,63 +36,63 @@ pub type Text = Arc<str>;
 /// What nodes send each other.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum Msg {
-    /// Are you there?
+    /// Asks the receiver to answer with a pong.
     Ping {
-        /// The operation that asks.
+        /// The client operation that sent the ping.
         id: OpId,
     },
-    /// I am here.
+    /// The answer to a ping.
     Pong {
-        /// The operation that asked.
+        /// The `id` of that ping.
         id: OpId,
     },
-    /// Keep this.
+    /// A value for the receiver to store.
     Data {
         /// The key.
         key: Text,
         /// Its value.
         value: Text,
     },
-    /// I am here, though nobody asked.
+    /// A periodic sign that the sender is up.
     Heartbeat,
 }
 
-/// What nodes wait for.
+/// The timers of a node.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Timer {
     /// The next heartbeat.
     Heartbeat,
 }
 
-/// What can be asked of a node.
+/// The client operations.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Op {
     /// Ping all neighbours.
     Ping {},
-    /// Keep a datum, and have the neighbours keep it.
+    /// Store a value, and send it to the neighbours.
     Store {
         /// The key.
         key: Text,
         /// The value.
         value: Text,
     },
-    /// Read a datum that is kept here.
+    /// Read this node's value of a key.
     Read {
         /// The key.
         key: Text,
     },
 }
 
-/// What is answered.
+/// The result of an operation.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Ret {
-    /// It is done: all neighbours answered, or the datum is kept.
+    /// Done: all neighbours answered, or the value is stored.
     Ok,
-    /// The datum.
+    /// The value that was read.
     Value(Text),
-    /// There is no such datum here.
+    /// This node has no value for the key.
     Absent,
 }
 
@@ -130,7 +130,7 @@ impl Protocol for Ping {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Config {
-    /// How often a node says that it is there.
+    /// The interval between heartbeats.
     pub heartbeat: Span,
 }
 
@@ -148,7 +148,7 @@ pub enum Bug {
     AnswersTheWrongAsker,
 }
 
-/// What every node knows from the start.
+/// The settings that every node boots with.
 #[derive(Debug)]
 pub struct Settings {
     /// What the scenario set.

@@ -1,4 +1,4 @@
-//! The node.
+//! The ping node: its state and handlers.
 
 use super::{Bug, Line, Msg, Op, Ping, Ret, Settings, Text, Timer};
 use netsplit_sim::digest::digest;
@@ -12,18 +12,18 @@ use std::sync::Arc;
 pub struct PingNode {
     #[serde(skip)]
     settings: Fixed<Settings>,
-    /// What it keeps, and keeps through a crash.
+    /// The stored values. They are durable: they survive a crash.
     #[serde(skip)]
     data: Map<Text, Text>,
     neighbours: u16,
-    /// The pings it sent: for each operation, who has yet to answer.
+    /// The pending pings: for each operation, the neighbours that have not answered.
     asked: Map<OpId, Set<NodeId>>,
-    /// How many pongs it has received, and the latest: from whom, for which operation.
+    /// The number of pongs received. `latest_pong` has the sender and operation of the last one.
     pongs: u64,
     latest_pong: Option<(NodeId, OpId)>,
-    /// Whose heartbeats came since its own last one...
+    /// The neighbours that it has heard from in the current heartbeat interval.
     hears: Set<NodeId>,
-    /// ...and in the time between the two before.
+    /// The same for the previous interval.
     heard: Set<NodeId>,
 }
 
@@ -129,7 +129,8 @@ impl Process<Ping> for PingNode {
 }
 
 impl PingNode {
-    /// A pong counts once: the network may have doubled it, and a crash may have forgotten what it answers.
+    /// Handles a pong. It may be a duplicate, or answer a ping that this node forgot in a crash; neither completes an
+    /// operation.
     fn on_pong(&mut self, from: NodeId, id: OpId, cx: &mut Cx<Ping>) {
         self.pongs += 1;
         self.latest_pong = Some((from, id));
@@ -152,7 +153,7 @@ impl PingNode {
         cx.set_timer(Timer::Heartbeat, every..every);
     }
 
-    /// The pings it sent that are not all answered yet: for each operation, who has yet to answer.
+    /// The pending pings: for each operation, the neighbours that have not answered.
     pub fn asked(&self) -> &Map<OpId, Set<NodeId>> {
         &self.asked
     }
@@ -160,11 +161,11 @@ impl PingNode {
     pub fn pongs(&self) -> u64 {
         self.pongs
     }
-    /// The latest pong: from whom, for which operation.
+    /// The sender and operation of the latest pong.
     pub fn latest_pong(&self) -> Option<(NodeId, OpId)> {
         self.latest_pong
     }
-    /// The datum it keeps under a key.
+    /// The stored value of a key.
     pub fn datum(&self, key: &str) -> Option<&Text> {
         self.data.get(key)
     }
@@ -176,7 +177,7 @@ fn send_to_all(msg: &Msg, cx: &mut Cx<Ping>) {
     }
 }
 
-/// The neighbour after another one.
+/// The next neighbour by id, wrapping round to the first.
 fn after(neighbour: NodeId, cx: &Cx<Ping>) -> NodeId {
     let later = cx.neighbours.iter().find(|other| **other > neighbour);
     later.or(cx.neighbours.first()).copied().unwrap_or(neighbour)
