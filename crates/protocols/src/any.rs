@@ -1,6 +1,6 @@
-//! Any protocol behind `dyn`: a recording, and worlds at a moment, with messages, operations and states erased. What is above
-//! this crate is the same for every protocol and is compiled once, not once for each; what is below is compiled here, and
-//! nowhere a second time.
+//! Type-erased recordings and worlds: any protocol behind `dyn`, with its messages, operations and states as
+//! serialisable values. Code that uses these traits is compiled once for all protocols. The generic engine is
+//! instantiated only behind them.
 
 mod begin;
 mod behind;
@@ -23,73 +23,74 @@ use std::ops::{ControlFlow, Range};
 pub trait AnyRecording {
     /// The world at the cursor.
     fn world(&self) -> &dyn AnyWorld;
-    /// The world right after so many events.
+    /// The world right after the first `events` events.
     fn world_after(&self, events: u32) -> Box<dyn AnyWorld>;
-    /// All that happened.
+    /// The trace of everything recorded so far.
     fn trace(&self) -> &Trace;
-    /// Up to when the run is recorded.
+    /// The time up to which the run is fully recorded.
     fn recorded_until(&self) -> Time;
-    /// The digest of an event alone.
+    /// The digest of one event alone: its input, and the resulting state of its node.
     fn digest(&self, event: EventId) -> Option<u64>;
     /// The first violation of each invariant.
     fn violations(&self) -> &[Violation];
-    /// How the measures went.
+    /// The metrics over time.
     fn curves(&self) -> Vec<Sample>;
-    /// Shows what a message of the recorded run says.
+    /// Calls `see` with the content of a recorded message.
     fn message(&self, id: MsgId, see: &mut dyn FnMut(&dyn ErasedSerialize));
-    /// Shows the clients' operations, in the order of invocation.
+    /// Calls `see` with each client operation, in the order of invocation.
     fn operations(&self, see: &mut dyn FnMut(Invoked));
-    /// Goes through recorded events once more, from one number up to another, and shows what the trace does not keep, until
-    /// that is enough.
+    /// Replays a range of recorded events, and calls `see` with each message sent and each resulting world, until it
+    /// breaks.
     fn review(&self, events: Range<u32>, see: &mut dyn FnMut(Seen) -> ControlFlow<()>);
-    /// The same, and shows the world that each left.
+    /// Replays a range of recorded events, and calls `see` with the world after each.
     fn watch(&self, events: Range<u32>, see: &mut dyn FnMut(EventId, &dyn AnyWorld));
-    /// From which number on recorded events can be gone through, up to the first `events`, without going through others.
+    /// The range from the latest checkpoint before `events` up to `events`. Replaying it needs no other events.
     fn stretch(&self, events: u32) -> Range<u32>;
-    /// The first `events` events, ready to be played again in part.
+    /// Prepares the first `events` events for replaying subsets of them.
     fn excerpts(&self, events: u32) -> Box<dyn AnyExcerpts>;
 
-    /// Samples no measures as it goes on: only those at the end can be had.
+    /// Turns off the sampling of metrics. Only the final values remain available.
     fn without_curves(&mut self);
-    /// Plays up to a time, with so many events at most.
+    /// Plays up to a time, at most `budget` events.
     fn advance(&mut self, until: Time, budget: u32) -> Played;
-    /// Plays to the moment after so many events and that time, through violations, with `most` events at most.
+    /// Plays to the moment after `events` events, at `time`, without stopping at violations. Stops early after `most`
+    /// events.
     fn fast_forward(&mut self, events: u32, time: Time, most: u32);
     /// Plays one event; false if nothing is left to happen.
     fn step(&mut self) -> bool;
-    /// Goes to the moment after so many recorded events.
+    /// Moves the cursor to just after the first `events` recorded events.
     fn seek(&mut self, events: u32);
     /// Goes to a recorded time.
     fn seek_time(&mut self, time: Time);
-    /// Intervenes; answers with the event, and the moment that it was.
+    /// Intervenes at the cursor. Returns the event and its moment.
     fn intervene(&mut self, what: Intervention<Value>) -> Result<(EventId, Moment), Error>;
-    /// How many interventions of people there were.
+    /// The number of the user's interventions.
     fn deeds(&self) -> usize;
-    /// Plans what people did in an earlier life of this run.
+    /// Plans the user's interventions from a saved run.
     fn replay_deeds(&mut self, deeds: &mut dyn Iterator<Item = Planned<Value>>) -> Result<(), Misunderstood>;
-    /// Takes back the latest intervention of people; false if there is none.
+    /// Undoes the user's last intervention; false if there is none.
     fn undo(&mut self) -> bool;
 }
 
 /// A world of any protocol, at a moment.
 pub trait AnyWorld {
-    /// When it is.
+    /// The current moment.
     fn moment(&self) -> Moment;
-    /// How many events are over.
+    /// The number of events so far.
     fn events(&self) -> u32;
     /// The hash of the run so far.
     fn hash(&self) -> u64;
     /// The network.
     fn network(&self) -> &Network;
-    /// Who has a link to a node.
+    /// The nodes that a node has links to.
     fn neighbours(&self, node: NodeId) -> &[NodeId];
     /// Whether a node is up.
     fn condition(&self, node: NodeId) -> Condition;
-    /// Whether a node says what it should.
+    /// Whether a node is honest, or how it lies.
     fn manner(&self, node: NodeId) -> Manner;
-    /// What a node shows; nothing while it is down.
+    /// The display data of a node; `None` while it is down.
     fn face(&self, node: NodeId) -> Option<Face>;
-    /// Name, by which event armed, when due.
+    /// The armed timers of a node, as (name, arming event, due time).
     fn timers(&self, node: NodeId) -> Vec<(&'static str, EventId, Time)>;
     /// How many writes of a node are not durable yet.
     fn unsynced(&self, node: NodeId) -> usize;
@@ -97,37 +98,37 @@ pub trait AnyWorld {
     fn latest(&self, node: NodeId) -> EventId;
     /// A node's clock.
     fn clock(&self, node: NodeId) -> &Clock;
-    /// How long a write takes, and whether the disk says so before it is done.
+    /// How long a node's disk takes to make a write durable, and whether it lies about it.
     fn disk(&self, node: NodeId) -> (Span, bool);
-    /// What a crash leaves of a node.
+    /// The durable state of a node.
     fn durable(&self, node: NodeId) -> &dyn ErasedSerialize;
-    /// The rest of its state; nothing while it is down.
+    /// The volatile state of a node; `None` while it is down.
     fn volatile(&self, node: NodeId) -> Option<&dyn ErasedSerialize>;
     /// The messages on their way.
     fn in_flight(&self) -> Vec<MailNow>;
-    /// The circle that says which keys belong to which node, if there is one.
+    /// The consistent-hashing ring, if the protocol has one.
     fn ring(&self) -> Option<HashRing>;
-    /// Whether a message on its way can come to say something else.
+    /// Whether the protocol can corrupt this message in flight.
     fn can_be_damaged(&self, name: MsgName) -> bool;
-    /// A copy, to go another way.
+    /// An independent copy of the world.
     fn fork(&self) -> Box<dyn AnyWorld>;
-    /// How much is yet to happen: messages on their way, timers, writes.
+    /// The length of the event queue: messages in flight, timers and writes.
     fn upcoming(&self) -> usize;
     /// How many nodes there are.
     fn size(&self) -> usize;
     /// A digest of all states.
     fn states(&self) -> u64;
-    /// The messages on their way that will arrive, each with a digest of what it says.
+    /// The messages in flight that will arrive, each with a digest of receiver, sender and content.
     fn letters(&self) -> Vec<(MsgName, u64)>;
-    /// Delivers one of them at once.
+    /// Delivers a message in flight at once.
     fn deliver(&mut self, name: MsgName);
-    /// Lets other coins fall from here on.
+    /// Changes the seed for all later random draws.
     fn reseed(&mut self, seed: Seed);
 }
 
-/// The events of a run of any protocol, ready to be played again in part.
+/// The events of a run of any protocol, prepared for replaying subsets of them.
 pub trait AnyExcerpts {
-    /// Plays some of them, and shows the world that each left.
+    /// Replays the events in `keep`, and calls `see` with the world after each.
     fn play(&self, keep: &[EventId], see: &mut dyn FnMut(EventId, &dyn AnyWorld)) -> Excerpt;
 }
 
@@ -137,7 +138,7 @@ pub struct Invoked<'a> {
     pub id: OpId,
     /// Where it was invoked.
     pub node: NodeId,
-    /// What was asked.
+    /// The request.
     pub op: &'a dyn ErasedSerialize,
     /// The event and time of the invocation.
     pub invoked: (EventId, Time),
@@ -145,11 +146,11 @@ pub struct Invoked<'a> {
     pub answer: Option<(EventId, Time, &'a dyn ErasedSerialize)>,
 }
 
-/// What the trace does not keep.
+/// Data that the trace does not keep, as [`AnyRecording::review`] reports it.
 pub enum Seen<'a> {
-    /// A message was sent that says this.
+    /// The content of a message that was sent.
     Sent(&'a dyn ErasedSerialize),
-    /// An event is over, which left things so.
+    /// An event has finished; this is the world after it.
     Over(EventId, &'a dyn AnyWorld),
 }
 
@@ -158,15 +159,15 @@ pub enum Seen<'a> {
 pub struct MailNow {
     /// Its number in the run.
     pub id: MsgId,
-    /// From, to, how-many-th.
+    /// Its name: sender, receiver and sequence number.
     pub name: MsgName,
-    /// How it is drawn and called.
+    /// The name and shape that it is drawn with.
     pub tag: Tag,
     /// When it was sent.
     pub sent: Time,
-    /// When it arrives or vanishes.
+    /// When it arrives or is lost.
     pub due: Time,
-    /// It will vanish.
+    /// It will be lost.
     pub doomed: bool,
     /// It is not what the sender's process said.
     pub lie: bool,

@@ -1,4 +1,4 @@
-//! Settings that a protocol cannot work with, and why not.
+//! Errors for settings that a protocol cannot work with, and the common checks.
 
 use crate::{Words, words};
 use netsplit_sim::Span;
@@ -10,11 +10,11 @@ use std::ops::RangeInclusive;
 pub struct Impossible {
     /// The setting's name.
     pub setting: &'static str,
-    /// What is wrong with it, and what would be accepted, with gaps like `{least}`.
+    /// What is wrong with it, and what would be accepted, with placeholders like `{least}`.
     pub words: Words,
-    /// What stands in the gaps.
+    /// The values of the placeholders.
     pub gaps: Vec<(&'static str, String)>,
-    /// Where in the setting it is, if that is a text of many lines: line and column, from 1.
+    /// The line and column of the error, from 1, if the setting is a text of several lines.
     pub place: Option<(u32, u32)>,
 }
 
@@ -23,7 +23,7 @@ impl Impossible {
     pub fn new(setting: &'static str, words: Words) -> Impossible {
         Impossible { setting, words, gaps: Vec::new(), place: None }
     }
-    /// Says what stands in a gap.
+    /// Sets the value of a placeholder.
     #[must_use]
     pub fn with(mut self, gap: &'static str, value: impl fmt::Display) -> Impossible {
         self.gaps.push((gap, value.to_string()));
@@ -45,10 +45,10 @@ impl fmt::Display for Impossible {
     }
 }
 
-/// Below this a run would be nothing but timers.
+/// With a shorter interval, a run would consist only of timer events.
 const SHORTEST: Span = Span::millis(1);
 
-/// Refuses a time after which something happens again and again if it is too short.
+/// Rejects an interval that is too short for a repeating timer.
 pub(crate) fn long_enough(setting: &'static str, span: Span) -> Result<(), Impossible> {
     if span >= SHORTEST {
         return Ok(());
@@ -69,7 +69,7 @@ pub(crate) fn in_order(setting: &'static str, (low, high): (Span, Span)) -> Resu
     Err(Impossible::new(setting, words).with("high", high).with("low", low))
 }
 
-/// Refuses what is not in a range.
+/// Rejects a value outside a range.
 pub(crate) fn within<T: PartialOrd + fmt::Display>(
     setting: &'static str,
     given: T,
@@ -82,7 +82,7 @@ pub(crate) fn within<T: PartialOrd + fmt::Display>(
     Err(Impossible::new(setting, words).with("given", given).with("least", range.start()).with("most", range.end()))
 }
 
-/// Refuses a cast in which nobody plays a part.
+/// Rejects a cast that has no node for a required part.
 pub(crate) fn somebody(part: &'static str, nodes: usize) -> Result<(), Impossible> {
     if nodes > 0 {
         return Ok(());

@@ -1,4 +1,5 @@
-//! How a run of any protocol begins: from settings and operations as trees, which are read as the protocol's own here.
+//! Starts a run of any protocol. Settings and operations arrive as JSON values, and are parsed into the protocol's
+//! types here.
 
 use super::locals::{AnyLocals, Held};
 use super::{AnyRecording, write_back};
@@ -15,36 +16,35 @@ use std::rc::Rc;
 
 /// What a run starts from.
 pub struct Outset<'a> {
-    /// From what everything random is drawn.
+    /// The seed of all random draws.
     pub seed: Seed,
-    /// The protocol's settings that differ from the usual ones.
+    /// The protocol's settings that differ from its defaults.
     pub settings: Value,
     /// Which rules are broken.
     pub bugs: Bugs,
-    /// Who plays what.
+    /// The part that each node plays.
     pub cast: &'a Cast,
     /// Who has a link to whom.
     pub topology: Topology,
     /// How links behave.
     pub network: Network,
-    /// How long a write takes, and whether disks say so before it is done.
+    /// How long a disk takes to make a write durable, and whether it lies about it.
     pub disk: (Span, bool),
-    /// All that is planned, in the order it is written; and which stretches of it are not for fixed moments, but for clients
-    /// that wait for answers.
+    /// All planned interventions, in the order in which they are written.
     pub timeline: &'a mut dyn Iterator<Item = Planned<Value>>,
-    /// These stretches.
+    /// The ranges of `timeline` that closed-loop clients send, instead of at fixed moments.
     pub loops: Vec<Looped>,
     /// Whether to keep the run's hash.
     pub hashing: bool,
 }
 
-/// What of a plan a client asks in a closed loop, and how.
+/// A closed-loop client: its requests in the timeline, and its timing.
 pub struct Looped {
-    /// Which entries of the timeline.
+    /// The timeline entries that are its requests.
     pub asks: Range<usize>,
     /// When it begins.
     pub from: Time,
-    /// When it asks no more.
+    /// No request is sent at or after this time.
     pub until: Time,
     /// How long it waits after an answer.
     pub think: Span,
@@ -52,42 +52,43 @@ pub struct Looped {
     pub patience: Span,
 }
 
-/// Which of the interventions has an operation that the protocol does not understand, and why.
+/// The index of an intervention whose operation the protocol cannot parse, and the error.
 pub struct Misunderstood(pub usize, pub Error);
 
 /// A run that has just begun.
 pub struct Begun {
     /// Its recording.
     pub recording: Box<dyn AnyRecording>,
-    /// What clients may count on with these settings.
+    /// The consistency level that the protocol promises with these settings.
     pub promise: Option<Level>,
 }
 
 /// Why a run cannot start.
 pub enum Obstacle {
-    /// The settings are not such as the protocol has. An error of all together does not always say which one is to blame:
-    /// [`AnyProtocol::refuses`] tells of each.
+    /// The settings cannot be parsed. The error does not always name the setting; call [`AnyProtocol::refuses`] with
+    /// each one to find it.
     Unreadable(Error),
-    /// The settings do not go together.
+    /// The settings were parsed, but the protocol cannot work with them.
     Impossible(Impossible),
     /// An operation is not one of the protocol's.
     Timeline(Misunderstood),
 }
 
-/// How the processes of a run outside time are made.
+/// Builds the processes of a protocol for the model checker.
 pub type BeginLocals = fn(Outset) -> Result<Box<dyn AnyLocals>, Obstacle>;
 
 /// A protocol of the catalogue.
 pub struct AnyProtocol {
-    /// What it says about itself.
+    /// Its description.
     pub about: &'static crate::About,
-    /// What it says about itself with these settings.
+    /// Its description for these settings.
     pub about_with: fn(Value) -> Result<&'static crate::About, Obstacle>,
     /// Starts a run.
     pub start: fn(Outset) -> Result<Begun, Obstacle>,
-    /// Why settings cannot be read, if they cannot.
+    /// The error from parsing these settings, if any.
     pub refuses: fn(Value) -> Option<Error>,
-    /// The processes of a run outside time, with what clients ask on its timeline; nothing without [`Entry::EXPLORED`].
+    /// Builds the processes for the model checker, with the timeline's client requests; `None` without
+    /// [`Entry::EXPLORED`].
     pub locals: Option<BeginLocals>,
 }
 
@@ -113,7 +114,7 @@ fn config<L: Listed>(settings: Value) -> Result<Config<L>, Error> {
     serde_json::from_value(over(L::USUAL, settings))
 }
 
-/// Settings laid over the usual ones, which are JSON: what both have is as the scenario sets it.
+/// Merges the scenario's settings into the defaults, which are JSON text. The scenario's values win.
 fn over(usual: &str, settings: Value) -> Value {
     match (serde_json::from_str(usual), settings) {
         (Ok(Value::Object(mut all)), Value::Object(these)) => {
@@ -131,7 +132,7 @@ struct Start<L: Listed> {
     nodes: Vec<Rc<dyn Node<L::Of>>>,
     world: World<L::Of>,
     timeline: Vec<Planned<<L::Of as Protocol>::Op>>,
-    /// Which entries of it need a number that the client has read.
+    /// Which timeline entries need a number that the client has read.
     depends: Vec<bool>,
 }
 
@@ -170,7 +171,7 @@ fn locals<L: Listed>(outset: Outset) -> Result<Box<dyn AnyLocals>, Obstacle> {
     Ok(Box::new(Held::<L::Of> { locals: Locals::new(nodes, world, asks.collect()), invariants }))
 }
 
-/// Takes the stretches out that closed loops ask, the last one first: those before it stay where they are.
+/// Moves the requests of closed loops out of the timeline. It goes backwards, so that earlier indices stay valid.
 fn take_loops<Op>(timeline: &mut Vec<Planned<Op>>, loops: Vec<Looped>) -> Vec<ClosedLoop<Op>> {
     let taken = loops.into_iter().rev().map(|Looped { asks, from, until, think, patience }| {
         let asks = timeline.drain(asks).map(|planned| planned.what).collect();

@@ -1,4 +1,4 @@
-//! Recordings, excerpts and worlds behind `dyn`: what is compiled anew for every protocol.
+//! Implements the type-erased traits for recordings, excerpts and worlds. This code is compiled once for each protocol.
 
 use super::begin::{Misunderstood, typed, typed_all};
 use super::{AnyExcerpts, AnyRecording, AnyWorld, Invoked, MailNow, Seen};
@@ -12,7 +12,7 @@ use serde_json::{Error, Value};
 use std::cell::RefCell;
 use std::ops::{ControlFlow, Range};
 
-/// Reads every message that is sent. When it is enough, that is said at the end of the event.
+/// Passes every sent message to the callback. It ignores a `Break`: a review stops only at the end of an event.
 struct Reader<'a, 'b>(&'a RefCell<&'b mut See<'b>>);
 
 type See<'a> = dyn FnMut(Seen) -> ControlFlow<()> + 'a;

@@ -1,38 +1,38 @@
-//! The processes of any protocol outside time, for going through every order of events.
+//! Type-erased processes without time, for a model checker that explores every order of events.
 
 use crate::Entry;
 use netsplit_sim::NodeId;
 use netsplit_sim::locals::{Act, Came, Judged, Locals};
 
-/// The local states of any protocol's processes, under numbers ([`Locals`]).
+/// A type-erased [`Locals`]: local states, messages and monitor states, stored under numbers.
 pub trait AnyLocals {
-    /// Who is asked for what clients ask, one after the other.
+    /// The target node of each client request, in order.
     fn asked(&self) -> Vec<NodeId>;
-    /// The invariants that configurations are held to.
+    /// The invariants to check in every configuration.
     fn invariants(&self) -> &[&'static str];
-    /// Whether a local state is here.
+    /// Whether a local state is stored under this number.
     fn has_state(&self, number: u32) -> bool;
-    /// Whether a message is here.
+    /// Whether a message is stored under this number.
     fn has_message(&self, number: u32) -> bool;
-    /// Whether what a monitor remembers is here.
+    /// Whether a monitor state is stored under this number.
     fn has_memory(&self, number: u32) -> bool;
-    /// What a timer is called that is armed in a local state.
+    /// The name of the armed timer at index `place` in a local state.
     fn timer(&self, state: u32, place: u8) -> &'static str;
-    /// Keeps the local state that the latest act left.
+    /// Stores the local state after the latest act.
     fn keep_state(&mut self, number: u32);
-    /// Keeps a message that the latest act sent, by its place among them.
+    /// Stores the latest act's message at index `place`.
     fn keep_message(&mut self, place: usize, number: u32);
-    /// Keeps what the monitor remembers after the latest judgement.
+    /// Stores the monitor's state after the latest [`AnyLocals::judge`].
     fn keep_memory(&mut self, number: u32);
-    /// Whether a message has become meaningless to its receiver, which is in some local state.
+    /// Whether a receiver in this local state will always ignore the message.
     fn is_outdated(&self, message: u32, state: u32) -> bool;
-    /// Lets something happen at a node in a local state.
+    /// Runs one step of a node from a local state.
     fn act(&mut self, at: NodeId, state: u32, act: Act, choices: &[u64]) -> Came;
-    /// Shows the monitor what happened.
+    /// Runs the monitor on one step of a node.
     fn judge(&mut self, memory: Option<u32>, before: &[u32], at: NodeId, act: Act, after: u32) -> Judged;
 }
 
-/// The processes of a protocol, and the invariants that configurations are held to.
+/// The processes of a protocol, and the invariants to check.
 pub(super) struct Held<P: Entry> {
     pub locals: Locals<P, P::Monitor>,
     pub invariants: Vec<&'static str>,

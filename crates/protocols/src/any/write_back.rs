@@ -1,5 +1,5 @@
-//! Questions of clients that read a number and write another one back, whatever the protocol: the text [`ONE_LESS`] stands for
-//! that number until it is known.
+//! Read-modify-write requests for any protocol: a client reads a number and writes it back, less one. The placeholder
+//! [`ONE_LESS`] stands for the number until it is known.
 
 use crate::Entry;
 use netsplit_sim::{ErasedSerialize, Intervention, Protocol, WriteBack};
@@ -8,7 +8,7 @@ use serde_json::Value;
 /// In an operation of a closed loop: the number that the client has just read, less one.
 pub const ONE_LESS: &str = "{read-1}";
 
-/// Whether a client needs a number before it can ask this.
+/// Whether a request contains the placeholder.
 pub(super) fn depends(what: &Intervention<Value>) -> bool {
     fn has(op: &Value) -> bool {
         match op {
@@ -21,12 +21,12 @@ pub(super) fn depends(what: &Intervention<Value>) -> bool {
     matches!(what, Intervention::Invoke(_, op) if has(op))
 }
 
-/// How a protocol's clients do that.
+/// The [`WriteBack`] of a protocol; `which` marks the requests that contain the placeholder.
 pub(super) fn of<P: Entry>(which: Vec<Vec<bool>>) -> WriteBack<P> {
     WriteBack { which, number: |ret| number(ret), ask: ask::<P> }
 }
 
-/// The number that an answer tells. From nothing, nothing can be taken.
+/// The number in an answer. Zero counts as no number, because it cannot be decremented.
 fn number(ret: &dyn ErasedSerialize) -> Option<u64> {
     let told = serde_json::to_value(ret).ok()?;
     told.get("value")?.as_str()?.parse().ok().filter(|number| *number > 0)

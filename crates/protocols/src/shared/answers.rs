@@ -1,19 +1,21 @@
-//! Nobody waits for ever: once everything has worked for long enough, every request that was made is answered.
+//! A liveness check: once the system has been healthy for long enough, every request is answered.
 //!
-//! A protocol promises it by [`EVERY_REQUEST`] in its `About`, a line on its page, and an [`Answers`] in its monitor,
-//! which is told of events:
+//! To promise this, a protocol lists [`EVERY_REQUEST`] in its `About`, mentions it on its page, and keeps an
+//! [`Answers`] in its monitor, which it calls after each event:
 //!
 //! ```text
 //! self.healed.after(scene);
 //! self.answers.after(scene, || settings.patience(), |span| self.healed.lasted(scene, span))
 //! ```
 //!
-//! The first closure says how long an answer takes at most. This is about the request that has waited longest: one that
-//! queues behind others has more time, so a busy cluster breaks no promise, but nobody is passed over for ever.
+//! The first closure returns the deadline for an answer. The deadline applies to the oldest pending request, and
+//! restarts when an earlier request is answered. So a busy cluster does not violate the invariant, but a request that
+//! starves does.
 //!
-//! The second says whether everything that an answer needs has worked for that long, in the sense of `calm.rs`: `Healed`
-//! if all nodes must be up; where a majority is enough, `|span| majority_is_up && self.calm.holds(scene, span, bound)`.
-//! Both are asked only while somebody waits.
+//! The second closure returns whether everything that an answer needs has worked for that long (see `calm.rs`). Use
+//! `Healed` if all nodes must be up. If a majority is enough, use
+//! `|span| majority_is_up && self.calm.holds(scene, span, bound)`. Both closures are called only while a request is
+//! pending.
 
 use crate::about::{Invariant, words};
 use crate::shared::ghost::name_of;
@@ -35,9 +37,9 @@ pub const EVERY_REQUEST: Invariant = Invariant {
 #[derive(Clone, Debug, Default)]
 pub struct Answers {
     waiting: VecDeque<OpId>,
-    /// When a request that was made before the first of them, or that one, was last answered: until then it was behind others.
+    /// When the oldest waiting request, or an earlier one, was last answered. The deadline starts no earlier.
     first_since: Time,
-    /// How many events it has taken note of.
+    /// The number of events processed so far.
     events: u32,
     down: Set<NodeId>,
     paused: Set<NodeId>,
@@ -45,7 +47,7 @@ pub struct Answers {
 }
 
 impl Answers {
-    /// Looks at the event; called after every one. The violation is reported once.
+    /// Checks the invariant; call it after every event. A violation is reported once.
     pub fn after<P: Protocol>(
         &mut self,
         scene: &Scene<P>,
@@ -55,7 +57,7 @@ impl Answers {
         self.after_unless(scene, |_| false, patience, works)
     }
 
-    /// The same for a protocol in which a request can be given up: nobody can know any more whether it took effect.
+    /// Like `after`, for a protocol that can give up on a request and leave its outcome unknown.
     pub fn after_unless<P: Protocol>(
         &mut self,
         scene: &Scene<P>,
@@ -63,7 +65,7 @@ impl Answers {
         patience: impl FnOnce() -> Span,
         works: impl FnOnce(Span) -> bool,
     ) -> Result<(), Violation> {
-        // A monitor may have had nothing to ask about while all nodes were down.
+        // Catch up: a monitor may have skipped this call while all nodes were down.
         for event in self.events..=scene.event.0 {
             self.take_note(scene, EventId(event));
         }
@@ -86,7 +88,7 @@ impl Answers {
         })
     }
 
-    /// A request is lost with the process that got it, and nobody gets it where no process runs.
+    /// Updates the pending requests. A crash drops the node's requests, and a node that is down or paused gets none.
     fn take_note<P: Protocol>(&mut self, scene: &Scene<P>, event: EventId) {
         let Some(row) = scene.trace.event(event) else { return };
         let is_earlier = |request: &Operation<P>| self.waiting.front().is_some_and(|first| request.id <= *first);
@@ -147,7 +149,7 @@ mod tests {
         }
     }
 
-    /// When the violation was found, and since when who waits, after some interventions by their milliseconds.
+    /// Plays interventions at times in milliseconds. Returns the times of the violation and of its request.
     fn found(done: &[(u64, Intervention<Op>)]) -> Option<(Time, Time)> {
         let mut run = lab::<Answered>(1);
         for (at, what) in done {

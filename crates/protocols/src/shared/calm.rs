@@ -1,13 +1,12 @@
-//! What promises about time rest on. Safety holds whatever happens; but that everybody hears of it *in the end*, or that
-//! one node leads *before long*, no protocol can promise while things go wrong. Whether they do is decided here, once
-//! for all monitors, and from what the engine knows (interventions, losses, delays, clocks, disks), never from what
-//! processes believe. There are two premises, and a protocol is held to what it promises under its own:
+//! The premises of liveness invariants. Safety holds under any fault, but no protocol can promise progress, such as
+//! electing a leader, while faults continue. This module decides for all monitors whether the system is healthy. It
+//! uses the engine's data (interventions, losses, delays, clocks, disks), never the beliefs of processes. A protocol
+//! uses the premise that its promise needs:
 //!
-//! - [`Healed`]: everything works, and has since nobody intervened. Every node is up, every link is in place and loses
-//!   nothing. How long a message takes is not asked, only that it arrives: the eventual delivery of asynchronous
-//!   algorithms.
-//! - [`Calm`]: everything was *in time* for a while. Every message took less than a bound, and clocks and disks did as
-//!   they should; but nodes may be down. That is the synchronous system that elections and time-outs take for granted.
+//! - [`Healed`]: since the last intervention, every node is up, and every link works and loses nothing. Messages need
+//!   only arrive, with no fixed bound: the eventual delivery of asynchronous algorithms.
+//! - [`Calm`]: for a while, every message took less than a bound, and clocks and disks behaved correctly. Nodes may be
+//!   down. This is the synchronous system that elections and timeouts assume.
 
 use crate::shared::ghost::fault;
 use netsplit_sim::ordered::Set;
@@ -15,25 +14,24 @@ use netsplit_sim::trace::{Fate, MessageRow, What};
 use netsplit_sim::{Condition, Latency, Link, Network, NodeId, Protocol, Ratio, Scene, Span, Time, World};
 use std::collections::VecDeque;
 
-/// Since when everything has worked.
+/// Tracks since when all nodes and links have worked.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Healed {
     since: Option<Time>,
-    /// Whose disks have fallen behind: what they hold back has not been said yet, and may not be for long.
+    /// The nodes whose disks have fallen behind. Their messages are held back, perhaps for a long time.
     behind: Set<NodeId>,
-    /// The messages that took longer than all that came after them: when each came, and how long it took.
+    /// The messages that were slower than all later ones, as (arrival time, latency).
     slow: VecDeque<(Time, Span)>,
 }
 
-/// More slow messages are not remembered: the earliest is forgotten.
+/// The number of slow messages to remember; the oldest is dropped first.
 const MOST_SLOW: usize = 32;
 /// With more writes than this under way, a disk has fallen behind.
 const BEHIND: usize = 8;
 
 impl Healed {
-    /// Looks at the event; called after every one. Every intervention but a client's operation ends the calm, and one
-    /// that leaves all nodes up and all links whole begins the next; so does a disk that falls behind, and that catches
-    /// up. Answers since when everything has worked.
+    /// Call it after every event. Returns since when everything has worked, if it does. The period restarts at every
+    /// intervention except a client operation, and whenever a disk falls behind or catches up.
     pub fn after<P: Protocol>(&mut self, scene: &Scene<P>) -> Option<Time> {
         self.note_delay(scene);
         let booted = scene.trace.event(scene.event).is_some_and(|row| row.what == What::Boot);
@@ -43,8 +41,8 @@ impl Healed {
         self.since
     }
 
-    /// Whether everything has worked for `span`, and no message was on its way for much of it: whoever waits might have waited
-    /// for that, or still does.
+    /// Whether everything has worked for `span`, and no message in that time took more than a quarter of it. Such a
+    /// slow message could explain why a node is still waiting.
     pub fn lasted<P: Protocol>(&self, scene: &Scene<P>, span: Span) -> bool {
         let now = scene.world.now();
         let sent_before = Time(now.0.saturating_sub(span.scale(1, 4).0));
@@ -77,7 +75,7 @@ impl Healed {
     }
 }
 
-/// Whether every node is up with a clock of the right pace, and every link carries every message.
+/// Whether every node is up with a clock that does not drift, and no link is cut or lossy.
 fn works<P: Protocol>(world: &World<P>) -> bool {
     let Network { link, special, .. } = world.network();
     let mut links = std::iter::once(link).chain(special.values());
@@ -85,7 +83,7 @@ fn works<P: Protocol>(world: &World<P>) -> bool {
     links.all(|link| link.loss == Ratio::ZERO) && !is_cut(world.network()) && world.ids().all(up)
 }
 
-/// Whether for some while everything was in time: watches for what was not.
+/// Tracks the latest disturbance, to tell whether the system has been synchronous for a while.
 #[derive(Clone, Debug, Default)]
 pub struct Calm {
     /// The latest disturbance.
@@ -93,20 +91,20 @@ pub struct Calm {
 }
 
 impl Calm {
-    /// Looks at the event; called after every one. Disturbing are interventions, clients' operations excepted, and
-    /// messages and writes that take as long as `bound`. Less is what promises need: of an answer and a time-out that are due at
-    /// the same instant, either may come first.
+    /// Call it after every event. A disturbance is an intervention other than a client operation, or a message or write
+    /// that takes `bound` or longer. Exactly `bound` is too slow: if an answer and a timeout are due at the same
+    /// instant, either may come first.
     pub fn watch<P: Protocol>(&mut self, scene: &Scene<P>, bound: Span) {
         self.watch_for(scene, bound, &["invoke"]);
     }
 
-    /// The same for a protocol that promises something through interventions of some kinds, given by their names.
+    /// Like `watch`, for a protocol whose promise survives the kinds of intervention named in `harmless`.
     pub fn watch_for<P: Protocol>(&mut self, scene: &Scene<P>, bound: Span, harmless: &[&str]) {
         let Some(row) = scene.trace.event(scene.event) else { return };
         let disturbed = match row.what {
             What::Fault(_) => fault(scene).is_none_or(|name| !harmless.contains(&name)),
             What::Deliver(id) => scene.trace.message(id).is_some_and(|mail| row.at.since(mail.sent) >= bound),
-            // A disk with more to write than it can falls behind, however fast it is.
+            // Even a fast disk falls behind if it gets too many writes.
             What::Durable => scene.trace.event(row.cause).is_some_and(|write| row.at.since(write.at) >= bound),
             What::Boot | What::Timer(_) => false,
         };
@@ -115,13 +113,13 @@ impl Calm {
         }
     }
 
-    /// Whether for all of the last `span` nothing was disturbed, nothing was lost, every message took less than `bound`,
-    /// and every clock and disk that runs is as it should be. Nodes may be down; none is paused.
+    /// Whether the last `span` had no disturbance and no loss, every message took less than `bound`, no clock drifts,
+    /// and no disk is slow or lies. Nodes may be down, but not paused.
     pub fn holds<P: Protocol>(&self, scene: &Scene<P>, span: Span, bound: Span) -> bool {
         !is_cut(scene.world.network()) && self.holds_beside_cuts(scene, span, bound)
     }
 
-    /// The same for a protocol that finds ways round a cut: what is sent over a cut link is lost, and nothing else.
+    /// Like `holds`, for a protocol that routes around cuts: messages on cut links may be lost, but no others.
     pub fn holds_beside_cuts<P: Protocol>(&self, scene: &Scene<P>, span: Span, bound: Span) -> bool {
         let Scene { world, trace, event, .. } = *scene;
         let now = world.now();
@@ -145,7 +143,7 @@ impl Calm {
     }
 }
 
-/// Whether some message could not even set out.
+/// Whether any link is cut, or the network is partitioned.
 fn is_cut(network: &Network) -> bool {
     !network.cut.is_empty() || network.sides.iter().any(|side| *side != network.sides[0])
 }
@@ -154,15 +152,14 @@ fn keeps_pace<P: Protocol>(world: &World<P>, node: NodeId) -> bool {
     world.clock(node).drift() == 0
 }
 
-/// How long so many messages may take, one after another, where everything works: each much longer than usual, and the write
-/// before it behind as many others as a disk has to do without falling behind.
+/// A generous deadline for a chain of `messages` messages in a healthy system. Each gets eight times the usual latency,
+/// plus the time for a full queue of `BEHIND` disk writes.
 pub fn patience_for<P: Protocol>(world: &World<P>, messages: u64) -> Span {
     let write = world.ids().map(|node| world.disk(node).0).max().unwrap_or_default();
     (usual_latency(world).scale(8, 1) + write.scale(BEHIND as u64, 1)).scale(messages, 1)
 }
 
-/// About how long a message takes on the slowest link of a world, the write to disk before it included: the measure of
-/// "before long" where everything works.
+/// The mean latency of the slowest link, plus one write on the slowest disk. Liveness deadlines are multiples of it.
 pub fn usual_latency<P: Protocol>(world: &World<P>) -> Span {
     let network = world.network();
     let links = std::iter::once(&network.link).chain(network.special.values());

@@ -1,9 +1,9 @@
-//! A channel that loses nothing, doubles nothing and keeps the order, over a network that does all of that: what most
-//! papers on distributed algorithms begin with ("processes are connected by reliable FIFO channels").
+//! Reliable FIFO channels over a network that loses, duplicates and reorders messages. Most papers on distributed
+//! algorithms assume them ("processes are connected by reliable FIFO channels").
 //!
-//! The sender numbers what it sends to each neighbour, keeps it until the neighbour has said that it has it, and sends
-//! it again from time to time. The receiver hands up each number once, in order; what comes early waits. All of it is
-//! part of the process's durable state, so a crash is no more than a delay.
+//! The sender numbers its messages to each neighbour, and retransmits them until they are acknowledged. The receiver
+//! delivers ("hands up") each number once, in order, and buffers messages that arrive early. All of this is durable
+//! state, so a crash only causes a delay.
 
 use crate::Impossible;
 use crate::impossible::{in_order, long_enough};
@@ -15,31 +15,31 @@ use std::collections::VecDeque;
 /// What travels on a channel.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum Packet<M> {
-    /// Something to hand up.
+    /// A message for the receiving process.
     Data {
-        /// How many came before it on this channel.
+        /// Its sequence number on this channel, from 0.
         seq: u64,
-        /// What it is.
+        /// The payload.
         body: M,
     },
-    /// Everything below this number has arrived.
+    /// A cumulative acknowledgement: everything below this number has arrived.
     Receipt {
         /// The number that is expected next.
         next: u64,
     },
 }
 
-/// What processes wait for that use channels.
+/// The timers of a process that uses channels.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Timer {
-    /// The next thing to do of one's own accord.
+    /// The process's next spontaneous action.
     Act,
-    /// The time to send again what may not have arrived.
+    /// Retransmit the unacknowledged messages.
     Resend,
 }
 
 impl Timer {
-    /// What it is called.
+    /// The timer's name.
     pub fn name(self) -> &'static str {
         match self {
             Timer::Act => "act",
@@ -48,7 +48,7 @@ impl Timer {
     }
 }
 
-/// How many are sent again at a time on one channel.
+/// The most messages that one channel retransmits at a time.
 const FEW: usize = 16;
 
 /// One process's ends of the channels to and from its neighbours.
@@ -60,19 +60,19 @@ pub struct Channels<M> {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 struct Outgoing<M> {
-    /// The number of the first one that may not have arrived.
+    /// The sequence number of the first unacknowledged message.
     first: u64,
-    /// From that one on.
+    /// The unacknowledged messages, starting at `first`.
     unconfirmed: VecDeque<M>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 struct Incoming<M> {
-    /// The number that is expected next: all below are handed up.
+    /// The next expected number; all lower ones have been delivered.
     next: u64,
-    /// What came before its turn.
+    /// Messages that arrived early and wait for their turn.
     early: Map<u64, M>,
-    /// What was handed up before its turn; only without order.
+    /// Numbers above `next` that have been delivered; used only for unordered delivery.
     ahead: Set<u64>,
 }
 
@@ -93,7 +93,7 @@ impl<M> Default for Incoming<M> {
 }
 
 impl<M: Clone> Channels<M> {
-    /// Puts something on the channel to a neighbour: the packet to send now.
+    /// Queues a message for a neighbour, and returns the packet to send.
     pub fn send(&mut self, to: NodeId, body: M) -> Packet<M> {
         let out = self.out.entry(to).or_default();
         let seq = out.first + out.unconfirmed.len() as u64;
@@ -101,7 +101,8 @@ impl<M: Clone> Channels<M> {
         Packet::Data { seq, body }
     }
 
-    /// Data arrived: what can be handed up now, in order. The answer is [`Channels::receipt`].
+    /// Handles a data packet, and returns the messages that can be delivered now, in order. Reply with
+    /// [`Channels::receipt`].
     pub fn arrived(&mut self, from: NodeId, seq: u64, body: M) -> Vec<M> {
         let into = self.into.entry(from).or_default();
         if seq >= into.next {
@@ -115,7 +116,7 @@ impl<M: Clone> Channels<M> {
         ready
     }
 
-    /// The same without order: each is handed up once, as it comes.
+    /// Like [`Channels::arrived`], but unordered: returns the message at once, unless it is a duplicate.
     pub fn arrived_in_any_order(&mut self, from: NodeId, seq: u64, body: M) -> Option<M> {
         let into = self.into.entry(from).or_default();
         let new = seq >= into.next && into.ahead.insert(seq);
@@ -125,12 +126,12 @@ impl<M: Clone> Channels<M> {
         new.then_some(body)
     }
 
-    /// What to answer a neighbour's data with.
+    /// The acknowledgement to send to a neighbour.
     pub fn receipt(&self, from: NodeId) -> Packet<M> {
         Packet::Receipt { next: self.into.get(&from).map_or(0, |into| into.next) }
     }
 
-    /// A neighbour has everything below `next`.
+    /// Handles an acknowledgement: the neighbour has everything below `next`.
     pub fn confirmed(&mut self, by: NodeId, next: u64) {
         if let Some(out) = self.out.get_mut(&by) {
             while out.first < next && out.unconfirmed.pop_front().is_some() {
@@ -139,12 +140,12 @@ impl<M: Clone> Channels<M> {
         }
     }
 
-    /// Whether everything has arrived.
+    /// Whether every sent message has been acknowledged.
     pub fn is_idle(&self) -> bool {
         self.out.values().all(|out| out.unconfirmed.is_empty())
     }
 
-    /// What may not have arrived, to be sent again: of each channel the first few.
+    /// The packets to retransmit: the first few unacknowledged messages of each channel.
     pub fn again(&self) -> Vec<(NodeId, Packet<M>)> {
         let of = |(to, out): (&NodeId, &Outgoing<M>)| {
             let (to, numbered) = (*to, (out.first..).zip(out.unconfirmed.iter().take(FEW).cloned()));
@@ -153,33 +154,33 @@ impl<M: Clone> Channels<M> {
         self.out.iter().flat_map(of).collect()
     }
 
-    /// How many have been put on the channel to a neighbour.
+    /// The number of messages sent to a neighbour.
     pub fn sent(&self, to: NodeId) -> u64 {
         self.out.get(&to).map_or(0, |out| out.first + out.unconfirmed.len() as u64)
     }
-    /// What was put on the channel to a neighbour and may not have arrived, with its number.
+    /// The unacknowledged messages to a neighbour, with their sequence numbers.
     pub fn unconfirmed(&self, to: NodeId) -> impl Iterator<Item = (u64, &M)> {
         self.out.get(&to).into_iter().flat_map(|out| (out.first..).zip(&out.unconfirmed))
     }
-    /// Whether a number from a neighbour has been handed up.
+    /// Whether the message with this number from a neighbour has been delivered.
     pub fn has_handed_up(&self, from: NodeId, seq: u64) -> bool {
         self.into.get(&from).is_some_and(|into| seq < into.next || into.ahead.contains(&seq))
     }
-    /// One more than the highest number from a neighbour that has been handed up.
+    /// One more than the highest number delivered from a neighbour.
     pub fn handed_up_to(&self, from: NodeId) -> u64 {
         let top = |into: &Incoming<M>| into.ahead.last().map_or(into.next, |seq| into.next.max(seq + 1));
         self.into.get(&from).map_or(0, top)
     }
 }
 
-/// By when a channel has brought, there and back, what stood on it when everything began to work: one resending after
-/// another, a few at a time, with room for messages that take much longer than they usually do.
+/// The deadline for a healed channel to deliver and acknowledge a backlog. It allows for retransmission in small
+/// batches, and for messages that are much slower than usual.
 pub fn patience(backlog: usize, resend: Span, usual_latency: Span) -> Span {
     let round = resend + usual_latency.scale(4, 1);
     Span::secs(4) + round.scale(2 * (backlog.div_ceil(FEW) + 2) as u64, 1)
 }
 
-/// How often a process acts and sends again: which setting is impossible, if any.
+/// Validates the settings `act` and `resend`.
 pub fn check_spans(act: (Span, Span), resend: Span) -> Result<(), Impossible> {
     long_enough("act", act.0)?;
     in_order("act", act)?;

@@ -1,18 +1,18 @@
-//! The circle of consistent hashing (Karger et al. 1997): nodes and keys are hashed onto it, and a key belongs to the
-//! nodes that come after it. Everybody who knows the nodes can work out whose a key is.
+//! A consistent-hashing ring (Karger et al. 1997). Nodes and keys are hashed onto the ring, and a key belongs to the
+//! nodes that follow it. Any process that knows the nodes can compute a key's owners.
 
 use crate::HashRing;
 use netsplit_sim::NodeId;
 use netsplit_sim::digest::digest;
 
-/// The circle.
+/// A consistent-hashing ring.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Circle {
     points: Vec<(u64, NodeId)>,
 }
 
 impl Circle {
-    /// The circle with these nodes on it, each at so many places, so that shares are about equal.
+    /// A ring with `points` virtual nodes for each node, so that the shares are about equal.
     pub fn of(nodes: impl Iterator<Item = NodeId>, points: u32) -> Circle {
         let place = |node: NodeId| (0..points).map(move |nth| (digest(&(node.0, nth)), node));
         let mut points: Vec<(u64, NodeId)> = nodes.flat_map(place).collect();
@@ -20,7 +20,7 @@ impl Circle {
         Circle { points }
     }
 
-    /// The circle as it is drawn, with these keys on it.
+    /// The display data of the ring, with these keys on it.
     pub fn drawn<'a>(&self, keys: impl Iterator<Item = &'a str>) -> HashRing {
         let place = |hash: u64| (hash >> 48) as u16;
         HashRing {
@@ -29,7 +29,7 @@ impl Circle {
         }
     }
 
-    /// The nodes as they come after a key, each once, so many at most.
+    /// The first `most` distinct nodes that follow a key on the ring.
     pub fn after(&self, key: &str, most: usize) -> Vec<NodeId> {
         let hash = digest(key);
         let start = self.points.partition_point(|(point, _)| *point < hash);

@@ -1,5 +1,5 @@
-//! The least that can go wrong with requests and messages, for the tests of what monitors share: one node sends a message
-//! to the other for every request, and every message is answered by so many others.
+//! A minimal protocol for testing the shared monitors. A node sends a message to its peer for each `Answer` request,
+//! and answers each message with a configurable number of messages.
 
 use netsplit_sim::{
     Cx, Face, Latency, Link, Monitor, Network, NodeId, OpId, Process, Protocol, Recording, Seat, Seed, Setup, Shape,
@@ -15,7 +15,7 @@ pub struct Echo;
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum Op {
     Answer,
-    /// One of those in the queue is answered at every tick.
+    /// Queues the request. Each tick answers one queued request.
     Queue,
     Ignore,
 }

@@ -1,37 +1,37 @@
-//! What is the same in every protocol that elects a leader: what clients ask for, and how far nodes agree.
+//! Client operations and metrics that all leader election protocols share.
 
 use crate::about::{Measure, OpForm, words};
 use netsplit_sim::ordered::Map;
 use serde::{Deserialize, Serialize};
 
-/// What can be asked of a node.
+/// The client operations.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Op {
     /// Hold an election.
     Elect {},
-    /// Say who leads.
+    /// Ask which node is the leader.
     Leader {},
 }
 
-/// The same as forms.
+/// The forms of [`Op`].
 pub(crate) const OPS: &[OpForm] = &[
     OpForm { name: "elect", word: words("hold an election", "发起选举"), fields: &[], cluster: false },
     OpForm { name: "leader", word: words("ask who leads", "询问谁是领导者"), fields: &[], cluster: false },
 ];
 
-/// How many nodes take themselves for the leader.
+/// The number of nodes that believe they are the leader.
 pub(crate) const LEADERS: Measure =
     Measure { name: "leaders", word: words("leaders", "领导者"), unit: words("nodes", "个节点") };
 
-/// How many nodes agree on a leader, at most.
+/// The size of the largest group of nodes that agree on a leader.
 pub(crate) const AGREED: Measure = Measure {
     name: "agreed",
     word: words("nodes with the same leader", "认同同一领导者的节点"),
     unit: words("nodes", "个节点"),
 };
 
-/// [`LEADERS`] and [`AGREED`], from whether each node that is up leads and whom it takes for the leader.
+/// Computes [`LEADERS`] and [`AGREED`]. Each item is a running node: whether it leads, and the leader it believes in.
 pub(crate) fn agreement<Leader: Ord>(nodes: impl Iterator<Item = (bool, Option<Leader>)>) -> (u64, u64) {
     let (mut leading, mut followers) = (0, Map::<Leader, u64>::new());
     for (leads, leader) in nodes {

@@ -1,18 +1,18 @@
-//! Messages stay bounded: nothing that happens once sets off more and more messages.
+//! Detects message storms: no single event may cause an ever-growing number of messages.
 //!
-//! Every message comes of a timeout, a request or another intervention, perhaps by way of other messages. However large
-//! and busy a healthy cluster is, only so many messages of one such origin are on their way at once. In a flood each
-//! message causes more than one other, and their number knows no end.
+//! Every message has an origin: a timeout, a request or another intervention, perhaps through a chain of other
+//! messages. In a healthy cluster, however busy, a bounded number of messages with the same origin are in flight. In a
+//! flood, each message causes more than one other, so their number grows without bound.
 //!
-//! A protocol promises it by [`BOUNDED`] in its `About`, a line on its page, and a [`Flood`] in its monitor, which is told of
-//! every event:
+//! To promise this, a protocol lists [`BOUNDED`] in its `About`, mentions it on its page, and keeps a [`Flood`] in its
+//! monitor, which it calls after each event:
 //!
 //! ```text
 //! self.flood.after(scene, world.size())
 //! ```
 //!
-//! The number says about how many messages one timeout or request puts on their way at once: the number of nodes if
-//! somebody asks all, its square if all then tell all. Sixteen times as many are a flood.
+//! The second argument is the usual number of messages in flight for one timeout or request: the number of nodes for a
+//! broadcast, or its square if every node then broadcasts. More than sixteen times that is a flood.
 
 use crate::about::{Invariant, words};
 use netsplit_sim::trace::{Trace, What};
@@ -28,11 +28,11 @@ pub const BOUNDED: Invariant = Invariant {
     source: "docs/architecture.md",
 };
 
-/// More than so many times the usual number is a flood.
+/// A flood has more than this many times the usual number of messages.
 const FLOOD: usize = 16;
 
-/// Watches how many messages are on their way. It looks at them only when there may be twice as many as at the last look, so
-/// that a run, however long, is charged for a few looks.
+/// Watches the number of messages in flight. It inspects them only when the queue has doubled since the last
+/// inspection, so even a long run needs only a few.
 #[derive(Clone, Debug, Default)]
 pub struct Flood {
     at_last_look: usize,
@@ -40,12 +40,12 @@ pub struct Flood {
 }
 
 impl Flood {
-    /// Looks at the event; called after every one. The violation is reported once.
+    /// Checks the invariant; call it after every event. A violation is reported once.
     pub fn after<P: Protocol>(&mut self, scene: &Scene<P>, usual: usize) -> Result<(), Violation> {
         self.after_except(scene, usual, |_| false)
     }
 
-    /// The same without the messages to some nodes, such as clients: many of their requests may be answered at once.
+    /// Like `after`, but ignores messages to exempt nodes, such as clients, which may get many answers at once.
     pub fn after_except<P: Protocol>(
         &mut self,
         scene: &Scene<P>,
@@ -73,18 +73,18 @@ impl Flood {
     }
 }
 
-/// An origin is not looked for beyond so many messages that caused each other: a token may go round for ever.
+/// The longest chain of messages to follow back to an origin: a token may circulate for ever.
 const FAR: usize = 256;
 
-/// The timeout, request or start that an event comes of, by way of messages alone.
+/// The timeout, intervention or boot at the start of the chain of messages that caused an event.
 fn origin(trace: &Trace, mut event: EventId) -> Option<EventId> {
     for _ in 0..FAR {
         let row = trace.event(event)?;
         match row.what {
-            // Somebody has copied the message, so it comes of that intervention.
+            // An intervention duplicated this message, so the chain starts here.
             What::Deliver(id) if trace.message(id)?.name.is_duplicated() => break,
             What::Deliver(_) => event = row.cause,
-            // Other handlers may have waited for the same write: whose message this is, the trace does not say.
+            // Other handlers may have waited for the same write. The trace does not say which one sent the message.
             What::Durable if row.before != row.cause => return None,
             What::Durable => event = row.cause,
             What::Boot | What::Timer(_) | What::Fault(_) => break,

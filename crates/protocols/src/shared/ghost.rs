@@ -1,18 +1,18 @@
-//! What monitors judge a run by: who intervened, and who could know of what. All of it comes from the engine's record;
-//! no protocol's own clock is believed.
+//! Ghost state for monitors: interventions and happens-before. It comes from the engine's trace, never from a
+//! protocol's own clocks.
 
 use netsplit_sim::trace::What;
 use netsplit_sim::{Condition, EventId, NodeId, Protocol, Scene};
 use std::rc::Rc;
 
-/// What the intervention is called that the event is, if it is one: `crash`.
+/// The name of the scene's intervention, such as `crash`, if its event is one.
 pub fn fault<P: Protocol>(scene: &Scene<P>) -> Option<&'static str> {
     name_of(scene, scene.trace.event(scene.event)?.what)
 }
 
-/// Whether the event is a timer that ran out because somebody wanted it to. It is then caused, like any other, by what
-/// armed it; the intervention is among the events before it at the same node and the same moment. At a node that was
-/// paused, what was fired in its sleep, or at the moment it fell asleep, runs out when it wakes.
+/// Whether the event is a timer that a `fire` intervention triggered. Such a timer's cause is still the arming event,
+/// so this looks for the intervention among the node's earlier events at the same time. A timer that was fired during a
+/// pause, or at the moment the pause began, runs when the node resumes.
 pub fn fired_by_hand<P: Protocol>(scene: &Scene<P>) -> bool {
     let Some(timer) = scene.trace.event(scene.event).filter(|row| matches!(row.what, What::Timer(_))) else {
         return false;
@@ -36,13 +36,13 @@ pub fn fired_by_hand<P: Protocol>(scene: &Scene<P>) -> bool {
     false
 }
 
-/// What an intervention is called, if this is one.
+/// The name of the intervention, if `what` is one.
 pub fn name_of<P: Protocol>(scene: &Scene<P>, what: What) -> Option<&'static str> {
     let What::Fault(number) = what else { return None };
     scene.trace.faults().get(number as usize).map(|fault| fault.name())
 }
 
-/// A list that only grows, and of which copies share all but the end: monitors are copied at every checkpoint.
+/// An append-only list whose copies share all but the last chunk, because monitors are copied at every checkpoint.
 #[derive(Clone, Debug)]
 pub struct Log<T> {
     full: Vec<Rc<Vec<T>>>,
@@ -82,40 +82,39 @@ impl<T> Log<T> {
     }
 }
 
-/// For each node, the number of its latest event that is in the past; 0 for none.
+/// A vector clock: for each node, the number of its latest event in the causal past; 0 for none.
 pub type Past = Rc<[u32]>;
 
-/// Happens-before (Lamport 1978) among the events in which a process ran, followed event by event. What a process did
-/// and then lost in a crash, with the write that held it, has not happened to the one that restarts: no later event
-/// knows of it.
+/// Tracks happens-before (Lamport 1978) among the events in which a process ran. An event whose write was lost in a
+/// crash is not in the past of the restarted process.
 #[derive(Clone, Debug, Default)]
 pub struct Flow {
-    /// For each event in which a process ran, its past with itself; for one in which a disk released what a handler
-    /// sent, that of the handler.
+    /// The vector clock of each event in which a process ran. An event in which a disk released a handler's messages
+    /// has the clock of that handler.
     pasts: Log<Option<Past>>,
     lives: Vec<Life>,
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Life {
-    /// The latest event that the process knows of as its own.
+    /// The process's latest event that a crash has not undone.
     latest: EventId,
     /// How many events it had, lost ones included.
     events: u32,
     up: bool,
 }
 
-/// What directly led to an event in which a process ran.
+/// The direct causes of an event in which a process ran.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Causes {
     /// The event before it in the same process.
     pub before: Option<EventId>,
-    /// The event in which the message was sent that arrived, if one did.
+    /// The event that sent the message, if this is a delivery.
     pub sent: Option<EventId>,
 }
 
 impl Flow {
-    /// Takes note of an event. Returns what led to it if a process ran in it.
+    /// Records an event. Returns its direct causes if a process ran in it.
     pub fn after<P: Protocol>(&mut self, scene: &Scene<P>) -> Option<Causes> {
         let causes = self.judge(scene);
         if self.pasts.len() == scene.event.index() {
@@ -138,7 +137,7 @@ impl Flow {
         }
     }
 
-    /// The latest event that a node's process knows of as its own.
+    /// The latest event of a node's process that a crash has not undone.
     pub fn latest(&self, node: NodeId) -> Option<EventId> {
         self.lives.get(node.index())?.latest.some()
     }

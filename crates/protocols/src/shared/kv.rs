@@ -1,5 +1,5 @@
-//! Keys and values: what clients ask of every replicated store and what they are told, so that one workload runs
-//! unchanged on all of them; and the store itself as a state machine, for protocols that replicate one.
+//! The key-value interface of all replicated stores, so that one workload runs unchanged on each of them. It also has
+//! the store as a state machine, for protocols that replicate one.
 
 use super::table::Table;
 use crate::about::{Field, FieldKind, OpForm, words};
@@ -11,7 +11,7 @@ use std::sync::{Arc, LazyLock};
 /// A key or a value: shared by every log, message and store that it is in.
 pub type Text = Arc<str>;
 
-/// What a client can ask for.
+/// The client operations.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Op {
@@ -27,12 +27,12 @@ pub enum Op {
         /// The key.
         key: Text,
     },
-    /// Forget a key.
+    /// Delete a key.
     Delete {
         /// The key.
         key: Text,
     },
-    /// Give a key a value if it has the expected one.
+    /// Compare-and-set: give a key a value if it has the expected one.
     Cas {
         /// The key.
         key: Text,
@@ -46,7 +46,7 @@ pub enum Op {
 }
 
 impl Op {
-    /// The key that it is about; the empty one if it is about all of them.
+    /// The operation's key; the empty string for [`Op::Keys`].
     pub fn key(&self) -> &Text {
         static ALL: LazyLock<Text> = LazyLock::new(|| "".into());
         match self {
@@ -54,7 +54,7 @@ impl Op {
             Op::Keys {} => &ALL,
         }
     }
-    /// The value that the key is to have: none in a read or a delete.
+    /// The value to write; `None` for a read or a delete.
     pub fn value(&self) -> Option<&Text> {
         match self {
             Op::Put { value, .. } | Op::Cas { value, .. } => Some(value),
@@ -90,7 +90,7 @@ impl Alter for Op {
     }
 }
 
-/// What a client is told.
+/// The result of an operation.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Ret {
@@ -111,12 +111,12 @@ pub enum Ret {
     Unsupported,
     /// This node serves no clients, and did nothing.
     NotHere,
-    /// It cannot be done as things are, and nothing was changed.
+    /// The operation is not possible in the current state; nothing was changed.
     Refused {
         /// Why not.
         reason: Text,
     },
-    /// These keys have values; in their order.
+    /// The keys that have values, sorted.
     Keys(Vec<Text>),
 }
 
@@ -146,7 +146,7 @@ const VALUE: Field = Field { name: "value", sample: "1", kind: FieldKind::Text }
 
 /// The operations as forms: those on one key, which every store has.
 pub const OPS: &[OpForm] = &[PUT, GET, DELETE, CAS];
-/// Those of stores that can list their keys as well.
+/// The forms for stores that can also list their keys.
 pub const OPS_AND_KEYS: &[OpForm] = &[PUT, GET, DELETE, CAS, KEYS];
 
 /// [`Op::Put`].

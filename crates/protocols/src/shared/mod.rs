@@ -1,5 +1,5 @@
-//! What several protocols are made of: the operations of replicated stores, the core that both commit protocols are,
-//! first-in-first-out channels, the circle of consistent hashing; and what several monitors ask of a run.
+//! Building blocks that several protocols share: key-value operations, the core of the commit protocols, reliable FIFO
+//! channels, consistent hashing, and checks for monitors.
 
 pub(crate) mod answers;
 pub(crate) mod calm;

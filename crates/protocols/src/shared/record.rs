@@ -1,18 +1,18 @@
-//! What a transaction did, as the answer to it says. Every store with transactions says it in this way, as the field `record`:
-//! then they are judged. They promise snapshot isolation at least.
+//! The reads and writes of a finished transaction. Every transactional store returns them in the `record` field of its
+//! answer, where the checker finds them. These stores promise at least snapshot isolation.
 
 use super::kv::Text;
 use serde::{Deserialize, Serialize};
 
-/// A transaction that is over.
+/// A finished transaction.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Record {
-    /// When it began: no other one began then.
+    /// Its start timestamp, which is unique.
     pub start: u64,
-    /// When it took effect; 0 if it wrote nothing.
+    /// Its commit timestamp; 0 if it wrote nothing.
     pub commit: u64,
-    /// What it read, and when the transaction began that had written that; 0 if none had.
+    /// The keys that it read, each with the start timestamp of the writer; 0 if there was none.
     pub read: Vec<(Text, u64)>,
-    /// What it wrote.
+    /// The keys that it wrote.
     pub wrote: Vec<Text>,
 }

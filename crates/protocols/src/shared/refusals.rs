@@ -1,5 +1,5 @@
-//! Whoever is told that a request was refused relies on it: the request is never carried out, neither before nor
-//! afterwards, however often its copies arrive.
+//! Checks that a refused request is never executed, before or after the refusal, however many copies of it arrive.
+//! Clients rely on this.
 
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{EventId, Evidence, NodeId, OpId, Operation, Protocol, Scene, Violation, told};
@@ -11,8 +11,8 @@ pub struct Refusals {
 }
 
 impl Refusals {
-    /// Looks at the requests that the event's node has carried out in it, and at those that were answered in it.
-    /// `refused` says whether an answer is a refusal.
+    /// Checks the requests that this event executed (`carried_out`) or answered. `refused` says whether an answer is a
+    /// refusal.
     pub fn after<P: Protocol>(
         &mut self,
         scene: &Scene<P>,

@@ -1,5 +1,4 @@
-//! A table whose digest is kept as it changes: hashing it costs the same however full it is, and copies share what none of
-//! them has changed.
+//! A copy-on-write map with an incremental digest: hashing it takes constant time.
 
 use super::kv::Text;
 use netsplit_sim::digest::digest;
@@ -34,7 +33,7 @@ impl<V> Table<V> {
 }
 
 impl<V: Clone + Hash> Table<V> {
-    /// Gives a key a value, or takes it out.
+    /// Sets the value of a key; `None` removes the key.
     pub fn set(&mut self, key: &Text, value: Option<V>) {
         let rows = Arc::make_mut(&mut self.rows);
         let old = match value {
@@ -49,14 +48,14 @@ impl<V: Clone + Hash> Table<V> {
         }
     }
 
-    /// Takes out all keys from this one on.
+    /// Removes and returns the rows at or after `key`.
     pub fn split_off(&mut self, key: &Text) -> Table<V> {
         let other = Arc::make_mut(&mut self.rows).split_off(key).into_iter().collect::<Table<V>>();
         self.digest ^= other.digest;
         other
     }
 
-    /// Takes in the rows of another table.
+    /// Inserts the rows of another table.
     pub fn extend(&mut self, other: &Table<V>) {
         other.rows.iter().for_each(|(key, value)| self.set(key, Some(value.clone())));
     }

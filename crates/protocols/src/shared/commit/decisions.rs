@@ -1,7 +1,7 @@
-//! Who voted and who decided what, as the logs tell, and the properties that hold whatever fails: AC2 and AC3 (Bernstein,
-//! Hadzilacos, Goodman 1987, section 7.3). Whether all must agree at any time is each protocol's own matter.
+//! Tracks votes and decisions from the nodes' logs, and checks the properties that hold under any failure: AC2 and AC3
+//! (Bernstein, Hadzilacos, Goodman 1987, section 7.3). Each protocol decides when to check agreement (AC1).
 //!
-//! A decision counts when it is on the disk: until then nobody hears of it, and a crash undoes it.
+//! A decision counts once it is durable. Until then no other node hears of it, and a crash undoes it.
 
 use super::log::Record;
 use super::{Outcome, Txn};
@@ -10,7 +10,7 @@ use netsplit_sim::ordered::Map;
 use netsplit_sim::{EventId, Evidence, NodeId, Protocol, Scene, Violation, told};
 use std::hash::Hash;
 
-/// What happened to each transaction.
+/// The votes and decisions of each transaction.
 #[derive(Clone, Default)]
 pub struct Decisions {
     txns: Map<Txn, Seen>,
@@ -20,14 +20,14 @@ pub struct Decisions {
 
 #[derive(Clone, Default)]
 struct Seen {
-    /// Who became ready to vote yes, and in which event. (Its disk may not have it yet, nor anybody heard of it.)
+    /// The nodes that became ready to vote yes, with the event. The vote may not be durable or sent yet.
     yes: Map<NodeId, EventId>,
-    /// Who decided what, a refusal included, and in which event.
+    /// Each node's decision, with the event. A no vote counts as a decision.
     decided: Map<NodeId, (Outcome, EventId)>,
 }
 
 impl Decisions {
-    /// Takes all of it into a hash but when it was.
+    /// Hashes the state, without event ids.
     pub fn hash_memory(&self, hasher: &mut StateHasher) {
         for (txn, Seen { yes, decided }) in &self.txns {
             (txn, yes.len(), decided.len()).hash(hasher);
@@ -36,23 +36,24 @@ impl Decisions {
         }
         self.read.hash(hasher);
     }
-    /// Somebody is ready to vote yes.
+    /// Records that a node is ready to vote yes.
     pub fn ready(&mut self, node: NodeId, txn: Txn, event: EventId) {
         self.txns.entry(txn).or_default().yes.entry(node).or_insert(event);
     }
 
-    /// In which event somebody became ready to vote yes.
+    /// The event in which a node became ready to vote yes.
     pub fn yes(&self, node: NodeId, txn: Txn) -> Option<EventId> {
         self.txns.get(&txn)?.yes.get(&node).copied()
     }
 
-    /// What is new in a log: the transactions that it says the end of.
+    /// The decisions that a node has added to its log since the last call.
     pub fn read<R: Record>(&mut self, node: NodeId, log: &[R]) -> Vec<(Txn, Outcome)> {
         let known = self.read.insert(node, log.len()).unwrap_or(0);
         log.iter().skip(known).filter_map(|record| Some((record.txn(), record.decided()?))).collect()
     }
 
-    /// A decision has come to a disk: nobody takes one back (AC2), and to commit takes a yes from every participant (AC3).
+    /// Records and checks a durable decision: a node never reverses one (AC2), and a commit needs a yes from every
+    /// participant (AC3).
     pub fn decided<P: Protocol>(
         &mut self,
         scene: &Scene<P>,
@@ -82,7 +83,7 @@ impl Decisions {
         Ok(())
     }
 
-    /// All that decide on a transaction decide the same (AC1).
+    /// Checks that all nodes that decide on a transaction decide the same (AC1).
     pub fn agreed(&self, decision: Decision) -> Result<(), Violation> {
         let others = self.txns.get(&decision.txn).into_iter().flat_map(|seen| &seen.decided);
         let other = others.map(|(&node, &(outcome, event))| Decision { node, outcome, event, ..decision });
@@ -92,7 +93,7 @@ impl Decisions {
     }
 }
 
-/// Somebody decided on a transaction.
+/// A node's decision on a transaction.
 #[derive(Clone, Copy)]
 pub struct Decision {
     /// Who.

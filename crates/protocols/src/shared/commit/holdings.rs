@@ -1,11 +1,11 @@
-//! What a participant holds: the committed values, and the locks of transactions whose outcome it does not know.
+//! A participant's data: the committed values, and the locks of its in-doubt transactions.
 
 use super::{Op, Outcome, Ret, Text, Txn};
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{Bilingual, Span, Time, told};
 use serde::Serialize;
 
-/// A transaction between the yes and the decision.
+/// An in-doubt transaction: the participant has voted yes, and does not know the decision.
 pub trait Doubt {
     /// The key that it writes, and the value.
     fn write(&self) -> (&Text, &Text);
@@ -13,7 +13,7 @@ pub trait Doubt {
     fn since(&self) -> Time;
 }
 
-/// What a participant holds.
+/// A participant's committed values and locks.
 #[derive(Clone, Hash, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Holdings<D> {
@@ -32,7 +32,7 @@ impl<D> Default for Holdings<D> {
 }
 
 impl<D: Doubt> Holdings<D> {
-    /// Does what a client asks.
+    /// Handles a client operation at a participant.
     pub fn answer(&mut self, op: Op) -> Ret {
         match op {
             Op::Refuse {} => {
@@ -45,13 +45,12 @@ impl<D: Doubt> Holdings<D> {
         }
     }
 
-    /// Whether the vote on a write must be no: a client said so, for once, or the key is locked.
+    /// Whether to vote no on a write: a client asked for one no vote, which this call uses up, or the key is locked.
     pub fn objects(&mut self, key: &Text) -> bool {
         std::mem::take(&mut self.refuses) || self.locked(key)
     }
 
-    /// Takes note of how a transaction ended: the value is there, or never was; the lock is gone. Returns what was in
-    /// doubt, if anything was.
+    /// Ends a transaction: stores its value if it committed, and releases its lock. Returns its in-doubt entry, if any.
     pub fn settle(&mut self, txn: Txn, outcome: Outcome) -> Option<D> {
         let doubt = self.in_doubt.remove(&txn)?;
         if outcome == Outcome::Committed {
@@ -70,12 +69,12 @@ impl<D: Doubt> Holdings<D> {
         self.in_doubt.values().any(|doubt| doubt.write().0 == key)
     }
 
-    /// The longest that it has been in doubt, when its clock says `now`.
+    /// How long the oldest transaction has been in doubt, at local time `now`.
     pub fn window(&self, now: Time) -> Span {
         self.in_doubt.values().map(|doubt| now.since(doubt.since())).max().unwrap_or_default()
     }
 
-    /// All this in a few words.
+    /// A short remark for the node's display.
     pub fn note(&self) -> Option<Bilingual> {
         match self.in_doubt.iter().next_back() {
             Some((txn, doubt)) => Some(told!("t{}: {} is locked", "t{}：{} 已锁定", txn.0, doubt.write().0)),

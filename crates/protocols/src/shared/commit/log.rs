@@ -1,4 +1,4 @@
-//! How a log is read: what a process forces to its disk, and all that a crash leaves of it.
+//! Queries on a commit log: the records that a process forces to disk, which are all that survives a crash.
 
 use super::{Outcome, Txn};
 use netsplit_sim::Cell;
@@ -7,11 +7,11 @@ use netsplit_sim::Cell;
 pub trait Record {
     /// The transaction it is about.
     fn txn(&self) -> Txn;
-    /// How that ended, if this record says so.
+    /// The transaction's outcome, if this record holds one.
     fn decided(&self) -> Option<Outcome>;
-    /// A letter for it.
+    /// The letter that stands for this kind of record in the display.
     fn letter(&self) -> char;
-    /// Whether nothing about the transaction is open any more once this is written.
+    /// Whether this record finishes the transaction at this node.
     fn closes(&self) -> bool {
         self.decided().is_some()
     }
@@ -22,12 +22,12 @@ pub fn outcome<R: Record>(log: &[R], txn: Txn) -> Option<Outcome> {
     log.iter().rev().filter(|record| record.txn() == txn).find_map(R::decided)
 }
 
-/// The last transaction whose end a log tells of, and how it ended.
+/// The last decided transaction in a log, and its outcome.
 pub fn last<R: Record>(log: &[R]) -> Option<(Txn, Outcome)> {
     log.iter().rev().find_map(|record| Some((record.txn(), record.decided()?)))
 }
 
-/// The same as a word on a flag.
+/// The outcome of the last decided transaction, as a badge.
 pub fn badge<R: Record>(log: &[R]) -> Option<&'static str> {
     last(log).map(|(_, outcome)| match outcome {
         Outcome::Committed => "COMMITTED",
@@ -38,7 +38,8 @@ pub fn badge<R: Record>(log: &[R]) -> Option<&'static str> {
 /// How many records are shown: the last ones.
 const SHOWN: usize = 12;
 
-/// The end of a log as cells, and how many records precede it. What closes a transaction is solid.
+/// The last records of a log as cells, and the number of records before them. A record that finishes a transaction is
+/// drawn solid.
 pub fn strip<R: Record>(log: &[R]) -> (Vec<Cell>, u64) {
     let start = log.len().saturating_sub(SHOWN);
     let cell = |record: &R| {

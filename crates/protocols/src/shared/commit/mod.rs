@@ -1,6 +1,6 @@
-//! What the protocols of atomic commitment have in common: transactions and what clients ask, what a participant holds,
-//! how logs are read, and the properties that hold whatever fails (Bernstein, Hadzilacos, Goodman: Concurrency Control and
-//! Recovery in Database Systems, 1987, chapter 7). How votes become a decision is each protocol's own.
+//! Code shared by the atomic commitment protocols: transactions, client operations, a participant's data, log queries,
+//! and the properties that hold under any failure (Bernstein, Hadzilacos, Goodman: Concurrency Control and Recovery in
+//! Database Systems, 1987, chapter 7). Each protocol has its own way from votes to a decision.
 
 mod decisions;
 mod holdings;
@@ -17,16 +17,16 @@ use std::sync::Arc;
 /// A key or a value.
 pub type Text = Arc<str>;
 
-/// A transaction goes by the client's operation that began it: no other will ever have the same name.
+/// A transaction is identified by the client operation that began it, which is unique in a run.
 pub type Txn = OpId;
 
 /// How a transaction ends.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 #[serde(rename_all = "UPPERCASE")]
 pub enum Outcome {
-    /// It happens, everywhere.
+    /// It takes effect at all participants.
     Committed,
-    /// It never happened, anywhere.
+    /// It takes effect at none.
     Aborted,
 }
 
@@ -40,27 +40,27 @@ impl Alter for Outcome {
     }
 }
 
-/// What can be asked.
+/// The client operations.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Op {
-    /// A coordinator: write a value under a key at all participants, or at none.
+    /// At a coordinator: write a value under a key at all participants, or at none.
     Commit {
         /// The key.
         key: Text,
         /// The value.
         value: Text,
     },
-    /// A participant: vote no, next time.
+    /// At a participant: vote no on the next transaction.
     Refuse {},
-    /// A participant: say what it has under a key.
+    /// At a participant: read the value of a key.
     Read {
         /// The key.
         key: Text,
     },
 }
 
-/// What is answered.
+/// The result of an operation.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Ret {
@@ -76,7 +76,7 @@ pub enum Ret {
     Absent,
     /// A transaction in doubt holds the key: its value is not known.
     Locked,
-    /// This is not a thing to ask of this node.
+    /// This node does not serve this operation.
     NotHere,
 }
 
