@@ -1,11 +1,11 @@
-//! What Raft says about itself.
+//! Raft's catalogue entry: its roles, invariants, bugs, metrics and scenarios.
 
 use crate::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use crate::shared::answers::EVERY_REQUEST;
 use crate::shared::flood::BOUNDED;
 use netsplit_sim::Span;
 
-/// Raft, described.
+/// The description of Raft that the page and the command show.
 pub const ABOUT: About = About {
     name: "raft",
     title: words("Raft", "Raft 共识"),
@@ -46,7 +46,7 @@ pub const ABOUT: About = About {
     liars: None,
     page: crate::about::page!("raft"),
     scenarios: &[
-        // Newcomers to the page see it at once.
+        // Always embedded, even without the gallery: the page shows it to newcomers at once.
         ("calm", include_str!("scenarios/calm.toml")),
         scenario!("leader-crash"),
         scenario!("figure-16"),
@@ -134,7 +134,7 @@ const INVARIANTS: &[Invariant] = &[
     BOUNDED,
 ];
 
-/// In the order of [`super::Bug`]; those that clients' options bring with them are for raft-kv to list.
+/// In the order of [`super::Bug`]. The bugs of sessions and reads are listed by raft-kv.
 const BUGS: &[Bug] = &[
     Bug {
         name: "vote-not-durable",

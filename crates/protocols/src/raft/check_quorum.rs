@@ -1,13 +1,14 @@
-//! CheckQuorum: a leader that hears no majority steps down (thesis, §6.2), so that clients look for another; and a server
-//! that hears a leader lets nobody depose it (§4.2.3). The second needs the first: followers cling to a leader whose
-//! messages reach them, so it must notice itself when theirs do not reach it.
+//! CheckQuorum: a leader that does not hear from a majority steps down (thesis, §6.2), so that clients look for
+//! another. And a server that hears from a leader ignores candidates (§4.2.3). The second rule needs the first:
+//! followers stay with a leader whose messages reach them, so the leader itself must notice when their replies do not
+//! reach it.
 
 use super::server::{Role, Server};
 use super::{Line, Msg, Raft, Reads, RequestVote, Timer};
 use netsplit_sim::{Cx, Span};
 
 impl Server {
-    /// A leader's election timeout has passed: who has answered since the last time?
+    /// At a leader's election timeout: steps down unless a quorum has replied since the last check.
     pub(super) fn check_quorum(&mut self, cx: &mut Cx<Raft>) {
         let Role::Leader { peers } = &mut self.role else {
             return;
@@ -24,8 +25,8 @@ impl Server {
         self.become_follower(cx);
     }
 
-    /// A leader spoke: for the shortest election timeout nobody else need lead. If it counts on that for a lease, this server
-    /// goes by its clock. A timer will not do, for people can make it run out.
+    /// Records a message from the leader: no election is needed for the minimum election timeout. With leases, the
+    /// server measures that time by its clock, because a user can fire a timer early.
     pub(super) fn hear_leader(&mut self, cx: &mut Cx<Raft>) {
         let config = &self.settings.config;
         let (shortest, _) = config.election_timeout;
@@ -38,28 +39,28 @@ impl Server {
         }
     }
 
-    /// Somebody else may lead as well.
+    /// Forgets the recent contact with the leader, so that the server may vote again.
     pub(super) fn forget_leader(&mut self) {
         (*self.hears_leader, *self.promised) = (false, Span::ZERO);
     }
 
-    /// Whether it leads, or has heard from a leader within the shortest election timeout. A later term changes nothing about
-    /// that: whoever led the earlier one may not know of it, and still answer reads from its lease.
+    /// Whether it leads, or has heard from a leader within the minimum election timeout. A higher term does not reset
+    /// this: the old leader may not know of that term, and may still serve reads under its lease.
     pub fn hears_leader(&self, cx: &Cx<Raft>) -> bool {
         self.is_leader() || *self.hears_leader || self.keeps_promise(cx)
     }
 
-    /// Whether a leader's lease may rest on it: then it votes for nobody, itself included.
+    /// Whether a leader's lease may depend on this server. If so, it votes for nobody, not even itself.
     pub(super) fn keeps_promise(&self, cx: &Cx<Raft>) -> bool {
         cx.counted() < *self.promised
     }
 
-    /// Whether a candidate comes too early, and its leader has not sent it.
+    /// Whether to deny a vote because a leader is alive. A candidate in a leadership transfer is exempt.
     pub(super) fn protects_leader(&self, ask: &RequestVote, cx: &Cx<Raft>) -> bool {
         self.settings.config.check_quorum && !*ask.disrupt && self.hears_leader(cx)
     }
 
-    /// A server that hears a leader does not even take over the term of a candidate, unless that leader wants it so.
+    /// Whether to drop a RequestVote without adopting its term, because a leader is alive.
     pub(super) fn ignores(&self, msg: &Msg, cx: &mut Cx<Raft>) -> bool {
         let later = |ask: &RequestVote| ask.term > self.disk.current_term;
         let ignored = matches!(msg, Msg::RequestVote(ask) if later(ask) && self.protects_leader(ask, cx));

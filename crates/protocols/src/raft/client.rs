@@ -1,7 +1,8 @@
-//! A client (§8): one operation at a time, sent to the server that seems to lead, and sent again until it is answered.
+//! The client (§8). It sends one operation at a time to the server that it believes to lead, and retries until it gets
+//! an answer.
 //!
-//! An operation whose answer was lost is done twice: Raft alone gives *at least once*. With sessions (thesis, §6.3) the
-//! client first asks for one, and then numbers its commands in it, so that servers recognise what they have done.
+//! If an answer is lost, the retry runs the operation twice: Raft alone gives *at least once*. With sessions (thesis,
+//! §6.3), the client first opens a session and then numbers its commands, so that servers can detect duplicates.
 
 use super::{
     ClientId, ClientQuery, ClientRequest, Line, Msg, Once, Op, Raft, Reads, RegisterClient, RegisterClientReply,
@@ -14,7 +15,7 @@ use serde::Serialize;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// A client. A crash leaves nothing of it.
+/// A client. It has no durable state.
 #[derive(Clone, Hash, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Client {
@@ -24,12 +25,12 @@ pub struct Client {
     disk: (),
     /// The server that it believes to lead.
     pub(super) leader: NodeId,
-    /// Its operations that are not answered yet; the first is under way.
+    /// Its unanswered operations; the first is in progress.
     pub(super) queue: VecDeque<(OpId, Arc<kv::Op>)>,
     /// Its session, if it needs one and has it.
     #[serde(skip_serializing_if = "Added::is_idle")]
     client_id: Added<Option<ClientId>>,
-    /// How many of its operations in that session are over.
+    /// The number of operations completed in that session.
     #[serde(skip_serializing_if = "Added::is_idle")]
     sequence_num: Added<u64>,
 }
@@ -38,7 +39,7 @@ impl Process<Raft> for Client {
     type Config = Settings;
     type Disk = ();
 
-    /// It begins with any server (§8).
+    /// Starts with a random server (§8).
     fn boot(settings: &Arc<Settings>, disk: (), cx: &mut Cx<Raft>) -> Client {
         let any = cx.choose(settings.servers.len() as u64);
         let leader = settings.servers[any as usize];
@@ -98,8 +99,8 @@ impl Client {
             return; // a second answer
         }
         match ret {
-            // Two servers may each take the other for the leader: whoever followed every answer, and every duplicate of one,
-            // would ask more and more often.
+            // Follow only the hint of the server that was asked last. Two servers may each name the other as leader;
+            // following every hint, duplicates included, would multiply the requests.
             Ret::NotLeader { .. } if from != self.leader => {}
             Ret::NotLeader { hint: Some(leader) } => {
                 cx.line(Line::Redirect);
@@ -117,8 +118,8 @@ impl Client {
         }
     }
 
-    /// A session. A second one, from a request that was repeated, is left alone; so is one that was asked for earlier, perhaps
-    /// before a crash of this client, and that has numbered other commands.
+    /// Adopts a new session. It ignores a second session from a repeated request. It also ignores one that was
+    /// requested earlier, perhaps before this client crashed, because that session has numbered other commands.
     fn on_session(
         &mut self,
         from: NodeId,
@@ -133,8 +134,8 @@ impl Client {
         }
     }
 
-    /// Its session is over. It cannot know whether the operation took effect in an earlier attempt, so it says neither yes
-    /// nor no to it, and opens another session for the next.
+    /// The session has expired. An earlier attempt may have taken effect, so the client leaves the operation
+    /// unanswered, and opens another session for the next one.
     fn on_session_expired(&mut self, SessionExpired { id }: SessionExpired, cx: &mut Cx<Raft>) {
         if self.queue.pop_front_if(|(current, _)| *current == id).is_none() {
             return; // a second answer
@@ -187,7 +188,7 @@ impl Client {
         self.ask(cx);
     }
 
-    /// Whether it would be content with what any server has.
+    /// Whether the operation is a stale read, which any server may answer.
     fn takes_stale(&self, op: &kv::Op) -> bool {
         self.settings.config.reads == Reads::Stale && self.settings.config.is_query(op)
     }

@@ -1,4 +1,4 @@
-//! The settings of a cluster, and the rules that can be broken in it.
+//! The settings of a cluster, and the bugs that can be switched on.
 
 use super::Configuration;
 use crate::about::Bugs;
@@ -16,35 +16,34 @@ use std::sync::Arc;
 pub struct Config {
     /// The range from which a server draws its election timeout, each time anew, so that split votes are rare (§5.2).
     pub election_timeout: (Span, Span),
-    /// How often a leader tells its followers that it is there.
+    /// The interval between a leader's heartbeats.
     pub heartbeat: Span,
     /// How many entries one AppendEntries carries at most.
     pub max_entries: u32,
-    /// How many AppendEntries with entries may be under way to a follower at once (thesis, §10.2.2). More help where the
-    /// link is long, and hurt where messages overtake each other.
+    /// How many AppendEntries with entries may be in flight to one follower (thesis, §10.2.2). A higher value helps on
+    /// links with high latency, and hurts on links that reorder messages.
     pub pipeline: u32,
     /// How long a client waits for an answer before it asks another server.
     pub client_timeout: Span,
-    /// Whether a new leader opens its term with a no-op entry, so that older entries are committed without waiting
-    /// for a client (§8). Off by default: Figure 2 has no such rule, and Figure 8 cannot be followed with it. Reads by
-    /// ReadIndex or lease wait for an entry of the leader's term, so with them it does so in any case.
+    /// Whether a new leader opens its term with a no-op entry, so that older entries are committed without waiting for
+    /// a client (§8). Off by default: Figure 2 has no such rule, and it would prevent the scenario of Figure 8.
+    /// ReadIndex and lease reads need an entry of the leader's term, so they always turn it on.
     pub noop_on_election: bool,
-    /// Whether a server asks, before it raises its term, whether it could win (thesis, §9.6).
+    /// Whether a server checks that it could win an election before it raises its term (thesis, §9.6).
     pub pre_vote: bool,
-    /// Whether a leader steps down that hears no majority for an election timeout (thesis, §6.2), and servers ignore
-    /// candidates while they hear a leader (§4.2.3).
+    /// Whether a leader steps down after an election timeout without replies from a majority (thesis, §6.2), and
+    /// servers ignore candidates while they hear from a leader (§4.2.3).
     pub check_quorum: bool,
     /// After how many applied entries a server writes a snapshot and drops them from its log (thesis, §5); 0 is never.
     pub snapshot_every: u32,
-    /// How many servers make up the cluster at first, counted from n1; the others wait to be added (thesis, §4). 0 is all.
+    /// The size of the initial cluster, counted from n1; the other servers wait to be added (thesis, §4). 0 means all.
     pub members: u16,
     /// Whether clients open sessions, in which a command takes effect once however often it is sent (thesis, §6.3). Off
     /// by default: Figure 2 has none.
     pub sessions: bool,
-    /// How many sessions servers keep: one more, and the one that has not been used for longest expires (thesis, §6.3). 0 is
-    /// any number.
+    /// The maximum number of sessions; beyond it, the least recently used one expires (thesis, §6.3). 0 is no limit.
     pub session_limit: u16,
-    /// What clients do to read.
+    /// How reads are served.
     pub reads: Reads,
     /// With leases, how much faster one clock may run than another, in parts per million.
     pub clock_drift_bound: u32,
@@ -59,7 +58,7 @@ pub enum Reads {
     Log,
     /// The leader answers from its store once a majority has confirmed that it leads (thesis, §6.4).
     ReadIndex,
-    /// The same, but a confirmation is good for some time, measured by clocks (§6.4.1).
+    /// Like `ReadIndex`, but a confirmation stays valid for a time that clocks measure (§6.4.1).
     Lease,
     /// Any server answers from its store at once, however old that is.
     Stale,
@@ -87,7 +86,7 @@ impl Default for Config {
 }
 
 impl Config {
-    /// Which setting is impossible, if any.
+    /// Validates the settings.
     fn check(&self) -> Result<(), Impossible> {
         let spans = [
             ("election-timeout", self.election_timeout.0),
@@ -118,7 +117,7 @@ impl Config {
         Ok(())
     }
 
-    /// Whether an operation is a read that is to be no entry of the log.
+    /// Whether an operation is a read that bypasses the log.
     pub fn is_query(&self, op: &Op) -> bool {
         self.reads != Reads::Log && matches!(op, Op::Get { .. })
     }
@@ -128,15 +127,15 @@ impl Config {
         self.noop_on_election || matches!(self.reads, Reads::ReadIndex | Reads::Lease)
     }
 
-    /// How long a leader leads for sure after it has sent what a majority then answers: the shortest election timeout,
-    /// as a clock sees it that is slower than the others by what is allowed.
+    /// The length of a lease, from the sending of a heartbeat that a majority acknowledges. It is the minimum election
+    /// timeout, shortened by the bound on clock drift.
     pub fn lease(&self) -> Span {
         const MILLION: u64 = 1_000_000;
         self.election_timeout.0.scale(MILLION, MILLION + u64::from(self.clock_drift_bound))
     }
 }
 
-/// The rules that can be broken on purpose: those of the servers first, as Raft's own page lists them.
+/// The bugs that can be switched on. Those that Raft's own page lists come first.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[repr(usize)]
 pub enum Bug {
@@ -150,13 +149,13 @@ pub enum Bug {
     NoConflictTruncation,
     /// The set of servers changes in one step.
     SingleStepChange,
-    /// A command that was sent twice takes effect twice, in a session as without.
+    /// A command that was sent twice takes effect twice, even in a session.
     DoubleApply,
     /// A leader answers reads from its store without asking whether it still leads.
     StaleRead,
-    /// A command of a session that has expired is taken for the first of a new one.
+    /// A command from an expired session is run as the first command of a new one.
     ExpiredRunsAgain,
-    /// A server that learns of a later term forgets that it has just heard a leader.
+    /// A server that learns of a higher term forgets that it has just heard from a leader.
     LeaderForgotten,
 }
 
@@ -169,10 +168,10 @@ pub struct Settings {
     pub bugs: Bugs,
     /// All servers that there are, in ascending order.
     pub servers: Vec<NodeId>,
-    /// Those that make up the cluster at first.
+    /// The initial configuration.
     pub members: Arc<Configuration>,
-    /// Whether it runs inside another protocol. That decides who can become a server, and looks at each entry that is
-    /// applied: those that a snapshot takes the place of are remembered for it.
+    /// Whether Raft runs inside another protocol. The outer protocol then decides which nodes can become servers. It
+    /// also reads every applied entry, so entries that a snapshot has just replaced are kept for it.
     pub inside: bool,
 }
 
@@ -203,7 +202,7 @@ impl Settings {
         Settings { config, bugs: Bugs::NONE, servers: members.servers.clone(), members, inside: true }
     }
 
-    /// From what an election timeout is drawn.
+    /// The range from which election timeouts are drawn.
     pub fn election_timeout(&self) -> Range<Span> {
         let (shortest, longest) = self.config.election_timeout;
         shortest..longest
@@ -212,7 +211,7 @@ impl Settings {
     pub fn broken(&self, bug: Bug) -> bool {
         self.bugs.on(bug as usize)
     }
-    /// What a server is called.
+    /// The display name of a server, such as `n1`.
     pub fn name(&self, server: NodeId) -> String {
         let place = self.servers.iter().position(|other| *other == server);
         place.map_or_else(|| format!("node {}", server.0), |place| format!("n{}", place + 1))

@@ -1,4 +1,4 @@
-//! Who leads: elections (§5.2), and what makes a candidate fit to lead (§5.4.1).
+//! Leader election (§5.2), and the election restriction (§5.4.1).
 
 use super::progress::Peer;
 use super::server::{Role, Server};
@@ -8,7 +8,7 @@ use netsplit_sim::ordered::Set;
 use netsplit_sim::{Cx, NodeId};
 
 impl Server {
-    /// Followers, second rule, and candidates, fourth: nobody leads, as it seems.
+    /// Followers, second rule, and candidates, fourth: the election timeout has expired.
     pub(super) fn on_election_timeout(&mut self, cx: &mut Cx<Raft>) {
         if self.is_leader() {
             return self.check_quorum(cx);
@@ -33,7 +33,8 @@ impl Server {
         self.start_election(false, cx);
     }
 
-    /// Candidates, first rule. It disrupts a leader if that leader told it to.
+    /// Candidates, first rule. `disrupt` is set in a leadership transfer, so that servers vote although they hear from
+    /// a leader.
     pub(super) fn start_election(&mut self, disrupt: bool, cx: &mut Cx<Raft>) {
         cx.line(Line::RaiseTerm);
         self.disk.current_term += 1;
@@ -88,14 +89,14 @@ impl Server {
         true
     }
 
-    /// §5.4.1: of two logs, the one whose last entry has the later term is newer; if these are equal, the longer. Whether
-    /// a candidate's, given by its last entry, is as new as one's own.
+    /// Whether a candidate's log, given by its last entry, is at least as up to date as this one (§5.4.1). The log
+    /// whose last entry has the higher term is more up to date; with equal terms, the longer one is.
     pub(super) fn is_up_to_date(&self, theirs: (Term, Index)) -> bool {
         let own = (self.disk.log.last_term(), self.disk.log.last_index());
         theirs >= own || self.settings.broken(Bug::NoUpToDateCheck)
     }
 
-    /// A vote came in, or a refusal, or something that was meant for an election long over.
+    /// Counts a granted vote. Refusals and replies from earlier terms are ignored.
     pub(super) fn on_request_vote_reply(&mut self, from: NodeId, reply: RequestVoteReply, cx: &mut Cx<Raft>) {
         if reply.term < self.disk.current_term || !reply.vote_granted {
             return;
@@ -116,12 +117,12 @@ impl Server {
         }
     }
 
-    /// Leaders, first rule: heartbeats at once, so that nobody else starts an election. (Leadership begins with nothing
-    /// known of the others' logs: `next_index` is a guess, `match_index` is certain.)
+    /// Leaders, first rule: send heartbeats at once, so that nobody else starts an election. A new leader knows nothing
+    /// about the other logs: `next_index` is a guess, and `match_index` is a safe lower bound.
     fn lead(&mut self, cx: &mut Cx<Raft>) {
         let next_index = self.disk.log.last_index() + 1;
         let peers = self.configuration().others(cx.me).map(|server| Peer::new(server, next_index)).collect();
-        // Rounds are counted anew. A leader that has removed itself still noted the answer that made it step down.
+        // Reset the rounds: a leader that removed itself has still recorded the reply that made it step down.
         *self.queries = Default::default();
         self.role = Role::Leader { peers };
         self.leader_id = Some(cx.me);
@@ -139,7 +140,7 @@ impl Server {
         self.advance_commit(cx); // in a cluster of one, what it has is committed
     }
 
-    /// Leaders, first rule, from then on.
+    /// Leaders, first rule: the periodic heartbeat.
     pub(super) fn on_heartbeat(&mut self, cx: &mut Cx<Raft>) {
         cx.line(Line::Heartbeat);
         let every = self.settings.config.heartbeat;

@@ -1,4 +1,4 @@
-//! What servers and clients show at a glance.
+//! The display data of servers and clients.
 
 use super::client::Client;
 use super::progress::Peer;

@@ -1,5 +1,5 @@
-//! Commands of a protocol that runs Raft inside itself ([`Settings::inside`](super::Settings::inside)): Raft brings them into
-//! an order, and does nothing else with them.
+//! Commands of a protocol that embeds Raft ([`Settings::inside`](super::Settings::inside)). Raft only orders them, and
+//! does not execute them.
 
 use netsplit_sim::ErasedSerialize;
 use netsplit_sim::digest::digest;
@@ -9,7 +9,7 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// A command, of which Raft knows nothing but its digest.
+/// An opaque command, compared and hashed by its digest.
 #[derive(Clone)]
 pub struct Foreign {
     command: Arc<dyn Carried>,

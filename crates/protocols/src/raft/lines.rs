@@ -1,4 +1,4 @@
-//! The rules, one by one: Figure 2 in our words, and the sentences that tell of them.
+//! Raft's pseudo-code, line by line: Figure 2 in our words, and the sentence that narrates each line.
 
 crate::about::lines! {
     /// A rule of Figure 2, or of the client that it leaves out.

@@ -17,38 +17,38 @@ pub struct Entry {
     pub command: Command,
 }
 
-/// What an entry is there for.
+/// The content of an entry.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[serde(untagged)]
 pub enum Command {
     /// Nothing: a new leader can open its term with it (§8).
     Noop,
-    /// An operation, run as often as it stands in the log.
+    /// An operation without a session: it runs once for each entry that holds it.
     Run(Arc<Op>),
     /// From here on the cluster is made up of these servers (thesis, §4).
     Configure(Arc<Configuration>),
-    /// A client begins a session, called by the index of this entry (thesis, §6.3).
+    /// Opens a client session, whose id is the index of this entry (thesis, §6.3).
     #[serde(serialize_with = "register")]
     Register,
-    /// An operation in a session, run once however often it stands in the log.
+    /// An operation in a session: it runs once, however many entries hold it.
     Once(Once),
     /// A command of another protocol.
     Foreign(Foreign),
 }
 
-/// An operation with its name: which of which session it is.
+/// An operation with its session and sequence number.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Once {
     /// The session.
     pub client_id: ClientId,
-    /// Its number there, from 1.
+    /// Its sequence number in the session, from 1.
     pub sequence_num: u64,
     /// The operation.
     pub op: Arc<Op>,
 }
 
-/// A session's name: the index of the entry that began it.
+/// A session's id: the index of the entry that opened it.
 pub type ClientId = Index;
 
 /// How a registration is shown.
@@ -105,8 +105,8 @@ impl fmt::Display for Entry {
     }
 }
 
-/// The log of one server. Its first entry has index 1; before it lies index 0, of term 0, on which all servers agree. A log
-/// that was compacted starts later: its *base* is the last entry that is gone, of which index and term are known still.
+/// The log of one server. The first entry has index 1; all servers agree on a virtual entry with index 0 and term 0. A
+/// compacted log starts later: its *base* is the last dropped entry, whose index and term are kept.
 #[derive(PartialEq, Eq, Hash, Debug, Default, Serialize)]
 #[serde(transparent)]
 pub struct Log {
@@ -123,7 +123,7 @@ struct Base {
 }
 
 impl Log {
-    /// An empty log that starts behind an entry, given by index, term, and the digest of the log up to there.
+    /// An empty log that starts after the entry with this index and term; `digest` covers the log up to it.
     pub fn after(index: Index, term: Term, digest: u64) -> Log {
         Log { base: Added(Base { index, term }), entries: Chained::after(digest) }
     }
@@ -143,7 +143,7 @@ impl Log {
     pub fn get(&self, index: Index) -> Option<&Entry> {
         self.entries.get(self.position(index)?)
     }
-    /// The term of the entry at an index, if the log reaches that far, and that far back.
+    /// The term of the entry at an index; `None` before the base or after the last entry.
     pub fn term_at(&self, index: Index) -> Option<Term> {
         if index == self.base.index { Some(self.base.term) } else { self.get(index).map(|entry| entry.term) }
     }
@@ -152,8 +152,8 @@ impl Log {
         let rest = self.position(index).and_then(|start| self.entries.get(start..)).unwrap_or(&[]);
         &rest[..rest.len().min(limit as usize)]
     }
-    /// Up to where this log can be the same as one that has an entry of `term` at `index`: terms never fall along a log, so
-    /// entries of later terms are not there.
+    /// The highest index up to which this log can match one that has an entry of `term` at `index`. Terms never
+    /// decrease along a log, so entries of later terms cannot match.
     pub fn may_agree_up_to(&self, index: Index, term: Term) -> Index {
         let upto = usize::try_from(index.saturating_sub(self.base.index)).unwrap_or(usize::MAX);
         let entries = &self.entries[..upto.min(self.entries.len())];
@@ -174,12 +174,12 @@ impl Log {
             self.base = Added(Base { index, term });
         }
     }
-    /// Whether two logs are the same. It takes no longer if they are long.
+    /// Whether two logs are equal, in constant time.
     pub fn is_same(&self, other: &Log) -> bool {
         self.base == other.base && self.entries.is_same(&other.entries)
     }
-    /// The digest of the log up to and including an index: two logs agree that far exactly if their digests do. Of what is
-    /// dropped it is not known.
+    /// The digest of the log up to and including an index: two logs agree that far exactly if their digests do. `None`
+    /// before the base.
     pub fn digest_up_to(&self, index: Index) -> Option<u64> {
         let len = index.checked_sub(self.base.index)?;
         Some(self.entries.digest_of_first(usize::try_from(len).unwrap_or(usize::MAX)))

@@ -1,14 +1,16 @@
-//! Changing the set of servers while the cluster works (thesis, §4): any set becomes any other by *joint consensus* (§4.3).
+//! Membership changes in a running cluster (thesis, §4), from any set of servers to any other, by *joint consensus*
+//! (§4.3).
 //!
-//! There is no moment at which all servers go over from the old set to the new. If each went over by itself, a majority of
-//! the old and a majority of the new could elect two leaders of one term. So the log carries the change, in two steps.
-//! The leader appends C_old,new; whoever has that entry needs both majorities for everything, be it an election or a
-//! commitment. Once it is committed nobody can decide anything with the old set alone, and the leader appends C_new; once
-//! that is committed, the servers that are not in it are no longer needed, the leader itself perhaps among them. A server
-//! goes by the latest configuration in its log, committed or not.
+//! The servers cannot all switch to the new set at the same moment. If each switched directly, a majority of the old
+//! set and a majority of the new one could elect two leaders in one term. So the change goes through the log in two
+//! steps. First the leader appends C_old,new; a server with that entry needs both majorities for every election and
+//! commit. Once it is committed, the old set cannot decide anything alone, and the leader appends C_new. Once that is
+//! committed, the servers outside it are no longer needed, and that may include the leader. A server uses the latest
+//! configuration in its log, committed or not.
 //!
-//! New servers have empty logs and would hold up every commitment. So they are sent the log first, without a vote, in rounds:
-//! in each, what the leader has at its start. A round that takes less than an election timeout is the last (§4.2.1).
+//! New servers have empty logs and would delay commits. So they first catch up as non-voters, in rounds. Each round
+//! sends the entries that the leader has at its start. A round that takes less than an election timeout is the last
+//! (§4.2.1).
 
 use super::progress::Peer;
 use super::server::{Asker, Disk, Role, Server, Waiting, answer};
@@ -17,26 +19,26 @@ use netsplit_sim::{Cx, NodeId, OpId};
 use serde::Serialize;
 use std::sync::Arc;
 
-/// The configuration that a server goes by, and the index of its entry; 0 for the one that the cluster starts with.
+/// The configuration that a server uses, and the index of its entry; 0 for the initial configuration.
 #[derive(Clone, Debug)]
 pub(super) struct InForce {
     pub index: Index,
     pub configuration: Arc<Configuration>,
 }
 
-/// A change before its first step: the new servers catch up.
+/// The phase before a membership change, in which the new servers catch up.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct CatchUp {
-    /// The servers that there shall be.
+    /// The requested set of servers.
     servers: Vec<NodeId>,
     /// The operation that asked for it.
     pub(super) id: OpId,
-    /// What the leader had when the round began.
+    /// The leader's last index when the round began.
     round_ends: Index,
     /// Whether the round has taken too long to be the last.
     late: bool,
-    /// How many election timeouts more it may take in all.
+    /// The number of election timeouts left before the change is aborted.
     patience: u8,
 }
 
@@ -44,7 +46,7 @@ pub(super) struct CatchUp {
 const PATIENCE: u8 = 10;
 
 impl Server {
-    /// The configuration that it goes by.
+    /// The configuration that it uses.
     pub fn configuration(&self) -> &Configuration {
         &self.in_force.0.configuration
     }
@@ -54,7 +56,7 @@ impl Server {
         &self.in_force.0.configuration
     }
 
-    /// Goes by the latest configuration in its log, or else by that of its snapshot, or else by the first.
+    /// Adopts the latest configuration in its log, or else that of its snapshot, or else the initial one.
     pub(super) fn adopt_latest_configuration(&mut self) {
         let last = self.disk.log.last_index();
         self.in_force.0 = self.configuration_at(last);
@@ -73,12 +75,12 @@ impl Server {
         })
     }
 
-    /// Whether it has no vote, and knows that this will not change by itself: then it does not stand for election.
+    /// Whether a committed configuration excludes this server. It then starts no elections.
     pub(super) fn is_outside(&self) -> bool {
         !self.configuration().has(self.me.0) && self.in_force.0.index <= self.commit_index
     }
 
-    /// Somebody at this server asks for another set of servers.
+    /// Handles a request for a membership change.
     pub(super) fn on_configure(&mut self, id: OpId, mut servers: Vec<NodeId>, cx: &mut Cx<Raft>) {
         servers.sort_unstable();
         servers.dedup();
@@ -119,7 +121,8 @@ impl Server {
         cx.set_timer(Timer::CatchUp, shortest..shortest);
     }
 
-    /// Leaders: somebody has stored something. Is the round over, and was it quick enough to be the last?
+    /// Leaders, after a reply: if the new servers have finished the round, begins the change, or another round if this
+    /// one was too slow.
     pub(super) fn end_round(&mut self, cx: &mut Cx<Raft>) {
         let (Some(catch_up), Role::Leader { peers }) = (&mut *self.catch_up, &self.role) else {
             return;
@@ -140,7 +143,7 @@ impl Server {
         }
     }
 
-    /// A round takes as long as an election timeout.
+    /// The round has lasted another election timeout. Marks it as late, or aborts the change after `PATIENCE` timeouts.
     pub(super) fn on_late_round(&mut self, cx: &mut Cx<Raft>) {
         let Some(catch_up) = &mut *self.catch_up else {
             return;
@@ -197,7 +200,7 @@ impl Server {
         self.send_what_is_new(cx);
     }
 
-    /// A leader keeps track of these too from now on, and sends them its log from the beginning.
+    /// Adds these servers to the leader's peers, with replication starting at index 1.
     fn know_peers(&mut self, servers: impl IntoIterator<Item = NodeId>) {
         let Role::Leader { peers } = &mut self.role else {
             return;
@@ -224,7 +227,7 @@ impl Server {
         }
     }
 
-    /// A new leader goes on with the change that it finds.
+    /// A new leader continues an unfinished membership change.
     pub(super) fn resume_change(&mut self, cx: &mut Cx<Raft>) {
         let InForce { index, configuration } = self.in_force.0.clone();
         if let Some(servers) = configuration.next.clone()

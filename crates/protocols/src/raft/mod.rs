@@ -1,23 +1,25 @@
 //! Raft (Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm, extended version, 2014). Sections and
 //! figures cited here are that paper's.
 //!
-//! Servers keep a log of commands each, and Raft keeps the logs the same. Every server runs the commands of its log
-//! through a state machine (here a store of keys and values), so all stores go through the same states, and clients
-//! see one store that survives as long as a majority of the servers do.
+//! Each server keeps a log of commands, and Raft keeps the logs the same. Every server applies the commands of its log
+//! to a state machine (here a key-value store), so all stores go through the same states. Clients see one store that
+//! works as long as a majority of the servers do.
 //!
-//! Time is cut into *terms*, counted up from 1. A term has at most one *leader*: a server that hears from none for its
-//! election timeout raises the term, becomes a *candidate*, and leads if a majority votes for it; a server votes once
-//! per term, and only for a candidate whose log is no older than its own (election.rs).
+//! Time is divided into *terms*, numbered from 1. A term has at most one *leader*. A server that hears from no leader
+//! for its election timeout raises its term and becomes a *candidate*. It leads if a majority votes for it. A server
+//! votes once per term, and only for a candidate whose log is at least as up to date as its own (election.rs).
 //!
-//! Clients speak to the leader. It appends each command to its log and sends the log to the others with AppendEntries;
-//! a message carries the index and term of the entry before its own, and a *follower* that has no such entry refuses,
-//! so that the leader goes back until the logs meet, and what conflicts is overwritten. An entry of the leader's own
-//! term that a majority has stored is *committed*, and with it all before it: it is applied, and the client is told
-//! (replication.rs).
+//! Clients send commands to the leader. It appends each one to its log and replicates the log with AppendEntries. That
+//! message carries the index and term of the entry before the new ones, and a *follower* that lacks this entry refuses
+//! it. The leader then goes back until the logs match, and the follower overwrites its conflicting entries. An entry of
+//! the leader's own term is *committed* once a majority has stored it, and so are all entries before it. The leader
+//! then applies it and answers the client (replication.rs).
 //!
-//! Two majorities share a server. That server's vote and its log carry what one leader committed to all later ones.
+//! Raft is safe because any two majorities share a server. A committed entry is stored on a majority, so a later leader
+//! needs the vote of a server that has it. That server votes only for a candidate whose log is at least as up to date,
+//! so every later leader has the entry (§5.4.3).
 //!
-//! A crash leaves [`Disk`] and nothing else. All that holds after every event is in invariants.rs (Figure 3).
+//! Only [`Disk`] survives a crash. The properties of Figure 3 are checked after every event (invariants/).
 
 mod about;
 mod check_quorum;
@@ -86,11 +88,11 @@ pub enum Msg {
     RequestVote(RequestVote),
     /// The answer to it.
     RequestVoteReply(RequestVoteReply),
-    /// A leader replicates entries, or with none, says that it is there.
+    /// A leader replicates entries; without entries, it is a heartbeat.
     AppendEntries(AppendEntries),
     /// The answer to it.
     AppendEntriesReply(AppendEntriesReply),
-    /// A client asks for a command.
+    /// A client submits a command.
     Request(Request),
     /// The answer to it.
     Response(Response),
@@ -100,7 +102,7 @@ pub enum Msg {
     RequestPreVoteReply(RequestPreVoteReply),
     /// The leader tells a server to stand for election.
     TimeoutNow(TimeoutNow),
-    /// A leader sends what stands for entries that it has dropped.
+    /// A leader sends its snapshot in place of entries that it has compacted.
     InstallSnapshot(InstallSnapshot),
     /// The answer to it.
     InstallSnapshotReply(InstallSnapshotReply),
@@ -108,11 +110,11 @@ pub enum Msg {
     RegisterClient(RegisterClient),
     /// The answer to it, if the server leads; a [`Response`] if it does not.
     RegisterClientReply(RegisterClientReply),
-    /// A client asks for a command in its session; the answer is a [`Response`].
+    /// A client submits a command in its session; the answer is a [`Response`].
     ClientRequest(ClientRequest),
-    /// A client asks for a read that is no entry of the log; the answer is a [`Response`].
+    /// A client submits a read that bypasses the log; the answer is a [`Response`].
     ClientQuery(ClientQuery),
-    /// What a client is told whose session servers do not keep any more.
+    /// Tells a client that its session has expired.
     SessionExpired(SessionExpired),
 }
 
@@ -122,13 +124,13 @@ pub enum Msg {
 pub struct RequestVote {
     /// The candidate's term.
     pub term: Term,
-    /// Who asks.
+    /// The candidate.
     pub candidate_id: NodeId,
     /// The index of the candidate's last entry...
     pub last_log_index: Index,
     /// ...and its term.
     pub last_log_term: Term,
-    /// The leader told it to, so that whoever hears that leader may vote all the same (thesis, §4.2.3).
+    /// Set in a leadership transfer: servers may vote even if they hear from a leader (thesis, §4.2.3).
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub disrupt: Added<bool>,
 }
@@ -159,13 +161,14 @@ pub struct RequestPreVote {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RequestPreVoteReply {
-    /// The term that the server is in.
+    /// The voter's current term.
     pub term: Term,
-    /// Whether it would vote for the one who asked.
+    /// Whether it would grant the vote.
     pub vote_granted: bool,
 }
 
-/// Sent by a leader that transfers its leadership: stand for election as if the election timeout had passed (thesis, §3.10).
+/// Sent by a leader that transfers its leadership: start an election as if the election timeout had expired (thesis,
+/// §3.10).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub struct TimeoutNow {
     /// The leader's term.
@@ -178,7 +181,7 @@ pub struct TimeoutNow {
 pub struct AppendEntries {
     /// The leader's term.
     pub term: Term,
-    /// Who leads.
+    /// The leader.
     pub leader_id: NodeId,
     /// The index of the entry right before the new ones...
     pub prev_log_index: Index,
@@ -188,10 +191,10 @@ pub struct AppendEntries {
     pub entries: Vec<Entry>,
     /// How far the leader has committed.
     pub leader_commit: Index,
-    /// How many rounds of heartbeats have begun in its term, if reads depend on them (thesis, §6.4).
+    /// The number of the current heartbeat round in this term; used only for reads (thesis, §6.4).
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub round: Added<u64>,
-    /// How often the leader has gone back in its log for this follower.
+    /// How often the leader has backtracked in its log for this follower.
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub attempt: Added<u32>,
 }
@@ -202,19 +205,19 @@ pub struct AppendEntries {
 pub struct AppendEntriesReply {
     /// The follower's term.
     pub term: Term,
-    /// Whether it has the entry before the new ones, and so now has these too.
+    /// Whether the follower had the previous entry, and so has stored the new ones.
     pub success: bool,
-    /// How far the logs are the same; on refusal, how far they may be. Figure 2 has the leader remember what it asked;
-    /// with the answer saying it, answers may come late, twice or not at all.
+    /// The index up to which the logs match; on refusal, up to which they may match. In Figure 2 the leader remembers
+    /// what it sent. Here the reply says it, so replies may be late, duplicated or lost.
     pub last_index: Index,
-    /// On refusal, the term of the follower's entry there. With it a refusal takes the leader past all conflicting entries
-    /// of a term at once (the optimisation at the end of §5.3).
+    /// On refusal, the term of the follower's entry at `last_index`. It lets the leader skip all conflicting entries of
+    /// a term at once (the optimisation at the end of §5.3).
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub last_term: Added<Term>,
-    /// The round of what is answered...
+    /// The `round` of the request.
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub round: Added<u64>,
-    /// ...and the attempt: a refusal of an earlier one is stale.
+    /// The `attempt` of the request. A refusal of an earlier attempt is stale.
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub attempt: Added<u32>,
 }
@@ -225,9 +228,9 @@ pub struct AppendEntriesReply {
 pub struct InstallSnapshot {
     /// The leader's term.
     pub term: Term,
-    /// Who leads.
+    /// The leader.
     pub leader_id: NodeId,
-    /// What stands for the entries.
+    /// The snapshot that replaces those entries.
     pub snapshot: Arc<Snapshot>,
 }
 
@@ -237,16 +240,16 @@ pub struct InstallSnapshot {
 pub struct InstallSnapshotReply {
     /// The follower's term.
     pub term: Term,
-    /// How far the logs are the same now. (The thesis has the leader remember what it sent.)
+    /// The index up to which the logs match. (In the thesis, the leader remembers what it sent.)
     pub last_index: Index,
 }
 
 /// Sent by a client (§8).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub struct Request {
-    /// The client's name for the operation: the same in every attempt.
+    /// The operation's id, the same in every retry.
     pub id: OpId,
-    /// What is asked for.
+    /// The command.
     pub command: Arc<kv::Op>,
 }
 
@@ -255,7 +258,7 @@ pub struct Request {
 pub struct Response {
     /// The operation.
     pub id: OpId,
-    /// What came of it.
+    /// Its result.
     pub ret: Ret,
 }
 
@@ -270,13 +273,14 @@ pub struct RegisterClient {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RegisterClientReply {
-    /// The operation that the client wanted it for. A late answer to an earlier question names a session that may be over.
+    /// The operation that the client requested the session for. A late reply to an earlier request may name a session
+    /// that has expired.
     pub id: OpId,
-    /// The session's name.
+    /// The session's id.
     pub client_id: ClientId,
 }
 
-/// The operation is in the run's hash with the question already: links from before the answer repeated it keep their hashes.
+/// Leaves `id` out of the hash, so that released links keep their hashes. The request has hashed it already.
 impl Hash for RegisterClientReply {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.client_id.hash(state);
@@ -286,22 +290,22 @@ impl Hash for RegisterClientReply {
 /// Invoked by clients to modify the replicated state (thesis, Figure 6.1).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub struct ClientRequest {
-    /// The client's name for the operation, which the answer repeats.
+    /// The operation's id, which the reply repeats.
     pub id: OpId,
-    /// What is asked for, with its name in the session: the same in every attempt.
+    /// The command with its session and sequence number, the same in every retry.
     pub command: Once,
 }
 
 /// Invoked by clients to query the replicated state (thesis, Figure 6.1).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub struct ClientQuery {
-    /// The client's name for the operation, which the answer repeats.
+    /// The operation's id, which the reply repeats.
     pub id: OpId,
-    /// What it wants to know.
+    /// The read.
     pub query: Arc<kv::Op>,
 }
 
-/// The session of a command is over; whether the command took effect before, nobody knows (thesis, §6.3).
+/// The command's session has expired. Whether an earlier attempt took effect is unknown (thesis, §6.3).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub struct SessionExpired {
     /// The operation.
@@ -309,7 +313,7 @@ pub struct SessionExpired {
 }
 
 impl Msg {
-    /// The sender's term, in messages between servers. (RequestPreVote speaks of a term in which nobody is yet.)
+    /// The sender's term, in messages between servers. RequestPreVote has none: its term has not begun.
     fn term(&self) -> Option<Term> {
         match self {
             Msg::RequestVote(msg) => Some(msg.term),
@@ -340,10 +344,10 @@ into_msg!(RequestVote RequestVoteReply AppendEntries AppendEntriesReply Request 
 into_msg!(RequestPreVote RequestPreVoteReply TimeoutNow InstallSnapshot InstallSnapshotReply);
 into_msg!(RegisterClient RegisterClientReply ClientRequest ClientQuery SessionExpired);
 
-/// What servers and clients wait for.
+/// The timers of servers and clients.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Timer {
-    /// Followers and candidates: there is no leader. Leaders: it is time to see whether a majority answers (CheckQuorum).
+    /// Followers and candidates: the election timeout. Leaders: time to check that a majority replies (CheckQuorum).
     Election,
     /// Leaders: it is time for the next heartbeat.
     Heartbeat,
@@ -351,14 +355,14 @@ pub enum Timer {
     Retry,
     /// Followers: the leader has been silent for the shortest election timeout.
     Silence,
-    /// Leaders: whoever was to take over has not.
+    /// Leaders: the target of a leadership transfer has not taken over in time.
     Transfer,
     /// Leaders: new servers have had an election timeout to catch up.
     CatchUp,
 }
 
 impl Timer {
-    /// All that there are.
+    /// All timers.
     pub const ALL: [Timer; 6] =
         [Timer::Election, Timer::Heartbeat, Timer::Retry, Timer::Silence, Timer::Transfer, Timer::CatchUp];
 }
@@ -373,7 +377,7 @@ pub enum View<'a> {
 }
 
 impl<'a> View<'a> {
-    /// What all processes of the cluster know.
+    /// The settings of the cluster.
     fn settings(self) -> &'a Settings {
         match self {
             View::Server(server) => &server.settings,
@@ -422,7 +426,7 @@ impl Protocol for Raft {
             Timer::CatchUp => "catch-up",
         }
     }
-    /// A vote counts for a candidate in its term, and an answer to AppendEntries for the leader of its term.
+    /// A vote matters only to a candidate of its term, and an AppendEntries reply only to the leader of its term.
     fn is_outdated(msg: &Msg, receiver: View<'_>) -> bool {
         let View::Server(server) = receiver else { return false };
         let (term, may_count) = match msg {
@@ -463,7 +467,7 @@ impl Protocol for Raft {
     }
 }
 
-/// A part of [`ABOUT`], by its place there.
+/// The index of the server part in the `parts` of [`ABOUT`].
 const SERVER: usize = 0;
 
 impl crate::Entry for Raft {
@@ -485,7 +489,7 @@ impl crate::Entry for Raft {
     }
 
     fn promise(config: &Config) -> Option<Level> {
-        // Without sessions, what a client asks for again may take effect twice (thesis, §6.3).
+        // Without sessions, a retried command may take effect twice (thesis, §6.3).
         let once = config.sessions && config.reads != Reads::Stale;
         Some(if once { Level::Linearizable } else { Level::Convergent })
     }

@@ -1,4 +1,4 @@
-//! What can be asked of a server: a command for the state machine, or something for the cluster itself.
+//! The operations of a server: commands for the state machine, leadership transfers and membership changes.
 
 use super::Foreign;
 use crate::about::{Field, FieldKind, OpForm, words};
@@ -14,15 +14,15 @@ use std::sync::Arc;
 pub enum Op {
     /// Hand the leadership over to another server (thesis, §3.10). Only a leader can.
     Transfer {
-        /// Who shall lead.
+        /// The next leader.
         to: NodeId,
     },
-    /// Let the cluster be made up of these servers from now on (thesis, §4). Only a leader can.
+    /// Change the cluster's membership to these servers (thesis, §4). Only a leader can.
     Configure {
         /// All of them, those that stay included.
         servers: Vec<NodeId>,
     },
-    /// Have a command of another protocol brought into an order.
+    /// Order a command of another protocol.
     #[serde(skip)]
     Foreign(Foreign),
     /// Run a command: every store has these.
@@ -30,7 +30,7 @@ pub enum Op {
     Run(Arc<kv::Op>),
 }
 
-/// A command hashes as it does elsewhere: links from before there was anything else to ask for keep their hashes.
+/// `Run` hashes as the bare command does, without a discriminant, so that released links keep their hashes.
 impl Hash for Op {
     fn hash<H: Hasher>(&self, state: &mut H) {
         match self {
@@ -48,7 +48,7 @@ impl From<kv::Op> for Op {
     }
 }
 
-/// An operation as it is written, all in one: what is wrong with one can then be said.
+/// The written form of an operation. It is one flat enum, so that a parse error can say what is wrong.
 #[derive(Deserialize)]
 #[serde(rename = "Op", rename_all = "kebab-case", deny_unknown_fields)]
 enum Form {

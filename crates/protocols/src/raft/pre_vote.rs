@@ -1,6 +1,6 @@
-//! PreVote (thesis, §9.6): a server that was cut off, and whose election timeout passed again and again, must not depose
-//! the leader when it returns. So before it raises its term it asks whether it could win at all. Nobody would vote for it
-//! who has a newer log, or who hears a leader; and without a majority it stays in its term.
+//! PreVote (thesis, §9.6). A partitioned server times out again and again; without PreVote it raises its term each
+//! time, and deposes the leader when it rejoins. So before a server raises its term, it asks whether it could win. A
+//! server says no if its own log is newer or it hears from a leader. Without a majority, the term stays the same.
 
 use super::server::{Role, Server};
 use super::{Line, Raft, RequestPreVote, RequestPreVoteReply};
@@ -8,7 +8,7 @@ use netsplit_sim::ordered::Set;
 use netsplit_sim::{Cx, NodeId};
 
 impl Server {
-    /// What precedes an election.
+    /// Becomes a pre-candidate, and asks the other servers for pre-votes.
     pub(super) fn ask_for_pre_votes(&mut self, cx: &mut Cx<Raft>) {
         cx.line(Line::AskForPreVotes);
         self.leader_id = None;
@@ -25,8 +25,8 @@ impl Server {
         self.count_pre_votes(cx); // in a cluster of one, its own is enough
     }
 
-    /// RequestPreVote RPC, receiver. Nothing changes here, neither the term nor the vote nor the timer: whoever asks may
-    /// be told yes by any number of servers, and any number may be told yes by one.
+    /// RequestPreVote RPC, receiver. The term, the vote and the timer do not change, so a server may grant pre-votes to
+    /// any number of servers.
     pub(super) fn on_request_pre_vote(&mut self, from: NodeId, ask: RequestPreVote, cx: &mut Cx<Raft>) {
         let vote_granted = self.would_vote(&ask, cx);
         cx.send(from, RequestPreVoteReply { term: self.disk.current_term, vote_granted });
@@ -43,7 +43,7 @@ impl Server {
         would
     }
 
-    /// Somebody would vote for it, or would not. (A term beyond its own has made it a follower by now.)
+    /// Counts a granted pre-vote. A reply with a higher term has already made this server a follower.
     pub(super) fn on_request_pre_vote_reply(&mut self, from: NodeId, reply: RequestPreVoteReply, cx: &mut Cx<Raft>) {
         if let Role::PreCandidate { votes } = &mut self.role
             && reply.vote_granted

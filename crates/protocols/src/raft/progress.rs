@@ -1,12 +1,12 @@
-//! How far another server is, and what it may be sent next (§5.3; thesis, §10.2.2).
+//! The leader's record of each follower's progress, and flow control (§5.3; thesis, §10.2.2).
 //!
-//! A leader does not repeat what may be lost: a snapshot or a batch of entries can be large, and the link long. It sends each
-//! once. If there is no answer when a second heartbeat is due, that one starts behind what is under way. If something was lost,
-//! the server lacks the entry before the heartbeat and refuses it: then the leader goes back to where the logs may meet, and
-//! sends again from there. To a server that is down it sends heartbeats and nothing else.
+//! A leader sends each snapshot or batch of entries once, because it can be large and the link slow. If there is no
+//! reply when the second heartbeat is due, that heartbeat probes for the last entry sent. A follower that missed
+//! something refuses it. The leader then goes back to where the logs may match, and sends again from there. A server
+//! that is down gets only heartbeats.
 //!
-//! Several messages can be refused for one reason, and a refusal can arrive twice. So messages carry the number of the
-//! attempt, and answers repeat it: a refusal of an earlier attempt is stale.
+//! One loss can cause several refusals, and a refusal can be duplicated. So each message carries an attempt number,
+//! which the reply repeats: a refusal of an earlier attempt is stale.
 
 use super::{AppendEntries, Config, Disk, Index, InstallSnapshot, Line, Log, Raft, Term};
 use netsplit_sim::digest::Added;
@@ -18,30 +18,30 @@ use std::collections::VecDeque;
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Peer {
-    /// Who.
+    /// The server.
     pub server: NodeId,
-    /// The next entry to send, if nothing is under way.
+    /// The next entry to send, if nothing is in flight.
     pub next_index: Index,
-    /// The highest entry known to be the same there.
+    /// The highest index at which its log is known to match the leader's.
     pub match_index: Index,
     /// The highest entry sent. From `next_index` up to here an answer is outstanding.
     pub sent_index: Index,
-    /// Whether it has answered since the leader looked last (CheckQuorum).
+    /// Whether it has replied since the leader's last quorum check (CheckQuorum).
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub active: Added<bool>,
-    /// Whether a heartbeat has passed since the leader sent entries last, and they are not answered yet.
+    /// Whether the entries sent last are still unacknowledged after a heartbeat.
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub overdue: Added<bool>,
-    /// How often the leader has gone back in its log for this server.
+    /// How often the leader has backtracked in its log for this server.
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub attempt: Added<u32>,
-    /// Where the batches under way end that were sent before the last one (pipelining).
+    /// The last index of each batch in flight, except the latest batch (pipelining).
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub earlier: Added<VecDeque<Index>>,
 }
 
 impl Peer {
-    /// A server of whose log nothing is known: `next_index` is a guess.
+    /// A peer whose log is unknown: `next_index` is a guess.
     pub(super) fn new(server: NodeId, next_index: Index) -> Peer {
         Peer {
             server,
@@ -55,7 +55,7 @@ impl Peer {
         }
     }
 
-    /// Its log is the same up to an index. Answers may overtake each other: never back.
+    /// Records that its log matches up to `index`. Replies may be reordered, so the indices never decrease.
     pub(super) fn has_stored(&mut self, index: Index) {
         self.match_index = self.match_index.max(index);
         self.next_index = self.next_index.max(index + 1);
@@ -63,7 +63,7 @@ impl Peer {
         *self.overdue &= self.under_way() > 0;
     }
 
-    /// It lacks the entry before what it was sent. Its log may be the same up to an index at which its entry is of `term`.
+    /// Backtracks after a refusal. The peer's log may match up to `index`, where its entry is of `term`.
     pub(super) fn has_refused(&mut self, index: Index, term: Term, log: &Log) {
         self.next_index = log.may_agree_up_to(index, term) + 1;
         self.sent_index = self.next_index - 1;
@@ -72,18 +72,18 @@ impl Peer {
         *self.attempt += 1;
     }
 
-    /// The last entry that it has or that is under way to it.
+    /// The last entry that it has or that is in flight to it.
     fn last_sent(&self) -> Index {
         self.sent_index.max(self.next_index - 1)
     }
 
-    /// How many batches are under way, a snapshot counted as one.
+    /// The number of batches in flight; a snapshot counts as one.
     fn under_way(&self) -> usize {
         if self.sent_index < self.next_index { 0 } else { 1 + self.earlier.len() }
     }
 }
 
-/// What a leader sends from.
+/// The leader's state that sending needs.
 pub(super) struct Sender<'a> {
     pub disk: &'a Disk,
     pub config: &'a Config,
@@ -92,8 +92,8 @@ pub(super) struct Sender<'a> {
 }
 
 impl Sender<'_> {
-    /// Whether there is something new for a server, and not too much under way to it. Before the logs are known to meet, and
-    /// while a snapshot is under way, nothing else is sent.
+    /// Whether there are new entries for a server, and room in its pipeline. Only one message may be in flight until
+    /// the logs are known to match, and while a snapshot is being sent.
     pub fn may_send_more(&self, peer: &Peer) -> bool {
         let Disk { log, .. } = self.disk;
         let meet = peer.match_index + 1 == peer.next_index && peer.next_index > log.base_index();
@@ -101,7 +101,7 @@ impl Sender<'_> {
         log.last_index() > peer.last_sent() && peer.under_way() < most as usize
     }
 
-    /// Sends the next entries, or if they are dropped, the snapshot that stands for them.
+    /// Sends the next entries, or the snapshot if they have been compacted.
     pub fn send_entries(&self, peer: &mut Peer, cx: &mut Cx<Raft>) {
         let Disk { log, snapshot, .. } = self.disk;
         let last_sent = peer.last_sent();
@@ -121,11 +121,11 @@ impl Sender<'_> {
         cx.send(peer.server, AppendEntries { entries, ..msg });
     }
 
-    /// Says that the leader is there, and if an answer is overdue, asks whether everything has arrived.
+    /// Sends a heartbeat. If a reply is overdue, the heartbeat also probes whether everything has arrived.
     pub fn send_heartbeat(&self, peer: &mut Peer, cx: &mut Cx<Raft>) {
         let base = self.disk.log.base_index();
         let prev_log_index = match peer.under_way() > 0 && !*peer.overdue {
-            // It may overtake what was just sent: it starts where it is accepted all the same.
+            // The heartbeat may overtake the entries just sent, so it must be acceptable without them.
             true if peer.next_index > base => peer.next_index - 1,
             true => 0,
             false => peer.last_sent().max(base),

@@ -1,9 +1,9 @@
-//! What clients are promised, held against the truth: the entries that were applied, every command run once, and what the
-//! engine knows that clients asked and were told. What servers and clients take for true is not asked.
+//! Checks the guarantees to clients: exactly-once commands and fresh reads. The ground truth is the applied entries,
+//! with each command run once, and the engine's history of operations. The beliefs of servers and clients are not used.
 //!
-//! The log is the order in which commands take effect. A command that was answered must stand in it after the moment when
-//! it was asked for, with that answer; and a read must show the store as it was after some entry that comes no earlier
-//! than any of which somebody had heard when the read was asked for.
+//! Commands take effect in log order. An answered command must have an entry after its invocation, with the same
+//! result. A read must return the value after some entry that is no older than any entry observed before the read
+//! began.
 
 use super::invariants::{Seen, Settled, violation};
 use super::{ClientId, Command, Index, Once, Raft, Reads, Ret, Server, Settings, Store, Text};
@@ -14,30 +14,30 @@ use netsplit_sim::ordered::Map;
 use netsplit_sim::{Bilingual, EventId, NodeId, OpId, Operation, Scene, Violation, told};
 use std::sync::Arc;
 
-/// What has been seen so far.
+/// The ghost state for these checks.
 #[derive(Clone, Default)]
 pub(super) struct Promises {
     /// The store after all entries known so far.
     store: Store,
     /// At which index each numbered command took effect.
     ran: Map<(ClientId, u64), Index>,
-    /// The sessions that have not expired, and the last entry that was part of each.
+    /// The sessions that have not expired, each with the index of its last entry.
     sessions: Map<ClientId, Index>,
     /// What each entry did, from index 1 on.
     steps: Log<Step>,
     /// The values that each key has had, and from which index on.
     values: Map<Text, Log<(Index, Option<Text>)>>,
-    /// What there was when operations began that are not answered yet.
+    /// For each pending operation, the entries known and observed at its invocation.
     asked: Map<OpId, Asked>,
-    /// The latest entry of which somebody has heard.
+    /// The latest entry that a client has observed.
     heard: Option<Heard>,
-    /// How many reads were stale where nothing else was promised.
+    /// The number of stale reads, in the read mode that allows them.
     pub stale_reads: u64,
 }
 
 #[derive(Clone)]
 struct Step {
-    /// The command that took effect, and what came of it.
+    /// The command that took effect, and its result.
     effect: Option<(Arc<Op>, Ret)>,
     /// The entry that it repeats, if it does.
     repeats: Option<Index>,
@@ -51,7 +51,7 @@ struct Asked {
     heard: Option<Heard>,
 }
 
-/// Somebody heard of an entry.
+/// A client's observation of an entry.
 #[derive(Clone, Copy)]
 struct Heard {
     index: Index,
@@ -60,7 +60,7 @@ struct Heard {
 }
 
 impl Promises {
-    /// The entries that were applied, as far as they are not known yet. So many sessions are kept; 0 is any number.
+    /// Applies the entries that are not known yet to the reference store. A `session_limit` of 0 is no limit.
     pub fn learn(&mut self, applied: &[Settled], session_limit: u16) {
         for settled in applied.get(self.steps.len()..).unwrap_or(&[]) {
             let index = self.steps.len() as Index + 1;
@@ -74,7 +74,7 @@ impl Promises {
         }
     }
 
-    /// Whether a command takes effect that stands at an index, and at which earlier index it did, if it did.
+    /// Whether the command at `index` takes effect; and if it is a duplicate, the index at which it did.
     fn comes_of(&mut self, command: &Command, index: Index, session_limit: u16) -> (bool, Option<Index>) {
         match command {
             Command::Once(Once { client_id, sequence_num, .. }) => {
@@ -104,7 +104,7 @@ impl Promises {
         self.values.entry(key.clone()).or_default().push((index, self.store.get(key).cloned()));
     }
 
-    /// A server has applied more than before: its store is what comes of running every command once.
+    /// Checks that a server's store equals the result of running every applied command once.
     pub fn exactly_once(&self, server: &Server, seen: Seen) -> Result<(), Violation> {
         let applied = server.last_applied();
         let truth = applied.checked_sub(1).and_then(|at| self.steps.get(at as usize));
@@ -135,7 +135,7 @@ impl Promises {
         self.steps.len() as Index
     }
 
-    /// What was asked and answered in this event, before which so many entries were `known`.
+    /// Checks the operations invoked and answered in this event. `known` is the number of entries known before it.
     pub fn clients(&mut self, scene: &Scene<Raft>, settings: &Settings, known: Index) -> Result<(), Violation> {
         if let Some(operation) = scene.history.invoked_in(scene.event) {
             self.asked.insert(operation.id, Asked { known, heard: self.heard });
@@ -173,8 +173,8 @@ impl Promises {
         }
     }
 
-    /// The first entry from which on a key had the value that a read has shown, none earlier than what was known when it
-    /// was asked for.
+    /// The first index at which the key had the value that a read returned, no earlier than the latest entry observed
+    /// before the read. `None` if the read is stale.
     fn shown(&self, key: &Text, ret: &Ret, asked: Asked) -> Option<Index> {
         let least = asked.heard.map_or(0, |heard| heard.index);
         let shows = |value: &Option<Text>| match (value, ret) {
@@ -192,7 +192,7 @@ impl Promises {
         later.find(|(_, value)| shows(value)).map(|(index, _)| index.max(least))
     }
 
-    /// The entry by which a command took effect, with the answer that was given.
+    /// The index of the entry at which a command took effect with this result.
     fn took_effect(&self, op: &Op, ret: &Ret, asked: Asked) -> Option<Index> {
         let did = |index: &Index| {
             let effect = self.step(*index).and_then(|step| step.effect.as_ref());

@@ -1,5 +1,5 @@
-//! Who decides: a majority of the servers, and while the set of servers changes, a majority of the old ones together with a
-//! majority of the new (thesis, §4.3). All that Raft counts is counted here.
+//! Quorums: a majority of the servers, or during a membership change a majority of the old servers together with a
+//! majority of the new ones (thesis, §4.3). All counting of votes and replicas is done here.
 
 use super::Index;
 use netsplit_sim::NodeId;
@@ -16,7 +16,7 @@ pub struct Configuration {
 }
 
 impl Configuration {
-    /// Servers, and no change under way.
+    /// A configuration that is not joint.
     pub fn of(servers: Vec<NodeId>) -> Configuration {
         Configuration { servers, next: None }
     }
@@ -37,11 +37,11 @@ impl Configuration {
     pub fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + '_ {
         self.all().filter(move |server| *server != me)
     }
-    /// Whether those of whom something is true can decide.
+    /// Whether the servers that satisfy `by` form a quorum.
     pub fn decided(&self, mut by: impl FnMut(NodeId) -> bool) -> bool {
         self.sets().all(|servers| servers.iter().filter(|server| by(**server)).count() >= majority(servers))
     }
-    /// The highest index that enough servers to decide have reached, given how far each of them is.
+    /// The highest index that a quorum has reached, given the index of each server.
     pub fn agreed(&self, mut reached: impl FnMut(NodeId) -> Index) -> Index {
         self.sets().map(|servers| majority_reached(servers, &mut reached)).min().unwrap_or(0)
     }
@@ -50,12 +50,12 @@ impl Configuration {
     }
 }
 
-/// How many of these are a majority.
+/// The size of a majority of these servers.
 fn majority(servers: &[NodeId]) -> usize {
     servers.len() / 2 + 1
 }
 
-/// Clusters up to this size are counted without asking for memory.
+/// Clusters up to this size are counted without allocating.
 const SMALL: usize = 9;
 
 fn majority_reached(servers: &[NodeId], mut reached: impl FnMut(NodeId) -> Index) -> Index {
@@ -83,7 +83,7 @@ mod tests {
         (0..1u32 << servers).map(move |bits| (0..servers).filter(|bit| bits >> bit & 1 == 1).map(NodeId).collect())
     }
 
-    /// Every configuration of up to four servers, joint or not; the empty set decides nothing, and is none.
+    /// Every configuration of up to four servers, joint or not. The empty set is not a configuration.
     fn configurations() -> Vec<Configuration> {
         let some = || sets(4).filter(|set| !set.is_empty());
         let joint =

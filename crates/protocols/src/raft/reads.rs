@@ -1,14 +1,14 @@
-//! Reads that are not entries of the log (thesis, §6.4).
+//! Reads that bypass the log: ReadIndex and leases (thesis, §6.4).
 //!
-//! A read changes nothing, so it need not stand in the log; but a leader that answers from its own store must know two
-//! things. Does it know all that is committed? Not before an entry of its own term is: until then its commitIndex may lag
-//! behind what earlier leaders have told clients. And does it still lead? Another may have been elected without its
-//! knowledge, and have committed more. So it begins a round of heartbeats: if a majority answers in its term, nobody else
-//! led when the round began. One round serves all reads that came before it.
+//! A read changes nothing, so it needs no log entry. But a leader that answers from its own store must be sure of two
+//! things. First, it must know all committed entries. It does so once an entry of its own term is committed; until then
+//! its commitIndex may lag behind what earlier leaders told clients. Second, it must still be the leader: another
+//! server may have been elected and have committed more. So it starts a round of heartbeats. If a majority replies in
+//! its term, no later leader existed when the round began. One round serves all reads that arrived before it.
 //!
-//! With a *lease* (§6.4.1) a round is good for some time: servers that hear a leader elect no other for the shortest
-//! election timeout (check_quorum.rs). But they measure that by their clocks, and the leader by its own: the lease is
-//! shorter by the bound on how much faster one clock runs than another. If a clock breaks that bound, a read can be stale.
+//! With a *lease* (§6.4.1), a round stays valid for some time, because servers that hear from a leader elect no other
+//! for the minimum election timeout (check_quorum.rs). Each server measures that time by its own clock, so the lease is
+//! shortened by the bound on clock drift. If a clock exceeds that bound, a read can be stale.
 
 use super::server::{Asker, Server, answer};
 use super::{Bug, Index, Line, Raft, Reads, Ret};
@@ -19,7 +19,7 @@ use serde::Serialize;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// What a leader knows of reads, and of who has followed it lately.
+/// A leader's pending reads, heartbeat rounds and lease.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Queries {
@@ -27,28 +27,28 @@ pub(super) struct Queries {
     pub round: u64,
     /// The latest round that each server has answered.
     answered: Map<NodeId, u64>,
-    /// The latest round that a majority has.
+    /// The latest round that a majority has answered.
     confirmed: u64,
-    /// When each later round began, by what its clock had counted; for leases.
+    /// The start of each unconfirmed round, by the monotonic clock; used for leases.
     began: VecDeque<Span>,
-    /// Until when it leads for sure, by the same...
+    /// When the lease expires, by the monotonic clock.
     lease: Span,
-    /// ...unless it has told another server to stand for election: voters do not cling to it then.
+    /// Whether it gave up the lease by sending TimeoutNow: servers vote in that election despite the lease.
     surrendered: bool,
     /// Reads that wait for an answer.
     waiting: VecDeque<Query>,
 }
 
-/// A read on its way.
+/// A pending read.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Query {
     id: OpId,
     asker: Asker,
     query: Arc<Op>,
-    /// What must have been applied; not known before an entry of this term is committed.
+    /// The index that must be applied first; unknown until an entry of this term is committed.
     read_index: Option<Index>,
-    /// The round that must have been answered: one that begins after the read came.
+    /// The round that a majority must answer: one that begins after the read arrived.
     round: u64,
 }
 
@@ -79,7 +79,7 @@ impl Server {
         self.answer_queries(cx);
     }
 
-    /// Answers what can be answered, and begins a round for the rest if none is under way.
+    /// Answers the reads that are ready, and starts a round for the rest if none is in progress.
     pub(super) fn answer_queries(&mut self, cx: &mut Cx<Raft>) {
         if self.queries.waiting.is_empty() {
             return;
@@ -112,7 +112,7 @@ impl Server {
         }
     }
 
-    /// Heartbeats are about to be sent: answers to them tell that nobody led a later term when they were.
+    /// Starts a round before heartbeats are sent. A majority of replies proves that no later term had a leader then.
     pub(super) fn begin_round(&mut self, cx: &mut Cx<Raft>) {
         let reads = self.settings.config.reads;
         if matches!(reads, Reads::ReadIndex | Reads::Lease) {
@@ -124,7 +124,7 @@ impl Server {
         }
     }
 
-    /// A server has answered what was sent in a round, or after it.
+    /// Records that a server has replied to a message of this round.
     pub(super) fn round_answered(&mut self, from: NodeId, round: u64, cx: &mut Cx<Raft>) {
         if round > self.queries.confirmed {
             let latest = self.queries.answered.entry(from).or_default();
@@ -154,24 +154,24 @@ impl Server {
         self.answer_queries(cx);
     }
 
-    /// Until when it leads for sure, by what its clock counts; nothing without a lease.
+    /// When its lease expires, by its monotonic clock; `None` if it does not lead or has given the lease up.
     pub fn lease(&self) -> Option<Span> {
         (self.is_leader() && !self.queries.surrendered).then_some(self.queries.lease)
     }
 
-    /// Whether nobody else can lead yet.
+    /// Whether its lease is valid, so that no other server can lead yet.
     fn holds_lease(&self, cx: &Cx<Raft>) -> bool {
         cx.counted() < self.queries.lease && !self.queries.surrendered
     }
 
-    /// It tells another server to stand for election, now or whenever the message arrives.
+    /// Gives up the lease after sending TimeoutNow: the target starts an election whenever that message arrives.
     pub(super) fn surrender_lease(&mut self) {
         if self.settings.config.reads == Reads::Lease {
             self.queries.surrendered = true;
         }
     }
 
-    /// It leads no longer: let clients ask another.
+    /// Refuses all pending reads on stepping down, so that clients try another server.
     pub(super) fn refuse_queries(&mut self, cx: &mut Cx<Raft>) {
         for Query { id, asker, .. } in std::mem::take(&mut *self.queries).waiting {
             cx.line(Line::RefuseQueries);
@@ -179,7 +179,8 @@ impl Server {
         }
     }
 
-    /// After a restart it cannot know whether it has just answered a leader that counts on it: leases forbid to vote then.
+    /// With leases, a restarted server acts as if it had just heard from a leader: a lease may depend on a reply that
+    /// it sent before the crash.
     pub(super) fn respect_leases(&mut self, cx: &mut Cx<Raft>) {
         if self.settings.config.reads == Reads::Lease && self.disk.current_term > 0 {
             self.hear_leader(cx);

@@ -1,4 +1,4 @@
-//! What the leader's log says becomes everyone's: replication (§5.3) and commitment (§5.3, §5.4.2).
+//! Log replication (§5.3) and commitment (§5.3, §5.4.2).
 
 use super::progress::{Peer, Sender};
 use super::server::{Asker, Role, Server, Waiting, answer};
@@ -7,7 +7,8 @@ use netsplit_sim::digest::Added;
 use netsplit_sim::{Cx, NodeId, OpId};
 
 impl Server {
-    /// Leaders, second rule; the client is answered once its command is applied. Others know at best who leads (§8).
+    /// Leaders, second rule; the client is answered once its command is applied. Other servers refuse, and name the
+    /// leader if they know it (§8).
     pub(super) fn on_command(&mut self, asker: Asker, id: OpId, command: Command, cx: &mut Cx<Raft>) {
         let successor = self.transfer.map(|transfer| transfer.to);
         if !self.is_leader() || successor.is_some() {
@@ -21,7 +22,7 @@ impl Server {
         self.advance_commit(cx); // in a cluster of one, storing it is enough
     }
 
-    /// Leaders, third rule: followers get what they lack, but no more at a time than may be under way.
+    /// Leaders, third rule: send followers the entries that they lack, up to the pipeline limit.
     pub(super) fn send_what_is_new(&mut self, cx: &mut Cx<Raft>) {
         self.send(cx, |sender, peer, cx| {
             while sender.may_send_more(peer) {
@@ -31,7 +32,7 @@ impl Server {
         });
     }
 
-    /// A message to every follower, empty where there is nothing to send, or enough is under way.
+    /// Sends one message to every follower: entries if possible, otherwise a heartbeat.
     pub(super) fn send_to_all(&mut self, cx: &mut Cx<Raft>) {
         self.send(cx, |sender, peer, cx| match sender.may_send_more(peer) {
             true => sender.send_entries(peer, cx),
@@ -55,7 +56,8 @@ impl Server {
         let term = self.disk.current_term;
         let refusal = AppendEntriesReply { term, attempt: msg.attempt, ..AppendEntriesReply::default() };
         if msg.term < term {
-            // Rounds are counted anew in every term: one of an earlier term must not pass for one of this.
+            // The refusal has no round: rounds restart in every term, so an old one could be mistaken for a current
+            // one.
             cx.line(Line::AppendStaleTerm);
             return cx.send(from, refusal);
         }
@@ -68,7 +70,7 @@ impl Server {
         cx.send(from, reply);
     }
 
-    /// The leader of this term spoke. Candidates, third rule: one that still asked for votes gives way.
+    /// Handles a message from the leader of this term. Candidates, third rule: a candidate becomes a follower.
     pub(super) fn follow(&mut self, leader: NodeId, cx: &mut Cx<Raft>) {
         if matches!(self.role, Role::Candidate { .. } | Role::PreCandidate { .. }) {
             cx.line(Line::GiveWay);
@@ -80,8 +82,8 @@ impl Server {
         self.end_transfer(leader, cx);
     }
 
-    /// AppendEntries RPC, receiver, steps 2 to 5. Returns up to where the logs are the same; or if it refuses, the last entry,
-    /// by index and term, up to which they may be.
+    /// AppendEntries RPC, receiver, steps 2 to 5. Returns the index up to which the logs match. On refusal, returns the
+    /// index and term of the last entry that may match.
     fn append(&mut self, msg: AppendEntries, cx: &mut Cx<Raft>) -> Result<Index, (Index, Term)> {
         let prev = msg.prev_log_index;
         let dropped = self.disk.log.base_index(); // what is committed, and so the same everywhere
@@ -109,7 +111,7 @@ impl Server {
                 self.adopt_latest_configuration();
             }
         }
-        // A message that was overtaken may end before what is known to be committed: never back.
+        // A delayed message may end before the known commit index, which must never decrease.
         let committed = msg.leader_commit.min(last_new);
         if committed > self.commit_index {
             cx.line(Line::FollowCommit);
@@ -119,8 +121,8 @@ impl Server {
         Ok(last_new)
     }
 
-    /// Whoever waits for a deleted entry waits on: some other server may have it still, and it may yet be committed.
-    /// Only this server will not hear of it.
+    /// Deletes the entries from `index` on. Their clients get no answer from this server: another server may still have
+    /// such an entry, and it may yet be committed.
     fn truncate_from(&mut self, index: Index) {
         self.disk.log.truncate_from(index);
         self.waiting.retain(|waiting| waiting.index < index);
@@ -129,7 +131,7 @@ impl Server {
         }
     }
 
-    /// Leaders, third rule, what follows from the answers.
+    /// Leaders, third rule: handle a follower's reply.
     pub(super) fn on_append_entries_reply(&mut self, from: NodeId, reply: AppendEntriesReply, cx: &mut Cx<Raft>) {
         if reply.term < self.disk.current_term {
             return; // meant for the leader of an earlier term
@@ -162,8 +164,8 @@ impl Server {
         self.round_answered(from, *reply.round, cx);
     }
 
-    /// Leaders, fourth rule: what a majority has stored is committed, but only entries of the leader's own term are
-    /// counted (§5.4.2, Figure 8); older ones come along below them. Terms never fall along a log, so if the highest
+    /// Leaders, fourth rule: an entry of the leader's own term is committed once a majority has stored it (§5.4.2,
+    /// Figure 8). Older entries are committed only along with it. Terms never decrease along a log, so if the highest
     /// index that a majority has is of an older term, so are all below it.
     pub(super) fn advance_commit(&mut self, cx: &mut Cx<Raft>) {
         let Role::Leader { peers } = &self.role else {

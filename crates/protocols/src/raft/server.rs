@@ -16,7 +16,7 @@ use serde::Serialize;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// What a server has on stable storage before it answers anybody, and after every crash.
+/// A server's persistent state. It is written to stable storage before the server replies, and survives a crash.
 #[derive(PartialEq, Eq, Hash, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Disk {
@@ -26,13 +26,13 @@ pub struct Disk {
     pub voted_for: Option<NodeId>,
     /// Its log.
     pub log: Log,
-    /// What stands for the entries before the log's first.
+    /// The snapshot that replaces the entries before the log's first.
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub snapshot: Added<Option<Arc<Snapshot>>>,
 }
 
 impl Disk {
-    /// Whether two disks hold the same. It takes no longer if their logs are long.
+    /// Whether two disks are equal. The logs are compared in constant time.
     pub fn is_same(&self, other: &Disk) -> bool {
         self.current_term == other.current_term
             && self.voted_for == other.voted_for
@@ -46,7 +46,7 @@ impl Clone for Disk {
         let Disk { current_term, voted_for, log, snapshot } = self;
         Disk { current_term: *current_term, voted_for: *voted_for, log: log.clone(), snapshot: snapshot.clone() }
     }
-    /// Copies of the log only what is new.
+    /// Copies only the part of the log that differs.
     fn clone_from(&mut self, other: &Disk) {
         (self.current_term, self.voted_for) = (other.current_term, other.voted_for);
         self.log.clone_from(&other.log);
@@ -65,12 +65,12 @@ pub struct Server {
     #[serde(skip)]
     pub(super) disk: Disk,
     pub(super) role: Role,
-    /// Who leads this term, as far as it knows: where clients are sent.
+    /// The leader of this term, if known. Clients are redirected to it.
     pub(super) leader_id: Option<NodeId>,
-    /// Whether it has heard from a leader within the shortest election timeout; kept only if it matters.
+    /// Whether it has heard from a leader within the minimum election timeout; kept only with PreVote or CheckQuorum.
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub(super) hears_leader: Added<bool>,
-    /// Until when a leader's lease may rest on it, by what its clock counts.
+    /// Until when a leader's lease may depend on this server, by its monotonic clock.
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub(super) promised: Added<Span>,
     /// The highest entry known to be committed.
@@ -80,30 +80,30 @@ pub struct Server {
     pub(super) state_machine: StateMachine,
     /// Commands it took as a leader and has not answered yet, by index.
     pub(super) waiting: VecDeque<Waiting>,
-    /// To whom it hands the leadership over.
+    /// The leadership transfer in progress.
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub(super) transfer: Added<Option<Transfer>>,
-    /// What precedes a change of the set of servers.
+    /// The catch-up phase of a membership change.
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub(super) catch_up: Added<Option<CatchUp>>,
     /// The latest configuration in its log.
     #[serde(skip)]
     pub(super) in_force: Derived<InForce>,
-    /// What its last snapshots took the place of, for whoever watches.
+    /// The entries that its last two snapshots replaced, for the monitor and for an outer protocol.
     #[serde(skip)]
     pub(super) dropped: Derived<[Vec<Dropped>; 2]>,
-    /// What it knows as a leader of reads that are not in the log.
+    /// As leader: its pending reads, heartbeat rounds and lease.
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub(super) queries: Added<Queries>,
 }
 
-/// What a server is in its term, with the state that goes with it.
+/// A server's role in its term, with the state of that role.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Role {
-    /// It only answers.
+    /// It only responds to requests.
     Follower,
-    /// It wants to lead.
+    /// It is collecting votes.
     Candidate {
         /// Who voted for it.
         votes: Set<NodeId>,
@@ -113,14 +113,14 @@ pub enum Role {
         /// The other servers, as the leader knows them.
         peers: Vec<Peer>,
     },
-    /// It would like to know whether it would win (PreVote).
+    /// It is collecting pre-votes, before it raises its term (PreVote).
     PreCandidate {
         /// Who would vote for it.
         votes: Set<NodeId>,
     },
 }
 
-/// A client's command on its way through the log.
+/// A client's command that is in the log and not applied yet.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub(super) struct Waiting {
     pub index: Index,
@@ -134,7 +134,7 @@ pub(super) struct Waiting {
 pub(super) enum Asker {
     /// A client process.
     Client(NodeId),
-    /// Somebody at this very server.
+    /// An operation invoked directly at this server.
     Here,
 }
 
@@ -240,7 +240,7 @@ impl Process<Raft> for Server {
 }
 
 impl Server {
-    /// All servers, second rule: a term beyond its own makes it a follower in that term.
+    /// All servers, second rule: on seeing a higher term, adopt it and become a follower.
     fn see_term(&mut self, term: Term, cx: &mut Cx<Raft>) {
         if term > self.disk.current_term {
             cx.line(Line::SeeTerm);
@@ -254,7 +254,7 @@ impl Server {
         }
     }
 
-    /// A follower's election timer goes on as it was; a leader had none.
+    /// Becomes a follower. A former leader restarts its election timer; any other server keeps its timer running.
     pub(super) fn become_follower(&mut self, cx: &mut Cx<Raft>) {
         if self.is_leader() {
             self.refuse_queries(cx);
@@ -265,7 +265,7 @@ impl Server {
         self.role = Role::Follower;
     }
 
-    /// All servers, first rule: what is committed is applied, in order. A leader answers whoever waits for it.
+    /// All servers, first rule: apply committed entries in order, and answer the clients that wait for them.
     pub(super) fn apply_committed(&mut self, cx: &mut Cx<Raft>) {
         while self.last_applied < self.commit_index {
             let Some(entry) = self.disk.log.get(self.last_applied + 1) else {
@@ -316,7 +316,7 @@ impl Server {
     pub fn log(&self) -> &Log {
         &self.disk.log
     }
-    /// What it is in its term.
+    /// Its role in the current term.
     pub fn role(&self) -> &Role {
         &self.role
     }
@@ -324,7 +324,7 @@ impl Server {
     pub fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader { .. })
     }
-    /// Whether it can decide alone.
+    /// Whether it is a quorum by itself.
     pub(super) fn is_majority(&self) -> bool {
         self.in_force.0.configuration.decided(|server| server == self.me.0)
     }
@@ -340,13 +340,12 @@ impl Server {
     pub fn last_applied(&self) -> Index {
         self.last_applied
     }
-    /// Whether it is going to answer an operation that somebody has invoked here.
+    /// Whether it still has to answer this operation.
     pub(super) fn owes(&self, id: OpId) -> bool {
         let changes = [self.transfer.map(|transfer| transfer.id), self.catch_up.as_ref().map(|catch_up| catch_up.id)];
         changes.contains(&Some(id)) || self.queries.wait(id) || self.waiting.iter().any(|waiting| waiting.id == id)
     }
-    /// Whether it leads and has nothing to do until somebody asks for something: every server has all of its log, and all of
-    /// that is applied here.
+    /// Whether it is an idle leader: every server has its whole log, it has applied all of it, and nothing is pending.
     pub fn is_quiet(&self) -> bool {
         let Role::Leader { peers } = &self.role else { return false };
         let last = self.disk.log.last_index();
@@ -359,7 +358,7 @@ impl Server {
     }
 }
 
-/// Tells whoever invoked an operation what came of it.
+/// Sends the result of an operation to whoever invoked it.
 pub(super) fn answer(asker: Asker, id: OpId, ret: Ret, cx: &mut Cx<Raft>) {
     match asker {
         Asker::Client(client) => cx.send(client, Response { id, ret }),

@@ -1,16 +1,16 @@
-//! Sessions, by which a command takes effect exactly once (thesis, §6.3).
+//! Client sessions, which make a command take effect exactly once (thesis, §6.3).
 //!
-//! A client that gets no answer sends its command again. The first may have been committed all the same: then it stands in
-//! the log twice. So clients number their commands, and the state machine keeps, for each client, the number and the answer
-//! of the last one: a number that it has seen is answered as before, and not run again. All servers keep the same sessions,
-//! since they come of the same log: a new leader knows them, and so does a server that restarts.
+//! A client that gets no answer retries its command. If the first attempt was committed, the command is then in the log
+//! twice. So clients number their commands, and the state machine keeps the number and result of each client's last
+//! command. A duplicate gets the stored result and does not run again. Sessions are built from the log, so all servers
+//! have the same ones, including a new leader and a restarted server.
 //!
-//! A client has one command under way at a time; with that, one answer per client is enough to keep.
+//! A client has only one command in progress at a time, so one stored result per client is enough.
 //!
-//! To bound their memory, servers let sessions expire (if so set), and all must agree on which: the log says when each was
-//! used last, and of one too many the one that was used longest ago goes. A command in it may be a retry of one that has run
-//! before, and nobody can know any more. So it is not run, and the client is told that its session is over: whether its
-//! command took effect remains open, and for the next it opens another session.
+//! To bound their memory, servers can let sessions expire. All servers must expire the same one, so they choose the
+//! least recently used session by log index. A command from an expired session may be a retry of one that has run, and
+//! nobody can tell any more. So it does not run, and the client is told that its session has expired. The command's
+//! outcome stays unknown, and the client opens another session for its next command.
 
 use super::server::Server;
 use super::{Bug, ClientId, Command, Index, Line, Once, Raft, Ret, Store, Text};
@@ -20,7 +20,7 @@ use netsplit_sim::digest::Added;
 use netsplit_sim::ordered::Map;
 use serde::Serialize;
 
-/// What the log is run through: the store, and who has asked for what last.
+/// The replicated state machine: the store and the client sessions.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct StateMachine {
     store: Store,
@@ -28,28 +28,28 @@ pub struct StateMachine {
     sessions: Added<Map<ClientId, Session>>,
 }
 
-/// What is kept of a client.
+/// The session of one client.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Session {
     /// The number of its last command; 0 if it has sent none.
     pub sequence_num: u64,
-    /// What came of that.
+    /// The result of that command.
     pub output: Option<Ret>,
-    /// The last entry that was part of it; kept only if sessions expire.
+    /// The index of the session's last entry; kept only if sessions expire.
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub last_used: Added<Index>,
 }
 
-/// What comes of a command.
+/// The result of applying a command.
 pub(super) enum Output {
-    /// Nobody waits for it.
+    /// There is nothing to answer.
     Nothing,
     /// What the store answers.
     Ret(Ret),
-    /// A session begins.
+    /// A session was opened.
     Session(ClientId),
-    /// The session is over.
+    /// The session has expired.
     Expired,
 }
 
@@ -66,11 +66,11 @@ impl StateMachine {
     pub fn query(&self, op: &Op) -> Ret {
         match op {
             Op::Get { key } => self.get(key).map_or(Ret::Absent, |value| Ret::Value(value.clone())),
-            // The others would change something; but for the list of keys, which is always an entry of the log.
+            // Only `Get` bypasses the log. Writes and `Keys` are always log entries.
             Op::Put { .. } | Op::Delete { .. } | Op::Cas { .. } | Op::Keys {} => Ret::Unsupported,
         }
     }
-    /// What is kept of a client.
+    /// The session of a client.
     pub fn session(&self, client_id: ClientId) -> Option<&Session> {
         self.sessions.get(&client_id)
     }
@@ -125,7 +125,7 @@ impl Server {
         Output::Ret(output)
     }
 
-    /// A session has begun: if it is one too many, the one expires that was used longest ago.
+    /// After a session was opened: expires the least recently used one if there are too many.
     fn expire_sessions(&mut self, cx: &mut Cx<Raft>) {
         let limit = usize::from(self.settings.config.session_limit);
         let sessions = &mut *self.state_machine.sessions;

@@ -1,7 +1,7 @@
-//! Snapshots (thesis, §5): the log may not grow for ever. A server that has applied enough entries writes its state machine
-//! down and drops the entries that made it what it is; each server does so by itself, for what is committed is the same
-//! everywhere. A follower that needs entries which its leader has dropped is sent the leader's snapshot instead
-//! (InstallSnapshot). Here a snapshot travels in one message; the thesis cuts it into chunks.
+//! Log compaction with snapshots (thesis, §5). A server that has applied enough entries saves its state machine and
+//! drops those entries. Each server does this independently, because committed entries are the same everywhere. A
+//! follower that needs entries which the leader has dropped gets the leader's snapshot instead (InstallSnapshot). Here
+//! a snapshot travels in one message; the thesis splits it into chunks.
 
 use super::membership::InForce;
 use super::server::Server;
@@ -13,26 +13,26 @@ use netsplit_sim::{Cx, NodeId};
 use serde::Serialize;
 use std::sync::Arc;
 
-/// What stands for the log up to an index.
+/// A snapshot, which replaces the log up to an index.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Snapshot {
-    /// The last entry that it stands for: its index...
+    /// The index of the last entry that it replaces.
     pub last_index: Index,
-    /// ...and its term.
+    /// The term of that entry.
     pub last_term: Term,
     /// The latest configuration among them.
     pub configuration: Arc<Configuration>,
-    /// What applying them all has made of the state machine.
+    /// The state machine after applying those entries.
     pub state_machine: StateMachine,
-    /// The digest of the log up to there. No rule uses it, but logs that start behind it can still be compared.
+    /// The digest of the log up to there. Raft does not use it; it keeps compacted logs comparable.
     #[serde(skip)]
     pub(super) digest: u64,
 }
 
 impl Disk {
-    /// That of a server of a cluster that begins with a state which no entry has made. A snapshot stands for entry 1, so that
-    /// whoever joins later is sent a snapshot first.
+    /// The disk of a server whose cluster starts with a state that no entry produced. A snapshot replaces entry 1, so a
+    /// server that joins later is sent a snapshot first.
     pub fn founded(configuration: Arc<Configuration>) -> Disk {
         let (last_index, last_term, digest) = (1, 0, 0);
         let state_machine = StateMachine::default();
@@ -42,20 +42,20 @@ impl Disk {
     }
 }
 
-/// An entry that a snapshot has just taken the place of. No rule uses it; but a server that is a majority by itself appends,
-/// applies and drops an entry in one event, and whoever watches wants to know what it was.
+/// An entry that a snapshot has just replaced. Raft does not use it. A server that is a majority by itself appends,
+/// applies and drops an entry in one event, and the monitor still needs to see that entry.
 #[derive(Clone, Debug)]
 pub(super) struct Dropped {
     index: Index,
     entry: Entry,
-    /// The digest of the log up to it, without it...
+    /// The digest of the log before this entry.
     before: u64,
-    /// ...and with it.
+    /// The digest of the log including this entry.
     digest: u64,
 }
 
 impl Server {
-    /// The state machine of a server that starts: that of its snapshot.
+    /// Restores the state machine from the snapshot at boot.
     pub(super) fn restore_snapshot(&mut self, cx: &mut Cx<Raft>) {
         if let Some(snapshot) = self.disk.snapshot.as_deref() {
             cx.line(Line::RestoreSnapshot);
@@ -64,7 +64,8 @@ impl Server {
         }
     }
 
-    /// Compacts the log if it is time. Snapshot and log are written down together, so that a crash finds both or neither.
+    /// Compacts the log if it is due. Snapshot and log are written atomically, so a crash keeps both changes or
+    /// neither.
     pub(super) fn take_snapshot(&mut self, cx: &mut Cx<Raft>) {
         let every = Index::from(self.settings.config.snapshot_every);
         let (log, last_index) = (&self.disk.log, self.last_applied);
@@ -82,8 +83,8 @@ impl Server {
         self.disk.log.drop_up_to(last_index);
     }
 
-    /// Of what two snapshots in a row took the place of: one event can write two, if a change of the set of servers leaves
-    /// this one alone.
+    /// Keeps the entries that the last two snapshots replaced. One event can write two snapshots, if a membership
+    /// change leaves this server as the only member.
     fn remember_what_is_dropped(&mut self, last_index: Index) {
         let log = &self.disk.log;
         let dropped = |index| {
@@ -103,7 +104,7 @@ impl Server {
         self.entry_at(index).map(|(entry, ..)| entry)
     }
 
-    /// The entry at an index, with the digests of the log without it and with it, if it is there or has just been dropped.
+    /// The entry at an index, with the log's digests before and after it, if it is in the log or has just been dropped.
     pub(super) fn entry_at(&self, index: Index) -> Option<(&Entry, u64, u64)> {
         let log = &self.disk.log;
         if let Some(entry) = log.get(index) {
@@ -113,7 +114,7 @@ impl Server {
         Some((&dropped.entry, dropped.before, dropped.digest))
     }
 
-    /// From where on it is known what the log holds, or held.
+    /// The lowest index that is still known, counting entries that have just been dropped.
     pub(super) fn first_known(&self) -> Index {
         let dropped = self.dropped.0.iter().flatten().next();
         dropped.map_or(self.disk.log.base_index(), |dropped| dropped.index)

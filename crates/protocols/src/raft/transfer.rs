@@ -1,9 +1,10 @@
-//! Leadership transfer (thesis, §3.10): a leader that is to be shut down, or that is far from its clients, hands over to a
-//! server of somebody's choice. The cluster is without a leader for one election and not for an election timeout before it.
+//! Leadership transfer (thesis, §3.10). A leader that is about to shut down, or is far from its clients, hands over to
+//! a chosen server. The cluster then has no leader for one election only, without waiting for an election timeout
+//! first.
 //!
-//! The leader brings the target's log up to its own and tells it to stand for election at once: TimeoutNow has the effect
-//! of an election timeout there. Nobody else is likely to stand, and the target's log is as new as any. If it does not lead
-//! within an election timeout all the same, the old leader, if it leads still, takes commands again.
+//! The leader brings the target's log up to date and sends it TimeoutNow, which acts like an election timeout. The
+//! target is likely to win: no other server is likely to be a candidate, and no log is newer. If the target does not
+//! lead within an election timeout, the old leader accepts commands again, provided that it still leads.
 
 use super::server::{Asker, Role, Server, answer};
 use super::{Line, Raft, Ret, TimeoutNow, Timer};
@@ -13,14 +14,14 @@ use serde::Serialize;
 /// A transfer that is under way.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
 pub struct Transfer {
-    /// Who shall lead.
+    /// The next leader.
     pub to: NodeId,
     /// The operation that asked for it.
     pub(super) id: OpId,
 }
 
 impl Server {
-    /// Somebody at this server asks for it.
+    /// Handles a request for a leadership transfer.
     pub(super) fn on_transfer(&mut self, id: OpId, to: NodeId, cx: &mut Cx<Raft>) {
         if let Err(ret) = self.can_transfer(to, cx.me) {
             cx.line(Line::RefuseClient);
@@ -47,8 +48,8 @@ impl Server {
         }
     }
 
-    /// With the same log as the leader, the target can win; TimeoutNow is repeated with every answer of the target, for it
-    /// may be lost, and whoever has obeyed it is in a later term.
+    /// Sends TimeoutNow once the target has the leader's whole log. It is repeated on every reply from the target, in
+    /// case it is lost. That is safe: a target that has obeyed it is in a later term, and ignores the copies.
     pub(super) fn hand_over(&mut self, cx: &mut Cx<Raft>) {
         let (Some(Transfer { to, .. }), Role::Leader { peers }) = (*self.transfer, &self.role) else {
             return;
@@ -70,7 +71,7 @@ impl Server {
         }
     }
 
-    /// Whoever wanted the transfer hears who leads now.
+    /// Ends the transfer once a leader is known, and tells the requester whether it is the target.
     pub(super) fn end_transfer(&mut self, leader: NodeId, cx: &mut Cx<Raft>) {
         let Some(Transfer { to, id }) = self.transfer.take() else {
             return;
@@ -81,7 +82,7 @@ impl Server {
         answer(Asker::Here, id, ret, cx);
     }
 
-    /// It took too long.
+    /// Aborts a transfer that has timed out.
     pub(super) fn abort_transfer(&mut self, cx: &mut Cx<Raft>) {
         if let Some(Transfer { id, .. }) = self.transfer.take() {
             cx.line(Line::AbortTransfer);

@@ -1,17 +1,17 @@
-//! A server that is a majority by itself decides within a handler, before its disk has written. Nobody hears of it until
-//! then, and a crash undoes it: what it decides is believed once it is written. (Larger majorities are reached by messages,
-//! which wait for the disk.)
+//! Commits by a server that is a majority by itself. Such a server commits within one handler, before its write is
+//! durable. Until then no other node hears of the commit, and a crash undoes it, so the monitor counts it only once it
+//! is written. Larger majorities need messages, which wait for the disk.
 
 use super::{Seen, Settled};
 use crate::raft::{Index, Server};
 use netsplit_sim::{EventId, NodeId};
 use std::collections::VecDeque;
 
-/// What servers have decided alone and may not have written yet, in the order of events.
+/// The entries that servers committed alone and that may not be durable yet, in the order of events.
 #[derive(Clone, Default)]
 pub(super) struct DecidedAlone(VecDeque<Decision>);
 
-/// An entry that a server has decided on alone.
+/// An entry that a server committed alone.
 #[derive(Clone)]
 pub(super) struct Decision {
     pub index: Index,
@@ -19,7 +19,7 @@ pub(super) struct Decision {
 }
 
 impl DecidedAlone {
-    /// A server has perhaps applied more in this event. So many entries are settled already.
+    /// Records the entries that a server applied in this event. The first `settled` entries are known already.
     pub fn note(&mut self, server: &Server, settled: usize, seen: Seen) {
         let noted = self.0.iter().rev().find(|decision| decision.what.seen.node == seen.node);
         let last = noted.map_or(settled as Index, |decision| decision.index);
@@ -30,7 +30,7 @@ impl DecidedAlone {
         }
     }
 
-    /// What a server decided up to an event is on its disk.
+    /// Removes and returns a server's decisions up to event `kept`, which are durable now.
     pub fn written(&mut self, node: NodeId, kept: EventId) -> Vec<Decision> {
         let is = |decision: &Decision| decision.what.seen.node == node && decision.what.seen.event <= kept;
         let written = self.0.iter().filter(|decision| is(decision)).cloned().collect();
@@ -38,7 +38,7 @@ impl DecidedAlone {
         written
     }
 
-    /// A server has crashed: what it has not written it has never decided.
+    /// Drops the decisions of a crashed server that were not durable.
     pub fn undo(&mut self, node: NodeId) {
         self.0.retain(|decision| decision.what.seen.node != node);
     }

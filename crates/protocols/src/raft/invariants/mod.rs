@@ -1,9 +1,9 @@
-//! The five properties of Figure 3, held against the servers' real states after every event; while they hold, what clients
-//! are promised (promises.rs); and that the cluster serves them at all (service.rs).
+//! Raft's monitor. After every event it checks the five properties of Figure 3 against the servers' states. While those
+//! hold, it checks the guarantees to clients (promises.rs). It also checks liveness (service.rs).
 //!
-//! The monitor keeps what the properties speak of and no server remembers: who led which term, which entry stood at
-//! which index, what was committed and applied. Logs are compared by the digests of their prefixes: two logs agree up
-//! to an index exactly if their digests there do, so an event costs a few comparisons, plus one step per new entry.
+//! The monitor keeps the ghost state that the properties need: the leader of each term, every entry by index and term,
+//! and the committed and applied entries. Logs are compared by the digests of their prefixes: two logs agree up to an
+//! index exactly if their digests there do, so an event costs a few comparisons, plus one step per new entry.
 
 mod alone;
 mod service;
@@ -23,10 +23,10 @@ use service::Service;
 use settled::{Known, first_difference, settle};
 use std::hash::Hash;
 
-/// What has been seen so far.
+/// Raft's monitor, with its ghost state.
 #[derive(Clone, Default)]
 pub struct Invariants {
-    /// What each node was when last seen up.
+    /// The state of each server at its last event; `None` after a crash.
     last: Vec<Option<Glimpse>>,
     /// Who led each term.
     leaders: Map<Term, Seen>,
@@ -36,25 +36,25 @@ pub struct Invariants {
     committed: Vec<Settled>,
     /// What was applied, from index 1 on.
     applied: Vec<Settled>,
-    /// What the state machine was after an index, where servers write snapshots of it.
+    /// The digest of the state machine after each index; kept only if snapshots are on.
     states: Map<Index, (u64, Seen)>,
     reported: Reported,
     promises: Promises,
-    /// What was decided by servers that are majorities by themselves, and may be undone by a crash.
+    /// Commits by servers that are a majority by themselves, which a crash may still undo.
     alone: DecidedAlone,
-    /// Whether such a server had a disk that says that it has written what it has not. It promises nothing.
+    /// Whether such a server had a lying disk. The guarantees to clients are then not checked.
     lied_to: bool,
     service: Service,
 }
 
-/// Where something was seen first.
+/// The node and event at which something was first seen.
 #[derive(Clone, Copy)]
 pub(super) struct Seen {
     pub node: NodeId,
     pub event: EventId,
 }
 
-/// The part of a server's state that the properties speak of.
+/// The part of a server's state that the properties depend on.
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct Glimpse {
     term: Term,
@@ -86,7 +86,7 @@ impl Monitor<Raft> for Invariants {
 }
 
 impl Invariants {
-    /// How many reads were stale where nothing else was promised.
+    /// The number of stale reads, in the read mode that allows them.
     pub fn stale_reads(&self) -> u64 {
         self.promises.stale_reads
     }
@@ -143,7 +143,7 @@ impl Invariants {
         }
     }
 
-    /// What a server decided alone is decided once it is on its disk.
+    /// Counts a server's lone commits once they are durable.
     fn believe_what_is_written(&mut self, world: &World<Raft>, node: NodeId) {
         for settled in self.alone.written(node, world.kept(node)) {
             for all in [&mut self.committed, &mut self.applied] {
@@ -154,7 +154,7 @@ impl Invariants {
         }
     }
 
-    /// What clients are promised rests on all the rest.
+    /// Checks the guarantees to clients, but only while all other properties hold: they depend on them.
     fn clients(&mut self, scene: &Scene<Raft>, settings: &Settings, known: Index) -> Result<(), Violation> {
         if !self.reported.is_empty() || self.lied_to {
             return Ok(());
@@ -193,8 +193,8 @@ impl Invariants {
         violation("election-safety", seen, vec![first.evidence(text.clone()), seen.evidence(text)])
     }
 
-    /// Two logs with an entry of the same index and term are the same up to there. Entries are looked at from the last
-    /// one back, until one is known: what comes before it is then known too.
+    /// Two logs with an entry of the same index and term are equal up to it. The check goes backwards from the last
+    /// entry and stops at a known one, because all entries before that are known too.
     fn log_matching(&mut self, world: &World<Raft>, server: &Server, seen: Seen) -> Result<(), Violation> {
         let log = server.log();
         let least = server.first_known().max(1);
@@ -251,7 +251,7 @@ impl Invariants {
         }
     }
 
-    /// A state machine that came in a snapshot is what applying the entries would have made of it.
+    /// A state machine restored from a snapshot equals the one that applying the entries produces.
     fn same_state(&mut self, server: &Server, seen: Seen) -> Result<(), Violation> {
         let (applied, state) = (server.last_applied(), digest(server.state_machine()));
         let (first_state, first) = *self.states.entry(applied).or_insert((state, seen));
@@ -266,8 +266,8 @@ impl Invariants {
         violation("state-machine-safety", seen, vec![first.evidence(text), seen.evidence(other)])
     }
 
-    /// What is committed in a term is in the log of every leader of a later term: looked at when a leader appears,
-    /// and, for leaders that are there already, when something is committed in a term before theirs.
+    /// An entry committed in a term is in the log of every leader of a later term. Checked when a leader is elected,
+    /// and for existing leaders when an entry is committed in an earlier term.
     fn leader_completeness(
         &mut self,
         world: &World<Raft>,
@@ -289,7 +289,7 @@ impl Invariants {
         Ok(())
     }
 
-    /// Leaders of later terms that lead still; of the others, the logs of that time are gone.
+    /// Checks the leaders of later terms that are still in office. The logs that former leaders had are gone.
     fn later_leaders_hold_it(&self, world: &World<Raft>, term: Term, seen: Seen) -> Result<(), Violation> {
         for (&later, elected) in self.leaders.range(term + 1..) {
             if let Some(View::Server(leader)) = world.view(elected.node)
@@ -367,7 +367,8 @@ fn leader_append_only(server: &Server, before: Option<Glimpse>, now: Glimpse, se
     violation("leader-append-only", seen, evidence)
 }
 
-/// Where a log, up to an index, first differs from that of another node, if that one still has what it had.
+/// Describes, for both logs, the first entry up to `upto` at which they differ. Empty if the other node is down or no
+/// longer differs.
 fn difference(world: &World<Raft>, other: NodeId, log: &Log, upto: Index) -> (Bilingual, Bilingual) {
     let Some(View::Server(other)) = world.view(other) else {
         return Default::default();

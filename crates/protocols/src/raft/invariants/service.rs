@@ -1,5 +1,5 @@
-//! That the cluster serves its clients: once everything works, every request is answered, and nothing sets off more and more
-//! messages. Raft promises the first only where timing allows it to elect a leader (§5.6).
+//! Liveness checks: once the system is healthy, every request is answered, and there is no message storm. Raft promises
+//! the first only if the timing allows it to elect a leader (§5.6).
 
 use crate::raft::{Configuration, Raft, Server, Settings, View};
 use crate::shared::answers::Answers;
@@ -8,7 +8,7 @@ use crate::shared::flood::Flood;
 use netsplit_sim::{NodeId, Operation, Scene, Span, Time, Violation, World};
 use std::sync::Arc;
 
-/// What has been seen so far.
+/// The state of the liveness checks.
 #[derive(Clone, Default)]
 pub(super) struct Service {
     healed: Healed,
@@ -17,11 +17,11 @@ pub(super) struct Service {
     members: Members,
 }
 
-/// The configurations that servers go by.
+/// The current configuration of each server.
 #[derive(Clone, Default)]
 struct Members {
     known: Vec<Option<Arc<Configuration>>>,
-    /// When a server last went over to another one.
+    /// When a server last changed its configuration.
     changed: Time,
 }
 
@@ -42,7 +42,7 @@ impl Members {
 }
 
 impl Service {
-    /// Looks at the event; called after every one.
+    /// Checks both invariants; call it after every event.
     pub fn after(&mut self, scene: &Scene<Raft>) -> Result<(), Violation> {
         self.healed.after(scene);
         self.members.after(scene);
@@ -52,7 +52,7 @@ impl Service {
         let is_client = |node| !settings.servers.contains(&node);
         self.flood.after_except(scene, scene.world.size() * settings.config.pipeline as usize, is_client)?;
         let now = scene.world.now();
-        // Those who agree on the members of the cluster have done so since one of them last went over to others.
+        // Whether the servers agree on the membership, and none has changed its configuration for `span`.
         let agreed = |span| now.since(self.members.changed) > span && agree_on_members(scene.world);
         let protected = settings.config.check_quorum || settings.config.pre_vote;
         let works =
@@ -61,8 +61,8 @@ impl Service {
     }
 }
 
-/// The process has let go of a request, because nobody can know whether it took effect: a leader's entry was overwritten, or a
-/// client's session has expired. Or the cluster has removed the server, which may never hear of it.
+/// Whether no answer is owed. The outcome may be unknown, because a leader's entry was overwritten or a client's
+/// session expired. Or the cluster has removed the server, which may never learn the outcome.
 fn is_given_up(world: &World<Raft>, request: &Operation<Raft>) -> bool {
     match world.view(request.node) {
         Some(View::Server(server)) => !server.owes(request.id) || is_removed(world, request.node),
@@ -71,7 +71,7 @@ fn is_given_up(world: &World<Raft>, request: &Operation<Raft>) -> bool {
     }
 }
 
-/// Whether the server is no part of the cluster that the latest leader leads.
+/// Whether the server is missing from the configuration of the leader with the highest term.
 fn is_removed(world: &World<Raft>, server: NodeId) -> bool {
     let leader = servers(world).map(|(_, it)| it).filter(|it| it.is_leader()).max_by_key(|it| it.current_term());
     leader.is_some_and(|leader| !leader.configuration().has(server))
@@ -84,13 +84,13 @@ fn servers(world: &World<Raft>) -> impl Iterator<Item = (NodeId, &Server)> {
     })
 }
 
-/// Elections may fail a few times, and then the client has to find the leader.
+/// The deadline for an answer: time for a few failed elections, and for the client to find the leader.
 fn patience(settings: &Settings) -> Span {
     let (_, longest) = settings.config.election_timeout;
     longest.scale(10, 1) + settings.config.client_timeout.scale(2 * settings.servers.len() as u64, 1)
 }
 
-/// Whether a leader is heard in time, and votes are seldom split (§5.6, §9.3).
+/// Whether heartbeats arrive before election timeouts, and split votes are rare (§5.6, §9.3).
 fn can_elect(world: &World<Raft>, settings: &Settings) -> bool {
     let (shortest, longest) = settings.config.election_timeout;
     let latency = usual_latency(world);
@@ -98,8 +98,8 @@ fn can_elect(world: &World<Raft>, settings: &Settings) -> bool {
     honest && settings.config.heartbeat + latency.scale(3, 1) < shortest && shortest + latency.scale(2, 1) < longest
 }
 
-/// Whether all who take part go by the same configuration: a server that was removed without hearing of it deposes leaders (§6).
-/// So does one that has its removal in its log, and has not heard that it is committed.
+/// Whether all active servers use the same configuration, and are in it. A removed server deposes leaders (§6) if it
+/// has not heard of its removal, or does not know that the removal is committed.
 fn agree_on_members(world: &World<Raft>) -> bool {
     let taking_part = || servers(world).filter(|(_, server)| !server.is_outside());
     let first = taking_part().next().map(|(_, server)| server.configuration());

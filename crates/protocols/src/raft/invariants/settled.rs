@@ -1,19 +1,19 @@
-//! What is there to stay: the entries that were committed or applied, by index, and how a server's log adds to them.
+//! The monitor's lists of committed and applied entries, and how a server's log extends them.
 
 use super::Seen;
 use crate::raft::{Entry, Index, Log, Server, Term};
 use netsplit_sim::ordered::Map;
 
-/// An entry there was, with the digest of the log up to it.
+/// An entry that was seen in some log, with the digest of the log up to it.
 #[derive(Clone)]
 pub(super) struct Known {
     pub digest: u64,
-    /// The same without the entry, and the entry, unless all that was ever seen is a snapshot which ends there.
+    /// The digest before the entry, and the entry. `None` if it was only seen as the end of a snapshot.
     pub itself: Option<(u64, Entry)>,
     pub seen: Seen,
 }
 
-/// An entry that is there to stay, with the digest of the log up to it.
+/// A committed or applied entry, with the digest of the log up to it.
 #[derive(Clone)]
 pub(in crate::raft) struct Settled {
     pub entry: Entry,
@@ -23,8 +23,8 @@ pub(in crate::raft) struct Settled {
     pub seen: Seen,
 }
 
-/// Takes a server's log up to an index into what is settled. If it differs from what is settled already, returns where
-/// and from what, and takes nothing.
+/// Extends `settled` with a server's log up to `upto`. On a conflict it adds nothing, and returns the index and the
+/// settled entry there.
 pub(super) fn settle(
     settled: &mut Vec<Settled>,
     entries: &Map<(Index, Term), Known>,
@@ -50,8 +50,8 @@ pub(super) fn settle(
     None
 }
 
-/// The entries from an index on that a log has dropped behind its snapshot, as they were when they were seen last, with the
-/// digests of the log up to each: an entry is applied and dropped in one event. Nothing if one was never seen.
+/// Recovers the entries from index `from` on that a log has compacted, each with the digest up to it, from those seen
+/// earlier. An entry can be applied and compacted in one event. `None` if one was never seen.
 fn dropped(entries: &Map<(Index, Term), Known>, log: &Log, from: Index) -> Option<Vec<(Entry, u64)>> {
     let base = log.base_index();
     let mut found = Vec::new();
@@ -66,7 +66,7 @@ fn dropped(entries: &Map<(Index, Term), Known>, log: &Log, from: Index) -> Optio
     Some(found)
 }
 
-/// The first settled entry that a log does not have. What it has dropped behind a snapshot it has.
+/// The first settled entry that a log lacks. Compacted entries count as present.
 pub(super) fn first_difference<'a>(settled: &'a [Settled], log: &Log) -> Option<(Index, &'a Settled)> {
     let same = |index: Index, settled: &Settled| {
         index <= log.last_index() && log.digest_up_to(index).is_none_or(|digest| digest == settled.digest)

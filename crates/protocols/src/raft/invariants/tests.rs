@@ -1,4 +1,4 @@
-//! The monitor notices what no switch of Raft's can bring about.
+//! Tests that the monitor detects violations which none of Raft's bug switches can cause.
 
 use super::*;
 use crate::raft::Config;
@@ -11,8 +11,8 @@ use netsplit_sim::{
 use serde::Serialize;
 use std::sync::Arc;
 
-/// A server that deletes its last entry whenever it is asked for something and leads, and that reads nothing in its
-/// snapshot: no rule of Raft makes one, so no switch does.
+/// A faulty server. As leader it deletes its last entry on every request, and at boot it ignores its snapshot. No bug
+/// switch does either.
 #[derive(Clone, Hash, Serialize)]
 struct Forgetful(Server);
 
@@ -47,13 +47,13 @@ impl Process<Raft> for Forgetful {
     }
 }
 
-/// The monitor at the only node, in a world without a trace.
+/// Runs the monitor at the only node, in a world without a trace.
 fn look(monitor: &mut Invariants, world: &World<Raft>, event: EventId) -> Result<(), Violation> {
     let (trace, history) = (&Trace::default(), &History::default());
     monitor.after(&Scene { world, trace, history, event, node: Some(NodeId(0)) })
 }
 
-/// A forgetful server alone in its cluster, which leads.
+/// A cluster of one faulty server, played until it leads.
 fn forgetful(config: &Config, monitor: &mut Invariants) -> World<Raft> {
     let settings = Settings::new(config, Bugs::NONE, &Cast { parts: vec![0] }).expect("possible");
     let mut world = World::<Raft>::new(Setup {
