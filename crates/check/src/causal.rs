@@ -1,6 +1,6 @@
-//! Causal consistency (Ahamad, Neiger, Burns, Kohli, Hutto 1995): each client sees the writes of all in an order that keeps
-//! to causes, though not all need to see the same order. What caused what follows from the order of each client's operations
-//! and from who read whose writes. `docs/consistency.md` has the definitions precisely.
+//! Checks causal consistency (Ahamad, Neiger, Burns, Kohli, Hutto 1995): each client sees all writes in an order that
+//! respects causality, but clients may see different orders. Causality follows from each client's program order and
+//! from the reads-from relation. `docs/consistency.md` has the precise definitions.
 
 mod accesses;
 mod budget;

@@ -1,5 +1,5 @@
-//! Eventual convergence (Terry et al. 1995): once nobody writes, all come to read the same. A history is finite, and what
-//! has not come yet may still come; so it is judged by how things stand at its end, and another read can change that.
+//! Checks eventual convergence (Terry et al. 1995): once writes stop, all clients eventually read the same value. A
+//! history is finite, so the verdict describes its end, and one more read can change it.
 
 use crate::causal::{Accesses, StoreOperation};
 use crate::register::Found;

@@ -1,7 +1,9 @@
-//! Values that grow, for models that know only reads and writes: each version is named by the operation that made it, which
-//! shows in what others read, where a text can have been put together in one way only. What does not show is left open: an
-//! append that nobody saw wrote something that nobody read, and of a read that could be explained in several ways nothing is
-//! known. So whoever explains the whole history explains what is made of it here, and not the other way round.
+//! Rewrites appends as plain writes, for models that know only reads and writes.
+//!
+//! Each version is named after the operation that created it. A read reveals that operation if its text can be
+//! assembled in only one way. Everything else stays unknown: an append that no read observed writes a value that is
+//! never read, and an ambiguous read constrains nothing. So if the original history satisfies a model, the rewritten
+//! one does too. The converse does not hold.
 
 use crate::causal::StoreOperation;
 use crate::kv::{ABSENT, Input, Key, Output, Value};

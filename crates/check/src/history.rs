@@ -1,4 +1,4 @@
-//! Histories, and the sequential objects that they are held against (Herlihy, Wing 1990, section 2).
+//! Histories, and the sequential specifications that they are checked against (Herlihy, Wing 1990, section 2).
 
 use crate::register::{Access, Held};
 use std::hash::Hash;

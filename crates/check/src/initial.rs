@@ -1,5 +1,5 @@
-//! Histories of keys that hold something at first. Whoever judges knows of one beginning: that there is no value. So that
-//! value and none change names.
+//! Supports keys that have an initial value. The checkers assume that a key starts empty, so the history is rewritten
+//! with the initial value and "no value" swapped.
 
 use crate::formats::Value;
 use crate::kv::{ABSENT, Input, Key, Output};

@@ -1,4 +1,4 @@
-//! What a history from a file can be held against, by name.
+//! The named object types that a history file can be checked against.
 
 use crate::formats::{self, Call, Mistake};
 use crate::initial::{begin_with, without_initial};

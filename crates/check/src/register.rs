@@ -1,5 +1,5 @@
-//! Operations on an object that holds one value at a time, as reads and writes of whole values. That is all that the
-//! judgements know that infer from values who read what whom wrote.
+//! Describes operations on a single-valued object as reads and writes of whole values. The checkers that infer the
+//! reads-from relation from values need nothing else.
 
 /// What such an object holds: a text, or nothing.
 pub type Held<'a> = Option<&'a str>;

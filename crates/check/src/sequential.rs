@@ -1,9 +1,10 @@
-//! Sequential consistency of stores (Lamport 1979): the search for one order, and beside it what every such order must keep.
+//! Checks sequential consistency of stores (Lamport 1979): a search for one total order, and a cycle check on the
+//! constraints that every such order must satisfy.
 //!
-//! In any one order a read comes after the write that it read. Other writes of that key which come before the read come
-//! before that write, and others which come after that write come after the read (Gibbons, Korach 1997). If it follows that
-//! something comes before itself, there is no order, which the search might find out only after trying all. If it does not,
-//! there may be one or not.
+//! A read comes after the write that it returned. Other writes of that key that precede the read also precede that
+//! write; those that follow that write also follow the read (Gibbons, Korach 1997). A cycle in these constraints proves
+//! that no order exists, which the search might learn only after trying all orders. The absence of a cycle proves
+//! nothing.
 
 use crate::causal::{
     Accesses, Failure, Graph, Meter, Source, Sources, StoreOperation, cause, decided, members, refute_growing, without,

@@ -1,5 +1,5 @@
-//! The four guarantees of a session (Terry, Demers, Petersen, Spreitzer, Theimer, Welch 1994), as they show in what clients
-//! saw: each fails where no order of versions explains it. `docs/consistency.md` has the definitions precisely.
+//! Checks the four session guarantees (Terry, Demers, Petersen, Spreitzer, Theimer, Welch 1994). A guarantee fails if
+//! no version order explains what the clients observed. `docs/consistency.md` has the precise definitions.
 
 use crate::causal::{
     Accesses, Failure, Graph, Meter, Source, Sources, StoreOperation, Views, cause, decided, judge_by, members,

@@ -1,4 +1,4 @@
-//! Stores of keys and values, judged by any consistency model.
+//! Checks histories of key-value stores against any of the consistency models.
 
 use crate::causal::{self, StoreOperation};
 use crate::convergence;

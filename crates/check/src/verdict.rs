@@ -1,5 +1,5 @@
-//! What judging comes to: consistency models, and for each a verdict with what shows it. Operations are named by their
-//! places in the history that was judged.
+//! Consistency models and their verdicts, with evidence. Operations are identified by their index in the checked
+//! history.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;

@@ -1,4 +1,4 @@
-//! `netsplit check`: histories in files, judged.
+//! `netsplit check`: checks history files against consistency models.
 
 use crate::args::{CheckArgs, Levels};
 use crate::explain::{explain, found, sentence};

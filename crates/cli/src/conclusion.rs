@@ -1,4 +1,4 @@
-//! The last word on a run: whether all holds, and if not, why.
+//! The final verdict on a run: whether it passed, and if not, why.
 
 use crate::ExitStatus;
 use netsplit_scenario::{Expectation, Session};

@@ -1,4 +1,4 @@
-//! `netsplit export` and `import-shiviz`: runs in other formats, and logs of real systems.
+//! `netsplit export` and `import-shiviz`: writes runs in other formats, and reads logs of real systems.
 
 use crate::args::{ExportArgs, ImportShivizArgs};
 use crate::{CommandError, ExitStatus, input, play, remark};

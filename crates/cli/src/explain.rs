@@ -1,4 +1,4 @@
-//! What shows a verdict on a history, in words.
+//! Prints the evidence for a verdict on a history.
 
 use netsplit_check::formats::{Call, Contents, Value};
 use netsplit_check::verdict::{Because, Contradiction, Edge, Refutation, Verdict};

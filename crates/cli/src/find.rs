@@ -1,4 +1,4 @@
-//! `netsplit find`: the moments of a run at which something is so.
+//! `netsplit find`: lists the moments of a run at which a condition matches.
 
 use crate::args::FindArgs;
 use crate::play::{end, to_the_end};

@@ -1,4 +1,4 @@
-//! `netsplit hunt`: looks for a run in which something goes wrong, or a condition comes true.
+//! `netsplit hunt`: searches for a run that fails or that meets a condition.
 
 use crate::args::{HuntArgs, Part};
 use crate::input::{self, InputError};

@@ -1,4 +1,4 @@
-//! What RUN on the command line stands for.
+//! Resolves the RUN argument: a scenario's name, a file or a link.
 
 use crate::remark;
 use netsplit_scenario::link::{LONGEST_LINK, LinkError, decode};

@@ -1,4 +1,4 @@
-//! `netsplit lesson`: a lesson as it is meant, for whoever writes one.
+//! `netsplit lesson`: plays a lesson as intended, so that its author can check it.
 
 use crate::args::LessonArgs;
 use crate::input::{self, InputError};

@@ -1,4 +1,4 @@
-//! `netsplit list`: what there is.
+//! `netsplit list`: prints the catalogue of protocols and scenarios.
 
 use crate::{CommandError, ExitStatus};
 use netsplit_protocols::About;

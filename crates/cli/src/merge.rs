@@ -1,4 +1,4 @@
-//! `netsplit hunt --merge`: adds up what the parts of a hunt wrote as JSON.
+//! `netsplit hunt --merge`: combines the JSON results of the parts of a hunt.
 
 use crate::args::{HuntArgs, Part};
 use crate::hunt::{Summary, tell};

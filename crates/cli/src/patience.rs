@@ -1,4 +1,4 @@
-//! How long a search goes on: for a time, and until somebody presses Ctrl-C.
+//! Stops a search at its time limit or on Ctrl-C.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -1,4 +1,4 @@
-//! `netsplit run`, `link` and `show`: one run.
+//! `netsplit run`, `link` and `show`: the commands for a single run.
 
 use crate::args::{OutputForm, RunArgs};
 use crate::conclusion::Conclusion;

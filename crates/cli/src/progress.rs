@@ -1,4 +1,4 @@
-//! A bar on standard error, if somebody sits there.
+//! A progress bar on standard error, shown only on a terminal.
 
 use std::io::{IsTerminal, Write};
 use std::time::{Duration, Instant};

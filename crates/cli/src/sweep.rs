@@ -1,4 +1,4 @@
-//! `netsplit sweep`: many seeds on all cores.
+//! `netsplit sweep`: runs many seeds on all cores.
 
 use crate::args::SweepArgs;
 use crate::input::{self, InputError};

@@ -1,4 +1,4 @@
-//! How many threads share the work.
+//! Chooses the number of worker threads.
 
 use std::num::NonZeroUsize;
 use std::thread::available_parallelism;

@@ -1,4 +1,4 @@
-//! `netsplit vary`: what a setting does to latency, availability and cost.
+//! `netsplit vary`: measures how a setting affects latency, availability and cost.
 
 use crate::args::{OutputForm, VaryArgs};
 use crate::input::{self, InputError};

@@ -1,4 +1,4 @@
-//! `netsplit why`: who wrote a field, or what shows a violation, and what it needed.
+//! `netsplit why`: explains a field's value or a violation, and lists the events that it depends on.
 
 use crate::args::WhyArgs;
 use crate::input::{self, InputError};

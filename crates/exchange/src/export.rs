@@ -1,4 +1,4 @@
-//! A stretch of a run in the format of another tool.
+//! Exports part of a run in another tool's format.
 
 pub use crate::format::ExportFormat;
 pub use crate::story::Export;

@@ -1,5 +1,5 @@
-//! The formats that a run can be written in. The table at the end is all there is to know of them: to add one, write a module
-//! for it and a row in the table. The command line and the page offer what stands there.
+//! The export formats. To add one, write a module for it and add a row to the table at the end of this file. The
+//! command line and the page offer the formats in that table.
 
 use crate::story::{Export, Story};
 use crate::{history, itf, jsonl, mermaid, perfetto, shiviz, svg};

@@ -1,5 +1,5 @@
-//! What the clients of a run asked for and were told: as `netsplit check` reads it, and as Jepsen writes it. It is the history
-//! that the run itself is judged by, so both come to the same.
+//! Exports a run's client history, in the format of `netsplit check` or of Jepsen. The run itself is checked on the
+//! same history, so the verdicts agree.
 
 use crate::story::Export;
 use netsplit_check::causal::StoreOperation;

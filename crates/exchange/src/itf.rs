@@ -1,5 +1,5 @@
-//! A run in the Informal Trace Format (Apalache ADR 015): a sequence of states, one after each event, for the viewers and
-//! tools of TLA+ and Quint. As the format has been since 2023-09-14, every integer is a `#bigint`.
+//! Exports a run in the Informal Trace Format (Apalache ADR 015), for the viewers and tools of TLA+ and Quint: one
+//! state after each event. Every integer is a `#bigint`, as the format has required since 2023-09-14.
 
 use crate::story::{Export, title};
 use netsplit_scenario::state::tree_of_maps;

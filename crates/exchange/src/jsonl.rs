@@ -1,4 +1,4 @@
-//! A run as JSON Lines: an object for the run, one for each event, one for the end.
+//! Exports a run as JSON Lines: one object for the run, one for each event, and one for the end.
 
 use crate::story::{Scene, Story};
 use netsplit_sim::EventId;

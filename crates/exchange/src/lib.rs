@@ -1,7 +1,7 @@
-//! Runs written in the formats of other tools, and logs of real systems read.
+//! Exports runs in other tools' formats, and imports logs of real systems.
 //!
-//! [`export()`] writes a stretch of a run; [`shiviz`] reads logs into the same kind of trace that runs
-//! have, and [`Replay`] plays them.
+//! [`export()`] writes part of a run. [`shiviz`] reads a log into the same kind of trace that a run has, and [`Replay`]
+//! plays it.
 
 pub mod export;
 mod format;

@@ -1,5 +1,5 @@
-//! A run as a sequence diagram for Mermaid, in which time has no length: messages stand where they arrive, or where they
-//! were sent if they did not.
+//! Exports a run as a Mermaid sequence diagram, which has no time scale. A message is drawn where it arrives, or where
+//! it was sent if it never arrived.
 
 use crate::story::{Export, Outcome, Scene, Story};
 use netsplit_sim::NodeId;

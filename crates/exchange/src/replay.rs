@@ -1,4 +1,4 @@
-//! The log of a real system as a run: it plays, stops and goes back as every run does, and nothing can be done to it.
+//! Plays the log of a real system as a read-only run: it can play, pause and rewind, but takes no interventions.
 
 use crate::shiviz::{Event, Execution, Mark};
 use netsplit_check::verdict::Level;

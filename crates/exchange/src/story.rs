@@ -1,4 +1,4 @@
-//! A stretch of a run, told event by event: what formats are written from, and the file that comes of it.
+//! The input and output of every exporter: part of a run with each event described, and the exported file.
 
 use netsplit_scenario::Session;
 use netsplit_sim::trace::{EventRow, Fate, MessageRow};

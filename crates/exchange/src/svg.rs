@@ -1,5 +1,5 @@
-//! The space-time diagram as a picture: a lane for each node, time to the right, an arrow for each message. It stands by
-//! itself, on a light ground.
+//! Exports the space-time diagram as a self-contained SVG on a light background: a lane for each node, time from left
+//! to right, and an arrow for each message.
 
 use crate::story::{Outcome, Scene, Story};
 use netsplit_sim::trace::{MessageRow, What};

@@ -1,11 +1,10 @@
-//! Looks for a run in which something goes wrong, or in which a condition comes true; docs/searching.md says what its answers
-//! claim.
+//! Searches for a run that fails or that meets a condition. docs/searching.md says what the results prove.
 //!
-//! A [`hunt`] plays whole runs on the simulated network, and steers them: what it has reached before says what to try next.
-//! An exploration of the [`space`] of all configurations goes through every order of events within bounds.
+//! A [`hunt`] plays whole runs on the simulated network and uses their coverage to choose the next. An exploration of
+//! the state [`space`] visits every order of events within bounds.
 //!
-//! Neither names a protocol or reads a clock: whoever asks takes one turn after another, and says when it is enough. Only
-//! [`space::shared`] starts threads, if it is asked to.
+//! Neither depends on a particular protocol or reads a clock: the caller runs one turn at a time and decides when to
+//! stop. Only [`space::shared`] starts threads, and only on request.
 
 pub mod hunt;
 pub mod space;

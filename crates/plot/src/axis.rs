@@ -1,4 +1,4 @@
-//! Axes: from where to where they go, and what stands at them.
+//! Axes: their ranges and tick labels.
 
 /// An axis.
 #[derive(Clone, PartialEq, Debug)]

@@ -1,7 +1,7 @@
-//! Plots as plain shapes. The page draws them with its own colours; [`svg`] makes them files that need nothing else.
+//! Plots as plain shapes. The page draws them in its own colours; [`svg`] writes them as self-contained files.
 //!
-//! A plotting library of its own right would be several times the size of all this, and would draw onto a canvas, where
-//! neither the page's themes nor a screen reader reach.
+//! A full plotting library would be several times larger. It would also draw on a canvas, which neither the page's
+//! themes nor a screen reader can reach.
 
 mod axis;
 mod svg;

@@ -1,4 +1,4 @@
-//! Plots as SVG files: with their colours, and legible anywhere.
+//! Writes plots as self-contained SVG files, with their own colours.
 
 use crate::{Chart, Outline, TONES};
 use netsplit_text::markup;

@@ -1,4 +1,4 @@
-//! A condition, understood.
+//! The syntax tree of a parsed condition.
 
 use netsplit_sim::{EventId, NodeId, Span};
 use std::collections::BTreeSet;

@@ -1,4 +1,4 @@
-//! Judges a condition at one moment.
+//! Evaluates a condition at one moment of a run.
 
 use crate::expr::{EventTest, Expr, Field, Kind, Order, Quantifier, Query, Relation, Step, Term, Whose};
 use crate::read::paths::{condition, manner};

@@ -1,14 +1,14 @@
-//! Questions to a run. A *condition* is what somebody writes to be taken to the next moment at which it comes true, or the
-//! one before: `any node.role == leader and term > 3`, `event deliver Vote at n3`, `violated(agreement)`. A *pattern* is a
-//! shape that messages make in a trace: a broadcast, a message that overtakes another.
+//! A query language for runs. A *condition* finds the next or previous moment at which it becomes true:
+//! `any node.role == leader and term > 3`, `event deliver Vote at n3`, `violated(agreement)`. A *pattern* is a shape
+//! that messages form in a trace, such as a broadcast or a message that overtakes another.
 //!
-//! A condition is read ([`Query::read`]) with the [`Names`] that there are in a run, so that whatever is misspelt is refused
-//! where it stands, with what would be accepted there. It is judged by a [`Watch`], event by event, which looks only at the
-//! nodes that an event touched.
+//! [`Query::read`] parses a condition against the [`Names`] of a run, so a misspelt name is reported with its position
+//! and the accepted names. A [`Watch`] evaluates the condition after each event, and looks only at the nodes that the
+//! event touched.
 //!
-//! When does a condition *match*? One that speaks of states matches where it comes true: at an event after which it holds
-//! and before which it did not. One that speaks of the event itself (`event …`, `line …`, `lamport …`) matches at every event
-//! of which it is true. Conditions joined by `or` are judged each by itself.
+//! A condition on states *matches* at an event that changes it from false to true. A condition on the event itself
+//! (`event …`, `line …`, `lamport …`) matches at every event for which it is true. Conditions joined by `or` are
+//! evaluated separately.
 
 mod expr;
 mod judge;

@@ -1,4 +1,4 @@
-//! What is wrong with a condition, and where.
+//! Errors in a condition, with their positions.
 
 use crate::words::quoted;
 use std::fmt;

@@ -1,4 +1,4 @@
-//! The names that a condition may use, as they are in a run: of its nodes, their fields, messages, timers and so on.
+//! The names that a condition may use in a run: nodes, fields, messages, timers and so on.
 
 use netsplit_sim::NodeId;
 use serde_json::Value;

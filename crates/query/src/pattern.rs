@@ -1,10 +1,9 @@
-//! Patterns of messages in a trace: what is sent to many, what answers what, what follows from what, what overtakes what. They
-//! need no state, so they are found in logs from elsewhere too. Each search takes time in proportion to the trace, but for
-//! a logarithm.
+//! Finds message patterns in a trace: broadcasts, requests and replies, causal chains, and overtaking. Patterns need no
+//! node state, so they also work on imported logs. Each search takes O(n log n) time in the length of the trace.
 //!
-//! A message *answers* another if the event that sent it was set off by the other's arrival: by the arrival itself, or by what
-//! followed from it over messages, timers and writes. It answers *at once* if it was sent by the arrival itself, or by
-//! the write that the arrival waited for.
+//! A message *answers* another if the other's arrival caused it to be sent, directly or through further messages,
+//! timers and disk writes. It answers *at once* if it was sent by the arrival itself, or by the write that the arrival
+//! waited for.
 
 use netsplit_sim::trace::{Fate, MessageRow, Trace, What};
 use netsplit_sim::{EventId, MsgId, NodeId};

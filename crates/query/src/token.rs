@@ -1,4 +1,4 @@
-//! The words and signs of a condition.
+//! The tokenizer for conditions.
 
 use crate::mistake::{Mistake, Slip};
 use netsplit_sim::Span;

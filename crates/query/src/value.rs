@@ -1,7 +1,7 @@
 //! Values of a run, and how they compare.
 //!
-//! What is not there is equal to nothing but `none`, and neither less nor greater than anything. A variant with its fields
-//! is equal to its name (`role == leader`). A text that is a number or a time can be compared with one.
+//! A missing value equals only `none`, and is neither less nor greater than anything. An enum variant equals its name,
+//! whatever its fields (`role == leader`). A string that holds a number or a time can be compared with one.
 
 use netsplit_sim::Span;
 use serde_json::Value;

@@ -1,4 +1,4 @@
-//! Watches a run for a condition, event by event, and looks only at what each event can have changed.
+//! Evaluates a condition incrementally: after each event, it looks only at what that event can have changed.
 
 use crate::expr::{Order, Query};
 use crate::judge::{Memory, Moment, Sight};

@@ -1,4 +1,4 @@
-//! A history of a store as reads and writes of versions, which is how everything that is not one order sees it.
+//! A store's history as reads and writes of versions: the input of the models that need no single total order.
 
 use crate::kv::{Input, Key, Output};
 use crate::register::{self, Found, Held};

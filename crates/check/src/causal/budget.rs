@@ -1,4 +1,4 @@
-//! What a search has left of its budget.
+//! The remaining budget of a search.
 
 use crate::verdict::{Budget, Unknown};
 

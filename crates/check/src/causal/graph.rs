@@ -1,4 +1,4 @@
-//! What must come before what: a graph with its reasons, and the order that follows from it.
+//! The graph of ordering constraints, with a reason for each edge, and the order that it implies.
 
 use super::budget::Meter;
 use crate::verdict::{Because, Edge, Unknown};

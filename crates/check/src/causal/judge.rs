@@ -1,4 +1,4 @@
-//! From a model as a rule to a verdict: a history that fails it is made as small as it fails.
+//! Checks a history against a model's rule and gives the verdict. A failing history is minimised.
 
 use super::StoreOperation;
 use super::accesses::Accesses;

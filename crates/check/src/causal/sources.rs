@@ -1,7 +1,9 @@
-//! Which version each read read. Where a value was written twice, or only known not to be some value, there is a choice, and
-//! a history satisfies a model if some choice explains it. What is certain is judged first; then the likeliest choice, in which
-//! reads that contradict something are given other versions; then versions are excluded one by one; then all that is left is
-//! tried.
+//! Finds the reads-from relation: which version each read returned.
+//!
+//! There is a choice if a value was written twice, or if a read only shows that it was not some value. A history
+//! satisfies a model if some choice explains it. The search checks the unambiguous reads first. Next it tries the
+//! likeliest choice, and gives other versions to reads that cause a contradiction. Then it excludes versions one by
+//! one, and at last it tries all remaining choices.
 
 use super::accesses::{Accesses, Source};
 use super::budget::Meter;

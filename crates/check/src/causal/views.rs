@@ -1,8 +1,10 @@
-//! Views: what one client can have seen. A view is an order of all writes and of the client's own reads in which each of
-//! these reads returns the latest version of its key. Whether there is one that keeps to some edges is decided by inferring
-//! others: a write that comes before a read came before the write that it read (Bouajjani, Enea, Guerraoui, Hamza 2017).
-//! Where the reads stand one after another and nothing comes before itself then, there is a view: for each read in turn, put
-//! down all that comes before it and is not there yet; of the writes of its key, the one that it read is last.
+//! Decides whether a client has a *view*: an order of all writes and of the client's own reads in which each of these
+//! reads returns the latest version of its key.
+//!
+//! The view must respect given edges, from which more are inferred: a write that precedes a read also precedes the
+//! write that the read returned (Bouajjani, Enea, Guerraoui, Hamza 2017). If the reads are totally ordered and the
+//! result has no cycle, a view exists. To build it, take the reads in order and append the missing predecessors of
+//! each. Among the writes of its key, the one that it returned goes last.
 
 use super::accesses::{Accesses, Source};
 use super::budget::Meter;

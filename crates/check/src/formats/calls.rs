@@ -1,4 +1,4 @@
-//! From events to operations: what was asked, and what was answered to it.
+//! Pairs invocation and completion events into operations.
 
 use super::source::{Mistake, Position};
 use super::{Contents, MOST_OPERATIONS, Names, Value};

@@ -1,4 +1,4 @@
-//! All that is in a history's file, and what of it was not used.
+//! The parsed contents of a history file, including what was skipped.
 
 use super::calls::{Call, Pairing};
 use super::notation::Notation;

@@ -1,5 +1,5 @@
-//! Jepsen's logs: `INFO  jepsen.util - 4 :invoke :cas [1 2]`, and the same without what comes before the process, as in its
-//! `history.txt`.
+//! Parses Jepsen's logs: lines like `INFO  jepsen.util - 4 :invoke :cas [1 2]`, or the same without the prefix before
+//! the process number, as in `history.txt`.
 
 use super::calls::{Dated, Event, EventKind, Pairing};
 use super::source::{Mistake, Position, Source};

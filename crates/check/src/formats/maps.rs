@@ -1,4 +1,4 @@
-//! Histories whose events or operations are maps: Jepsen's in EDN, and JSON, in lines or in an array.
+//! Parses histories whose events or operations are maps: Jepsen's EDN, JSON Lines and JSON arrays.
 
 use super::calls::{Dated, Event, EventKind, Pairing, Timed};
 use super::notation::{Notation, Reader};

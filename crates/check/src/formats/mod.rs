@@ -1,7 +1,7 @@
-//! Histories in files: Jepsen's logs, its histories in EDN, and JSON. `docs/histories.md` describes them.
+//! Reads history files: Jepsen's logs, its EDN histories, and JSON. `docs/histories.md` describes the formats.
 //!
-//! Files are read piece by piece, whoever wrote them: what is wrong is refused with its line and column, and what is too
-//! large to be judged is refused before it fills the memory.
+//! Files are streamed and not trusted. An error has a line and a column, and a file that is too large to check is
+//! rejected before it fills the memory.
 
 mod calls;
 mod contents;

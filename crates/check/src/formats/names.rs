@@ -1,4 +1,4 @@
-//! Clients are known by number. One that has a name in the file has a number that stands for it.
+//! Assigns numbers to clients that have names in the file.
 
 use super::{Event, Value};
 use indexmap::IndexSet;

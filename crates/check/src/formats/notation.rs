@@ -1,5 +1,5 @@
-//! EDN and JSON, as far as histories need them: values one after the other. Numbers stay as they are written, however long
-//! they are.
+//! A parser for the subset of EDN and JSON that histories need: a sequence of values. Numbers of any length are kept as
+//! written.
 
 use super::source::{self, Mistake, Position, Source};
 use super::value::Value;

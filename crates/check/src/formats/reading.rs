@@ -1,4 +1,4 @@
-//! What operations in files mean to a model. Every operation of the file becomes one of the history, at the same place.
+//! Translates a file's operations into a model's operations, one for one and in the same order.
 
 use super::calls::Call;
 use super::source::Mistake;

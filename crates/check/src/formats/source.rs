@@ -1,4 +1,4 @@
-//! Bytes with their places in a file, and what is wrong there.
+//! A byte reader that tracks line and column, and errors with their position.
 
 use std::fmt;
 use std::io::BufRead;

@@ -1,4 +1,4 @@
-//! Transactions in files: the value of a `txn` is a list of its operations, `[:append 1 2]`, `[:w 1 2]` and `[:r 1 nil]`.
+//! Parses transactions. The value of a `txn` is a list of operations: `[:append 1 2]`, `[:w 1 2]` or `[:r 1 nil]`.
 
 use super::calls::Call;
 use super::reading::clients;

@@ -1,4 +1,4 @@
-//! Values as files have them.
+//! The values that appear in history files.
 
 use std::fmt;
 

@@ -1,4 +1,4 @@
-//! A lock: acquire, release. Whoever holds it: clients that died and came back under another name may release it too.
+//! A lock: acquire, release. Any client may release it, because a crashed client can return under another name.
 
 use crate::{Effect, Model};
 

@@ -1,4 +1,4 @@
-//! The objects that histories are held against, as they behave when their operations come one after the other.
+//! Sequential specifications: how each kind of object behaves when its operations run one at a time.
 
 pub mod counter;
 pub mod kv;

@@ -1,5 +1,5 @@
-//! Why a history fails, in few operations: how far it can be explained, which answer fits nowhere after that, what is wrong
-//! in a sentence, and the operations that already fail alone.
+//! Explains why a history fails: how far it can be ordered, the response that fits nowhere after that, a one-sentence
+//! reason, and a small set of operations that fails by itself.
 
 use super::minimal::Minimizing;
 use super::{Clashing, Found, Order, object, unkeyed, zones};

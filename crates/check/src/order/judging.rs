@@ -1,4 +1,4 @@
-//! Judging a history under a budget, as far as one likes at a time: the searches that are needed, in turns.
+//! Checks a history incrementally, within a budget. The searches that are needed take turns.
 
 use super::explaining::Explaining;
 use super::{Found, Order, Part, Search, by_key, object, sequential};

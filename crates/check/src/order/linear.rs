@@ -1,15 +1,16 @@
-//! Linearizability of one object (Herlihy, Wing 1990): is there an order of its operations, one at a time, in which every
-//! answer is right and which keeps what was over before something else began?
+//! Searches for a linearization of one object (Herlihy, Wing 1990): a total order of its operations that respects real
+//! time and in which every response is correct.
 //!
-//! The search follows the history's events. An operation takes effect as late as it can: when it is answered, or before
-//! another that is (Lowe 2017, "just in time"). Where it has been, with the same operations open and the object in the
-//! same state, it need not go again (ibid.). Most operations need no choice at all: they are *free*.
+//! The search follows the history's events. An operation takes effect as late as possible: at its own response, or just
+//! before another operation's (Lowe 2017, "just in time"). A configuration with the same open operations and the same
+//! object state is visited only once (ibid.). Most operations need no choice; they are *free*:
 //!
-//! - What the object may answer in its present state without a change may have been answered right then.
-//! - What is possible in every state may have come right before another that overwrites whatever there was.
-//! - What was never answered need not have happened.
+//! - An operation whose response is correct in the current state, and which changes nothing, may take effect right
+//!   then.
+//! - An operation that is valid in every state may come just before one that overwrites the whole state.
+//! - An operation without a response need not have happened.
 //!
-//! A free operation can be left alone when it is answered; only if it might change the object is it also tried now.
+//! At its response, a free operation can be skipped. The search also tries it there only if it might change the object.
 
 use super::Found;
 use super::stamps::Stamps;

@@ -1,7 +1,7 @@
-//! Where a search has been: rows of numbers of one width, each kept once, in memory that can be measured.
+//! The visited set of a search: fixed-width rows of numbers, each stored once, with measurable memory use.
 //!
-//! The last words of a row are sets of possibilities: of two rows that are otherwise the same, one whose sets hold all that
-//! the other's do makes the other superfluous.
+//! The last words of a row are sets of possibilities. If two rows are otherwise equal, the one whose sets contain the
+//! other's subsumes it.
 
 use rustc_hash::FxHasher;
 use std::hash::Hasher;

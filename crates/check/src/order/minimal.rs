@@ -1,9 +1,9 @@
-//! A few operations that already fail alone, by taking out one after the other (Zeller, Hildebrandt 2002).
+//! Minimises a failing history by removing one operation at a time (Zeller, Hildebrandt 2002).
 //!
-//! To take a write out of a history would leave reads of a value that nobody wrote, and almost every failure would come
-//! down to one such read. So what is taken out is *forgotten*: it may have happened at any time, or not at all. What is
-//! left and fails, fails whatever the forgotten operations did; and the more is forgotten, the less fails. Therefore, once
-//! no single operation can be forgotten, none can be that is left, whatever else is.
+//! Deleting a write would leave reads of a value that was never written, and almost every failure would shrink to one
+//! such read. So a removed operation is *forgotten*: it may have happened at any time, or not at all. If the rest
+//! fails, it fails whatever the forgotten operations did. Forgetting more never creates a failure, so an operation that
+//! cannot be forgotten alone cannot be forgotten together with others either.
 
 use super::{Found, Order, Search, object, sequential, unkeyed};
 use crate::register::{self, Held};

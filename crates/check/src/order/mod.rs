@@ -1,4 +1,4 @@
-//! One order for all: linearizability and sequential consistency.
+//! The models that require one total order: linearizability and sequential consistency.
 
 mod explaining;
 mod judging;

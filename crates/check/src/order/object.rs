@@ -1,6 +1,6 @@
-//! Linearizability of one object, sought in two ways: by who read what whom wrote, where the object holds one value at a time
-//! (zones), and by trying what can have happened next (linear). The former decides at once where it is known who read what.
-//! Of the others now the one is quick and now the other, so they share the steps.
+//! Checks linearizability of one object with two algorithms. `zones` uses the reads-from relation and needs an object
+//! that holds a single value; `linear` searches through the possible next operations. If the reads-from relation is
+//! known, `zones` decides at once. Otherwise either may be faster, so they share the steps.
 
 use super::{Found, linear, zones};
 use crate::{Model, Operation};

@@ -1,9 +1,10 @@
-//! Sequential consistency (Lamport 1979): is there one order of all operations, on whatever object, in which every answer
-//! is right and which keeps each client's own order?
+//! Searches for a sequentially consistent order (Lamport 1979): a total order of all operations on all objects that
+//! respects each client's program order and in which every response is correct.
 //!
-//! The search puts one operation after the other. Answers that are right as they are, of operations that change nothing,
-//! are taken at once: they are nobody's loss. Where it has been, with the same operations done and the objects in the same
-//! states, it need not go again. Pending operations may come at any time after what their client had done, or never.
+//! The search appends one operation at a time. It takes an operation at once if it changes nothing and its response is
+//! correct in the current state, because that rules out no other order. A configuration with the same completed
+//! operations and object states is visited only once. A pending operation may come at any time after its client's
+//! earlier operations, or never.
 
 use super::Found;
 use super::stamps::Stamps;

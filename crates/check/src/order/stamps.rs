@@ -1,4 +1,4 @@
-//! A set of small numbers that is emptied at once.
+//! A set of small integers that can be cleared in constant time.
 
 /// A set of numbers below a bound.
 #[derive(Debug)]

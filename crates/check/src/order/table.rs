@@ -1,5 +1,5 @@
-//! What operations do to one object, computed once: states and operations are numbers, for the searches go through the
-//! same ones over and over.
+//! A memoised transition table for one object. States and operations are numbered, because the searches visit the same
+//! ones repeatedly.
 
 use crate::{Effect, Model};
 use indexmap::IndexSet;

@@ -1,4 +1,4 @@
-//! Depth first through all moments that choices lead to, each visited once; as far as one likes, and further later.
+//! A resumable depth-first search that visits each state once.
 
 use super::memory::Memory;
 

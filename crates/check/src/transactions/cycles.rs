@@ -1,4 +1,4 @@
-//! Cycles of dependencies, and what Adya (1999) calls those that contain certain ones.
+//! Finds dependency cycles and classifies them by Adya's names (1999).
 
 use super::Step;
 use super::graph::Graph;

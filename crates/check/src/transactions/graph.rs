@@ -1,4 +1,4 @@
-//! Which transaction depends on which, in what order their clients asked for them, and which were over before which.
+//! The graph of transactions: data dependencies, session order and real-time order.
 
 use super::{Status, Step, Transaction};
 use crate::verdict::Because;

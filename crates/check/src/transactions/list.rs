@@ -1,4 +1,4 @@
-//! Lists that grow: transactions append to them and read them whole, and so every read tells all versions before it.
+//! Infers dependencies from append-only lists. A read returns the whole list, so it reveals all earlier versions.
 
 use super::versions::{Version, versions};
 use super::{Found, Inferred, Keys, Kind, Micro as Inferring, Status, Step, Transaction, Writes, step};

@@ -1,8 +1,9 @@
-//! Transactions: which of Adya's phenomena (1999) a history of transactions shows, and so which isolation it can have had.
+//! Checks transaction isolation: finds Adya's phenomena (1999) in a history, and so the isolation levels that it can
+//! satisfy.
 //!
-//! As Elle does it (Kingsbury, Alvaro 2020): the values are chosen so that reads tell which versions there were and in what
-//! order; from that follows which transaction depends on which; and what a level of isolation forbids are certain cycles of
-//! such dependencies. `docs/consistency.md` has the definitions precisely.
+//! The method is Elle's (Kingsbury, Alvaro 2020). Values are chosen so that reads reveal the versions and their order.
+//! That order gives the dependencies between transactions, and each isolation level forbids certain dependency cycles.
+//! `docs/consistency.md` has the precise definitions.
 
 mod cycles;
 mod graph;

@@ -1,5 +1,6 @@
-//! Registers: transactions write and read single values, and reads tell little of the order in which versions came. What is
-//! certain: nothing comes before the first; and who reads a version and then writes replaces that version.
+//! Infers dependencies from read-write registers, whose reads reveal little of the version order. Two facts are
+//! certain: the initial version comes first, and a transaction that reads a version and then writes replaces that
+//! version.
 
 use super::versions::{Version as Left, versions};
 use super::{Found, Inferred, Keys, Kind, Micro as Inferring, Status, Step, Transaction, Writes, step};

@@ -1,4 +1,4 @@
-//! What a history of transactions comes to: what was found in it, and the isolation that this leaves.
+//! The result of checking transactions: the anomalies found, and the isolation levels that remain possible.
 
 use super::cycles::{self, Phenomenon, Scope};
 use super::graph::{Graph, real_time, sessions};

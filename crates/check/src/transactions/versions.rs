@@ -1,10 +1,10 @@
-//! Whether versions can have come in some order for which a history is what a level of isolation allows. Lists show the order
-//! of their versions, registers mostly do not.
+//! Searches for a version order under which a history satisfies an isolation level. Lists reveal their version order;
+//! registers mostly do not.
 //!
-//! Who reads a version does so before it is overwritten. So if one transaction wrote a version, another read it, and a third
-//! wrote the same key, then the third came before the first or after the second. All transactions are put in an order that
-//! keeps to what is certain. Where it has the third between the others, one of the two is chosen, and the other only if that
-//! leads to nothing. An order in which nobody comes between is one that explains the history.
+//! A version is read before it is overwritten. So if one transaction wrote a version, a second read it, and a third
+//! wrote the same key, the third came before the first or after the second. The search sorts all transactions by the
+//! known constraints. Where the third lands between the other two, it tries one alternative, and backtracks to the
+//! other if that fails. An order without such a case explains the history.
 
 use super::graph::Graph;
 use super::{Step, Transaction};

@@ -1,4 +1,4 @@
-//! How the values of options are read, and what is said of one that cannot be.
+//! Parsers for option values, and their error messages.
 
 use super::{FormatArgument, Levels};
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};

@@ -1,4 +1,4 @@
-//! Vector clocks as logs have them: JSON objects, sometimes with their quotes escaped once more.
+//! Parses the vector clocks in logs: JSON objects, sometimes with escaped quotes.
 
 use serde::Deserializer as _;
 use serde::de::{DeserializeSeed, MapAccess, Visitor};

@@ -1,7 +1,7 @@
-//! From vector clocks to the graph that ShiViz draws.
+//! Builds ShiViz's happens-before graph from vector clocks.
 //!
-//! Clocks are kept in one row while the graph is built, six bytes for each entry, of which the text had about ten; then only
-//! edges are kept.
+//! While the graph is built, all clocks share one flat array, at six bytes per entry (the text takes about ten).
+//! Afterwards only the edges are kept.
 
 use super::marks::{MOST_MARKS, Mark, Oddity};
 use super::{Event, Execution};

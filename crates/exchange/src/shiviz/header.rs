@@ -1,4 +1,4 @@
-//! The two lines that a file for ShiViz may begin with: a parser and a delimiter, either of them blank.
+//! The optional two-line header of a ShiViz file: a parser and a delimiter. Either may be blank.
 
 use crate::pattern::Regex;
 

@@ -1,4 +1,4 @@
-//! Whether a log says what happened before each clock or after it.
+//! Detects whether a log puts an event's text before or after its clock.
 
 use super::{CLOCK_FIRST, USUAL_PARSER};
 

@@ -1,4 +1,4 @@
-//! What is wrong with an event's clock, or missing before it, in a log that can be drawn all the same.
+//! Warnings for a log that can still be drawn: an event's clock is wrong, or events before it are missing.
 
 use super::{Disorder, Execution};
 use netsplit_sim::EventId;

@@ -1,7 +1,7 @@
 //! Logs in the form that ShiViz reads (Beschastnikh, Wang, Brun, Ernst: "Debugging Distributed Systems", CACM 2016): any text
 //! in which a regular expression finds events, each with its host and a vector clock.
 //!
-//! What ShiViz accepts is accepted, and means the same; the order of events comes from the clocks alone.
+//! Every log that ShiViz accepts is accepted, with the same meaning. The order of events comes from the clocks alone.
 
 mod clock;
 mod graph;

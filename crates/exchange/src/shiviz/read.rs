@@ -1,4 +1,4 @@
-//! From a text to executions.
+//! Parses a log's text into executions.
 
 use super::graph::{self, Clocked};
 use super::layout::{has_clocks, usual_parser};

@@ -1,4 +1,4 @@
-//! A run as a log for ShiViz, with the clocks of the trace and not those that its protocol may keep.
+//! Exports a run as a ShiViz log. The vector clocks come from the trace, not from the protocol.
 
 use super::USUAL_PARSER;
 use crate::story::Story;

@@ -1,5 +1,5 @@
-//! Plays a run and attacks it: looks at every event, springs the traps that wait for it, and does what they say when its
-//! time comes.
+//! Plays a run and injects faults: checks every event against the traps, and performs a triggered trap's action when it
+//! is due.
 
 mod cues;
 mod deeds;

@@ -1,4 +1,4 @@
-//! What may go wrong in a run of a hunt, and how often.
+//! The fault budget: which faults a hunt may inject into a run, and how many.
 
 use netsplit_scenario::Tree;
 use netsplit_sim::{Intervention, Manner};

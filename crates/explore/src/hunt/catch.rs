@@ -1,4 +1,4 @@
-//! What a hunt catches, made small.
+//! The run that a hunt found, and how it is shrunk.
 
 use netsplit_query::{Mistake, Query};
 use netsplit_scenario::branches::Branches;

@@ -1,4 +1,4 @@
-//! How soon a hunt finds a known bug. It is counted in turns and not in seconds, so the result is the same on every machine.
+//! Measures how soon a hunt finds a known bug. It counts turns, not seconds, so every machine gets the same result.
 
 use super::{Catch, Hunter};
 use netsplit_protocols::{About, Bug};

@@ -1,4 +1,5 @@
-//! Hunts: runs that are each attacked in another way. What runs have reached before decides what is tried next.
+//! Hunts: coverage-guided fault injection. Each run gets different faults, and the coverage of earlier runs decides
+//! what is tried next.
 //!
 //! Most runs are a row of phases. Each phase follows a tactic (`attack/phase.rs`), and everything is repaired after it.
 //! `way.rs` says what else a turn can be. One of these is to walk outside time ([`Walker`]), which tries many orders of events

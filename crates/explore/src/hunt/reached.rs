@@ -1,4 +1,4 @@
-//! What runs have reached: by it a hunt knows which of them are worth varying, and what there is to wait for.
+//! The coverage of a hunt. It tells which runs are worth mutating, and which events a trap can wait for.
 
 use super::trap::Cue;
 use netsplit_sim::digest::digest;

@@ -1,5 +1,5 @@
-//! What a run is attacked with: traps, each of which waits for something to happen at a node, and then does there, or to
-//! others, what protocols get wrong.
+//! Traps: faults triggered by events. A trap waits for an event at a node, then injects a fault that protocols often
+//! mishandle, at that node or at others.
 
 use super::{FaultBudget, FaultKind};
 use netsplit_sim::{Manner, NodeId, Span, Time};

@@ -1,4 +1,5 @@
-//! What a hunt spends its turns on. `cargo xtask bench bugs` shows what a change here does to every known bug.
+//! The strategies that a hunt spends its turns on. `cargo xtask bench bugs` shows how a change here affects each known
+//! bug.
 
 use super::attack::Tactic;
 use netsplit_study::sweep::Draw;

@@ -1,5 +1,5 @@
-//! The network of a run: as a rule one on which messages overtake each other, and perhaps take about as long as the timeouts
-//! of protocols.
+//! The network profile of a hunt's run. It usually reorders messages, and its latency may be close to the protocol's
+//! timeouts.
 
 use netsplit_scenario::{Expectation, Scenario, names};
 use netsplit_sim::{Intervention, Latency, Link, Moment, NodeId, Planned, Span, Time};

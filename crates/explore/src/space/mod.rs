@@ -1,16 +1,17 @@
-//! Every order of events within bounds, each configuration once: breadth first, so that what is found is the shortest way.
+//! Bounded model checking: explores every order of events within bounds, and visits each configuration once. The search
+//! is breadth-first, so it finds a shortest path.
 //!
-//! A configuration is a local state for each node, all messages that were ever sent, and what is left of the bounds. Any of
-//! these messages can arrive next, in any order, again, or never; any armed timer can run out; a client can ask for the next
-//! thing; a node can crash and start again from its disk. An event of which nothing comes is left out: a run in which it does
-//! not happen can go on in all the same ways.
+//! A configuration consists of each node's local state, all messages ever sent, and the remainder of the bounds. Any
+//! sent message can arrive next, in any order, repeatedly or never. Any armed timer can expire, a client can make its
+//! next request, and a node can crash and restart from its disk. An event without effect is skipped, because the run
+//! has the same continuations without it.
 //!
-//! With [`Bounds::reduced`], far fewer configurations come to the same. Two things hold because no message is ever used up, and
-//! nobody can tell that a message has *not* been sent:
+//! [`Bounds::reduced`] gives the same result with far fewer configurations. Its two reductions are sound because
+//! delivery never consumes a message, and no node can observe that a message was *not* sent:
 //!
-//! - Whatever can follow a configuration can follow one in which more was sent. So a message that leaves its receiver as it was,
-//!   and only calls forth answers, arrives at once. This is no step of its own.
-//! - Messages that a receiver will never do anything about ([`Protocol::is_outdated`]) do not tell configurations apart.
+//! - Sending more messages never removes a continuation. So a message that leaves its receiver unchanged and only
+//!   causes replies is delivered at once, without a step of its own.
+//! - Messages that the receiver will always ignore ([`Protocol::is_outdated`]) do not distinguish configurations.
 //!
 //! [`Protocol::is_outdated`]: netsplit_sim::Protocol::is_outdated
 

@@ -1,4 +1,4 @@
-//! Digests under numbers, and digests that were seen.
+//! Interns digests as numbers, and keeps the set of visited digests.
 
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 

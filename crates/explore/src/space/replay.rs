@@ -1,5 +1,5 @@
-//! From an order of events outside time to a run on the ordinary engine: nothing happens there by itself, and every message,
-//! timer and request comes when it did here.
+//! Replays an untimed order of events on the ordinary engine. Every message, timer and request is scheduled explicitly,
+//! in that order, and nothing else happens.
 
 use super::Event;
 use super::steps::Steps;

@@ -1,4 +1,4 @@
-//! What clients ask in an exploration.
+//! The client requests of an exploration.
 
 use netsplit_protocols::About;
 use netsplit_scenario::{Scenario, Tree, names};

@@ -1,4 +1,4 @@
-//! Configurations in a row, without a box for each: there are millions.
+//! Stores configurations in a flat array. There are millions, so none has an allocation of its own.
 
 /// Some configurations, all of so many words.
 #[derive(Clone, Debug, Default)]

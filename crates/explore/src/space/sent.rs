@@ -1,5 +1,5 @@
-//! What each node has ever sent, and what comes of it wherever it arrives: worked out once for each set of messages and each
-//! local state of a receiver.
+//! The set of messages that each node has sent, and the effect of delivering them. The effect is computed once for each
+//! set and each local state of a receiver.
 
 use super::numbers::{MOST, Memo};
 use super::steps::{Registry, Steps, keep};

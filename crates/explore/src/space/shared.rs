@@ -1,4 +1,4 @@
-//! An exploration from beginning to end, by one thread or several, and what it claims.
+//! Runs a whole exploration on one or more threads, and reports what it proves.
 
 use super::{Bounds, Find, Space, Standing, Worker};
 use netsplit_scenario::{Scenario, Tree, Unplayable, locals, names};

@@ -1,7 +1,7 @@
-//! What comes of every act in every local state, each worked out once.
+//! Memoised transitions: the effect of each action in each local state.
 //!
-//! Local states and messages have numbers, the same for all threads. Processes cannot go from one thread to another, so
-//! each thread has its own; one that it has not got it makes again, from where it came from.
+//! Local states and messages have numbers that all threads share. Processes cannot move between threads, so each thread
+//! has its own, and rebuilds a missing one from its predecessor.
 
 use super::Event;
 use super::numbers::{MOST, Memo, Numbers, spread};

@@ -1,4 +1,4 @@
-//! The exploration against brute force, and with reduction against without.
+//! Compares the exploration with brute force, and the reduced exploration with the full one.
 
 use super::{Bounds, Space, Standing, requests};
 use netsplit_protocols::any::AnyLocals;

@@ -1,5 +1,5 @@
-//! Long random orders of events, outside time: the adversary of asynchronous algorithms. It delivers messages in any order
-//! or again, lets timers run out and nodes restart at any moment, and keeps some from hearing others for a while.
+//! Long random walks through untimed orders of events: the adversary of the asynchronous model. It reorders and
+//! duplicates messages, fires timers and restarts nodes at any moment, and cuts some links for a while.
 
 use super::steps::{NOTHING, Registry, Steps};
 use super::{Event, replay};

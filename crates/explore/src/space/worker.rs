@@ -1,4 +1,4 @@
-//! Whoever goes through configurations, with processes of its own.
+//! A worker of an exploration: expands configurations, using its own copies of the processes.
 
 use super::numbers::spread;
 use super::rows::Rows;

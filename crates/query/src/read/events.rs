@@ -1,4 +1,5 @@
-//! Reads what is asked of an event: what it is, where, which line of the pseudo-code ran, what it violated.
+//! Parses conditions on an event: its kind, its node, the pseudo-code line that ran, and the invariant that it
+//! violated.
 
 use super::{Read, Reader};
 use crate::expr::{EventTest, Expr, Kind, Order};

@@ -1,4 +1,4 @@
-//! Reads a condition. The grammar:
+//! Parses a condition. The grammar:
 //!
 //! ```text
 //! condition  = all { "or" all }
@@ -17,7 +17,7 @@
 //! path       = (node "." field | field) { "." name | "[" index "]" }
 //! ```
 //!
-//! What a quantifier says of its nodes reaches as far as `and` does, and not beyond `or`.
+//! The scope of a quantifier extends over `and` and ends at `or`.
 
 mod events;
 pub(crate) mod paths;

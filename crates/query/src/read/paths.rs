@@ -1,4 +1,4 @@
-//! Reads what has a name: fields of nodes, and words that stand for themselves.
+//! Parses names: paths to fields of nodes, and bare words used as literals.
 
 use super::{Read, Reader, listed};
 use crate::expr::{Field, Step, Term, Whose};

@@ -1,5 +1,4 @@
-//! The operations on one object that holds one value at a time, with values as numbers; and which write each read can have
-//! read.
+//! The operations on a single-valued object, with values numbered, and the candidate writes of each read.
 
 use crate::register::{self, Held};
 use crate::{Model, Operation};

@@ -1,11 +1,12 @@
-//! The theorem (Gibbons, Korach 1997). Where it is known which write each read read, a write and its reads stand
-//! together in any order that explains them: nothing that writes comes between. A compare-and-set that succeeded joins what
-//! it read to what it wrote, so what stands together is a chain of such *clusters*.
+//! The zone test for linearizability (Gibbons, Korach 1997), for histories whose reads-from relation is known.
 //!
-//! Of each chain two things matter: when the first of its answers came, and when the last of its questions was asked. If the
-//! question was asked later, the object held the chain's values at all times between: that is a *forward zone*. If the answer
-//! came later, all of the chain can have happened at any one instant between: a *backward zone*. There is an order exactly if
-//! no two forward zones overlap and no backward zone lies within a forward one.
+//! A write and its reads form a *cluster*: in a valid order, no other write comes between them. A successful
+//! compare-and-set links the cluster that it read to the one that it wrote, so clusters form *chains*.
+//!
+//! Two times of a chain matter: its earliest response and its latest invocation. If the invocation is later, the object
+//! held the chain's values during the whole interval between them: a *forward zone*. If the response is later, the
+//! whole chain can have happened at any one instant of the interval: a *backward zone*. A valid order exists if and
+//! only if no two forward zones overlap and no backward zone lies within a forward zone.
 
 use super::accesses::{Access, Accesses, FIRST, Found, NEVER};
 

@@ -1,4 +1,4 @@
-//! What is wrong, as a user would say it.
+//! Describes a contradiction between zones in the user's terms.
 
 use super::accesses::Found;
 use super::chains::{Clash, Zone};

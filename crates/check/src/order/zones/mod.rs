@@ -1,13 +1,14 @@
-//! Linearizability of an object that holds one value at a time, by who read what whom wrote.
+//! Checks linearizability of a single-valued object from the reads-from relation.
 //!
-//! Where every value was written once, that is known, and the theorem (chains.rs) decides in the time of a sort, whatever
-//! overlaps. Where it is not known of all, those of which it is known must be in order at least; and if the others fit into
-//! that order (placing.rs), all are. Only where one does not, there is a choice: each write that it can have read is tried.
-//! What contradicts itself is a few chains, and choices that concern none of them are not tried again.
+//! If every value was written once, the relation is known, and the zone test (chains.rs) decides as fast as a sort,
+//! however many operations overlap. Otherwise the unambiguous operations must pass the test, and the history is
+//! linearizable if the others fit into their order (placing.rs). If a read does not fit, the search tries each of its
+//! candidate writes. A conflict involves only a few chains, and backtracking skips the choices that affect none of
+//! them.
 //!
-//! - What was never answered took effect if somebody read what it wrote; else it is left out.
-//! - What was there at first is a write before all others.
-//! - A compare-and-set that failed read some other value.
+//! - An operation without a response took effect if its value was read. Otherwise it is left out.
+//! - The initial value is a write before all others.
+//! - A failed compare-and-set read some other value.
 
 mod accesses;
 mod chains;

@@ -1,6 +1,5 @@
-//! Puts operations into an order of others: reads that can have read several things, and compare-and-sets that failed. Each
-//! goes to the first place where what there is suits it and where nobody would have been asked only after the answer of
-//! somebody who comes later.
+//! Inserts ambiguous reads and failed compare-and-sets into an existing order. Each goes to the first position where
+//! the value matches and real-time order is preserved.
 
 use super::accesses::Accesses;
 use std::collections::HashMap;

@@ -1,4 +1,4 @@
-//! What an event is, in words that every protocol has.
+//! Classifies events in terms that apply to every protocol, for traps to trigger on.
 
 use super::Attack;
 use crate::hunt::reached::{Shown, leads};

@@ -1,4 +1,4 @@
-//! From the deeds of traps and rounds to interventions.
+//! Turns the actions of traps and rounds into interventions.
 
 use super::Attack;
 use crate::hunt::FaultKind;

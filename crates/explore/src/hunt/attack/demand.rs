@@ -1,5 +1,5 @@
-//! What clients ask while a run is attacked. Many bugs need a lopsided load: many reads and few writes, the same few values
-//! again and again, or one change of the cluster after the other.
+//! The client workload of a hunt's run. Many bugs need a skewed load: many reads and few writes, the same few values
+//! repeatedly, or a series of membership changes.
 
 use super::Attack;
 use netsplit_protocols::About;

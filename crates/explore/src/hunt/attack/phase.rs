@@ -1,5 +1,5 @@
-//! What goes wrong during one stretch of a run. Each phase has only a few kinds of faults, and has them often (Groce et al.:
-//! Swarm Testing, 2012). Faults that are drawn independently seldom fit together, so each phase follows one tactic.
+//! The faults of one phase of a run. A phase uses only a few kinds of fault, and uses them often (Groce et al.: Swarm
+//! Testing, 2012). Independently drawn faults rarely combine into a failure, so each phase follows one tactic.
 
 use super::Attack;
 use super::demand::{Asked, Demand, has_transactions};

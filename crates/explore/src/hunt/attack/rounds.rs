@@ -1,5 +1,5 @@
-//! Faults in rounds. Each round ends the outage of the round before and begins another one, and somebody else tries to take
-//! over. What one side has left half done then meets what the other side does (Bano et al.: Twins, 2021).
+//! Injects faults in rounds. Each round ends the previous outage and begins another, and a different node tries to take
+//! over. One side's unfinished work then collides with the other side's (Bano et al.: Twins, 2021).
 
 use super::Attack;
 use crate::hunt::trap::{Deed, Whom};
