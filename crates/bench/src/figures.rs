@@ -1,4 +1,4 @@
-//! What is measured natively and as wasm in Node alike, so that the one can be held against the other.
+//! The benchmarks that run both natively and as wasm in Node, for comparison.
 
 use super::bounce::{self, Rules};
 use super::load::{self, Cluster};

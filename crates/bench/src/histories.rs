@@ -1,7 +1,8 @@
-//! Histories, judged: natively (src/bin/histories.rs) and in wasm (crates/twin/tests/histories_node.rs).
+//! The history-checking benchmark, run natively (src/bin/histories.rs) and in wasm
+//! (crates/twin/tests/histories_node.rs).
 //!
-//! With a checkout of github.com/anishathalye/porcupine they are its 102 of etcd, and its one of 50 clients that plain
-//! searches choke on; else the 12 that the tests have.
+//! With a checkout of github.com/anishathalye/porcupine, it uses that project's 102 etcd histories and its 50-client
+//! history, which is too hard for a plain search. Otherwise it uses the 12 histories of our tests.
 
 use netsplit_check::formats::{self, Call};
 use netsplit_check::object::Object;

@@ -1,4 +1,4 @@
-//! Hunts beside random faults: how soon each finds the known bugs.
+//! Compares how soon hunts and random faults find the known bugs.
 
 use netsplit_explore::hunt::{TRIES, turns_to_find};
 use netsplit_scenario::catalogue;

@@ -1,4 +1,4 @@
-//! What the benchmarks share: timing by the median of several runs, and tables.
+//! Code shared by the benchmarks: timing by the median of several runs, and tables.
 
 #[path = "../../sim/tests/bounce/mod.rs"]
 pub mod bounce;

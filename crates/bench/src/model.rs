@@ -1,5 +1,5 @@
-//! The processes of a protocol as a model of the `stateright` crate, with the rules of our own exploration
-//! (docs/searching.md): what happens, what is left out, and when two states are the same.
+//! Wraps a protocol's processes as a `stateright` model. It follows the rules of our own exploration
+//! (docs/searching.md): the same actions, the same pruning and the same state equality.
 
 use netsplit_explore::space::Bounds;
 use netsplit_sim::digest::StateHasher;

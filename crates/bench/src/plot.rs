@@ -1,4 +1,4 @@
-//! Cumulative distributions as a picture: SVG that is legible on light and on dark grounds, and needs nothing else.
+//! Plots cumulative distributions as self-contained SVG that is legible on light and dark backgrounds.
 
 use std::fmt::Write;
 

@@ -1,5 +1,5 @@
-//! Raft without the engine: servers in one loop, messages moved in memory, nothing waited for, beside raft-rs in the same
-//! loop. Natively (src/bin/raft-core.rs) and in wasm (crates/twin/tests/bench_node.rs).
+//! Benchmarks our Raft without the engine against raft-rs. The servers run in one loop and pass messages in memory,
+//! without waiting. It runs natively (src/bin/raft-core.rs) and in wasm (crates/twin/tests/bench_node.rs).
 
 use netsplit_protocols::raft::{Config, Disk, Msg, Op, Raft, Server, Settings, Timer};
 use netsplit_protocols::shared::kv::{self, Text};

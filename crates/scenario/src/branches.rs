@@ -1,6 +1,6 @@
-//! Branches: what a run could also have come to. Whoever intervenes in the past of a recorded run begins a branch there, and
-//! the old future stays. A branch is what people did in it and how far it was played: the rest comes out the same whenever
-//! it is played again, so a branch costs what it changes.
+//! Branches: alternative futures of a run. An intervention in the past of a recorded run starts a branch, and the old
+//! future is kept. A branch stores only its interventions and how far it was played. Replay is deterministic, so the
+//! rest can be recomputed.
 
 use crate::check::Unplayable;
 use crate::problem::Problem;

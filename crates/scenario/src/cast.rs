@@ -1,5 +1,5 @@
-//! From a checked scenario's own words to what a protocol can take: who plays what, settings, bugs, interventions with
-//! operations that are on their way into the protocol's own type.
+//! Converts a validated scenario into a protocol's inputs: the nodes' roles, settings, bugs, and interventions whose
+//! operations are still to be decoded into the protocol's own type.
 
 use crate::check::Unplayable;
 use crate::form;

@@ -1,5 +1,5 @@
-//! What makes a scenario impossible, wherever it came from: bounds and names. File and link go through the same
-//! [`check`], so that neither can hold what the other refuses.
+//! Validates a scenario's bounds and names. Files and links go through the same [`check`], so both accept the same
+//! scenarios.
 
 use crate::model::{Expectation, Scenario, Workload};
 use crate::names;

@@ -1,9 +1,9 @@
-//! The clients of a run: whoever asks at a node for one thing after another.
+//! Assigns a run's operations to clients, each of which has one operation open at a time.
 //!
-//! A run knows only at which node an operation was invoked. What is asked there while something else is unanswered is
-//! somebody else's, as in Jepsen's histories: so each client's operations follow one another, and one whose operation was
-//! never answered asks for nothing more. A crash of the node ends its clients as well: whoever asks there afterwards knows
-//! nothing of what they were told, and no store promises a new client what it promised them.
+//! A run records only the node at which an operation was invoked. An operation invoked there while another is pending
+//! belongs to a different client, as in Jepsen's histories. So a client whose operation is never answered makes no more
+//! requests. A crash of the node also ends its clients: later clients do not know the earlier responses, and a store's
+//! session guarantees do not carry over to them.
 
 use crate::now::OpNow;
 use netsplit_sim::{EventId, NodeId};

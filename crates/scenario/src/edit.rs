@@ -1,5 +1,5 @@
-//! Editing a scenario's network: who is in it, and who has a link to whom. Nodes are numbered part by part, so when one
-//! comes or goes the others' numbers move; what the scenario says of them moves along.
+//! Edits a scenario's nodes and links. Nodes are numbered part by part, so adding or removing one renumbers others, and
+//! the scenario's references to them are updated.
 
 use crate::check::Unplayable;
 use crate::model::{Scenario, Workload};

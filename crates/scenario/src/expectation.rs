@@ -1,4 +1,4 @@
-//! What a scenario expects of its run, and how that stands.
+//! A scenario's expectations, and whether the run has met them so far.
 
 use crate::model::{Expectation, Scenario};
 use crate::now::Outcome;

@@ -1,4 +1,4 @@
-//! A client's operation, filled in like a form.
+//! Builds a client operation from the text fields of a form.
 
 use crate::tree::Tree;
 use netsplit_protocols::{About, FieldKind, OpForm};

@@ -1,4 +1,4 @@
-//! A lesson: a run, and what there is to see, do and predict in it, step by step (`docs/lessons.md`).
+//! A lesson as data: a run, and steps that ask the learner to watch, act or predict (`docs/lessons.md`).
 
 use crate::model::Scenario;
 use crate::tree::Tree;

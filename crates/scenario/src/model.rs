@@ -1,4 +1,4 @@
-//! A scenario as data: what a scenario file says and a link carries, understood but not yet running.
+//! The scenario model: the parsed contents of a scenario file or a link.
 
 use crate::catalogue::SCRIPT;
 use crate::tree::Tree;

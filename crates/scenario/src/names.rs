@@ -1,4 +1,4 @@
-//! What the nodes of a scenario are called: the prefix of their part and a number, in the order of the parts.
+//! Node names: the prefix of the node's part and a number, in the order of the parts.
 
 use crate::catalogue;
 use crate::model::Scenario;

@@ -1,4 +1,4 @@
-//! What there is to see of a run at a moment.
+//! Display data of a run at one moment: nodes, timers and client operations.
 
 use netsplit_sim::{Condition, EventId, Face, Manner, NodeId, OpId, Span, Time};
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-//! From a link to a run.
+//! Opens a link as a run.
 
 use crate::check::Unplayable;
 use crate::link::Link;

@@ -1,4 +1,4 @@
-//! A run of any protocol as a [`Session`].
+//! Implements [`Session`] for a run of any protocol.
 
 use crate::check::{MOST_PLANNED, Unplayable, check_interventions};
 use crate::expectation::{self, Known};

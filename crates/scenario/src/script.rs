@@ -1,4 +1,4 @@
-//! Another script in the place of a scenario's own.
+//! Replaces a scenario's script with another.
 
 use crate::check::{Unplayable, check, check_interventions};
 use crate::model::{Scenario, Workload};

@@ -1,4 +1,4 @@
-//! One run, whatever its protocol: what the page, the command line and the JavaScript API speak to.
+//! The protocol-independent interface to a run, used by the page, the command line and the JavaScript API.
 
 use crate::check::Unplayable;
 use crate::model::Scenario;

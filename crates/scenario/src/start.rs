@@ -1,4 +1,4 @@
-//! From a scenario to a run.
+//! Starts a run from a scenario.
 
 use crate::catalogue;
 use crate::check::{Unplayable, check};

@@ -1,5 +1,5 @@
-//! Any state, message or operation as a tree for people to read: like JSON, but with nodes by their names, and with
-//! maps whose keys are not texts.
+//! A readable tree of any state, message or operation. It is like JSON, but shows nodes by name and allows map keys
+//! that are not strings.
 
 use serde::Deserialize;
 use serde::ser::{

@@ -1,4 +1,4 @@
-//! The transactions of a run, judged: which isolation their clients had.
+//! Checks a run's transactions: which isolation levels its clients observed.
 
 use crate::clients::Clients;
 use crate::now::OpNow;

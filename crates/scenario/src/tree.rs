@@ -1,5 +1,5 @@
-//! Values whose type only a protocol knows: its settings and its clients' operations, on their way from a file or a
-//! link to the protocol's own types.
+//! Untyped values: a protocol's settings and client operations as read from a file or a link, before they are decoded
+//! into the protocol's own types.
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

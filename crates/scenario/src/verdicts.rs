@@ -1,4 +1,4 @@
-//! What the clients of a store of keys and values saw, judged: which consistency models explain it, and what shows it.
+//! Checks the client history of a key-value store's run: which consistency models it satisfies, with evidence.
 
 use crate::clients::Clients;
 use crate::now::OpNow;

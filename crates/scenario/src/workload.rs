@@ -1,4 +1,4 @@
-//! Generated client operations: a scenario's workload, turn by turn.
+//! Generates client operations from a scenario's workload, one at a time.
 
 use crate::check::turns;
 use crate::model::Workload;

@@ -1,6 +1,6 @@
-//! Protocols that people write themselves: a small language that reads like pseudo-code (`docs/protocols/script.md`), and a process that
-//! runs it on the simulated network. A script sees nothing but its own state and messages. It runs the same to the last bit
-//! everywhere: it has no fractions, no clock but the node's, and draws from the run's seed alone.
+//! A scripting language for users' own protocols (`docs/protocols/script.md`), and the process that runs scripts on the
+//! simulated network. The language reads like pseudo-code. A script sees only its own state and messages. It is
+//! deterministic on every platform: it has no floats, no clock but the node's, and no randomness but the run's seed.
 
 pub mod machine;
 mod mistake;

@@ -1,5 +1,5 @@
-//! Runs what was read, within limits: an endless loop, a deep recursion or a value that doubles ends with a mistake at its
-//! place, long before anybody would notice.
+//! The interpreter. It enforces limits, so an endless loop, a deep recursion or a value that keeps doubling quickly
+//! ends in an error with a position.
 
 mod compute;
 

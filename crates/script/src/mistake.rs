@@ -1,4 +1,4 @@
-//! What is wrong with a script, and where.
+//! Errors in a script, with their positions.
 
 use netsplit_sim::Bilingual;
 use std::fmt;

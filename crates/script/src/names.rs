@@ -1,5 +1,5 @@
-//! Names that live as long as the program. The engine names messages, timers and roles by them, because for every other
-//! protocol they are part of its code. Each name is kept once, however many scripts have it.
+//! Interns names as `&'static str`. The engine needs static names for messages, timers and roles, because other
+//! protocols have them in their code. Each name is stored once, however many scripts use it.
 
 use std::collections::BTreeSet;
 use std::sync::Mutex;

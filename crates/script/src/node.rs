@@ -1,4 +1,4 @@
-//! A node that runs a script: one more process of the engine.
+//! The engine process that runs a script on a node.
 
 use crate::machine::{Act, Host, Machine, State};
 use crate::mistake::{Mistake, Wrong};

@@ -1,4 +1,4 @@
-//! A script that has been read: every name is a place by now.
+//! A parsed script, with every name resolved to an index.
 
 use crate::value::Value;
 use netsplit_sim::Bilingual;

@@ -1,4 +1,4 @@
-//! The words and signs of a script. Every text has them, also one that is no script: the editor colours it as it is typed.
+//! The tokenizer for scripts. It accepts any text, because the editor highlights a script while it is typed.
 
 use std::ops::Range;
 

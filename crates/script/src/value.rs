@@ -1,5 +1,5 @@
-//! What a script works with. Lists and maps are shared until one copy changes, and know their own weight, so that none can
-//! grow beyond all measure by holding itself twice.
+//! The runtime values of scripts. Lists and maps are copy-on-write. They track their total size, so that nesting a
+//! value in itself cannot make it grow without limit.
 
 mod form;
 

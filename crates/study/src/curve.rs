@@ -1,4 +1,4 @@
-//! A measure over a run, as a curve of its own.
+//! A protocol's measures over the time of a run, as step curves.
 
 use netsplit_protocols::Measure;
 use netsplit_scenario::{Recorded, Session};

@@ -1,4 +1,4 @@
-//! What is wrong with a run, if anything. `netsplit run` and `netsplit sweep` both ask here, so that they agree.
+//! Lists the failures of a run. `netsplit run` and `netsplit sweep` both use this module, so their verdicts agree.
 
 use netsplit_check::verdict::Level;
 use netsplit_scenario::model::{Expectation, Scenario};

@@ -1,4 +1,4 @@
-//! The moment that a scenario is about: where something goes wrong in it, or else where somebody begins to lead.
+//! Finds a scenario's key moment: where something goes wrong, or else where a node becomes the leader.
 
 use netsplit_scenario::{Progress, Scenario, Session, Unplayable, open_unhashed};
 use netsplit_sim::trace::What;

@@ -1,4 +1,4 @@
-//! What a scenario is about, in a word: taken from what happens in it.
+//! Topic tags of a scenario, derived from what happens in it.
 
 use netsplit_protocols::{Words, about::words};
 use netsplit_scenario::{Expectation, Scenario};

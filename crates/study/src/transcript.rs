@@ -1,4 +1,4 @@
-//! A whole run as text: a line per event, in columns. What a person reads, a test compares, the command prints.
+//! A run as text, with one line per event, in columns. The command prints it, and tests compare it.
 
 use crate::curve::{Curve, curves};
 use crate::flaws::{Flaw, flaws};

@@ -1,4 +1,4 @@
-//! Parameter sweeps: runs that differ in one key of their scenario file and in their seeds, and how well each of them went.
+//! Parameter sweeps: measures the performance of runs that differ in one key of their scenario file and in their seeds.
 
 use crate::curve::curves;
 use crate::flaws::unfinished;

@@ -1,10 +1,10 @@
-//! Our Raft beside TiKV's (the `raft` crate, also known as raft-rs): both are told the same, message by message, and
-//! after every step both must be in the same state and have said the same. A mistake in one of the two would have to
-//! be made in both to go unnoticed.
+//! Differential testing of our Raft against TiKV's (the `raft` crate, also known as raft-rs). Both get the same inputs,
+//! message by message. After every step they must be in the same state and have sent the same messages, so a bug goes
+//! unnoticed only if both have it.
 //!
-//! A [`Twin`] is a cluster of which every server exists twice, once as our core and once as theirs. The messages on
-//! their way are those of one of the two, the *host*; the other, the *guest*, gets them translated. What the two do
-//! differently on purpose is evened out in differences, each point with its reason, and nowhere else.
+//! A [`Twin`] is a cluster in which every server exists twice: once as our core and once as theirs. The messages in
+//! flight come from one implementation, the *host*; the other, the *guest*, receives translations. Only the
+//! `differences` module compensates for deliberate differences, and it gives the reason for each.
 
 mod differences;
 mod ours;

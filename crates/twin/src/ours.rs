@@ -1,4 +1,4 @@
-//! One server of our core, driven by hand.
+//! Drives one server of our Raft core, without the engine.
 
 use crate::differences::name_of;
 use crate::{Role, State};

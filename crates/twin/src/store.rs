@@ -1,5 +1,4 @@
-//! What a server of raft-rs has stored. (The crate brings a store for tests, but that one forgets the term of the last
-//! entry that it drops.)
+//! The storage of a raft-rs server. (The crate's own test storage forgets the term of the last entry that it compacts.)
 
 use crate::differences::{after, change_in, members, of_theirs};
 use netsplit_protocols::raft::{Configuration, Index, Term};

@@ -1,5 +1,5 @@
-//! One server of raft-rs, driven by hand as its documentation says: after every step, what it wants stored is stored,
-//! and then what it wants sent is collected.
+//! Drives one raft-rs server as its documentation prescribes: after every step, persist its state, then collect its
+//! outgoing messages.
 
 use crate::differences::{change_in, change_to, entry_of_theirs, id, node, of_theirs, tracker, value_of_theirs};
 use crate::store::Store;

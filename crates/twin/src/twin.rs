@@ -1,4 +1,4 @@
-//! A cluster of which every server exists twice.
+//! A cluster in which every server exists twice: as our Raft and as raft-rs.
 
 use crate::differences::{self, Context, Excuses, Reads, Said};
 use crate::ours::Effects;

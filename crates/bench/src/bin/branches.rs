@@ -1,5 +1,4 @@
-//! What branches of a long run cost: the memory that they take, and the time to begin one, to go from one to another, and to
-//! compare the two.
+//! Measures branches of a long run: their memory, and the time to create, switch and compare them.
 
 use netsplit_bench::{Row, table};
 use netsplit_scenario::branches::Branches;

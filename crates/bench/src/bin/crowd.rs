@@ -1,4 +1,4 @@
-//! A thousand nodes on one core: the engine alone, and a run as people see it.
+//! Measures a thousand nodes on one core: the engine alone, and a full run as users see it.
 
 use netsplit_bench::crowd::{self, Crowd, NODES};
 use netsplit_bench::{Row, median_of, table};

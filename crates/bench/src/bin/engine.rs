@@ -1,5 +1,5 @@
-//! The engine: five nodes bounce five messages (latency 1 to 10 ms), beside a bare heap that moves the same events and
-//! beside `anysystem`.
+//! Measures the engine: five nodes bounce five messages (latency 1 to 10 ms). The baselines are a bare heap that moves
+//! the same events, and `anysystem`.
 
 use anysystem::{Context, Message, Process, System};
 use netsplit_bench::bounce::{self, Rules};

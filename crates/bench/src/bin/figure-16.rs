@@ -1,5 +1,5 @@
-//! Figure 16 of the Raft paper, measured anew: a table beside the paper's numbers, and both plots. Every draw is keyed by
-//! a seed, so the files come out the same on every machine.
+//! Reproduces Figure 16 of the Raft paper: a table beside the paper's numbers, and both plots. All randomness is
+//! seeded, so the files are the same on every machine.
 
 use netsplit_bench::figure_16::{CAP, Range, SCALES, SPREADS, downtimes, usual_longest};
 use netsplit_bench::plot::{Line, cumulative};

@@ -1,5 +1,5 @@
-//! Finding in a run of 100,000 events: conditions going forward and back, patterns of messages, and what break points cost
-//! while a run is played.
+//! Measures searches in a run of 100,000 events: conditions forward and backward, message patterns, and the cost of
+//! breakpoints during play.
 
 use netsplit_bench::{Row, table};
 use netsplit_study::find::{Lexicon, Pattern, Pursued, Pursuit, Query, Watch, Way, matches, pattern, sight};

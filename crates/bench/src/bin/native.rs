@@ -1,4 +1,4 @@
-//! The figures that `cargo xtask bench wasm` holds those of wasm against.
+//! The native baseline for `cargo xtask bench wasm`.
 
 use netsplit_bench::figures::{FIGURES, told};
 use netsplit_bench::median_of;

@@ -1,4 +1,5 @@
-//! Raft without the engine, beside raft-rs: commits a second. `cargo xtask bench raft-core` holds them against those of wasm.
+//! Measures commits per second of our Raft without the engine, and of raft-rs. `cargo xtask bench raft-core` compares
+//! the results with those of wasm.
 
 use netsplit_bench::raft_core::figures;
 use std::time::Instant;

@@ -1,4 +1,4 @@
-//! Raft in the engine, and the stores on it, whose clients always have something to ask, on one core.
+//! Measures Raft in the engine, and the stores built on it, under constant client load on one core.
 
 use netsplit_bench::load::{Cluster, run};
 use netsplit_bench::{Row, median_of, regions, table};

@@ -1,4 +1,4 @@
-//! Protocols that people write as scripts: how many events a second they play, with the complete trace and the run's hash.
+//! Measures events per second of scripted protocols, with the complete trace and the run's hash.
 
 use netsplit_bench::{Row, median_of, table};
 use netsplit_scenario::{Progress, gallery, open};

@@ -1,5 +1,5 @@
-//! Exhaustive exploration beside the `stateright` crate: the very same processes, requests and limits, in one run. Then hunts
-//! beside random faults.
+//! Compares exhaustive exploration with the `stateright` crate, on the same processes, requests and limits. Then it
+//! compares hunts with random faults.
 
 use netsplit_bench::model::{self, Cluster, Role, role};
 use netsplit_explore::space::{Bounds, Explored, shared};

@@ -1,4 +1,4 @@
-//! Reading logs with vector clocks, as ShiViz does, and finding the edges between hosts.
+//! Measures parsing of ShiViz logs and finding the edges between hosts.
 
 use netsplit_bench::{Row, table};
 use netsplit_exchange::shiviz::read_file;

@@ -1,4 +1,4 @@
-//! Judging what is not one order: long histories of transactions, and what caused what in a history of a store.
+//! Measures the isolation checker on long transaction histories, and the causal consistency checker on store histories.
 
 use netsplit_bench::{Rates, rates_of, table};
 use netsplit_check::Operation;

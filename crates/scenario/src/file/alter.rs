@@ -1,4 +1,4 @@
-//! A scenario with one key of its file set otherwise: what parameter sweeps vary.
+//! Overrides one key of a scenario's file, for parameter sweeps.
 
 use super::misread::Misread;
 use super::value::Fields;

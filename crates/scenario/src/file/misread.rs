@@ -1,4 +1,4 @@
-//! What can be wrong with a scenario file beyond what can be wrong with any scenario.
+//! Errors that are specific to scenario files.
 
 use crate::problem::Problem;
 use netsplit_query::Mistake;

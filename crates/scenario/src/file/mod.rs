@@ -1,4 +1,4 @@
-//! The scenario file: TOML that a person can read and write (`docs/scenarios.md`). Every error says where.
+//! The scenario file format: TOML for people to read and write (`docs/scenarios.md`). Every error has a position.
 
 mod alter;
 pub mod misread;

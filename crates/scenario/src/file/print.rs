@@ -1,5 +1,5 @@
-//! Writes a scenario as the file that reads back to exactly it. What is as usual is left out, and so is what is planned for
-//! after the end: it never happens, and the reader would refuse it.
+//! Writes a scenario as a file that parses back to the same scenario. Defaults are omitted. So is anything planned for
+//! after the end of the run: it never happens, and the parser would reject it.
 
 use crate::model::{Expectation, Prose, Scenario, Workload, repeats};
 use crate::tree::Tree;

@@ -1,4 +1,4 @@
-//! A TOML value with its place, asked for what it should be: what it is not, becomes an error that says so.
+//! A TOML value with its position, and typed accessors whose errors say what was expected.
 
 use super::misread::{Example, Given, Misread, Pair, Table, Wanted};
 use crate::tree::Tree;

@@ -1,4 +1,4 @@
-//! Links: a run in the part of an address behind the `#`.
+//! Shareable links: a run encoded in the URL fragment, after the `#`.
 
 mod codec;
 mod v1;

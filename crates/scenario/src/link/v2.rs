@@ -1,5 +1,5 @@
-//! The content of links of version 2: a link of version 1, and the branches of the run beside it. FROZEN, as version 1 is. Only
-//! runs with branches need it.
+//! Link format, version 2: a version 1 link plus the run's branches. FROZEN, like version 1. Only runs with branches
+//! use it.
 
 use super::v1::{self, Few, Nanos, WireEntry, entries, unpack_entries};
 use super::{Link as FullLink, v1::Link as Plain};

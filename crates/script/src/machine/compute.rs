@@ -1,4 +1,4 @@
-//! What expressions come to.
+//! Evaluates expressions.
 
 use super::{Machine, Run, unseen};
 use crate::mistake::{Mistake, Wrong};

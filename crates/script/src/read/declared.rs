@@ -1,4 +1,4 @@
-//! What a script declares, found without understanding the rest: a half-written script has names to complete, too.
+//! Scans a script for its declarations without parsing the rest, so that completion works in an unfinished script.
 
 use crate::token::{Kind, Token};
 

@@ -1,4 +1,4 @@
-//! Expressions, by the binding of their signs.
+//! Parses expressions by operator precedence.
 
 use super::habits::no_methods;
 use super::{Read, Reader, Scope};

@@ -1,4 +1,4 @@
-//! What people write who know other languages, and what it is called here.
+//! Hints for syntax from other languages: what to write instead.
 
 use netsplit_sim::{Bilingual, told};
 

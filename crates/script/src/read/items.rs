@@ -1,4 +1,4 @@
-//! The declarations that a script is made of.
+//! Parses a script's top-level declarations.
 
 use super::{Declared, MOST_NAMES, Read, Reader, Scope, Signature};
 use crate::mistake::Mistake;

@@ -1,5 +1,5 @@
-//! Reads a script. A first look finds what it declares, so that handlers can stand in any order; a second one reads it all, and
-//! goes on after a mistake with the next declaration.
+//! The script parser. A first pass collects the declarations, so handlers can appear in any order. A second pass parses
+//! everything, and resumes at the next declaration after an error.
 
 mod declared;
 mod expressions;

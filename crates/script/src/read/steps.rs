@@ -1,4 +1,4 @@
-//! The steps of handlers, functions and invariants.
+//! Parses the statements of handlers, functions and invariants.
 
 use super::expressions::is_value;
 use super::habits::no_methods;

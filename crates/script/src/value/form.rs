@@ -1,4 +1,4 @@
-//! How values are written, stored and read, and what a liar makes of them.
+//! Formatting and serialisation of values, and how a Byzantine node alters them.
 
 use super::Value;
 use netsplit_sim::{Alter, Forger};

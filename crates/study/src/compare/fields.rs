@@ -1,4 +1,4 @@
-//! Two states field by field.
+//! Compares two states field by field.
 
 use serde_json::Value;
 

@@ -1,4 +1,4 @@
-//! One of two runs that are compared: its events by what they are, and those of them that differ.
+//! One side of a comparison: a run's events indexed by identity, and those that differ from the other run.
 
 use netsplit_sim::trace::{EventRow, What};
 use netsplit_sim::{EventId, NodeId, Time, Trace};

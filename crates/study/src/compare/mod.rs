@@ -1,17 +1,17 @@
-//! Two runs of one scenario side by side, such as two branches: which of their events are the same, and where they part.
+//! Compares two runs of one scenario, such as two branches: which events match, and where the runs diverge.
 //!
-//! Randomness is keyed, so what could not know of a change comes out identically in both runs, though not under the same
-//! number. Two events are therefore matched by what they are:
+//! Randomness is keyed, so events that a change cannot have influenced are identical in both runs, although their
+//! numbers differ. Events are therefore matched by identity:
 //!
-//! - They are the *same happening* if they are at the same node (or both are of the network) and of the same kind, and if
-//!   their names agree: a delivery is named by the message (from, to, how-many-th, which copy) and its type; a timer that
-//!   runs out, a write that becomes durable, a start and an intervention by how many like it (the same timer, the same
-//!   intervention) came before it at the node. Interventions must also have hit the same nodes and the same message.
-//! - They are *equal* if they are the same happening at the same time, if what caused the one is the same happening as what
-//!   caused the other, and if their digests agree: what arrived, and the state that it left at its node.
+//! - Two events are the *same happening* if they have the same node (or both belong to the network), kind and name. A
+//!   delivery is named by its message (sender, receiver, sequence number, copy) and type. A timeout, a completed disk
+//!   write, a start or an intervention is named by how many like it (the same timer, the same intervention) preceded it
+//!   at the node. Interventions must also have hit the same nodes and the same message.
+//! - They are *equal* if they are the same happening at the same time, their causes are the same happening, and their
+//!   digests agree. A digest covers the event's input and the resulting state of its node.
 //!
-//! All other events *differ*: they are in one run alone, or otherwise in the other. Only what comes before the end of the
-//! shorter recording is compared.
+//! All other events *differ*: they occur in only one run, or differently in the two. The comparison stops at the end of
+//! the shorter recording.
 
 mod fields;
 mod half;

@@ -1,4 +1,4 @@
-//! What messages say: the trace does not keep it.
+//! Recovers the contents of messages, which the trace does not keep.
 
 use netsplit_protocols::any::Seen;
 use netsplit_scenario::state::tree;

@@ -1,5 +1,5 @@
-//! What a condition may name in a run. A protocol does not list its fields, messages and timers: they are learned by
-//! listening to its scenarios of the gallery.
+//! Collects the names that a condition may use in a run. A protocol does not list its fields, messages and timers, so
+//! they are learned by playing its gallery scenarios.
 
 use super::{sight, sights};
 use netsplit_protocols::About;

@@ -1,5 +1,5 @@
-//! Goes from one moment of a run to the next at which a condition matches, or back to the one before, in portions: a page
-//! must stay alive meanwhile.
+//! Seeks the next or previous moment at which a condition matches. It works in small batches, so the page stays
+//! responsive.
 
 use super::{sight, sights};
 use netsplit_query::{Query, Sight, Watch};

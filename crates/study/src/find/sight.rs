@@ -1,4 +1,4 @@
-//! Moments of a run, as conditions see them.
+//! The view of a run's moments that conditions are evaluated on.
 
 use netsplit_protocols::any::{AnyRecording, AnyWorld, Seen};
 use netsplit_query::Sight;

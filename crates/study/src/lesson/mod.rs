@@ -1,4 +1,5 @@
-//! Lessons, played: when a step is over, which answer was right, and how a lesson goes if one does all that it asks for.
+//! Plays lessons: decides when a step is complete and which answer is right, and can follow a lesson's instructions
+//! automatically.
 
 mod shelf;
 

@@ -1,4 +1,4 @@
-//! The lessons that come with Netsplit, in the order in which one takes them.
+//! The built-in lessons, in course order.
 
 use netsplit_query::words;
 

@@ -1,5 +1,5 @@
-//! Measures as plots: how long answers took and over which time, how many there were, and who was away. Several runs stand
-//! in one plot, each in a tone of its own.
+//! Performance plots: latency (its distribution and over time), throughput and outages. Several runs can share a plot,
+//! each in its own colour.
 
 use super::Performance;
 use super::distribution::{Bucket, Distribution};

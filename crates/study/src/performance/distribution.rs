@@ -1,4 +1,4 @@
-//! Numbers by size: how many, the mean, the least and the most, percentiles, and a histogram.
+//! Summary statistics: count, mean, minimum, maximum, percentiles and a histogram.
 
 use serde::Serialize;
 

@@ -1,4 +1,4 @@
-//! The figures of a run as a whole, by name: what sweeps compare and tables begin with.
+//! The named summary figures of a run, which sweeps compare and tables show first.
 
 use super::Performance;
 use netsplit_protocols::{Words, about::words};

@@ -1,5 +1,5 @@
-//! What measures need and the trace does not keep: how large messages are, and who leads. It is taken from the run by
-//! going through its events a second time.
+//! Collects the data that metrics need and the trace lacks: message sizes and leadership. It replays the run's events
+//! to get them.
 
 use netsplit_protocols::any::Seen;
 use netsplit_scenario::{Recorded, Session, Tree};

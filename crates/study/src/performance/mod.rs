@@ -1,21 +1,21 @@
-//! How well a run served its clients, and what that cost: latency, throughput, availability, messages and bytes, and the
-//! time without a leader. All of it is on simulated time, from what was recorded, for every protocol alike.
+//! Performance metrics of a run: latency, throughput, availability, messages and bytes, and the time without a leader.
+//! They are computed from the recording, in simulated time, in the same way for every protocol.
 //!
-//! What the words mean:
+//! Definitions:
 //!
-//! - A request is *answered in time* if its answer comes within a limit ([`LIMIT`] unless said otherwise) and is no refusal
-//!   ([`REFUSALS`](netsplit_protocols::about::REFUSALS)). That nobody knows what became of it is no answer
-//!   ([`UNKNOWN`](netsplit_protocols::about::UNKNOWN)). Whether a request that waits will be is open until the limit is over.
-//! - *Latency* is the time from a request to its answer, of requests that did what was asked for, late ones included.
-//! - *Throughput* is how many requests of that kind there are in a second.
-//! - The *availability of requests* is the share that is answered in time of all that are not open.
-//! - A *node is up* while its process runs: not from a crash to the restart, nor from a pause to the end of the pause.
-//! - The *system is up* as its latest request found it ([`requests::service`]).
-//! - The *mean time to failure* is the time up over the number of failures, the *mean time to repair* the mean length of the
-//!   outages that are over ([`Uptime`]).
-//! - A *leader* is a node that runs and whose face is of those that lead ([`Prominence`](netsplit_sim::Prominence)). A leader
-//!   that the others have deposed without its knowledge still counts.
-//! - *Bytes* are those of the compact encoding that links use too.
+//! - A request is *answered in time* if its answer arrives within a deadline ([`LIMIT`] by default) and is not a
+//!   refusal ([`REFUSALS`](netsplit_protocols::about::REFUSALS)). An unknown outcome is not an answer
+//!   ([`UNKNOWN`](netsplit_protocols::about::UNKNOWN)). A pending request is *open* until its deadline passes.
+//! - *Latency* is the time from a successful request to its answer. Late answers are included.
+//! - *Throughput* is the number of successful requests per second.
+//! - The *availability of requests* is the share answered in time, among those that are not open.
+//! - A *node is up* while its process runs, that is, while it is neither crashed nor paused.
+//! - The *system is up* or down as its latest request found it ([`requests::service`]).
+//! - The *mean time to failure* is the uptime divided by the number of failures. The *mean time to repair* is the mean
+//!   length of the outages that have ended ([`Uptime`]).
+//! - A *leader* is a running node that displays itself as one ([`Prominence`](netsplit_sim::Prominence)). A leader that
+//!   does not know that it was deposed still counts.
+//! - *Bytes* are counted in the compact encoding that links use too.
 
 pub mod chart;
 pub mod distribution;

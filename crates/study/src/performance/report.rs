@@ -1,4 +1,4 @@
-//! How well a run went, written down: as a table for people, as CSV and JSON for other programs.
+//! Performance reports: a table for people, and CSV and JSON for programs.
 
 use super::figure::{FIGURES, Unit, share};
 use super::requests::Tally;

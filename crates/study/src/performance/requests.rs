@@ -1,4 +1,4 @@
-//! What became of clients' requests, and what that says of the system.
+//! The outcomes of client requests, and the system availability derived from them.
 
 use super::uptime::Uptime;
 use netsplit_protocols::about::{REFUSALS, UNKNOWN, UNSUPPORTED};

@@ -1,4 +1,4 @@
-//! Requests over time: a run in columns of equal width.
+//! Requests as a time series, in buckets of equal width.
 
 use super::distribution::Distribution;
 use super::requests::{Request, Tally};

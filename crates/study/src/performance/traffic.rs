@@ -1,4 +1,4 @@
-//! What a run costs in messages and bytes, and how many of them each request sets off.
+//! Counts a run's messages and bytes, in total and per request.
 
 use super::ledger::Ledger;
 use netsplit_scenario::session::OpNow;

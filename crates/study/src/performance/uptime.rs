@@ -1,4 +1,4 @@
-//! How long something is there and how long it is not: a node, a leader, or the system as its clients see it.
+//! Uptime and outages of a node, of the leadership, or of the system as its clients see it.
 
 use netsplit_sim::{Span, Time};
 use serde::Serialize;

@@ -1,4 +1,4 @@
-//! Scenarios that nobody has thought of.
+//! Generates entirely random scenarios: protocol, nodes, network, faults and operations.
 
 use super::draw::Draw;
 use super::storm::generate;

@@ -1,4 +1,4 @@
-//! What is drawn from a seed before any fault: a protocol, a network, what clients ask.
+//! Draws the fault-free part of a scenario from a seed: protocol, network and workload.
 
 use netsplit_protocols::{About, FieldKind, OpForm};
 use netsplit_scenario::model::{Scenario, Workload};

@@ -1,4 +1,4 @@
-//! How soon a sweep finds a bug: what generated faults are worth.
+//! Measures how soon a sweep finds a known bug, as a benchmark of the generated faults.
 
 use super::{Judge, Sweep, base};
 use netsplit_protocols::{About, Bug};

@@ -1,4 +1,5 @@
-//! Many seeds of one scenario: faults and operations drawn for each, every run judged as `netsplit run` judges it.
+//! Seed sweeps: runs one scenario with many seeds, each with its own random faults and operations. Every run is checked
+//! as `netsplit run` checks it.
 
 mod anything;
 mod draw;

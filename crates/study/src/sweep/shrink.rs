@@ -1,9 +1,9 @@
-//! What it takes: a failing seed draws many faults, of which a few matter. The others are left out, half of them at a time,
-//! then a quarter, down to single ones, for as long as the run fails in the same way (Zeller, Hildebrandt: Simplifying and
-//! Isolating Failure-Inducing Input, 2002). Then the long pauses between the remaining ones are cut short.
+//! Shrinks a failing run to the few faults that matter (Zeller, Hildebrandt: Simplifying and Isolating Failure-Inducing
+//! Input, 2002). It removes half of the faults at a time, then a quarter, down to single ones, as long as the run fails
+//! in the same way. Then it shortens the long pauses between the remaining faults.
 //!
-//! In a long run, leaving out any one fault changes the timing of all that follows. So whole kinds of faults are left out as
-//! well, and stretches of the run together with their time.
+//! In a long run, removing any one fault changes the timing of everything after it. So the shrinker also removes whole
+//! kinds of fault, and cuts whole time ranges out of the run.
 
 use super::{Judge, cut_short, first_flaw};
 use crate::flaws::Flaw;

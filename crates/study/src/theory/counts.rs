@@ -1,4 +1,4 @@
-//! What is counted of a run, whatever its protocol, up to the moment that is shown.
+//! Protocol-independent counters of a run, up to the moment shown.
 
 use netsplit_check::verdict::Level;
 use netsplit_protocols::shared::kv::{Op, Ret};

@@ -1,4 +1,4 @@
-//! A page being played: its runs, all at the same moment.
+//! The state of an open theory page: its runs, kept at the same moment.
 
 use super::counts::{Count, Counted, figure, latency};
 use super::schedule::{Schedule, Scheduler};

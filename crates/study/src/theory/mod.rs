@@ -1,5 +1,5 @@
-//! Theory to play: pages of two or three runs side by side, which what people do hits alike; what is counted of each, and
-//! what there is to be achieved.
+//! Interactive theory pages. A page shows two or three runs side by side, applies the user's interventions to all of
+//! them, and has counters and goals.
 
 mod counts;
 mod game;

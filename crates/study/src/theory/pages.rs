@@ -1,4 +1,4 @@
-//! The pages.
+//! The definitions of the theory pages.
 
 use super::{Ask, Count, Deed, Goal, Holds, Page, Schedule, Variant};
 use netsplit_check::verdict::Level;

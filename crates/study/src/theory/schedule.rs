@@ -1,5 +1,5 @@
-//! Whoever delivers the messages of a run: what there is to choose from, what can still come of each choice, and which one
-//! keeps the run undecided.
+//! Manual scheduling of a run's messages: the possible next deliveries, the outcomes still reachable after each, and
+//! the choice that keeps the run undecided.
 
 use super::valency::{Configuration, Memory, Reach, ValencySearch};
 use netsplit_sim::{MsgName, Seed};

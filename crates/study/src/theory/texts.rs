@@ -1,5 +1,5 @@
-//! The longer texts of the pages: their runs as scenario files, and what they explain. The page's module has none of them: they
-//! come with the scenarios of the gallery.
+//! The long texts of the theory pages: scenario files and explanations. They are not in the page's WebAssembly module;
+//! they are loaded with the gallery's scenarios.
 
 /// Names the texts.
 macro_rules! texts {

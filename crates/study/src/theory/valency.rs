@@ -1,9 +1,9 @@
-//! Which decisions can still come of a configuration, found by going there (Fischer, Lynch, Paterson 1985): a
-//! configuration is bivalent if some order of delivering messages ends in one decision, and some other order in another.
+//! Computes a configuration's valency: the decisions still reachable from it (Fischer, Lynch, Paterson 1985). A
+//! configuration is bivalent if two orders of message delivery lead to different decisions.
 //!
-//! First a few orders are tried at random, which mostly finds two decisions where there are two. Where it does not, all
-//! orders are gone through, up to a horizon: so many rounds ahead, for a run that is never decided has no end. What is the
-//! same by whatever order it was reached is looked at once.
+//! The search first tries a few random orders, which usually find both decisions if there are two. Otherwise it
+//! explores all orders up to a horizon of some rounds, because an undecided run never ends. Each configuration is
+//! visited once.
 
 use netsplit_protocols::any::AnyWorld;
 use netsplit_scenario::{Recorded, Session};

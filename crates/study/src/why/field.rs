@@ -1,4 +1,4 @@
-//! A field of a node's state: a place in the tree that the inspector shows.
+//! A field of a node's state: a path in the tree that the inspector shows.
 
 use netsplit_protocols::any::AnyWorld;
 use netsplit_scenario::state::{TreeStep, tree_at};

@@ -1,5 +1,5 @@
-//! Why a field has its value, and why an invariant does not hold: who wrote it, and what that needed. `docs/why.md` defines
-//! the words.
+//! Explains why a field has its value or an invariant is violated: which event wrote it, and which events were
+//! necessary. `docs/why.md` defines the terms.
 
 mod field;
 mod needs;

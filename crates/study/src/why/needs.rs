@@ -1,8 +1,8 @@
-//! What an outcome needed: a set of events that brings it about by themselves, and of which none can be left out.
+//! Finds a minimal set of events that is enough to cause an outcome: no event can be removed from it.
 //!
-//! Whatever is not in the set does not happen: see [`netsplit_sim::excerpt`]. The set is found as failing inputs are made
-//! smaller: large parts are left out first, then smaller ones, down to single events, for as long as what remains still
-//! brings the outcome about (Zeller, Hildebrandt: Simplifying and Isolating Failure-Inducing Input, 2002).
+//! Events outside the set do not happen: see [`netsplit_sim::excerpt`]. The search is delta debugging. It removes large
+//! parts first, then smaller ones, down to single events, as long as the rest still causes the outcome (Zeller,
+//! Hildebrandt: Simplifying and Isolating Failure-Inducing Input, 2002).
 
 use super::{FieldShape, StateField, look};
 use netsplit_protocols::any::AnyExcerpts;

@@ -1,4 +1,4 @@
-//! What events left at their nodes, and which fields they changed.
+//! The state of a node after each event, and the fields that the event changed.
 
 use super::{FieldShape, StateField, TreeStep};
 use netsplit_protocols::any::AnyWorld;

@@ -1,5 +1,5 @@
-//! Who wrote a field: the latest event at its node after which it is not what it was before. And back from there: what
-//! triggered that event, and what wrote the field before it.
+//! Finds a field's last write: the latest event at its node that changed it. From there it traces back to that event's
+//! trigger and to the previous write.
 
 use super::{FieldShape, StateField, look};
 use netsplit_scenario::{Recorded, Session};

@@ -1,4 +1,4 @@
-//! Sets of servers, and changes of them, in their words.
+//! Translates cluster configurations and membership changes into raft-rs's types.
 
 use super::{id, node};
 use netsplit_protocols::raft::Configuration;

@@ -1,4 +1,4 @@
-//! Where the states of the two may differ, which depends on what has happened in the run.
+//! Tracks the state differences that are allowed, given what has happened in the run.
 
 use super::Said;
 use crate::{Role, State};

@@ -1,5 +1,5 @@
-//! What raft-rs does differently on purpose, evened out one by one, so that whatever difference is left is a mistake.
-//! Between the two stands this folder alone.
+//! The deliberate differences between raft-rs ("theirs", "there") and our Raft ("ours", "here"). This folder
+//! compensates for each of them, so any remaining difference is a bug. No other code stands between the two.
 //!
 //! - **Names.** Their servers count from 1, and 0 is nobody. An entry of theirs is bytes; a no-op has none.
 //! - **A no-op opens every term** (§8). Theirs always has it, ours if so set (`noop_on_election`): the twin sets it.

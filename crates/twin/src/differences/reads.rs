@@ -1,5 +1,5 @@
-//! Reads by ReadIndex. Theirs has a heartbeat for each read, which carries the read's name; ours has rounds of heartbeats,
-//! and a round serves all reads that came before it.
+//! Compares ReadIndex reads. raft-rs sends a heartbeat for each read, with the read's identifier. Our Raft sends rounds
+//! of heartbeats, and a round serves all earlier reads.
 
 use crate::theirs::read_named;
 use netsplit_protocols::raft::{Msg, Raft, Term};

@@ -1,4 +1,4 @@
-//! What a server says to others, as far as both implementations have to say it.
+//! A server's outgoing messages, reduced to the parts on which both implementations must agree.
 
 use super::node;
 use netsplit_protocols::raft::{Index, Msg, Raft, Term};

@@ -1,4 +1,4 @@
-//! A lesson's file: its run, which is a scenario, and its steps.
+//! Parses a lesson file: a scenario and the lesson's steps.
 
 use super::{Reader, playable};
 use crate::file::misread::{Misread, Table};

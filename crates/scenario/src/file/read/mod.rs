@@ -1,5 +1,5 @@
-//! The sections of a scenario file, read one by one. Bounds and names are the business of [`crate::check`], but for
-//! the names of nodes, which the scenario itself does not keep.
+//! Parses the sections of a scenario file. [`crate::check`] validates bounds and names, except for node names, which
+//! the scenario does not keep.
 
 mod lesson;
 mod network;

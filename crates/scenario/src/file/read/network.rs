@@ -1,4 +1,4 @@
-//! The network of a scenario file: who has a link to whom, how links behave, and what is promised about time.
+//! Parses a scenario file's network: topology, link behaviour and timing assumptions.
 
 use super::{Reader, each};
 use crate::file::misread::{Misread, Pair};

@@ -1,4 +1,4 @@
-//! The timeline of a scenario file: what happens when.
+//! Parses a scenario file's timeline of planned interventions.
 
 use super::network::behaviour;
 use super::{Doubt, Reader};

@@ -1,4 +1,4 @@
-//! The workload of a scenario file: who asks for what how often.
+//! Parses a scenario file's workload: which clients make which requests, and how often.
 
 use super::{Doubt, Reader};
 use crate::file::misread::{Example, Misread};

@@ -1,8 +1,8 @@
-//! The content of links of version 1. FROZEN: links that people have sent each other hold exactly this. What a new
-//! release wants to say otherwise goes into a new version; this one only ever learns to become the newer model. What
-//! could not be said at all is appended as the last variant of its enum: links that do not need it stay the same.
+//! Link format, version 1. FROZEN: links that people have shared hold exactly this. A different encoding needs a new
+//! version; only the conversion to the current model may change here. Something that the format cannot express at all
+//! is appended as the last variant of its enum, so links that do not use it stay the same.
 //!
-//! The format (postcard) does not describe itself: the order of fields and variants is the format.
+//! The encoding (postcard) is not self-describing: the order of fields and variants defines the format.
 
 mod pack;
 mod primitives;

@@ -1,4 +1,4 @@
-//! From today's model into links of version 1.
+//! Converts the scenario model to link format version 1.
 
 use super::*;
 use crate::gallery;

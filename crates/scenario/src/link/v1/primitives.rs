@@ -1,4 +1,4 @@
-//! What the format is made of: times, lists that cannot be too long, and values that only a protocol knows.
+//! The link format's basic types: times, lists of bounded length, and protocol-specific values.
 
 use crate::check::Unplayable;
 use crate::problem::Problem;

@@ -1,4 +1,4 @@
-//! From links of version 1 into today's model.
+//! Converts link format version 1 to the scenario model.
 
 use super::*;
 use crate::branches::Branches;

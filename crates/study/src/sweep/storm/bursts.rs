@@ -1,4 +1,4 @@
-//! What a storm is made of: bursts of faults, each aimed at something that protocols get wrong.
+//! The bursts of faults that make up a storm. Each targets a common mistake in protocols.
 
 use super::{Burst, Storm};
 use netsplit_sim::{Intervention, Link, NodeId, Ratio, Span, Target, Time};

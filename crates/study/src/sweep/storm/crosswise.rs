@@ -1,5 +1,5 @@
-//! What stores are asked where two sides cannot hear each other: somebody on each writes one key and then reads the other's.
-//! If both find what was there before, no one order explains it, whichever of the four operations comes first.
+//! A workload for partitioned stores: a client on each side writes one key and then reads the other side's key. If both
+//! read the old value, no total order of the four operations explains the result.
 
 use super::Storm;
 use netsplit_protocols::shared::kv::{GET, PUT};

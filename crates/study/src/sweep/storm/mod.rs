@@ -1,8 +1,10 @@
-//! Faults drawn from a seed. The *configuration* is drawn first (which kinds of fault there are at all, and how fast
-//! they come), since runs with few kinds of fault, often, find what runs with all kinds, each rarely, do not (Groce et
-//! al.: Swarm Testing, 2012). In some storms nothing but nodes fails, for there are promises that hold only while the
-//! network keeps its word. Faults come in bursts, aimed at those who matter; then all heals, and stays quiet for as long
-//! as the protocol may take to put things right: what the storm has done comes to light.
+//! Storms: random fault schedules drawn from a seed.
+//!
+//! The *configuration* is drawn first: which kinds of fault occur, and how often. Runs with a few frequent kinds of
+//! fault find bugs that runs with many rare kinds miss (Groce et al.: Swarm Testing, 2012). In some storms only nodes
+//! fail, because some guarantees hold only on a well-behaved network. Faults come in bursts, aimed at important nodes.
+//! Then everything heals, and the run stays quiet for as long as the protocol may need to recover, so that lasting
+//! damage shows.
 
 mod bursts;
 mod crosswise;
