@@ -1,4 +1,4 @@
-//! Finds a scenario's key moment: where something goes wrong, or else where a node becomes the leader.
+//! Finds a scenario's key moment: the first violation, or else the first planned fault, or else the first leader.
 
 use netsplit_scenario::{Progress, Scenario, Session, Unplayable, open_unhashed};
 use netsplit_sim::trace::What;

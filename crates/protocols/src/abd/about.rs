@@ -1,4 +1,4 @@
-//! What the registers say about themselves.
+//! The catalogue description of the ABD registers: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use netsplit_sim::Span;

@@ -1,4 +1,4 @@
-//! A client: reads and writes registers, one operation after the other, each in two phases.
+//! The client: reads and writes registers, one operation at a time, each in two phases.
 
 use super::{Abd, Bug, Line, Msg, Op, Register, Ret, Settings, Tag, Text, Timer, View};
 use netsplit_sim::ordered::Set;

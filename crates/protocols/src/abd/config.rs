@@ -1,4 +1,4 @@
-//! The settings of the registers, and the rules that can be broken in them.
+//! The settings of the ABD registers, and the bugs that can be switched on.
 
 use super::Tag;
 use crate::about::Bugs;

@@ -1,7 +1,9 @@
-//! What the registers promise. When operations begin and end is taken from the engine; with the tags they carry, that
-//! decides atomicity: operations in the order of their tags, a write before the reads of its tag, are a history of one
-//! register, and if no operation has a lower tag than one that ended before it began, that order agrees with real time
-//! (Lynch: Distributed Algorithms, 1996, Lemma 13.16).
+//! Checks that the registers are atomic, from the operations' tags and the start and end times that the engine
+//! recorded.
+//!
+//! Sorted by tag, with each write before the reads of its tag, the operations are a sequential history of one register.
+//! That order respects real time if no operation has a lower tag than one that ended before it began (Lynch:
+//! Distributed Algorithms, 1996, Lemma 13.16).
 
 use super::client::{Client, Ended, Kind, Phase};
 use super::{Abd, Register, Settings, Tag, Text, View};

@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of the ABD registers.
 
 crate::about::lines! {
     /// A rule of a client or a server.

@@ -1,22 +1,22 @@
 //! Atomic registers over a network that loses messages, with a minority of the servers down (Attiya, Bar-Noy, Dolev:
 //! Sharing Memory Robustly in Message-Passing Systems, JACM 1995; for many writers Lynch, Shvartsman 1997).
 //!
-//! Every *server* keeps one value per key, with a *tag*: a counter and the client that wrote, so that all tags are
-//! different and in one order. It does two things only: tell what it has, and take what is newer than that.
+//! Every *server* keeps one value per key, with a *tag*: a counter and the writing client. Tags are therefore unique
+//! and totally ordered. A server does only two things: it reports its value, and it stores a newer one.
 //!
-//! All else is the *client's*. An operation has two phases, each a question to all servers that ends when a majority
-//! has answered:
+//! The *client* does the rest. An operation has two phases. Each sends a request to all servers and ends when a
+//! majority has answered:
 //!
-//! - the *query* finds the newest tag that a majority knows;
-//! - the *update* has a majority take a value. A write takes a tag higher than the one it found. A read takes what it
-//!   found: it writes back what it is about to return.
+//! - The *query* finds the highest tag that a majority knows.
+//! - The *update* stores a value at a majority. A write uses a tag higher than the one it found. A read writes back the
+//!   value that it is about to return.
 //!
-//! Two majorities share a server, so whatever an operation has left with a majority, every later query hears of. The
-//! write-back is what makes that true of reads too: without it a read can return a value that only a few servers have,
-//! and the next read, of others, an older one.
+//! Any two majorities share a server, so every later query sees what an operation stored at a majority. The write-back
+//! makes that true of reads too. Without it, one read can return a value that only a few servers have, and the next
+//! read, from other servers, an older one.
 //!
-//! There is no leader, no election and no log, and nobody waits for a time-out. There is no compare-and-set either:
-//! registers cannot do it (Herlihy 1991).
+//! There is no leader, no election and no log, and no node waits for a timeout. There is no compare-and-set either:
+//! registers cannot implement it (Herlihy 1991).
 
 mod about;
 mod client;

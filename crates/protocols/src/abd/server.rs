@@ -1,4 +1,4 @@
-//! A server: it keeps what it is given, the newest of it.
+//! The server: keeps the value with the highest tag for each key.
 
 use super::{Abd, Line, Msg, Op, Register, Ret, Settings, Text, View};
 use netsplit_sim::ordered::Map;

@@ -1,4 +1,4 @@
-//! What Ben-Or's protocol says about itself.
+//! The catalogue description of Ben-Or's protocol: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;

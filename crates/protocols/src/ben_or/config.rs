@@ -1,4 +1,4 @@
-//! The settings, and the rules that can be broken.
+//! The settings of Ben-Or's protocol, and the bugs that can be switched on.
 
 use super::{Bit, Round};
 use crate::about::Bugs;

@@ -1,4 +1,4 @@
-//! What Ben-Or 1983 proves, held against what the processes have said and decided.
+//! Checks the properties proved in Ben-Or 1983 against the processes' messages and decisions.
 
 use super::{BenOr, Bit, Round, Voter};
 use crate::shared::calm::Healed;

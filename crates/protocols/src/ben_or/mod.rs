@@ -1,22 +1,22 @@
-//! Ben-Or's randomised agreement (Ben-Or: Another Advantage of Free Choice, 1983; the version for processes that crash).
+//! Ben-Or's randomised consensus (Ben-Or: Another Advantage of Free Choice, 1983; the version for crash faults).
 //!
-//! Every process has a bit, and all must decide on one of these, over a network in which a message may take any time. No
-//! deterministic protocol can promise that (Fischer, Lynch, Paterson 1985). This one tosses coins, and ends with
-//! probability 1.
+//! Every process starts with a bit, and all must decide on one of these bits, although messages may take any time. No
+//! deterministic protocol can guarantee that (Fischer, Lynch, Paterson 1985). This one tosses coins, and terminates
+//! with probability 1.
 //!
-//! Of `n` processes `f` may be silent, and `n > 2f`. They go through rounds of two phases, and in each wait for `n - f`
-//! statements, their own among them; to wait for more might be to wait for ever.
+//! Up to `f` of the `n` processes may crash, and `n > 2f`. They run rounds of two phases. In each phase a process waits
+//! for `n - f` messages, including its own; waiting for more could take for ever.
 //!
-//! First each *reports* its bit. Whoever sees more than `n / 2` reports of one bit *proposes* it, everybody else proposes
-//! nothing; since two majorities meet, no round has proposals of both bits. Whoever then sees a bit proposed `f + 1`
-//! times *decides* it: everybody who waits for `n - f` proposals sees it at least once. Whoever sees it once takes it
-//! over. Whoever sees none has learned nothing, and tosses a coin for its next bit.
+//! First each process *reports* its bit. A process that sees more than `n / 2` reports of one bit *proposes* it; the
+//! others propose nothing. Majorities intersect, so no round has proposals of both bits. A process that sees a bit
+//! proposed `f + 1` times *decides* it, and then every process that waits for `n - f` proposals sees it at least once.
+//! A process that sees it once adopts it. A process that sees no proposed bit tosses a coin for its next bit.
 //!
-//! So if somebody decides, all begin the next round with that bit, and decide it too. If nobody does, the coins may fall
-//! alike: sooner or later they do.
+//! So if one process decides, all begin the next round with that bit and decide it too. If none decides, the coins may
+//! all agree, and sooner or later they do.
 //!
-//! What a process said is forced to its disk first, so that a crash and a restart are but a long silence. What is lost
-//! is said again until enough answers are there.
+//! A process forces each message to its disk before sending it, so a crash and a restart look like a long silence. It
+//! retransmits until it has enough answers.
 
 mod about;
 mod config;

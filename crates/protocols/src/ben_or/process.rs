@@ -1,4 +1,4 @@
-//! The process.
+//! The process: reports, proposes, and then decides, adopts a bit or tosses a coin.
 
 use super::{BenOr, Bit, Bug, Line, Msg, Op, Ret, Round, Settings, Timer};
 use netsplit_sim::ordered::Map;

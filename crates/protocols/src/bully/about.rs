@@ -1,4 +1,4 @@
-//! What the bully algorithm says about itself.
+//! The catalogue description of the bully algorithm: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use crate::shared::election;

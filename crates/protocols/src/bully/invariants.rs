@@ -1,5 +1,5 @@
-//! What the bully algorithm promises. Two of its three promises speak of time, and hold only while the network does what
-//! the algorithm takes for granted: that is decided from the trace.
+//! The bully algorithm's three invariants. Two depend on time, and are checked only while the trace shows that the
+//! network meets the algorithm's assumptions.
 
 use super::{Bully, BullyNode, State};
 use crate::shared::calm::Calm;

@@ -1,18 +1,17 @@
-//! The bully algorithm (Garcia-Molina: Elections in a Distributed Computing System, IEEE Transactions on Computers,
-//! 1982; told after its usual form in textbooks).
+//! The bully algorithm for leader election (Garcia-Molina: Elections in a Distributed Computing System, IEEE
+//! Transactions on Computers, 1982; in its usual textbook form).
 //!
-//! Every node has a number, and of those that are up the one with the highest is to lead. A node that misses its
-//! leader, or has just come back, holds an *election*: it asks all nodes with higher numbers. If none answers within
-//! the answer time-out, it is the highest, and announces itself to all with lower numbers. If one answers, that one
-//! takes over (it holds an election of its own), and our node waits for its announcement; not for ever, since that one
-//! may fail in turn.
+//! Every node has a number, and the running node with the highest number should lead. A node that misses its leader, or
+//! has just restarted, holds an *election*: it asks all nodes with higher numbers. If none answers within the answer
+//! timeout, it is the highest, and announces itself to all lower nodes. A node that answers takes over and holds an
+//! election of its own. The first node then waits for an announcement, with a timeout, because the other may fail too.
 //!
-//! All of this rests on time. Silence is taken for death, so a message that is slow, or lost, makes two leaders. That
-//! is why the promises in invariants.rs speak only of times when the network keeps its word. A node needs nothing from
-//! its earlier life but its number.
+//! The algorithm depends on timing. It treats silence as a crash, so a slow or lost message can produce two leaders.
+//! That is why the invariants in invariants.rs cover only periods in which the network meets its timing assumptions.
+//! After a restart a node needs nothing but its number.
 //!
-//! Nodes look after each other: those that follow ask their leader now and then whether it leads, and a leader asks
-//! all higher nodes, so that two leaders that could not see each other become one when they can.
+//! Followers regularly ask their leader whether it still leads, and a leader asks all higher nodes. So when two leaders
+//! can reach each other again, only one remains.
 
 mod about;
 mod invariants;

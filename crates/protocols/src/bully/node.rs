@@ -1,4 +1,4 @@
-//! The node.
+//! The node: monitors its leader and holds elections.
 
 use super::{Bug, Bully, Line, Msg, Op, Ret, Settings, Timer};
 use netsplit_sim::{Cx, Face, Fixed, NodeId, OpId, Process, Prominence, told};

@@ -1,5 +1,5 @@
-//! No post is delivered before one that led to it; and in the end all are delivered. What led to what is followed here
-//! from who posted and delivered what in which order: no vector of a process is believed.
+//! Checks that no post is delivered before its causes, and that all are delivered eventually. Causality is derived from
+//! the order of posts and deliveries, not from the processes' vectors.
 
 use super::{CausalBroadcast, Delivered};
 use crate::shared::calm::{Healed, usual_latency};

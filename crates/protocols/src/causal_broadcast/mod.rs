@@ -1,14 +1,14 @@
 //! Causal broadcast (Birman, Schiper, Stephenson: Lightweight Causal and Atomic Group Multicast, 1991; their CBCAST).
 //!
-//! Everybody tells everybody, and an answer must never arrive before its question. Each process counts, for every other,
-//! how many of its posts it has delivered: the vector `VT`. A post carries the vector of its sender, and that says
-//! exactly what the sender had delivered when it wrote. A receiver holds the post back until it has delivered as much:
+//! Every process broadcasts posts, and a reply must never be delivered before its question. Each process counts how
+//! many posts it has delivered from each process: the vector `VT`. A post carries its sender's vector, which says
+//! exactly what the sender had delivered when it posted. A receiver holds the post back until it has delivered:
 //!
 //! - all earlier posts of the same sender: `VT(m)[j] = VT[j] + 1`, and
 //! - all that the sender had delivered from others: `VT(m)[k] <= VT[k]` for every other `k`.
 //!
-//! Nobody waits for anything else: posts that have nothing to do with each other come in any order, and may come in
-//! different orders at different processes. Nobody is asked, and no acknowledgement is waited for.
+//! A receiver waits for nothing else. Concurrent posts are delivered in any order, and the order may differ between
+//! processes. Delivery needs no request and no acknowledgement.
 
 mod about;
 mod invariants;

@@ -1,4 +1,4 @@
-//! The process.
+//! The process: broadcasts posts, and holds back received ones until their causes are delivered.
 
 use super::{Bug, CausalBroadcast, Line, Op, Post, Ret, Settings, Text, Timer, Vector};
 use crate::shared::channel::{Channels, Packet};

@@ -1,4 +1,4 @@
-//! What the store says about itself.
+//! The catalogue description of the causal store: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use crate::shared::answers::EVERY_REQUEST;

@@ -1,4 +1,4 @@
-//! A client: speaks to its own site, and remembers what its writes depend on.
+//! The client: talks to its own site, and tracks the dependencies of its writes.
 
 use super::{Bug, CausalKv, Deps, Line, Msg, Op, Ret, Settings, Timer, Version, View};
 use netsplit_sim::{Cx, Face, Fixed, NodeId, OpId, Process, Prominence, told};

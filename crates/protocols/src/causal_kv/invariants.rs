@@ -1,5 +1,5 @@
-//! What the store promises. What a write depends on is taken from what its client was really told and did, followed event
-//! by event, and not from the dependencies that travel with it; what can be seen at a site, from its nodes' real states.
+//! The causal store's invariants. A write's dependencies are derived from its client's actual reads and writes, not
+//! from the metadata that the write carries. What is visible at a site is read from its nodes' states.
 
 use super::client::Client;
 use super::node::SiteNode;

@@ -1,16 +1,17 @@
-//! A store at several sites, each of which answers by itself, and in which nobody sees an effect before its cause (Lloyd,
-//! Freedman, Kaminsky, Andersen: Don't Settle for Eventual: Scalable Causal Consistency for Wide-Area Storage with
-//! COPS, SOSP 2011).
+//! A causally consistent key-value store at several sites. Each site answers locally, and no client sees an effect
+//! before its cause (Lloyd, Freedman, Kaminsky, Andersen: Don't Settle for Eventual: Scalable Causal Consistency for
+//! Wide-Area Storage with COPS, SOSP 2011).
 //!
-//! Every *site* has all keys, spread over its nodes. A *client* speaks to its own site only, and never waits for another:
-//! its writes are there at once, and travel to the other sites afterwards.
+//! Every *site* has all keys, spread over its nodes. A *client* talks only to its own site and never waits for another.
+//! Its writes take effect there at once, and are replicated to the other sites afterwards.
 //!
-//! The client remembers what it has read and written: its *context* (client.rs). A write takes the context with it as its
-//! *dependencies*. When it reaches another site, the node there asks the nodes that have those keys whether they have
-//! them, and keeps the write back until all of them do (node.rs). So whoever sees it can also see what it depends on.
+//! The client remembers what it has read and written: its *context* (client.rs). A write carries the context as its
+//! *dependencies*. The node that receives it at another site asks the owners of those keys whether they have the
+//! dependencies, and holds the write back until all do (node.rs). So a client that sees a write can also see its
+//! dependencies.
 //!
-//! Two sites can write the same key at the same time. Each write has a Lamport time stamp, so it is above everything
-//! that it depends on, and of two the higher wins, at every site alike.
+//! Two sites can write the same key concurrently. Each write has a Lamport timestamp, which is higher than those of its
+//! dependencies. The higher timestamp wins at every site.
 
 mod about;
 mod client;

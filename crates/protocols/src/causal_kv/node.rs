@@ -1,4 +1,4 @@
-//! A node of a site: answers at once, tells the other sites, and shows what comes from them when its causes are there.
+//! A node of a site: answers at once, replicates its writes, and applies remote writes after their dependencies.
 
 use super::{Bug, CausalKv, Deps, Line, Msg, Op, Ret, Settings, Stored, Text, Timer, Version, View, Write};
 use crate::shared::channel::{Channels, Packet};

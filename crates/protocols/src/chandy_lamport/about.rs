@@ -1,4 +1,4 @@
-//! What distributed snapshots say about themselves.
+//! The catalogue description of Chandy-Lamport snapshots: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;

@@ -1,4 +1,4 @@
-//! The branch of the bank.
+//! A branch of the bank: transfers money and takes part in snapshots.
 
 use super::{Body, Bug, ChandyLamport, Line, Money, Op, Ret, Settings, Snapshot, Timer};
 use crate::shared::channel::{Channels, Packet};

@@ -1,4 +1,4 @@
-//! A snapshot is held against the definition of a consistent cut, and against the money that there is.
+//! Checks that each snapshot is a consistent cut and accounts for all the money.
 
 use super::{Body, Branch, ChandyLamport, Money, Recording, Snapshot};
 use crate::shared::calm::{Healed, usual_latency};

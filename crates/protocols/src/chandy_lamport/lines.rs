@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of Chandy-Lamport snapshots.
 
 crate::about::lines! {
     /// A rule of the branch.

@@ -1,16 +1,16 @@
-//! Distributed snapshots (Chandy, Lamport: Distributed Snapshots: Determining Global States of Distributed Systems,
-//! 1985), of a bank.
+//! Distributed snapshots of a bank (Chandy, Lamport: Distributed Snapshots: Determining Global States of Distributed
+//! Systems, 1985).
 //!
-//! Branches send each other money. How much is there in all? Nobody can stop the bank to count, and branches that count
-//! at different moments miss what is on its way, or count it twice. The snapshot finds a state that the whole system
-//! *could* have been in: a cut through the run such that whatever was received before it was also sent before it.
+//! Branches send each other money, and the task is to count the total without stopping the bank. Branches that count at
+//! different moments miss money in transit, or count it twice. The snapshot finds a state that the whole system *could*
+//! have been in: a consistent cut, in which every received message was also sent.
 //!
-//! - Whoever starts records its own state, and sends a *marker* on every channel before anything else.
-//! - A marker arrives for the first time: record your own state, the channel it came on as empty, and send markers.
-//! - A marker arrives again: the channel it came on held what came on it since you recorded your own state.
+//! - The initiator records its own state, and sends a *marker* on every channel before any other message.
+//! - On its first marker, a branch records its own state, records that channel as empty, and sends markers.
+//! - On a later marker, it records for that channel the messages that arrived on it since it recorded its state.
 //!
-//! Channels keep the order, so a marker divides what was sent before the cut from what was sent after it. Anybody may
-//! start, several at once; a snapshot is named by who started it and how many it started before.
+//! Channels are FIFO, so a marker separates the messages sent before the cut from those sent after it. Any branch may
+//! start a snapshot, and several can run at once. A snapshot is identified by its initiator and a sequence number.
 
 mod about;
 mod branch;

@@ -1,4 +1,4 @@
-//! What clock synchronisation says about itself.
+//! The catalogue description of clock synchronisation: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;

@@ -1,4 +1,4 @@
-//! The client.
+//! The client: synchronises its clock with the servers.
 
 use super::selection::{Interval, majority};
 use super::{Algorithm, Bug, ClockSync, Line, Msg, Nanos, Op, Ret, Settings, SoftClock, Timer, View};

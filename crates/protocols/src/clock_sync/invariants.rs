@@ -1,5 +1,5 @@
-//! Clocks against the engine's own time: what a measurement may be wrong by, what a clock may be off by since, and that
-//! no clock goes back. The true round trip is taken from the trace, not from the client.
+//! Checks clocks against the engine's true time: the error of a measurement, the drift since then, and that no clock
+//! goes backwards. The true round trip comes from the trace, not from the client.
 
 use super::soft::difference;
 use super::{Algorithm, Client, ClockSync, Nanos, SoftClock, View};

@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of clock synchronisation.
 
 crate::about::lines! {
     /// A rule of the server or the client.

@@ -1,15 +1,16 @@
-//! Clock synchronisation, three ways.
+//! Three algorithms for clock synchronisation.
 //!
-//! - Cristian (Probabilistic Clock Synchronization, 1989): a client asks a time server, and takes it that the answer has
-//!   been on its way for half of the round trip. The true share is anything from nothing to all of it, so the error is
-//!   at most half the round trip; no protocol can promise less without knowing more of the network.
-//! - NTP's rules (Mills 1991; RFC 5905): the same measurement again and again, of every server; of the last eight the one
-//!   with the shortest round trip counts. A server whose time cannot be right if most others are is outvoted (selection.rs).
-//! - Berkeley (Gusella, Zatti 1989): nobody's clock is right. The server asks all clocks, averages those that agree, and
-//!   tells everybody, itself included, by how much to change.
+//! - Cristian (Probabilistic Clock Synchronization, 1989): a client asks a time server, and assumes that the answer
+//!   took half of the round trip. The true share can be anything from none to all of it, so the error is at most half
+//!   the round trip. No protocol can guarantee less without knowing more about the network.
+//! - NTP (Mills 1991; RFC 5905): the client repeats that measurement with every server, and of the last eight it uses
+//!   the one with the shortest round trip. A server that disagrees with the majority is ignored (selection.rs).
+//! - Berkeley (Gusella, Zatti 1989): there is no reference clock. The server polls all clocks, averages those that
+//!   agree, and sends a correction to every node, including itself.
 //!
-//! A clock that is behind is set forward. One that is ahead is never set back, for then a later event would have an
-//! earlier time: it runs at half speed until the true time has caught up. Only a clock that was never set takes any time.
+//! A clock that is behind is set forward. A clock that is ahead is never set back, because a later event would then get
+//! an earlier time. Instead it runs at half speed until the true time catches up. Only a clock that was never set can
+//! jump to any time.
 
 mod about;
 mod client;

@@ -1,8 +1,8 @@
-//! Which servers to believe, where several are asked: those whose answers can all be right at once, if they are the
-//! majority (Marzullo's intersection of intervals, as in the selection algorithm of NTP, RFC 5905, section 11.2.1).
+//! Selects the servers to trust: a majority whose answers can all be right at once (Marzullo's intersection of
+//! intervals, as in the selection algorithm of NTP, RFC 5905, section 11.2.1).
 //!
-//! An answer says that the time lies within half of the round trip around the client's estimate. Right clocks therefore
-//! have a moment in common; one that is far off lies beside it.
+//! An answer says that the true time is within half the round trip of the client's estimate. So the intervals of
+//! correct clocks share a point, and the interval of a clock that is far off misses it.
 
 use super::Nanos;
 use netsplit_sim::NodeId;

@@ -1,4 +1,4 @@
-//! The server: it has the time (Cristian, NTP), or makes it from everybody's (Berkeley).
+//! The server: serves the reference time (Cristian, NTP), or averages all clocks (Berkeley).
 
 use super::soft::difference;
 use super::{Algorithm, Bug, ClockSync, Line, Msg, Nanos, Op, Ret, Settings, SoftClock, Timer, View};

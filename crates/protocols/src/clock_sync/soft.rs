@@ -1,4 +1,4 @@
-//! The clock that a process shows: its machine's clock, corrected, and never going backwards once it is set.
+//! A process's software clock: the machine's clock plus a correction. Once set, it never goes backwards.
 
 use netsplit_sim::{Span, Time};
 use serde::Serialize;

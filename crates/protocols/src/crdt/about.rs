@@ -1,4 +1,4 @@
-//! What the replicated data types say about themselves.
+//! The catalogue description of the CRDTs: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;

@@ -1,4 +1,4 @@
-//! The settings of the replicas, and the rules that can be broken in them.
+//! The settings of the CRDTs, and the bugs that can be switched on.
 
 use super::Type;
 use crate::about::Bugs;

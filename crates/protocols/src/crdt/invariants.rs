@@ -1,5 +1,5 @@
-//! What the replicas promise: strong eventual convergence. Who has seen which updates is taken from the engine's own
-//! happens-before, through crashes and lost writes, and not from any replica's word.
+//! Checks strong eventual convergence. The updates that a replica has seen are derived from the engine's happens-before
+//! relation, allowing for crashes and lost writes, and not from the replica's own state.
 
 use super::truth::{Truth, Update, Updates};
 use super::{Crdt, Lattice, Op, Replica, State};

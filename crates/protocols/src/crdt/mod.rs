@@ -1,17 +1,16 @@
 //! Conflict-free replicated data types (Shapiro, Preguiça, Baquero, Zawirski: Conflict-Free Replicated Data Types, SSS
 //! 2011; A Comprehensive Study of Convergent and Commutative Replicated Data Types, INRIA 2011).
 //!
-//! Every *replica* takes updates by itself, without asking anybody: it works when it is alone, and nobody ever waits.
-//! From time to time it sends its whole state to a neighbour, who *joins* it with its own.
+//! Every *replica* applies updates locally, without coordination, so it works while it is cut off and never waits. From
+//! time to time it sends its whole state to a neighbour, which *joins* (merges) it with its own.
 //!
-//! That replicas agree in the end is not the network's merit but that of the states. They are ordered, every update
-//! moves a state upward, and the join of two states is the least state above both. So it makes no difference in what
-//! order states arrive, how often, or by which way: whoever has seen the same updates has the same state. (In algebra:
-//! join is commutative, associative and idempotent, a semilattice.)
+//! Convergence comes from the structure of the states. They are partially ordered, every update moves a state upward,
+//! and the join of two states is their least upper bound. Join is commutative, associative and idempotent: the states
+//! form a semilattice. So order, duplication and route of messages do not matter, and replicas that have seen the same
+//! updates have the same state.
 //!
-//! Four types are here, each with its own answer to what concurrent updates should mean (types.rs): a counter that
-//! grows, one that goes both ways, a set in which an add wins over a concurrent remove, and a register in which the
-//! later write wins.
+//! There are four types, each with its own meaning for concurrent updates (types.rs): a grow-only counter, a counter
+//! that also decreases, an add-wins set, and a last-write-wins register.
 
 mod about;
 mod config;

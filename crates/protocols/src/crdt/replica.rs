@@ -1,4 +1,4 @@
-//! A replica: updates at once, tells its neighbours in turn, joins what they tell.
+//! The replica: applies updates locally, sends its state to each neighbour in turn, and joins the states it receives.
 
 use super::{Bug, Crdt, Dot, Lattice, Line, LwwRegister, Msg, Op, Ret, Settings, State, Text, Timer, Type, Values};
 use netsplit_sim::digest::digest;

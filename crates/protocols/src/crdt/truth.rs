@@ -1,5 +1,5 @@
-//! What a replica must have, from the updates it has seen: the types' meaning, said without their states. Which updates
-//! a replica has seen is decided by the engine's happens-before.
+//! The specification of each type: the value that a replica must have, given the updates it has seen. The engine's
+//! happens-before relation decides which updates those are.
 
 use super::{Op, Text, Values};
 use crate::shared::ghost::Past;

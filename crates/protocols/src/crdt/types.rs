@@ -1,4 +1,4 @@
-//! The data types: what their states are, how updates move them upward, and how two of them are joined.
+//! The data types: their states, updates and joins.
 
 use super::Text;
 use netsplit_sim::NodeId;

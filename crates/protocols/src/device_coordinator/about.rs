@@ -1,4 +1,4 @@
-//! What it says about itself.
+//! The catalogue description of the device coordinator: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use netsplit_sim::Span;

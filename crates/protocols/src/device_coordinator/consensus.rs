@@ -1,12 +1,12 @@
-//! The core: the processes of a consensus protocol that a coordinator runs as a part of itself, unchanged.
+//! Embeds the unchanged processes of a consensus protocol in a coordinator.
 //!
-//! Such a protocol has several parts (a Raft server and its client; a replica, a leader and an acceptor of Multi-Paxos).
-//! Each coordinator plays one of each, and they know each other by *inner names*: of n coordinators the first one's parts
-//! are called 0, n, 2n..., the second one's 1, n + 1, 2n + 1... What parts of one coordinator tell each other arrives at
-//! once; what goes to another one travels as [`Mail`].
+//! Such a protocol has several parts (a Raft server and its client; a replica, a leader and an acceptor of
+//! Multi-Paxos). Each coordinator runs one of each, and the parts address each other by *inner names*: with n
+//! coordinators, the first one's parts are 0, n, 2n..., and the second one's are 1, n + 1, 2n + 1... Messages between
+//! parts of one coordinator arrive at once; messages to another coordinator travel as [`Mail`].
 //!
-//! Nothing is asked of a consensus protocol but what it has anyway: somebody takes writes to a store, and somebody can show
-//! which writes were decided, and in which order. What its clients are answered is not needed: it stands in the order.
+//! The consensus protocol needs only what it has anyway: a part that accepts writes to a store, and a part that shows
+//! the decided writes in order. Its replies to clients are not needed, because the results follow from that order.
 
 use super::{Consensus, DeviceCoordinator, Msg, Place, Settings, Timer};
 use crate::about::Bugs;

@@ -1,4 +1,4 @@
-//! The coordinator: has operations agreed on, keeps their order, and tells it to whoever wants to know.
+//! The coordinator: submits operations to consensus, stores the agreed order, and serves it to others.
 
 use super::consensus::{Core, CoreDisk, Decided, Reach, is_genuine};
 use super::device::SHOWN;

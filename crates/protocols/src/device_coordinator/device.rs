@@ -1,4 +1,4 @@
-//! The device: does what the order says, place by place.
+//! The device: executes the agreed operations in order.
 
 use super::follow::Follow;
 use super::{Bug, DeviceCoordinator, Line, Msg, Named, Op, Outcome, Place, Ret, Settings, Slot, State, Timer, View};

@@ -1,4 +1,4 @@
-//! Following the order by what others tell of it.
+//! Learns the agreed order from the reports of coordinators.
 
 use super::{Place, Slot};
 use netsplit_sim::NodeId;

@@ -1,8 +1,8 @@
-//! One order for all, and one policy in it. What was agreed is what a coordinator first had on its disk; what comes of it
-//! is worked out here, by rules that nobody has broken.
+//! Checks that all nodes follow one order and one policy. An operation is agreed when a coordinator first has it on
+//! disk. The expected results are computed here, with no bugs switched on.
 //!
-//! Only what is durable counts: until then nobody hears of it, and a crash undoes it. Nobody answers for what liars say;
-//! what others believe of it counts.
+//! Only durable state counts: no other node hears of it earlier, and a crash would undo it. Byzantine nodes are not
+//! checked, but what correct nodes accept from them is.
 
 use super::{Coordinator, Deed, Device, DeviceCoordinator, Op, Outcome, Place, Ret, Settings, Slot, State, View};
 use crate::shared::calm::{Healed, usual_latency};

@@ -1,20 +1,22 @@
-//! Devices that all do the same things in the same order, whatever fails: replicated state machines (Schneider: Implementing
-//! Fault-Tolerant Services Using the State Machine Approach, 1990) over any consensus.
+//! Devices that execute the same operations in the same order despite failures: state machine replication over any
+//! consensus protocol (Schneider: Implementing Fault-Tolerant Services Using the State Machine Approach, 1990).
 //!
-//! *Coordinators* agree on one list of operations: who is a device, what the devices are to do, and the *policy*, which
-//! says what they may be told to do. How they agree is not this protocol's business. A coordinator runs the processes of
-//! a consensus protocol, Multi-Paxos, Raft or PBFT, as they are (consensus.rs), hands it the operations that it is asked
-//! for, as writes to a store under the operation's name, and takes from it what was decided, place by place.
+//! *Coordinators* agree on one list of operations. These define the set of devices, the commands for them, and the
+//! *policy*, which says which commands are allowed. Agreement is left to an unchanged consensus protocol: Multi-Paxos,
+//! Raft or PBFT (consensus.rs). A coordinator submits each requested operation to it as a write to a store, under the
+//! operation's name, and reads the decisions back in order.
 //!
-//! *Devices* follow the list: they do what stands at the first place, at the second, and so on, each with the place on
-//! the disk in the same write. A device may be off for as long as it likes; when it is back it asks for what comes
-//! after its place. It need not ask the one that leads, for the list is the same everywhere: one coordinator is as
-//! good as another. If coordinators may lie (PBFT), f + 1 have to say the same.
+//! *Devices* execute the list in order. Each operation's effect and its position in the list go to disk in one write. A
+//! device may be off for any length of time; when it returns, it asks for the operations after its position. It can ask
+//! any coordinator, not only the leader, because the list is the same everywhere. If coordinators may lie (PBFT), it
+//! needs f + 1 matching answers.
 //!
-//! Whether an operation is allowed is not asked when somebody asks for it, for then nobody knows yet what will come
-//! before it. It is decided at its place, by the policy as it is there; everybody decides it for himself, and all alike.
+//! An operation is not authorised when it is requested, because the operations that will precede it are not known yet.
+//! It is authorised at its position in the list, by the policy in force there. Every node decides that locally, with
+//! the same result.
 //!
-//! An operation may get two places: who hears nothing asks again. It has a name, and the second time it does nothing.
+//! An operation may appear twice, because a request without an answer is retried. Its name identifies the duplicate,
+//! which has no effect.
 
 mod about;
 mod config;

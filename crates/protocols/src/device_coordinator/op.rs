@@ -1,4 +1,4 @@
-//! What can be asked for, and how it travels through a store's log.
+//! The operations, and their encoding as writes in a store's log.
 
 use super::{Outcome, Place};
 use crate::about::{Field, FieldKind, OpForm, words};

@@ -1,4 +1,4 @@
-//! What the operations so far have made of it all: the state machine that every coordinator and every device runs.
+//! The replicated state machine that every coordinator and every device runs.
 
 use super::{Op, Slot};
 use netsplit_sim::ordered::{Map, Set};

@@ -1,4 +1,4 @@
-//! What failure detection says about itself.
+//! The catalogue description of the failure detector: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;

@@ -1,8 +1,7 @@
-//! Who may be suspected and who must be, decided from the messages that the engine delivered and when.
+//! Checks which nodes may be suspected and which must be, from the times at which the engine delivered messages.
 //!
-//! A heartbeat is *fresh* if it was sent after all that came from there before, in the order in which the engine saw them
-//! leave. The monitor keeps, for each node and each of its neighbours, when the latest fresh one came, and works out for
-//! itself from when on the silence is too long.
+//! A heartbeat is *fresh* if the engine saw it sent after all heartbeats that arrived earlier from the same sender. For
+//! each node and neighbour, the monitor records when the latest fresh one arrived, and computes its own deadline.
 
 use super::{Arrivals, FailureDetection, FailureDetector};
 use crate::shared::ghost;

@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of the failure detector.
 
 crate::about::lines! {
     /// A rule of failure detection.

@@ -1,19 +1,19 @@
 //! Failure detectors (Chandra, Toueg: Unreliable Failure Detectors for Reliable Distributed Systems, 1996; Hayashibara,
 //! Défago, Yared, Katayama: The φ Accrual Failure Detector, 2004).
 //!
-//! Every node tells its neighbours in every period that it is there: a *heartbeat*. A neighbour that falls silent for too
-//! long is *suspected*; when it is heard again, the suspicion is withdrawn.
+//! Every node sends its neighbours a *heartbeat* in every period. A neighbour that is silent for too long is
+//! *suspected*; when it is heard again, the suspicion is withdrawn.
 //!
-//! How long is too long? With a *time-out*, a fixed time. An *accrual* detector learns instead how regularly a neighbour's
-//! heartbeats come, and asks how improbable its present silence is: φ = 1 means that one silence in ten lasts so long
-//! though all is well, φ = 3 one in a thousand (patience.rs).
+//! A *timeout* detector waits for a fixed time. An *accrual* detector learns how regularly a neighbour's heartbeats
+//! arrive, and computes how improbable the current silence is. φ = 1 means that one silence in ten lasts this long
+//! although the neighbour is healthy; φ = 3 means one in a thousand (patience.rs).
 //!
-//! Whoever crashes is suspected in the end, and for ever (*completeness*). That nobody else is (*accuracy*) no detector can
-//! promise while messages may take any time: slow and dead look the same. It can where delays have a bound, once
-//! the time-out is longer than a period and the bound.
+//! A crashed node is eventually suspected for ever (*completeness*). No detector can guarantee that only crashed nodes
+//! are suspected (*accuracy*) while messages may take any time, because slow and crashed look the same. With bounded
+//! delays it can, once the timeout is longer than a period plus the bound.
 //!
-//! Heartbeats are numbered, since the network may double and delay them: an old one proves nothing. After a crash the
-//! numbers would begin anew, so every life of a node has a number too, its *epoch*, which is on its disk.
+//! Heartbeats are numbered, because the network may duplicate and delay them, and an old one proves nothing. The
+//! numbers restart after a crash, so a node also counts its restarts on disk: its *epoch*.
 
 mod about;
 mod invariants;

@@ -1,4 +1,4 @@
-//! The node.
+//! The node: sends heartbeats and suspects silent neighbours.
 
 use super::{Arrivals, Bug, FailureDetection, Line, Msg, Op, Ret, Settings, Timer};
 use netsplit_sim::ordered::Map;

@@ -1,4 +1,4 @@
-//! How long to wait for a neighbour: from the times at which its heartbeats came.
+//! Computes the timeout for a neighbour from the arrival times of its heartbeats.
 
 use super::{Config, Method};
 use netsplit_sim::{Span, Time};

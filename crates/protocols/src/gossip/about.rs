@@ -1,4 +1,4 @@
-//! What gossip says about itself.
+//! The catalogue description of gossip: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;

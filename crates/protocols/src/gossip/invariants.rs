@@ -1,4 +1,4 @@
-//! What the engine's own record says of rumours: who can know what, and who must.
+//! Checks against the engine's trace which nodes can know a rumour, and which must.
 
 use super::{Gossip, GossipNode, Mode, Text};
 use crate::shared::calm::{self, Healed};

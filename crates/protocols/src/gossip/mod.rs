@@ -1,19 +1,19 @@
 //! Gossip (Demers et al.: Epidemic Algorithms for Replicated Database Maintenance, 1987; Karp, Schindelhauer, Shenker,
 //! Vöcking: Randomized Rumor Spreading, 2000).
 //!
-//! A rumour spreads as a disease does. Every node that knows it tells a few neighbours, chosen at random, in every
-//! round; those tell others; and nobody is in charge, keeps a list of who knows, or waits for an answer.
+//! A rumour spreads like an epidemic. In every round, each node that knows it tells a few random neighbours. No node is
+//! in charge, tracks which nodes know, or waits for an answer.
 //!
-//! There are three ways to do it. *Push*: who knows tells. While few know, their number doubles in every round; but when
-//! nearly all know, most of what is told is told in vain, and each round leaves 1/e of the uninformed as they were.
-//! *Pull*: who does not know asks. That is slow to begin (somebody has to ask the right one), but ends with a rush: the
-//! share of the uninformed is squared in each round. *Push-pull* does both with one call, and is quick all the way.
+//! There are three modes. With *push*, informed nodes tell others. While few know, their number doubles in every round;
+//! but when nearly all know, most messages are wasted, and each round leaves 1/e of the uninformed nodes uninformed.
+//! With *pull*, uninformed nodes ask. That starts slowly, because they must ask the right node, but ends quickly: the
+//! uninformed share is squared in each round. *Push-pull* does both in one call, and is fast throughout.
 //!
-//! Rumours grow old: after so many rounds a node no longer passes them on, or every rumour would be told for ever. The
-//! price is that, with bad luck, somebody never hears. Without such a limit (the usual setting here) push-pull reaches
-//! everybody that is connected: anti-entropy, in the words of Demers.
+//! Rumours can expire: after a set number of rounds a node stops passing one on, so that it is not sent for ever. The
+//! price is that, with bad luck, some node never hears it. Without such a limit (the default here), push-pull reaches
+//! every connected node; Demers calls this anti-entropy.
 //!
-//! What a node knows is on its disk; how old a rumour is, it forgets in a crash, and begins to pass it on anew.
+//! A node stores its rumours on disk, but not their ages. After a crash it spreads them again.
 
 mod about;
 mod invariants;

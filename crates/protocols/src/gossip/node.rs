@@ -1,4 +1,4 @@
-//! The node.
+//! The node: pushes and pulls rumours in rounds.
 
 use super::{Age, Bug, Gossip, Line, Mode, Msg, Op, Ret, Settings, Text, Timer};
 use netsplit_sim::digest::digest;

@@ -1,4 +1,4 @@
-//! What Lamport's clocks say about themselves.
+//! The catalogue description of Lamport clocks: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;

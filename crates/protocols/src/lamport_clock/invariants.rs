@@ -1,4 +1,4 @@
-//! The clock condition, held against what really happened before what; and one order of delivery for all.
+//! Checks the clock condition against the true happens-before relation, and that all processes deliver in one order.
 
 use super::{Clock, LamportClock, LamportProcess, Stamp};
 use crate::shared::ghost::{Flow, Log};

@@ -5,13 +5,13 @@
 //! of these. A clock is a counter in each process that respects it: `e -> f` implies `C(e) < C(f)`. Two rules do it.
 //!
 //! - IR1: raise the clock between any two events.
-//! - IR2: put the clock on every message; whoever receives one sets its own clock above it.
+//! - IR2: put the clock on every message; the receiver sets its own clock above it.
 //!
-//! Equal clocks are told apart by the process's number, and all events are in one order that everybody agrees on. So
-//! everybody can deliver broadcasts in that order: a broadcast is due when it is the first in the queue and something
-//! later has come from every other process, since channels keep the order and nothing earlier can come any more.
+//! The process number breaks ties, which gives a total order of events that all processes agree on. Broadcasts are
+//! delivered in that order. One is due when it is first in the queue and a later message has arrived from every other
+//! process: channels are FIFO, so nothing earlier can still arrive.
 //!
-//! The converse does not hold: `C(e) < C(f)` says nothing about who could know of whom. For that see vector clocks.
+//! The converse does not hold: `C(e) < C(f)` does not imply `e -> f`. For that, see vector clocks.
 
 mod about;
 mod invariants;

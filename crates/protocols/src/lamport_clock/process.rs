@@ -1,4 +1,4 @@
-//! The process.
+//! The process: keeps a Lamport clock, and delivers broadcasts in timestamp order.
 
 use super::{Body, Bug, Clock, LamportClock, Line, Msg, Op, Ret, Settings, Stamp, Text, Timer};
 use crate::shared::channel::{Channels, Packet};

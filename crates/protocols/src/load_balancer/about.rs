@@ -1,4 +1,4 @@
-//! What the load balancer says about itself.
+//! The catalogue description of the load balancer: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use crate::shared::answers::EVERY_REQUEST;

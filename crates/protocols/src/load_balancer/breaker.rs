@@ -1,4 +1,5 @@
-//! The circuit breaker (Fowler: CircuitBreaker, after Nygard): a server that fails again and again is given a rest.
+//! The circuit breaker (Fowler: CircuitBreaker, after Nygard): a server that keeps failing gets no requests for a
+//! while.
 
 use super::Line;
 use serde::Serialize;

@@ -1,4 +1,4 @@
-//! The client: sends requests, and does not wait for ever.
+//! The client: sends requests and gives up after a timeout.
 
 use super::{Line, LoadBalancer, Msg, Op, Ret, Settings, Timer, View, watch};
 use netsplit_sim::ordered::Map;

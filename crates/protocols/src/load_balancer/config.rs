@@ -1,4 +1,4 @@
-//! The settings, and the rules that can be broken.
+//! The settings of the load balancer, and the bugs that can be switched on.
 
 use super::Policy;
 use crate::about::Bugs;

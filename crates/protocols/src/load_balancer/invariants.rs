@@ -1,4 +1,4 @@
-//! What the load balancer promises, judged by the engine's truth: who is up, and who really sent what.
+//! The load balancer's invariants, checked against the engine's record of which nodes are up and what they sent.
 
 use super::balancer::{LEAST_RETRIES, MISSES};
 use super::{Balancer, Breaker, Line, LoadBalancer, Ret, Server, Settings, Timer, View};

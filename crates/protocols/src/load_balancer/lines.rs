@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of the load balancer.
 
 crate::about::lines! {
     /// A rule of a client, a balancer or a server.

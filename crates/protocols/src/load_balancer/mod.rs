@@ -1,13 +1,13 @@
 //! A load balancer in front of servers that each have a queue.
 //!
-//! Clients send their requests to the *balancer*. It sends each one to a server that it chooses by a *policy*, and to
-//! another one if that fails. A server works on one request after the other; the rest wait in its queue. A full queue
-//! refuses (*back-pressure*).
+//! Clients send their requests to the *balancer*. It sends each one to a server chosen by a *policy*, and to another
+//! server if that fails. A server handles one request at a time; the rest wait in its queue. A full queue rejects
+//! requests (*back-pressure*).
 //!
-//! The balancer does not know how servers are. It guesses, from what it sent them itself (least connections, two
-//! choices), from *health checks*, and from how its requests fare (*circuit breakers*). Every guess can be wrong, and a
-//! retry is more work for servers that may already have too much: that is how a short overload can last for ever
-//! (Bronson et al.: Metastable Failures in Distributed Systems, 2021). A *retry budget* ends it.
+//! The balancer does not know the servers' state. It estimates it from the requests that it has sent (least
+//! connections, two choices), from *health checks*, and from failed requests (*circuit breakers*). Every estimate can
+//! be wrong, and a retry adds work for servers that may already be overloaded. That is how a short overload can last
+//! for ever (Bronson et al.: Metastable Failures in Distributed Systems, 2021). A *retry budget* ends it.
 
 mod about;
 mod balancer;

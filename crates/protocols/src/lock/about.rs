@@ -1,4 +1,4 @@
-//! What the lock says about itself.
+//! The catalogue description of the lock: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use crate::shared::answers::EVERY_REQUEST;

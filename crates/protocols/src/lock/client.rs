@@ -1,4 +1,4 @@
-//! The client: takes the lock, writes, gives it back.
+//! The client: acquires the lock, writes, and releases the lock.
 
 use super::{Bug, Line, Lock, Msg, Op, Ret, Settings, Text, Timer, Token, View};
 use netsplit_sim::ordered::{Map, Set};

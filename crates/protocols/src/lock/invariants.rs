@@ -1,5 +1,5 @@
-//! What the lock promises, judged by the engine's truth: when leases really end, who really held the lock when, and who
-//! really sent what.
+//! The lock's invariants, checked against the engine's record of when leases end, which client held the lock, and which
+//! node sent each message.
 
 use super::{Client, Lock, Resource, Ret, Server, Settings, Timer, Token, View, Write};
 use crate::shared::answers::Answers;

@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of the lock.
 
 crate::about::lines! {
     /// A rule of a server, a client or the resource.

@@ -1,21 +1,20 @@
 //! A lock with leases and fencing tokens (Gray, Cheriton: Leases, SOSP 1989; Kleppmann: How to do distributed locking,
 //! 2016; majorities as in Gifford 1979).
 //!
-//! Clients want to write to a *resource*, one at a time. *Servers* grant leases: each to one client at a time, for a
-//! certain time. A client holds the lock if a majority of the servers have granted it a lease; two majorities share a
-//! server, so two clients never hold it at once. A lease ends by itself, so the lock of a client that crashes comes free.
+//! Clients want to write to a *resource*, one at a time. Each *server* grants a lease to one client at a time, for a
+//! limited time. A client holds the lock if a majority of the servers have granted it a lease. Two majorities share a
+//! server, so two clients never hold the lock at once. Leases expire, so a crashed client's lock is released.
 //!
-//! The lease is what makes clocks matter. A server counts it from when it grants it, on its own clock. The client counts
-//! from before it asked, on its own, and makes it shorter by as much as the two clocks may run apart: so it gives up
-//! before the servers do.
+//! Leases depend on clocks. A server measures a lease from the grant, on its own clock. The client measures it from
+//! before its request, and shortens it by the maximum drift between the two clocks. So it expires at the client first.
 //!
-//! And still a client may write too late: it looks at its lease, then it is paused, or its message is held up in the
-//! network, and when it goes on, the lock is somebody else's. No lease helps against that; the resource must look for
-//! itself. Every time the lock is taken it comes with a *token*, higher than all before; the resource remembers the
-//! highest that it has seen and refuses what comes with a lower one. That is the fence.
+//! A client can still write too late: it checks its lease, then it is paused or its message is delayed, and meanwhile
+//! another client takes the lock. No lease prevents that, so the resource must check too. Each acquisition comes with a
+//! *fencing token*, higher than all earlier ones. The resource remembers the highest token that it has seen, and
+//! rejects writes with a lower one.
 //!
-//! The network can also deliver one holder's writes late, in another order, or twice, all with the same token. So the
-//! resource keeps their order too: after a write it takes none that was asked for before.
+//! The network can also delay, reorder or duplicate one holder's writes, which all have the same token. So the resource
+//! keeps their order too: after a write, it rejects any that was requested earlier.
 
 mod about;
 mod client;

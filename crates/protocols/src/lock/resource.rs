@@ -1,4 +1,4 @@
-//! The resource: takes the writes of each holder in their order, and none of an earlier holder.
+//! The resource: accepts each holder's writes in order, and rejects those of earlier holders.
 
 use super::{Bug, Line, Lock, Msg, Op, Ret, Settings, Text, Token, View};
 use netsplit_sim::{Cell, Chained, Cx, Face, Fixed, NodeId, OpId, Process, Prominence, told};

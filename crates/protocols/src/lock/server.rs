@@ -1,4 +1,4 @@
-//! The server: one lease at a time.
+//! The server: grants one lease at a time.
 
 use super::{Bug, Line, Lock, Msg, Op, Ret, Settings, Timer, Token, View};
 use netsplit_sim::{Cx, Face, Fixed, NodeId, OpId, Process, Prominence, told};

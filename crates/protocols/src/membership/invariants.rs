@@ -1,7 +1,8 @@
-//! Views against the truth: who is up and a member by its own account, who left, and who has the key.
+//! Checks membership views against the facts: which nodes are up and consider themselves members, which have left, and
+//! which have the key.
 //!
-//! Promises about time hold once the network is whole (calm.rs). A view may be wrong for a while, so the monitor keeps
-//! since when each one has been.
+//! Time bounds apply once the network has healed (calm.rs). A view may be wrong for a while, so the monitor records how
+//! long each has been wrong.
 
 use super::{Incarnation, Member, Membership, Phase, Status, Table};
 use crate::shared::answers::Answers;

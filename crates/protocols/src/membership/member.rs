@@ -1,4 +1,4 @@
-//! The node: a member, or somebody who is none yet or no more.
+//! The node: a current, future or former member of the group.
 
 mod joining;
 

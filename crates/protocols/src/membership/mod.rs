@@ -1,22 +1,23 @@
 //! Membership by SWIM (Das, Gupta, Motivala: SWIM, Scalable Weakly-consistent Infection-style Process Group Membership
 //! Protocol, 2002).
 //!
-//! Who belongs to the group, and who of them is there? If everybody watched everybody, the messages would grow with the
-//! square of the group. Here each member asks *one* other in each period (*ping*), and if no answer comes, has a few others
-//! ask in its place (*ping-req*), since perhaps only the way between the two is bad. Whoever does not answer even then is
-//! *suspected*; a suspicion that nobody answers for some periods becomes *failure*.
+//! SWIM tracks which nodes belong to a group and which of them are up. If every member monitored every other, the
+//! messages would grow with the square of the group's size. Instead each member probes *one* other in each period
+//! (*ping*). If no answer comes, it asks a few others to probe for it (*ping-req*), because perhaps only one link is
+//! bad. A member that still does not answer is *suspected*, and after some periods without a refutation it is declared
+//! *failed*.
 //!
-//! News has no messages of its own: it rides on pings and their answers, as gossip. Of a member there is a *record*, a
-//! status with an *incarnation*, and of two records the greater counts: the higher incarnation; in the same one, failed
-//! over suspect over active, and left over all. So it does not matter in which order news comes (record.rs).
+//! Updates have no messages of their own: they are piggybacked on pings and their answers, as gossip. Each member has a
+//! *record*, a status with an *incarnation*. Of two records, the higher incarnation wins; within one incarnation, left
+//! beats failed, failed beats suspect, and suspect beats active. So the order of updates does not matter (record.rs).
 //!
-//! Only a member itself raises its incarnation, when it hears that it is suspected: that *refutes* the suspicion.
+//! Only the member itself raises its incarnation, when it hears that it is suspected. That *refutes* the suspicion.
 //!
-//! Beyond the paper, as in memberlist and Serf: members that failed are asked now and then, since perhaps they were only
-//! cut off; a suspect is told so to its face; and now and then two members compare all they know, so that views converge
-//! even if news was lost. To join, a node asks any member; that one may refuse.
+//! Some additions follow memberlist and Serf. Failed members are probed occasionally, because they may only have been
+//! cut off. A suspect is told of the suspicion directly. Pairs of members occasionally compare all their records, so
+//! views converge even if updates were lost. To join, a node asks any member, which may refuse.
 //!
-//! Records are on the disk. After a crash a member is back at once, in its next incarnation.
+//! Records are stored on disk. After a crash, a member rejoins at once with its next incarnation.
 
 mod about;
 mod invariants;

@@ -1,4 +1,4 @@
-//! What is known of a member, and of all.
+//! The record of one member, and the view that holds all records.
 
 use netsplit_sim::{NodeId, Shared};
 use serde::{Serialize, Serializer};

@@ -1,4 +1,4 @@
-//! What Multi-Paxos says about itself.
+//! The catalogue description of Multi-Paxos: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use netsplit_sim::Span;

@@ -1,4 +1,4 @@
-//! The acceptor: the fault-tolerant memory of it all.
+//! The acceptor: the protocol's fault-tolerant memory.
 
 use super::{Ballot, Line, Msg, MultiPaxos, Op, Ret, Settings, Slot, Slots, View, Vote};
 use netsplit_sim::{Cell, Cx, Face, Fixed, NodeId, OpId, Process, told};

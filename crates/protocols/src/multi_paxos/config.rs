@@ -1,4 +1,4 @@
-//! The settings, and the rules that can be broken.
+//! The settings of Multi-Paxos, and the bugs that can be switched on.
 
 use crate::about::Bugs;
 use crate::impossible::{in_order, long_enough};

@@ -1,7 +1,7 @@
-//! One command for each slot, one history for all replicas. What is chosen is decided here, from what the acceptors'
-//! disks hold: nobody's word is taken for it.
+//! Checks that each slot has one command and that all replicas have one history. What is chosen is derived from the
+//! acceptors' disks, not from what any process reports.
 //!
-//! An acceptance counts once it is durable: until then nobody hears of it, and a crash undoes it.
+//! An acceptance counts once it is durable: no other node hears of it earlier, and a crash would undo it.
 
 use super::{Acceptor, Command, MultiPaxos, Replica, Settings, Slot, View, Vote};
 use crate::shared::calm::Calm;

@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of Multi-Paxos.
 
 crate::about::lines! {
     /// A rule of a replica, a leader with its scout and commanders, or an acceptor.

@@ -1,20 +1,20 @@
 //! Multi-Paxos (van Renesse, Altinbuken: Paxos Made Moderately Complex, 2015): one Paxos for each slot of a log, with the
 //! first phase paid for only once.
 //!
-//! *Replicas* take commands from clients, propose each for the next free *slot* of the log, learn which command was
-//! decided for each, and perform them in the order of slots: so all go through the same states.
+//! *Replicas* take commands from clients and propose each for the next free *slot* of the log. They learn the command
+//! decided for each slot and execute the commands in slot order, so all go through the same states.
 //!
-//! *Leaders* see to it that a slot gets one command. A leader first has its ballot adopted by a majority of the
-//! *acceptors*: its *scout* asks them all, for all slots at once, to have no part in lower ballots, and hears what they
-//! have accepted. What may have been decided under earlier ballots the leader must propose again. From then on it is
-//! active: each further command takes one round trip, led by a *commander*, from a request to accept it to a majority
-//! that has.
+//! *Leaders* make sure that each slot gets one command. A leader first has its ballot adopted by a majority of the
+//! *acceptors*. Its *scout* asks them, for all slots at once, to reject lower ballots and to report what they have
+//! accepted. The leader must propose again any command that an earlier ballot may have decided. From then on it is
+//! active, and each further command takes one round trip: a *commander* asks the acceptors to accept it and waits for a
+//! majority.
 //!
-//! A leader that hears of a higher ballot is *pre-empted*: it has no say any more until its own next ballot is adopted.
-//! An active leader tells the others that it is there, and as long as they hear it, they leave it in office.
+//! A leader that hears of a higher ballot is *pre-empted*: it is inactive until its own next ballot is adopted. An
+//! active leader sends heartbeats, and the other leaders do not compete while they hear them.
 //!
-//! Acceptors force to their disks what they adopt and accept, leaders the last round they began. Leaders and replicas
-//! forget everything else in a crash, and learn it again.
+//! Acceptors force adopted ballots and accepted commands to disk, and leaders the last round that they began. Leaders
+//! and replicas lose everything else in a crash, and learn it again.
 
 mod about;
 mod acceptor;

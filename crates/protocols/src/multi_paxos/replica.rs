@@ -1,4 +1,4 @@
-//! The replica: puts commands into slots, and performs what is decided in the order of slots.
+//! The replica: proposes commands for slots, and executes the decided commands in slot order.
 
 use super::acceptor::SHOWN;
 use super::{Command, Line, Msg, MultiPaxos, Op, Settings, Slot, Slots, Store, Timer, View};

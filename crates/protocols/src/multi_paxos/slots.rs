@@ -1,4 +1,4 @@
-//! Something for each of many slots: shared by all copies until one changes, and hashed at the same price however full.
+//! A copy-on-write map from slots to values. The cost of hashing it does not depend on its size.
 
 use super::Slot;
 use netsplit_sim::digest::digest;

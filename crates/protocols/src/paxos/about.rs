@@ -1,4 +1,4 @@
-//! What Paxos says about itself.
+//! The catalogue description of Paxos: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;

@@ -1,4 +1,4 @@
-//! The acceptor: promises, votes, and goes back on neither.
+//! The acceptor: makes promises and accepts proposals, and never retracts either.
 
 use super::{Ballot, Bug, Line, Msg, Paxos, Proposal, Server};
 use netsplit_sim::{Cx, NodeId};

@@ -1,7 +1,7 @@
-//! The three requirements of Lamport 2001, section 2.1, the property P2 that they rest on, and the progress of section
-//! 2.4. What is chosen is decided here, from what the acceptors' disks hold: nobody's word is taken for it.
+//! Checks the three safety requirements of Lamport 2001, section 2.1, the property P2 that they rest on, and progress
+//! (section 2.4). What is chosen is derived from the acceptors' disks, not from what any process reports.
 //!
-//! An acceptance counts once it is durable: until then nobody hears of it, and a crash undoes it.
+//! An acceptance counts once it is durable: no other node hears of it earlier, and a crash would undo it.
 
 use super::{Ballot, Paxos, Phase, Proposal, Server, Settings, Value};
 use crate::shared::calm::Calm;

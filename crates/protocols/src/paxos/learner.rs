@@ -1,4 +1,4 @@
-//! The learner: counts who accepted what, or is told by one that counted.
+//! The learner: counts acceptances, or is told the chosen value by a node that counted them.
 
 use super::{Ballot, Line, Msg, Paxos, Phase, Proposal, Ret, Server, Timer};
 use netsplit_sim::ordered::{Map, Set};

@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of Paxos.
 
 crate::about::lines! {
     /// A rule of a server, by the part it plays.

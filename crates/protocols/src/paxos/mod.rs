@@ -1,23 +1,22 @@
-//! Paxos (Lamport: Paxos Made Simple, 2001): agreeing on one value, for ever, among processes that crash and come back,
-//! over a network that may lose, double, delay and reorder what they say. The paper's *proposers*, *acceptors* and
-//! *learners* are three parts that every server plays here.
+//! Paxos (Lamport: Paxos Made Simple, 2001): consensus on a single value. Processes may crash and restart, and the
+//! network may lose, duplicate, delay and reorder messages. Every server here plays all three of the paper's roles:
+//! *proposer*, *acceptor* and *learner*.
 //!
-//! Proposers have values. Acceptors vote. A value is *chosen* when a majority of the acceptors have accepted it in one
-//! ballot. Nobody need know of it at that moment; the proposer finds out by counting, and tells the learners.
+//! Proposers have values, and acceptors vote. A value is *chosen* when a majority of the acceptors have accepted it in
+//! one ballot. No process need know that at the time; the proposer finds out by counting, and tells the learners.
 //!
-//! Ballots are numbered, and no two proposers use the same number. In one, a proposer goes through two phases. First it
-//! has a majority *promise* to have no part any more in any lower ballot, and to say what they have accepted in one.
-//! Then it asks all to *accept* a value. It may be the proposer's own only if none of that majority has accepted
-//! anything; otherwise it must be the one accepted in the highest ballot. That is the whole trick: any two majorities
-//! share an acceptor, so whoever could have missed a chosen value hears of it in phase 1, and a chosen value stays
-//! chosen for every higher ballot.
+//! Ballots are numbered, and no two proposers use the same number. A ballot has two phases. First the proposer gets a
+//! majority to *promise* to reject all lower ballots, and to report what they have accepted in them. Then it asks all
+//! acceptors to *accept* a value. It may use its own value only if none of that majority has accepted one; otherwise it
+//! must use the value accepted in the highest ballot. This makes Paxos safe: any two majorities share an acceptor, so
+//! every later proposer hears of a chosen value in phase 1, and that value stays chosen in every higher ballot.
 //!
-//! Acceptors force what they promised and accepted to their disks before they say so, and proposers the last round that
-//! they began: after a crash nobody goes back on a word.
+//! Acceptors force their promises and acceptances to disk before they reply, and proposers the last round that they
+//! began. So a crash does not make any of them break a promise.
 //!
-//! None of this needs time. Only progress does: two proposers can outbid each other for ever. So a proposer that is
-//! refused, or waits in vain, waits again for a random while before it tries with a higher number. And a server that is
-//! told nothing for long proposes something itself: if anything is chosen, it finds it in phase 1.
+//! Safety does not depend on time, but progress does: two proposers can outbid each other for ever. So a proposer that
+//! is rejected or times out waits for a random time before it retries with a higher number. A server that learns
+//! nothing for a long time makes a proposal itself; if a value is chosen, it finds it in phase 1.
 
 mod about;
 mod acceptor;

@@ -1,4 +1,4 @@
-//! What PBFT says about itself.
+//! The catalogue description of PBFT: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Invariant, Liars, Measure, Part, Role, scenario, words};
 use netsplit_sim::Span;

@@ -1,4 +1,4 @@
-//! Checkpoints: what a quorum has executed need not be kept request by request, and whoever lacks it is sent the state.
+//! Checkpoints: requests that a quorum has executed are discarded, and a replica that lacks them is sent the state.
 
 use super::messages::{Checkpoint, Digest, Msg, Stable};
 use super::replica::Replica;

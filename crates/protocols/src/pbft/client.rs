@@ -1,4 +1,4 @@
-//! A client: it asks for one thing at a time, and believes what f + 1 replicas say alike.
+//! The client: sends one request at a time, and accepts a result when f + 1 replicas agree on it.
 
 use super::messages::{Asked, Msg, Reply, Request};
 use super::{Line, Pbft, Settings, Signed, Timer, View, ViewNumber};

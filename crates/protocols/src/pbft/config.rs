@@ -1,4 +1,4 @@
-//! The settings, and the rules that can be broken.
+//! The settings of PBFT, and the bugs that can be switched on.
 
 use super::ViewNumber;
 use crate::about::Bugs;

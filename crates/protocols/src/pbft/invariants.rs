@@ -1,7 +1,7 @@
-//! One order, one history, and nothing that nobody asked for. Judged are correct replicas: whoever has ever lied is not,
-//! and what it has computed counts for nothing.
+//! Checks that correct replicas execute the same requests in the same order, and only requests that clients made. A
+//! replica that has ever lied is not checked, and its results are ignored.
 //!
-//! What a replica has executed counts once it is durable: until then nobody hears of it, and a crash undoes it.
+//! An execution counts once it is durable: no other node hears of it earlier, and a crash would undo it.
 
 use super::messages::Asked;
 use super::replica::Executed;

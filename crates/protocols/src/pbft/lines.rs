@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of PBFT.
 
 crate::about::lines! {
     /// A rule of a replica or a client.

@@ -1,4 +1,4 @@
-//! What replicas and clients say, and how a liar may say it otherwise.
+//! The messages of replicas and clients, and how a Byzantine node can alter them.
 
 use super::{Seq, Signed, State, ViewNumber};
 use crate::shared::kv::{Op, Ret};

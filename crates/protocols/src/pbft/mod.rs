@@ -1,30 +1,31 @@
 //! Practical Byzantine fault tolerance (Castro, Liskov: Practical Byzantine Fault Tolerance, OSDI 1999).
 //!
-//! A service runs on n replicas, of which up to f may lie, and clients are to notice nothing of it. Every request gets a
-//! number, and all correct replicas execute all requests in that order. Who gives the numbers, the primary, may be a
-//! liar too; so nobody takes its word alone:
+//! A service runs on n replicas. Up to f of them may lie, and clients must not notice. Every request gets a sequence
+//! number, and all correct replicas execute the requests in that order. The primary assigns the numbers, but it may lie
+//! too, so no replica trusts it alone:
 //!
-//! 1. *Pre-prepare.* The primary gives a request the next number and tells all. It may tell different replicas
-//!    different things.
-//! 2. *Prepare.* Each backup tells all which request it was given. Whoever hears the same of a quorum knows that nobody
-//!    can have the same proof for another request with this number in this view, since two quorums have a correct
-//!    replica in common, which says one thing only. The request is *prepared*.
-//! 3. *Commit.* Each tells all that it has this proof. Whoever hears so of a quorum knows that the number will outlast the
-//!    primary, since in every later view somebody will remember. The request is executed, and the client is told.
+//! 1. *Pre-prepare.* The primary gives a request the next number and tells all replicas. A faulty primary may tell
+//!    different replicas different things.
+//! 2. *Prepare.* Each backup tells all replicas which request it was given. A request is *prepared* at a replica that
+//!    has matching messages from a quorum. No other request can get such a proof for this number in this view, because
+//!    two quorums share a correct replica, which vouches for only one.
+//! 3. *Commit.* Each replica tells all that it has this proof. When a quorum has said so, the number will outlast the
+//!    primary, because some replica remembers it in every later view. The replica executes the request and replies.
 //!
-//! The client believes what f + 1 replicas say alike: one of them is correct.
+//! The client accepts a result when f + 1 replicas agree on it, because one of them is correct.
 //!
-//! A replica that waits too long for a request wants the next view, and its primary; the replicas take turns. It says what
-//! it has prepared, *with the proofs*. The new primary says what follows from what a quorum has sent, and sends along
-//! all of it, so that everybody can check. Every few requests the replicas compare their states; what a quorum has is
-//! a stable checkpoint, and nobody needs to remember how it came about.
+//! A replica that waits too long for a request asks for the next view; the replicas take turns as primary. It reports
+//! what it has prepared, *with the proofs*. The new primary derives the new view from the reports of a quorum, and
+//! includes them so that every replica can check it. Every few requests the replicas compare their states. A state that
+//! a quorum has is a stable checkpoint, and the messages that led to it can be discarded.
 //!
-//! With n = 3f + 1, n - f replicas are a quorum: more cannot be waited for, since f may say nothing; and any two quorums
-//! have n - 2f = f + 1 replicas in common, of which one is correct. With n = 3f it may be that all of those are liars.
+//! With n = 3f + 1, a quorum is n - f replicas: waiting for more is impossible, because f may stay silent. Any two
+//! quorums share n - 2f = f + 1 replicas, and one of those is correct. With n = 3f, all the shared replicas may be
+//! liars.
 //!
-//! What differs from the paper: requests are not batched; a proof holds the request itself, so that nobody has to
-//! ask for it; what a replica has said is on its disk, so that a crash is no more than a pause; signatures are modelled
-//! ([`Signed`]), and never broken.
+//! Differences from the paper: requests are not batched; a proof contains the request itself, so no replica has to
+//! fetch it; a replica stores what it has sent on disk, so a crash is only a pause; signatures are modelled
+//! ([`Signed`]) and cannot be forged.
 
 mod about;
 mod checkpoints;

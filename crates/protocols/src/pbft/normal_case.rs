@@ -1,4 +1,4 @@
-//! The normal case: three phases give every request its place, and it is executed there.
+//! Normal-case operation: pre-prepare, prepare and commit order each request, and then it is executed.
 
 use super::messages::{Asked, Committed, Digest, Msg, Phase, Prepared, Reply, Vote};
 use super::replica::{Executed, Replica, Slot};

@@ -1,4 +1,4 @@
-//! A replica: what it keeps on disk and in memory, and which of its parts a message, a timer or an operation is for.
+//! The replica: its durable and volatile state, and the dispatch of messages, timers and operations.
 
 use super::messages::{Asked, Checkpoint, Committed, Digest, Msg, NewView, Phase, Prepared, Stable, ViewChange, Vote};
 use super::timeouts::Wait;

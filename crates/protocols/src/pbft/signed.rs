@@ -1,5 +1,5 @@
-//! Signatures, as honestly as they can be had without cryptography: whoever holds a signed value knows who said it, a
-//! process signs in its own name alone, and a liar alters or makes up only what it has signed itself.
+//! Models signatures without cryptography. A signed value names its signer, a process can sign only in its own name,
+//! and a Byzantine node can alter or invent only values that it signed itself.
 
 use super::Pbft;
 use netsplit_sim::{Cx, Forger, NodeId};

@@ -1,6 +1,6 @@
-//! Retransmission. The network may lose any message, so whoever waits says every now and then how far it is, and everybody
-//! sends it again what it lacks. What a replica has said follows from its disk; nothing else is remembered for this.
-//! Nobody speaks unless somebody waits, and the answer to a status is a few messages at most.
+//! Retransmission. The network may lose any message, so a waiting replica periodically reports its progress, and the
+//! others resend what it lacks. They rebuild those messages from their disks, so this needs no extra state. Nothing is
+//! sent while no replica waits, and a status is answered with at most a few messages.
 
 use super::messages::{Msg, Phase, Status, Vote};
 use super::replica::Disk;

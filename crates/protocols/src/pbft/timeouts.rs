@@ -1,4 +1,4 @@
-//! How long a replica waits before it wants another primary (sections 4.4 and 4.5.2).
+//! The view-change timeout: how long a replica waits before it asks for another primary (sections 4.4 and 4.5.2).
 
 use super::messages::Asked;
 use super::{Bug, Line, Pbft, Replica, Timer};

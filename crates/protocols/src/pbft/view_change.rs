@@ -1,4 +1,4 @@
-//! View changes: another primary takes over, and what a quorum may have committed to keeps its place.
+//! View changes: a new primary takes over, and every request that may have committed keeps its sequence number.
 
 use super::messages::{Asked, Committed, Digest, Msg, NewView, Phase, Prepared, Stable, ViewChange, Vote, distinct};
 use super::replica::Slot;

@@ -1,5 +1,5 @@
-//! A client: asks the homes of a key itself, and waits for as many as the level says (Dynamo's client-driven
-//! coordination, DeCandia 2007, section 6.4).
+//! The client: contacts a key's home nodes directly, and waits for as many replies as its consistency level requires
+//! (Dynamo's client-driven coordination, DeCandia 2007, section 6.4).
 
 use super::{
     Bug, Dot, Known, Line, Msg, Op, Order, QuorumKv, Ret, Settings, Siblings, Text, Timer, Trouble, View, Written,

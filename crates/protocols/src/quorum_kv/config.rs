@@ -1,4 +1,4 @@
-//! The settings of the store, and the rules that can be broken in it.
+//! The settings of the quorum store, and the bugs that can be switched on.
 
 use super::{Siblings, Text};
 use crate::about::Bugs;

@@ -1,6 +1,6 @@
-//! What the store promises, held against what happened. Which write was asked, answered and overwritten when is taken
-//! from the engine's events: a write overwrites those that its client had been told of, or that were over before it was
-//! asked, whatever sets of versions the nodes keep.
+//! The quorum store's invariants. The engine's events say when each write was requested, answered and overwritten; the
+//! nodes' version sets are not used. A write overwrites the writes that its client had observed, and those that ended
+//! before it began.
 
 use super::client::{Client, Ended, How, Phase};
 use super::node::StoreNode;

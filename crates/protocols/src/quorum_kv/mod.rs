@@ -1,23 +1,22 @@
-//! A store of keys and values on a few nodes each, which answers as long as enough of them can be reached (DeCandia and
-//! others: Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007; Gifford: Weighted Voting for Replicated Data,
-//! SOSP 1979).
+//! A key-value store with quorum replication. Each key is stored on a few nodes, and is available while enough of them
+//! can be reached (DeCandia et al.: Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007; Gifford: Weighted
+//! Voting for Replicated Data, SOSP 1979).
 //!
-//! A key has N *homes*, the nodes that come after it on the circle. A *client* sends a write to all of them and is done
-//! when W have it on their disks; it asks all of them to read, and is done when R have answered. If R + W > N, every read
-//! asks somebody who has the latest write. If not, reads can be stale: that is the choice between *One*, *Quorum* and
-//! *All*, for reads and for writes.
+//! A key has N *homes*: the nodes that follow it on the hash ring. A *client* sends a write to all of them, and is done
+//! when W have it on disk. It sends a read to all of them, and is done when R have answered. If R + W > N, every read
+//! reaches a node that has the latest write; otherwise reads can be stale. The levels *One*, *Quorum* and *All* set R
+//! and W.
 //!
-//! Nobody says in which order writes come. Each carries the set of writes that its writer knew of (version.rs); a
-//! version is dropped when somebody has written in its knowledge. Two that were written in ignorance of each other are
-//! both kept: the replicas disagree, and whoever reads is told so. With *time stamps* instead, the later one wins, and a
-//! writer must ask for the latest stamp first (Gifford's version numbers).
+//! No node orders the writes. Each write carries the set of writes that its writer knew of (version.rs), and replaces
+//! those versions. Two concurrent writes are both kept, and a reader is told of the conflict. With *timestamps*
+//! instead, the later write wins, and a writer must first ask for the latest timestamp (Gifford's version numbers).
 //!
-//! Copies become the same in three ways. A read that meets different ones sends each home what it lacks (*read repair*,
-//! client.rs). A write that a home cannot be given is left with the next node on the circle, which hands it on (*hinted
-//! hand-off*). And nodes compare what they have, two at a time (*anti-entropy*; both in repair.rs).
+//! Replicas converge in three ways. A read that finds different versions sends each home what it lacks (*read repair*,
+//! client.rs). A write for an unreachable home is left with the next node on the ring, which forwards it later (*hinted
+//! hand-off*). And pairs of nodes compare their data (*anti-entropy*; both in repair.rs).
 //!
 //! In the strong mode, the first home is the *primary copy*: all reads and writes go through it, and a write is a
-//! transaction over all homes (transaction.rs). Then there is compare-and-set, and one crash stops everything.
+//! transaction over all homes (transaction.rs). This mode supports compare-and-set, but one crash blocks it.
 
 mod about;
 mod client;

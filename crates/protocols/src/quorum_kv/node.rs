@@ -1,4 +1,4 @@
-//! A node: keeps what it is given, and tells what it has.
+//! A storage node: stores the versions that it receives, and answers reads.
 
 use super::transaction::{Doubt, Record, Vote};
 use super::{Bug, Line, Msg, Op, QuorumKv, Ret, Settings, Siblings, Text, Timer, View};

@@ -1,5 +1,5 @@
-//! How copies become the same without being asked for: hints are handed on, and nodes compare what they have, two at a
-//! time, by a tree of digests (Merkle 1987; Dynamo, section 4.7): when all is the same, one number says so.
+//! Background repair: hinted hand-off, and anti-entropy between pairs of nodes. Anti-entropy uses a Merkle tree (Merkle
+//! 1987; Dynamo, section 4.7), so a single digest shows that two nodes agree.
 
 use super::node::StoreNode;
 use super::{Line, Msg, QuorumKv, Siblings, Text};

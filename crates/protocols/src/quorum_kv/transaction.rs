@@ -1,5 +1,5 @@
-//! The strong mode: the key's first home is its primary copy, does everything in turn, and writes in transactions over
-//! all homes, by two-phase commit (Gray 1978). What is common to atomic commitment is in `commit`.
+//! The strong mode. A key's first home is its primary copy: it runs operations one at a time, and writes to all homes
+//! by two-phase commit (Gray 1978). The code shared by the atomic commit protocols is in `commit`.
 
 use super::node::StoreNode;
 use super::{Bug, Dot, How, Line, Msg, Op, QuorumKv, Ret, Siblings, Text, Trouble, Written};

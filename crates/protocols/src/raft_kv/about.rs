@@ -1,4 +1,4 @@
-//! What the store says about itself.
+//! The catalogue description of the Raft store: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Measure, Part, scenario, words};
 use crate::raft;

@@ -1,8 +1,8 @@
-//! A replicated store as people run it: Raft's servers and clients (raft), with what the thesis adds to make a store of keys
-//! and values of it switched on. Sessions, so that what was asked for takes effect exactly once; reads without log entries;
-//! PreVote and CheckQuorum, so that servers which come and go disturb nobody.
+//! A replicated key-value store on Raft, with the extensions of the Raft thesis switched on. Sessions make each request
+//! take effect exactly once, and reads need no log entries. PreVote and CheckQuorum keep servers that leave and rejoin
+//! from disturbing the cluster.
 //!
-//! There is no second implementation: the processes are Raft's. What differs is what they are set to, and what is told.
+//! The processes are those of `raft`. Only the settings and the description differ.
 
 mod about;
 

@@ -1,4 +1,4 @@
-//! A client: one operation at a time. It finds the region of each key, asks its leader, and goes where it is sent.
+//! The client: runs one operation at a time. It finds each key's region, asks the leader, and follows redirects.
 
 use super::request::{Answer, Call, Request, Status, Txn};
 use super::transaction::{Phase, Transaction, Wanted};

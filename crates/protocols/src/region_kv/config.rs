@@ -1,4 +1,4 @@
-//! The settings, and the rules that can be broken.
+//! The settings of the region store, and the bugs that can be switched on.
 
 use super::{Peer, Region, RegionId, Text};
 use crate::about::Bugs;

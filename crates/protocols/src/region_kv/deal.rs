@@ -1,5 +1,5 @@
-//! What clients ask for: single keys, as of every store, and transactions over accounts. An account is a key; what is in it is a
-//! number.
+//! Client operations: the usual single-key operations, and transactions over accounts. An account is a key whose value
+//! is a number.
 
 use super::Text;
 use crate::about::{Field, FieldKind, OpForm, words};

@@ -1,7 +1,7 @@
-//! The driver: hands out timestamps, knows where the regions are, and gives orders (placement.rs).
+//! The placement driver: hands out timestamps, tracks where the regions are, and sends orders to stores (placement.rs).
 //!
-//! Drivers are a Raft cluster. What they must not forget is one number: up to which timestamp they may have handed out any.
-//! Where regions are, stores tell them again and again.
+//! The drivers form a Raft cluster. Their only durable state is an upper bound on the timestamps handed out. Stores
+//! report the regions' locations periodically.
 
 use super::placement::{Cluster, Seen};
 use super::request::{Answer, Txn};

@@ -1,5 +1,5 @@
-//! Regions that nobody asks for hibernate: their timers rest at all replicas, and no heartbeats are sent. One message from store
-//! to store says that all the sleeping leaders are there. Whoever misses it wakes, and elects another.
+//! Idle regions hibernate: all their replicas stop their timers, and no heartbeats are sent. One store-to-store message
+//! stands in for the heartbeats of all hibernating leaders. A replica that misses it wakes up and starts an election.
 
 use super::{Line, Msg, RegionId, RegionKv, Store, Timer};
 use crate::raft;

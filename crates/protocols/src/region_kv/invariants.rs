@@ -1,5 +1,5 @@
-//! What the store promises. The truth about a region is the state that its log has made where it is applied furthest; what
-//! clients could know comes from the engine's record. No process's own idea of it is believed.
+//! The region store's invariants. A region's true state is that of the replica that has applied the most of its log.
+//! What clients could know comes from the engine's trace, not from any process's own view.
 
 use super::request::Txn;
 use super::{Op, Peer, RegionId, RegionKv, Ret, State, Store, Text, Timestamp, View};

@@ -1,4 +1,4 @@
-//! The rules as numbered pseudo-code, block by block.
+//! The numbered pseudo-code of the region store.
 
 crate::about::lines! {
     /// The rules by name.

@@ -1,18 +1,17 @@
-//! A store as large systems build it: keys in regions, each a Raft cluster of its own, over many stores; a driver that moves
-//! them; transactions across them. After what TiKV has published of its design, which follows Google's (Corbett et al.: Spanner,
-//! 2012; Peng, Dabek: Large-scale Incremental Processing Using Distributed Transactions and Notifications, 2010, called
-//! Percolator here).
+//! A transactional key-value store with one Raft group per key range. It follows TiKV's published design, which follows
+//! Google's (Corbett et al.: Spanner, 2012; Peng, Dabek: Large-scale Incremental Processing Using Distributed
+//! Transactions and Notifications, 2010, called Percolator here).
 //!
-//! - A *region* has all keys from one to another. Its replicas run Raft as it is (replica.rs). Its log makes its state
-//!   (state.rs): what clients write, and also where it splits, and which other region it takes in. So all replicas agree when
-//!   that happened, and a request counts only in the epoch for which it was meant.
-//! - A *store* has replicas of many regions (store.rs). It serves clients (serving.rs), lets idle regions hibernate
-//!   (hibernation.rs), and does what the driver orders (orders.rs).
-//! - The *driver* hands out timestamps (driver.rs), and decides where replicas and leaders are (placement.rs).
-//! - *Clients* find the region of a key, and carry out transactions (client.rs, transaction.rs).
+//! - A *region* is a range of keys. Its replicas run unchanged Raft (replica.rs). Its state comes from its log
+//!   (state.rs), which holds client writes, splits and merges. So all replicas agree on when a split or merge happened,
+//!   and a request is valid only in the epoch that it was meant for.
+//! - A *store* holds replicas of many regions (store.rs). It serves clients (serving.rs), lets idle regions hibernate
+//!   (hibernation.rs), and carries out the driver's orders (orders.rs).
+//! - The *driver* hands out timestamps (driver.rs), and places replicas and leaders (placement.rs).
+//! - *Clients* find the region of a key, and run transactions (client.rs, transaction.rs).
 //!
-//! Simpler than TiKV: a merge sends what the region has through its neighbour's log, so that their replicas need not be at the
-//! same stores; and single keys and transactions have nothing to do with each other, as in TiKV's two modes.
+//! Simpler than TiKV: a merge sends the region's data through its neighbour's log, so their replicas need not be on the
+//! same stores. Single-key operations and transactions are independent of each other, like TiKV's two modes.
 
 mod about;
 mod client;

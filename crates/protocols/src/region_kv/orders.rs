@@ -1,4 +1,4 @@
-//! What a store tells the drivers, and what it does for them.
+//! A store's reports to the drivers, and how it carries out their orders.
 
 use super::replica::{Kept, Replica};
 use super::request::Command;

@@ -1,8 +1,8 @@
-//! What the driver decides: which region splits, merges or moves, so that every region has its replicas, at different sites if
-//! that is possible, and no store has much more to do than another.
+//! The driver's placement decisions: which region splits, merges or moves. The aims are that every region has all its
+//! replicas, at different sites if possible, and that the stores' load is balanced.
 //!
-//! Each order makes something better that nothing but a change outside makes worse: first regions that lack a replica, then the
-//! differences between stores. So it comes to rest.
+//! Each order improves a measure that only an outside change can worsen: first the regions that lack a replica, then
+//! the imbalance between stores. So the placement converges.
 
 use super::request::Merge;
 use super::{Held, Order, Peer, Region, RegionId, Route, Routes, Settings};

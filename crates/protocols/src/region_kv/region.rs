@@ -1,4 +1,4 @@
-//! Regions: which keys belong together, and which replicas have them.
+//! Regions: key ranges and their replicas.
 
 use super::{Text, Timestamp};
 use netsplit_sim::NodeId;

@@ -1,4 +1,4 @@
-//! A replica of a region: a Raft server as it is, and the state that its log has made.
+//! A replica of a region: an unchanged Raft server, and the state built from its log.
 
 use super::request::Request;
 use super::state::State;

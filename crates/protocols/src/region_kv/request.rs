@@ -1,4 +1,4 @@
-//! What clients ask of regions, what they are answered, and what stands in a region's log.
+//! Requests to regions, their responses, and the entries of a region's log.
 
 use super::state::State;
 use super::{Region, RegionId, Text, Timestamp};

@@ -1,5 +1,5 @@
-//! What transactions have written of a key (Percolator, §2.2): the versions that there were, each from a time on, and the lock
-//! of a transaction that is about to write another.
+//! A key's transactional data (Percolator, §2.2): its timestamped versions, and the lock of a transaction that is about
+//! to write another.
 
 use super::request::{Answer, Txn};
 use super::{Text, Timestamp};

@@ -1,5 +1,4 @@
-//! How a store serves clients: writes go through the region's log, and reads are answered once it is certain that this store
-//! leads.
+//! How a store serves clients: writes go through the region's log, and reads are answered once leadership is confirmed.
 
 use super::replica::Read;
 use super::request::{Answer, Command, Request};

@@ -1,4 +1,4 @@
-//! What a region's log makes of it: the state machine that all of its replicas run.
+//! The state machine that every replica of a region runs on the region's log.
 
 use super::request::{Answer, Call, Command, Merge, Request, Status, Txn};
 use super::row::{Lock, Row};

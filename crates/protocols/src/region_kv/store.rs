@@ -1,8 +1,8 @@
-//! A store: many replicas, each of another region, on one disk and one network.
+//! A store: replicas of many regions that share one disk and one network.
 //!
-//! To a region it is a Raft server; what Raft asks for is carried out here. What a leader is asked for goes through its log, and
-//! everybody applies it; the leader answers. A read goes through no log: Raft confirms that the replica leads, mostly by its lease,
-//! and then the state is right.
+//! The store performs the I/O that each region's Raft server asks for. A request goes through the leader's log, every
+//! replica applies it, and the leader answers. A read bypasses the log: Raft confirms that the replica leads, usually
+//! by its lease, and then the replica's state is up to date.
 
 use super::replica::{Kept, Replica};
 use super::request::{Command, Merge, Txn};

@@ -1,11 +1,11 @@
-//! A transaction, as its client carries it out (Percolator, Figure 6).
+//! The client's side of a transaction (Percolator, Figure 6).
 //!
-//! It reads everything as it was when it began. To write, it first locks all keys with their new values, then gets a second
-//! timestamp, and commits the *primary* key: in that instant all of it is done, for whoever meets another key's lock asks the
-//! primary how it ended. If somebody else has changed a key meanwhile, it begins anew.
+//! A transaction reads a snapshot as of its start. To write, it locks all keys with their new values, gets a second
+//! timestamp, and commits the *primary* key. That commits the whole transaction, because a client that meets another
+//! key's lock asks the primary for the outcome. If another transaction has changed a key meanwhile, this one restarts.
 //!
-//! That is snapshot isolation. Two transactions that each write what the other reads can both commit (*write skew*). A
-//! pessimistic transaction locks what it reads, and nothing of the kind happens; but two can wait for each other then.
+//! The result is snapshot isolation: two transactions that each write what the other reads can both commit (*write
+//! skew*). A pessimistic transaction locks what it reads, which prevents write skew but allows deadlocks.
 
 use super::deal::Settled;
 use super::request::{Answer, Request, Txn};

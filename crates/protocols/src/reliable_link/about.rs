@@ -1,4 +1,4 @@
-//! What the reliable link says about itself.
+//! The catalogue description of the reliable link: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use crate::shared::answers::EVERY_REQUEST;

@@ -1,8 +1,8 @@
-//! Exactly once and in order, held against what clients asked and what stands delivered.
+//! Checks exactly-once, in-order delivery by comparing the clients' requests with the delivered parcels.
 //!
-//! The monitor keeps the parcels in the order in which clients handed them in (operations have numbers of the engine's
-//! own), and for each sender the list of what was delivered. Where a receiver's crash loses what its disk did not have, the
-//! list ends there: what is delivered is what a crash leaves.
+//! The monitor lists the parcels in the order in which clients submitted them (the engine numbers operations), and for
+//! each sender the parcels delivered. A receiver's crash cuts that list back to what was on its disk, so only
+//! deliveries that survive a crash count.
 
 use super::{Inbox, Receiver, ReliableLink, Sender, View};
 use crate::shared::answers::Answers;

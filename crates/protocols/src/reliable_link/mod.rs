@@ -1,19 +1,18 @@
-//! A reliable link over one that is not: acknowledgement, retry, deduplication, and a sliding window (after Stenning: A
-//! Data Transfer Protocol, 1976; Cerf, Kahn: A Protocol for Packet Network Intercommunication, 1974).
+//! A reliable link over an unreliable network: acknowledgements, retries, deduplication and a sliding window (after
+//! Stenning: A Data Transfer Protocol, 1976; Cerf, Kahn: A Protocol for Packet Network Intercommunication, 1974).
 //!
-//! The network loses messages, doubles them and lets them overtake each other; both ends may crash. Every parcel that a
-//! sender accepts is to arrive exactly once, and in order.
+//! The network loses, duplicates and reorders messages, and both ends may crash. Every parcel that a sender accepts
+//! must arrive exactly once, and in order.
 //!
-//! Four rules do it. The sender *numbers* its parcels, and keeps each in its outbox until it is acknowledged. It sends
-//! what is in its *window*, the first few of the outbox, and *repeats* them while no acknowledgement comes (sender.rs). The
-//! receiver delivers only the number that is due: lower ones it had before, higher ones wait for those between. And it
-//! *acknowledges* how far it has come, but not before that is on its disk (receiver.rs).
+//! The sender *numbers* its parcels, and keeps each in its outbox until it is acknowledged. It sends those in its
+//! *window*, the first few of the outbox, and *retransmits* them until an acknowledgement comes (sender.rs). The
+//! receiver delivers only the next expected number: lower ones are duplicates, and higher ones wait for the gap to
+//! close. It *acknowledges* its progress only after that is on its disk (receiver.rs).
 //!
-//! Each rule has its crash. The outbox and the next number must be on the sender's disk, or a restart would lose parcels
-//! and use numbers twice; what is delivered must be on the receiver's, or it would be acknowledged and gone.
+//! The outbox and the next number must be on the sender's disk, or a restart would lose parcels and reuse numbers.
+//! Delivered parcels must be on the receiver's disk, or a crash could lose an acknowledged parcel.
 //!
-//! What nobody can have is certainty: after the last try without an answer the sender may give up and say so, but not know
-//! whether the parcel arrived.
+//! The sender may give up after its last unanswered try and report that, but it cannot know whether the parcel arrived.
 
 mod about;
 mod invariants;

@@ -1,4 +1,4 @@
-//! The receiver.
+//! The receiver: delivers each parcel once and in order, and acknowledges it.
 
 use super::{Bug, Line, Msg, Op, Parcel, ReliableLink, Ret, Seq, Settings, View};
 use netsplit_sim::ordered::Map;

@@ -1,4 +1,4 @@
-//! The sender.
+//! The sender: numbers parcels, and retransmits them until they are acknowledged.
 
 use super::{Bug, Line, Msg, Op, Parcel, ReliableLink, Ret, Seq, Settings, Timer, View};
 use netsplit_sim::{Cell, Cx, Face, Fixed, Level, NodeId, OpId, Process, Prominence, told};

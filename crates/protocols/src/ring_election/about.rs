@@ -1,4 +1,4 @@
-//! What the election on a ring says about itself.
+//! The catalogue description of the ring election: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use crate::shared::election;

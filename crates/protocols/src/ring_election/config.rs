@@ -1,4 +1,4 @@
-//! The settings of a ring, and the rule that can be broken in it.
+//! The settings of the ring election, and the bug that can be switched on.
 
 use super::Id;
 use crate::about::Bugs;

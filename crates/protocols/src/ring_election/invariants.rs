@@ -1,4 +1,4 @@
-//! What an election on a ring promises: one thing always, the rest while the network keeps its word.
+//! The ring election's invariants. One always holds; the others hold while the network meets its timing assumptions.
 
 use super::{Id, RingElection, RingNode};
 use crate::shared::calm::Calm;

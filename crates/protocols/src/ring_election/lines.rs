@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of the ring election.
 
 crate::about::lines! {
     /// A rule of a node.

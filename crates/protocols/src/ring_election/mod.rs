@@ -1,17 +1,16 @@
 //! Election on a ring (Chang, Roberts: An Improved Algorithm for Decentralized Extrema-Finding in Circular
 //! Configurations of Processes, CACM, 1979).
 //!
-//! Nodes stand in a ring, and each speaks only to the one after it. Every node has an id, different from all others and
-//! in no particular order round the ring. To find the highest, a node sends a token with its own id on its way. Who
-//! gets a token compares: a higher id than one's own is passed on, a lower one is *swallowed* (and the node's own sent
-//! instead, if it has not been yet). So a token passes only lower nodes, and one that comes back to where it started
-//! has passed all of them: its owner has the highest id, and leads. It says so with a second token, which goes round
-//! once more.
+//! Nodes form a ring, and each sends only to its successor. Every node has a unique id, in no particular order round
+//! the ring. To find the highest, a node sends a token with its own id. A receiver forwards a token with a higher id
+//! than its own. It *swallows* a lower one, and sends its own instead if it has not done so yet. So a token that
+//! returns to its owner has passed all nodes: the owner has the highest id, and leads. It announces that with a second
+//! token, which goes round once more.
 //!
-//! The paper stops there, and so does its guarantee: nothing fails in it. Here nodes crash and messages are lost. So
-//! every token is acknowledged by the one that gets it. If no acknowledgement comes, it is sent to the node after that
-//! one, skipping it: the ring closes up. A token that has been round without meeting its owner is dropped. And the leader
-//! sends its token round again and again; a node that has not seen it for a while starts an election.
+//! The paper assumes no failures, but here nodes crash and messages are lost. So the receiver acknowledges every token.
+//! Without an acknowledgement, the sender skips that node and tries the next, which closes the ring. A token that goes
+//! all the way round without meeting its owner is dropped. The leader sends its token round periodically, and a node
+//! that has not seen it for a while starts an election.
 
 mod about;
 mod config;

@@ -1,4 +1,4 @@
-//! The node.
+//! The node: forwards or swallows tokens, and skips successors that do not answer.
 
 use super::{Bug, Id, Line, Msg, Op, Ret, RingElection, Settings, Timer, after};
 use netsplit_sim::ordered::Map;

@@ -1,4 +1,4 @@
-//! The settings of a router, and the rules that can be broken.
+//! The settings of routing, and the bugs that can be switched on.
 
 use super::Distance;
 use crate::Impossible;

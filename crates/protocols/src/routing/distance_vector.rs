@@ -1,4 +1,4 @@
-//! Distance vector: what a router does with its neighbours' distances (RFC 2453, sections 3.4 and 3.8 to 3.10).
+//! Distance-vector routing: how a router uses its neighbours' distances (RFC 2453, sections 3.4 and 3.8 to 3.10).
 
 use super::{Bug, Distance, Line, Msg, Route, Router, Routing, SplitHorizon, Timer};
 use netsplit_sim::ordered::Map;

@@ -1,4 +1,4 @@
-//! What routers are judged by: the network as the engine knows it, with the paths that there really are.
+//! Checks the routers against the engine's true topology and its paths.
 
 use super::router::PATIENCE;
 use super::{Config, Distance, Mode, Msg, PACKET, Packet, Route, Router, Routing, SplitHorizon, paths};

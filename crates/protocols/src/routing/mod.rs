@@ -1,22 +1,21 @@
-//! Routing: how packets find their way through a network that nobody has a map of. Two families of protocols, as one
-//! process with two modes.
+//! Distance-vector and link-state routing, as two modes of one process. Routers start without knowing the topology.
 //!
-//! *Distance vector* (Malkin: RIP Version 2, RFC 2453, 1998) is the algorithm of Bellman and Ford, distributed. Every
-//! router tells its neighbours how far it is to each destination; a neighbour adds the link between them, and keeps the
-//! shortest way that it was told of. Nobody sees further than that, and so two routers can each believe that the other
-//! still has a way to a destination that is gone: they *count to infinity*. Infinity is 16, so that it ends.
+//! *Distance vector* (Malkin: RIP Version 2, RFC 2453, 1998) is distributed Bellman-Ford. Every router tells its
+//! neighbours its distance to each destination. A neighbour adds the link between them, and keeps the shortest route
+//! that it has heard of. No router sees further than that, so two routers can each believe that the other still has a
+//! route to a lost destination: they *count to infinity*. Infinity is 16, so the counting ends.
 //!
-//! *Link state* (Moy: OSPF Version 2, RFC 2328, 1998) first draws the map. Every router advertises its own links, and
-//! everybody passes advertisements on until all have the same ones. Then each computes the shortest paths by itself
-//! (Dijkstra). Which of two advertisements is newer, their sequence numbers say.
+//! *Link state* (Moy: OSPF Version 2, RFC 2328, 1998) first builds a map. Every router advertises its own links, and
+//! the advertisements are flooded until all routers have the same ones. Then each computes the shortest paths by itself
+//! (Dijkstra). Sequence numbers say which of two advertisements is newer.
 //!
-//! Why tables become right: a distance that is too short rests on a neighbour's that is too short as well, and is one
-//! more than that; so the shortest of them grows with every round of updates, until all are true or infinite. In link
+//! Why the tables converge: a distance that is too short is one more than a neighbour's distance that is also too
+//! short. So the smallest wrong distance grows with every round of updates, until all are correct or infinite. In link
 //! state, only its origin writes an advertisement, and the newest replaces all others.
 //!
-//! Simpler than the RFCs: every link costs 1, a router is the only destination behind itself, nobody asks for tables,
-//! routes with an infinite distance stay in the table, and an advertisement that is lost is sent again with the next
-//! hello. Nothing is on a disk.
+//! Simpler than the RFCs: every link costs 1, routers are the only destinations, there are no requests for tables,
+//! routes with an infinite distance stay in the table, and a lost advertisement is sent again with the next hello.
+//! Nothing is stored on disk.
 
 mod about;
 mod config;

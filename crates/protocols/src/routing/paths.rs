@@ -1,4 +1,4 @@
-//! Routes, and the shortest paths through a network that is known.
+//! Routes, and shortest paths in a known topology.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::ordered::Map;

@@ -1,4 +1,4 @@
-//! The router: its table, and the packets that it forwards by it.
+//! The router: its routing table and packet forwarding.
 
 use super::{
     Bug, Distance, Held, Line, Load, Mode, Msg, Neighbour, Op, Packet, Ret, Route, Routing, Settings, Table, Timer,

@@ -1,5 +1,5 @@
-//! What a script says about itself. The rest of Netsplit learns of a protocol from data that lives as long as the program, so
-//! each script's is kept, once for each text: some kilobytes for a version that somebody tries.
+//! The catalogue description of a script. The rest of Netsplit needs descriptions as `'static` data, so each distinct
+//! script text keeps one until the program ends: a few kilobytes for each version that the user tries.
 
 use super::judge::NO_MISTAKES;
 use crate::about::{About, Field, FieldKind, Invariant, Line, Measure, OpForm, Part, Role, Words, words};

@@ -1,4 +1,4 @@
-//! Who judges a script: its own invariants, those of the exercise, and some that hold for every protocol.
+//! Checks a script's run: the script's own invariants, those of the exercise, and some that apply to every protocol.
 
 use crate::shared::answers::Answers;
 use crate::shared::calm::Healed;

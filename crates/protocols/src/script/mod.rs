@@ -1,5 +1,5 @@
-//! Protocols that people write themselves, as entries of the catalogue. The language and the process that runs it are
-//! in `crates/script`; here is what makes a script a protocol like the others: what it says about itself, and who judges it.
+//! Users' scripts as protocols of the catalogue. The language and the process that runs it are in `crates/script`. This
+//! module adds what every protocol has: a description and invariant checks.
 
 mod about;
 mod judge;

@@ -1,5 +1,5 @@
-//! Eight protocols to begin with: each runs as it is, teaches by its comments, and wants to be changed. And seven exercises, each
-//! with an exam that its first version fails.
+//! Eight commented example scripts to run and modify, and seven exercises, each with an exam that its starting code
+//! fails.
 
 use crate::about::scenario;
 

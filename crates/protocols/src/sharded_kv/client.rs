@@ -1,4 +1,4 @@
-//! A client: one operation at a time, asked of some node, and of the next one if no answer comes.
+//! The client: sends one operation at a time to some node, and tries the next node if no answer comes.
 
 use super::{Line, Msg, Op, Ret, Settings, ShardedKv, Timer, Version, View, Whole};
 use crate::shared::kv;

@@ -1,4 +1,4 @@
-//! The settings of the store, and the rules that can be broken in it.
+//! The settings of the sharded store, and the bugs that can be switched on.
 
 use crate::about::Bugs;
 use crate::impossible::{long_enough, somebody, within};

@@ -1,4 +1,4 @@
-//! Who is a member, and what that means for the keys that a node holds.
+//! Membership changes, and the handover of keys that follows them.
 
 use super::node::StoreNode;
 use super::{Bug, Line, Members, Msg, Ret, ShardedKv, Stored, Summary, Text, Version};

@@ -1,5 +1,6 @@
-//! What the store promises: where keys are when all is quiet, which keys move, and that nothing is forgotten meanwhile.
-//! Who holds what is read from the nodes' real states; what a client could know, from the order of the engine's events.
+//! The sharded store's invariants: where keys are once the cluster is stable, which keys move, and that no data is lost
+//! meanwhile. Key locations are read from the nodes' states. What a client could know comes from the order of the
+//! engine's events.
 
 use super::node::StoreNode;
 use super::{Client, Ended, Members, Op, Ret, Ring, ShardedKv, Text, Version, View};

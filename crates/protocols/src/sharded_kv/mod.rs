@@ -2,17 +2,17 @@
 //! Lewin: Consistent Hashing and Random Trees, STOC 1997; replicas on the next nodes of the ring as in Chord's and
 //! Dynamo's stores).
 //!
-//! Nodes and keys are hashed onto a circle. A key belongs to the first nodes that come after it, as many as there are to
-//! be replicas: its *owners* (ring.rs). Every node can work that out by itself, from the list of *members*. When a node
-//! joins, it takes from its neighbours on the circle what is now its own, and no other key moves.
+//! Nodes and keys are hashed onto a ring. A key's *owners* are the first nodes after it, one for each replica
+//! (ring.rs). Every node can compute them from the list of *members*. A joining node takes over its keys from its
+//! neighbours on the ring, and no other key moves.
 //!
-//! Any node can be asked; it finds the owners and asks them on the client's behalf (node.rs). The first owner, the
-//! *primary*, sends each write to the others, and answers when all owners have it on their disks. So any one owner can
-//! answer a read, and if the first does not, the next is asked. Of two writes the one that was asked for later stays, at
-//! every node: so an old request that arrives late changes nothing, wherever its key is by then.
+//! A client can ask any node, which forwards the request to the owners (node.rs). The first owner, the *primary*, sends
+//! each write to the others, and answers when all owners have it on disk. So any owner can answer a read; if the first
+//! does not, the next is asked. Of two writes, the one requested later wins at every node. So an old request that
+//! arrives late changes nothing, even if its key has moved.
 //!
-//! When the members change, every node looks at what it has: what other owners lack it hands over, and what is no longer
-//! its own it drops, once all owners have it (handover.rs).
+//! When the membership changes, every node hands over the keys that other owners lack. It drops the keys that it no
+//! longer owns once all their owners have them (handover.rs).
 
 mod about;
 mod client;

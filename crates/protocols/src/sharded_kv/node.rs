@@ -1,4 +1,4 @@
-//! A node: does what it is asked for with the help of the owners, and is an owner itself.
+//! The node: coordinates client requests with the keys' owners, and stores the keys that it owns.
 
 use super::{Bug, Line, Members, Msg, Op, Ret, Ring, Settings, ShardedKv, Stored, Text, Timer, Version, View, Whole};
 use crate::shared::kv;

@@ -1,4 +1,4 @@
-//! How a node finds out what is stored: of one key, or of all.
+//! How a node reads one key, or all keys.
 
 use super::node::{StoreNode, What};
 use super::{Line, Msg, Ret, ShardedKv, Stored, Summary, Text};

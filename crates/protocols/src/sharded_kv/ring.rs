@@ -1,4 +1,4 @@
-//! Which nodes own a key: the circle, and who is on it.
+//! The consistent-hashing ring: its members, and the owners of each key.
 
 use super::{Bug, Settings};
 use crate::HashRing;

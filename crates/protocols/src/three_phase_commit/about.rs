@@ -1,4 +1,4 @@
-//! What three-phase commit says about itself.
+//! The catalogue description of three-phase commit: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Invariant, Measure, Role, scenario, words};
 use crate::shared::commit::{OPS, PARTS};

@@ -1,4 +1,4 @@
-//! The coordinator: asks, warns, decides, tells.
+//! The coordinator: collects votes, sends pre-commit, decides, and announces the decision.
 
 use super::log::{Log, Record};
 use super::outbox::Outbox;

@@ -1,5 +1,5 @@
-//! What three-phase commit promises. Two of its promises rest on a network that keeps its word, and are judged only for
-//! transactions during which it did; that is decided from the trace.
+//! The invariants of three-phase commit. Two depend on the network's timing assumptions, and are checked only for
+//! transactions during which the trace shows that these held.
 
 use super::{Log, Settings, ThreePhaseCommit, Txn, View};
 use crate::shared::calm::Calm;

@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of three-phase commit.
 
 crate::about::lines! {
     /// A rule of a coordinator or a participant.

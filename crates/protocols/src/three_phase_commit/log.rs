@@ -1,4 +1,4 @@
-//! The log: what a process forces to its disk, and all that a crash leaves of it.
+//! The durable log: the records that a process forces to disk. Nothing else survives a crash.
 
 use super::{Outcome, Text, Txn};
 use crate::shared::commit;

@@ -1,20 +1,20 @@
-//! Three-phase commit (Skeen: Nonblocking Commit Protocols, SIGMOD 1981; told after Bernstein, Hadzilacos, Goodman:
-//! Concurrency Control and Recovery in Database Systems, 1987, section 7.5).
+//! Three-phase commit (Skeen: Nonblocking Commit Protocols, SIGMOD 1981; as presented by Bernstein, Hadzilacos,
+//! Goodman: Concurrency Control and Recovery in Database Systems, 1987, section 7.5).
 //!
-//! In two-phase commit a participant in doubt cannot tell whether somebody has committed already. Three-phase commit puts
-//! a step between: when all have voted yes, the coordinator first tells everybody so (*pre-commit*), waits until all
-//! that are up have acknowledged it, and only then commits. So nobody has committed while anybody that is up is still
-//! in doubt about the votes: whoever is up can go on without the coordinator.
+//! In two-phase commit, a participant in doubt cannot tell whether another has already committed. Three-phase commit
+//! adds a step. When all have voted yes, the coordinator first tells them so (*pre-commit*), and commits only after all
+//! running participants have acknowledged that. So no process commits while a running participant is unsure of the
+//! votes, and the running participants can finish without the coordinator.
 //!
-//! A participant that hears nothing for too long asks the others how far they are. The first of those that answer takes
-//! over. If somebody is pre-committed, all said yes: it brings everybody to that point, and commits. If nobody is, nobody
-//! can have committed: it aborts. A participant that was down in the meantime has no say; it asks for the outcome.
+//! A participant that times out asks the others for their states, and the first of those that answer takes over. If any
+//! is pre-committed, all voted yes: it brings all to that state, and commits. If none is, no process can have
+//! committed, so it aborts. A participant that was down in the meantime takes no part; it asks for the outcome.
 //!
-//! "Nobody answers, so nobody is there": that conclusion needs a network that keeps its word. If it splits, each side takes
-//! the other for dead, and one may commit while the other aborts. This is no bug of the code, but the price of not
-//! waiting: with messages that can be lost, no protocol has both (Skeen 1981).
+//! The protocol treats silence as a crash, which is right only on a reliable, timely network. In a partition, each side
+//! takes the other for crashed, and one may commit while the other aborts. That is the price of not blocking, not a
+//! bug: if messages can be lost, no protocol is both safe and non-blocking (Skeen 1981).
 //!
-//! A broadcast is sent message by message, some time apart, for a coordinator may well crash in the middle of it.
+//! A broadcast is sent one message at a time, with pauses, so that a coordinator can crash in the middle of it.
 
 mod about;
 mod coordinator;

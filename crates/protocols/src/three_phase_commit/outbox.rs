@@ -1,4 +1,4 @@
-//! What a process is about to send: a broadcast goes out message by message, for a crash may well come in between.
+//! The queue of outgoing messages. A broadcast is sent one message at a time, so that a crash can interrupt it.
 
 use super::{Config, Msg, Settings, ThreePhaseCommit, Timer, Txn};
 use netsplit_sim::ordered::Map;

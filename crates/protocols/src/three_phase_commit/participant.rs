@@ -1,4 +1,4 @@
-//! The participant: votes, and if whoever is in charge falls silent, takes part in ending the matter without it.
+//! The participant: votes, and runs the termination protocol if the coordinator falls silent.
 
 use super::log::{Log, Record};
 use super::outbox::Outbox;

@@ -1,4 +1,4 @@
-//! What two-phase commit says about itself.
+//! The catalogue description of two-phase commit: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Invariant, Measure, Role, scenario, words};
 use crate::shared::answers::EVERY_REQUEST;

@@ -1,4 +1,4 @@
-//! The coordinator: asks, decides, tells.
+//! The coordinator: collects votes, decides, and announces the decision.
 
 use super::log::{Log, Record};
 use super::{Bug, Line, Msg, Op, Outcome, Ret, Settings, Timer, TwoPhaseCommit, Txn, View};

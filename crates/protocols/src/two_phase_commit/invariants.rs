@@ -1,4 +1,4 @@
-//! AC1 to AC5 (Bernstein, Hadzilacos, Goodman 1987, section 7.3), held against the logs and the trace.
+//! Checks AC1 to AC5 (Bernstein, Hadzilacos, Goodman 1987, section 7.3) against the logs and the trace.
 
 use super::{Log, Phase, Settings, TwoPhaseCommit, Txn, View};
 use crate::shared::answers::Answers;

@@ -1,18 +1,18 @@
-//! Two-phase commit (Gray: Notes on Data Base Operating Systems, 1978; told after Bernstein, Hadzilacos, Goodman:
+//! Two-phase commit (Gray: Notes on Data Base Operating Systems, 1978; as presented by Bernstein, Hadzilacos, Goodman:
 //! Concurrency Control and Recovery in Database Systems, 1987, chapter 7).
 //!
-//! A transaction writes at several sites, and must happen at all of them or at none. Each *participant* has a vote and
-//! the right to say no. The *coordinator* asks all for their votes (phase one), and decides: commit if every single
-//! one says yes, abort otherwise; then it tells them (phase two).
+//! A transaction writes at several sites, and must commit at all of them or at none. Each *participant* votes, and may
+//! vote no. The *coordinator* collects the votes (phase one). It decides to commit if all are yes, and to abort
+//! otherwise. Then it announces the decision (phase two).
 //!
-//! What makes it hold through crashes is the log. A participant forces a *prepared* record to its disk before it votes
-//! yes: from then on it can go either way, whatever happens to it, and no longer decides for itself. The coordinator
-//! forces its *decision* before anybody hears of it.
+//! The log makes this safe across crashes. A participant forces a *prepared* record to disk before it votes yes. From
+//! then on it can commit or abort even after a crash, and no longer decides for itself. The coordinator forces its
+//! *decision* to disk before announcing it.
 //!
-//! Between its yes and the decision a participant is *in doubt*. It holds its lock and can only ask. It asks the
-//! coordinator and all other participants: one that knows the decision passes it on, and one that has not voted yet
-//! refuses to, and so decides on abort (*cooperative termination*). But if all that can be reached are in doubt
-//! themselves, they are *blocked* until somebody who knows comes back: the price of this protocol.
+//! Between its yes and the decision, a participant is *in doubt*. It holds its lock, and asks the coordinator and all
+//! other participants. One that knows the decision passes it on, and one that has not voted yet decides to abort
+//! (*cooperative termination*). If all reachable participants are in doubt too, they are *blocked* until a process that
+//! knows the decision returns. That is the price of this protocol.
 //!
 //! Several transactions can be under way, and several coordinators can be at work. A transaction writes one key at all
 //! participants; a participant that holds the key for another transaction votes no.

@@ -1,4 +1,4 @@
-//! The participant: votes, waits, obeys.
+//! The participant: votes, waits for the decision, and applies it.
 
 use super::log::{Log, Record};
 use super::{Bug, Line, Msg, Op, Outcome, Settings, Text, Timer, TwoPhaseCommit, Txn, View};

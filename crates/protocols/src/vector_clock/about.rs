@@ -1,4 +1,4 @@
-//! What vector clocks say about themselves.
+//! The catalogue description of vector clocks: roles, invariants, bugs and scenarios.
 
 use crate::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_sim::Span;

@@ -1,4 +1,4 @@
-//! One event happened before another exactly when its vector is less: held against what really led to what.
+//! Checks against the true causal order that one event happened before another exactly when its vector is less.
 
 use super::{Order, Vector, VectorClock};
 use crate::shared::ghost::{Causes, Flow, fault};

@@ -1,5 +1,5 @@
-//! Vector clocks (Fidge 1988; Mattern: Virtual Time and Global States of Distributed Systems, 1989): happened-before,
-//! exactly.
+//! Vector clocks, which capture the happened-before relation exactly (Fidge 1988; Mattern: Virtual Time and Global
+//! States of Distributed Systems, 1989).
 //!
 //! Each process counts its own events, and keeps beside that what it knows of everybody else's counts: a vector `V` with
 //! an entry for each process. Every message carries its sender's vector; the receiver takes the greater of each entry

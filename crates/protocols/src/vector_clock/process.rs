@@ -1,4 +1,4 @@
-//! The process.
+//! The process: keeps a vector clock, and attaches it to every message.
 
 use super::{Bug, Line, Missing, Note, Op, Order, Ret, Settings, Timer, Vector, VectorClock};
 use netsplit_sim::ordered::Map;

@@ -1,4 +1,4 @@
-//! Coming and going.
+//! Joining and leaving the group.
 
 use super::{Asked, Bug, Incarnation, KEY, Line, Member, Membership, Msg, Phase, Record, Refusal, Ret, Status, Table};
 use netsplit_sim::{Cx, NodeId};
