@@ -1,5 +1,5 @@
-//! The `netsplit` command: runs scenarios, makes and reads links, sweeps seeds. It is a library, so that others can have it with
-//! protocols of their own (docs/your-own-protocol.md).
+//! The `netsplit` command: runs scenarios, makes and reads links, and sweeps seeds. It is a library, so that others can
+//! build the command with their own protocols (docs/your-own-protocol.md).
 
 mod args;
 mod bugs;

@@ -1,5 +1,5 @@
-//! A run as the JSON that Perfetto and Chrome's tracing open: a thread for each node, a slice for each event, an arrow for
-//! each message that arrived. Times are microseconds with three decimals: the nanoseconds of the run.
+//! Exports a run as JSON for Perfetto and Chrome's tracing: a thread for each node, a slice for each event, and an
+//! arrow for each delivered message. Times are microseconds with three decimals, which keeps the run's nanoseconds.
 
 use crate::story::{Outcome, Scene, Story};
 use netsplit_sim::trace::{FaultRow, MessageRow, What};

@@ -1,5 +1,5 @@
-//! Logs in the form that ShiViz reads (Beschastnikh, Wang, Brun, Ernst: "Debugging Distributed Systems", CACM 2016): any text
-//! in which a regular expression finds events, each with its host and a vector clock.
+//! Reads and writes ShiViz logs (Beschastnikh, Wang, Brun, Ernst: "Debugging Distributed Systems", CACM 2016): any text
+//! in which a regular expression finds events, each with a host and a vector clock.
 //!
 //! Every log that ShiViz accepts is accepted, with the same meaning. The order of events comes from the clocks alone.
 

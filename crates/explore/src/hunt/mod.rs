@@ -1,9 +1,9 @@
 //! Hunts: coverage-guided fault injection. Each run gets different faults, and the coverage of earlier runs decides
 //! what is tried next.
 //!
-//! Most runs are a row of phases. Each phase follows a tactic (`attack/phase.rs`), and everything is repaired after it.
-//! `way.rs` says what else a turn can be. One of these is to walk outside time ([`Walker`]), which tries many orders of events
-//! where a run tries one, for the invariants that speak of no time.
+//! Most runs are a sequence of phases. Each phase follows a tactic (`attack/phase.rs`) and ends with all faults
+//! repaired. `way.rs` lists the other strategies for a turn. One is an untimed random walk ([`Walker`]), which tries
+//! many orders of events where a run tries one, for the invariants that do not depend on time.
 
 mod attack;
 mod budget;

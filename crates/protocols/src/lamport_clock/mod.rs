@@ -1,8 +1,9 @@
 //! Lamport's logical clocks (Lamport: Time, Clocks, and the Ordering of Events in a Distributed System, 1978), and the
 //! total order of broadcasts that he builds on them.
 //!
-//! *Happened before*: `e -> f` if e comes before f in one process, if e sends the message that f receives, or by a chain
-//! of these. A clock is a counter in each process that respects it: `e -> f` implies `C(e) < C(f)`. Two rules do it.
+//! *Happened before*: `e -> f` if e comes before f in one process, if e sends the message that f receives, or by a
+//! chain of these. A clock is a counter in each process such that `e -> f` implies `C(e) < C(f)`. Two rules ensure
+//! that:
 //!
 //! - IR1: raise the clock between any two events.
 //! - IR2: put the clock on every message; the receiver sets its own clock above it.

@@ -1,5 +1,5 @@
-//! Multi-Paxos (van Renesse, Altinbuken: Paxos Made Moderately Complex, 2015): one Paxos for each slot of a log, with the
-//! first phase paid for only once.
+//! Multi-Paxos (van Renesse, Altinbuken: Paxos Made Moderately Complex, 2015): one Paxos instance for each slot of a
+//! log. Phase 1 runs once for all slots.
 //!
 //! *Replicas* take commands from clients and propose each for the next free *slot* of the log. They learn the command
 //! decided for each slot and execute the commands in slot order, so all go through the same states.

@@ -1,9 +1,9 @@
 //! Vector clocks, which capture the happened-before relation exactly (Fidge 1988; Mattern: Virtual Time and Global
 //! States of Distributed Systems, 1989).
 //!
-//! Each process counts its own events, and keeps beside that what it knows of everybody else's counts: a vector `V` with
-//! an entry for each process. Every message carries its sender's vector; the receiver takes the greater of each entry
-//! and counts its own event. So `V(e)[p]` is how many events of p are in the past of e, and
+//! Each process counts its own events, and keeps the latest counts that it knows of the others: a vector `V` with an
+//! entry for each process. Every message carries its sender's vector. The receiver takes the maximum of each entry and
+//! counts its own event. So `V(e)[p]` is the number of p's events in the past of e, and
 //!
 //! > `e -> f` exactly when `V(e) < V(f)`: no entry is greater, and one is less.
 //!

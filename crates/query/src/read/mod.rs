@@ -13,7 +13,8 @@
 //! comparison = term [relation term]
 //! relation   = "==" | "!=" | "<" | "<=" | ">" | ">=" | "contains"
 //! term       = value { ("+" | "-") value }
-//! value      = number | time | text | word | path | "len" "(" term ")" | "count" "(" group ["." | "with"] condition ")"
+//! value      = number | time | text | word | path | "len" "(" term ")"
+//!            | "count" "(" group ["." | "with"] condition ")"
 //! path       = (node "." field | field) { "." name | "[" index "]" }
 //! ```
 //!

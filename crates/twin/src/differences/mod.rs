@@ -1,69 +1,74 @@
 //! The deliberate differences between raft-rs ("theirs", "there") and our Raft ("ours", "here"). This folder
 //! compensates for each of them, so any remaining difference is a bug. No other code stands between the two.
 //!
-//! - **Names.** Their servers count from 1, and 0 is nobody. An entry of theirs is bytes; a no-op has none.
-//! - **A no-op opens every term** (§8). Theirs always has it, ours if so set (`noop_on_election`): the twin sets it.
-//! - **Heartbeats are messages of their own**, and say only what is committed and known to be stored ([`ours`]): for us
-//!   an AppendEntries without entries that follows on the last of these. Its answer says nothing of the log.
-//! - **What a crash leaves.** They store the commit index, Figure 2 does not: theirs forgets it at a restart too.
-//! - **Votes carry the commit index**, so that candidates and voters learn of commits from each other. Figure 2 has no
-//!   such thing: the fields are emptied ([`theirs`], [`plain`]).
-//! - **A message that starts below the receiver's commit index** is dropped unread there, and answered by that index; a
-//!   receiver of ours takes what is new in it. That part alone is given to both, which is the same message after what
-//!   they have in common is left out ([`above`]). Where answers say how far the logs agree, at least the commit index is
-//!   meant ([`Said::of_ours`], [`Said::of_theirs`]).
-//! - **A message of an earlier term** is answered here, as Figure 2 has it, so that its sender learns of the new term;
-//!   there only some are ([`Said::comparable`]). A vote refused for that reason is no vote in the new term ([`theirs`]).
-//! - **A refusal says where to go on**, in both the last entry up to which the logs may be the same. Theirs also names the
-//!   entry that was refused, ours the leader's attempt; that it was refused must agree.
-//! - **Which entries a leader sends when.** Theirs sends on without waiting for answers once a follower has matched, and
-//!   every commit at once; ours waits for the answer (unless set otherwise), and tells of commits with the next message. So
-//!   what is sent by leaders is not compared, but both are host in turn, and each must cope with the messages of the other.
-//! - **An election that cannot be won any more** is given up there: the candidate is a follower again, in its term and
-//!   with its vote. Ours counts votes, not refusals, and waits for its timer ([`Excuses::lost`]).
-//! - **Who knows the leader of a term** has no vote to give there. Ours may give it as long as it has not; whoever asks
-//!   comes too late anyhow, since the leader has a majority ([`Excuses::late`]).
-//!   Should a majority change its mind about a PreVote, ours could still win: second answers are not delivered.
-//! - **Who hears a leader** and is asked for a PreVote refuses here and is silent there ([`Said::comparable`]). There this
-//!   needs CheckQuorum, here PreVote or CheckQuorum: the twin never has PreVote alone.
-//! - **Who hears a leader** helps to elect no other here until it has been silent for long enough, whatever terms come up
-//!   meanwhile; there only as long as the term stays the same. Leases of ours rest on it. In between, whoever asks for votes is
-//!   not heard ([`too_early`]).
-//! - **A PreVote for the term that one is in** is refused here, for nobody is to be elected in it any more; there it is
-//!   answered as a vote would be ([`Said::comparable`]).
-//! - **An answer to a PreVote** names the voter's term here, and the term asked about there if it is a yes. With that term
-//!   gone by, theirs ignores it; ours counts it, which costs an election that cannot be won: it is not delivered.
-//! - **A snapshot** is taken there when somebody says so: when ours takes one. That of a leader of theirs has no contents;
-//!   our server is given the one that our server in its place has taken.
-//! - **Configurations** are in force there once they are committed and applied, here as soon as they stand in the log
-//!   (thesis, §4.1). Who applies them there is its user, which is the twin: it does so when they are stored, and takes them
-//!   back when they are deleted ([`crate::Theirs`]).
-//! - **Who has no vote** is a learner there, and part of the configuration. Here a leader alone knows whom it sends its log
-//!   to besides: new servers that catch up. So a leader of theirs is told whom ours sends to, and the change itself is
-//!   proposed there when ours appends it. Servers that leave become learners there: a leader that is no part of its
-//!   configuration at all is not foreseen, neither by theirs when it counts nor by the thesis, which has it lead on.
-//! - **Answers of who is no member** are dropped by theirs' outer layer (`RawNode`), which does not even look at their term.
-//!   Figure 2 looks at every term: what comes is given to the inner layer (`Raft`), which does so too.
-//! - **A new leader that finds a change** goes on with it there once it has applied all that it had when it was elected.
-//!   Ours goes on at once if it knows that the change is committed: theirs is let do so too. For the same reason theirs takes
-//!   no new change before; neither is asked for one.
-//! - **A leader that is not in the new configuration** steps down here once that is committed (§4.2.2), and leads on there:
-//!   the twin makes it step down.
-//! - **Who has no vote and hears no leader** does not stand for election in either. Here it forgets its leader, there it does
-//!   not: the twin makes it. But as long as the configuration without it may not be committed, it may be needed (§4.2.2),
-//!   and ours stands; theirs, which in its own manner would not know of the configuration yet, is told to.
-//! - **Reads** (ReadIndex) are acknowledged one by one there, by heartbeats that carry their names, and by rounds here, which
-//!   serve all that came before. An acknowledgement of a later one counts for the earlier ones in both then ([`Reads`]).
-//!   Ours has one round under way at a time, so it may answer later than theirs, but never before it. Once others decide
-//!   than when a read was asked for, ours counts anew when somebody answers, theirs at once, but only for the latest read,
-//!   and none without a vote: there either may be first ([`crate::Twin`]).
-//!   A leader that has committed nothing in its term keeps a read here and drops it there: it is not asked.
-//! - **Leases.** Theirs answers by lease for as long as it leads, and relies on CheckQuorum; ours counts the time since a
-//!   round began. There is nothing to compare step by step.
-//! - **Sessions.** There are none there: what is applied is its user's business.
-//! - **Timers.** Theirs draws from a random source of its own, and starts anew whenever the term rises; ours goes on
-//!   then. What ours draws is set there, and how far it has run ([`Excuses::timer`]). When ours is started, so must be
-//!   theirs, but for a late vote. A leader looks for its quorum when ours does, which draws that time too.
+//! - **Names.** Their servers are numbered from 1, and 0 means none. Their entries are bytes; a no-op is empty.
+//! - **A no-op opens every term** (§8). Theirs always writes it, ours only with `noop_on_election`, which the twin
+//!   sets.
+//! - **Heartbeats are separate messages** there, and carry only the index that is committed and known to be stored
+//!   ([`ours`]). For us, one becomes an empty AppendEntries that follows that index. Its answer says nothing about the
+//!   log.
+//! - **State after a crash.** They store the commit index and Figure 2 does not, so the twin makes theirs forget it.
+//! - **Votes carry the commit index** there, so candidates and voters learn of commits from each other. Figure 2 does
+//!   not do this, so the fields are cleared ([`theirs`], [`plain`]).
+//! - **A message that starts below the receiver's commit index** is dropped there, and answered with that index; ours
+//!   takes the new entries from it. Both get only the part above that index, which is the same message without the
+//!   common prefix ([`above`]). The match index in an answer is taken to be at least the commit index
+//!   ([`Said::of_ours`], [`Said::of_theirs`]).
+//! - **A message from an earlier term** is answered here, as in Figure 2, so that its sender learns the new term.
+//!   Theirs answers only some ([`Said::comparable`]). A vote refused for that reason is not a vote in the new term
+//!   ([`theirs`]).
+//! - **A rejection says where to continue**: in both, the last entry up to which the logs may match. Theirs also names
+//!   the rejected entry, ours the leader's attempt. Both must agree that it was rejected.
+//! - **When a leader sends which entries.** Theirs pipelines once a follower has matched, and announces every commit at
+//!   once. Ours waits for the answer (by default), and announces commits with the next message. So leaders' messages
+//!   are not compared. Instead each implementation is the host in turn, and must handle the other's messages.
+//! - **An election that can no longer be won** is abandoned there: the candidate becomes a follower, and keeps its term
+//!   and vote. Ours counts votes, not refusals, and waits for its timer ([`Excuses::lost`]).
+//! - **A server that knows the leader of a term** grants no vote there. Ours may, if it has not voted yet; the
+//!   candidate is too late anyway, because the leader has a majority ([`Excuses::late`]). Ours could still win if a
+//!   majority changed its answer to a PreVote, so second answers are not delivered.
+//! - **A server that hears a leader** refuses a PreVote here and ignores it there ([`Said::comparable`]). This needs
+//!   CheckQuorum there, and PreVote or CheckQuorum here, so the twin never uses PreVote alone.
+//! - **Leader stickiness.** A server of ours that hears a leader helps to elect no other until that leader has been
+//!   silent for long enough, even if the term rises. Our leases depend on that. Theirs does so only while the term
+//!   stays the same. In between, vote requests are not delivered ([`too_early`]).
+//! - **A PreVote for the current term** is refused here, because no further leader is to be elected in it. There it is
+//!   answered like a vote ([`Said::comparable`]).
+//! - **An answer to a PreVote** carries the voter's term here; there, a yes carries the requested term. Once that term
+//!   has passed, theirs ignores the answer, while ours counts it and starts an election that it cannot win. So it is
+//!   not delivered.
+//! - **Snapshots** are taken there on request, and the twin requests one when ours takes one. Their leader's snapshot
+//!   has no contents, so our server gets the snapshot of our corresponding leader.
+//! - **Configurations** take effect there once they are committed and applied, and here as soon as they are in the log
+//!   (thesis, §4.1). raft-rs leaves applying them to its user. The twin applies them when they are stored, and reverts
+//!   them when they are deleted ([`crate::Theirs`]).
+//! - **Non-voting servers** are learners there, and part of the configuration. Here only the leader knows which new
+//!   servers are catching up. So their leader is told which servers ours replicates to, and the change itself is
+//!   proposed there when ours appends it. Servers that leave become learners there: their vote counting does not expect
+//!   a leader outside its own configuration, while the thesis lets such a leader continue.
+//! - **Answers from non-members** are dropped by their outer layer (`RawNode`) without a look at the term. Figure 2
+//!   checks every term, so the twin passes messages to the inner layer (`Raft`), which does so too.
+//! - **A new leader that finds an unfinished change** continues it there once it has applied all entries that it had
+//!   when it was elected. Ours continues as soon as it knows that the change is committed, and the twin lets theirs do
+//!   the same. For the same reason theirs accepts no new change before then, so neither is asked for one.
+//! - **A leader outside the new configuration** steps down here once that is committed (§4.2.2). Theirs keeps leading,
+//!   so the twin makes it step down.
+//! - **A non-voter that hears no leader** does not stand for election in either. Ours forgets its leader, and the twin
+//!   makes theirs do so. But while the configuration without it may be uncommitted, it may still be needed (§4.2.2),
+//!   and ours stands. Theirs would not normally know that configuration yet, so the twin tells it to stand.
+//! - **Reads** (ReadIndex) are acknowledged one by one there, by heartbeats that carry their identifiers. Here they are
+//!   acknowledged by rounds, each of which serves all earlier reads. So in both, acknowledging a later read counts for
+//!   the earlier ones ([`Reads`]). Ours has one round in flight at a time, so it may answer later than theirs, but
+//!   never earlier. The exception is a change of voters after a read was requested: ours recounts at the next answer,
+//!   while theirs recounts at once, but only for the latest read and not on a non-voter. Then either may be first
+//!   ([`crate::Twin`]). A leader that has committed nothing in its term keeps a read here and drops it there, so it is
+//!   not asked.
+//! - **Leases.** Theirs answers by lease for as long as it leads, and relies on CheckQuorum. Ours measures the time
+//!   since a round began. They cannot be compared step by step.
+//! - **Sessions.** raft-rs has none; it leaves applying entries to its user.
+//! - **Timers.** Theirs has its own random source, and restarts its timer whenever the term rises; ours keeps running
+//!   then. The twin copies our timeout and elapsed time to theirs ([`Excuses::timer`]). When ours restarts, theirs must
+//!   too, except after a late vote. Their leader checks its quorum when ours does, which draws that interval too.
 
 mod configurations;
 mod excuses;
