@@ -1,4 +1,4 @@
-//! Reads a condition. The grammar:
+//! Parses a condition. The grammar:
 //!
 //! ```text
 //! condition  = all { "or" all }
@@ -13,11 +13,12 @@
 //! comparison = term [relation term]
 //! relation   = "==" | "!=" | "<" | "<=" | ">" | ">=" | "contains"
 //! term       = value { ("+" | "-") value }
-//! value      = number | time | text | word | path | "len" "(" term ")" | "count" "(" group ["." | "with"] condition ")"
+//! value      = number | time | text | word | path | "len" "(" term ")"
+//!            | "count" "(" group ["." | "with"] condition ")"
 //! path       = (node "." field | field) { "." name | "[" index "]" }
 //! ```
 //!
-//! What a quantifier says of its nodes reaches as far as `and` does, and not beyond `or`.
+//! The scope of a quantifier extends over `and` and ends at `or`.
 
 mod events;
 pub(crate) mod paths;

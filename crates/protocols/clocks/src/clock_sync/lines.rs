@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of clock synchronisation.
 
 netsplit_common::lines! {
     /// A rule of the server or the client.

@@ -1,4 +1,4 @@
-//! The settings, and the rules that can be broken.
+//! The settings of Multi-Paxos, and the bugs that can be switched on.
 
 use netsplit_common::about::Bugs;
 use netsplit_common::impossible::{in_order, long_enough};

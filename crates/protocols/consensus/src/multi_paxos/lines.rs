@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of Multi-Paxos.
 
 netsplit_common::lines! {
     /// A rule of a replica, a leader with its scout and commanders, or an acceptor.

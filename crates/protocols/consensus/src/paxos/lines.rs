@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of Paxos.
 
 netsplit_common::lines! {
     /// A rule of a server, by the part it plays.

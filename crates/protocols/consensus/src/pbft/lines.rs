@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of PBFT.
 
 netsplit_common::lines! {
     /// A rule of a replica or a client.

@@ -1,4 +1,4 @@
-//! What membership says about itself.
+//! The catalogue description of SWIM membership: roles, invariants, bugs and scenarios.
 
 use netsplit_common::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_common::shared::answers::EVERY_REQUEST;

@@ -1,4 +1,4 @@
-//! What routing says about itself.
+//! The catalogue description of routing: roles, invariants, bugs and scenarios.
 
 use netsplit_common::about::{About, Bug, Field, FieldKind, Invariant, Measure, OpForm, Part, Role, scenario, words};
 use netsplit_common::shared::answers::EVERY_REQUEST;

@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of routing.
 
 netsplit_common::lines! {
     /// A rule of routing.

@@ -1,4 +1,4 @@
-//! The settings of the store, and the rules that can be broken in it.
+//! The settings of the sharded store, and the bugs that can be switched on.
 
 use netsplit_common::about::Bugs;
 use netsplit_common::impossible::{long_enough, somebody, within};

@@ -1,4 +1,4 @@
-//! The rules, one by one.
+//! The numbered pseudo-code of the device coordinator.
 
 netsplit_common::lines! {
     /// A rule of a coordinator or a device.

@@ -1,4 +1,4 @@
-//! What the store says about itself.
+//! The catalogue description of the region store: roles, invariants, bugs and scenarios.
 
 use netsplit_common::about::{About, Bug, Invariant, Measure, Part, Role, scenario, words};
 use netsplit_common::shared::answers::EVERY_REQUEST;

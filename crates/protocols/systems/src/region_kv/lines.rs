@@ -1,4 +1,4 @@
-//! The rules as numbered pseudo-code, block by block.
+//! The numbered pseudo-code of the region store.
 
 netsplit_common::lines! {
     /// The rules by name.
