@@ -2,9 +2,11 @@
 //! slash, `.` stops at a line's end, `^` and `$` mean a line's ends. Of its syntax, three things are refused with the place
 //! where they stand: looking behind, referring back, and properties of characters.
 //!
-//! Searching is by backtracking, under a budget of steps. Linear-time libraries as small as this one (`regex-lite`) take 80
-//! times as long for the long lines that vector clocks are written in, and one that is as fast (`regress`) weighs ten times
-//! as much in the page.
+//! Searching is by backtracking, under one budget of steps for all matches in a text.
+//!
+//! No crate does this job: `regex` and `regex-lite` cannot look ahead, `regress` has no bound on time, and the limit of
+//! `fancy-regex` starts again at each match and does not count reading forward. All but `regress` also match differently
+//! from JavaScript: after `(?:(?<x>a)|b)+` on `ab` they keep `x`, which JavaScript forgets.
 
 mod mistake;
 mod program;
