@@ -109,6 +109,15 @@ fn patterns() -> impl Strategy<Value = String> {
     })
 }
 
+#[test]
+fn the_least_number_of_repetitions_counts_towards_the_limit() {
+    let text = "a".repeat(100_000);
+    for pattern in ["[^]{999999}", "[^]{50000,}?b"] {
+        let first = Regex::new(pattern).expect("a pattern").find_all(&text).next().map(|found| found.is_err());
+        assert_eq!(first, Some(true), "{pattern} gives up");
+    }
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::with_cases(2_000) })]
     #[test]

@@ -208,11 +208,12 @@ impl<'p, 't> Search<'p, 't> {
     ) -> Result<Option<(usize, usize)>, TooLong> {
         let (mut end, mut taken) = (at, 0);
         while taken < least {
-            let Some(next) = self.one(set, end) else { return Ok(None) };
+            let Some(next) = self.one(set, end) else { return self.count((end - at) as u64, at).map(|()| None) };
             (end, taken) = (next, taken + 1);
         }
         let enough = end;
         if !greedy {
+            self.count((end - at) as u64, at)?;
             self.choices.push(Choice::More { step, at: end, left: most - least });
             return Ok(Some((step + 1, end)));
         }
