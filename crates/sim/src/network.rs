@@ -78,6 +78,30 @@ pub(crate) struct Passage {
 }
 
 impl Network {
+    /// Cuts or mends the link from one node to another.
+    pub(crate) fn set_cut(&mut self, pair: (NodeId, NodeId), cut: bool) {
+        if cut {
+            self.cut.insert(pair);
+        } else {
+            self.cut.remove(&pair);
+        }
+    }
+
+    /// Ends all cuts and partitions.
+    pub(crate) fn heal(&mut self) {
+        self.cut.clear();
+        self.sides.clear();
+    }
+
+    /// Sets how the link from one node to another behaves.
+    pub(crate) fn relink(&mut self, pair: (NodeId, NodeId), link: Link) {
+        if link == self.link {
+            self.special.remove(&pair);
+        } else {
+            self.special.insert(pair, link);
+        }
+    }
+
     /// How the link from one node to another behaves.
     pub fn link(&self, from: NodeId, to: NodeId) -> &Link {
         if self.special.is_empty() {

@@ -1,31 +1,24 @@
-//! Interventions, carried out. Each is one event, whether or not it finds anything to do.
+//! Applies interventions to a world. Each is one event, even if it changes nothing.
 
+use super::aim::{Aim, Nodes};
 use super::{Condition, Due, Mail, World};
 use crate::digest::digest;
+use crate::face::Face;
 use crate::ids::{EventId, MsgId, MsgName, NodeId};
-use crate::intervention::{Intervention, Target};
-use crate::network::Link;
+use crate::intervention::Intervention;
+use crate::network::Network;
 use crate::process::{Input, Protocol};
 use crate::recorder::{Ending, Kind, Recorder, Sent};
 use crate::time::{Span, Time};
 use std::sync::Arc;
 
-/// What an intervention was aimed at, once roles have become nodes.
-#[derive(Clone, PartialEq, Eq, Debug, Default, serde::Serialize)]
-pub struct Aim {
-    /// The nodes it concerns, in the order it names them; none if it is about the network, or found nobody.
-    pub nodes: Vec<NodeId>,
-    /// The message it concerns.
-    pub message: Option<MsgName>,
-}
-
-/// How often it is drawn what a damaged message says, before it counts as one that cannot be damaged.
+/// A message counts as impossible to damage after this many random attempts.
 const ATTEMPTS: u64 = 16;
 
 impl<P: Protocol> World<P> {
-    /// Intervenes, now.
+    /// Applies an intervention at the current time, and returns its event.
     pub fn apply(&mut self, what: &Intervention<P::Op>, record: &mut impl Recorder<P>) -> EventId {
-        let aim = self.aim(what);
+        let aim = <dyn Nodes>::aim(self, what.targets(), what.message());
         let first = aim.nodes.first().copied();
         if let (Intervention::Restart(_), Some(node)) = (what, first)
             && self.condition(node) == Condition::Down
@@ -50,7 +43,7 @@ impl<P: Protocol> World<P> {
         if self.condition(node) == Condition::Up {
             return self.handle(node, Input::Op(id, op.clone()), kind, EventId::NONE, record);
         }
-        let event = self.next_event(Some(node)); // nobody is there to hear it: the operation stays without an answer
+        let event = self.next_event(Some(node)); // the node is not up, so the operation is never answered
         record.event(event, self.now, Some(node), EventId::NONE, kind);
         self.seal(event, Some(node), digest(op));
         event
@@ -74,27 +67,24 @@ impl<P: Protocol> World<P> {
             Intervention::Disk(_, latency, lying) => {
                 node.into_iter().for_each(|node| self.slots[node.index()].disk.set_manner(*latency, *lying));
             }
-            Intervention::Cut(..) => pair.into_iter().for_each(|pair| {
-                Arc::make_mut(&mut self.network).cut.insert(pair);
-            }),
-            Intervention::Mend(..) => pair.into_iter().for_each(|pair| {
-                Arc::make_mut(&mut self.network).cut.remove(&pair);
-            }),
-            Intervention::Partition(groups) => self.partition(groups),
-            Intervention::Heal => {
-                let network = Arc::make_mut(&mut self.network);
-                network.cut.clear();
-                network.sides.clear();
+            Intervention::Cut(..) => pair.into_iter().for_each(|pair| self.network_mut().set_cut(pair, true)),
+            Intervention::Mend(..) => pair.into_iter().for_each(|pair| self.network_mut().set_cut(pair, false)),
+            Intervention::Partition(groups) => {
+                let sides = <dyn Nodes>::sides(self, groups);
+                self.network_mut().sides = sides;
             }
-            Intervention::Relink(_, _, link) => pair.into_iter().for_each(|pair| self.relink(pair, *link)),
-            Intervention::Network(link) => Arc::make_mut(&mut self.network).link = *link,
+            Intervention::Heal => self.network_mut().heal(),
+            Intervention::Relink(_, _, link) => {
+                pair.into_iter().for_each(|pair| self.network_mut().relink(pair, *link))
+            }
+            Intervention::Network(link) => self.network_mut().link = *link,
             Intervention::Drop(name) => self.drop_message(*name, record),
             Intervention::Duplicate(name) => self.duplicate(*name, record),
             Intervention::Deliver(name) => self.reschedule(*name, None, record),
             Intervention::Delay(name, by) => self.reschedule(*name, Some(*by), record),
             Intervention::Damage(name) => self.damage(*name),
             Intervention::Turn(_, manner) => node.into_iter().for_each(|node| self.turn(node, *manner)),
-            Intervention::Restart(_) | Intervention::Invoke(..) => {} // found nobody, or somebody who is up
+            Intervention::Restart(_) | Intervention::Invoke(..) => {} // no such node, or it is up already
         }
     }
 
@@ -149,31 +139,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn relink(&mut self, pair: (NodeId, NodeId), link: Link) {
-        let network = Arc::make_mut(&mut self.network);
-        if link == network.link {
-            network.special.remove(&pair);
-        } else {
-            network.special.insert(pair, link);
-        }
-    }
-
-    /// Each group on its own side; whoever is in none stays on side zero. Only now it shows who plays a role: if another group
-    /// names that node, it goes with its role all the same.
-    fn partition(&mut self, groups: &[Vec<Target>]) {
-        let mut sides = vec![0; self.slots.len()];
-        let (mut taken, mut by_role) = (Vec::new(), Vec::new());
-        for (side, group) in groups.iter().enumerate() {
-            for target in group {
-                let is_role = matches!(target, Target::Role(_));
-                let found = self.resolve(target, &taken).or_else(|| self.resolve(target, &by_role));
-                let Some(node) = found.filter(|node| is_role || !by_role.contains(node)) else { continue };
-                sides[node.index()] = side as u16 + 1;
-                taken.push(node);
-                by_role.extend(is_role.then_some(node));
-            }
-        }
-        Arc::make_mut(&mut self.network).sides = sides;
+    fn network_mut(&mut self) -> &mut Network {
+        unshared(&mut self.network)
     }
 
     fn drop_message(&mut self, name: MsgName, record: &mut impl Recorder<P>) {
@@ -205,7 +172,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// A message arrives later than it would, or now.
+    /// Delays a message, or delivers it at once if `later` is `None`.
     fn reschedule(&mut self, name: MsgName, later: Option<Span>, record: &mut impl Recorder<P>) {
         for (due, mail) in self.take_mail(name) {
             let due = later.map_or(self.now, |by| (due + by).max(self.now));
@@ -223,7 +190,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// What becomes of a message that is damaged, if the protocol says what in it can be.
+    /// The damaged version of a message, if [`Protocol::forge`] can alter it.
     pub fn damaged(&self, mail: &Mail<P>) -> Option<P::Msg> {
         let MsgName { from, to, nth, .. } = mail.name;
         let draw = |attempt| {
@@ -232,7 +199,7 @@ impl<P: Protocol> World<P> {
             P::forge(&mut body, &mut forger);
             (body != mail.body).then_some(body)
         };
-        (0..ATTEMPTS).find_map(draw) // a number may be drawn as it was
+        (0..ATTEMPTS).find_map(draw) // a draw may repeat the original value
     }
 
     pub(super) fn take_mail(&mut self, name: MsgName) -> Vec<(Time, Mail<P>)> {
@@ -243,30 +210,22 @@ impl<P: Protocol> World<P> {
         };
         taken.into_iter().filter_map(mail).collect()
     }
+}
 
-    fn aim(&self, what: &Intervention<P::Op>) -> Aim {
-        let mut nodes = Vec::new();
-        for target in what.targets() {
-            nodes.extend(self.resolve(target, &nodes));
-        }
-        Aim { nodes, message: what.message() }
+/// The network of one world, copied first if checkpoints share it. Not generic, so that the copying is compiled once.
+#[inline(never)]
+fn unshared(network: &mut Arc<Network>) -> &mut Network {
+    Arc::make_mut(network)
+}
+
+impl<P: Protocol> Nodes for World<P> {
+    fn count(&self) -> usize {
+        self.size()
     }
-
-    /// The node that a target means now, other than those already taken.
-    fn resolve(&self, target: &Target, taken: &[NodeId]) -> Option<NodeId> {
-        match target {
-            Target::Node(node) => self.has(*node).then_some(*node),
-            Target::Role(role) if role == "down" => {
-                self.ids().find(|node| self.condition(*node) == Condition::Down && !taken.contains(node))
-            }
-            Target::Role(role) => {
-                let figure = |node: NodeId| {
-                    let face = self.face(node).filter(|face| face.role == role.as_str())?;
-                    Some((face.headline.map_or(0, |(_, figure)| figure), std::cmp::Reverse(node)))
-                };
-                let free = self.ids().filter(|node| !taken.contains(node));
-                free.filter_map(figure).max().map(|(_, std::cmp::Reverse(node))| node)
-            }
-        }
+    fn is_down(&self, node: NodeId) -> bool {
+        self.condition(node) == Condition::Down
+    }
+    fn face_of(&self, node: NodeId) -> Option<Face> {
+        self.face(node)
     }
 }

@@ -3,6 +3,7 @@
 //! A world is a value. Cloning it is a checkpoint: nodes are shared until one of the two copies changes them.
 
 mod again;
+mod aim;
 mod configuration;
 mod disk;
 mod effects;
@@ -28,7 +29,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::Arc;
 
-pub use faults::Aim;
+pub use aim::Aim;
 pub use step::Step;
 
 /// Nodes on a network, at one moment of a run.
