@@ -13,19 +13,24 @@ cargo xtask serve [--port N] [--open] [--release]
     --open       open it in the default browser
     --release    build it as it is released: slower to build, much faster to run
 
-cargo xtask test [FILTER] [--only STEP]... [--skip STEP]... [--again]
+cargo xtask test [WORD] [--quick] [--only STEP]... [--skip STEP]... [--again]
     Runs every check and test, and ends with the line `N passed, N failed`. A step that has passed on exactly the same
     files is not run again, unless you name it.
-    FILTER       run only tests whose name contains it, and no lints
+    WORD         run only native tests whose name contains it, and build only their crates. If modules have exactly this
+                 name, only their crates are searched. With --only, filter the tests of that step instead
+    --quick      only the format and the native tests, with few seeds
     --again      run also what has passed on the same files
     Steps: fmt, javascript, clippy, example, clippy-wasm, native, mermaid, wasm-node, wasm-browser, page, firefox,
     webkit, size
 
+cargo xtask bless
+    Writes the recorded results anew: transcripts, hashes, links, tables of rules, and missing rows of docs/bugs.md.
+
 cargo xtask bench [NAME]
     Runs the benchmarks, or the one of that name.
 
-cargo xtask size
-    Builds the release page and prints the size of its files, raw and brotli, and what a protocol adds.
+cargo xtask dist
+    Builds the site in dist/, and prints the size of the files that a first visit waits for.
 ";
 
 /// What was asked for.
@@ -37,7 +42,8 @@ pub enum Request {
     Bench {
         only: Option<String>,
     },
-    Size,
+    Bless,
+    Dist,
     /// Called by Trunk, see the hook in Trunk.toml.
     FinishPage,
 }
@@ -55,12 +61,13 @@ pub struct TestOptions {
     pub only: Vec<String>,
     pub skip: Vec<String>,
     pub again: bool,
+    pub quick: bool,
 }
 
 impl TestOptions {
     /// Whether all that was chosen runs, whatever has passed before.
     pub fn runs_all(&self) -> bool {
-        self.again || self.filter.is_some() || !self.only.is_empty()
+        self.again || self.quick || self.filter.is_some() || !self.only.is_empty()
     }
 }
 
@@ -79,7 +86,8 @@ fn parse_from(mut parser: lexopt::Parser) -> Result<Request, lexopt::Error> {
             "serve" => serve_options(&mut parser),
             "test" => test_options(&mut parser),
             "bench" => bench_options(&mut parser),
-            "size" => bare(&mut parser, Request::Size),
+            "bless" => bare(&mut parser, Request::Bless),
+            "dist" => bare(&mut parser, Request::Dist),
             "finish-page" => bare(&mut parser, Request::FinishPage),
             unknown => Err(format!("no command is called `{unknown}`").into()),
         },
@@ -108,6 +116,7 @@ fn test_options(parser: &mut lexopt::Parser) -> Result<Request, lexopt::Error> {
             Long("only") => options.only.push(parser.value()?.string()?),
             Long("skip") => options.skip.push(parser.value()?.string()?),
             Long("again") => options.again = true,
+            Long("quick") => options.quick = true,
             Short('h') | Long("help") => return Ok(Request::Help),
             Value(filter) if options.filter.is_none() => options.filter = Some(filter.string()?),
             other => return Err(other.unexpected()),
@@ -156,7 +165,7 @@ mod tests {
             filter: Some("raft".to_owned()),
             only: vec!["native".to_owned(), "page".to_owned()],
             skip: Vec::new(),
-            again: false,
+            ..TestOptions::default()
         };
         assert_eq!(parsed("test raft --only native --only=page"), Ok(Request::Test(options)));
     }
@@ -165,6 +174,6 @@ mod tests {
     fn what_is_not_understood_is_named() {
         assert!(parsed("fly").unwrap_err().contains("`fly`"));
         assert!(parsed("serve --port many").unwrap_err().contains("many"));
-        assert!(parsed("size now").unwrap_err().contains("now"));
+        assert!(parsed("dist now").unwrap_err().contains("now"));
     }
 }

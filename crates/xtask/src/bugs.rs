@@ -3,7 +3,7 @@
 use std::fs;
 
 use crate::Failure;
-use crate::project::Project;
+use crate::project::{Project, protocols};
 
 /// What `cargo xtask bench` calls it.
 pub const NAME: &str = "bugs";
@@ -47,4 +47,22 @@ pub fn bench(project: &Project) -> Result<bool, Failure> {
     fs::write(&path, format!("{PREFACE}{table}"))
         .map_err(|error| format!("cannot write {}: {error}", path.display()))?;
     Ok(true)
+}
+
+/// Measures the protocols that have no row on the page, and appends their rows.
+pub fn add_missing(project: &Project) -> Result<(), Failure> {
+    let path = project.root.join(PAGE);
+    let cannot = |error| format!("{}: {error}", path.display());
+    let mut page = fs::read_to_string(&path).map_err(cannot)?;
+    for (name, _) in protocols(&project.root)? {
+        let row = format!("| {name} |");
+        if !page.contains(&row) {
+            let output =
+                project.command("cargo", &["run", "--quiet", "--package", "netsplit-cli", "--", NAME, &name]).output();
+            let output = output.map_err(|error| format!("cannot run cargo: {error}"))?;
+            let table = String::from_utf8_lossy(&output.stdout);
+            page.extend(table.split_inclusive('\n').filter(|line| line.starts_with(&row)));
+        }
+    }
+    fs::write(&path, page).map_err(cannot)
 }

@@ -1,12 +1,13 @@
-//! Developer commands: `cargo xtask serve`, `test`, `bench`, `size`. Each does its own set-up first, so that a fresh
+//! Developer commands: `cargo xtask serve`, `test`, `bless`, `bench`, `dist`. Each does its own set-up first, so that a fresh
 //! machine with rustup needs nothing else.
 
 mod args;
 mod bench;
+mod bless;
 mod bugs;
-mod chinese;
 mod counts;
-mod halves;
+mod dist;
+mod filter;
 mod histories;
 mod install;
 mod named;
@@ -18,11 +19,9 @@ mod process;
 mod project;
 mod raft_core;
 mod report;
-mod rules;
 mod scenarios;
 mod serve;
 mod setup;
-mod size;
 mod steps;
 mod styles;
 mod system;
@@ -60,7 +59,8 @@ fn obey(request: Request) -> Result<ExitCode, Failure> {
         Request::Serve(options) => serve::serve(&project, &options),
         Request::Test(options) => test::test(&project, &options),
         Request::Bench { only } => bench::bench(&project, only.as_deref()),
-        Request::Size => size::size(&project),
+        Request::Dist => dist::dist(&project),
+        Request::Bless => bless::bless(&project),
         Request::FinishPage => page::finish().map(|()| ExitCode::SUCCESS),
     }
 }

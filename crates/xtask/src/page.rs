@@ -4,7 +4,7 @@ use std::path::Path;
 use std::{env, fs};
 
 use crate::project::Project;
-use crate::{Failure, halves, offline, policy, scenarios, styles};
+use crate::{Failure, offline, policy, scenarios, styles};
 
 pub fn finish() -> Result<(), Failure> {
     let staging =
@@ -14,10 +14,21 @@ pub fn finish() -> Result<(), Failure> {
     let cannot = |error| format!("{}: {error}", page.display());
     let html = styles::joined(staging, &fs::read_to_string(&page).map_err(cannot)?)?;
     let project = Project::find()?;
-    let mut html = scenarios::brought(&project.root, staging, &html)?;
+    let html = scenarios::write(&project.root, staging, &html)?;
+    let mut html = with_program_size(staging, &html)?;
     // Anything but a debug build keeps the policy: an unknown profile must not loosen it.
     let debug = env::var("TRUNK_PROFILE").as_deref() == Ok("debug");
-    html = if debug { policy::relaxed(&html)? } else { halves::cut(&project, staging, &html)? };
+    if debug {
+        html = policy::relaxed(&html)?;
+    }
     fs::write(&page, html).map_err(cannot)?;
     if debug { Ok(()) } else { offline::list_files(staging) }
+}
+
+/// Tells the loader how many bytes the program has. A host that compresses it announces another length, or none.
+fn with_program_size(folder: &Path, html: &str) -> Result<String, Failure> {
+    let address = styles::attribute(html, "data-wasm").ok_or("the page does not name its program")?;
+    let program = folder.join(address.rsplit('/').next().unwrap_or(address));
+    let bytes = fs::metadata(&program).map_err(|error| format!("{}: {error}", program.display()))?.len();
+    Ok(html.replacen(" data-wasm=", &format!(" data-wasm-bytes=\"{bytes}\" data-wasm="), 1))
 }

@@ -83,6 +83,26 @@ impl Project {
     }
 }
 
+/// The name and the folder of every protocol: the folders with an `about.rs` in the crates of the families and of scripts.
+pub fn protocols(root: &Path) -> Result<Vec<(String, PathBuf)>, Failure> {
+    let families = root.join("crates/protocols");
+    let crates = entries(&families)?.into_iter().map(|name| families.join(name)).chain([root.join("crates/script")]);
+    let mut found = Vec::new();
+    for source in crates.map(|folder| folder.join("src")).filter(|source| source.is_dir()) {
+        let folders = entries(&source)?.into_iter().map(|name| (name.replace('_', "-"), source.join(name)));
+        found.extend(folders.filter(|(_, folder)| folder.join("about.rs").is_file()));
+    }
+    Ok(found)
+}
+
+/// The names in a folder, sorted.
+pub fn entries(folder: &Path) -> Result<Vec<String>, Failure> {
+    let found = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?.flatten();
+    let mut names: Vec<String> = found.map(|entry| entry.file_name().display().to_string()).collect();
+    names.sort();
+    Ok(names)
+}
+
 /// What the file of a program may end with. On Windows npm is a script, `npm.cmd`.
 const ENDINGS: &[&str] = if cfg!(windows) { &[".exe", ".cmd", ".bat"] } else { &[""] };
 

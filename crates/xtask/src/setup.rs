@@ -5,6 +5,7 @@ use std::path::Path;
 
 use crate::install::{first_line_of, install};
 use crate::project::Project;
+use crate::system::OLDEST_NODE;
 use crate::{Failure, report, system, tools};
 
 /// Something that is not in the checkout.
@@ -35,10 +36,18 @@ pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// Makes sure of all of `needs`, or says which one cannot be met.
 pub fn ensure_all(project: &Project, needs: &[Need]) -> Result<(), Failure> {
+    install_packages(project, needs);
     needs.iter().try_for_each(|need| ensure(project, *need))
 }
 
-/// Makes sure of one need, installing what is missing.
+/// Installs the system packages that `needs` lack, all with one command. If it cannot, it says how; [`ensure`] then fails.
+pub fn install_packages(project: &Project, needs: &[Need]) {
+    if let Err(failure) = system::install(project, needs.contains(&Need::Browser), needs.contains(&Need::Node)) {
+        report::note(&failure);
+    }
+}
+
+/// Makes sure of one need. It installs what is missing, except system packages ([`install_packages`]).
 pub fn ensure(project: &Project, need: Need) -> Result<(), Failure> {
     match need {
         Need::WasmTarget => wasm_target(project),
@@ -47,21 +56,15 @@ pub fn ensure(project: &Project, need: Need) -> Result<(), Failure> {
             tools::ensure(project, &tools::WASM_BINDGEN, &version)
         }
         Need::Trunk => tools::ensure(project, &tools::TRUNK, tools::TRUNK_VERSION),
-        Need::Browser => system::ensure_browser(project),
+        Need::Browser => system::find_browser(project),
         Need::Firefox => system::find(project, &system::FIREFOX),
         Need::WebKit => {
             system::find(project, &system::WEBKIT)?;
             system::find(project, &system::XVFB)
         }
         Need::Node => {
-            if project.which("node").is_none()
-                && let Some(offered) = system::offered(project, "nodejs")?
-                && offered < OLDEST_NODE
-            {
-                return Err(too_old(&format!("this system's packages have {offered}")));
-            }
-            system::ensure(project, &system::NODE)?;
-            system::ensure(project, &system::NPM)?;
+            system::find(project, &system::NODE).map_err(|_| too_old("it is not installed"))?;
+            system::find(project, &system::NPM)?;
             node_version(project)?;
             node_modules(project)
         }
@@ -80,9 +83,6 @@ fn wasm_target(project: &Project) -> Result<(), Failure> {
     install(project, &format!("{WASM_TARGET}, by rustup"), "rustup", &["target", "add", WASM_TARGET])
 }
 
-/// Playwright runs on nothing older.
-const OLDEST_NODE: u32 = 20;
-
 fn node_version(project: &Project) -> Result<(), Failure> {
     let version = first_line_of(project, "node", &["--version"]).unwrap_or_default();
     let major = version.trim_start_matches('v').split('.').next();
@@ -95,7 +95,7 @@ fn node_version(project: &Project) -> Result<(), Failure> {
 
 fn too_old(found: &str) -> Failure {
     format!(
-        "the page tests need Node.js {OLDEST_NODE} or newer, and {found}: install a newer one, from nodejs.org or with a \
+        "the page tests need Node.js {OLDEST_NODE} or newer, and {found}: install it, from nodejs.org or with a \
          version manager such as fnm or nvm, and run this command again"
     )
 }

@@ -2,11 +2,12 @@
 
 use std::process::Command;
 
+use crate::args::TestOptions;
 use crate::counts::{self, Counts};
 use crate::project::Project;
 use crate::setup::{Need, WASM_TARGET};
 use crate::wasm_tests::{self, Place};
-use crate::{Failure, size};
+use crate::{Failure, dist, filter};
 
 /// One step.
 pub struct Step {
@@ -19,8 +20,8 @@ pub struct Step {
 pub enum Action {
     /// A command that passes or fails as a whole, and counts as one.
     Lint(fn(&Project) -> Command),
-    /// A command that runs tests; given the filter, if there is one.
-    Tests(fn(&Project, Option<&str>) -> Result<Command, Failure>, Parser),
+    /// A command that runs tests.
+    Tests(fn(&Project, &TestOptions) -> Result<Command, Failure>, Parser),
     /// Something that xtask looks at itself; counts as one, and gives a table or the reason why not.
     Look(fn(&Project) -> Result<String, Failure>),
 }
@@ -82,7 +83,7 @@ pub const STEPS: &[Step] = &[
         about: "Mermaid reads the diagrams that the command exports",
         needs: &[Need::Browser, Need::Node],
         action: Action::Tests(
-            |project, filter| page_tests(project, filter, &["tests/e2e/mermaid.mjs".to_owned()]),
+            |project, options| page_tests(project, options, &["tests/e2e/mermaid.mjs".to_owned()]),
             counts::node,
         ),
     },
@@ -90,26 +91,26 @@ pub const STEPS: &[Step] = &[
         name: "wasm-node",
         about: "the WebAssembly tests that need no browser, in Node.js",
         needs: &[Need::WasmTarget, Need::WasmBindgen, Need::Node],
-        action: Action::Tests(|project, filter| Ok(wasm(project, Place::Node, filter)), counts::libtest),
+        action: Action::Tests(|project, options| Ok(wasm(project, Place::Node, options)), counts::libtest),
     },
     Step {
         name: "wasm-browser",
         about: "the WebAssembly tests that need a browser, in headless Chromium",
         needs: &[Need::WasmTarget, Need::WasmBindgen, Need::Browser, Need::Node],
-        action: Action::Tests(|project, filter| Ok(wasm(project, Place::Browser, filter)), counts::libtest),
+        action: Action::Tests(|project, options| Ok(wasm(project, Place::Browser, options)), counts::libtest),
     },
     Step {
         name: "page",
         about: "the released page, in headless Chromium",
         needs: &[Need::WasmTarget, Need::WasmBindgen, Need::Trunk, Need::Browser, Need::Node],
-        action: Action::Tests(|project, filter| page_tests(project, filter, &specs(project)?), counts::node),
+        action: Action::Tests(|project, options| page_tests(project, options, &specs(project)?), counts::node),
     },
     Step {
         name: "firefox",
         about: "the released page opens, plays and can be read in Firefox",
         needs: &[Need::WasmTarget, Need::WasmBindgen, Need::Trunk, Need::Node, Need::Firefox],
         action: Action::Tests(
-            |project, filter| page_tests(project, filter, &["tests/e2e/firefox.mjs".to_owned()]),
+            |project, options| page_tests(project, options, &["tests/e2e/firefox.mjs".to_owned()]),
             counts::node,
         ),
     },
@@ -118,22 +119,33 @@ pub const STEPS: &[Step] = &[
         about: "the same in WebKitGTK, which has Safari's engine",
         needs: &[Need::WasmTarget, Need::WasmBindgen, Need::Trunk, Need::Node, Need::WebKit],
         action: Action::Tests(
-            |project, filter| page_tests(project, filter, &["tests/e2e/webkit.mjs".to_owned()]),
+            |project, options| page_tests(project, options, &["tests/e2e/webkit.mjs".to_owned()]),
             counts::node,
         ),
     },
     Step {
         name: "size",
-        about: "the released page is within its budget",
-        needs: size::NEEDS,
-        action: Action::Look(|project| size::check(&project.dist())),
+        about: "a first visit is within its budget",
+        needs: dist::NEEDS,
+        action: Action::Look(|project| dist::check(&project.dist())),
     },
 ];
 
-fn native(project: &Project, filter: Option<&str>) -> Result<Command, Failure> {
-    let mut command = project.command("cargo", &["test", "--workspace", "--no-fail-fast"]);
-    command.args(filter);
-    if std::env::var_os("CI").is_some() {
+fn native(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
+    let mut command = project.command("cargo", &["test", "--no-fail-fast"]);
+    if let Some(word) = &options.filter {
+        let word = word.replace('-', "_");
+        let packages = filter::packages(project, &word)?;
+        if packages.is_empty() {
+            return Err(format!("no Rust test has `{word}` in its name; for tests of the page, add `--only page`"));
+        }
+        command.args(packages.iter().map(|name| format!("--package={name}"))).args(["--tests", &word]);
+    } else {
+        command.arg("--workspace");
+    }
+    if options.quick {
+        command.env("NETSPLIT_SEEDS", "10");
+    } else if std::env::var_os("CI").is_some() {
         // Every commit sweeps seeds that none before it has; the log says which, for trying again.
         let first = first_seed(project)?;
         println!("sweeps begin with seed {first} (NETSPLIT_FIRST_SEED)");
@@ -152,10 +164,10 @@ fn first_seed(project: &Project) -> Result<u32, Failure> {
     u32::from_str_radix(digits, 16).map_err(|_| format!("{digits} is not a commit's hash"))
 }
 
-fn wasm(project: &Project, place: Place, filter: Option<&str>) -> Command {
+fn wasm(project: &Project, place: Place, options: &TestOptions) -> Command {
     let mut command = wasm_tests::command(project, place);
     command.args(["--test", place.name()]);
-    if let Some(filter) = filter {
+    if let Some(filter) = &options.filter {
         command.args(["--", filter]);
     }
     command
@@ -164,9 +176,9 @@ fn wasm(project: &Project, place: Place, filter: Option<&str>) -> Command {
 /// Page tests that run beside each other: each file has its own server and browser.
 const BESIDE: &str = "--test-concurrency=2";
 
-fn page_tests(project: &Project, filter: Option<&str>, files: &[String]) -> Result<Command, Failure> {
+fn page_tests(project: &Project, options: &TestOptions, files: &[String]) -> Result<Command, Failure> {
     let mut tests = project.command("node", &["--test", "--test-reporter=spec", BESIDE]);
-    if let Some(filter) = filter {
+    if let Some(filter) = &options.filter {
         tests.arg(format!("--test-name-pattern={filter}"));
     }
     // Named one by one: whether a folder will do differs between versions of Node.

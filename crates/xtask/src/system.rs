@@ -1,8 +1,8 @@
 //! Programs that come from the system's package manager: apt-get on Debian and its kin, Homebrew on a Mac. Elsewhere
-//! the person is told what to install.
+//! the person is told what to install. Nothing is installed with sudo or Homebrew unless the person agrees, except in CI.
 
+use std::io::{self, IsTerminal};
 use std::path::Path;
-use std::process::Command;
 
 use crate::install::{first_line_of, install_by};
 use crate::project::Project;
@@ -27,7 +27,7 @@ const CHROMIUM: Program = Program {
     ],
     // A font as well: a bare machine has none, and text without glyphs has no size.
     apt: &["chromium", "fonts-liberation"],
-    brew: &["--cask", "google-chrome"],
+    brew: &["google-chrome"],
 };
 /// Chromium without its window and toolbars. Page tests take a third less time in it.
 const HEADLESS_SHELL: Program = Program {
@@ -44,7 +44,7 @@ pub const FIREFOX: Program = Program {
     names: &["firefox", "firefox-esr"],
     places: &["/Applications/Firefox.app/Contents/MacOS/firefox"],
     apt: &["firefox-esr"],
-    brew: &["--cask", "firefox"],
+    brew: &["firefox"],
 };
 pub const WEBKIT: Program = Program {
     what: "WebKitGTK's WebDriver",
@@ -56,29 +56,90 @@ pub const WEBKIT: Program = Program {
 pub const XVFB: Program =
     Program { what: "Xvfb, a display for it", names: &["Xvfb"], places: &[], apt: &["xvfb"], brew: &[] };
 
-pub fn ensure(project: &Project, program: &Program) -> Result<(), Failure> {
-    if is_there(project, program) {
-        report::note(&format!("have {}", program.what));
+/// Playwright runs on nothing older.
+pub const OLDEST_NODE: u32 = 20;
+
+/// Installs a browser and Node.js, as far as they are wanted and missing. An error names what is missing, and the command.
+pub fn install(project: &Project, browser: bool, node: bool) -> Result<(), Failure> {
+    let lacks_browser = browser && !is_there(project, &HEADLESS_SHELL) && !is_there(project, &CHROMIUM);
+    let mut missing: Vec<&Program> = [&NODE, &NPM].into_iter().filter(|it| node && !is_there(project, it)).collect();
+    missing.extend(lacks_browser.then_some(&CHROMIUM));
+    if missing.is_empty() {
         return Ok(());
     }
-    for (what, command) in installers(project, program)? {
-        install_by(project, what, command)?;
-    }
-    if is_there(project, program) {
-        Ok(())
+    if project.which("apt-get").is_some() {
+        with_apt(project, missing)
+    } else if project.which("brew").is_some() {
+        let packages = packages(&missing, |program| program.brew);
+        allow(&missing, &format!("brew install {}", packages.join(" ")))?;
+        install_by(project, &listed(&missing), project.command("brew", &[&["install"], &packages[..]].concat()))
     } else {
-        Err(format!("{} was installed and is still not found", program.what))
+        Err(format!(
+            "missing: {}. There is neither apt-get nor brew: use your system's package manager",
+            listed(&missing)
+        ))
     }
 }
 
-/// Makes sure of a browser for the tests. If there is none, it installs the headless shell where that is offered.
-pub fn ensure_browser(project: &Project) -> Result<(), Failure> {
-    let shell = is_there(project, &HEADLESS_SHELL)
-        || (!is_there(project, &CHROMIUM) && offered(project, HEADLESS_SHELL.apt[0]).is_ok_and(|it| it.is_some()));
-    ensure(project, if shell { &HEADLESS_SHELL } else { &CHROMIUM })
+fn with_apt(project: &Project, mut missing: Vec<&'static Program>) -> Result<(), Failure> {
+    let mut prefix = vec!["env", "DEBIAN_FRONTEND=noninteractive", "apt-get"];
+    if first_line_of(project, "id", &["-u"]).as_deref() != Some("0") {
+        let by_hand = format!("sudo apt-get install {}", packages(&missing, |program| program.apt).join(" "));
+        allow(&missing, &by_hand)?;
+        // sudo asks for the password here, where the question is not lost among the output.
+        let check: &[&str] = if io::stdin().is_terminal() { &["true"] } else { &["-n", "true"] };
+        if !project.command("sudo", check).status().is_ok_and(|status| status.success()) {
+            return Err(instructions(&missing, &by_hand));
+        }
+        prefix.splice(..0, ["sudo", "-n"]);
+    }
+    let apt_get = |args: &[&str]| project.command(prefix[0], &[&prefix[1..], args].concat());
+    install_by(project, "the package lists", apt_get(&["update", "-q"]))?;
+    if offered(project, HEADLESS_SHELL.apt[0]).is_some() {
+        missing.iter_mut().filter(|it| it.what == CHROMIUM.what).for_each(|it| *it = &HEADLESS_SHELL);
+    }
+    if !is_there(project, &NODE) && offered(project, NODE.apt[0]).is_none_or(|version| version < OLDEST_NODE) {
+        missing.retain(|it| it.what != NODE.what && it.what != NPM.what); // it would be of no use
+    }
+    if missing.is_empty() {
+        return Ok(());
+    }
+    let install = [&["install", "-y", "-q", "--no-install-recommends"], &packages(&missing, |it| it.apt)[..]].concat();
+    install_by(project, &listed(&missing), apt_get(&install))
 }
 
-/// Looks for a program that nobody has to have; if it is not there, says what would bring it.
+/// Asks the person at the terminal whether `command` may run. CI agrees; anything else without a terminal does not.
+fn allow(missing: &[&Program], command: &str) -> Result<(), Failure> {
+    let agreed = if io::stdin().is_terminal() {
+        report::note(&format!("missing: {}. Run `{command}`? [y/N]", listed(missing)));
+        let answer = io::stdin().lines().next().and_then(Result::ok).unwrap_or_default();
+        ["y", "yes"].contains(&answer.trim().to_lowercase().as_str())
+    } else {
+        std::env::var_os("CI").is_some()
+    };
+    if agreed { Ok(()) } else { Err(instructions(missing, command)) }
+}
+
+fn instructions(missing: &[&Program], command: &str) -> Failure {
+    format!("missing: {}. Run this, and then try again: {command}", listed(missing))
+}
+
+fn listed(programs: &[&Program]) -> String {
+    programs.iter().map(|program| program.what).collect::<Vec<_>>().join(", ")
+}
+
+fn packages(programs: &[&Program], of: fn(&Program) -> &'static [&'static str]) -> Vec<&'static str> {
+    let mut packages: Vec<_> = programs.iter().flat_map(|program| of(program)).copied().collect();
+    packages.dedup();
+    packages
+}
+
+/// Looks for a browser for the tests.
+pub fn find_browser(project: &Project) -> Result<(), Failure> {
+    find(project, if is_there(project, &HEADLESS_SHELL) { &HEADLESS_SHELL } else { &CHROMIUM })
+}
+
+/// Looks for a program. If it is not there, the error says which packages have it.
 pub fn find(project: &Project, program: &Program) -> Result<(), Failure> {
     if is_there(project, program) {
         report::note(&format!("have {}", program.what));
@@ -87,14 +148,10 @@ pub fn find(project: &Project, program: &Program) -> Result<(), Failure> {
     Err(format!("{} is not here (Debian: apt-get install {})", program.what, program.apt.join(" ")))
 }
 
-/// The major version of a package that apt-get would install; nothing where there is no apt-get or no such package.
-pub fn offered(project: &Project, package: &str) -> Result<Option<u32>, Failure> {
-    if project.which("apt-get").is_none() {
-        return Ok(None);
-    }
-    install_by(project, "the package lists", apt_get(project, &["update", "-q"])?)?;
-    let output = project.command("apt-cache", &["policy", package]).output().map_err(|error| error.to_string())?;
-    Ok(candidate(&String::from_utf8_lossy(&output.stdout)))
+/// The major version of a package that apt-get would install, if there is such a package.
+fn offered(project: &Project, package: &str) -> Option<u32> {
+    let output = project.command("apt-cache", &["policy", package]).output().ok()?;
+    candidate(&String::from_utf8_lossy(&output.stdout))
 }
 
 /// `  Candidate: 18.20.4+dfsg-1~deb12u1`.
@@ -107,43 +164,6 @@ fn candidate(policy: &str) -> Option<u32> {
 fn is_there(project: &Project, program: &Program) -> bool {
     program.names.iter().any(|name| project.which(name).is_some())
         || program.places.iter().any(|place| Path::new(place).is_file())
-}
-
-/// The commands that install `program`, each with what it brings.
-fn installers(project: &Project, program: &Program) -> Result<Vec<(&'static str, Command)>, Failure> {
-    if project.which("apt-get").is_some() {
-        let install = ["install", "-y", "-q", "--no-install-recommends"];
-        let install = [&install[..], program.apt].concat();
-        return Ok(vec![
-            ("the package lists", apt_get(project, &["update", "-q"])?),
-            (program.what, apt_get(project, &install)?),
-        ]);
-    }
-    if project.which("brew").is_some() {
-        let mut install = project.command("brew", &["install"]);
-        install.args(program.brew);
-        return Ok(vec![(program.what, install)]);
-    }
-    Err(format!(
-        "{} is missing, and there is neither apt-get nor brew to install it with: please install it, so that one of {} is on PATH",
-        program.what,
-        program.names.join(", ")
-    ))
-}
-
-fn apt_get(project: &Project, args: &[&str]) -> Result<Command, Failure> {
-    const QUIET: &str = "DEBIAN_FRONTEND=noninteractive";
-    let is_root = first_line_of(project, "id", &["-u"]).as_deref() == Some("0");
-    let mut command = if is_root {
-        project.command("env", &[QUIET, "apt-get"])
-    } else if first_line_of(project, "sudo", &["-n", "true"]).is_some() {
-        // Only where sudo asks for no password: a question would be lost among the output.
-        project.command("sudo", &["-n", "env", QUIET, "apt-get"])
-    } else {
-        return Err(format!("please run this, and then this command again: sudo apt-get {}", args.join(" ")));
-    };
-    command.args(args);
-    Ok(command)
 }
 
 #[cfg(test)]

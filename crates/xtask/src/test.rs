@@ -11,7 +11,7 @@ use crate::project::Project;
 use crate::report::{self, Row};
 use crate::setup::{self, Need};
 use crate::steps::{Action, Parser, STEPS, Step};
-use crate::{Failure, passed, process, size};
+use crate::{Failure, dist, passed, process};
 
 /// Needs that could not be met, and why.
 type Unmet = BTreeMap<Need, Failure>;
@@ -31,7 +31,7 @@ pub fn test(project: &Project, options: &TestOptions) -> Result<ExitCode, Failur
     // Cargo builds one thing at a time in a folder, and many steps leave a core idle. The page has a folder of its own.
     let (of_page, others): (Vec<&Step>, Vec<&Step>) = left.iter().partition(|step| step.needs.contains(&Need::Trunk));
     let run_all = |steps: &[&Step], unmet: &Unmet| -> Vec<Row> {
-        steps.iter().map(|step| timed(project, step, options.filter.as_deref(), unmet, files)).collect()
+        steps.iter().map(|step| timed(project, step, options, unmet, files)).collect()
     };
     thread::scope(|scope| {
         let page = scope.spawn(|| run_all(&of_page, &build_page(project, &of_page, unmet.clone())));
@@ -55,10 +55,14 @@ fn chosen(options: &TestOptions) -> Result<Vec<&'static Step>, Failure> {
         return Err(format!("no step is called `{name}`; there are: {}", names.join(", ")));
     }
     let named = |names: &[String], step: &Step| names.iter().any(|name| name == step.name);
+    let by_default = |step: &Step| {
+        let all = !options.quick && options.filter.is_none();
+        all || ["fmt", "native"].contains(&step.name)
+    };
     let fits_filter = |step: &Step| options.filter.is_none() || matches!(step.action, Action::Tests(..));
     Ok(STEPS
         .iter()
-        .filter(|step| options.only.is_empty() || named(&options.only, step))
+        .filter(|step| if options.only.is_empty() { by_default(step) } else { named(&options.only, step) })
         .filter(|step| !named(&options.skip, step) && fits_filter(step))
         .collect())
 }
@@ -69,6 +73,7 @@ fn set_up(project: &Project, steps: &[&Step]) -> Unmet {
     let mut needs: Vec<Need> = steps.iter().flat_map(|step| step.needs).copied().collect();
     needs.sort_unstable();
     needs.dedup();
+    setup::install_packages(project, &needs);
     let unmet: Unmet = needs
         .into_iter()
         .filter_map(|need| setup::ensure(project, need).err().map(|failure| (need, failure)))
@@ -85,16 +90,16 @@ fn set_up(project: &Project, steps: &[&Step]) -> Unmet {
 fn build_page(project: &Project, steps: &[&Step], mut unmet: Unmet) -> Unmet {
     if steps.iter().any(|step| step.needs.iter().all(|need| !unmet.contains_key(need))) {
         report::heading("building the released page, beside the other steps");
-        unmet.extend(size::build_release(project).err().map(|failure| (Need::Trunk, failure)));
+        unmet.extend(dist::build_quietly(project).err().map(|failure| (Need::Trunk, failure)));
     }
     unmet
 }
 
 /// Runs a step, and keeps that it has passed on these `files`.
-fn timed(project: &Project, step: &Step, filter: Option<&str>, unmet: &Unmet, files: Option<u64>) -> Row {
+fn timed(project: &Project, step: &Step, options: &TestOptions, unmet: &Unmet, files: Option<u64>) -> Row {
     let start = Instant::now();
     report::heading(&format!("{}: {}", step.name, step.about));
-    let counts = run(project, step, filter, unmet);
+    let counts = run(project, step, options, unmet);
     let (Counts { passed, failed }, elapsed) = (counts, start.elapsed());
     report::of_step(step.name, &format!("{passed} passed, {failed} failed in {}", report::seconds(elapsed)));
     if let Some(files) = files {
@@ -103,7 +108,7 @@ fn timed(project: &Project, step: &Step, filter: Option<&str>, unmet: &Unmet, fi
     Row { step: step.name, counts, elapsed: Some(elapsed) }
 }
 
-fn run(project: &Project, step: &Step, filter: Option<&str>, unmet: &Unmet) -> Counts {
+fn run(project: &Project, step: &Step, options: &TestOptions, unmet: &Unmet) -> Counts {
     let missing = |extra: bool| step.needs.iter().filter(move |need| need.is_extra() == extra);
     if let Some(failure) = missing(true).find_map(|need| unmet.get(need)) {
         report::of_step(step.name, &format!("left out: {failure}"));
@@ -117,9 +122,8 @@ fn run(project: &Project, step: &Step, filter: Option<&str>, unmet: &Unmet) -> C
     let _ = std::fs::remove_file(&log); // of an earlier run
     let outcome = match step.action {
         Action::Lint(command) => run_lint(project, step, command(project)),
-        Action::Tests(command, parser) => {
-            command(project, filter).and_then(|tests| run_tests(project, step, tests, parser, filter))
-        }
+        Action::Tests(command, parser) => command(project, options)
+            .and_then(|tests| run_tests(project, step, tests, parser, options.filter.as_deref())),
         Action::Look(look) => look(project).map(|table| {
             print!("{table}");
             Counts::PASS
@@ -167,8 +171,12 @@ mod tests {
 
     fn names(filter: Option<&str>, only: &[&str], skip: &[&str]) -> Result<Vec<&'static str>, Failure> {
         let owned = |names: &[&str]| names.iter().map(|&name| name.to_owned()).collect();
-        let options =
-            TestOptions { filter: filter.map(ToOwned::to_owned), only: owned(only), skip: owned(skip), again: false };
+        let options = TestOptions {
+            filter: filter.map(ToOwned::to_owned),
+            only: owned(only),
+            skip: owned(skip),
+            ..TestOptions::default()
+        };
         Ok(chosen(&options)?.into_iter().map(|step| step.name).collect())
     }
 
@@ -181,9 +189,15 @@ mod tests {
     }
 
     #[test]
-    fn a_filter_leaves_out_what_has_no_test_names() {
-        let left = names(Some("raft"), &[], &[]).expect("no step is named");
-        assert_eq!(left, ["native", "mermaid", "wasm-node", "wasm-browser", "page", "firefox", "webkit"]);
+    fn a_filter_runs_native_tests_unless_steps_are_named() {
+        assert_eq!(names(Some("raft"), &[], &[]), Ok(vec!["native"]));
+        assert_eq!(names(Some("raft"), &["page", "fmt"], &[]), Ok(vec!["page"]));
+    }
+
+    #[test]
+    fn a_quick_run_builds_no_page() {
+        let steps = chosen(&TestOptions { quick: true, ..TestOptions::default() }).expect("no step is named");
+        assert_eq!(steps.iter().map(|step| step.name).collect::<Vec<_>>(), ["fmt", "native"]);
     }
 
     #[test]

@@ -107,7 +107,8 @@ fn prebuilt(project: &Project, tool: &Tool, version: &str) -> Result<(), Failure
 }
 
 fn from_conda_forge(project: &Project, conda: &str, tool: &Tool, version: &str) -> Result<(), Failure> {
-    let mut command = project.command(conda, &["create", "--yes", "--channel", "conda-forge", "--prefix"]);
+    let mut command =
+        project.command(conda, &["create", "--yes", "--override-channels", "--channel", "conda-forge", "--prefix"]);
     command.arg(project.tool(tool.krate, version)).arg(format!("{}={version}", tool.krate));
     install_by(project, &format!("{} {version}, prebuilt by conda-forge", tool.krate), command)
 }

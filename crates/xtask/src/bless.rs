@@ -1,0 +1,19 @@
+//! `cargo xtask bless`: writes the files anew that tests compare runs with.
+
+use std::process::ExitCode;
+
+use crate::project::Project;
+use crate::{Failure, bugs, report};
+
+/// Parts of the names of the tests that write their files when NETSPLIT_BLESS is set.
+const TESTS: [&str; 4] = ["every_line_is_exercised", "golden::", "old_links::", "parity::"];
+
+pub fn bless(project: &Project) -> Result<ExitCode, Failure> {
+    report::heading("writing the recorded results");
+    let mut tests = project.command("cargo", &["test", "--workspace", "--tests", "--quiet", "--no-fail-fast", "--"]);
+    let status = tests.args(TESTS).env("NETSPLIT_BLESS", "1").status();
+    let passed = status.map_err(|error| format!("cannot run cargo: {error}"))?.success();
+    bugs::add_missing(project)?;
+    report::note("read `git diff` before you commit: a changed hash means that old links show another run");
+    Ok(ExitCode::from(u8::from(!passed)))
+}

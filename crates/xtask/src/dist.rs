@@ -1,0 +1,115 @@
+//! `cargo xtask dist`: builds the site, and holds the download of a first visit to a budget.
+
+use std::fs;
+use std::path::Path;
+use std::process::{Command, ExitCode};
+
+use crate::project::{Project, entries};
+use crate::setup::{self, Need};
+use crate::{Failure, report};
+
+/// Bytes as brotli of all that a first visit waits for. It guards against accidents, such as a large dependency.
+const BUDGET: usize = 2_500_000;
+
+/// What building the page takes.
+pub const NEEDS: &[Need] = &[Need::WasmTarget, Need::WasmBindgen, Need::Trunk, Need::Node];
+
+struct Weighed {
+    name: String,
+    raw: usize,
+    brotli: usize,
+}
+
+pub fn dist(project: &Project) -> Result<ExitCode, Failure> {
+    report::heading("set-up");
+    setup::ensure_all(project, NEEDS)?;
+    report::heading("trunk build --release");
+    let built = project.command("trunk", &BUILD).status().map_err(|error| format!("cannot run trunk: {error}"))?;
+    if !built.success() {
+        return Ok(ExitCode::FAILURE);
+    }
+    report::heading("the site is in dist/; a first visit waits for these bytes");
+    print!("{}", check(&project.dist())?);
+    Ok(ExitCode::SUCCESS)
+}
+
+const BUILD: [&str; 2] = ["build", "--release"];
+
+/// Builds the site without output, for as long as it takes: beside other builds, one crate can take many minutes.
+pub fn build_quietly(project: &Project) -> Result<(), Failure> {
+    let ended = project.command("trunk", &BUILD).output().map_err(|error| format!("cannot run trunk: {error}"))?;
+    let output = [ended.stdout, ended.stderr].concat();
+    if ended.status.success() { Ok(()) } else { Err(report::excerpt(&String::from_utf8_lossy(&output))) }
+}
+
+/// A table of index.html and the files that it names. It is an error if they exceed the budget.
+pub fn check(dist: &Path) -> Result<String, Failure> {
+    within(dist, BUDGET)
+}
+
+fn within(dist: &Path, budget: usize) -> Result<String, Failure> {
+    let page = fs::read_to_string(dist.join(PAGE)).map_err(|error| format!("{}/{PAGE}: {error}", dist.display()))?;
+    let awaited = |name: &String| dist.join(name).is_file() && (name == PAGE || page.contains(name));
+    let files = entries(dist)?.into_iter().filter(awaited).map(|name| weigh(dist, name));
+    let files = files.collect::<Result<Vec<_>, _>>()?;
+    let size: usize = files.iter().map(|file| file.brotli).sum();
+    let table = table(&files);
+    if !files.iter().any(|file| file.name.ends_with(".wasm")) {
+        Err(format!("{table}    {PAGE} names no program"))
+    } else if size > budget {
+        Err(format!("{table}    this exceeds the budget of {budget} bytes"))
+    } else {
+        Ok(table)
+    }
+}
+
+const PAGE: &str = "index.html";
+
+fn weigh(dist: &Path, name: String) -> Result<Weighed, Failure> {
+    let path = dist.join(&name);
+    let raw = fs::read(&path).map_err(|error| format!("{}: {error}", path.display()))?.len();
+    Ok(Weighed { name, raw, brotli: brotli_size(&path)? })
+}
+
+/// Compresses a file at the settings that a host uses for files it compresses once. Node.js does it: a crate for it would
+/// have to be compiled before any command of xtask begins.
+const BROTLI: &str = "const { BROTLI_PARAM_LGWIN } = zlib.constants;
+    zlib.brotliCompressSync(fs.readFileSync(process.argv[1]), { params: { [BROTLI_PARAM_LGWIN]: 24 } }).length.toString()";
+
+fn brotli_size(path: &Path) -> Result<usize, Failure> {
+    let output = Command::new("node").args(["--print", BROTLI]).arg(path).output();
+    let output = output.map_err(|error| format!("cannot run node: {error}"))?;
+    let size = String::from_utf8_lossy(&output.stdout).trim().parse();
+    size.map_err(|_| format!("cannot compress {}: {}", path.display(), String::from_utf8_lossy(&output.stderr)))
+}
+
+fn table(files: &[Weighed]) -> String {
+    let total = Weighed {
+        name: "all".to_owned(),
+        raw: files.iter().map(|file| file.raw).sum(),
+        brotli: files.iter().map(|file| file.brotli).sum(),
+    };
+    let rows = files.iter().chain([&total]);
+    let rows = rows.map(|Weighed { name, raw, brotli }| format!("    {raw:>9} {brotli:>9}  {name}\n"));
+    std::iter::once(format!("    {:>9} {:>9}\n", "raw", "brotli")).chain(rows).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_what_the_page_names_counts_towards_the_budget() {
+        let dist = std::env::temp_dir().join(format!("netsplit-dist-{}", std::process::id()));
+        fs::create_dir_all(&dist).expect("a folder");
+        let picture = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/picture.png");
+        fs::copy(picture, dist.join("large.wasm")).expect("a file");
+        fs::write(dist.join("small.wasm"), "a".repeat(100_000)).expect("a file");
+        let with = |page: &str| fs::write(dist.join(PAGE), page).map(|()| within(&dist, 1_000)).expect("a file");
+        let (small, large, none) = (with("small.wasm"), with("large.wasm"), with("nothing"));
+        fs::remove_dir_all(&dist).expect("the folder goes");
+        assert!(small.expect("it compresses well").contains("small.wasm"));
+        assert!(large.unwrap_err().contains("exceeds the budget"));
+        assert!(none.unwrap_err().contains("names no program"));
+    }
+}
