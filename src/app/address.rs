@@ -4,7 +4,7 @@
 use super::browser;
 use super::failure;
 use super::lab::Lab;
-use crate::locale::{Complaint, Gripe, Word};
+use crate::locale::{ErrorMessage, Word};
 use netsplit_scenario::link::{self, Excess, Link, LinkError, View};
 use netsplit_scenario::{Scenario, Tree, gallery};
 use netsplit_sim::{Intervention, Moment, Planned};
@@ -60,11 +60,11 @@ pub(crate) fn of_lesson(name: &str, step: usize) -> String {
 }
 
 /// The lesson and the step that a fragment names.
-fn lesson_at(path: &str) -> Result<Wish, Complaint> {
+fn lesson_at(path: &str) -> Result<Wish, ErrorMessage> {
     let (name, step) = path.split_once('/').unwrap_or((path, "1"));
     let found = lesson::NAMES.iter().find(|known| **known == name);
     let step = step.parse::<usize>().unwrap_or(1).saturating_sub(1);
-    let unknown = || Gripe(Word::NoLesson, vec![("name", name.to_owned()), ("known", lesson::NAMES.join(", "))]);
+    let unknown = || ErrorMessage::new(Word::NoLesson, &[("name", name), ("known", &lesson::NAMES.join(", "))]);
     found.map(|name| Wish::Lesson(name, step)).ok_or_else(|| unknown().into())
 }
 
@@ -93,14 +93,14 @@ pub(crate) fn whole() -> String {
 }
 
 /// What a fragment asks for, or why it asks for nothing.
-pub(crate) fn read(fragment: &str) -> Result<Wish, Complaint> {
+pub(crate) fn read(fragment: &str) -> Result<Wish, ErrorMessage> {
     if fragment.len() > LONGEST {
         return Err(LinkError::TooLarge(Excess::Text { characters: fragment.len(), most: LONGEST }).into());
     }
     if let Some(name) = fragment.strip_prefix(THEORY) {
         return theory::find(name).map(Wish::Theory).ok_or_else(|| {
             let known: Vec<_> = theory::PAGES.iter().map(of_theory).collect();
-            Gripe(Word::NoTheory, vec![("name", name.to_owned()), ("known", known.join(", "))]).into()
+            ErrorMessage::new(Word::NoTheory, &[("name", name), ("known", &known.join(", "))])
         });
     }
     if let Some(path) = fragment.strip_prefix(LESSON) {
@@ -117,7 +117,7 @@ pub(crate) fn read(fragment: &str) -> Result<Wish, Complaint> {
     if fragment.contains('/') {
         let meant = gallery::nearest(fragment);
         let word = if meant.is_some() { Word::MisspeltScenario } else { Word::NoScenario };
-        return Err(Gripe(word, vec![("name", fragment.to_owned()), ("meant", meant.unwrap_or_default())]).into());
+        return Err(ErrorMessage::new(word, &[("name", fragment), ("meant", &meant.unwrap_or_default())]));
     }
     Ok(Wish::Link(Box::new(link::decode(fragment)?)))
 }

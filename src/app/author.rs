@@ -1,7 +1,7 @@
 //! The script that somebody writes: what stands in the editor, what is wrong with it, and which of its lines can run.
 
 use super::lab::Lab;
-use crate::locale::Complaint;
+use crate::locale::ErrorMessage;
 use netsplit_scenario::script::with_other_script;
 use netsplit_scenario::{Scenario, Unplayable};
 use netsplit_script::{Mistake, read};
@@ -19,7 +19,7 @@ pub(crate) struct Author {
     /// What is wrong with it.
     pub mistakes: Vec<Mistake>,
     /// Why it does not run although nothing is wrong with it, such as a scenario that names a role it lacks.
-    pub refused: Option<Complaint>,
+    pub refused: Option<ErrorMessage>,
     /// For each line with something to run, which line of the text it is, from 0.
     pub rows: Vec<u32>,
     running: Option<String>,

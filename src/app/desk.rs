@@ -8,7 +8,7 @@ use super::lab::Lab;
 use super::stage::Stage;
 use super::state::State;
 use super::ui::{Place, Ui};
-use crate::locale::{Complaint, Language, Word};
+use crate::locale::{ErrorMessage, Language, Word};
 use std::cell::{Cell, Ref, RefCell, RefMut};
 use std::rc::Rc;
 use yew::Callback;
@@ -134,7 +134,7 @@ impl Desk {
     }
 
     /// Says what is wrong, where it went wrong.
-    pub fn complain(&self, place: Place, complaint: impl Into<Complaint>) {
+    pub fn complain(&self, place: Place, complaint: impl Into<ErrorMessage>) {
         self.dress(|ui| ui.trouble = Some((place, complaint.into())));
     }
     /// Says something in passing.

@@ -6,7 +6,7 @@ use super::desk::Desk;
 use super::lab::SPEEDS;
 use super::ui::{Detail, Dialog, Middle, Place, Shelf, Theme, Ui};
 use crate::draw::Axis;
-use crate::locale::{Gripe, Language, Word};
+use crate::locale::{ErrorMessage, Language, Word};
 use netsplit_scenario::Selection;
 use netsplit_sim::{EventId, Intervention};
 use netsplit_study::theory::PAGES;
@@ -35,7 +35,7 @@ impl Command {
             Command::Onward | Command::Backward => show::click(desk, self == Command::Onward),
             Command::NewSeed => match getrandom::u32() {
                 Ok(seed) => deeds::restart_with(desk, |scenario| scenario.seed = u64::from(seed)),
-                Err(_) => desk.complain(Place::Seed, Gripe(Word::NoRandomness, Vec::new())),
+                Err(_) => desk.complain(Place::Seed, ErrorMessage::new(Word::NoRandomness, &[])),
             },
             Command::Again if desk.state().tutor.is_some() => lesson::again(desk),
             Command::Again => deeds::restart_with(desk, |_| ()),

@@ -1,6 +1,6 @@
 //! The log that is being opened.
 
-use crate::locale::Worded;
+use crate::locale::ErrorMessage;
 use netsplit_exchange::shiviz::Execution;
 use std::rc::Rc;
 
@@ -21,7 +21,7 @@ pub(crate) enum Reading {
     NotYet,
     UnderWay,
     /// Why it cannot be opened, and the line that shows it.
-    Wrong(Rc<dyn Worded>, Option<String>),
+    Wrong(ErrorMessage, Option<String>),
     Found(Rc<Vec<Execution>>),
 }
 

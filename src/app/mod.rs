@@ -36,7 +36,7 @@ mod tutor;
 mod ui;
 mod why;
 
-use crate::locale::{Gripe, Language, Word};
+use crate::locale::{ErrorMessage, Language, Word};
 use crate::rest;
 use actions::{link, view, visit};
 use desk::Desk;
@@ -57,7 +57,7 @@ pub fn start() {
         // A link, a key or a lesson can ask for any scenario at once.
         let complete = visit::bring_scenarios().await;
         if let Some(desk) = open().filter(|_| !complete) {
-            desk.complain(ui::Place::Address, Gripe(Word::ScenariosUnreachable, Vec::new()));
+            desk.complain(ui::Place::Address, ErrorMessage::new(Word::ScenariosUnreachable, &[]));
         }
         if new {
             rest::load().await;

@@ -4,7 +4,7 @@ use super::command::Command;
 use super::icons::Icon;
 use super::lab::Lab;
 use super::telling;
-use crate::locale::{Complaint, Gripe, Language, Word};
+use crate::locale::{ErrorMessage, Language, Word};
 use netsplit_protocols::OpForm;
 use netsplit_query::words::Misspelt;
 use netsplit_scenario::edit::Change;
@@ -372,7 +372,12 @@ fn percent(drift: i32) -> String {
 }
 
 /// The intervention that a form's fields describe, or why they describe none.
-pub(crate) fn fill_in(lab: &Lab, form: Form, values: &[String], lies: bool) -> Result<Intervention<Tree>, Complaint> {
+pub(crate) fn fill_in(
+    lab: &Lab,
+    form: Form,
+    values: &[String],
+    lies: bool,
+) -> Result<Intervention<Tree>, ErrorMessage> {
     let text = |at: usize| values.get(at).map_or("", String::as_str);
     let span = |at: usize| text(at).parse::<Span>();
     Ok(match form {
@@ -410,8 +415,8 @@ fn offset(text: &str) -> Result<i64, NotASpan> {
 }
 
 /// `-2.5%` as parts per million.
-fn drift(text: &str) -> Result<i32, Gripe> {
-    let wrong = || Gripe(Word::BadDrift, vec![("given", text.to_owned())]);
+fn drift(text: &str) -> Result<i32, ErrorMessage> {
+    let wrong = || ErrorMessage::new(Word::BadDrift, &[("given", text)]);
     let body = text.trim().trim_end_matches('%').trim();
     let (sign, body) = match body.strip_prefix(['-', '−']) {
         Some(rest) => (-1, rest),
@@ -439,7 +444,7 @@ mod tests {
         assert_eq!(drift("0.1%"), Ok(1_000));
         assert_eq!(drift("-2.5"), Ok(-25_000));
         for text in ["", "60%", "1.23456%", "fast", "--1%", "99999999999"] {
-            assert!(drift(text).unwrap_err().to_string().contains("between"), "{text}");
+            assert!(drift(text).unwrap_err().told(Language::En).contains("between"), "{text}");
         }
         assert_eq!(percent(-25_000), "-2.5%");
         assert_eq!(percent(0), "0%");

@@ -3,7 +3,7 @@
 use super::import::Import;
 use super::offer::Form;
 use super::{address, browser};
-use crate::locale::{Complaint, Language};
+use crate::locale::{ErrorMessage, Language};
 use netsplit_scenario::Selection;
 
 /// How long a passing remark stands, in milliseconds.
@@ -130,7 +130,7 @@ pub(crate) struct Ui {
     pub shelf: Shelf,
     pub menu: Option<Menu>,
     pub form: Option<Form>,
-    pub trouble: Option<(Place, Complaint)>,
+    pub trouble: Option<(Place, ErrorMessage)>,
     pub remark: Option<(String, f64)>,
     /// What the latest change of the network has led to.
     pub edited: Option<String>,

@@ -2,6 +2,7 @@
 
 use netsplit_protocols::Words;
 use netsplit_sim::InterventionKind;
+use netsplit_text::Bilingual;
 
 /// The languages of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -14,20 +15,20 @@ pub enum Language {
 }
 
 impl Language {
-    /// A text in this language.
-    pub fn of(self, words: Words) -> &'static str {
-        match self {
-            Language::En => words.en,
-            Language::Zh => words.chinese(),
-        }
+    /// Picks this language from a text. A text without Chinese, such as a line of a log, stays English.
+    pub(crate) fn either<'a>(self, text: impl Into<Bilingual<&'a str>>) -> &'a str {
+        let Bilingual { en, zh } = text.into();
+        if self == Language::Zh && !zh.is_empty() { zh } else { en }
     }
 
-    /// What a run says of itself, in this language if it does so in both: the lines of a log are as they are.
+    /// A constant text in this language.
+    pub fn of(self, words: Words) -> &'static str {
+        self.told(words.en, words.chinese())
+    }
+
+    /// A text in this language, or in English if `zh` is empty.
     pub fn told<'a>(self, en: &'a str, zh: &'a str) -> &'a str {
-        match self {
-            Language::Zh if !zh.is_empty() => zh,
-            Language::En | Language::Zh => en,
-        }
+        self.either(Bilingual { en, zh })
     }
 }
 

@@ -1,11 +1,11 @@
 //! The page's words in every language it speaks.
 
-mod refusals;
+mod error;
 mod words;
 
 pub(crate) use crate::draw::Language;
-use netsplit_scenario::lesson::Bilingual;
-pub(crate) use refusals::{Complaint, Gripe, Worded};
+pub(crate) use error::ErrorMessage;
+pub(crate) use netsplit_text::Localise;
 pub(crate) use words::Word;
 
 impl Language {
@@ -32,14 +32,6 @@ impl Language {
     /// A word of the page.
     pub(crate) fn say(self, word: Word) -> &'static str {
         self.of(word.both())
-    }
-
-    /// A text that is there in both languages.
-    pub(crate) fn either(self, text: &Bilingual) -> &str {
-        match self {
-            Language::En => &text.en,
-            Language::Zh => &text.zh,
-        }
     }
 
     /// A word of the page with its gaps filled.

@@ -1,6 +1,7 @@
 //! What judging comes to: consistency models, and for each a verdict with what shows it. Operations are named by their
 //! places in the history that was judged.
 
+use netsplit_text::{Bilingual, Localise, told};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -279,13 +280,19 @@ pub enum Unknown {
     Ambiguous,
 }
 
+impl Localise for Unknown {
+    fn localise(&self) -> Bilingual {
+        match self {
+            Unknown::Steps(steps) => told!("gave up after {steps} steps", "{steps} 步后放弃"),
+            Unknown::Bytes(bytes) => told!("gave up at {bytes} bytes of memory", "用到 {bytes} 字节内存时放弃"),
+            Unknown::Ambiguous => told!("a value was written twice to one place", "同一处两次写入了同一个值"),
+        }
+    }
+}
+
 impl fmt::Display for Unknown {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Unknown::Steps(steps) => write!(f, "gave up after {steps} steps"),
-            Unknown::Bytes(bytes) => write!(f, "gave up at {bytes} bytes of memory"),
-            Unknown::Ambiguous => f.write_str("a value was written twice to one place"),
-        }
+        f.write_str(&self.localise().en)
     }
 }
 

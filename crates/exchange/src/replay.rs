@@ -9,7 +9,7 @@ use netsplit_scenario::{Cursor, LONGEST_RUN, Problem, Progress, Scenario, Sessio
 use netsplit_sim::causality::vector;
 use netsplit_sim::trace::Fate;
 use netsplit_sim::{
-    Bilingual, Condition, EventId, Evidence, Face, Intervention, Manner, MsgId, Network, NodeId, Planned, Prominence,
+    Condition, EventId, Evidence, Face, Intervention, Localise, Manner, MsgId, Network, NodeId, Planned, Prominence,
     Span, Time, Trace, Violation, told,
 };
 use netsplit_study::find::Sight;
@@ -185,7 +185,7 @@ impl Replay {
 /// What is wrong with an event's clock, or missing before it.
 fn violation(execution: &Execution, mark: &Mark) -> Violation {
     let node = execution.trace.event(mark.event).map_or(NodeId(0), |row| row.node);
-    let what = Bilingual { en: mark.what.to_string(), zh: mark.what.chinese() };
+    let what = mark.what.localise();
     let text = told!([what], "line {}: {what}", "第 {} 行：{what}", mark.line);
     let invariant = if mark.what.is_contradiction() { CLOCKS_AGREE } else { LOG_COMPLETE };
     Violation { invariant, event: mark.event, evidence: vec![Evidence::new(node, mark.event, text)] }

@@ -1,6 +1,7 @@
 //! What is wrong with a condition, and where.
 
 use crate::words::quoted;
+use netsplit_text::{Bilingual, Localise, told};
 use std::fmt;
 
 /// What is wrong, where, and what would be accepted there.
@@ -126,43 +127,119 @@ impl Mistake {
     }
 }
 
+impl Localise for Mistake {
+    fn localise(&self) -> Bilingual {
+        let what = self.slip.localise();
+        told!([what], "at character {}: {what}", "第 {} 个字符：{what}", self.at + 1)
+    }
+}
+
 impl fmt::Display for Mistake {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "at character {}: {}", self.at + 1, self.what)
+        f.write_str(&self.localise().en)
     }
 }
 impl std::error::Error for Mistake {}
 
-impl fmt::Display for Slip {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl Localise for Slip {
+    fn localise(&self) -> Bilingual {
         match self {
-            Slip::TooLong(bytes, most) => write!(f, "a condition has {most} bytes at most, and this one has {bytes}"),
-            Slip::TooDeep(most) => write!(f, "conditions may stand in each other {most} deep, and not deeper"),
-            Slip::Character(c) => write!(f, "{} means nothing here; texts stand in quotes", quoted(&c.to_string())),
-            Slip::Number(given) => write!(
-                f,
+            Slip::TooLong(bytes, most) => told!(
+                "a condition has {most} bytes at most, and this one has {bytes}",
+                "条件最多 {most} 字节，这个有 {bytes} 字节"
+            ),
+            Slip::TooDeep(most) => {
+                told!("conditions may stand in each other {most} deep, and not deeper", "条件最多嵌套 {most} 层")
+            }
+            Slip::Character(c) => told!(
+                "{} means nothing here; texts stand in quotes",
+                "{} 在此没有意义；文本须加引号",
+                quoted(&c.to_string())
+            ),
+            Slip::Number(given) => told!(
                 "{} is neither a whole number nor a time: a time has a unit (ns, us, ms, s), like 150ms",
+                "{} 既不是整数也不是时间：时间须带单位（ns、us、ms、s），如 150ms",
                 quoted(given)
             ),
-            Slip::OpenText => f.write_str("this text has no end: the closing quote is missing"),
-            Slip::EventNumber => f.write_str("an event is written with its number, as #120"),
-            Slip::WhoseField => f.write_str(
+            Slip::OpenText => told!("this text has no end: the closing quote is missing", "文本没有结束：缺少右引号"),
+            Slip::EventNumber => told!("an event is written with its number, as #120", "事件用编号表示，如 #120"),
+            Slip::WhoseField => told!(
                 "whose? A field belongs to a node: write `any node.…`, `all nodes.…`, or a node's name before the dot",
+                "谁的？字段属于节点：请写 `any node.…`、`all nodes.…`，或在点前写节点名"
             ),
-            Slip::NoEvent(number, 0) => write!(f, "there is no event #{number} so far: there are none yet"),
-            Slip::NoEvent(number, events) => {
-                write!(f, "there is no event #{number} so far: there are up to #{}", events - 1)
+            Slip::NoEvent(number, 0) => told!(
+                "there is no event #{number} so far: there are none yet",
+                "还没有事件 #{number}：现在没有任何事件"
+            ),
+            Slip::NoEvent(number, events) => told!(
+                "there is no event #{number} so far: there are up to #{}",
+                "还没有事件 #{number}：现有到 #{}",
+                events - 1
+            ),
+            Slip::NoLine(count) => {
+                let expected = Expected::Line(*count).localise();
+                told!([expected], "there is no such line: {expected} can stand here", "没有这一行：可写{expected}")
             }
-            Slip::NoLine(count) => write!(f, "there is no such line: {} can stand here", Expected::Line(*count)),
-            Slip::Missing(expected) => write!(f, "something is missing here: {expected} can follow"),
-            Slip::Misplaced(given, expected) => write!(f, "{} cannot stand here: {expected} can", quoted(given)),
+            Slip::Missing(expected) => {
+                let expected = expected.localise();
+                told!([expected], "something is missing here: {expected} can follow", "此处不完整：可写{expected}")
+            }
+            Slip::Misplaced(given, expected) => {
+                let expected = expected.localise();
+                told!(
+                    [expected],
+                    "{} cannot stand here: {expected} can",
+                    "{} 不能写在这里：可写{expected}",
+                    quoted(given)
+                )
+            }
             Slip::Unknown { given, kind, meant, known } => {
-                write!(f, "{} is not {kind}: ", quoted(given))?;
-                if let Some(meant) = meant {
-                    write!(f, "did you mean {meant}? ")?;
-                }
-                write!(f, "known: {}", listed(known))?;
-                if *kind == Named::Word { f.write_str(" (a text in quotes is taken as it is)") } else { Ok(()) }
+                let hint = match kind {
+                    Named::Word => told!(" (a text in quotes is taken as it is)", "（加引号的文本按原样使用）"),
+                    _ => Bilingual::default(),
+                };
+                let kind = kind.localise();
+                let meant =
+                    meant.as_ref().map(|name| told!("did you mean {name}? ", "是指 {name}？")).unwrap_or_default();
+                let known = listed(known);
+                told!(
+                    [hint, kind, meant, known],
+                    "{} is not {kind}: {meant}known: {known}{hint}",
+                    "{} 不是{kind}：{meant}已知：{known}{hint}",
+                    quoted(given)
+                )
+            }
+        }
+    }
+}
+
+impl fmt::Display for Slip {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.localise().en)
+    }
+}
+
+impl Localise for Expected {
+    fn localise(&self) -> Bilingual {
+        match self {
+            Expected::Conjunction => told!("`and`, `or` or nothing more", " `and`、`or`，或到此为止"),
+            Expected::Sign(sign) => told!("`{sign}`", " `{sign}`"),
+            Expected::Relation => told!("==, !=, <, <=, >, >= or `contains`", " ==、!=、<、<=、>、>= 或 `contains`"),
+            Expected::Operand => {
+                told!("a field, a word, a number, a time or a text in quotes", "字段、词、数字、时间或加引号的文本")
+            }
+            Expected::Name => told!("a name", "名称"),
+            Expected::FieldName => told!("the name of a field", "字段名"),
+            Expected::Index => told!("a whole number or a name", "整数或名称"),
+            Expected::EventNumber => told!("the number of an event, as #120,", "事件编号，如 #120"),
+            Expected::Line(count) => told!(
+                "the number of a line (1 to {count}), or some of its words in quotes",
+                "行号（1 到 {count}），或加引号的行内文字"
+            ),
+            Expected::One(kind, known) => {
+                let kind = kind.localise();
+                let known = listed(known);
+                told!([kind, known], "{kind} ({known})", "{kind}（{known}）")
             }
         }
     }
@@ -170,42 +247,37 @@ impl fmt::Display for Slip {
 
 impl fmt::Display for Expected {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Expected::Conjunction => "`and`, `or` or nothing more",
-            Expected::Sign(sign) => return write!(f, "`{sign}`"),
-            Expected::Relation => "==, !=, <, <=, >, >= or `contains`",
-            Expected::Operand => "a field, a word, a number, a time or a text in quotes",
-            Expected::Name => "a name",
-            Expected::FieldName => "the name of a field",
-            Expected::Index => "a whole number or a name",
-            Expected::EventNumber => "the number of an event, as #120,",
-            Expected::Line(count) => {
-                return write!(f, "the number of a line (1 to {count}), or some of its words in quotes");
+        f.write_str(&self.localise().en)
+    }
+}
+
+impl Localise for Named {
+    fn localise(&self) -> Bilingual {
+        match self {
+            Named::Group => told!("a kind of nodes", "一类节点"),
+            Named::Node => told!("a node", "节点"),
+            Named::Field => told!("a field", "字段"),
+            Named::FieldHere => {
+                told!("a field here (in quotes any name is taken as it is)", "此处的字段（加引号的名称按原样使用）")
             }
-            Expected::One(kind, known) => return write!(f, "{kind} ({})", listed(known)),
-        })
+            Named::Event => told!("a kind of event", "一类事件"),
+            Named::Message => told!("a type of message of this protocol", "此协议的消息类型"),
+            Named::Timer => told!("a timer of this protocol", "此协议的定时器"),
+            Named::Deed => told!("anything that can be done to a run", "能对运行做的事"),
+            Named::Invariant => told!("an invariant of this protocol", "此协议的不变式"),
+            Named::Beginning => told!("how a condition begins", "条件的开头"),
+            Named::Word => told!("a word that this run knows", "此运行中的词"),
+        }
     }
 }
 
 impl fmt::Display for Named {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Named::Group => "a kind of nodes",
-            Named::Node => "a node",
-            Named::Field => "a field",
-            Named::FieldHere => "a field here (in quotes any name is taken as it is)",
-            Named::Event => "a kind of event",
-            Named::Message => "a type of message of this protocol",
-            Named::Timer => "a timer of this protocol",
-            Named::Deed => "anything that can be done to a run",
-            Named::Invariant => "an invariant of this protocol",
-            Named::Beginning => "how a condition begins",
-            Named::Word => "a word that this run knows",
-        })
+        f.write_str(&self.localise().en)
     }
 }
 
 /// `a, b, c`.
-fn listed(names: &[String]) -> String {
-    if names.is_empty() { "none".to_owned() } else { names.join(", ") }
+fn listed(names: &[String]) -> Bilingual {
+    if names.is_empty() { told!("none", "无") } else { Bilingual::list(names) }
 }

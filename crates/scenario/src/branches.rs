@@ -286,14 +286,14 @@ mod tests {
         let long = Branch { name: "x".repeat(LONGEST_NAME + 1), ..branch(1, Some(0)) };
         let more = Branch { inherited: 1, ..branch(1, Some(0)) };
         for (all, current, words) in [
-            (vec![], 0, "one branch leaves no other"),
-            (vec![branch(0, None)], 1, "there is no branch 1"),
+            (vec![], 0, "exactly one branch"),
+            (vec![branch(0, None)], 1, "branch 1 does not exist"),
             (vec![branch(0, None), branch(0, Some(0))], 0, "numbered"),
-            (vec![branch(0, None), branch(1, None)], 0, "one branch leaves no other"),
-            (vec![branch(0, None), branch(1, Some(1))], 0, "leaves one that is not there before it"),
-            (vec![branch(1, None), branch(2, Some(0))], 1, "leaves one that is not there before it"),
-            (vec![branch(0, None), long], 0, "too long a name"),
-            (vec![branch(0, None), more], 0, "more behind it"),
+            (vec![branch(0, None), branch(1, None)], 0, "exactly one branch"),
+            (vec![branch(0, None), branch(1, Some(1))], 0, "must be an earlier branch"),
+            (vec![branch(1, None), branch(2, Some(0))], 1, "must be an earlier branch"),
+            (vec![branch(0, None), long], 0, "name is longer than 60"),
+            (vec![branch(0, None), more], 0, "inherits more"),
         ] {
             let error = Branches::of(all, current).unwrap_err().to_string();
             assert!(error.contains(words), "{error}");

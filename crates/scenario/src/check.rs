@@ -10,7 +10,10 @@ use netsplit_protocols::About;
 use netsplit_protocols::any::Obstacle;
 use netsplit_protocols::catalogue::all;
 use netsplit_query::words::Misspelt;
-use netsplit_sim::{Clock, Intervention, Latency, MsgName, NodeId, Planned, Span, Target, Time, Timing, Topology};
+use netsplit_sim::{
+    Bilingual, Clock, Intervention, Latency, Localise, MsgName, NodeId, Planned, Span, Target, Time, Timing, Topology,
+    told,
+};
 use std::collections::BTreeSet;
 
 /// The most nodes a scenario can have.
@@ -38,7 +41,7 @@ const LARGEST_SETTING: usize = 40_000;
 
 /// Why a scenario cannot be played.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("{}{message}", prefix(.place))]
+#[error("{}", self.localise().en)]
 pub struct Unplayable {
     /// Where, as a path through the scenario file.
     pub place: Vec<Step>,
@@ -46,6 +49,13 @@ pub struct Unplayable {
     pub problem: Box<Problem>,
     /// ...in English.
     pub message: String,
+}
+
+impl Localise for Unplayable {
+    fn localise(&self) -> Bilingual {
+        let what = Bilingual { en: self.message.clone(), zh: self.problem.localise().zh };
+        told!([what], "{}{what}", "{}{what}", prefix(&self.place))
+    }
 }
 
 /// A step into a scenario file.

@@ -5,14 +5,8 @@ use crate::tree::Tree;
 use netsplit_sim::{Intervention, Span, Target};
 use std::ops::Range;
 
-/// A text in both languages of the page.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Bilingual {
-    /// In English.
-    pub en: String,
-    /// In Chinese, or the English one if nobody has translated it.
-    pub zh: String,
-}
+/// A text of a lesson. Its Chinese is the English if nobody has translated it.
+pub type Bilingual = netsplit_sim::Bilingual;
 
 /// A lesson. Its conditions are [`Written`] in the file, and queries once they are read.
 #[derive(Clone, Debug)]

@@ -10,7 +10,9 @@ use netsplit_protocols::About;
 use netsplit_protocols::any::AnyRecording;
 pub use netsplit_protocols::any::MailNow;
 use netsplit_query::Sight;
-use netsplit_sim::{EventId, Intervention, MsgId, MsgName, Network, NodeId, Planned, Time, Trace, Violation};
+use netsplit_sim::{
+    Bilingual, EventId, Intervention, Localise, MsgId, MsgName, Network, NodeId, Planned, Time, Trace, Violation, told,
+};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -149,14 +151,29 @@ pub enum Progress {
 
 /// Why an intervention does not take place.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+#[error("{}", self.localise().en)]
 pub enum Refusal {
     /// It makes no sense in this run.
     #[error(transparent)]
     Impossible(#[from] Unplayable),
     /// There have been too many.
-    #[error("{0} interventions are as many as a link can hold; start a new run")]
     TooMany(usize),
     /// The run is too long to go on.
-    #[error("the run has {0} events and cannot grow further; start a new one")]
     Full(u32),
+}
+
+impl Localise for Refusal {
+    fn localise(&self) -> Bilingual {
+        match self {
+            Refusal::Impossible(unplayable) => unplayable.localise(),
+            Refusal::TooMany(count) => told!(
+                "{count} interventions are as many as a link can hold; start a new run",
+                "链接最多容纳 {count} 项干预：请开始新的运行"
+            ),
+            Refusal::Full(events) => told!(
+                "the run has {events} events and cannot grow further; start a new one",
+                "运行已有 {events} 个事件，不能再长：请开始新的运行"
+            ),
+        }
+    }
 }

@@ -4,17 +4,18 @@ use crate::check::turns;
 use crate::model::Workload;
 use crate::tree::Tree;
 use netsplit_protocols::any::write_back::ONE_LESS;
+use netsplit_protocols::{Words, about::words};
 use netsplit_sim::draw::{Purpose, below};
 use netsplit_sim::{Intervention, Moment, Planned, Seed, Span};
 use std::collections::BTreeMap;
 
 /// What an operation's texts can leave open, and what is put there at each turn.
-pub(crate) const GAPS: [(&str, &str); 5] = [
-    ("{k}", "a key"),
-    ("{n}", "the number of the turn"),
-    ("{last}", "the latest turn that wrote this key"),
-    ("{node}", "the name of some node"),
-    (ONE_LESS, "the number that the client has just read, minus 1"),
+pub(crate) const GAPS: [(&str, Words); 5] = [
+    ("{k}", words("a key", "键")),
+    ("{n}", words("the number of the turn", "轮次")),
+    ("{last}", words("the latest turn that wrote this key", "最近写入此键的轮次")),
+    ("{node}", words("the name of some node", "某个节点的名称")),
+    (ONE_LESS, words("the number that the client has just read, minus 1", "客户端刚读到的数减 1")),
 ];
 
 /// The first word in braces that looks like one of the [`GAPS`] and is none.

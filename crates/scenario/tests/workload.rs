@@ -167,9 +167,9 @@ fn what_cannot_be_is_refused() {
     assert!(deaf.contains("`{read-1}` belongs to `think`"), "{deaf}");
     let thoughtless = refused("every = \"80ms\"", "think = \"0s\"");
     assert!(thoughtless.contains("must be longer than 0s"), "{thoughtless}");
-    assert!(refused("skew = 100", "skew = 70").contains("0, 50, 100, 150 and 200"));
+    assert!(refused("skew = 100", "skew = 70").contains("0, 50, 100, 150 or 200"));
     assert!(refused("cas = 1", "casp = 1").contains("did you mean cas?"));
-    assert!(refused("{ get = 5, put = 3, delete = 1, cas = 1 }", "{}").contains("there must be an operation"));
+    assert!(refused("{ get = 5, put = 3, delete = 1, cas = 1 }", "{}").contains("has no operations"));
 }
 
 #[test]

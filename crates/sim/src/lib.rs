@@ -52,7 +52,7 @@ pub use intervention::{DEEDS, Intervention, InterventionKind, Moment, Planned, T
 pub use invariant::{Evidence, Monitor, Reported, Scene, Violation};
 pub use latency::Latency;
 pub use liar::Manner;
-pub use netsplit_text::told;
+pub use netsplit_text::{Localise, told};
 pub use network::{Link, Network, Timing};
 pub use process::{Choose, Cx, Effect, ErasedSerialize, Fixed, Input, Node, Process, Protocol, Seat};
 pub use ratio::Ratio;

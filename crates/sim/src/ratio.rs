@@ -1,5 +1,6 @@
 //! Probabilities and rates as integer ratios: no float decides anything.
 
+use netsplit_text::{Bilingual, Localise, told};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 use std::str::FromStr;
@@ -46,9 +47,19 @@ impl fmt::Display for Ratio {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NotARatio(pub String);
 
+impl Localise for NotARatio {
+    fn localise(&self) -> Bilingual {
+        told!(
+            "{:?} is not a ratio between 0 and 1: write a percentage like 2.5% or a fraction like 1/40",
+            "{:?} 不是 0 到 1 之间的比例：请写百分比，如 2.5%，或分数，如 1/40",
+            self.0
+        )
+    }
+}
+
 impl fmt::Display for NotARatio {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:?} is not a ratio between 0 and 1: write a percentage like 2.5% or a fraction like 1/40", self.0)
+        f.write_str(&self.localise().en)
     }
 }
 impl std::error::Error for NotARatio {}

@@ -1,5 +1,6 @@
 //! Simulated time: integer nanoseconds, so that native and wasm agree to the last bit.
 
+use netsplit_text::{Bilingual, Localise, told};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 use std::ops::{Add, AddAssign, Sub};
@@ -128,9 +129,19 @@ impl Span {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NotASpan(pub String);
 
+impl Localise for NotASpan {
+    fn localise(&self) -> Bilingual {
+        told!(
+            "{:?} is not a length of time: write a number and a unit (ns, us, ms, s), like 150ms or 1.5s",
+            "{:?} 不是时长：请写数字和单位（ns、us、ms、s），如 150ms 或 1.5s",
+            self.0
+        )
+    }
+}
+
 impl fmt::Display for NotASpan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:?} is not a length of time: write a number and a unit (ns, us, ms, s), like 150ms or 1.5s", self.0)
+        f.write_str(&self.localise().en)
     }
 }
 impl std::error::Error for NotASpan {}

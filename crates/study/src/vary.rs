@@ -11,6 +11,7 @@ use netsplit_scenario::model::Scenario;
 use netsplit_scenario::open::open_unhashed;
 use netsplit_scenario::session::{Progress, Session};
 use netsplit_sim::Span;
+use netsplit_text::{Bilingual, Localise, told};
 use serde_json::{Value, json};
 use std::ops::Range;
 use std::sync::Mutex;
@@ -52,19 +53,35 @@ pub enum Measured {
 
 /// Why nothing can be varied so.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+#[error("{}", self.localise().en)]
 pub enum Invariable {
     /// The scenario file would be wrong.
     #[error(transparent)]
     Unsettable(#[from] Unsettable),
     /// The protocol refuses it.
-    #[error("{0}: {1}")]
     Unplayable(String, Unplayable),
     /// It is too much.
-    #[error("{0} runs are too many: {MOST_RUNS} at most")]
     TooMany(u64),
     /// Nothing would be run.
-    #[error("there must be a run, a value and a seed at least")]
     Nothing,
+}
+
+impl Localise for Invariable {
+    fn localise(&self) -> Bilingual {
+        match self {
+            Invariable::Unsettable(unsettable) => unsettable.localise(),
+            Invariable::Unplayable(setting, unplayable) => {
+                let why = unplayable.localise();
+                told!([why], "{setting}: {why}", "{setting}：{why}")
+            }
+            Invariable::TooMany(runs) => {
+                told!("{runs} runs are too many: {MOST_RUNS} at most", "{runs} 次运行太多：最多 {MOST_RUNS} 次")
+            }
+            Invariable::Nothing => {
+                told!("there must be a run, a value and a seed at least", "至少要有一次运行、一个值和一个种子")
+            }
+        }
+    }
 }
 
 /// More runs than this nobody waits for.

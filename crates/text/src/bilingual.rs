@@ -16,6 +16,12 @@ impl Bilingual {
     }
 }
 
+impl<'a> From<&'a Bilingual> for Bilingual<&'a str> {
+    fn from(text: &'a Bilingual) -> Bilingual<&'a str> {
+        Bilingual { en: &text.en, zh: &text.zh }
+    }
+}
+
 /// A constant text in both languages.
 pub type Words = Bilingual<&'static str>;
 

@@ -1,5 +1,6 @@
 //! Words for error messages: lists of what would be accepted, and the name that was probably meant.
 
+use crate::{Bilingual, Localise, told};
 use std::fmt;
 
 /// At most this much of what was given is repeated in a message.
@@ -24,6 +25,13 @@ pub fn listed<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     }
 }
 
+/// As [`listed`], in both languages.
+pub fn bilingual_list<'a>(names: impl IntoIterator<Item = &'a str>) -> Bilingual {
+    let names: Vec<_> = names.into_iter().collect();
+    let zh = if names.is_empty() { "无".to_owned() } else { names.join("、") };
+    Bilingual { en: listed(names), zh }
+}
+
 /// A name that nothing here has.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Misspelt {
@@ -43,14 +51,26 @@ impl Misspelt {
     }
     /// What was probably meant, and what else there is.
     pub fn advice(&self) -> String {
-        let meant = self.meant.as_ref().map(|name| format!("did you mean {name}? ")).unwrap_or_default();
-        format!("{meant}known: {}", listed(self.known.iter().map(String::as_str)))
+        self.bilingual_advice().en
+    }
+    /// As [`Misspelt::advice`], in both languages.
+    pub fn bilingual_advice(&self) -> Bilingual {
+        let meant = self.meant.as_ref().map(|name| told!("did you mean {name}? ", "是指 {name}？")).unwrap_or_default();
+        let known = bilingual_list(self.known.iter().map(String::as_str));
+        told!([meant, known], "{meant}known: {known}", "{meant}已知：{known}")
+    }
+}
+
+impl Localise for Misspelt {
+    fn localise(&self) -> Bilingual {
+        let advice = self.bilingual_advice();
+        told!([advice], "{}; {advice}", "{}（{advice}）", quoted(&self.given))
     }
 }
 
 impl fmt::Display for Misspelt {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}; {}", quoted(&self.given), self.advice())
+        f.write_str(&self.localise().en)
     }
 }
 

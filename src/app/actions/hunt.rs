@@ -5,7 +5,7 @@ use crate::app::desk::Desk;
 use crate::app::lab::Lab;
 use crate::app::state::State;
 use crate::app::ui::{Detail, Place};
-use crate::locale::{Complaint, Word};
+use crate::locale::{ErrorMessage, Word};
 use crate::worker::Found;
 use netsplit_scenario::link::decode;
 
@@ -65,7 +65,7 @@ pub(crate) fn show_find(desk: &Desk, found: &Found, name: &str) {
 }
 
 /// A find that is no branch of the run on the table takes its place, which can be undone.
-fn open_find(desk: &Desk, found: &Found, name: &str) -> Result<(), Complaint> {
+fn open_find(desk: &Desk, found: &Found, name: &str) -> Result<(), ErrorMessage> {
     let find = decode(&found.link)?;
     let deeds = desk.state().hunters.branch(&find, desk.state().lab.session().scenario());
     match deeds.filter(|_| found.is_branch) {

@@ -7,7 +7,7 @@ use crate::app::state::State;
 use crate::app::tutor::{Task, Tutor};
 use crate::app::ui::{Diagram, Middle, Place, Small};
 use crate::app::{address, browser};
-use crate::locale::{Complaint, Gripe, Word};
+use crate::locale::{ErrorMessage, Word};
 use netsplit_scenario::Refusal;
 use netsplit_study::lesson::{self, Lesson};
 use std::rc::Rc;
@@ -26,10 +26,10 @@ pub(crate) fn open(desk: &Desk, name: &'static str, step: usize) {
     let desk = desk.clone();
     spawn_local(async move {
         let Some(text) = load(name).await else {
-            return desk.complain(Place::Address, Gripe(Word::LessonUnreachable, Vec::new()));
+            return desk.complain(Place::Address, ErrorMessage::new(Word::LessonUnreachable, &[]));
         };
         let begun = match lesson::read(&text) {
-            Ok(lesson) => begin(&desk, Some(name), lesson, step).map_err(Complaint::from),
+            Ok(lesson) => begin(&desk, Some(name), lesson, step).map_err(ErrorMessage::from),
             Err(error) => Err(error.into()),
         };
         if let Err(reason) = begun {

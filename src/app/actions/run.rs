@@ -6,7 +6,7 @@ use crate::app::hunters::Hunters;
 use crate::app::lab::{Lab, Standing};
 use crate::app::ui::{Detail, Diagram, Place, Text};
 use crate::app::{address, browser, settings};
-use crate::locale::{Gripe, Word};
+use crate::locale::{ErrorMessage, Word};
 use netsplit_scenario::{Link, Scenario, Selection, Session, Unplayable};
 use netsplit_sim::EventId;
 
@@ -87,7 +87,7 @@ pub(crate) fn follow(desk: &Desk, link: &Link) -> Result<(), Unplayable> {
     }
     desk.dress(|ui| {
         ui.set_folded(link.view.folded);
-        ui.trouble = differs.then(|| (Place::Link, Gripe(Word::DiffersWhy, Vec::new()).into()));
+        ui.trouble = differs.then(|| (Place::Link, ErrorMessage::new(Word::DiffersWhy, &[])));
     });
     Ok(())
 }

@@ -7,7 +7,7 @@ use crate::app::desk::Desk;
 use crate::app::lab::Lab;
 use crate::app::state::State;
 use crate::app::ui::{Place, Small, Text};
-use crate::locale::{Complaint, Gripe, Word};
+use crate::locale::{ErrorMessage, Word};
 use netsplit_scenario::{Scenario, Selection, Unplayable, catalogue, gallery, link};
 use wasm_bindgen_futures::spawn_local;
 
@@ -40,7 +40,7 @@ pub(crate) fn rerun(desk: &Desk) {
             }
             run::replace(desk, lab, playing);
         }
-        Err(reason) => desk.change(|state| state.author.refused = Some(Complaint::from(reason))),
+        Err(reason) => desk.change(|state| state.author.refused = Some(ErrorMessage::from(reason))),
     }
 }
 
@@ -75,8 +75,8 @@ pub(crate) fn stop_judging(desk: &Desk) {
 /// Shows the run in which the solution failed.
 pub(crate) fn show_failure(desk: &Desk) {
     let Some(found) = desk.state().examiner.found.clone() else { return };
-    let lab = link::decode(&found.link).map_err(Complaint::from);
-    match lab.and_then(|link| Lab::follow(&link).map_err(Complaint::from)) {
+    let lab = link::decode(&found.link).map_err(ErrorMessage::from);
+    match lab.and_then(|link| Lab::follow(&link).map_err(ErrorMessage::from)) {
         Ok(lab) => edit::begin_anew(desk, lab, false, None),
         Err(reason) => desk.complain(Place::Deed, reason),
     }
@@ -89,7 +89,7 @@ pub(crate) fn show_solution(desk: &Desk) {
     spawn_local(async move {
         match browser::fetch(&format!("solutions/{name}.script")).await {
             Some(text) => browser::type_into(FIELD, 0..usize::MAX, &text),
-            None => desk.complain(Place::Deed, Gripe(Word::SolutionUnreachable, Vec::new())),
+            None => desk.complain(Place::Deed, ErrorMessage::new(Word::SolutionUnreachable, &[])),
         }
     });
 }

@@ -5,7 +5,7 @@ use crate::app::desk::Desk;
 use crate::app::lab::Lab;
 use crate::app::ui::{Middle, Place, Ui};
 use crate::app::{address, browser};
-use crate::locale::{Complaint, Gripe, Word};
+use crate::locale::{ErrorMessage, Word};
 use netsplit_protocols::About;
 use netsplit_scenario::{catalogue, file, gallery};
 
@@ -48,16 +48,16 @@ pub(crate) fn heed_address(desk: &Desk) {
         return;
     }
     let opened = match address::read(&fragment) {
-        Ok(address::Wish::Link(link)) => run::follow(desk, &link).map_err(Complaint::from),
+        Ok(address::Wish::Link(link)) => run::follow(desk, &link).map_err(ErrorMessage::from),
         Ok(address::Wish::Scenario(scenario)) => {
-            run::begin(*scenario).map(|lab| run::put(desk, lab, true)).map_err(Complaint::from)
+            run::begin(*scenario).map(|lab| run::put(desk, lab, true)).map_err(ErrorMessage::from)
         }
-        Ok(address::Wish::Theory(page)) => theory::open(desk, page, 0).map_err(Complaint::from),
+        Ok(address::Wish::Theory(page)) => theory::open(desk, page, 0).map_err(ErrorMessage::from),
         Ok(address::Wish::Lesson(name, step)) => {
             lesson::open(desk, name, step);
             Ok(())
         }
-        Ok(address::Wish::Log) => Err(Gripe(Word::LogIsGone, Vec::new()).into()),
+        Ok(address::Wish::Log) => Err(ErrorMessage::new(Word::LogIsGone, &[])),
         Err(reason) => Err(reason),
     };
     desk.address().borrow_mut().adopt(&fragment);

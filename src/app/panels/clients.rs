@@ -10,7 +10,7 @@ use crate::app::jury::Jury;
 use crate::app::lab::Lab;
 use crate::app::telling;
 use crate::app::ui::Diagram;
-use crate::locale::{Language, Word, Worded};
+use crate::locale::{Language, Localise, Word};
 use netsplit_check::verdict::{Because, Contradiction, Edge, Level, Refutation, Verdict};
 use netsplit_scenario::verdicts::{Judged, values};
 use netsplit_scenario::{OpNow, form};
@@ -94,7 +94,7 @@ fn witness(desk: &Desk, lab: &Lab, judged: &Judged, history: &[OpNow], language:
             </>
         },
         Verdict::Unknown(why) => {
-            html! { <p>{ language.fill(Word::Undecided, &[("why", &why.told(language))]) }</p> }
+            html! { <p>{ language.fill(Word::Undecided, &[("why", language.either(&why.localise()))]) }</p> }
         }
         Verdict::Fails(refutation) => refuted(desk, lab, judged, refutation, history, language),
     }

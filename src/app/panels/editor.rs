@@ -225,7 +225,7 @@ fn said(author: &Author, language: Language) -> Html {
     }
     let one = |mistake: &Mistake| {
         let (line, _) = mistake.place(&author.text);
-        let what = if language == Language::Zh { &mistake.what.zh } else { &mistake.what.en };
+        let what = language.either(&mistake.what);
         let span = mistake.span.start as usize..mistake.span.end as usize;
         let onclick = Callback::from(move |_: MouseEvent| browser::choose(FIELD, span.clone()));
         let place = language.fill(Word::LineNumber, &[("line", &line.to_string())]);

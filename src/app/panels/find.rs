@@ -10,7 +10,7 @@ use crate::app::finder::{self, FIELD, Found};
 use crate::app::icons::{Icon, icon};
 use crate::app::quest::{Break, Ending};
 use crate::app::telling;
-use crate::locale::{Language, Word, Worded};
+use crate::locale::{Language, Localise, Word};
 use netsplit_study::find::Pattern;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -112,7 +112,7 @@ fn outcome(desk: &Desk) -> Html {
     let state = desk.state();
     let (lab, finder, language) = (&state.lab, &state.finder, state.ui.language);
     if let Some(mistake) = &finder.mistake {
-        let what = mistake.slip.told(language);
+        let what = language.either(&mistake.slip.localise()).to_owned();
         let place = language.fill(Word::CaretAt, &[("place", &(mistake.at + 1).to_string())]);
         return html! {
             <div class="find-mistake">

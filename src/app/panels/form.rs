@@ -4,7 +4,7 @@ use super::use_desk;
 use crate::app::actions::deeds;
 use crate::app::offer::{self, Form};
 use crate::app::telling;
-use crate::locale::{Complaint, Language, Word};
+use crate::locale::{ErrorMessage, Language, Word};
 use netsplit_protocols::OpForm;
 use netsplit_scenario::Selection;
 use netsplit_sim::NodeId;
@@ -48,7 +48,7 @@ pub(crate) fn Asking(props: &AskingProps) -> Html {
     let op = ops.get(*chosen).filter(|_| matches!(form, Form::Invoke(_)));
     let values = use_state(|| first_values(&desk, form, op));
     let lies = use_state(|| false);
-    let wrong = use_state(|| None::<Complaint>);
+    let wrong = use_state(|| None::<ErrorMessage>);
     let body = use_node_ref();
     use_focus(body.clone());
 

@@ -13,7 +13,7 @@ use crate::app::command::Command;
 use crate::app::desk::Desk;
 use crate::app::icons::Icon;
 use crate::app::ui::{Dialog, Shelf};
-use crate::locale::{Complaint, Gripe, Word};
+use crate::locale::{ErrorMessage, Word};
 use netsplit_scenario::file::{self, FileError};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -147,7 +147,7 @@ fn open_text(desk: &Desk, text: &str) -> Result<(), Flawed> {
 /// What is wrong with a file, and at which line and column if that is known.
 struct Flawed {
     place: Option<(u32, u32)>,
-    complaint: Complaint,
+    complaint: ErrorMessage,
 }
 
 impl From<FileError> for Flawed {
@@ -173,14 +173,14 @@ fn read_file(file: web_sys::File, text: UseStateHandle<String>, wrong: UseStateH
 }
 
 /// A file is larger than what is read.
-pub(super) fn too_large(file: &web_sys::File, most: f64) -> Gripe {
-    let gaps = vec![("name", file.name()), ("size", file.size().to_string()), ("most", most.to_string())];
-    Gripe(Word::FileTooLarge, gaps)
+pub(super) fn too_large(file: &web_sys::File, most: f64) -> ErrorMessage {
+    let (size, most) = (file.size().to_string(), most.to_string());
+    ErrorMessage::new(Word::FileTooLarge, &[("name", &file.name()), ("size", &size), ("most", &most)])
 }
 
 /// The browser gives no text for a file.
-pub(super) fn unreadable(file: &web_sys::File) -> Gripe {
-    Gripe(Word::FileUnreadable, vec![("name", file.name())])
+pub(super) fn unreadable(file: &web_sys::File) -> ErrorMessage {
+    ErrorMessage::new(Word::FileUnreadable, &[("name", &file.name())])
 }
 
 /// Puts the caret where the mistake is.

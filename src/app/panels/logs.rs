@@ -15,7 +15,6 @@ use crate::app::ui::Dialog;
 use crate::locale::Word;
 use netsplit_exchange::Replay;
 use netsplit_exchange::shiviz::{self, CLOCK_FIRST, Execution, USUAL_PARSER};
-use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{DragEvent, File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -167,7 +166,7 @@ fn size(bytes: usize) -> String {
 /// Takes up a file, and reads it.
 fn take(desk: &Desk, file: File) {
     if file.size() > LONGEST {
-        let reason = Rc::new(too_large(&file, LONGEST));
+        let reason = too_large(&file, LONGEST);
         return desk.dress(|ui| ui.import = Import { reading: Reading::Wrong(reason, None), ..Import::default() });
     }
     let desk = desk.clone();
@@ -178,7 +177,7 @@ fn take(desk: &Desk, file: File) {
                 desk.dress(|ui| ui.import.draft = Draft { name, text: text.into(), ..ui.import.draft.clone() });
                 read(&desk);
             }
-            None => desk.dress(|ui| ui.import.reading = Reading::Wrong(Rc::new(unreadable(&file)), None)),
+            None => desk.dress(|ui| ui.import.reading = Reading::Wrong(unreadable(&file), None)),
         }
     });
 }
@@ -199,7 +198,7 @@ fn read(desk: &Desk) {
                 Ok(all) => Reading::Found(all.into()),
                 Err(flaw) => {
                     let line = flaw.line().and_then(|line| quoted(&draft.text, line));
-                    Reading::Wrong(Rc::new(flaw), line)
+                    Reading::Wrong(flaw.into(), line)
                 }
             };
         });

@@ -10,7 +10,7 @@ use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::offer;
 use crate::app::ui::Place;
-use crate::locale::{Gripe, Language, Word};
+use crate::locale::{ErrorMessage, Language, Word};
 use netsplit_scenario::edit::Change;
 use netsplit_scenario::{Selection, names};
 use netsplit_sim::{NodeId, Topology};
@@ -109,7 +109,7 @@ fn degree(desk: &Desk, degree: u16, language: Language) -> Html {
         let given = event.target_unchecked_into::<HtmlInputElement>().value();
         match given.trim().parse() {
             Ok(degree) => edit::change(&desk, &Change::Shape(Topology::Random(degree))),
-            Err(_) => desk.complain(Place::Network, Gripe(Word::BadDegree, vec![("given", given)])),
+            Err(_) => desk.complain(Place::Network, ErrorMessage::new(Word::BadDegree, &[("given", &given)])),
         }
     });
     html! {

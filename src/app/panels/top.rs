@@ -9,7 +9,7 @@ use crate::app::icons::{Icon, icon};
 use crate::app::lab::{Lab, Standing};
 use crate::app::telling;
 use crate::app::ui::{Place, Small, Text, Theme};
-use crate::locale::{Gripe, Language, Word};
+use crate::locale::{ErrorMessage, Language, Word};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -100,7 +100,7 @@ fn seed(desk: &Desk) -> Html {
             match field.value().trim().parse::<u64>() {
                 Ok(new) if new == seed => {}
                 Ok(new) => deeds::restart_with(&desk, |scenario| scenario.seed = new),
-                Err(_) => desk.complain(Place::Seed, Gripe(Word::BadSeed, vec![("seed", field.value())])),
+                Err(_) => desk.complain(Place::Seed, ErrorMessage::new(Word::BadSeed, &[("seed", &field.value())])),
             }
         })
     };

@@ -7,6 +7,7 @@ use super::marks::{MOST_MARKS, Mark, Oddity};
 use super::{Event, Execution};
 use netsplit_sim::trace::Logged;
 use netsplit_sim::{EventId, NodeId, Shape, Tag, Time, Trace};
+use netsplit_text::{Bilingual, Localise, told};
 use std::ops::Range;
 
 /// The events of an execution in the order of the log, with their clocks.
@@ -42,9 +43,9 @@ impl Clocked {
 
 /// Clocks that do not fit each other. Lines are those where events begin.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+#[error("{}", self.localise().en)]
 pub enum Disorder {
     /// A host's first event has not 1.
-    #[error("line {line}: the first event of host {host:?} has {found} in its clock for that host; it must be 1")]
     Start {
         /// Where.
         line: u32,
@@ -54,9 +55,6 @@ pub enum Disorder {
         found: u32,
     },
     /// A host's clock does not go up by one.
-    #[error(
-        "line {line}: the clock of host {host:?} goes from {before} (line {before_line}) to {found}; it must go up by 1"
-    )]
     Step {
         /// Where.
         line: u32,
@@ -70,7 +68,6 @@ pub enum Disorder {
         found: u32,
     },
     /// A clock has an entry for a host without events.
-    #[error("line {line}: the clock has an entry for {host:?}, and no event is at a host of that name")]
     UnknownHost {
         /// Where.
         line: u32,
@@ -78,7 +75,6 @@ pub enum Disorder {
         host: String,
     },
     /// A clock knows of more events than there are.
-    #[error("line {line}: the clock knows of {found} events at host {host:?}, which has {events}")]
     Beyond {
         /// Where.
         line: u32,
@@ -90,13 +86,40 @@ pub enum Disorder {
         events: usize,
     },
     /// Two events know of each other.
-    #[error("lines {one} and {other}: each event is before the other, by what the clocks of these or others say")]
     Circle {
         /// One event.
         one: u32,
         /// The other.
         other: u32,
     },
+}
+
+impl Localise for Disorder {
+    fn localise(&self) -> Bilingual {
+        match self {
+            Disorder::Start { line, host, found } => told!(
+                "line {line}: the first event of host {host:?} has {found} in its clock for that host; it must be 1",
+                "第 {line} 行：主机 {host:?} 的第一个事件在自己的时钟中是 {found}；须是 1"
+            ),
+            Disorder::Step { line, host, before, before_line, found } => told!(
+                "line {line}: the clock of host {host:?} goes from {before} (line {before_line}) to {found}; it must go \
+                 up by 1",
+                "第 {line} 行：主机 {host:?} 的时钟从 {before}（第 {before_line} 行）变为 {found}；每次须加 1"
+            ),
+            Disorder::UnknownHost { line, host } => told!(
+                "line {line}: the clock has an entry for {host:?}, and no event is at a host of that name",
+                "第 {line} 行：时钟中有主机 {host:?} 的项，但日志中没有该主机的事件"
+            ),
+            Disorder::Beyond { line, host, found, events } => told!(
+                "line {line}: the clock knows of {found} events at host {host:?}, which has {events}",
+                "第 {line} 行：时钟知道主机 {host:?} 的 {found} 个事件，但日志中只有 {events} 个"
+            ),
+            Disorder::Circle { one, other } => told!(
+                "lines {one} and {other}: each event is before the other, by what the clocks of these or others say",
+                "第 {one} 行和第 {other} 行：按时钟所示，两个事件互为先后"
+            ),
+        }
+    }
 }
 
 /// Happens-before, as edges: indexes are places in the log.

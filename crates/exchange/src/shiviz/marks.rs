@@ -2,6 +2,7 @@
 
 use super::{Disorder, Execution};
 use netsplit_sim::EventId;
+use netsplit_text::{Bilingual, Localise, told};
 
 /// Something about an event that the reader of a log must know.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -19,9 +20,9 @@ pub const MOST_MARKS: usize = 1_000;
 
 /// What is wrong with an event, or missing before it.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+#[error("{}", self.localise().en)]
 pub enum Oddity {
     /// Its host had events before it that are not in the log.
-    #[error("before this one the log lacks {} of {host:?}", events(*from, *to))]
     Gap {
         /// The host.
         host: String,
@@ -31,9 +32,6 @@ pub enum Oddity {
         to: u32,
     },
     /// Its clock knows of later events at a host than there are.
-    #[error(
-        "its clock knows event {found} of {host:?}, which had {events}: the clock is wrong, or the end of {host:?}'s log is missing"
-    )]
     Beyond {
         /// The host.
         host: String,
@@ -43,7 +41,6 @@ pub enum Oddity {
         events: u32,
     },
     /// Its clock is the first to know of a host that has no events.
-    #[error("its clock knows event {found} of {host:?}, of which the log has no event at all")]
     Stranger {
         /// The host.
         host: String,
@@ -51,7 +48,6 @@ pub enum Oddity {
         found: u32,
     },
     /// Its clock does not know what the one before it at its host knew.
-    #[error("its clock knows event {found} of {host:?}, and the clock before it at the same host knew event {before}")]
     Forgot {
         /// The host of which it knows less.
         host: String,
@@ -62,26 +58,37 @@ pub enum Oddity {
     },
 }
 
-fn events(from: u32, to: u32) -> String {
-    if from == to { format!("event {from}") } else { format!("events {from} to {to}") }
+impl Localise for Oddity {
+    fn localise(&self) -> Bilingual {
+        match self {
+            Oddity::Gap { host, from, to } if from == to => {
+                told!("before this one the log lacks event {from} of {host:?}", "日志中缺少此前 {host:?} 的事件 {from}")
+            }
+            Oddity::Gap { host, from, to } => told!(
+                "before this one the log lacks events {from} to {to} of {host:?}",
+                "日志中缺少此前 {host:?} 的事件 {from} 至 {to}"
+            ),
+            Oddity::Beyond { host, found, events } => told!(
+                "its clock knows event {found} of {host:?}, which had {events}: the clock is wrong, or the end of \
+                 {host:?}'s log is missing",
+                "其时钟知道 {host:?} 的事件 {found}，而日志中只有 {events} 个：时钟有误，或缺少 {host:?} 日志的末尾"
+            ),
+            Oddity::Stranger { host, found } => told!(
+                "its clock knows event {found} of {host:?}, of which the log has no event at all",
+                "其时钟知道 {host:?} 的事件 {found}，而日志中没有该主机的事件"
+            ),
+            Oddity::Forgot { host, before, found } => told!(
+                "its clock knows event {found} of {host:?}, and the clock before it at the same host knew event {before}",
+                "其时钟只知道 {host:?} 的事件 {found}，而同一主机前一个时钟已知道事件 {before}"
+            ),
+        }
+    }
 }
 
 impl Oddity {
     /// The same in Simplified Chinese.
     pub fn chinese(&self) -> String {
-        match self {
-            Oddity::Gap { host, from, to } if from == to => format!("日志中缺少此前 {host:?} 的事件 {from}"),
-            Oddity::Gap { host, from, to } => format!("日志中缺少此前 {host:?} 的事件 {from} 至 {to}"),
-            Oddity::Beyond { host, found, events } => {
-                format!(
-                    "其时钟知道 {host:?} 的事件 {found}，而日志中只有 {events} 个：时钟有误，或缺少 {host:?} 日志的末尾"
-                )
-            }
-            Oddity::Stranger { host, found } => format!("其时钟知道 {host:?} 的事件 {found}，而日志中没有该主机的事件"),
-            Oddity::Forgot { host, before, found } => {
-                format!("其时钟只知道 {host:?} 的事件 {found}，而同一主机前一个时钟已知道事件 {before}")
-            }
-        }
+        self.localise().zh
     }
     /// Whether clocks contradict each other. Else the log is not complete.
     pub fn is_contradiction(&self) -> bool {

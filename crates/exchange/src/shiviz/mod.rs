@@ -3,6 +3,7 @@
 //!
 //! What ShiViz accepts is accepted, and means the same; the order of events comes from the clocks alone.
 
+mod bad_pattern;
 mod clock;
 mod graph;
 mod header;
@@ -20,6 +21,7 @@ pub use write::write;
 
 use crate::pattern::{BadPattern, TooLong};
 use netsplit_sim::{NodeId, Trace};
+use netsplit_text::{Bilingual, Localise, told};
 
 /// ShiViz's own parser, for logs that come with no other.
 pub const USUAL_PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
@@ -82,15 +84,13 @@ pub type Flaw = LogError;
 
 /// Why a log cannot be read.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+#[error("{}", self.localise().en)]
 pub enum LogError {
     /// The parser is no regular expression.
-    #[error("the parser {0:?} is no regular expression: {1}")]
     Parser(String, BadPattern),
     /// The delimiter is no regular expression.
-    #[error("the delimiter {0:?} is no regular expression: {1}")]
     Delimiter(String, BadPattern),
     /// The parser lacks a group.
-    #[error("the parser {parser:?} has no group (?<{group}>...): it must have the groups event, host and clock")]
     NoGroup {
         /// The parser.
         parser: String,
@@ -98,7 +98,6 @@ pub enum LogError {
         group: &'static str,
     },
     /// It would take too long to find the events.
-    #[error("line {line}: {what}")]
     TooLong {
         /// Where.
         line: u32,
@@ -106,7 +105,6 @@ pub enum LogError {
         what: TooLong,
     },
     /// Nothing in the text fits the parser.
-    #[error("line {line}: the parser {parser:?} finds no event in the execution {execution:?} that begins here")]
     NoEvents {
         /// Where the execution begins.
         line: u32,
@@ -116,17 +114,11 @@ pub enum LogError {
         parser: String,
     },
     /// There are no clocks at all.
-    #[error(
-        "line {line}: this log has no vector clocks, which say what each event can have known of. Expected are two lines for \
-         each event: what happened, and its host with its clock, such as `b {{\"a\":2, \"b\":1}}`. Libraries write them: GoVector for \
-         Go, JVector for Java, CppVector for C++"
-    )]
     NoClocks {
         /// Where the execution begins.
         line: u32,
     },
     /// Two executions have one name.
-    #[error("line {line}: there is an execution called {name:?} before; executions must have names of their own")]
     NameTwice {
         /// Where the second begins.
         line: u32,
@@ -134,7 +126,6 @@ pub enum LogError {
         name: String,
     },
     /// What should be a clock is none.
-    #[error("line {line}: {found:?} is no vector clock: {why}; expected is {{\"host\": 1, ...}}")]
     Clock {
         /// Where.
         line: u32,
@@ -144,7 +135,6 @@ pub enum LogError {
         why: String,
     },
     /// A clock lacks its own host.
-    #[error("line {line}: the clock {clock} of an event at host {host:?} has no entry for that host")]
     NoOwnEntry {
         /// Where.
         line: u32,
@@ -154,10 +144,8 @@ pub enum LogError {
         clock: String,
     },
     /// The clocks do not fit each other.
-    #[error("{0}")]
     Disorder(#[from] Disorder),
     /// There is more than can be shown.
-    #[error("line {line}: more than {most} {what} in one execution are too many")]
     TooMany {
         /// Where the limit is passed.
         line: u32,
@@ -166,6 +154,65 @@ pub enum LogError {
         /// How many there may be.
         most: usize,
     },
+}
+
+impl Localise for LogError {
+    fn localise(&self) -> Bilingual {
+        match self {
+            LogError::Parser(parser, error) => {
+                let error = error.localise();
+                told!(
+                    [error],
+                    "the parser {parser:?} is no regular expression: {error}",
+                    "解析式 {parser:?} 不是正则表达式：{error}"
+                )
+            }
+            LogError::Delimiter(delimiter, error) => {
+                let error = error.localise();
+                told!(
+                    [error],
+                    "the delimiter {delimiter:?} is no regular expression: {error}",
+                    "分隔式 {delimiter:?} 不是正则表达式：{error}"
+                )
+            }
+            LogError::NoGroup { parser, group } => told!(
+                "the parser {parser:?} has no group (?<{group}>...): it must have the groups event, host and clock",
+                "解析式 {parser:?} 没有组 (?<{group}>...)：须有 event、host 和 clock 三个组"
+            ),
+            LogError::TooLong { line, what } => {
+                told!("line {line}: {what}", "第 {line} 行：用这个解析式查找事件耗时太长")
+            }
+            LogError::NoEvents { line, execution, parser } => told!(
+                "line {line}: the parser {parser:?} finds no event in the execution {execution:?} that begins here",
+                "第 {line} 行：解析式 {parser:?} 在由此开始的执行 {execution:?} 中找不到事件"
+            ),
+            LogError::NoClocks { line } => told!(
+                "line {line}: this log has no vector clocks, which say what each event can have known of. Expected are \
+                 two lines for each event: what happened, and its host with its clock, such as `b {{\"a\":2, \"b\":1}}`. \
+                 Libraries write them: GoVector for Go, JVector for Java, CppVector for C++",
+                "第 {line} 行：此日志没有向量时钟，因此无法得知每个事件可能知道什么。每个事件应有两行：发生了什么，\
+                 以及主机和它的时钟，如 `b {{\"a\":2, \"b\":1}}`。可由库写出：Go 用 GoVector，Java 用 JVector，\
+                 C++ 用 CppVector"
+            ),
+            LogError::NameTwice { line, name } => told!(
+                "line {line}: there is an execution called {name:?} before; executions must have names of their own",
+                "第 {line} 行：前面已有名为 {name:?} 的执行；执行的名称不能重复"
+            ),
+            LogError::Clock { line, found, why } => told!(
+                "line {line}: {found:?} is no vector clock: {why}; expected is {{\"host\": 1, ...}}",
+                "第 {line} 行：{found:?} 不是向量时钟；应写作 {{\"host\": 1, ...}}"
+            ),
+            LogError::NoOwnEntry { line, host, clock } => told!(
+                "line {line}: the clock {clock} of an event at host {host:?} has no entry for that host",
+                "第 {line} 行：主机 {host:?} 的事件的时钟 {clock} 中没有该主机的项"
+            ),
+            LogError::Disorder(disorder) => disorder.localise(),
+            LogError::TooMany { line, what, most } => told!(
+                "line {line}: more than {most} {what} in one execution are too many",
+                "第 {line} 行：一个执行中的数量超过 {most}，太多了"
+            ),
+        }
+    }
 }
 
 impl LogError {

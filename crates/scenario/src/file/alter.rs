@@ -5,12 +5,13 @@ use super::value::Fields;
 use super::{print, read};
 use crate::check::check;
 use crate::model::Scenario;
+use netsplit_sim::{Bilingual, Localise, told};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
 /// Why a key of a scenario file cannot be set to a value.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("{key} = {value}: {reason}")]
+#[error("{}", self.localise().en)]
 pub struct Unsettable {
     /// The key, with those it stands under: `network.loss`.
     pub key: String,
@@ -18,6 +19,13 @@ pub struct Unsettable {
     pub value: String,
     /// What is wrong, and what would be accepted.
     pub reason: Box<Misread>,
+}
+
+impl Localise for Unsettable {
+    fn localise(&self) -> Bilingual {
+        let reason = self.reason.localise();
+        told!([reason], "{} = {}: {reason}", "{} = {}：{reason}", self.key, self.value)
+    }
 }
 
 /// The scenario whose file has this value at a key such as `nodes.server`, `config.heartbeat` or `network.latency`. A key

@@ -17,7 +17,7 @@ use crate::session::Session;
 use crate::start::open as start;
 use misread::Misread;
 use netsplit_query::Mistake;
-use netsplit_sim::Time;
+use netsplit_sim::{Bilingual, Localise, Time, told};
 use read::Doubt;
 use std::ops::Range;
 use toml::Spanned;
@@ -29,7 +29,7 @@ pub const LONGEST_FILE: usize = 128 * 1024;
 
 /// What is wrong with a scenario file: where, what was given, and what would be accepted.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("line {line}, column {column}: {message}")]
+#[error("{}", self.localise().en)]
 pub struct FileError {
     /// The line, from 1.
     pub line: u32,
@@ -39,6 +39,13 @@ pub struct FileError {
     pub misread: Box<Misread>,
     /// ...in English.
     pub message: String,
+}
+
+impl Localise for FileError {
+    fn localise(&self) -> Bilingual {
+        let what = Bilingual { en: self.message.clone(), zh: self.misread.localise().zh };
+        told!([what], "line {}, column {}: {what}", "第 {} 行第 {} 列：{what}", self.line, self.column)
+    }
 }
 
 impl FileError {

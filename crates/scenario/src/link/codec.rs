@@ -6,6 +6,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use base64::{DecodeError, Engine};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
+use netsplit_sim::{Bilingual, Localise, told};
 use serde::de::DeserializeOwned;
 
 /// The longest link that is read, in characters.
@@ -18,56 +19,101 @@ const CHECKSUM: usize = 4;
 
 /// Why a text is not a link that opens.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+#[error("{}", self.localise().en)]
 pub enum LinkError {
     /// There is nothing.
-    #[error(
-        "there is no link here: a link is a text that begins with 1, with or without the page's address and # before it"
-    )]
     Empty,
     /// A version that this build does not know.
-    #[error(
-        "this link was made by a newer Netsplit (link version {0}; this one knows versions 1 and 2): reload the page, or \
-         update the command"
-    )]
     Newer(char),
     /// It does not begin like a link.
-    #[error("this is not a link: links begin with 1, this begins with {0:?}")]
     Foreign(char),
     /// Something was changed or cut off on the way.
-    #[error("this link is damaged, perhaps cut off or changed on its way: ask for it again ({0})")]
     Damaged(Damage),
     /// It holds more than any link should.
-    #[error("this link is too large: {0}")]
     TooLarge(Excess),
     /// It holds a run that cannot be.
-    #[error("this link holds an impossible run: {0}")]
     Impossible(Unplayable),
+}
+
+impl Localise for LinkError {
+    fn localise(&self) -> Bilingual {
+        match self {
+            LinkError::Empty => told!(
+                "there is no link here: a link is a text that begins with 1, with or without the page's address and # \
+                 before it",
+                "这里没有链接：链接是以 1 开头的文本，前面可以有页面地址和 #"
+            ),
+            LinkError::Newer(version) => told!(
+                "this link was made by a newer Netsplit (link version {version}; this one knows versions 1 and 2): \
+                 reload the page, or update the command",
+                "此链接由更新的 Netsplit 生成（链接版本 {version}，此版本支持 1 和 2）：请重新加载页面"
+            ),
+            LinkError::Foreign(first) => told!(
+                "this is not a link: links begin with 1, this begins with {first:?}",
+                "这不是链接：链接以 1 开头，而这个以 {first:?} 开头"
+            ),
+            LinkError::Damaged(damage) => {
+                let damage = damage.localise();
+                told!(
+                    [damage],
+                    "this link is damaged, perhaps cut off or changed on its way: ask for it again ({damage})",
+                    "此链接已损坏，可能被截断或改动：请重新索取（{damage}）"
+                )
+            }
+            LinkError::TooLarge(excess) => {
+                let excess = excess.localise();
+                told!([excess], "this link is too large: {excess}", "此链接太大：{excess}")
+            }
+            LinkError::Impossible(unplayable) => {
+                let why = unplayable.localise();
+                told!([why], "this link holds an impossible run: {why}", "此链接包含无法进行的运行：{why}")
+            }
+        }
+    }
 }
 
 /// What shows that a link was damaged.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
-#[allow(missing_docs)] // Each message says it.
+#[error("{}", self.localise().en)]
+#[allow(missing_docs)] // The messages below say it.
 pub enum Damage {
-    #[error("it has letters that links do not have")]
     Letters,
-    #[error("almost nothing is left")]
     Length,
-    #[error("its checksum is wrong")]
     Checksum,
-    #[error("it does not unpack")]
     Packing,
-    #[error("its content makes no sense")]
     Content,
+}
+
+impl Localise for Damage {
+    fn localise(&self) -> Bilingual {
+        match self {
+            Damage::Letters => told!("it has letters that links do not have", "含有链接中没有的字符"),
+            Damage::Length => told!("almost nothing is left", "几乎没有内容"),
+            Damage::Checksum => told!("its checksum is wrong", "校验和不符"),
+            Damage::Packing => told!("it does not unpack", "无法解压"),
+            Damage::Content => told!("its content makes no sense", "内容没有意义"),
+        }
+    }
 }
 
 /// How a link is too large.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
-#[allow(missing_docs)] // Each message says what its fields are.
+#[error("{}", self.localise().en)]
+#[allow(missing_docs)] // The messages below say what the fields are.
 pub enum Excess {
-    #[error("{characters} characters, and {most} are the most")]
     Text { characters: usize, most: usize },
-    #[error("it inflates to more than {most} bytes")]
     Content { most: usize },
+}
+
+impl Localise for Excess {
+    fn localise(&self) -> Bilingual {
+        match self {
+            Excess::Text { characters, most } => {
+                told!("{characters} characters, and {most} are the most", "{characters} 个字符，最多 {most} 个")
+            }
+            Excess::Content { most } => told!("it inflates to more than {most} bytes", "解压后超过 {most} 字节"),
+        }
+    }
 }
 
 /// The text of a link, without `#`.

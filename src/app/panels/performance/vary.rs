@@ -7,7 +7,7 @@ use crate::app::desk::Desk;
 use crate::app::gauge::Study;
 use crate::app::icons::Icon;
 use crate::app::telling;
-use crate::locale::{Complaint, Gripe, Language, Word, Worded};
+use crate::locale::{ErrorMessage, Language, Localise, Word};
 use netsplit_study::vary::{Measured, Plan, Variation, values};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -47,7 +47,7 @@ pub(super) fn Varying() -> Html {
     let known = keys(&desk);
     let (key, list) = known.first().cloned().unwrap_or_default();
     let (key, list, seeds) = (use_state(|| key), use_state(|| list), use_state(|| SEEDS.to_string()));
-    let wrong = use_state(|| None::<Complaint>);
+    let wrong = use_state(|| None::<ErrorMessage>);
     let write = |field: &UseStateHandle<String>| {
         let field = field.clone();
         Callback::from(move |event: InputEvent| field.set(event.target_unchecked_into::<HtmlInputElement>().value()))
@@ -90,10 +90,10 @@ pub(super) fn Varying() -> Html {
 }
 
 /// Begins a sweep with what is written in the form; why not, if that makes no sense.
-fn begin(desk: &Desk, key: &str, list: &str, seeds: &str) -> Result<(), Complaint> {
+fn begin(desk: &Desk, key: &str, list: &str, seeds: &str) -> Result<(), ErrorMessage> {
     let language = desk.language();
     let count = seeds.trim().parse::<u64>().ok().filter(|count| (1..=MOST_SEEDS).contains(count));
-    let count = count.ok_or_else(|| Gripe(Word::BadSeeds, vec![("most", MOST_SEEDS.to_string())]))?;
+    let count = count.ok_or_else(|| ErrorMessage::new(Word::BadSeeds, &[("most", &MOST_SEEDS.to_string())]))?;
     let scenario = desk.state().lab.session().scenario().clone();
     let plan = Plan {
         bases: vec![(telling::title(&scenario, language).to_owned(), scenario)],
@@ -130,7 +130,7 @@ fn Outcome() -> Html {
     html! {
         <>
             { progress(&desk, study, language) }
-            if let Some(reason) = &study.refused { <p class="wrong" role="alert">{ reason.told(language) }</p> }
+            if let Some(reason) = &study.refused { <p class="wrong" role="alert">{ language.either(&reason.localise()) }</p> }
             if let Some(figure) = figure {
                 <label class="performance-limit vary-figure"><span>{ language.say(Word::Figures) }</span>
                     <select class="field" {onchange} data-action="figure">{ for figures.iter().map(option) }</select></label>
