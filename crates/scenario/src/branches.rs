@@ -292,7 +292,7 @@ mod tests {
             (vec![branch(0, None), branch(1, None)], 0, "exactly one branch"),
             (vec![branch(0, None), branch(1, Some(1))], 0, "must be an earlier branch"),
             (vec![branch(1, None), branch(2, Some(0))], 1, "must be an earlier branch"),
-            (vec![branch(0, None), long], 0, "name is longer than 60"),
+            (vec![branch(0, None), long], 0, "name is too long"),
             (vec![branch(0, None), more], 0, "inherits more"),
         ] {
             let error = Branches::of(all, current).unwrap_err().to_string();

@@ -1,6 +1,5 @@
 //! What can make a scenario unplayable. Each message says what is wrong and what to write instead.
 
-use crate::branches::LONGEST_NAME;
 use netsplit_protocols::Impossible;
 use netsplit_query::words::{Misspelt, bilingual_list};
 use netsplit_sim::{Bilingual, Localise, Span, Time, told};
@@ -259,8 +258,8 @@ impl Localise for Problem {
                 "分支 {number} 的父分支必须是更早的分支"
             ),
             Problem::BranchLength(number) => told!(
-                "branch {number} inherits more interventions than it has, or its name is longer than {LONGEST_NAME} characters",
-                "分支 {number} 继承的干预多于它拥有的干预，或其名称超过 {LONGEST_NAME} 个字符"
+                "branch {number} inherits more interventions than it has, or its name is too long",
+                "分支 {number} 继承的干预多于它拥有的干预，或其名称太长"
             ),
             Problem::NoBranch(number) => told!("branch {number} does not exist", "分支 {number} 不存在"),
 
