@@ -1,9 +1,9 @@
 //! Links that people have sent each other open for ever: `links/v1.txt` holds some of every kind. New ones are
-//! appended by `NETSPLIT_BLESS=1 cargo test -p netsplit-scenario old_links`; what stands there is never changed.
+//! appended by `NETSPLIT_BLESS=1 cargo test -p netsplit-run old_links`; what stands there is never changed.
 
-use netsplit_scenario::branches::Branches;
-use netsplit_scenario::link::{decode, encode};
-use netsplit_scenario::{Link, Scenario, Selection, Session, Tree, Verdict, View, file, gallery, open, open_link};
+use netsplit_run::branches::Branches;
+use netsplit_run::link::{decode, encode};
+use netsplit_run::{Link, Scenario, Selection, Session, Tree, Verdict, View, file, gallery, open, open_link};
 use netsplit_sim::{EventId, Intervention, NodeId, Span, Target, Time};
 use std::collections::BTreeMap;
 use std::fmt::Write;

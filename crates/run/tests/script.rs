@@ -1,7 +1,7 @@
 //! Scripts in scenarios: what the scenario says around them, and where mistakes are.
 
-use netsplit_scenario::script::with_other_script;
-use netsplit_scenario::{file, gallery, open};
+use netsplit_run::script::with_other_script;
+use netsplit_run::{file, gallery, open};
 use netsplit_sim::Time;
 
 #[test]
@@ -33,7 +33,7 @@ fn a_flood_ends_the_run() {
     let text = "until = '10s'\n[protocol]\nscript = '''\non start { send rumour() to peers }\non rumour() { send rumour() to peers }\n'''\n";
     let mut session = file::open(text).expect("it plays");
     let until = session.scenario().until;
-    while session.advance(until, u32::MAX) == netsplit_scenario::Progress::Violated {}
+    while session.advance(until, u32::MAX) == netsplit_run::Progress::Violated {}
     assert!(session.recorded_until() < Time(until.0 / 2));
     assert!(session.violations().iter().any(|violation| violation.invariant == "messages-bounded"));
 }

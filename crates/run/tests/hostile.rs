@@ -2,9 +2,9 @@
 //! its line in under 100 ms and under 64 MiB. (One test, so that nothing else allocates while it measures.)
 
 use crate::wire;
-use netsplit_scenario::branches::Branches;
-use netsplit_scenario::link::{decode, encode};
-use netsplit_scenario::{Cursor, Link, Scenario, Tree, View, file};
+use netsplit_run::branches::Branches;
+use netsplit_run::link::{decode, encode};
+use netsplit_run::{Cursor, Link, Scenario, Tree, View, file};
 use netsplit_sim::{Intervention, Moment, NodeId, Planned, Span, Target, Time};
 use peak_alloc::PeakAlloc;
 use std::time::{Duration, Instant};

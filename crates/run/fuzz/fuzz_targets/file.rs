@@ -2,7 +2,7 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use netsplit_scenario::{file, open};
+use netsplit_run::{file, open};
 
 fuzz_target!(|text: &str| {
     if let Ok(scenario) = file::parse(text) {

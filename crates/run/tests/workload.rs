@@ -1,9 +1,9 @@
 //! One workload runs unchanged on every store of keys and values.
 
 use netsplit_protocols::About;
-use netsplit_scenario::branches::Branches;
-use netsplit_scenario::link::{Link, decode, encode};
-use netsplit_scenario::{Cursor, OpNow, Session, catalogue, file, gallery, open};
+use netsplit_run::branches::Branches;
+use netsplit_run::link::{Link, decode, encode};
+use netsplit_run::{Cursor, OpNow, Session, catalogue, file, gallery, open};
 use netsplit_sim::{Intervention, NodeId, Span, Time};
 
 const WORKLOAD: &str = r#"

@@ -2,8 +2,8 @@
 //! what is printed reads back to the same scenario.
 
 use crate::forms;
-use netsplit_scenario::file::{FileError, LONGEST_FILE, doubts, open, open_until, parse, print};
-use netsplit_scenario::{Expectation, Scenario, Tree, gallery};
+use netsplit_run::file::{FileError, LONGEST_FILE, doubts, open, open_until, parse, print};
+use netsplit_run::{Expectation, Scenario, Tree, gallery};
 use netsplit_sim::{
     DEEDS, Intervention, Latency, Link, Moment, NodeId, Planned, Ratio, Span, Target, Time, Timing, Topology,
 };
@@ -175,7 +175,7 @@ fn what_can_be_played_and_is_hardly_meant_is_said() {
     let literal = doubts("[[timeline]]\nat = '2s'\ninvoke = 'c1'\nop = { put = { key = '{k}', value = '1' } }");
     assert!(matches!(literal.as_slice(), [(5, 22, message)] if message.contains("[[workload]]")), "{literal:?}");
     for entry in gallery::entries() {
-        assert_eq!(netsplit_scenario::file::doubts(entry.text), [], "{}", entry.full_name());
+        assert_eq!(netsplit_run::file::doubts(entry.text), [], "{}", entry.full_name());
     }
 }
 

@@ -2,9 +2,9 @@
 
 use crate::forms;
 use crate::wire;
-use netsplit_scenario::branches::Branches;
-use netsplit_scenario::link::{LinkError, decode, encode};
-use netsplit_scenario::{Cursor, Link, Scenario, View, gallery};
+use netsplit_run::branches::Branches;
+use netsplit_run::link::{LinkError, decode, encode};
+use netsplit_run::{Cursor, Link, Scenario, View, gallery};
 use netsplit_sim::{Span, Time};
 use proptest::prelude::*;
 

@@ -2,8 +2,8 @@
 //! good story.
 
 use netsplit_check::verdict::Level;
-use netsplit_scenario::branches::Branches;
-use netsplit_scenario::{Cursor, Expectation, Link as FullLink, Prose, Scenario, Selection, Tree, View, Workload};
+use netsplit_run::branches::Branches;
+use netsplit_run::{Cursor, Expectation, Link as FullLink, Prose, Scenario, Selection, Tree, View, Workload};
 use netsplit_sim::{
     EventId, Intervention, Latency, Link, Manner, Moment, MsgName, NodeId, Planned, Ratio, Span, Target, Time, Timing,
     Topology,

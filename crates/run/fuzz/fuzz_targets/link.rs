@@ -4,8 +4,8 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use libfuzzer_sys::fuzz_target;
-use netsplit_scenario::link::{decode, encode};
-use netsplit_scenario::open_link;
+use netsplit_run::link::{decode, encode};
+use netsplit_run::open_link;
 
 fuzz_target!(|bytes: &[u8]| {
     if let Ok(text) = std::str::from_utf8(bytes) {
@@ -17,7 +17,7 @@ fuzz_target!(|bytes: &[u8]| {
         if let Ok(mut link) = decode(&format!("1{}", URL_SAFE_NO_PAD.encode(sealed))) {
             assert_eq!(decode(&encode(&link)).as_ref(), Ok(&link));
             link.cursor.events = link.cursor.events.min(300);
-            link.cursor.time = link.cursor.time.min(netsplit_scenario::Cursor::default().time);
+            link.cursor.time = link.cursor.time.min(netsplit_run::Cursor::default().time);
             let _ = open_link(&link);
         }
     }

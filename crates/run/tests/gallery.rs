@@ -1,7 +1,7 @@
 //! The gallery: every scenario can be read and played, is told in both languages, and shows what it promises.
 
 use netsplit_protocols::label;
-use netsplit_scenario::{Expectation, Progress, Scenario, Session, catalogue, file, gallery, open};
+use netsplit_run::{Expectation, Progress, Scenario, Session, catalogue, file, gallery, open};
 use netsplit_sim::trace::What;
 use netsplit_sim::{Condition, Intervention, NodeId, Span, Time};
 use std::collections::BTreeSet;
