@@ -1,7 +1,7 @@
 //! A measure over a run, as a curve of its own.
 
 use netsplit_protocols::Measure;
-use netsplit_scenario::{Recorded, Session};
+use netsplit_run::{Recorded, Session};
 use netsplit_sim::{Span, Time};
 
 /// How one measure went: a step curve.

@@ -1,10 +1,10 @@
 //! What is wrong with a run, if anything. `netsplit run` and `netsplit sweep` both ask here, so that they agree.
 
 use netsplit_check::verdict::Level;
-use netsplit_scenario::model::{Expectation, Scenario};
-use netsplit_scenario::session::{Outcome, Session};
-use netsplit_scenario::transactions::{PROMISED, judge_transactions};
-use netsplit_scenario::{JUDGED_WITHIN, LONGEST_RUN};
+use netsplit_run::model::{Expectation, Scenario};
+use netsplit_run::session::{Outcome, Session};
+use netsplit_run::transactions::{PROMISED, judge_transactions};
+use netsplit_run::{JUDGED_WITHIN, LONGEST_RUN};
 use netsplit_sim::{EventId, Time};
 use std::fmt::{Display, Formatter, Result};
 

@@ -1,6 +1,6 @@
 //! What is asked of a run: how well it went, why something is so, what else it could have come to, how other runs go, and what
-//! there is to tell of it. Each module asks in its own way; all of them see a run through [`netsplit_scenario::Session`], and
-//! what that does not say through its one door, [`recorded`](netsplit_scenario::Session::recorded).
+//! there is to tell of it. Each module asks in its own way; all of them see a run through [`netsplit_run::Session`], and
+//! what that does not say through its one door, [`recorded`](netsplit_run::Session::recorded).
 
 pub mod compare;
 pub mod curve;

@@ -1,6 +1,6 @@
 //! The moment that a scenario is about: where something goes wrong in it, or else where somebody begins to lead.
 
-use netsplit_scenario::{Progress, Scenario, Session, Unplayable, open_unhashed};
+use netsplit_run::{Progress, Scenario, Session, Unplayable, open_unhashed};
 use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, InterventionKind, Prominence, Time};
 
@@ -39,7 +39,7 @@ fn is_fault(session: &dyn Session, event: EventId) -> bool {
 }
 
 fn leads(session: &dyn Session) -> bool {
-    let leading = |node: &netsplit_scenario::NodeNow| {
+    let leading = |node: &netsplit_run::NodeNow| {
         node.face.as_ref().is_some_and(|face| face.prominence == Prominence::Leading)
     };
     session.nodes().iter().any(leading)
@@ -58,7 +58,7 @@ pub fn key_time(scenario: &Scenario) -> Result<Option<Time>, Unplayable> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_scenario::{gallery, open};
+    use netsplit_run::{gallery, open};
 
     #[test]
     fn the_key_moment_is_what_the_scenario_is_about() {

@@ -97,7 +97,7 @@ fn find_words(text: &str, phrase: &str) -> Option<usize> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_scenario::gallery;
+    use netsplit_run::gallery;
 
     /// The scenarios whose texts fit.
     fn found(typed: &str) -> Vec<String> {

@@ -1,7 +1,7 @@
 //! What a scenario is about, in a word: taken from what happens in it.
 
 use netsplit_protocols::{Words, about::words};
-use netsplit_scenario::{Expectation, Scenario};
+use netsplit_run::{Expectation, Scenario};
 use netsplit_sim::{InterventionKind, Ratio};
 
 /// What a scenario is about.
@@ -79,7 +79,7 @@ impl Tag {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_scenario::gallery;
+    use netsplit_run::gallery;
 
     #[test]
     fn tags_say_what_happens() {

@@ -1,6 +1,6 @@
 //! What messages say, read in one go, against asking for one at a time: in generated runs of every protocol.
 
-use netsplit_scenario::{catalogue, open};
+use netsplit_run::{catalogue, open};
 use netsplit_study::find::bodies;
 use netsplit_study::sweep::{base, generate};
 

@@ -1,8 +1,8 @@
 //! Branches: what is done in the past begins one, the old future stays, and every run comes out as if it had been played alone.
 
-use netsplit_scenario::branches::Branches;
-use netsplit_scenario::link::{decode, encode};
-use netsplit_scenario::{Link, Session, Verdict, View, catalogue, open, open_link};
+use netsplit_run::branches::Branches;
+use netsplit_run::link::{decode, encode};
+use netsplit_run::{Link, Session, Verdict, View, catalogue, open, open_link};
 use netsplit_sim::causality::future;
 use netsplit_sim::trace::{Fate, What};
 use netsplit_sim::{EventId, Intervention, MsgName, NodeId, Time, Trace};

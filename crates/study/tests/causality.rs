@@ -1,6 +1,6 @@
 //! Happens-before as the trace tells it, against its definition, in generated runs of every protocol.
 
-use netsplit_scenario::{Session, catalogue, open};
+use netsplit_run::{Session, catalogue, open};
 use netsplit_sim::causality::{Cut, Relation, future, past, path, relation, vector};
 use netsplit_sim::trace::{Fate, What};
 use netsplit_sim::{EventId, NodeId, Trace};

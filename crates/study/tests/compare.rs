@@ -1,7 +1,7 @@
 //! Two runs compared: what is the same in both is told apart from what is not, and nothing differs that could not know of the
 //! difference.
 
-use netsplit_scenario::{Session, Tree, catalogue, open};
+use netsplit_run::{Session, Tree, catalogue, open};
 use netsplit_sim::trace::{EventRow, Fate, What};
 use netsplit_sim::{EventId, Intervention, MsgId, MsgName, NodeId, Time, Trace};
 use netsplit_study::compare::{Comparison, Side, digest};

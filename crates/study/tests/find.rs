@@ -3,7 +3,7 @@
 mod definition;
 
 use definition::{by_definition, exchanges_by_definition, overtakings_by_definition};
-use netsplit_scenario::{Session, catalogue, gallery, open};
+use netsplit_run::{Session, catalogue, gallery, open};
 use netsplit_sim::trace::{Fate, What};
 use netsplit_sim::{Condition, EventId, NodeId, Time};
 use netsplit_study::find::{Lexicon, Pattern, Pursued, Pursuit, Query, Way, matches, pattern};
@@ -147,7 +147,7 @@ fn conditions_mean_what_they_say() {
         ("len(n1.log) >= 2", |s| log(s, 0).len() >= 2),
         ("n1.log[-1].term == 2", |s| log(s, 0).last().is_some_and(|entry| entry["term"] == 2)),
         ("any node.role == candidate and term > 1", |s| {
-            let striving = |node: &netsplit_scenario::NodeNow| {
+            let striving = |node: &netsplit_run::NodeNow| {
                 node.face
                     .as_ref()
                     .is_some_and(|face| face.role == "candidate" && face.headline.is_some_and(|(_, term)| term > 1))

@@ -4,7 +4,7 @@
 //! - `runs.txt`: a line for each scenario, with its events, its hash, and its verdicts;
 //! - `transcripts/`: for each protocol its first scenario and its shortest one, told event by event.
 
-use netsplit_scenario::{Progress, Session, gallery, open};
+use netsplit_run::{Progress, Session, gallery, open};
 use netsplit_sim::{Span, Time};
 use netsplit_study::transcript;
 use std::collections::BTreeMap;

@@ -2,8 +2,8 @@
 //! broken.
 
 use netsplit_check::verdict::{Level, Verdict};
-use netsplit_scenario::verdicts::judge;
-use netsplit_scenario::{JUDGED_WITHIN, Scenario, Session, catalogue, file, gallery, open, open_to_judge};
+use netsplit_run::verdicts::judge;
+use netsplit_run::{JUDGED_WITHIN, Scenario, Session, catalogue, file, gallery, open, open_to_judge};
 use netsplit_study::sweep::{base, generate};
 use std::collections::BTreeMap;
 

@@ -1,7 +1,7 @@
 //! Any node of any protocol can be a liar: nothing falls over, whatever it says, and the run is the same in every replay.
 
 use netsplit_protocols::About;
-use netsplit_scenario::{Scenario, Session, catalogue, open};
+use netsplit_run::{Scenario, Session, catalogue, open};
 use netsplit_sim::{Dice, Intervention, Manner, Moment, NodeId, Planned, Seed, Span, Time};
 use netsplit_study::sweep;
 
@@ -23,7 +23,7 @@ fn storm(about: &About, seed: u64) -> Scenario {
 
 fn play(scenario: Scenario) -> Box<dyn Session> {
     let mut session = open(scenario).unwrap_or_else(|error| panic!("{error}"));
-    let cursor = netsplit_scenario::Cursor { events: 4_000, time: Time::ZERO + Span::secs(4) };
+    let cursor = netsplit_run::Cursor { events: 4_000, time: Time::ZERO + Span::secs(4) };
     session.fast_forward(cursor);
     session
 }

@@ -1,6 +1,6 @@
 //! Measures of runs whose numbers are known beforehand: every message takes 10 ms, and what fails is said.
 
-use netsplit_scenario::{Progress, Session, file, gallery, open};
+use netsplit_run::{Progress, Session, file, gallery, open};
 use netsplit_sim::{Span, Time};
 use netsplit_study::performance::ledger::Ledger;
 use netsplit_study::performance::requests::Tally;

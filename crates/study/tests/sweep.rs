@@ -4,9 +4,9 @@
 //! `NETSPLIT_SEEDS=20000` runs that many seeds without a bug, `NETSPLIT_FIRST_SEED` says from which on. Bugs are tried with
 //! the first seed that finds them, as docs/bugs.md has it.
 
-use netsplit_scenario::branches::Branches;
-use netsplit_scenario::link::{Link, decode, encode};
-use netsplit_scenario::{Scenario, Verdict, catalogue, check, file, open, open_link};
+use netsplit_run::branches::Branches;
+use netsplit_run::link::{Link, decode, encode};
+use netsplit_run::{Scenario, Verdict, catalogue, check, file, open, open_link};
 use netsplit_sim::{Condition, Intervention, Span};
 use netsplit_study::sweep::{Sweep, Tried, base, generate, link, random_scenario, try_seed};
 use std::ops::Range;
@@ -153,7 +153,7 @@ fn every_generated_run_fits_a_link_and_opens() {
     for about in catalogue::protocols() {
         for seed in 0..number("NETSPLIT_SEEDS", 200) {
             let scenario = generate(&base(about), seed);
-            let begin = netsplit_scenario::Cursor::default();
+            let begin = netsplit_run::Cursor::default();
             let (interventions, view) = (Vec::new(), Default::default());
             let link = Link { scenario, interventions, cursor: begin, hash: 0, view, branches: Branches::default() };
             let back = decode(&encode(&link)).unwrap_or_else(|error| panic!("{} seed {seed}: {error}", about.name));

@@ -1,6 +1,6 @@
 //! Theory to play: every page begins, what it invites to can be done, and the wrong thing does not pass for it.
 
-use netsplit_scenario::{Link, link, open};
+use netsplit_run::{Link, link, open};
 use netsplit_sim::{Manner, Span, Time};
 use netsplit_study::theory::{Act, Count, Game, PAGES, Page, find};
 

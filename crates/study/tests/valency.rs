@@ -1,6 +1,6 @@
 //! Which decisions can still come: the search against going through every order, and the adversary that follows it.
 
-use netsplit_scenario::{Session, file};
+use netsplit_run::{Session, file};
 use netsplit_sim::{Dice, Intervention, Seed, Span};
 use netsplit_study::theory::{Configuration, Memory, Reach, Schedule, Scheduler, ValencySearch, find, text};
 

@@ -2,8 +2,8 @@
 
 use netsplit_check::verdict::{Level, Verdict};
 use netsplit_protocols::About;
-use netsplit_scenario::verdicts::judge;
-use netsplit_scenario::{JUDGED_WITHIN, OpNow, Scenario, catalogue, file, open};
+use netsplit_run::verdicts::judge;
+use netsplit_run::{JUDGED_WITHIN, OpNow, Scenario, catalogue, file, open};
 use netsplit_sim::{EventId, NodeId, OpId, Time};
 use netsplit_study::sweep::{base, generate};
 use serde_json::{Value, json};

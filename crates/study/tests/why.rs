@@ -1,6 +1,6 @@
 //! Who wrote a field and what that needed, against the definitions, in generated runs of every protocol.
 
-use netsplit_scenario::{Expectation, Progress, Recorded, Session, catalogue, gallery, open};
+use netsplit_run::{Expectation, Progress, Recorded, Session, catalogue, gallery, open};
 use netsplit_sim::causality::past;
 use netsplit_sim::{EventId, NodeId};
 use netsplit_study::sweep::{base, generate};
@@ -94,7 +94,7 @@ fn the_last_writer_is_the_one_that_a_look_at_every_state_finds() {
             fields(&StateField { durable: false, path: Vec::new() }, volatile, &mut all);
         }
         for field in all.iter().step_by(1 + all.len() / 40) {
-            let shape = |state: &Option<netsplit_scenario::StateNow>| match state {
+            let shape = |state: &Option<netsplit_run::StateNow>| match state {
                 None => FieldShape::Absent,
                 Some(state) if field.durable => at(&state.durable, field),
                 Some(state) => state.volatile.as_ref().map_or(FieldShape::Absent, |tree| at(tree, field)),

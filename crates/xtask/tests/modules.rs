@@ -13,7 +13,7 @@ const SOURCES: [&str; 12] = [
     "crates/explore/src",
     "crates/plot/src",
     "crates/query/src",
-    "crates/scenario/src",
+    "crates/run/src",
     "crates/sim/src",
     "crates/study/src",
     "crates/text/src",

@@ -17,7 +17,7 @@ mod fields;
 mod half;
 
 use half::Half;
-use netsplit_scenario::{Recorded, Session, Tree};
+use netsplit_run::{Recorded, Session, Tree};
 use netsplit_sim::trace::{Fate, MessageRow};
 use netsplit_sim::{EventId, MsgId, NodeId, Planned, Time, Trace};
 

@@ -1,8 +1,8 @@
 //! What messages say: the trace does not keep it.
 
 use netsplit_protocols::any::Seen;
-use netsplit_scenario::state::tree;
-use netsplit_scenario::{Recorded, Session};
+use netsplit_run::state::tree;
+use netsplit_run::{Recorded, Session};
 use netsplit_sim::MsgId;
 use serde_json::Value;
 use std::ops::{ControlFlow, Range};

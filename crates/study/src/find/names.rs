@@ -4,11 +4,11 @@
 use super::{sight, sights};
 use netsplit_protocols::About;
 use netsplit_query::{Names, Sight};
-use netsplit_scenario::gallery;
-use netsplit_scenario::model::Scenario;
-use netsplit_scenario::open::open_unhashed;
-use netsplit_scenario::rules::rules;
-use netsplit_scenario::session::Session;
+use netsplit_run::gallery;
+use netsplit_run::model::Scenario;
+use netsplit_run::open::open_unhashed;
+use netsplit_run::rules::rules;
+use netsplit_run::session::Session;
 use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, NodeId, Prominence, Time};
 use std::ops::ControlFlow;

@@ -3,7 +3,7 @@
 
 use super::{sight, sights};
 use netsplit_query::{Query, Sight, Watch};
-use netsplit_scenario::session::{Progress, Session};
+use netsplit_run::session::{Progress, Session};
 use netsplit_sim::{EventId, Time};
 use std::ops::ControlFlow;
 

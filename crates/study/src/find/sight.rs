@@ -2,8 +2,8 @@
 
 use netsplit_protocols::any::{AnyRecording, AnyWorld, Seen};
 use netsplit_query::Sight;
-use netsplit_scenario::state::tree;
-use netsplit_scenario::{Recorded, Session};
+use netsplit_run::state::tree;
+use netsplit_run::{Recorded, Session};
 use netsplit_sim::{Condition, EventId, Face, Manner, NodeId, Time, Trace, Violation};
 use serde_json::Value;
 use std::ops::{ControlFlow, Range};

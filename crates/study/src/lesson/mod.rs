@@ -2,18 +2,18 @@
 
 mod shelf;
 
-pub use netsplit_scenario::lesson::{Answer, Bilingual};
+pub use netsplit_run::lesson::{Answer, Bilingual};
 pub use shelf::{NAMES, nearest, text};
 
 use crate::find::{Lexicon, Pursued, Pursuit, Query, Way, sight};
-use netsplit_scenario::file::{self, FileError};
-use netsplit_scenario::{Progress, Refusal, Session, Unplayable, open, open_unhashed};
+use netsplit_run::file::{self, FileError};
+use netsplit_run::{Progress, Refusal, Session, Unplayable, open, open_unhashed};
 use netsplit_sim::{Condition, EventId, NodeId, Target, Time};
 
 /// A lesson that can be played.
-pub type Lesson = netsplit_scenario::lesson::Lesson<Query>;
+pub type Lesson = netsplit_run::lesson::Lesson<Query>;
 /// A step of it.
-pub type Step = netsplit_scenario::lesson::Step<Query>;
+pub type Step = netsplit_run::lesson::Step<Query>;
 
 /// Between two looks at the clock, this many events are played.
 const PORTION: u32 = 4_096;
@@ -48,7 +48,7 @@ pub fn nodes(target: &Target, session: &dyn Session) -> Vec<NodeId> {
         return if let Target::Node(node) = target { vec![*node] } else { Vec::new() };
     };
     let nodes = session.nodes().into_iter();
-    let has_role = |node: &netsplit_scenario::NodeNow| match role.as_str() {
+    let has_role = |node: &netsplit_run::NodeNow| match role.as_str() {
         "down" => node.condition == Condition::Down,
         role => node.face.as_ref().is_some_and(|face| face.role == role),
     };

@@ -2,7 +2,7 @@
 //! going through its events a second time.
 
 use netsplit_protocols::any::Seen;
-use netsplit_scenario::{Recorded, Session, Tree};
+use netsplit_run::{Recorded, Session, Tree};
 use netsplit_sim::process::ErasedSerialize;
 use netsplit_sim::{Condition, EventId, Face, MsgId, NodeId, Planned, Prominence, Time};
 use postcard::ser_flavors::Size;

@@ -29,7 +29,7 @@ pub mod uptime;
 
 use distribution::Distribution;
 use ledger::Ledger;
-use netsplit_scenario::session::Session;
+use netsplit_run::session::Session;
 use netsplit_sim::{InterventionKind, NodeId, Span, Time, Trace};
 use requests::{Request, Tally, service};
 use serde::Serialize;

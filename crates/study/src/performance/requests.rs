@@ -2,7 +2,7 @@
 
 use super::uptime::Uptime;
 use netsplit_protocols::about::{REFUSALS, UNKNOWN, UNSUPPORTED};
-use netsplit_scenario::session::OpNow;
+use netsplit_run::session::OpNow;
 use netsplit_sim::{NodeId, Span, Time};
 use serde::Serialize;
 use serde_json::Value;

@@ -1,7 +1,7 @@
 //! What a run costs in messages and bytes, and how many of them each request sets off.
 
 use super::ledger::Ledger;
-use netsplit_scenario::session::OpNow;
+use netsplit_run::session::OpNow;
 use netsplit_sim::trace::{Fate, What};
 use netsplit_sim::{EventId, Time, Trace};
 use serde::Serialize;

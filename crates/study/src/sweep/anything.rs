@@ -2,7 +2,7 @@
 
 use super::draw::Draw;
 use super::storm::generate;
-use netsplit_scenario::{Scenario, catalogue, names};
+use netsplit_run::{Scenario, catalogue, names};
 use netsplit_sim::{NodeId, Topology};
 
 /// A scenario of which everything is drawn: protocol, nodes, topology, network, faults, operations.

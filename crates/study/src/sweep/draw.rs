@@ -1,9 +1,9 @@
 //! What is drawn from a seed before any fault: a protocol, a network, what clients ask.
 
 use netsplit_protocols::{About, FieldKind, OpForm};
-use netsplit_scenario::model::{Scenario, Workload};
-use netsplit_scenario::names;
-use netsplit_scenario::tree::Tree;
+use netsplit_run::model::{Scenario, Workload};
+use netsplit_run::names;
+use netsplit_run::tree::Tree;
 use netsplit_sim::{Dice, Latency, Link, NodeId, Ratio, Seed, Span, Target, Time};
 use std::collections::BTreeMap;
 

@@ -2,8 +2,8 @@
 
 use super::{Judge, Sweep, base};
 use netsplit_protocols::{About, Bug};
-use netsplit_scenario::check::Unplayable;
-use netsplit_scenario::model::Scenario;
+use netsplit_run::check::Unplayable;
+use netsplit_run::model::Scenario;
 use std::ops::Range;
 
 /// Which seeds found a bug.

@@ -7,9 +7,9 @@
 
 use super::{Judge, cut_short, first_flaw};
 use crate::flaws::Flaw;
-use netsplit_scenario::model::{Prose, Scenario};
-use netsplit_scenario::open::open_to_judge;
-use netsplit_scenario::session::Session;
+use netsplit_run::model::{Prose, Scenario};
+use netsplit_run::open::open_to_judge;
+use netsplit_run::session::Session;
 use netsplit_sim::intervention::DEEDS;
 use netsplit_sim::{Span, Time};
 use std::ops::Range;

@@ -3,7 +3,7 @@
 use netsplit_check::verdict::Level;
 use netsplit_protocols::shared::kv::{Op, Ret};
 use netsplit_protocols::{Words, about::words};
-use netsplit_scenario::session::{NodeNow, OpNow, Session};
+use netsplit_run::session::{NodeNow, OpNow, Session};
 use netsplit_sim::{EventId, Manner, MsgId, Prominence, Span};
 use serde::Deserialize;
 use serde_json::Value;

@@ -6,16 +6,16 @@ use super::texts::text;
 use super::valency::Configuration;
 use super::{Ask, Holds, Page};
 use netsplit_check::verdict::{Budget, Level};
-use netsplit_scenario::branches::Branches;
-use netsplit_scenario::check::Unplayable;
-use netsplit_scenario::file;
-use netsplit_scenario::link::{Link, View};
-use netsplit_scenario::model::Scenario;
-use netsplit_scenario::open::{open, open_unhashed};
-use netsplit_scenario::problem::Problem;
-use netsplit_scenario::session::{Progress, Refusal, Session};
-use netsplit_scenario::tree::Tree;
-use netsplit_scenario::verdicts::judge;
+use netsplit_run::branches::Branches;
+use netsplit_run::check::Unplayable;
+use netsplit_run::file;
+use netsplit_run::link::{Link, View};
+use netsplit_run::model::Scenario;
+use netsplit_run::open::{open, open_unhashed};
+use netsplit_run::problem::Problem;
+use netsplit_run::session::{Progress, Refusal, Session};
+use netsplit_run::tree::Tree;
+use netsplit_run::verdicts::judge;
 use netsplit_sim::{Intervention, Manner, MsgName, NodeId, Seed, Span, Target, Time};
 
 /// Between two looks at the clock, this many events are played.

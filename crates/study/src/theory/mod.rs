@@ -16,8 +16,8 @@ pub use texts::text;
 pub use valency::{Configuration, Memory, Reach, ValencySearch};
 
 use netsplit_protocols::Words;
-use netsplit_scenario::model::Scenario;
-use netsplit_scenario::tree::Tree;
+use netsplit_run::model::Scenario;
+use netsplit_run::tree::Tree;
 use netsplit_sim::{Intervention, Manner};
 /// A page.
 pub struct Page {

@@ -3,20 +3,20 @@
 use super::{Ask, Count, Deed, Goal, Holds, Page, Schedule, Variant};
 use netsplit_check::verdict::Level;
 use netsplit_protocols::about::words;
-use netsplit_scenario::tree::Tree;
+use netsplit_run::tree::Tree;
 use netsplit_sim::{Intervention, Latency, Link, Manner, NodeId, Span, Target};
 
 /// All pages, in the order of showing.
 pub const PAGES: &[Page] = &[CAP, ACID, MODELS, FLP, TIMING, BYZANTINE, LATENCY];
 
-const fn deed(title: netsplit_protocols::Words, what: fn() -> Intervention<netsplit_scenario::tree::Tree>) -> Deed {
+const fn deed(title: netsplit_protocols::Words, what: fn() -> Intervention<netsplit_run::tree::Tree>) -> Deed {
     Deed { title, what }
 }
 
 const HEAL: Deed = deed(words("Heal the network", "恢复网络"), || Intervention::Heal);
 
 /// The fourth and the fifth server, and the second client.
-fn smaller_side() -> Intervention<netsplit_scenario::tree::Tree> {
+fn smaller_side() -> Intervention<netsplit_run::tree::Tree> {
     Intervention::Partition(vec![[3, 4, 6].map(|node| Target::Node(NodeId(node))).to_vec()])
 }
 
@@ -115,7 +115,7 @@ const ACID: Page = Page {
 };
 
 /// Almost any message may take seconds.
-fn drag() -> Intervention<netsplit_scenario::tree::Tree> {
+fn drag() -> Intervention<netsplit_run::tree::Tree> {
     let latency = Latency::Uniform(Span::millis(200), Span::millis(1_500));
     Intervention::Network(Link { latency, ..Link::default() })
 }
@@ -201,7 +201,7 @@ const BYZANTINE: Page = Page {
     score: (0, Count::Broken),
 };
 
-fn with_latency(scenario: &mut netsplit_scenario::model::Scenario, latency: Latency) {
+fn with_latency(scenario: &mut netsplit_run::model::Scenario, latency: Latency) {
     scenario.link.latency = latency;
 }
 

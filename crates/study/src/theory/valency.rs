@@ -6,7 +6,7 @@
 //! same by whatever order it was reached is looked at once.
 
 use netsplit_protocols::any::AnyWorld;
-use netsplit_scenario::{Recorded, Session};
+use netsplit_run::{Recorded, Session};
 use netsplit_sim::digest::digest;
 use netsplit_sim::draw::Dice;
 use netsplit_sim::{MsgName, NodeId, Seed};

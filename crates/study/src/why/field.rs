@@ -1,7 +1,7 @@
 //! A field of a node's state: a place in the tree that the inspector shows.
 
 use netsplit_protocols::any::AnyWorld;
-use netsplit_scenario::state::{TreeStep, tree_at};
+use netsplit_run::state::{TreeStep, tree_at};
 use netsplit_sim::NodeId;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

@@ -8,7 +8,7 @@ mod writes;
 
 pub use field::{BadField, FieldShape, StateField};
 pub use needs::{Answer, Asked, Needs, Unanswered};
-pub use netsplit_scenario::state::TreeStep;
+pub use netsplit_run::state::TreeStep;
 pub use passages::{FieldChange, Passage, passages};
 pub use writes::{Chain, ChainLink, FieldWrite, Reason, WriteSearch, writes};
 

@@ -6,7 +6,7 @@
 
 use super::{FieldShape, StateField, look};
 use netsplit_protocols::any::AnyExcerpts;
-use netsplit_scenario::{Recorded, Session};
+use netsplit_run::{Recorded, Session};
 use netsplit_sim::causality::past;
 use netsplit_sim::trace::{Trace, What};
 use netsplit_sim::{EventId, Excerpt, NodeId, Violation};

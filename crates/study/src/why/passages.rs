@@ -2,8 +2,8 @@
 
 use super::{FieldShape, StateField, TreeStep};
 use netsplit_protocols::any::AnyWorld;
-use netsplit_scenario::state::tree;
-use netsplit_scenario::{Recorded, Session};
+use netsplit_run::state::tree;
+use netsplit_run::{Recorded, Session};
 use netsplit_sim::{Condition, EventId, Face, NodeId};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};

@@ -2,7 +2,7 @@
 //! triggered that event, and what wrote the field before it.
 
 use super::{FieldShape, StateField, look};
-use netsplit_scenario::{Recorded, Session};
+use netsplit_run::{Recorded, Session};
 use netsplit_sim::causality::latest_at;
 use netsplit_sim::trace::{Trace, What};
 use netsplit_sim::{EventId, NodeId};

@@ -1,7 +1,7 @@
 //! Steps, jumps, branches and what is undone, in whatever order, natively and in a browser alike.
 
-use netsplit_scenario::branches::{Branch, Branches};
-use netsplit_scenario::{Cursor, Session, Tree, catalogue, open};
+use netsplit_run::branches::{Branch, Branches};
+use netsplit_run::{Cursor, Session, Tree, catalogue, open};
 use netsplit_sim::{Intervention, NodeId, Time};
 use netsplit_study::sweep::{base, generate};
 

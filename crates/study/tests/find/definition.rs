@@ -1,6 +1,6 @@
 //! The slow and obvious way to find things.
 
-use netsplit_scenario::Session;
+use netsplit_run::Session;
 use netsplit_sim::trace::{Fate, Trace, What};
 use netsplit_sim::{EventId, MsgId};
 use netsplit_study::find::{Query, sights};

@@ -3,8 +3,8 @@
 
 use super::Storm;
 use netsplit_protocols::shared::kv::{GET, PUT};
-use netsplit_scenario::names;
-use netsplit_scenario::tree::Tree;
+use netsplit_run::names;
+use netsplit_run::tree::Tree;
 use netsplit_sim::{Intervention, NodeId, Span, Target, Time};
 
 /// Once in so many storms over a store it is asked so.

@@ -9,11 +9,11 @@ mod crosswise;
 
 use super::draw::Draw;
 use netsplit_protocols::About;
-use netsplit_scenario::check;
-use netsplit_scenario::model::{Expectation, Prose, Scenario};
-use netsplit_scenario::names;
-use netsplit_scenario::open::open_to_judge;
-use netsplit_scenario::tree::Tree;
+use netsplit_run::check;
+use netsplit_run::model::{Expectation, Prose, Scenario};
+use netsplit_run::names;
+use netsplit_run::open::open_to_judge;
+use netsplit_run::tree::Tree;
 use netsplit_sim::{Intervention, Link, Manner, Moment, NodeId, Planned, Prominence, Span, Target, Time};
 
 /// The scenario with everything that goes wrong, and what clients ask, drawn from the seed. Nodes, settings, bugs and
