@@ -60,7 +60,7 @@ pub fn explore(base: &Scenario, limits: Limits, tell: &mut dyn FnMut(SearchNews)
     let hunter = Hunter::new(base.clone(), None, 0, 1)?;
     let alone = hunter.replay(0, &run)?;
     if let Some(caught) = hunter.among_branches().replay(0, &run)?.or(alone) {
-        tell(SearchNews::Found(Found::of(&caught, caught.made_small()?)));
+        tell(SearchNews::Found(Found::of(&caught, caught.shrink()?)));
     }
     Ok(())
 }

@@ -24,17 +24,17 @@ pub fn bugs(names: &[String], seeds: &Range<u64>, out: &mut impl Write) -> Resul
     writeln!(out, "|---|---|---|--:|--:|--:|--:|")?;
     for about in catalogue::protocols() {
         for bug in about.bugs.iter().filter(|bug| names.is_empty() || is_named(names, about.name, bug.name)) {
-            let hunt = sweep::hunt(about, bug, seeds.clone(), threads).map_err(InputError::Unplayable)?;
-            let (found, run, permille) = (hunt.found.len(), hunt.seeds.end - hunt.seeds.start, hunt.permille());
+            let rate = sweep::bug_rate(about, bug, seeds.clone(), threads).map_err(InputError::Unplayable)?;
+            let (found, run, permille) = (rate.found.len(), rate.seeds.end - rate.seeds.start, rate.permille());
             let number = |number: Option<u64>| number.map_or_else(|| "-".to_owned(), |number| number.to_string());
-            let (median, first) = (number(hunt.median()), number(hunt.found.first().copied()));
+            let (median, first) = (number(rate.median()), number(rate.found.first().copied()));
             write!(out, "| {} | {} | {} ", about.name, bug.name, bug.breaks)?;
             write!(out, "| {found} of {run} ({}.{} %) | {median} | {first} ", permille / 10, permille % 10)?;
             out.flush()?;
             let turns = turns_to_find(about, bug, MOST_TURNS).map_err(InputError::Unplayable)?;
             writeln!(out, "| {} |", number(turns))?;
             out.flush()?;
-            if hunt.found.is_empty() && turns.is_none() {
+            if rate.found.is_empty() && turns.is_none() {
                 verdict = ExitStatus::Violated;
             }
         }

@@ -27,7 +27,7 @@ fn a_catch_is_a_link_to_a_small_run_that_violates_the_same_invariant() {
     {
         let caught = first(Hunter::new(broken(protocol, bug), None, 0, 1).expect("it can be played"), 200);
         assert_eq!(caught.flaw, Some(Flaw::Invariant(invariant)), "{protocol}");
-        let small = caught.made_small().expect("it can be played");
+        let small = caught.shrink().expect("it can be played");
         assert!(small.scenario.timeline.len() <= caught.scenario.timeline.len());
         let opened = open_link(&decode(&small.link).expect("a link")).expect("it can be played");
         assert_eq!(opened.verdict, Verdict::Verified);
@@ -44,7 +44,7 @@ fn a_condition_is_hunted_as_well() {
     let caught =
         first(Hunter::new(base, Some(Wanted { text: text.clone(), query }), 0, 1).expect("it can be played"), 100);
     assert_eq!((caught.flaw.clone(), caught.subject()), (None, text));
-    assert!(caught.made_small().expect("it can be played").events > 0);
+    assert!(caught.shrink().expect("it can be played").events > 0);
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn a_run_has_no_other_faults_than_its_budget_allows() {
 fn lost_disks_and_too_many_liars_break_what_does_not_tolerate_them() {
     for (protocol, budget, kind) in [("paxos", "wipe", FaultKind::Wipe), ("pbft", "liar=2", FaultKind::Lie)] {
         let hunt = Hunter::new(calm(protocol), None, 0, 1).unwrap().with_only(budget.parse().unwrap());
-        let small = first(hunt, 1_000).made_small().unwrap();
+        let small = first(hunt, 1_000).shrink().unwrap();
         assert!(small.scenario.timeline.iter().any(|it| FaultKind::of(&it.what) == Some(kind)), "{protocol}");
     }
 }
@@ -140,7 +140,7 @@ fn a_find_loses_the_long_pause_before_its_first_fault() {
     let text = "protocol = 'raft'\nuntil = '60s'\n[[timeline]]\nat = '50s'\ncrash = 'n1'";
     let late = netsplit_scenario::file::parse(text).unwrap();
     let wanted = Some(Wanted::read("event crash", &late).unwrap().unwrap());
-    let small = Catch { number: 0, flaw: None, scenario: late, events: 0, wanted, trunk: None }.made_small().unwrap();
+    let small = Catch { number: 0, flaw: None, scenario: late, events: 0, wanted, trunk: None }.shrink().unwrap();
     assert!(small.scenario.timeline.len() == 1 && small.events < 200, "{} events", small.events);
 }
 

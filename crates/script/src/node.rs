@@ -1,8 +1,8 @@
 //! A node that runs a script: one more process of the engine.
 
+use crate::intern::lasting;
 use crate::machine::{Act, Host, Machine, State};
 use crate::mistake::{Mistake, Wrong};
-use crate::names::lasting;
 use crate::program::{Handler, Known, Message, Program, Variable};
 use crate::value::{HEAVIEST, Value};
 use netsplit_sim::digest::digest;

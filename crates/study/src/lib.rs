@@ -9,8 +9,8 @@ pub mod flaws;
 pub mod lesson;
 pub mod moments;
 pub mod performance;
-pub mod search;
 pub mod sweep;
+pub mod synonyms;
 pub mod tag;
 pub mod theory;
 pub mod transcript;
@@ -18,3 +18,4 @@ pub mod vary;
 pub mod why;
 
 pub use curve::Curve;
+pub use synonyms as search;

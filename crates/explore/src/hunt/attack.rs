@@ -1,17 +1,16 @@
-//! Plays a run and attacks it: looks at every event, springs the traps that wait for it, and does what they say when its
-//! time comes.
+//! Plays a run and injects faults: checks every event against the fault rules, and schedules the actions of those that fire.
 
-mod cues;
-mod deeds;
-mod demand;
+mod client_load;
+mod interventions;
 mod phase;
 mod rounds;
+mod triggers;
 
 pub use phase::{Phase, Tactic};
 
-use super::reached::{Places, Reached, Shown, leads};
-use super::trap::{Cue, Deed, Trap};
-use super::{FaultBudget, FaultKind, weather};
+use super::coverage::{Coverage, Places, Shown, leads};
+use super::fault_rule::{Action, FaultRule, Trigger};
+use super::{FaultBudget, FaultKind, network_profile};
 use netsplit_protocols::About;
 use netsplit_protocols::any::AnyWorld;
 use netsplit_query::Watch;
@@ -31,9 +30,9 @@ pub struct Attack {
     /// After how many events something was last reached that no run had reached before.
     pub news: Option<u32>,
     /// What this and earlier runs have reached.
-    pub reached: Reached,
+    pub coverage: Coverage,
     /// About how long a message takes.
-    pub tempo: Span,
+    pub mean_latency: Span,
     /// Whether the network stays as slow as it is when all else is repaired.
     pub slow: bool,
     /// Whether clients ask for changes of the cluster.
@@ -72,7 +71,7 @@ impl Attack {
         watch: Option<Watch>,
         budget: FaultBudget,
         mut draw: Draw,
-        reached: Reached,
+        coverage: Coverage,
     ) -> Self {
         let seen = session.cursor().events;
         let mut size = TimelineSize::default();
@@ -84,11 +83,11 @@ impl Attack {
             about: session.about(),
             shown: vec![None; session.names().len()],
             clients: names::clients(session.about(), session.scenario()).collect(),
-            tempo: weather::tempo(&session.network().link),
+            mean_latency: network_profile::mean_latency(&session.network().link),
             session,
             matched: None,
             news: None,
-            reached,
+            coverage,
             slow: false,
             changes: draw.one_in(3),
             phase: Phase::default(),
@@ -115,15 +114,15 @@ impl Attack {
     /// Plays a phase, as a rule with a liar if there may be one. It has so many events, or fewer if little happens.
     pub fn play(&mut self, phase: Phase, events: u32) {
         if !self.draw.one_in(3) {
-            self.spring(None, NodeId(0), &[(Span::ZERO, Deed::Lie(&Manner::LIES))]);
+            self.fire(None, NodeId(0), &[(Span::ZERO, Action::Lie(&Manner::LIES))]);
         }
-        let longest = self.tempo.scale(500, 1).max(Span::secs(5)) + self.about.settles;
+        let longest = self.mean_latency.scale(500, 1).max(Span::secs(5)) + self.about.settles;
         let events = events + phase.overtime;
-        self.rage(phase, (self.now() + longest).min(LATEST), events);
+        self.play_until(phase, (self.now() + longest).min(LATEST), events);
     }
 
     /// Attacks up to a time, or until what is looked for is found, or so many more events are over.
-    pub fn rage(&mut self, phase: Phase, until: Time, events: u32) {
+    pub fn play_until(&mut self, phase: Phase, until: Time, events: u32) {
         self.phase = phase;
         let end = self.session.cursor().events + events;
         let (mut request, mut round) = (self.next_request(), self.round());
@@ -151,7 +150,7 @@ impl Attack {
 
     /// It was found, or enough was done.
     fn is_over(&self) -> bool {
-        let busy = self.phase.rounds.is_some() || !self.phase.traps.is_empty();
+        let busy = self.phase.rounds.is_some() || !self.phase.rules.is_empty();
         self.is_found() || (busy && self.full)
     }
     /// Whether the condition has come true; without one, whether an invariant is violated.
@@ -222,7 +221,7 @@ impl Attack {
         }
     }
 
-    /// Looks at the events that have happened since, and springs traps.
+    /// Looks at the events that have happened since, and fires rules.
     fn look(&mut self) {
         while self.seen < self.session.cursor().events && !self.is_found() {
             let event = EventId(self.seen);
@@ -234,28 +233,28 @@ impl Attack {
                 return;
             }
             let Some(here) = self.session.trace().event(event).and_then(|row| row.somewhere()) else { continue };
-            let (cues, now) = (self.cues(event, here), self.now());
-            for at in 0..self.phase.traps.len() {
-                let trap = &mut self.phase.traps[at];
-                let springs = trap.left > 0
-                    && trap.ready <= now
-                    && trap.at.is_none_or(|node| node == here)
-                    && cues.contains(&trap.cue);
-                if springs && self.draw.one_in(trap.odds) {
-                    (trap.left, trap.ready) = (trap.left - 1, now + trap.rest);
-                    let deeds = trap.deeds.clone();
-                    self.spring(Some(event), here, &deeds);
+            let (triggers, now) = (self.triggers(event, here), self.now());
+            for at in 0..self.phase.rules.len() {
+                let rule = &mut self.phase.rules[at];
+                let fires = rule.left > 0
+                    && rule.ready <= now
+                    && rule.at.is_none_or(|node| node == here)
+                    && triggers.contains(&rule.trigger);
+                if fires && self.draw.one_in(rule.odds) {
+                    (rule.left, rule.ready) = (rule.left - 1, now + rule.rest);
+                    let actions = rule.actions.clone();
+                    self.fire(Some(event), here, &actions);
                 }
             }
         }
     }
 
     /// One fault, where the latest event was.
-    pub fn strike(&mut self) {
+    pub fn inject_fault(&mut self) {
         let Some(event) = self.seen.checked_sub(1).map(EventId) else { return };
         if let Some(here) = self.session.trace().event(event).and_then(|row| row.somewhere()) {
-            let harm = Trap::plain(&mut self.draw, Cue::Anything, 1, self.tempo);
-            self.spring(Some(event), here, &harm.deeds);
+            let harm = FaultRule::plain(&mut self.draw, Trigger::Anything, 1, self.mean_latency);
+            self.fire(Some(event), here, &harm.actions);
         }
     }
 

@@ -1,4 +1,4 @@
-//! What a hunt catches, made small.
+//! A run that a hunt has found, and how it is shrunk.
 
 use netsplit_query::{Mistake, Query};
 use netsplit_scenario::branches::Branches;
@@ -70,11 +70,17 @@ impl Catch {
         }
     }
 
-    /// The same in a run with little else.
+    /// Another name of [`Catch::shrink`].
+    #[deprecated = "is called shrink"]
+    pub fn made_small(&self) -> Result<Small, Unplayable> {
+        self.shrink()
+    }
+
+    /// Shrinks the run: removes as much as possible while the same thing is still found.
     ///
     /// # Errors
     /// The scenario cannot be played.
-    pub fn made_small(&self) -> Result<Small, Unplayable> {
+    pub fn shrink(&self) -> Result<Small, Unplayable> {
         if let Some(branch) = self.trunk.as_ref().and_then(|trunk| self.small_branch(trunk)) {
             return Ok(branch);
         }

@@ -1,17 +1,17 @@
 //! Hunts: runs that are each attacked in another way. What runs have reached before decides what is tried next.
 //!
 //! Most runs are a row of phases. Each phase follows a tactic (`attack/phase.rs`), and everything is repaired after it.
-//! `way.rs` says what else a turn can be. One of these is to walk outside time ([`Walker`]), which tries many orders of events
+//! `strategy.rs` says what else a turn can be. One of these is to walk outside time ([`Walker`]), which tries many orders of events
 //! where a run tries one, for the invariants that speak of no time.
 
 mod attack;
 mod budget;
 mod catch;
+mod coverage;
 mod effort;
-mod reached;
-mod trap;
-mod way;
-mod weather;
+mod fault_rule;
+mod network_profile;
+mod strategy;
 
 pub use budget::{BudgetError, FaultBudget, FaultKind};
 pub use catch::{Catch, Small, Wanted};
@@ -19,6 +19,7 @@ pub use effort::{TRIES, turns_to_find};
 
 use crate::space::{MOST_NODES, Walker, any_requests};
 use attack::{Attack, Phase, Tactic};
+use coverage::Coverage;
 use netsplit_protocols::About;
 use netsplit_query::Watch;
 use netsplit_scenario::{
@@ -27,9 +28,8 @@ use netsplit_scenario::{
 use netsplit_sim::{EventId, Planned, Span, Time};
 use netsplit_study::flaws::{Flaw, flaws};
 use netsplit_study::sweep::{Draw, generate};
-use reached::Reached;
 use std::collections::BTreeMap;
-use way::Way;
+use strategy::Strategy;
 
 /// A hunt, to be gone on with turn by turn.
 pub struct Hunter {
@@ -38,7 +38,7 @@ pub struct Hunter {
     about: &'static About,
     base: Scenario,
     wanted: Option<Wanted>,
-    reached: Reached,
+    coverage: Coverage,
     kept: Vec<Kept>,
     /// What clients ask on walks.
     asks: Vec<Planned<Tree>>,
@@ -65,14 +65,14 @@ pub struct Tally {
     /// So many events in all of these.
     pub events: u64,
     /// So many different things were reached.
-    pub reached: u64,
+    pub coverage: u64,
 }
 
 /// A run worth going on with, up to where something new was reached.
 #[derive(Clone)]
 struct Kept {
     scenario: Scenario,
-    deeds: Vec<Planned<Tree>>,
+    interventions: Vec<Planned<Tree>>,
     events: u32,
     /// So many runs went on from there.
     tried: u32,
@@ -107,7 +107,7 @@ impl Hunter {
             asks: any_requests(about, &base, 24),
             base,
             wanted,
-            reached: Reached::default(),
+            coverage: Coverage::default(),
             kept: Vec::new(),
             walker: None,
             only: None,
@@ -148,22 +148,24 @@ impl Hunter {
         if self.only.is_some() {
             return if number == 0 && self.wanted.is_none() { self.look_at_base() } else { self.trial(draw, number) };
         }
-        let way = Way::of_turn(number / self.step, self.reached.has_leaders());
-        let scenario = match way {
-            Way::Walk if self.walker.is_some() => return self.walk(draw, number),
-            Way::Further if !self.kept.is_empty() => return self.go_further(draw, number),
-            Way::Storm => return self.storm(draw, number),
-            Way::Accidents | Way::Crashes => weather::endless(&self.base, number),
-            Way::Crawl => weather::slow(&mut draw, &self.base, number),
-            Way::Siege | Way::Erosion | Way::Walk | Way::Further => weather::draw(&mut draw, &self.base, number),
+        let strategy = Strategy::of_turn(number / self.step, self.coverage.has_leaders());
+        let scenario = match strategy {
+            Strategy::Walk if self.walker.is_some() => return self.walk(draw, number),
+            Strategy::Resume if !self.kept.is_empty() => return self.resume(draw, number),
+            Strategy::Bursts => return self.bursts(draw, number),
+            Strategy::FewFaults | Strategy::Crashes => network_profile::endless(&self.base, number),
+            Strategy::SlowNetwork => network_profile::slow(&mut draw, &self.base, number),
+            Strategy::ManyFaults | Strategy::GrowingPartition | Strategy::Walk | Strategy::Resume => {
+                network_profile::draw(&mut draw, &self.base, number)
+            }
         };
-        self.phases(way, scenario, draw, number)
+        self.phases(strategy, scenario, draw, number)
     }
 
     /// A run with one phase after the other.
     fn phases(
         &mut self,
-        way: Way,
+        strategy: Strategy,
         mut scenario: Scenario,
         mut draw: Draw,
         number: u64,
@@ -172,7 +174,7 @@ impl Hunter {
             scenario.workload.clear(); // later requests often cover up what went wrong
         }
         let mut attack = self.begin(&scenario, &mut draw)?;
-        attack.slow = way == Way::Crawl;
+        attack.slow = strategy == Strategy::SlowNetwork;
         for nth in 0..if attack.slow { 1 } else { MOST_PHASES } {
             if attack.is_found() || attack.session.cursor().events >= LONG_RUN {
                 break;
@@ -180,8 +182,8 @@ impl Hunter {
             if nth > 0 {
                 attack.repair(&scenario);
             }
-            let special = attack.special_tactic().filter(|_| way == Way::Siege && draw.one_in(4));
-            let phase = attack.phase(special.unwrap_or_else(|| way.tactic(nth, &mut draw)));
+            let special = attack.special_tactic().filter(|_| strategy == Strategy::ManyFaults && draw.one_in(4));
+            let phase = attack.phase(special.unwrap_or_else(|| strategy.tactic(nth, &mut draw)));
             self.latest = Some((scenario.clone(), phase.clone()));
             attack.play(phase, draw.between(500, 2_500) as u32);
         }
@@ -202,7 +204,7 @@ impl Hunter {
         if catch.events >= shortest / 2 {
             return Ok(None);
         }
-        let small = catch.made_small()?;
+        let small = catch.shrink()?;
         self.told.insert(catch.subject(), small.events);
         Ok(Some(small))
     }
@@ -236,13 +238,13 @@ impl Hunter {
 
     /// A run in which only some kinds of faults happen.
     fn trial(&mut self, mut draw: Draw, number: u64) -> Result<Option<Catch>, Unplayable> {
-        let scenario = weather::endless(&self.base, number);
+        let scenario = network_profile::endless(&self.base, number);
         let mut attack = self.begin(&scenario, &mut draw)?;
         // A small budget is soon used up, so it must not always go to the first events.
         let peace = if draw.one_in(2) { 0 } else { draw.0.below(400) as u32 };
-        attack.rage(Phase::default(), self.base.until, peace);
-        let way = if draw.one_in(8) { Way::Crashes } else { Way::Further };
-        let phase = attack.phase(if draw.one_in(2) { Tactic::Ambush } else { way.tactic(0, &mut draw) });
+        attack.play_until(Phase::default(), self.base.until, peace);
+        let strategy = if draw.one_in(8) { Strategy::Crashes } else { Strategy::Resume };
+        let phase = attack.phase(if draw.one_in(2) { Tactic::RandomRules } else { strategy.tactic(0, &mut draw) });
         attack.play(phase, 500 << draw.0.below(4));
         Ok(self.conclude(number, attack))
     }
@@ -259,15 +261,15 @@ impl Hunter {
         let mut found = None;
         while events < WALKED && found.is_none() {
             let length = 60 << draw.0.below(4);
-            let (walked, way) = walker.walk(&mut draw, length);
+            let (walked, counterexample) = walker.walk(&mut draw, length);
             events += walked;
-            found = way;
+            found = counterexample;
             self.done.walks += 1;
         }
         self.done.events += events as u64;
-        let Some(way) = found else { return Ok(None) };
-        let way = walker.shorten(way);
-        let Some(scenario) = walker.replay(&way, &self.base, &self.asks)? else { return Ok(None) };
+        let Some(found) = found else { return Ok(None) };
+        let shortest = walker.shorten(found);
+        let Some(scenario) = walker.replay(&shortest, &self.base, &self.asks)? else { return Ok(None) };
         self.replay(number, &scenario)
     }
 
@@ -282,33 +284,33 @@ impl Hunter {
     }
 
     /// A run with faults at random times, such as sweeps have.
-    fn storm(&mut self, mut draw: Draw, number: u64) -> Result<Option<Catch>, Unplayable> {
+    fn bursts(&mut self, mut draw: Draw, number: u64) -> Result<Option<Catch>, Unplayable> {
         let mut scenario = generate(&self.base, number);
-        // A branch keeps the liars of the scenario, and those of the storm would be too many.
+        // A branch keeps the liars of the scenario, and those of the bursts would be too many.
         let lies = |planned: &Planned<Tree>| FaultKind::of(&planned.what) == Some(FaultKind::Lie);
         if self.branches && self.base.timeline.iter().any(lies) {
             scenario.timeline.retain(|planned| !lies(planned));
         }
         let mut attack = self.begin(&scenario, &mut draw)?;
-        let phase = if draw.one_in(4) { attack.phase(Tactic::Ambush) } else { Phase::default() };
-        attack.rage(phase, scenario.until, MOST_EVENTS);
+        let phase = if draw.one_in(4) { attack.phase(Tactic::RandomRules) } else { Phase::default() };
+        attack.play_until(phase, scenario.until, MOST_EVENTS);
         Ok(self.conclude(number, attack))
     }
 
     /// A run that goes on in another way from where an earlier one reached something new.
-    fn go_further(&mut self, mut draw: Draw, number: u64) -> Result<Option<Catch>, Unplayable> {
+    fn resume(&mut self, mut draw: Draw, number: u64) -> Result<Option<Catch>, Unplayable> {
         let some: [usize; 3] = std::array::from_fn(|_| draw.0.below(self.kept.len().max(1) as u64) as usize);
         let least = some.into_iter().min_by_key(|at| self.kept.get(*at).map(|kept| kept.tried));
         let Some(kept) = least.and_then(|at| self.kept.get_mut(at)) else { return Ok(None) };
         kept.tried += 1;
-        let Kept { scenario, deeds, events, .. } = kept.clone();
-        let mut attack = self.attack(scenario, &deeds, events, &mut draw)?;
+        let Kept { scenario, interventions, events, .. } = kept.clone();
+        let mut attack = self.attack(scenario, &interventions, events, &mut draw)?;
         let phase = if draw.one_in(2) {
-            attack.phase(Way::Further.tactic(0, &mut draw))
+            attack.phase(Strategy::Resume.tactic(0, &mut draw))
         } else {
             // What is new is often half done: one fault right there, and nothing else.
-            attack.strike();
-            Phase::quiet(attack.tempo.scale(1 << draw.0.below(6), 1))
+            attack.inject_fault();
+            Phase::quiet(attack.mean_latency.scale(1 << draw.0.below(6), 1))
         };
         attack.play(phase, 250 << draw.0.below(4));
         Ok(self.conclude(number, attack))
@@ -316,14 +318,14 @@ impl Hunter {
 
     /// What this hunt can play of a scenario.
     fn fitted(&self, scenario: &Scenario) -> Scenario {
-        if self.branches { weather::as_branch(&self.base, scenario) } else { scenario.clone() }
+        if self.branches { network_profile::as_branch(&self.base, scenario) } else { scenario.clone() }
     }
 
     /// A run at its beginning, ready to be attacked.
     fn begin(&mut self, scenario: &Scenario, draw: &mut Draw) -> Result<Attack, Unplayable> {
         let mut attack = self.attack(self.fitted(scenario), &[], 0, draw)?;
-        attack.tempo = weather::tempo(&scenario.link);
-        attack.rage(Phase::default(), Time::ZERO, MOST_EVENTS);
+        attack.mean_latency = network_profile::mean_latency(&scenario.link);
+        attack.play_until(Phase::default(), Time::ZERO, MOST_EVENTS);
         Ok(attack)
     }
 
@@ -331,18 +333,18 @@ impl Hunter {
     fn attack(
         &mut self,
         scenario: Scenario,
-        deeds: &[Planned<Tree>],
+        interventions: &[Planned<Tree>],
         events: u32,
         draw: &mut Draw,
     ) -> Result<Attack, Unplayable> {
         let mut session = open_to_judge(scenario.clone())?;
-        session.plan(deeds)?;
+        session.plan(interventions)?;
         session.fast_forward(Cursor { events, time: Time::ZERO });
         let watch = self.wanted.as_ref().map(|wanted| Watch::new(wanted.query.clone()));
         let budget = self.only.unwrap_or_else(|| FaultBudget::usual(names::liars(self.about, &scenario)));
         let draw = Draw::new(draw.0.below(u64::MAX));
-        let mut attack = Attack::new(session, watch, budget, draw, std::mem::take(&mut self.reached));
-        scenario.timeline.iter().chain(deeds).for_each(|planned| attack.count_liar(&planned.what));
+        let mut attack = Attack::new(session, watch, budget, draw, std::mem::take(&mut self.coverage));
+        scenario.timeline.iter().chain(interventions).for_each(|planned| attack.count_liar(&planned.what));
         Ok(attack)
     }
 
@@ -352,20 +354,24 @@ impl Hunter {
         let end = attack.session.cursor();
         let (mut quiet, mut events) = (Span::millis(500) + self.about.settles, end.events + 5_000);
         if attack.slow {
-            let (slow, usual) = (attack.tempo, weather::tempo(&self.base.link));
+            let (slow, usual) = (attack.mean_latency, network_profile::mean_latency(&self.base.link));
             quiet = quiet.scale(slow.0.max(usual.0), usual.0);
             events *= 4; // timers run out many times while one message is on its way
         }
-        attack.rage(Phase::quiet(quiet.scale(1, 4)), (end.time + quiet).min(weather::END), events.min(MOST_EVENTS));
-        let Attack { session, matched, news, reached, .. } = attack;
-        self.reached = reached;
+        attack.play_until(
+            Phase::quiet(quiet.scale(1, 4)),
+            (end.time + quiet).min(network_profile::END),
+            events.min(MOST_EVENTS),
+        );
+        let Attack { session, matched, news, coverage, .. } = attack;
+        self.coverage = coverage;
         self.done.runs += 1;
         self.done.events += u64::from(session.cursor().events);
-        self.done.reached = self.reached.count() as u64;
+        self.done.coverage = self.coverage.count() as u64;
         if let Some(events) = news {
             let kept = Kept {
                 scenario: session.scenario().clone(),
-                deeds: session.interventions().to_vec(),
+                interventions: session.interventions().to_vec(),
                 events,
                 tried: 0,
             };

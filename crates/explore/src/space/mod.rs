@@ -36,7 +36,7 @@ pub use shared::Explored;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 use steps::Registry;
-pub use walk::{Walker, Way};
+pub use walk::{Counterexample, Counterexample as Way, Walker};
 pub use worker::Worker;
 
 /// Larger clusters are not searched outside time: each step looks at every pair of nodes.

@@ -19,7 +19,7 @@ pub struct Walker {
 
 /// An order of events of which the last violates an invariant.
 #[derive(Clone, Debug)]
-pub struct Way {
+pub struct Counterexample {
     /// The events.
     pub events: Vec<Event>,
     /// The invariant.
@@ -67,7 +67,7 @@ impl Walker {
     }
 
     /// Walks for so many events, or until an invariant is violated. Answers with how many events there were, too.
-    pub fn walk(&mut self, draw: &mut Draw, length: usize) -> (usize, Option<Way>) {
+    pub fn walk(&mut self, draw: &mut Draw, length: usize) -> (usize, Option<Counterexample>) {
         let habits = Habits {
             other: 2 + draw.0.below(25),
             rush: draw.0.below(100),
@@ -87,7 +87,7 @@ impl Walker {
             let (next, event, violated) = self.go(&here, at, act, again, lucky);
             events.push(event);
             if let Some(invariant) = violated {
-                return (events.len(), Some(Way { events, invariant }));
+                return (events.len(), Some(Counterexample { events, invariant }));
             }
             here = next;
         }
@@ -175,8 +175,8 @@ impl Walker {
     }
 
     /// The same violation by fewer events: each is left out that it does not need.
-    pub fn shorten(&mut self, way: Way) -> Way {
-        let Some(mut short) = self.again(&way.events, way.invariant) else { return way };
+    pub fn shorten(&mut self, found: Counterexample) -> Counterexample {
+        let Some(mut short) = self.again(&found.events, found.invariant) else { return found };
         loop {
             let before = short.len();
             let mut place = before;
@@ -184,13 +184,13 @@ impl Walker {
                 place -= 1;
                 let mut without = short.clone();
                 without.remove(place);
-                if let Some(shorter) = self.again(&without, way.invariant) {
+                if let Some(shorter) = self.again(&without, found.invariant) {
                     place = place.min(shorter.len());
                     short = shorter;
                 }
             }
             if short.len() >= before {
-                return Way { events: short, invariant: way.invariant };
+                return Counterexample { events: short, invariant: found.invariant };
             }
         }
     }
@@ -228,11 +228,11 @@ impl Walker {
     /// The scenario cannot be played.
     pub fn replay(
         &mut self,
-        way: &Way,
+        found: &Counterexample,
         base: &Scenario,
         asks: &[Planned<Tree>],
     ) -> Result<Option<Scenario>, Unplayable> {
         let first = self.start().letters;
-        replay::scenario(&mut self.steps, &first, &way.events, way.invariant, base, asks)
+        replay::scenario(&mut self.steps, &first, &found.events, found.invariant, base, asks)
     }
 }

@@ -1,8 +1,8 @@
 //! The declarations that a script is made of.
 
 use super::{Declared, MOST_NAMES, Read, Reader, Scope, Signature};
+use crate::intern::{lasting, lasting_list};
 use crate::mistake::Mistake;
-use crate::names::{lasting, lasting_list};
 use crate::program::{Built, Handler, Invariant, Message, Needs, Shown, Term, Variable, Variables};
 use crate::token::Kind;
 use crate::value::Value;

@@ -9,8 +9,8 @@ mod steps;
 
 pub use declared::{Declared, Signature};
 
+use crate::intern::lasting;
 use crate::mistake::Mistake;
-use crate::names::lasting;
 use crate::program::{Line, Needs, Program, Variable};
 use crate::token::{Kind, Token, tokens};
 use netsplit_sim::{Bilingual, told};

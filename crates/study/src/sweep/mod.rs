@@ -1,14 +1,14 @@
 //! Many seeds of one scenario: faults and operations drawn for each, every run judged as `netsplit run` judges it.
 
 mod anything;
+mod bug_rates;
 mod draw;
-mod hunt;
 mod shrink;
 mod storm;
 
 pub use anything::random_scenario;
+pub use bug_rates::{BugRate, BugRate as Hunt, bug_rate, bug_rate as hunt};
 pub use draw::{ANOTHER_KEY, Draw, requests};
-pub use hunt::{Hunt, hunt};
 pub use shrink::{SHRINK_BUDGET, fails_at, shrink, smallest};
 pub use storm::{filled_in, generate};
 

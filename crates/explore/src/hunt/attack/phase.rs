@@ -2,11 +2,11 @@
 //! Swarm Testing, 2012). Faults that are drawn independently seldom fit together, so each phase follows one tactic.
 
 use super::Attack;
-use super::demand::{Asked, Demand, has_transactions};
+use super::client_load::{Asked, ClientLoad, has_transactions};
 use super::rounds::{Outage, Rounds};
 use crate::hunt::FaultKind;
-use crate::hunt::trap::Whom::{self, Here};
-use crate::hunt::trap::{Cue, Deed, Share, Trap};
+use crate::hunt::fault_rule::Selector::{self, Here};
+use crate::hunt::fault_rule::{Action, FaultRule, Share, Trigger};
 use netsplit_sim::{Manner, Span, Time};
 use std::ops::Range;
 
@@ -14,11 +14,11 @@ use std::ops::Range;
 #[derive(Clone, Debug, Default)]
 pub struct Phase {
     /// Faults that wait for something to happen.
-    pub traps: Vec<Trap>,
+    pub rules: Vec<FaultRule>,
     /// Faults that come one after the other.
     pub rounds: Option<Rounds>,
     /// What clients ask.
-    pub demand: Demand,
+    pub client_load: ClientLoad,
     /// The average time between two requests; nothing if only faults bring requests with them.
     pub pace: Option<Span>,
     /// So many events more than usual, for faults that take long to have an effect.
@@ -38,21 +38,21 @@ pub enum Tactic {
     /// Several nodes begin something at once, and those who answer restart: was the answer on the disk?
     Race,
     /// A broadcast reaches only some nodes, and its sender fails: who completes what is half done?
-    Interruption,
+    PartialBroadcast,
     /// A node answers a client and is cut off: do the others know what it has promised?
-    Desertion,
+    AnswerThenIsolate,
     /// The same, while a liar forges what it tells those who take over.
-    Betrayal,
+    AnswerThenLie,
     /// Leaders are cut off in quick succession, each right after a request.
-    Seesaw,
+    LeaderChurn,
     /// A partition outlasts the timeouts, and clients ask on both sides of it.
     Split,
     /// Old messages arrive again just when another node takes over.
-    Stragglers,
+    StaleMessages,
     /// The same, but the leader loses a few followers first: they are in a later term when it loses the others.
-    Erosion,
+    GrowingPartition,
     /// Messages arrive again much later, while clients write the same few values.
-    Echoes,
+    LateDuplicates,
     /// Messages of some types are lost, while the others arrive.
     Filter,
     /// Nodes crash, and others crash while they deal with that.
@@ -60,9 +60,9 @@ pub enum Tactic {
     /// A client pauses in the middle of a request, and the others go on.
     Stall,
     /// One thing goes wrong, or two.
-    Accident,
-    /// Any faults at any cues.
-    Ambush,
+    IsolatedFault,
+    /// Any faults at any triggers.
+    RandomRules,
     /// The cluster changes again and again, while messages of some types are lost.
     Churn,
 }
@@ -74,37 +74,38 @@ impl Attack {
     /// The tactic that deserves more turns in this kind of protocol.
     pub fn special_tactic(&self) -> Option<Tactic> {
         if self.budget.allows(FaultKind::Lie) || !self.liars.is_empty() {
-            Some(Tactic::Betrayal)
+            Some(Tactic::AnswerThenLie)
         } else if has_transactions(self.about) {
             Some(Tactic::Stall)
         } else {
             // Without a leader, both sides of a partition go on serving their clients.
-            (!self.clients.is_empty() && !self.reached.has_leaders()).then_some(Tactic::Split)
+            (!self.clients.is_empty() && !self.coverage.has_leaders()).then_some(Tactic::Split)
         }
     }
 
     /// A phase of a tactic.
     pub fn phase(&mut self, tactic: Tactic) -> Phase {
-        let plain = Phase { demand: Demand::draw(&mut self.draw, self.about, self.changes), ..Phase::default() };
+        let plain =
+            Phase { client_load: ClientLoad::draw(&mut self.draw, self.about, self.changes), ..Phase::default() };
         match tactic {
             Tactic::Race => self.race(plain),
-            Tactic::Interruption => self.interruption(plain),
-            Tactic::Desertion => self.desertion(plain, &Manner::LIES),
-            Tactic::Betrayal => self.desertion(plain, &[Manner::Equivocating, Manner::Corrupting]),
+            Tactic::PartialBroadcast => self.partial_broadcast(plain),
+            Tactic::AnswerThenIsolate => self.answer_then_isolate(plain, &Manner::LIES),
+            Tactic::AnswerThenLie => self.answer_then_isolate(plain, &[Manner::Equivocating, Manner::Corrupting]),
             // These two are about leaders. Where there are none, their turns go to others.
-            Tactic::Seesaw if !self.reached.has_leaders() && self.draw.one_in(2) => self.phase(Tactic::Churn),
-            Tactic::Stragglers if !self.reached.has_leaders() && !self.draw.one_in(4) => self.split(plain),
-            Tactic::Seesaw => self.seesaw(plain),
+            Tactic::LeaderChurn if !self.coverage.has_leaders() && self.draw.one_in(2) => self.phase(Tactic::Churn),
+            Tactic::StaleMessages if !self.coverage.has_leaders() && !self.draw.one_in(4) => self.split(plain),
+            Tactic::LeaderChurn => self.leader_churn(plain),
             Tactic::Split => self.split(plain),
-            Tactic::Stragglers => self.stragglers(plain, Outage::Partition, 5..6),
-            Tactic::Erosion => self.stragglers(plain, Outage::Creeping, 6..7),
-            Tactic::Echoes => self.echoes(plain),
+            Tactic::StaleMessages => self.stale_messages(plain, Outage::Partition, 5..6),
+            Tactic::GrowingPartition => self.stale_messages(plain, Outage::Creeping, 6..7),
+            Tactic::LateDuplicates => self.late_duplicates(plain),
             Tactic::Churn if self.about.ops.iter().any(|op| op.cluster) => self.churn(),
             Tactic::Filter | Tactic::Churn => self.filter(plain),
             Tactic::Cascade => self.cascade(plain),
             Tactic::Stall => self.stall(plain),
-            Tactic::Accident => self.accident(plain),
-            Tactic::Ambush => self.ambush(plain),
+            Tactic::IsolatedFault => self.isolated_fault(plain),
+            Tactic::RandomRules => self.random_rules(plain),
         }
     }
 
@@ -112,33 +113,38 @@ impl Attack {
         // At the start nobody is in charge yet, so requests are enough to make rivals.
         let opening = self.now() == Time::ZERO && !self.draw.one_in(4);
         let (odds, timers) = if opening { (1, 0) } else { (self.any([1, 1, 2]), self.any([0, 2, 3])) };
-        let traps = vec![Trap::at(Cue::Replied, odds, &[Deed::Crash(Here, Span::ZERO)])];
+        let rules = vec![FaultRule::at(Trigger::Replied, odds, &[Action::Crash(Here, Span::ZERO)])];
         let rounds = Rounds { length: self.hops(2..5), outage: Outage::Duel, timers, requests: 0 };
-        plain.demand.few_values = false; // rivals that want the same cannot disagree
-        Phase { traps, rounds: Some(rounds), ..plain }
+        plain.client_load.few_values = false; // rivals that want the same cannot disagree
+        Phase { rules, rounds: Some(rounds), ..plain }
     }
 
-    fn interruption(&mut self, plain: Phase) -> Phase {
-        let (long, restart) = (self.long(3..9), Deed::Crash(Here, Span::ZERO));
-        let lose = self.any([Deed::Lose(Share::Most), Deed::Hold(Share::Most, long)]);
-        let fail =
-            self.any([restart, restart, Deed::Crash(Here, long), Deed::Pause(Here, long), Deed::Part(Here, 0, long)]);
-        let traps = vec![Trap::at(Cue::Broadcast, self.any([1, 1, 2]), &[lose, fail])];
-        Phase { traps, pace: Some(self.hops(0..5)), ..plain }
+    fn partial_broadcast(&mut self, plain: Phase) -> Phase {
+        let (long, restart) = (self.long(3..9), Action::Crash(Here, Span::ZERO));
+        let lose = self.any([Action::Lose(Share::Most), Action::Hold(Share::Most, long)]);
+        let fail = self.any([
+            restart,
+            restart,
+            Action::Crash(Here, long),
+            Action::Pause(Here, long),
+            Action::Part(Here, 0, long),
+        ]);
+        let rules = vec![FaultRule::at(Trigger::Broadcast, self.any([1, 1, 2]), &[lose, fail])];
+        Phase { rules, pace: Some(self.hops(0..5)), ..plain }
     }
 
-    fn desertion(&mut self, mut plain: Phase, lies: &'static [Manner]) -> Phase {
+    fn answer_then_isolate(&mut self, mut plain: Phase, lies: &'static [Manner]) -> Phase {
         let long = self.long(5..8);
-        let mut deeds = vec![Deed::Blackout, Deed::Part(Here, 0, long), Deed::Lie(lies)];
-        deeds.extend(std::iter::repeat_n(Deed::Fire(Whom::Another), self.any([0, 8, 16])));
-        let mut trap = Trap { rest: long, ..Trap::at(Cue::Answered, self.any([1, 1, 2]), &deeds) };
+        let mut actions = vec![Action::Blackout, Action::Part(Here, 0, long), Action::Lie(lies)];
+        actions.extend(std::iter::repeat_n(Action::Fire(Selector::Another), self.any([0, 8, 16])));
+        let mut rule = FaultRule { rest: long, ..FaultRule::at(Trigger::Answered, self.any([1, 1, 2]), &actions) };
         // The answer itself may still arrive.
-        trap.deeds[1].0 = self.any([Span::ZERO, self.tempo.scale(2, 1)]);
-        plain.demand.asked = Asked::Clients;
-        Phase { traps: vec![trap], pace: Some(long.scale(1, self.any([2, 8]))), ..plain }
+        rule.actions[1].0 = self.any([Span::ZERO, self.mean_latency.scale(2, 1)]);
+        plain.client_load.asked = Asked::Clients;
+        Phase { rules: vec![rule], pace: Some(long.scale(1, self.any([2, 8]))), ..plain }
     }
 
-    fn seesaw(&mut self, plain: Phase) -> Phase {
+    fn leader_churn(&mut self, plain: Phase) -> Phase {
         let outage =
             self.any([Outage::Partition, Outage::Partition, Outage::Partition, Outage::Cuts, Outage::SlowLinks]);
         let rounds =
@@ -148,99 +154,109 @@ impl Attack {
 
     fn split(&mut self, mut plain: Phase) -> Phase {
         let (length, outage) = (self.long(7..9), self.any([Outage::Partition, Outage::Island, Outage::Cuts]));
-        plain.demand.asked = Asked::Leaders;
+        plain.client_load.asked = Asked::Leaders;
         let pace = Some(length.scale(1, self.any([8, 16, 32])));
         Phase { rounds: Some(Rounds { length, outage, timers: 0, requests: 1 }), pace, ..plain }
     }
 
-    fn stragglers(&mut self, mut plain: Phase, outage: Outage, doublings: Range<u64>) -> Phase {
+    fn stale_messages(&mut self, mut plain: Phase, outage: Outage, doublings: Range<u64>) -> Phase {
         let length = self.long(doublings);
-        let deeds = (0..24).map(|nth| (self.tempo.scale(nth, 3), Deed::Ask(Whom::Leader))).collect();
-        let traps = vec![
-            Trap { deeds, ..Trap::at(Cue::Rivals, 1, &[]) },
-            Trap::at(Cue::Broadcast, 1, &[Deed::Again(Share::All, length.scale(6, 1))]),
+        let actions = (0..24).map(|nth| (self.mean_latency.scale(nth, 3), Action::Ask(Selector::Leader))).collect();
+        let rules = vec![
+            FaultRule { actions, ..FaultRule::at(Trigger::Rivals, 1, &[]) },
+            FaultRule::at(Trigger::Broadcast, 1, &[Action::Again(Share::All, length.scale(6, 1))]),
         ];
-        plain.demand.keys = 1;
+        plain.client_load.keys = 1;
         let rounds = Rounds { length, outage, timers: self.any([4, 8]), requests: 0 };
-        Phase { traps, rounds: Some(rounds), ..plain }
+        Phase { rules, rounds: Some(rounds), ..plain }
     }
 
-    fn echoes(&mut self, mut plain: Phase) -> Phase {
-        let traps = vec![Trap::at(Cue::Spoke, 1, &[Deed::Again(Share::One, self.long(3..8))])];
-        plain.demand.few_values = true;
-        Phase { traps, pace: Some(self.hops(1..4)), ..plain }
+    fn late_duplicates(&mut self, mut plain: Phase) -> Phase {
+        let rules = vec![FaultRule::at(Trigger::Spoke, 1, &[Action::Again(Share::One, self.long(3..8))])];
+        plain.client_load.few_values = true;
+        Phase { rules, pace: Some(self.hops(1..4)), ..plain }
     }
 
     fn churn(&mut self) -> Phase {
-        let mut demand = Demand::draw(&mut self.draw, self.about, true);
-        demand.asked = Asked::Anywhere;
-        Phase { traps: self.lose_types(u64::MAX), demand, pace: Some(self.hops(0..3).scale(1, 2)), ..Phase::default() }
+        let mut client_load = ClientLoad::draw(&mut self.draw, self.about, true);
+        client_load.asked = Asked::Anywhere;
+        Phase {
+            rules: self.lose_types(u64::MAX),
+            client_load,
+            pace: Some(self.hops(0..3).scale(1, 2)),
+            ..Phase::default()
+        }
     }
 
     fn filter(&mut self, plain: Phase) -> Phase {
         let (all_but_one, some) = (!(1 << (self.server().0 % 64)), self.draw.0.below(u64::MAX));
         let deaf = self.any([u64::MAX, all_but_one, some]);
-        let traps = self.lose_types(deaf);
+        let rules = self.lose_types(deaf);
         let outage = self.any([Outage::Partition, Outage::Crash]);
         let rounds = Rounds { length: self.long(4..7), outage, timers: self.any([0, 2]), requests: 1 };
-        Phase { traps, rounds: self.any([None, Some(rounds)]), pace: Some(self.hops(0..5)), ..plain }
+        Phase { rules, rounds: self.any([None, Some(rounds)]), pace: Some(self.hops(0..5)), ..plain }
     }
 
     fn cascade(&mut self, plain: Phase) -> Phase {
         let doublings = self.any([0..6, 7..9, 8..9]);
-        let crash = Deed::Crash(Here, self.long(doublings));
-        let trap = Trap::at(self.any([Cue::Rare, Cue::Spoke]), self.any([2, 4, 8, 16]), &[crash]);
+        let crash = Action::Crash(Here, self.long(doublings));
+        let rule = FaultRule::at(self.any([Trigger::Rare, Trigger::Spoke]), self.any([2, 4, 8, 16]), &[crash]);
         let rounds = Rounds { length: self.long(8..9), outage: Outage::Crash, timers: 0, requests: 1 };
         let pace = self.hops(2..6);
         let (rounds, pace) = self.any([(Some(rounds), None), (None, Some(pace))]);
-        Phase { traps: vec![Trap { left: self.any([2, 3, 4]), ..trap }], rounds, pace, ..plain }
+        Phase { rules: vec![FaultRule { left: self.any([2, 3, 4]), ..rule }], rounds, pace, ..plain }
     }
 
     fn stall(&mut self, mut plain: Phase) -> Phase {
-        let (cue, odds) = self.any([(Cue::Spoke, 4), (Cue::Broadcast, 1), (Cue::Broadcast, 2)]);
-        let trap = Trap::at(cue, odds, &[Deed::Pause(Here, self.long(8..9))]);
-        plain.demand.asked = Asked::Clients;
-        plain.demand.prefer_transactions();
-        let traps = vec![Trap { at: self.draw.0.pick(&self.clients).copied(), ..trap }];
-        Phase { traps, pace: Some(self.hops(4..6)), overtime: 3_000, ..plain }
+        let (trigger, odds) = self.any([(Trigger::Spoke, 4), (Trigger::Broadcast, 1), (Trigger::Broadcast, 2)]);
+        let rule = FaultRule::at(trigger, odds, &[Action::Pause(Here, self.long(8..9))]);
+        plain.client_load.asked = Asked::Clients;
+        plain.client_load.prefer_transactions();
+        let rules = vec![FaultRule { at: self.draw.0.pick(&self.clients).copied(), ..rule }];
+        Phase { rules, pace: Some(self.hops(4..6)), overtime: 3_000, ..plain }
     }
 
-    fn accident(&mut self, plain: Phase) -> Phase {
-        let cues = self.some_cues(2).into_iter();
-        let traps = cues.map(|(cue, usual)| Trap::plain(&mut self.draw, cue, usual, self.tempo)).collect();
-        Phase { traps, pace: Some(self.hops(0..5)), ..plain }
+    fn isolated_fault(&mut self, plain: Phase) -> Phase {
+        let triggers = self.some_triggers(2).into_iter();
+        let rules = triggers
+            .map(|(trigger, usual)| FaultRule::plain(&mut self.draw, trigger, usual, self.mean_latency))
+            .collect();
+        Phase { rules, pace: Some(self.hops(0..5)), ..plain }
     }
 
-    fn ambush(&mut self, plain: Phase) -> Phase {
+    fn random_rules(&mut self, plain: Phase) -> Phase {
         let (kinds, nodes) = (FaultKind::some(&mut self.draw, &self.budget), self.shown.len() as u16);
-        let cues = self.some_cues(4).into_iter();
-        let traps =
-            cues.map(|(cue, usual)| Trap::draw(&mut self.draw, cue, usual, &kinds, self.tempo, nodes)).collect();
-        Phase { traps, pace: Some(self.hops(0..6).scale(1, 2)), ..plain }
+        let triggers = self.some_triggers(4).into_iter();
+        let rules = triggers
+            .map(|(trigger, usual)| FaultRule::draw(&mut self.draw, trigger, usual, &kinds, self.mean_latency, nodes))
+            .collect();
+        Phase { rules, pace: Some(self.hops(0..6).scale(1, 2)), ..plain }
     }
 
     /// Traps that lose all messages of some types, to the nodes whose bits are set.
-    fn lose_types(&mut self, deaf: u64) -> Vec<Trap> {
-        let lose = |(cue, _)| match cue {
-            Cue::Sent(name) if self.draw.one_in(4) => Some(Trap::at(cue, 1, &[Deed::Lose(Share::Type(name, deaf))])),
+    fn lose_types(&mut self, deaf: u64) -> Vec<FaultRule> {
+        let lose = |(trigger, _)| match trigger {
+            Trigger::Sent(name) if self.draw.one_in(4) => {
+                Some(FaultRule::at(trigger, 1, &[Action::Lose(Share::Type(name, deaf))]))
+            }
             _ => None,
         };
-        self.reached.cues().into_iter().filter_map(lose).collect()
+        self.coverage.triggers().into_iter().filter_map(lose).collect()
     }
-    /// Up to so many cues that were seen before, each with how often it comes.
-    fn some_cues(&mut self, most: u64) -> Vec<(Cue, u64)> {
-        let cues = self.reached.cues();
-        (0..self.draw.between(1, most)).filter_map(|_| self.draw.0.pick(&cues).copied()).collect()
+    /// Up to so many triggers that were seen before, each with how often it comes.
+    fn some_triggers(&mut self, most: u64) -> Vec<(Trigger, u64)> {
+        let triggers = self.coverage.triggers();
+        (0..self.draw.between(1, most)).filter_map(|_| self.draw.0.pick(&triggers).copied()).collect()
     }
     fn any<T: Clone, const N: usize>(&mut self, choices: [T; N]) -> T {
         choices[self.draw.0.below(N as u64) as usize].clone()
     }
     /// The time of a message, doubled so many times.
     fn hops(&mut self, doublings: Range<u64>) -> Span {
-        self.tempo.scale(1 << self.draw.between(doublings.start, doublings.end - 1), 1)
+        self.mean_latency.scale(1 << self.draw.between(doublings.start, doublings.end - 1), 1)
     }
     /// The same for what is to outlast timeouts.
     fn long(&mut self, doublings: Range<u64>) -> Span {
-        self.hops(doublings).scale(self.tempo.max(TIMEOUT_UNIT).0, self.tempo.0)
+        self.hops(doublings).scale(self.mean_latency.max(TIMEOUT_UNIT).0, self.mean_latency.0)
     }
 }

@@ -2,7 +2,7 @@
 //! over. What one side has left half done then meets what the other side does (Bano et al.: Twins, 2021).
 
 use super::Attack;
-use crate::hunt::trap::{Deed, Whom};
+use crate::hunt::fault_rule::{Action, Selector};
 use netsplit_sim::{Intervention, NodeId, Span, Time};
 
 /// What the rounds are like.
@@ -46,26 +46,26 @@ impl Attack {
         let length = rounds.length.scale(self.draw.between(4, 28), 16);
         let victim = self.leader().filter(|_| !self.draw.one_in(8));
         let victim = victim.unwrap_or_else(|| if self.draw.one_in(4) { self.anybody() } else { self.server() });
-        let soon = self.tempo.scale(self.draw.0.below(16), 4).min(length);
-        let mut deeds = Vec::new();
+        let soon = self.mean_latency.scale(self.draw.0.below(16), 4).min(length);
+        let mut actions = Vec::new();
         for nth in 0..rounds.requests {
-            deeds.push((Span::ZERO, Deed::Ask(if nth == 0 { Whom::Here } else { Whom::Another })));
+            actions.push((Span::ZERO, Action::Ask(if nth == 0 { Selector::Here } else { Selector::Another })));
         }
         let mut begin = if self.draw.one_in(2) { Span::ZERO } else { soon };
         if let Outage::Creeping = rounds.outage {
             begin = length.scale(2, 3);
             for _ in 0..2 {
-                deeds.push((Span::ZERO, Deed::Cut(Whom::Here, Whom::This(self.server()), begin)));
+                actions.push((Span::ZERO, Action::Cut(Selector::Here, Selector::This(self.server()), begin)));
             }
         }
-        deeds.extend(self.outage(rounds.outage, victim, length - begin).into_iter().map(|deed| (begin, deed)));
+        actions.extend(self.outage(rounds.outage, victim, length - begin).into_iter().map(|action| (begin, action)));
         for _ in 0..rounds.timers {
-            deeds.push((
-                begin + self.tempo.scale(self.draw.0.below(2 * rounds.timers), 2),
-                Deed::Fire(Whom::This(self.server())),
+            actions.push((
+                begin + self.mean_latency.scale(self.draw.0.below(2 * rounds.timers), 2),
+                Action::Fire(Selector::This(self.server())),
             ));
         }
-        self.spring(None, victim, &deeds);
+        self.fire(None, victim, &actions);
         // Old messages do most harm when things have just changed.
         for copy in std::mem::take(&mut self.copies) {
             if self.draw.one_in(2) {
@@ -77,32 +77,32 @@ impl Attack {
         self.now() + length
     }
 
-    fn outage(&mut self, outage: Outage, victim: NodeId, length: Span) -> Vec<Deed> {
+    fn outage(&mut self, outage: Outage, victim: NodeId, length: Span) -> Vec<Action> {
         match outage {
             Outage::Partition => {
-                vec![Deed::Part(Whom::Here, self.draw.between(0, self.shown.len() as u64 / 2) as u16, length)]
+                vec![Action::Part(Selector::Here, self.draw.between(0, self.shown.len() as u64 / 2) as u16, length)]
             }
-            Outage::Creeping => vec![Deed::Part(Whom::Here, 0, length)],
+            Outage::Creeping => vec![Action::Part(Selector::Here, 0, length)],
             Outage::Island => {
                 let client = self.draw.0.pick(&self.clients).copied().unwrap_or(victim);
-                vec![Deed::PartWith(Whom::Here, Whom::This(client), length)]
+                vec![Action::PartWith(Selector::Here, Selector::This(client), length)]
             }
-            Outage::Cuts => self.links_of(victim).into_iter().map(|(from, to)| Deed::Cut(from, to, length)).collect(),
+            Outage::Cuts => self.links_of(victim).into_iter().map(|(from, to)| Action::Cut(from, to, length)).collect(),
             Outage::SlowLinks => {
-                let slow = |(from, to)| Deed::Slow(from, to, length.scale(2, 1), length);
+                let slow = |(from, to)| Action::Slow(from, to, length.scale(2, 1), length);
                 self.links_of(victim).into_iter().map(slow).collect()
             }
-            Outage::Crash => vec![Deed::Crash(Whom::Here, length.scale(self.draw.between(1, 2), 1))],
-            Outage::Duel => vec![Deed::AskBoth(Whom::Here, Whom::Another, length)],
+            Outage::Crash => vec![Action::Crash(Selector::Here, length.scale(self.draw.between(1, 2), 1))],
+            Outage::Duel => vec![Action::AskBoth(Selector::Here, Selector::Another, length)],
         }
     }
 
     /// Most of the links from a node, and perhaps those back to it.
-    fn links_of(&mut self, node: NodeId) -> Vec<(Whom, Whom)> {
+    fn links_of(&mut self, node: NodeId) -> Vec<(Selector, Selector)> {
         let mut others = self.session.neighbours(node).to_vec();
         others.retain(|_| !self.draw.one_in(3));
         let directions = self.draw.between(1, 2) as usize;
-        let both = |other| [(Whom::Here, Whom::This(other)), (Whom::This(other), Whom::Here)];
+        let both = |other| [(Selector::Here, Selector::This(other)), (Selector::This(other), Selector::Here)];
         others.into_iter().take(MOST_LINKS).flat_map(|other| both(other).into_iter().take(directions)).collect()
     }
 }

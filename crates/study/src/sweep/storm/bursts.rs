@@ -35,7 +35,7 @@ impl<'s> Storm<'s> {
         Self::pause,
         Self::clock,
         Self::disk,
-        Self::weather,
+        Self::bad_network,
     ];
     /// The bursts in which nothing but nodes fails.
     pub(super) const CRASHES: [Burst<'s>; 3] = [Self::decapitate, Self::strike, Self::blackout];
@@ -371,7 +371,7 @@ impl<'s> Storm<'s> {
     }
 
     /// The whole network is bad for a while.
-    fn weather(&mut self, now: Time) -> Time {
+    fn bad_network(&mut self, now: Time) -> Time {
         let bad = self.draw.bad_link(self.scenario.link);
         let end = now + self.draw.any_millis(50, 1_000);
         self.at(now, Intervention::Network(bad));

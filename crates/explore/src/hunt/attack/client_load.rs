@@ -9,7 +9,7 @@ use netsplit_study::sweep::{self, Draw};
 
 /// A load.
 #[derive(Clone, Debug, Default)]
-pub struct Demand {
+pub struct ClientLoad {
     /// The operations, with their gaps. Those that stand here several times are asked more often.
     ops: Vec<Tree>,
     /// How many different keys there are.
@@ -31,9 +31,9 @@ pub enum Asked {
 /// A load uses the first few of these.
 const KEYS: [&str; 4] = ["k0", sweep::ANOTHER_KEY, "k1", "k2"];
 
-impl Demand {
+impl ClientLoad {
     /// A load, with or without changes of the cluster.
-    pub fn draw(draw: &mut Draw, about: &About, changes: bool) -> Demand {
+    pub fn draw(draw: &mut Draw, about: &About, changes: bool) -> ClientLoad {
         let mut ops = Vec::new();
         for op in sweep::requests(about) {
             ops.extend(std::iter::repeat_n(op, [1, 1, 2, 8][draw.0.below(4) as usize]));
@@ -41,7 +41,7 @@ impl Demand {
         if changes || ops.is_empty() {
             ops.extend((0..=ops.len() >> draw.0.below(3)).filter_map(|_| draw.change(about)));
         }
-        Demand {
+        ClientLoad {
             ops,
             keys: 1 << draw.0.below(3),
             few_values: draw.one_in(4),
@@ -84,7 +84,7 @@ impl Attack {
 
     /// A request of the load.
     pub(super) fn request(&mut self) -> Option<Intervention<Tree>> {
-        let node = match self.phase.demand.asked {
+        let node = match self.phase.client_load.asked {
             Asked::Clients if !self.draw.one_in(8) => self.draw.0.pick(&self.clients).copied(),
             Asked::Leaders if !self.draw.one_in(8) => {
                 self.leader().or_else(|| self.draw.0.pick(&self.clients).copied())
@@ -103,7 +103,7 @@ impl Attack {
 
     /// An operation of the load, with its gaps.
     pub(super) fn operation(&mut self) -> Option<Tree> {
-        self.draw.0.pick(&self.phase.demand.ops).cloned().or_else(|| self.draw.op(self.about))
+        self.draw.0.pick(&self.phase.client_load.ops).cloned().or_else(|| self.draw.op(self.about))
     }
 
     /// An operation with each of its gaps filled in by itself: a compare-and-set expects another value than it writes.
@@ -111,8 +111,8 @@ impl Attack {
         match op {
             Tree::Text(text) => {
                 self.values += 1;
-                let value = if self.phase.demand.few_values { self.draw.0.below(3) } else { self.values };
-                let key = KEYS[self.draw.0.below(self.phase.demand.keys.max(1)) as usize];
+                let value = if self.phase.client_load.few_values { self.draw.0.below(3) } else { self.values };
+                let key = KEYS[self.draw.0.below(self.phase.client_load.keys.max(1)) as usize];
                 let node = if self.draw.one_in(8) { self.anybody() } else { self.server() };
                 let node = &self.session.names()[node.index()];
                 Tree::Text(text.replace("{k}", key).replace("{n}", &value.to_string()).replace("{node}", node))

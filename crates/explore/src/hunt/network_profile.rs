@@ -61,7 +61,7 @@ fn disorder(draw: &mut Draw, link: Link) -> Link {
 }
 
 /// About how long a message takes.
-pub fn tempo(link: &Link) -> Span {
+pub fn mean_latency(link: &Link) -> Span {
     let mean = match link.latency {
         Latency::Constant(span) | Latency::Normal(span, _) => span,
         Latency::Uniform(low, high) => (low + high).scale(1, 2),

@@ -8,7 +8,7 @@ use std::ops::Range;
 
 /// Which seeds found a bug.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Hunt {
+pub struct BugRate {
     /// The seeds that were run.
     pub seeds: Range<u64>,
     /// Those whose first violation was of the invariant that the bug is known to break, in order.
@@ -22,21 +22,21 @@ const ENOUGH: usize = 100;
 
 /// Runs seeds from the first of a range on, with one rule broken: to the end of the range, or until there are finds
 /// enough. What comes out does not depend on how many threads there are.
-pub fn hunt(about: &About, bug: &Bug, seeds: Range<u64>, threads: usize) -> Result<Hunt, Unplayable> {
+pub fn bug_rate(about: &About, bug: &Bug, seeds: Range<u64>, threads: usize) -> Result<BugRate, Unplayable> {
     let base = Scenario { bugs: vec![bug.name.to_owned()], ..base(about) };
-    let mut hunt = Hunt { seeds: seeds.start..seeds.start, found: Vec::new() };
-    while hunt.seeds.end < seeds.end && hunt.found.len() < ENOUGH {
-        let next = hunt.seeds.end..seeds.end.min(hunt.seeds.end + STRIDE);
-        hunt.seeds.end = next.end;
+    let mut rate = BugRate { seeds: seeds.start..seeds.start, found: Vec::new() };
+    while rate.seeds.end < seeds.end && rate.found.len() < ENOUGH {
+        let next = rate.seeds.end..seeds.end.min(rate.seeds.end + STRIDE);
+        rate.seeds.end = next.end;
         let sweep = Sweep { base: base.clone(), seeds: next, as_written: false, threads, stop_at_first: false };
         let failures = sweep.judged_by(Judge::Invariants, |_| true)?.failures;
-        hunt.found
+        rate.found
             .extend(failures.iter().filter(|failure| failure.invariant == bug.breaks).map(|failure| failure.seed));
     }
-    Ok(hunt)
+    Ok(rate)
 }
 
-impl Hunt {
+impl BugRate {
     /// How many seeds it takes to find the bug: the median of how many it took from each find to the next.
     pub fn median(&self) -> Option<u64> {
         let before = std::iter::once(None).chain(self.found.iter().copied().map(Some));
@@ -58,11 +58,11 @@ mod tests {
 
     #[test]
     fn the_median_counts_seeds_from_find_to_find() {
-        let hunt = |found: &[u64]| Hunt { seeds: 10..110, found: found.to_vec() };
-        assert_eq!(hunt(&[]).median(), None);
-        assert_eq!(hunt(&[10]).median(), Some(1), "the first seed found it");
-        assert_eq!(hunt(&[14]).median(), Some(5));
-        assert_eq!(hunt(&[14, 15, 25]).median(), Some(5), "5, 1 and 10 seeds");
-        assert_eq!(hunt(&[14, 15, 25]).permille(), 30);
+        let rate = |found: &[u64]| BugRate { seeds: 10..110, found: found.to_vec() };
+        assert_eq!(rate(&[]).median(), None);
+        assert_eq!(rate(&[10]).median(), Some(1), "the first seed found it");
+        assert_eq!(rate(&[14]).median(), Some(5));
+        assert_eq!(rate(&[14, 15, 25]).median(), Some(5), "5, 1 and 10 seeds");
+        assert_eq!(rate(&[14, 15, 25]).permille(), 30);
     }
 }

@@ -1,5 +1,4 @@
-//! What people type when they look for something: other words for what the texts of scenarios, lessons and pages of theory
-//! say, in both languages.
+//! Text search over scenarios, lessons and theory pages, with synonyms in English and Chinese.
 
 /// What people say, and what the texts say for it. Longer phrases come before those that they contain.
 const OTHER_WORDS: &[(&[&str], &[&str])] = &[

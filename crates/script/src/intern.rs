@@ -1,5 +1,5 @@
-//! Names that live as long as the program. The engine names messages, timers and roles by them, because for every other
-//! protocol they are part of its code. Each name is kept once, however many scripts have it.
+//! A string interner. The engine names messages, timers and roles by `&'static str`, because compiled protocols have them in
+//! their code. Each name is kept once, however many scripts use it.
 
 use std::collections::BTreeSet;
 use std::sync::Mutex;
@@ -7,7 +7,7 @@ use std::sync::Mutex;
 static NAMES: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
 static LISTS: Mutex<BTreeSet<&'static [&'static str]>> = Mutex::new(BTreeSet::new());
 
-/// The name for good.
+/// Interns a name.
 pub fn lasting(name: &str) -> &'static str {
     let mut names = NAMES.lock().unwrap_or_else(|poisoned| poisoned.into_inner());
     if let Some(known) = names.get(name) {
@@ -18,7 +18,7 @@ pub fn lasting(name: &str) -> &'static str {
     lasting
 }
 
-/// Several names for good.
+/// Interns a list of names.
 pub fn lasting_list(names: &[&'static str]) -> &'static [&'static str] {
     let mut lists = LISTS.lock().unwrap_or_else(|poisoned| poisoned.into_inner());
     if let Some(known) = lists.get(names) {

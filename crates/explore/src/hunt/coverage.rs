@@ -1,15 +1,15 @@
 //! What runs have reached: by it a hunt knows which of them are worth varying, and what there is to wait for.
 
-use super::trap::Cue;
+use super::fault_rule::Trigger;
 use netsplit_sim::digest::digest;
 use netsplit_sim::{Face, NodeId, Prominence};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// All that was reached.
 #[derive(Clone, Debug, Default)]
-pub struct Reached {
-    /// How often each cue was seen.
-    cues: BTreeMap<Cue, u64>,
+pub struct Coverage {
+    /// How often each trigger was seen.
+    triggers: BTreeMap<Trigger, u64>,
     /// Digests of which line ran after which at one node, and of which roles there were at once.
     combinations: BTreeSet<u64>,
     /// Events of the same sort run the same lines at a node of the same role.
@@ -59,10 +59,10 @@ pub fn leads(shown: &Option<Shown>) -> bool {
     shown.is_some_and(|shown| shown.prominence == Prominence::Leading)
 }
 
-impl Reached {
-    /// Takes note of a cue; true if it is new.
-    pub fn note(&mut self, cue: Cue) -> bool {
-        let times = self.cues.entry(cue).or_insert(0);
+impl Coverage {
+    /// Takes note of a trigger; true if it is new.
+    pub fn note(&mut self, trigger: Trigger) -> bool {
+        let times = self.triggers.entry(trigger).or_insert(0);
         *times += 1;
         *times == 1
     }
@@ -94,12 +94,12 @@ impl Reached {
     }
     /// How many different things were reached.
     pub fn count(&self) -> usize {
-        self.cues.len() + self.combinations.len()
+        self.triggers.len() + self.combinations.len()
     }
-    /// The cues there are, each with about how often it comes in a thousand events.
-    pub fn cues(&self) -> Vec<(Cue, u64)> {
+    /// The triggers there are, each with about how often it comes in a thousand events.
+    pub fn triggers(&self) -> Vec<(Trigger, u64)> {
         let events = self.events.max(1);
-        self.cues.iter().map(|(cue, times)| (*cue, (1_000 * times / events).max(1))).collect()
+        self.triggers.iter().map(|(trigger, times)| (*trigger, (1_000 * times / events).max(1))).collect()
     }
 }
 

@@ -1,5 +1,4 @@
-//! What a run is attacked with: traps, each of which waits for something to happen at a node, and then does there, or to
-//! others, what protocols get wrong.
+//! Fault rules. Each rule waits for a trigger at a node, and then injects faults there or at other nodes.
 
 use super::{FaultBudget, FaultKind};
 use netsplit_sim::{Manner, NodeId, Span, Time};
@@ -7,7 +6,7 @@ use netsplit_study::sweep::Draw;
 
 /// What happens in an event, in words that every protocol has.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Cue {
+pub enum Trigger {
     /// Anything happens.
     Anything,
     /// Something happens that seldom does. Frequent events count only now and then, so every sort of event has its turn.
@@ -40,29 +39,29 @@ pub enum Cue {
     Asked,
 }
 
-/// A cue, and what is done at it.
+/// A trigger, and what is done at it.
 #[derive(Clone, Debug)]
-pub struct Trap {
+pub struct FaultRule {
     /// What it waits for.
-    pub cue: Cue,
+    pub trigger: Trigger,
     /// Where; anywhere if nothing is said.
     pub at: Option<NodeId>,
-    /// It springs once in so many times.
+    /// It fires once in so many times.
     pub odds: u64,
-    /// It springs so many times at most.
+    /// It fires so many times at most.
     pub left: u32,
-    /// After it has sprung, it does not for this time...
+    /// After it has fired, it does not for this time...
     pub rest: Span,
     /// ...which ends then.
     pub ready: Time,
-    /// What is done, each so long after the cue.
-    pub deeds: Vec<(Span, Deed)>,
+    /// What is done, each so long after the trigger.
+    pub actions: Vec<(Span, Action)>,
 }
 
-/// Whom a deed is done to.
+/// Selects the node that an action affects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Whom {
-    /// The node where the cue was.
+pub enum Selector {
+    /// The node where the trigger was.
     Here,
     /// Whoever sent what arrived there, or gets what was sent there.
     Peer,
@@ -91,23 +90,23 @@ impl Share {
     }
 }
 
-/// Something that protocols get wrong.
+/// A fault or a request that a rule injects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Deed {
+pub enum Action {
     /// The node crashes and is back after this time.
-    Crash(Whom, Span),
+    Crash(Selector, Span),
     /// It loses its disk, and is back after this time.
-    Wipe(Whom, Span),
+    Wipe(Selector, Span),
     /// It sleeps for this time.
-    Pause(Whom, Span),
+    Pause(Selector, Span),
     /// It is cut off from so many others for this time.
-    Part(Whom, u16, Span),
+    Part(Selector, u16, Span),
     /// It is cut off together with this one for this time.
-    PartWith(Whom, Whom, Span),
+    PartWith(Selector, Selector, Span),
     /// What it sends to this one is lost for this time.
-    Cut(Whom, Whom, Span),
+    Cut(Selector, Selector, Span),
     /// What it sends to this one takes the first time, during the second.
-    Slow(Whom, Whom, Span, Span),
+    Slow(Selector, Selector, Span, Span),
     /// What the event has sent arrives so much later.
     Hold(Share, Span),
     /// What the event has sent is lost.
@@ -117,17 +116,17 @@ pub enum Deed {
     /// All messages between servers that are on their way are lost.
     Blackout,
     /// One of its timers runs out now.
-    Fire(Whom),
+    Fire(Selector),
     /// A client asks it for something.
-    Ask(Whom),
+    Ask(Selector),
     /// Both are asked at once, for a change of the cluster if there is one, and do not hear each other for this time.
-    AskBoth(Whom, Whom, Span),
+    AskBoth(Selector, Selector, Span),
     /// One more node lies, or a liar changes its manner: to one of these.
     Lie(&'static [Manner]),
     /// Its clock is set and drifts, by so many milliseconds and thousandths.
-    Clock(Whom, i64, i32),
+    Clock(Selector, i64, i32),
     /// Its disk takes so long.
-    Disk(Whom, Span),
+    Disk(Selector, Span),
 }
 
 impl FaultKind {
@@ -159,40 +158,43 @@ impl FaultKind {
         (0..draw.between(1, 3)).filter_map(|_| draw.0.pick(&all).copied()).collect()
     }
 
-    fn deed(self, draw: &mut Draw, tempo: Span, nodes: u16) -> Deed {
+    fn action(self, draw: &mut Draw, mean_latency: Span, nodes: u16) -> Action {
         let whom = whom(draw, nodes);
         let other = self::whom(draw, nodes);
         match self {
-            FaultKind::Crash => Deed::Crash(whom, pause(draw, tempo, -3..5)),
-            FaultKind::Pause => Deed::Pause(whom, pause(draw, tempo, -1..6)),
+            FaultKind::Crash => Action::Crash(whom, pause(draw, mean_latency, -3..5)),
+            FaultKind::Pause => Action::Pause(whom, pause(draw, mean_latency, -1..6)),
             FaultKind::Part => {
                 let most = u64::from(nodes / 2);
-                Deed::Part(whom, draw.between(0, most) as u16, pause(draw, tempo, 0..7))
+                Action::Part(whom, draw.between(0, most) as u16, pause(draw, mean_latency, 0..7))
             }
-            FaultKind::Cut => Deed::Cut(whom, other, pause(draw, tempo, 0..7)),
-            FaultKind::Slow => Deed::Slow(whom, other, pause(draw, tempo, 1..5), pause(draw, tempo, 4..8)),
-            FaultKind::Wipe => Deed::Wipe(whom, pause(draw, tempo, -3..5)),
-            FaultKind::Lie => Deed::Lie(&Manner::LIES),
-            FaultKind::Hold => Deed::Hold(Share::draw(draw), pause(draw, tempo, 0..8)),
-            FaultKind::Lose => Deed::Lose(Share::draw(draw)),
-            FaultKind::Again => Deed::Again(Share::One, pause(draw, tempo, 0..8)),
-            FaultKind::Fire => Deed::Fire(whom),
+            FaultKind::Cut => Action::Cut(whom, other, pause(draw, mean_latency, 0..7)),
+            FaultKind::Slow => {
+                Action::Slow(whom, other, pause(draw, mean_latency, 1..5), pause(draw, mean_latency, 4..8))
+            }
+            FaultKind::Wipe => Action::Wipe(whom, pause(draw, mean_latency, -3..5)),
+            FaultKind::Lie => Action::Lie(&Manner::LIES),
+            FaultKind::Hold => Action::Hold(Share::draw(draw), pause(draw, mean_latency, 0..8)),
+            FaultKind::Lose => Action::Lose(Share::draw(draw)),
+            FaultKind::Again => Action::Again(Share::One, pause(draw, mean_latency, 0..8)),
+            FaultKind::Fire => Action::Fire(whom),
             FaultKind::Clock => {
                 let ahead = draw.between(0, 400) as i64;
                 let drift = draw.between(0, 200) as i32;
-                if draw.one_in(2) { Deed::Clock(whom, ahead, drift) } else { Deed::Clock(whom, -ahead, -drift) }
+                if draw.one_in(2) { Action::Clock(whom, ahead, drift) } else { Action::Clock(whom, -ahead, -drift) }
             }
-            FaultKind::Disk => Deed::Disk(whom, draw.any_millis(1, 60)),
+            FaultKind::Disk => Action::Disk(whom, draw.any_millis(1, 60)),
         }
     }
 }
 
 /// A length of time, between so many halvings and doublings of how long a message takes. Now and then it is much longer: some
 /// protocols go wrong when somebody comes back who has missed a lot.
-fn pause(draw: &mut Draw, tempo: Span, doublings: std::ops::Range<i32>) -> Span {
+fn pause(draw: &mut Draw, mean_latency: Span, doublings: std::ops::Range<i32>) -> Span {
     let doublings = doublings.start + draw.0.below((doublings.end - doublings.start) as u64) as i32;
     let doublings = if draw.one_in(LONG) { doublings + 4 } else { doublings };
-    let least = if doublings < 0 { tempo.scale(1, 1 << -doublings) } else { tempo.scale(1 << doublings, 1) };
+    let least =
+        if doublings < 0 { mean_latency.scale(1, 1 << -doublings) } else { mean_latency.scale(1 << doublings, 1) };
     // To a tenth of a millisecond: finer times make links longer and find no more.
     let micros = (least.0 + draw.0.below(least.0 + 1)) / 1_000;
     Span::micros((micros / 100).max(1) * 100)
@@ -201,70 +203,79 @@ fn pause(draw: &mut Draw, tempo: Span, doublings: std::ops::Range<i32>) -> Span 
 /// One in so many lengths of time is sixteen times as long as others.
 const LONG: u64 = 8;
 
-fn whom(draw: &mut Draw, nodes: u16) -> Whom {
+fn whom(draw: &mut Draw, nodes: u16) -> Selector {
     match draw.0.below(8) {
-        0..4 => Whom::Here,
-        4 => Whom::Peer,
-        5 => Whom::This(NodeId(draw.0.below(u64::from(nodes)) as u16)),
-        _ => Whom::Another,
+        0..4 => Selector::Here,
+        4 => Selector::Peer,
+        5 => Selector::This(NodeId(draw.0.below(u64::from(nodes)) as u16)),
+        _ => Selector::Another,
     }
 }
 
-impl Trap {
-    /// A trap with one plain fault, of those that tests of distributed systems begin with: it springs once, at any of the
-    /// moments when the cue comes, and what it does lasts longer than most timeouts.
-    pub fn plain(draw: &mut Draw, cue: Cue, usual: u64, tempo: Span) -> Trap {
-        let long = pause(draw, tempo, 4..10);
+impl FaultRule {
+    /// A rule with one plain fault, of those that tests of distributed systems begin with: it fires once, at any of the
+    /// moments when the trigger comes, and what it does lasts longer than most timeouts.
+    pub fn plain(draw: &mut Draw, trigger: Trigger, usual: u64, mean_latency: Span) -> FaultRule {
+        let long = pause(draw, mean_latency, 4..10);
         let (odds, left) = (draw.between(1, usual), 1);
-        let once = |deed| Trap { left, ..Trap::at(cue, odds, &[deed]) };
+        let once = |action| FaultRule { left, ..FaultRule::at(trigger, odds, &[action]) };
         match draw.0.below(10) {
-            0 | 1 => once(Deed::Crash(Whom::Here, long)),
-            2 => once(Deed::Crash(Whom::Here, Span::ZERO)),
-            3 => once(Deed::Pause(Whom::Here, long)),
-            4 => once(Deed::Part(Whom::Here, 0, long)),
-            5 => once(Deed::Hold(Share::draw(draw), long)),
-            6 => once(Deed::AskBoth(Whom::Here, Whom::Another, tempo)),
-            7 => once(Deed::Again(Share::One, long)),
+            0 | 1 => once(Action::Crash(Selector::Here, long)),
+            2 => once(Action::Crash(Selector::Here, Span::ZERO)),
+            3 => once(Action::Pause(Selector::Here, long)),
+            4 => once(Action::Part(Selector::Here, 0, long)),
+            5 => once(Action::Hold(Share::draw(draw), long)),
+            6 => once(Action::AskBoth(Selector::Here, Selector::Another, mean_latency)),
+            7 => once(Action::Again(Share::One, long)),
             // Whatever is sent there is lost for a while, or late.
-            8 => Trap { odds: 1, left: 1 << draw.0.below(7), ..once(Deed::Lose(Share::draw(draw))) },
-            _ => Trap { odds: 1, left: 1 << draw.0.below(7), ..once(Deed::Hold(Share::All, long)) },
+            8 => FaultRule { odds: 1, left: 1 << draw.0.below(7), ..once(Action::Lose(Share::draw(draw))) },
+            _ => FaultRule { odds: 1, left: 1 << draw.0.below(7), ..once(Action::Hold(Share::All, long)) },
         }
     }
 
-    /// A trap that does these at once, at one of so many times that the cue comes.
-    pub fn at(cue: Cue, odds: u64, deeds: &[Deed]) -> Trap {
-        Trap {
-            cue,
+    /// A rule that does these at once, at one of so many times that the trigger comes.
+    pub fn at(trigger: Trigger, odds: u64, actions: &[Action]) -> FaultRule {
+        FaultRule {
+            trigger,
             at: None,
             odds,
             left: u32::MAX,
             rest: Span::ZERO,
             ready: Time::ZERO,
-            deeds: deeds.iter().map(|deed| (Span::ZERO, *deed)).collect(),
+            actions: actions.iter().map(|action| (Span::ZERO, *action)).collect(),
         }
     }
 
-    /// A trap for a cue that there are about so many of in a thousand events.
-    pub fn draw(draw: &mut Draw, cue: Cue, usual: u64, kinds: &[FaultKind], tempo: Span, nodes: u16) -> Trap {
+    /// A rule for a trigger that there are about so many of in a thousand events.
+    pub fn draw(
+        draw: &mut Draw,
+        trigger: Trigger,
+        usual: u64,
+        kinds: &[FaultKind],
+        mean_latency: Span,
+        nodes: u16,
+    ) -> FaultRule {
         let times = 1 << draw.0.below(7);
         let mut after = Span::ZERO;
-        let mut deeds = Vec::new();
+        let mut actions = Vec::new();
         for _ in 0..draw.between(1, 3) {
-            let deed = match draw.0.pick(kinds) {
-                Some(kind) if !draw.one_in(4) => kind.deed(draw, tempo, nodes),
-                _ if draw.one_in(4) => Deed::AskBoth(whom(draw, nodes), whom(draw, nodes), pause(draw, tempo, 0..5)),
-                _ => Deed::Ask(whom(draw, nodes)),
+            let action = match draw.0.pick(kinds) {
+                Some(kind) if !draw.one_in(4) => kind.action(draw, mean_latency, nodes),
+                _ if draw.one_in(4) => {
+                    Action::AskBoth(whom(draw, nodes), whom(draw, nodes), pause(draw, mean_latency, 0..5))
+                }
+                _ => Action::Ask(whom(draw, nodes)),
             };
-            if !deeds.is_empty() || draw.one_in(4) {
-                after = after + pause(draw, tempo, -3..5);
+            if !actions.is_empty() || draw.one_in(4) {
+                after = after + pause(draw, mean_latency, -3..5);
             }
-            deeds.push((after, deed));
+            actions.push((after, action));
         }
-        Trap {
+        FaultRule {
             at: draw.one_in(4).then(|| NodeId(draw.0.below(u64::from(nodes)) as u16)),
             left: times as u32,
-            deeds,
-            ..Trap::at(cue, (usual / times).max(1), &[])
+            actions,
+            ..FaultRule::at(trigger, (usual / times).max(1), &[])
         }
     }
 }

@@ -1,8 +1,8 @@
-//! From the deeds of traps and rounds to interventions.
+//! From the actions of rules and rounds to interventions.
 
 use super::Attack;
 use crate::hunt::FaultKind;
-use crate::hunt::trap::{Deed, Share, Whom};
+use crate::hunt::fault_rule::{Action, Selector, Share};
 use netsplit_scenario::Tree;
 use netsplit_sim::ordered::Set;
 use netsplit_sim::trace::{MessageRow, What};
@@ -13,10 +13,10 @@ type Steps = (Intervention<Tree>, Option<(Span, Intervention<Tree>)>);
 
 impl Attack {
     /// Does these at a node, each so long from now, as far as the budget allows. Some need an event that has sent messages.
-    pub(super) fn spring(&mut self, event: Option<EventId>, here: NodeId, deeds: &[(Span, Deed)]) {
+    pub(super) fn fire(&mut self, event: Option<EventId>, here: NodeId, actions: &[(Span, Action)]) {
         let now = self.now();
-        for (after, deed) in deeds {
-            for (first, then) in self.steps(event, here, *deed) {
+        for (after, action) in actions {
+            for (first, then) in self.steps(event, here, *action) {
                 if self.afford(&first) {
                     self.plan(now + *after, first);
                     then.into_iter().for_each(|(later, what)| self.plan(now + *after + later, what));
@@ -41,33 +41,33 @@ impl Attack {
         self.agenda.insert(place, (at, what));
     }
 
-    fn steps(&mut self, event: Option<EventId>, here: NodeId, deed: Deed) -> Vec<Steps> {
+    fn steps(&mut self, event: Option<EventId>, here: NodeId, action: Action) -> Vec<Steps> {
         use Intervention as Do;
         let once = |what| (what, None);
         let mut node = |whom| self.whom(event, here, whom);
         let outage = |node: NodeId, begin: fn(Target) -> Do<Tree>, length, end: fn(Target) -> Do<Tree>| {
             vec![(begin(node.into()), Some((length, end(node.into()))))]
         };
-        match deed {
-            Deed::Crash(who, back) => outage(node(who), Do::Crash, back, Do::Restart),
-            Deed::Wipe(who, back) => outage(node(who), Do::Wipe, back, Do::Restart),
-            Deed::Pause(who, back) => outage(node(who), Do::Pause, back, Do::Resume),
-            Deed::Part(who, others, heal) => {
-                partition(std::iter::once(who).chain((0..others).map(|_| Whom::Another)).map(node).collect(), heal)
+        match action {
+            Action::Crash(who, back) => outage(node(who), Do::Crash, back, Do::Restart),
+            Action::Wipe(who, back) => outage(node(who), Do::Wipe, back, Do::Restart),
+            Action::Pause(who, back) => outage(node(who), Do::Pause, back, Do::Resume),
+            Action::Part(who, others, heal) => {
+                partition(std::iter::once(who).chain((0..others).map(|_| Selector::Another)).map(node).collect(), heal)
             }
-            Deed::PartWith(who, other, heal) => partition([who, other].into_iter().map(node).collect(), heal),
-            Deed::Cut(from, to, mend) => cut(node(from), node(to), mend).into_iter().collect(),
-            Deed::Slow(from, to, latency, length) => {
+            Action::PartWith(who, other, heal) => partition([who, other].into_iter().map(node).collect(), heal),
+            Action::Cut(from, to, mend) => cut(node(from), node(to), mend).into_iter().collect(),
+            Action::Slow(from, to, latency, length) => {
                 let (from, to, usual) = (node(from), node(to), self.session.network().link);
                 let slow = Link { latency: Latency::Constant(latency), ..usual };
                 let relink = |link| Do::Relink(from.into(), to.into(), link);
                 (from != to).then(|| (relink(slow), Some((length, relink(usual))))).into_iter().collect()
             }
-            Deed::Hold(share, by) => {
+            Action::Hold(share, by) => {
                 self.sent(event, share).into_iter().map(|name| once(Do::Delay(name, by))).collect()
             }
-            Deed::Lose(share) => self.sent(event, share).into_iter().map(|name| once(Do::Drop(name))).collect(),
-            Deed::Again(share, by) => {
+            Action::Lose(share) => self.sent(event, share).into_iter().map(|name| once(Do::Drop(name))).collect(),
+            Action::Again(share, by) => {
                 // Copies of what copies have caused would multiply, and leave no events for anything else.
                 let event = event.filter(|event| !self.is_echo(*event));
                 let again = |name: MsgName| (Do::Duplicate(name), Some((Span::ZERO, Do::Delay(name.duplicated(), by))));
@@ -75,27 +75,31 @@ impl Attack {
                 self.copies.extend(sent.iter().copied().map(MsgName::duplicated));
                 sent.into_iter().map(again).collect()
             }
-            Deed::Blackout => self.between_servers().into_iter().map(|name| once(Do::Drop(name))).collect(),
-            Deed::Fire(who) => {
+            Action::Blackout => self.between_servers().into_iter().map(|name| once(Do::Drop(name))).collect(),
+            Action::Fire(who) => {
                 let node = node(who);
                 let timers = self.world().map(|world| world.timers(node)).unwrap_or_default();
                 vec![once(Do::Fire(node.into(), self.draw.0.pick(&timers).map(|(name, ..)| (*name).to_owned())))]
             }
-            Deed::Ask(who) => {
+            Action::Ask(who) => {
                 let node = node(who);
                 let request = if self.draw.one_in(3) { self.request() } else { self.ask(node) };
                 request.map(once).into_iter().collect()
             }
-            Deed::AskBoth(one, other, deaf) => {
+            Action::AskBoth(one, other, deaf) => {
                 let (one, other) = (node(one), node(other));
                 let op = if self.changes { self.draw.change(self.about) } else { self.operation() };
                 let Some(op) = op else { return Vec::new() };
                 let requests = [one, other].map(|node| once(Do::Invoke(node.into(), self.filled_in(op.clone()))));
                 cut(one, other, deaf).into_iter().chain(cut(other, one, deaf)).chain(requests).collect()
             }
-            Deed::Lie(manners) => vec![once(self.lie(manners))],
-            Deed::Clock(who, ahead, drift) => vec![once(Do::Clock(node(who).into(), ahead * 1_000_000, drift * 1_000))],
-            Deed::Disk(who, write) => vec![once(Do::Disk(node(who).into(), write, self.session.scenario().disk_lies))],
+            Action::Lie(manners) => vec![once(self.lie(manners))],
+            Action::Clock(who, ahead, drift) => {
+                vec![once(Do::Clock(node(who).into(), ahead * 1_000_000, drift * 1_000))]
+            }
+            Action::Disk(who, write) => {
+                vec![once(Do::Disk(node(who).into(), write, self.session.scenario().disk_lies))]
+            }
         }
     }
 
@@ -134,12 +138,12 @@ impl Attack {
         causes.map(|row| row.what).take_while(|what| matches!(what, What::Deliver(_) | What::Durable)).any(is_copy)
     }
 
-    fn whom(&mut self, event: Option<EventId>, here: NodeId, whom: Whom) -> NodeId {
+    fn whom(&mut self, event: Option<EventId>, here: NodeId, whom: Selector) -> NodeId {
         match whom {
-            Whom::Here => here,
-            Whom::This(node) => node,
-            Whom::Leader => self.leader().unwrap_or(here),
-            Whom::Peer => {
+            Selector::Here => here,
+            Selector::This(node) => node,
+            Selector::Leader => self.leader().unwrap_or(here),
+            Selector::Peer => {
                 let (trace, Some(event)) = (self.session.trace(), event) else { return here };
                 let from = match trace.event(event).map(|row| row.what) {
                     Some(What::Deliver(id)) => trace.message(id).map(|message| message.name.from),
@@ -147,7 +151,7 @@ impl Attack {
                 };
                 from.or_else(|| trace.sent_by(event).next().map(|(_, message)| message.name.to)).unwrap_or(here)
             }
-            Whom::Another => {
+            Selector::Another => {
                 let other = self.anybody();
                 if other == here { NodeId((here.0 + 1) % self.shown.len() as u16) } else { other }
             }
