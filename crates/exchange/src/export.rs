@@ -1,7 +1,7 @@
 //! A stretch of a run in the format of another tool.
 
 pub use crate::format::ExportFormat;
-pub use crate::story::Export;
+pub use crate::story::{Export, Story};
 use netsplit_scenario::{Cursor, Session};
 use netsplit_text::lines;
 use std::borrow::Cow;

@@ -79,6 +79,11 @@ impl Branches {
         let branches = Branches { all, current, next, undone: None };
         if branches.get(current).is_none() { wrong(Problem::NoBranch(current)) } else { Ok(branches) }
     }
+    /// Whether the current branch has a parent, and no interventions besides those that it inherited.
+    pub fn is_empty(&self, session: &dyn Session) -> bool {
+        let current = self.get(self.current);
+        current.is_some_and(|branch| branch.parent.is_some() && session.interventions().len() <= branch.inherited)
+    }
     /// All, in the order in which they were begun.
     pub fn all(&self) -> &[Branch] {
         &self.all

@@ -1,4 +1,6 @@
 //! Scenarios, links, the catalogue, and the session that the page, the command line and the JavaScript API drive.
+//!
+//! Programs use this crate through `netsplit-scenario`, which re-exports it together with `netsplit-study`.
 
 pub mod branches;
 mod cast;

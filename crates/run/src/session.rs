@@ -7,12 +7,13 @@ use crate::tree::Tree;
 use crate::verdicts::Judged;
 use netsplit_check::verdict::Level;
 use netsplit_protocols::About;
-use netsplit_protocols::any::AnyRecording;
 pub use netsplit_protocols::any::MailNow;
+use netsplit_protocols::any::{AnyExcerpts, AnyRecording};
 use netsplit_query::Sight;
-use netsplit_sim::{EventId, Intervention, MsgId, MsgName, Network, NodeId, Planned, Time, Trace, Violation};
+use netsplit_sim::{EventId, Intervention, MsgId, MsgName, Network, NodeId, Planned, Sample, Time, Trace, Violation};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use std::ops::Range;
 
 /// A run that plays, stops, goes back, and can be interfered with.
 ///
@@ -101,6 +102,32 @@ pub trait Session {
     fn interventions(&self) -> &[Planned<Tree>];
     /// Takes back the latest of [`Session::interventions`]; the cursor stays in time. False if there is none.
     fn undo(&mut self) -> bool;
+}
+
+impl dyn Session + '_ {
+    /// The recording of a run that was played here. A log has none.
+    fn recording(&self) -> Option<&dyn AnyRecording> {
+        match self.recorded() {
+            Recorded::Run(recording) => Some(recording),
+            Recorded::Log(_) => None,
+        }
+    }
+    /// The digest of one recorded event: its input, and the state that it left at its node. A log has none.
+    pub fn digest(&self, event: EventId) -> Option<u64> {
+        self.recording()?.digest(event)
+    }
+    /// The protocol's [measures](About::measures) as far as recorded: one sample for each change, the earliest first.
+    pub fn curves(&self) -> Vec<Sample> {
+        self.recording().map_or_else(Vec::new, |recording| recording.curves())
+    }
+    /// The last of the first `events` events that can be replayed from one checkpoint.
+    pub fn stretch(&self, events: u32) -> Range<u32> {
+        self.recording().map_or(0..events, |recording| recording.stretch(events))
+    }
+    /// The first `events` events, ready to be replayed in part. A log cannot be replayed.
+    pub fn excerpts(&self, events: u32) -> Option<Box<dyn AnyExcerpts>> {
+        Some(self.recording()?.excerpts(events))
+    }
 }
 
 /// What a session has recorded.

@@ -39,9 +39,8 @@ fn is_fault(session: &dyn Session, event: EventId) -> bool {
 }
 
 fn leads(session: &dyn Session) -> bool {
-    let leading = |node: &netsplit_run::NodeNow| {
-        node.face.as_ref().is_some_and(|face| face.prominence == Prominence::Leading)
-    };
+    let leading =
+        |node: &netsplit_run::NodeNow| node.face.as_ref().is_some_and(|face| face.prominence == Prominence::Leading);
     session.nodes().iter().any(leading)
 }
 

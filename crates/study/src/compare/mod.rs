@@ -17,7 +17,7 @@ mod fields;
 mod half;
 
 use half::Half;
-use netsplit_run::{Recorded, Session, Tree};
+use netsplit_run::{Session, Tree};
 use netsplit_sim::trace::{Fate, MessageRow};
 use netsplit_sim::{EventId, MsgId, NodeId, Planned, Time, Trace};
 
@@ -69,10 +69,7 @@ pub struct Comparison {
 /// The digest of a recorded event alone: what arrived, and the state that it left at its node. Neither its number nor its time
 /// is in it: events of two runs can be compared by it. A log has none.
 pub fn digest(session: &dyn Session, event: EventId) -> Option<u64> {
-    match session.recorded() {
-        Recorded::Run(recording) => recording.digest(event),
-        Recorded::Log(_) => None,
-    }
+    session.digest(event)
 }
 
 impl Comparison {
