@@ -2,6 +2,27 @@
 //!
 //! Pure functions: this crate knows neither protocols nor networks nor clocks, only when an operation was invoked, when
 //! it was answered, and what was asked and said.
+//!
+//! In this example, one client writes `x`. Afterwards another client reads `x` and finds nothing:
+//!
+//! ```
+//! use netsplit_check::kv::{Input, Key, Output};
+//! use netsplit_check::verdict::{Budget, Level, Verdict};
+//! use netsplit_check::{Operation, store};
+//!
+//! let x = || "x".to_owned();
+//! let history = [
+//!     Operation { client: 0, input: (x(), Input::Put("1".into())), invoked: 1, answer: Some((2, Output::Done)) },
+//!     Operation { client: 1, input: (x(), Input::Get), invoked: 3, answer: Some((4, Output::Read(None))) },
+//! ];
+//! let budget = Budget { steps: 10_000, bytes: 1 << 20 };
+//! let judge = |level| store::judge(&Key::default(), level, &history, budget);
+//!
+//! // The read is stale: the write was complete before the read began.
+//! assert!(matches!(judge(Level::Linearizable), Verdict::Fails(_)));
+//! // Sequential consistency may reorder the operations of different clients.
+//! assert!(matches!(judge(Level::Sequential), Verdict::Holds { .. }));
+//! ```
 
 pub mod causal;
 pub mod convergence;

@@ -3,6 +3,79 @@
 //!
 //! A run is a pure function of its [`Setup`] and its [`Intervention`]s: the same events, with the same state after
 //! each, on every machine.
+//!
+//! In this example, the first of three nodes sends a number to the others:
+//!
+//! ```
+//! use netsplit_sim::{Cx, Face, Network, NodeId, Process, Protocol, Recording, Seat, Seed, Setup, Shape};
+//! use netsplit_sim::{Span, Tag, Time, Topology, World};
+//! use std::sync::Arc;
+//!
+//! #[derive(Clone, Copy, Debug)]
+//! struct Broadcast;
+//!
+//! impl Protocol for Broadcast {
+//!     type Msg = u64;
+//!     type Timer = ();
+//!     type Op = ();
+//!     type Ret = ();
+//!     type Line = u16;
+//!     type View<'a> = Option<u64>;
+//!
+//!     fn tag(_: &u64) -> Tag {
+//!         Tag { name: "Number", shape: Shape::Request }
+//!     }
+//!     fn timer_name(_: ()) -> &'static str {
+//!         "none"
+//!     }
+//! }
+//!
+//! #[derive(Clone, Hash, serde::Serialize)]
+//! struct Peer {
+//!     received: Option<u64>,
+//! }
+//!
+//! impl Process<Broadcast> for Peer {
+//!     type Config = ();
+//!     type Disk = ();
+//!
+//!     fn boot(_: &Arc<()>, _: (), cx: &mut Cx<Broadcast>) -> Peer {
+//!         if cx.me == NodeId(0) {
+//!             cx.neighbours.iter().for_each(|other| cx.send(*other, 42_u64));
+//!         }
+//!         Peer { received: None }
+//!     }
+//!     fn on_msg(&mut self, _from: NodeId, number: u64, _: &mut Cx<Broadcast>) {
+//!         self.received = Some(number);
+//!     }
+//!     fn disk(&self) -> &() {
+//!         &()
+//!     }
+//!     fn view(&self) -> Option<u64> {
+//!         self.received
+//!     }
+//!     fn face(&self) -> Face {
+//!         Face::default()
+//!     }
+//! }
+//!
+//! let play = |seed| {
+//!     let world = World::new(Setup {
+//!         seed: Seed(seed),
+//!         nodes: (0..3).map(|_| Seat::<Broadcast, Peer>::new(Arc::new(()))).collect(),
+//!         topology: Topology::Mesh,
+//!         network: Network::default(),
+//!         disk: (Span::ZERO, false),
+//!         hashing: true,
+//!     });
+//!     let mut run: Recording<Broadcast, ()> = Recording::new(world, Vec::new());
+//!     run.advance(Time::ZERO + Span::secs(1), u32::MAX);
+//!     run
+//! };
+//! assert_eq!(play(1).world().view(NodeId(2)), Some(Some(42)));
+//! // The same seed gives the same run.
+//! assert_eq!(play(1).world().hash(), play(1).world().hash());
+//! ```
 
 // No float decides anything in a run: rounding differs between machines and optimisers.
 #![cfg_attr(not(test), deny(clippy::float_arithmetic))]
