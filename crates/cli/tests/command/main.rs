@@ -63,6 +63,12 @@ fn file(name: &str, content: &[u8]) -> String {
 }
 
 #[test]
+fn version_is_that_of_the_workspace() {
+    let output = run(&["--version"]);
+    assert_eq!((code(&output), out(&output)), (0, format!("netsplit {}\n", env!("CARGO_PKG_VERSION"))));
+}
+
+#[test]
 fn list_shows_protocols_bugs_invariants_and_scenarios() {
     let output = run(&["list"]);
     assert_eq!(code(&output), 0);
