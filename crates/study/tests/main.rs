@@ -1,5 +1,8 @@
 //! What is asked of runs.
 
+// tests/parity of the workspace is shared with the page, which uses this name.
+extern crate netsplit_run as netsplit_scenario;
+
 mod bodies;
 mod branches;
 mod causality;

@@ -65,7 +65,7 @@ pub struct Tally {
     /// So many events in all of these.
     pub events: u64,
     /// So many different things were reached.
-    pub coverage: u64,
+    pub reached: u64,
 }
 
 /// A run worth going on with, up to where something new was reached.
@@ -367,7 +367,7 @@ impl Hunter {
         self.coverage = coverage;
         self.done.runs += 1;
         self.done.events += u64::from(session.cursor().events);
-        self.done.coverage = self.coverage.count() as u64;
+        self.done.reached = self.coverage.count() as u64;
         if let Some(events) = news {
             let kept = Kept {
                 scenario: session.scenario().clone(),
