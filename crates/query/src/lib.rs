@@ -19,7 +19,7 @@ mod read;
 mod token;
 mod value;
 mod watch;
-pub use netsplit_text::words;
+pub mod words;
 
 pub use expr::Query;
 pub use judge::Sight;
