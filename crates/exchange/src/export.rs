@@ -1,7 +1,7 @@
 //! Exports part of a run in another tool's format.
 
 pub use crate::format::ExportFormat;
-pub use crate::story::Export;
+pub use crate::story::{Export, Story};
 use netsplit_scenario::{Cursor, Session};
 use netsplit_text::lines;
 use std::borrow::Cow;

@@ -1,48 +1,81 @@
-//! Scenarios, links, the catalogue, and the session that the page, the command line and the JavaScript API drive.
+//! Opens a scenario, plays it, and answers questions about the run.
+//!
+//! ```
+//! use netsplit_scenario::{Progress, flaws, gallery, open, performance};
+//!
+//! let scenario = gallery::find("raft/leader-crash").expect("it is in the gallery");
+//! let until = scenario.until;
+//! let mut session = open(scenario)?;
+//! assert_eq!(session.advance(until, u32::MAX), Progress::Reached);
+//!
+//! // Every invariant holds, and the clients saw a linearizable store.
+//! assert!(flaws::flaws(&*session).is_empty());
+//! // A new leader took over, and every request was answered.
+//! assert!(session.history().iter().all(|request| request.answer.is_some()));
+//! assert_eq!(performance::measure(&*session, performance::LIMIT).until, until);
+//!
+//! // Going back and forth recomputes the same states.
+//! let (end, hash) = (session.cursor(), session.hash());
+//! session.seek(100);
+//! session.seek(end.events);
+//! assert_eq!(session.hash(), hash);
+//! # Ok::<(), netsplit_scenario::Unplayable>(())
+//! ```
+//!
+//! This crate re-exports two others. `netsplit-run` reads scenario [files](mod@file) and [links](link), and plays them as a
+//! [`Session`]. `netsplit-study` asks questions about a session: [`find`] a moment, explain [`why`] a field has its value, measure
+//! [`performance`], [`compare`] two runs, or [`sweep`] over many seeds. docs/upgrading.md lists the types that have two names.
 
-pub mod branches;
-mod cast;
-pub mod catalogue;
-pub mod check;
-pub mod clients;
-pub mod edit;
-mod expectation;
-pub mod file;
-pub mod form;
-pub mod gallery;
-pub mod lesson;
-pub mod link;
-pub mod model;
-pub mod names;
-mod now;
-pub mod open;
-pub mod problem;
-pub mod rules;
-mod run;
-pub mod script;
-pub mod session;
-mod start;
-pub mod state;
-pub mod transactions;
-pub mod tree;
-pub mod verdicts;
-mod workload;
+mod session_ext;
 
-use netsplit_check::verdict::Budget;
+pub use netsplit_run::*;
+pub use netsplit_study::{Curve, curve, find, flaws, moments, search, sweep, synonyms, tag, transcript, vary};
+pub use session_ext::SessionExt;
+pub use why::Passage;
 
-pub use check::Unplayable;
-pub use link::{Link, Selection, View};
-pub use model::{Expectation, Prose, Scenario, Workload};
-pub use open::{Opened, Verdict, locals, open, open_link, open_to_judge, open_unhashed};
-pub use problem::Problem;
-pub use session::{Cursor, MailNow, NodeNow, OpNow, Outcome, Progress, Recorded, Refusal, Session, StateNow, TimerNow};
-pub use tree::Tree;
+/// Compares two runs: where they diverge, and how their states differ.
+pub mod compare {
+    pub use netsplit_study::compare::ComparedField as Field;
+    pub use netsplit_study::compare::*;
+}
 
-/// So much the judgement of a whole history by one consistency model may take: about a second.
-pub const JUDGED_WITHIN: Budget = Budget { steps: 5_000_000, bytes: 256 << 20 };
+/// Lessons: their files, and how their steps are played.
+pub mod lesson {
+    pub use netsplit_run::lesson::*;
+    pub use netsplit_study::lesson::{NAMES, begin, filled, nearest, nodes, play, read, right, text};
+}
 
-/// The same for one run of thousands: most histories take a hundredth of it.
-const ONE_OF_MANY: Budget = Budget { steps: 200_000, bytes: 32 << 20 };
+/// Measures a run: latency, availability and traffic.
+pub mod performance {
+    pub use netsplit_study::performance::*;
 
-/// The longest run there can be, in events: beyond it, memory in a browser tab runs out.
-pub const LONGEST_RUN: u32 = 2_000_000;
+    /// The requests of clients, and how each one ended.
+    pub mod requests {
+        pub use netsplit_study::performance::requests::RequestFate as Fate;
+        pub use netsplit_study::performance::requests::*;
+    }
+}
+
+/// One run of any protocol, and the data that it returns.
+pub mod session {
+    pub use netsplit_run::session::*;
+    pub use netsplit_study::why::Passage;
+}
+
+/// The theory pages: runs that demonstrate a theorem.
+pub mod theory {
+    pub use netsplit_study::theory::*;
+    pub use netsplit_study::theory::{CountUnit as Unit, Counted as Figure, ValencySearch as Search};
+}
+
+/// Explains why a field has its value, and why an invariant is violated.
+pub mod why {
+    pub use netsplit_study::why::*;
+    pub use netsplit_study::why::{
+        ChainLink as Link, FieldChange as Change, FieldShape as Shape, FieldWrite as Write, StateField as Field,
+        TreeStep as Step, WriteSearch as Search,
+    };
+
+    /// The first events of a run, ready to be replayed in part.
+    pub type Excerpts = Box<dyn netsplit_protocols::any::AnyExcerpts>;
+}

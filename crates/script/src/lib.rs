@@ -5,9 +5,9 @@
 // No float decides anything in a run: rounding differs between machines and optimisers.
 #![cfg_attr(not(test), deny(clippy::float_arithmetic))]
 
+mod intern;
 pub mod machine;
 mod mistake;
-mod names;
 mod node;
 pub mod program;
 mod read;
@@ -15,8 +15,8 @@ pub mod script;
 pub mod token;
 mod value;
 
+pub use intern::{lasting, lasting_list};
 pub use mistake::{Mistake, Wrong};
-pub use names::{lasting, lasting_list};
 pub use node::{Answer, Disk, Letter, Line, NODE, Request, Script, ScriptNode, Settings, Timer};
 pub use program::Program;
 pub use read::{Declared, LONGEST, Signature, read};

@@ -1,8 +1,8 @@
 //! The engine process that runs a script on a node.
 
+use crate::intern::lasting;
 use crate::machine::{Act, Host, Machine, State};
 use crate::mistake::{Mistake, Wrong};
-use crate::names::lasting;
 use crate::program::{Handler, Known, Message, Program, Variable};
 use crate::value::{HEAVIEST, Value};
 use netsplit_sim::digest::digest;

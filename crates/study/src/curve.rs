@@ -1,7 +1,7 @@
 //! A protocol's measures over the time of a run, as step curves.
 
 use netsplit_protocols::Measure;
-use netsplit_scenario::{Recorded, Session};
+use netsplit_run::{Recorded, Session};
 use netsplit_sim::{Span, Time};
 
 /// How one measure went: a step curve.

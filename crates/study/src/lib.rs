@@ -1,6 +1,6 @@
 //! Analyses of runs: performance, causes, comparisons, sweeps over seeds and parameters, transcripts and lessons. Every
-//! module sees a run through [`netsplit_scenario::Session`], and reaches further details only through
-//! [`recorded`](netsplit_scenario::Session::recorded).
+//! module sees a run through [`netsplit_run::Session`], and reaches further details only through
+//! [`recorded`](netsplit_run::Session::recorded).
 
 pub mod compare;
 pub mod curve;
@@ -9,8 +9,8 @@ pub mod flaws;
 pub mod lesson;
 pub mod moments;
 pub mod performance;
-pub mod search;
 pub mod sweep;
+pub mod synonyms;
 pub mod tag;
 pub mod theory;
 pub mod transcript;
@@ -18,3 +18,4 @@ pub mod vary;
 pub mod why;
 
 pub use curve::Curve;
+pub use synonyms as search;

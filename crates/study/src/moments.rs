@@ -1,6 +1,6 @@
 //! Finds a scenario's key moment: the first violation, or else the first planned fault, or else the first leader.
 
-use netsplit_scenario::{Progress, Scenario, Session, Unplayable, open_unhashed};
+use netsplit_run::{Progress, Scenario, Session, Unplayable, open_unhashed};
 use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, InterventionKind, Prominence, Time};
 
@@ -39,9 +39,8 @@ fn is_fault(session: &dyn Session, event: EventId) -> bool {
 }
 
 fn leads(session: &dyn Session) -> bool {
-    let leading = |node: &netsplit_scenario::NodeNow| {
-        node.face.as_ref().is_some_and(|face| face.prominence == Prominence::Leading)
-    };
+    let leading =
+        |node: &netsplit_run::NodeNow| node.face.as_ref().is_some_and(|face| face.prominence == Prominence::Leading);
     session.nodes().iter().any(leading)
 }
 
@@ -58,7 +57,7 @@ pub fn key_time(scenario: &Scenario) -> Result<Option<Time>, Unplayable> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_scenario::{gallery, open};
+    use netsplit_run::{gallery, open};
 
     #[test]
     fn the_key_moment_is_what_the_scenario_is_about() {

@@ -1,8 +1,8 @@
 //! Parses a script's top-level declarations.
 
 use super::{Declared, MOST_NAMES, Read, Reader, Scope, Signature};
+use crate::intern::{lasting, lasting_list};
 use crate::mistake::Mistake;
-use crate::names::{lasting, lasting_list};
 use crate::program::{Built, Handler, Invariant, Message, Needs, Shown, Term, Variable, Variables};
 use crate::token::Kind;
 use crate::value::Value;

@@ -1,8 +1,8 @@
 //! Recovers the contents of messages, which the trace does not keep.
 
 use netsplit_protocols::any::Seen;
-use netsplit_scenario::state::tree;
-use netsplit_scenario::{Recorded, Session};
+use netsplit_run::state::tree;
+use netsplit_run::{Recorded, Session};
 use netsplit_sim::MsgId;
 use serde_json::Value;
 use std::ops::{ControlFlow, Range};

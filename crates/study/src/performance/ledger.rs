@@ -2,7 +2,7 @@
 //! to get them.
 
 use netsplit_protocols::any::Seen;
-use netsplit_scenario::{Recorded, Session, Tree};
+use netsplit_run::{Recorded, Session, Tree};
 use netsplit_sim::process::ErasedSerialize;
 use netsplit_sim::{Condition, EventId, Face, MsgId, NodeId, Planned, Prominence, Time};
 use postcard::ser_flavors::Size;

@@ -1,7 +1,7 @@
 //! Counts a run's messages and bytes, in total and per request.
 
 use super::ledger::Ledger;
-use netsplit_scenario::session::OpNow;
+use netsplit_run::session::OpNow;
 use netsplit_sim::trace::{Fate, What};
 use netsplit_sim::{EventId, Time, Trace};
 use serde::Serialize;

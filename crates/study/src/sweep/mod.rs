@@ -2,26 +2,26 @@
 //! as `netsplit run` checks it.
 
 mod anything;
+mod bug_rates;
 mod draw;
-mod hunt;
 mod shrink;
 mod storm;
 
 pub use anything::random_scenario;
+pub use bug_rates::{BugRate, BugRate as Hunt, bug_rate, bug_rate as hunt};
 pub use draw::{ANOTHER_KEY, Draw, requests};
-pub use hunt::{Hunt, hunt};
 pub use shrink::{SHRINK_BUDGET, fails_at, shrink, smallest};
 pub use storm::{filled_in, generate};
 
 use crate::flaws::{Flaw, flaws, unfinished};
 use netsplit_protocols::About;
-use netsplit_scenario::branches::Branches;
-use netsplit_scenario::check::Unplayable;
-use netsplit_scenario::gallery;
-use netsplit_scenario::link::{Link, View, encode};
-use netsplit_scenario::model::Scenario;
-use netsplit_scenario::open::{open, open_to_judge};
-use netsplit_scenario::session::{Progress, Session};
+use netsplit_run::branches::Branches;
+use netsplit_run::check::Unplayable;
+use netsplit_run::gallery;
+use netsplit_run::link::{Link, View, encode};
+use netsplit_run::model::Scenario;
+use netsplit_run::open::{open, open_to_judge};
+use netsplit_run::session::{Progress, Session};
 use netsplit_sim::{EventId, Span, Time};
 use std::ops::Range;
 use std::sync::Mutex;

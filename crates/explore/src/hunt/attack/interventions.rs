@@ -1,0 +1,180 @@
+//! From the actions of rules and rounds to interventions.
+
+use super::Attack;
+use crate::hunt::FaultKind;
+use crate::hunt::fault_rule::{Action, Selector, Share};
+use netsplit_scenario::Tree;
+use netsplit_sim::ordered::Set;
+use netsplit_sim::trace::{MessageRow, What};
+use netsplit_sim::{EventId, Intervention, Latency, Link, Manner, MsgName, NodeId, Shape, Span, Target, Time};
+
+/// A fault or a request, and what follows so much later, such as its repair. The budget pays for the first alone.
+type Steps = (Intervention<Tree>, Option<(Span, Intervention<Tree>)>);
+
+impl Attack {
+    /// Does these at a node, each so long from now, as far as the budget allows. Some need an event that has sent messages.
+    pub(super) fn fire(&mut self, event: Option<EventId>, here: NodeId, actions: &[(Span, Action)]) {
+        let now = self.now();
+        for (after, action) in actions {
+            for (first, then) in self.steps(event, here, *action) {
+                if self.afford(&first) {
+                    self.plan(now + *after, first);
+                    then.into_iter().for_each(|(later, what)| self.plan(now + *after + later, what));
+                }
+            }
+        }
+    }
+
+    /// Pays for a fault, if the budget allows it. A liar counts once, however often it changes its manner.
+    pub(super) fn afford(&mut self, what: &Intervention<Tree>) -> bool {
+        let Intervention::Turn(Target::Node(node), _) = what else {
+            return FaultKind::of(what).is_none_or(|kind| self.budget.spend(kind));
+        };
+        if !self.liars.contains(node) && self.budget.spend(FaultKind::Lie) {
+            self.liars.push(*node);
+        }
+        self.liars.contains(node)
+    }
+
+    pub(super) fn plan(&mut self, at: Time, what: Intervention<Tree>) {
+        let place = self.agenda.partition_point(|(other, _)| *other > at);
+        self.agenda.insert(place, (at, what));
+    }
+
+    fn steps(&mut self, event: Option<EventId>, here: NodeId, action: Action) -> Vec<Steps> {
+        use Intervention as Do;
+        let once = |what| (what, None);
+        let mut node = |whom| self.whom(event, here, whom);
+        let outage = |node: NodeId, begin: fn(Target) -> Do<Tree>, length, end: fn(Target) -> Do<Tree>| {
+            vec![(begin(node.into()), Some((length, end(node.into()))))]
+        };
+        match action {
+            Action::Crash(who, back) => outage(node(who), Do::Crash, back, Do::Restart),
+            Action::Wipe(who, back) => outage(node(who), Do::Wipe, back, Do::Restart),
+            Action::Pause(who, back) => outage(node(who), Do::Pause, back, Do::Resume),
+            Action::Part(who, others, heal) => {
+                partition(std::iter::once(who).chain((0..others).map(|_| Selector::Another)).map(node).collect(), heal)
+            }
+            Action::PartWith(who, other, heal) => partition([who, other].into_iter().map(node).collect(), heal),
+            Action::Cut(from, to, mend) => cut(node(from), node(to), mend).into_iter().collect(),
+            Action::Slow(from, to, latency, length) => {
+                let (from, to, usual) = (node(from), node(to), self.session.network().link);
+                let slow = Link { latency: Latency::Constant(latency), ..usual };
+                let relink = |link| Do::Relink(from.into(), to.into(), link);
+                (from != to).then(|| (relink(slow), Some((length, relink(usual))))).into_iter().collect()
+            }
+            Action::Hold(share, by) => {
+                self.sent(event, share).into_iter().map(|name| once(Do::Delay(name, by))).collect()
+            }
+            Action::Lose(share) => self.sent(event, share).into_iter().map(|name| once(Do::Drop(name))).collect(),
+            Action::Again(share, by) => {
+                // Copies of what copies have caused would multiply, and leave no events for anything else.
+                let event = event.filter(|event| !self.is_echo(*event));
+                let again = |name: MsgName| (Do::Duplicate(name), Some((Span::ZERO, Do::Delay(name.duplicated(), by))));
+                let sent = self.sent(event, share);
+                self.copies.extend(sent.iter().copied().map(MsgName::duplicated));
+                sent.into_iter().map(again).collect()
+            }
+            Action::Blackout => self.between_servers().into_iter().map(|name| once(Do::Drop(name))).collect(),
+            Action::Fire(who) => {
+                let node = node(who);
+                let timers = self.world().map(|world| world.timers(node)).unwrap_or_default();
+                vec![once(Do::Fire(node.into(), self.draw.0.pick(&timers).map(|(name, ..)| (*name).to_owned())))]
+            }
+            Action::Ask(who) => {
+                let node = node(who);
+                let request = if self.draw.one_in(3) { self.request() } else { self.ask(node) };
+                request.map(once).into_iter().collect()
+            }
+            Action::AskBoth(one, other, deaf) => {
+                let (one, other) = (node(one), node(other));
+                let op = if self.changes { self.draw.change(self.about) } else { self.operation() };
+                let Some(op) = op else { return Vec::new() };
+                let requests = [one, other].map(|node| once(Do::Invoke(node.into(), self.filled_in(op.clone()))));
+                cut(one, other, deaf).into_iter().chain(cut(other, one, deaf)).chain(requests).collect()
+            }
+            Action::Lie(manners) => vec![once(self.lie(manners))],
+            Action::Clock(who, ahead, drift) => {
+                vec![once(Do::Clock(node(who).into(), ahead * 1_000_000, drift * 1_000))]
+            }
+            Action::Disk(who, write) => {
+                vec![once(Do::Disk(node(who).into(), write, self.session.scenario().disk_lies))]
+            }
+        }
+    }
+
+    /// Some of the messages that an event sent.
+    fn sent(&mut self, event: Option<EventId>, share: Share) -> Vec<MsgName> {
+        let Some(event) = event else { return Vec::new() };
+        let is_meant = |message: &MessageRow| match share {
+            Share::Type(name, to) => message.tag.name == name && to >> (message.name.to.0 % 64) & 1 == 1,
+            Share::One | Share::Most | Share::All => true,
+        };
+        let sent = self.session.trace().sent_by(event);
+        let mut sent: Vec<MsgName> = sent.filter(|(_, it)| is_meant(it)).map(|(_, it)| it.name).collect();
+        let all = sent.len() as u64;
+        let count = match share {
+            Share::One => 1,
+            Share::Most => self.draw.between(all.div_ceil(2), all),
+            Share::All | Share::Type(..) => all,
+        };
+        while sent.len() as u64 > count {
+            sent.swap_remove(self.draw.0.below(sent.len() as u64) as usize);
+        }
+        sent
+    }
+
+    /// The messages that are on their way, except those of clients.
+    fn between_servers(&self) -> Vec<MsgName> {
+        let all = self.world().map(|world| world.in_flight()).unwrap_or_default();
+        all.into_iter().filter(|mail| mail.tag.shape != Shape::Client).map(|mail| mail.name).collect()
+    }
+
+    /// Whether an event comes of the copy of a message, by way of messages and writes.
+    fn is_echo(&self, event: EventId) -> bool {
+        let trace = self.session.trace();
+        let causes = std::iter::successors(trace.event(event), |row| trace.event(row.cause));
+        let is_copy = |what| matches!(what, What::Deliver(id) if trace.message(id).is_some_and(|it| it.name.copy > 0));
+        causes.map(|row| row.what).take_while(|what| matches!(what, What::Deliver(_) | What::Durable)).any(is_copy)
+    }
+
+    fn whom(&mut self, event: Option<EventId>, here: NodeId, whom: Selector) -> NodeId {
+        match whom {
+            Selector::Here => here,
+            Selector::This(node) => node,
+            Selector::Leader => self.leader().unwrap_or(here),
+            Selector::Peer => {
+                let (trace, Some(event)) = (self.session.trace(), event) else { return here };
+                let from = match trace.event(event).map(|row| row.what) {
+                    Some(What::Deliver(id)) => trace.message(id).map(|message| message.name.from),
+                    _ => None,
+                };
+                from.or_else(|| trace.sent_by(event).next().map(|(_, message)| message.name.to)).unwrap_or(here)
+            }
+            Selector::Another => {
+                let other = self.anybody();
+                if other == here { NodeId((here.0 + 1) % self.shown.len() as u16) } else { other }
+            }
+        }
+    }
+
+    /// One more node lies, often a leader. If there may be no more liars, one of them lies in another manner.
+    fn lie(&mut self, manners: &[Manner]) -> Intervention<Tree> {
+        let liar = match self.budget.allows(FaultKind::Lie) {
+            true => self.leader().filter(|_| self.draw.one_in(2)),
+            false => self.draw.0.pick(&self.liars).copied(),
+        };
+        let manner = manners[self.draw.0.below(manners.len() as u64) as usize];
+        Intervention::Turn(liar.unwrap_or_else(|| self.server()).into(), manner)
+    }
+}
+
+fn partition(side: Set<NodeId>, length: Span) -> Vec<Steps> {
+    let side = side.iter().copied().map(Target::Node).collect();
+    vec![(Intervention::Partition(vec![side]), Some((length, Intervention::Heal)))]
+}
+
+fn cut(from: NodeId, to: NodeId, length: Span) -> Option<Steps> {
+    let mend = Intervention::Mend(from.into(), to.into());
+    (from != to).then(|| (Intervention::Cut(from.into(), to.into()), Some((length, mend))))
+}

@@ -1,0 +1,50 @@
+//! Scenarios, links, the catalogue, and the session that the page, the command line and the JavaScript API drive.
+//!
+//! Programs use this crate through `netsplit-scenario`, which re-exports it together with `netsplit-study`.
+
+pub mod branches;
+mod cast;
+pub mod catalogue;
+pub mod check;
+pub mod clients;
+pub mod edit;
+mod expectation;
+pub mod file;
+pub mod form;
+pub mod gallery;
+pub mod lesson;
+pub mod link;
+pub mod model;
+pub mod names;
+mod now;
+pub mod open;
+pub mod problem;
+pub mod rules;
+mod run;
+pub mod script;
+pub mod session;
+mod start;
+pub mod state;
+pub mod transactions;
+pub mod tree;
+pub mod verdicts;
+mod workload;
+
+use netsplit_check::verdict::Budget;
+
+pub use check::Unplayable;
+pub use link::{Link, Selection, View};
+pub use model::{Expectation, Prose, Scenario, Workload};
+pub use open::{Opened, Verdict, locals, open, open_link, open_to_judge, open_unhashed};
+pub use problem::Problem;
+pub use session::{Cursor, MailNow, NodeNow, OpNow, Outcome, Progress, Recorded, Refusal, Session, StateNow, TimerNow};
+pub use tree::Tree;
+
+/// So much the judgement of a whole history by one consistency model may take: about a second.
+pub const JUDGED_WITHIN: Budget = Budget { steps: 5_000_000, bytes: 256 << 20 };
+
+/// The same for one run of thousands: most histories take a hundredth of it.
+const ONE_OF_MANY: Budget = Budget { steps: 200_000, bytes: 32 << 20 };
+
+/// The longest run there can be, in events: beyond it, memory in a browser tab runs out.
+pub const LONGEST_RUN: u32 = 2_000_000;
