@@ -5,5 +5,4 @@ pub mod api;
 pub mod app;
 pub mod draw;
 mod locale;
-mod rest;
 pub mod worker;

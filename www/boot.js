@@ -1,41 +1,151 @@
-// Loads the program that Trunk built and, if that fails, says so in words. A file of its own and not an inline script,
-// because the Content-Security-Policy lets only files of this origin run. Trunk.toml writes its element, with the
-// names of the files it loads.
+// Loads the program and its scenarios, shows the progress, and reports a failure. This is a file and not an inline script
+// because the Content-Security-Policy allows only files. Its element names the files to load (Trunk.toml, `cargo xtask
+// finish-page`).
 
-import { provideRest } from "./rest.js";
+/** After this long without a byte, the page says that loading is slow. It keeps loading. */
+const STALL_MS = 20_000;
+
+/** The texts of index.html in Chinese, by the id of their element. */
+const CHINESE = {
+  "boot-about": "一个分布式系统实验室：在模拟网络上运行 Raft、Paxos 等真实协议，注入故障，并逐步查看发生了什么。",
+  "boot-state": "正在加载…",
+  "boot-slow": "加载时间比平时长。如果一直没有进展，请重新加载页面。",
+  "boot-failed": "Netsplit 无法启动。",
+  "boot-retry": "重试",
+  "boot-advice": "本页地址仍保存着当前的运行。Netsplit 需要 2023 年或更新版本的 Chrome、Edge、Firefox 或 Safari。",
+  "boot-link": "本次运行的链接（可在其他浏览器中打开）",
+  "boot-afresh": "不带这次运行，重新开始",
+};
+
+/** The texts that this script adds, in English and in Chinese. */
+const TEXTS = {
+  starting: ["Starting…", "正在启动…"],
+  noWasm: ["This browser has no WebAssembly, or it is switched off.", "此浏览器不支持 WebAssembly，或已将其关闭。"],
+  program: ["The program did not load. Check your connection.", "程序加载失败。请检查网络连接。"],
+  scenarios: ["The scenarios did not load. Check your connection.", "场景加载失败。请检查网络连接。"],
+};
 
 const loader = [...document.scripts].find((script) => script.dataset.wasm);
-/** @param {"js" | "wasm" | "rest"} name */
+/** @param {"js" | "wasm" | "scenarios"} name */
 const at = (name) => new URL(loader?.dataset[name] ?? "", document.baseURI);
 
-/** @param {string} reason */
-function tell(reason) {
-  const failure = document.getElementById("boot-failure");
-  if (!failure) return; // The app has taken the page over, and reports its own failures.
-  /** @param {string} id */
-  const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
-  element("boot-state").hidden = true;
-  element("boot-reason").textContent = reason;
-  element("boot-link").setAttribute("href", location.href);
-  element("boot-retry").addEventListener("click", (event) => {
-    event.preventDefault(); // A link to the address itself would lose what follows its #.
-    location.reload();
-  });
-  failure.classList.add("known");
+// The program removes these elements when it starts. Changing them afterwards does no harm.
+const boot = /** @type {HTMLElement} */ (document.getElementById("boot"));
+/** @param {string} id */
+const element = (id) => /** @type {HTMLElement} */ (boot.querySelector(`#${id}`));
+const bar = /** @type {HTMLProgressElement} */ (element("boot-progress"));
+
+/** A preference that the program has stored. @param {string} key */
+function stored(key) {
+  try {
+    return localStorage.getItem(`netsplit.${key}`) ?? "";
+  } catch {
+    return ""; // The browser may forbid storage.
+  }
 }
 
+// The same choice as in `Ui::recalled` (src/app/ui.rs).
+const languages = [stored("language"), ...navigator.languages].map((tag) => tag.split(/[-_]/)[0]);
+const chinese = languages.find((language) => language === "en" || language === "zh") === "zh";
+/** @param {keyof typeof TEXTS} name */
+const text = (name) => TEXTS[name][chinese ? 1 : 0];
+
+/** Shows the loading screen in the language and the theme that the program will use. */
+function applyPreferences() {
+  if (["light", "dark"].includes(stored("theme"))) document.documentElement.dataset.theme = stored("theme");
+  if (!chinese) return;
+  document.documentElement.lang = "zh-Hans";
+  for (const [id, words] of Object.entries(CHINESE)) element(id).textContent = words;
+}
+
+/** Sets what the screen shows (www/styles/boot.css). A failure is final. @param {"loading" | "slow" | "failed"} state */
+function show(state) {
+  if (boot.dataset.state !== "failed") boot.dataset.state = state;
+}
+
+let stallTimer = 0;
+/** Notes that loading has advanced. */
+function advanced() {
+  show("loading");
+  clearTimeout(stallTimer);
+  stallTimer = setTimeout(() => show("slow"), STALL_MS);
+}
+
+/** Reports the first failure. @param {keyof typeof TEXTS} reason @param {unknown} [error] */
+function fail(reason, error) {
+  if (boot.dataset.state === "failed") return;
+  show("failed");
+  element("boot-reason").textContent = text(reason);
+  element("boot-detail").textContent = error instanceof Error ? error.message : String(error ?? "");
+  element("boot-link").setAttribute("href", location.href);
+}
+
+/** Shows how many bytes of the program have arrived. @param {number} bytes */
+function showProgress(bytes) {
+  // Content-Length is the compressed size, but the stream yields uncompressed bytes.
+  const total = Number(loader?.dataset.wasmBytes);
+  if (!(total > 0)) return;
+  bar.max = total;
+  bar.value = bytes;
+  element("boot-percent").textContent = `${Math.floor(100 * bar.position)} %`;
+  if (bytes >= total) element("boot-state").textContent = text("starting");
+}
+
+/** Reads a copy of the response to count its bytes. @param {Response} copy @param {(bytes: number) => void} [report] */
+async function count(copy, report) {
+  const reader = copy.body?.getReader();
+  for (let bytes = 0; reader; ) {
+    const { done, value } = await reader.read();
+    if (done) return;
+    bytes += value.length;
+    advanced();
+    report?.(bytes);
+  }
+}
+
+/** Starts a download. @param {URL} url @param {(bytes: number) => void} [report] Gets the number of bytes so far. */
+async function download(url, report) {
+  // No options: the request must equal that of the preload link, or the browser downloads the file twice.
+  const response = await fetch(url);
+  if (!response.ok) throw new Error(`HTTP ${response.status}: ${url}`);
+  count(response.clone(), report).catch(() => {}); // The reader of the original gets the same error.
+  return response;
+}
+
+/** Compiles the program while it downloads, unless the server's content type forbids that. */
+async function compile() {
+  const response = await download(at("wasm"), showProgress);
+  if (response.headers.get("content-type") === "application/wasm") return WebAssembly.compileStreaming(response);
+  return WebAssembly.compile(await response.arrayBuffer());
+}
+
+/** Puts the scenarios into a data block, where the program reads them (src/app/actions/visit.rs). */
+async function loadScenarios() {
+  const textContent = await (await download(at("scenarios"))).text();
+  document.body.append(Object.assign(document.createElement("script"), { type: "text/plain", id: "scenario-texts", textContent }));
+}
+
+async function load() {
+  const scenarios = loadScenarios().catch((error) => {
+    fail("scenarios", error);
+    throw error;
+  });
+  const [program, module] = await Promise.all([import(at("js").href), compile(), scenarios]);
+  await program.default({ module_or_path: module });
+  // Browsers may refuse to keep anything, as in private windows: the page works all the same.
+  navigator.serviceWorker?.register(new URL("offline.js", document.baseURI)).catch(() => {});
+}
+
+applyPreferences();
+element("boot-retry").addEventListener("click", () => location.reload());
 if (typeof WebAssembly === "undefined") {
-  tell("this browser has no WebAssembly, or it is switched off.");
+  fail("noWasm");
 } else {
   try {
-    // A debug build is in one piece. Whoever follows a link waits for all of it.
-    if (loader?.dataset.rest) provideRest(at("rest"), location.hash.length > 1);
-    const program = await import(at("js").href);
-    await program.default({ module_or_path: at("wasm") });
-    // Browsers may refuse to keep anything, as in private windows: the page works all the same.
-    navigator.serviceWorker?.register(new URL("offline.js", document.baseURI)).catch(() => {});
+    advanced();
+    await load();
   } catch (error) {
-    tell(`its program did not load (${error instanceof Error ? error.message : error}).`);
+    fail("program", error);
     throw error; // The console keeps the stack.
   }
 }

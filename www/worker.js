@@ -1,16 +1,12 @@
-// Runs the page's own program a second time, beside the page, for work that would hold it up. The address of this file says
-// where the program and its scenarios are, as the page's loader does.
-
-import { provideRest } from "./rest.js";
+// A web worker that runs a second copy of the page's program, for work that would block the page. Its address says where
+// the program and the scenarios are.
 
 const address = new URL(import.meta.url);
-/** @param {"js" | "wasm" | "rest" | "scenarios"} name */
+/** @param {"js" | "wasm" | "scenarios"} name */
 const at = (name) => new URL(address.searchParams.get(name) ?? "", address);
 const scenarios = fetch(at("scenarios")).then((response) => (response.ok ? response.text() : ""));
 const program = import(at("js").href).then(async (loaded) => {
-  const loadRest = address.searchParams.has("rest") ? provideRest(at("rest"), true) : undefined;
-  const start = await loaded.default({ module_or_path: at("wasm") });
-  await loadRest?.(start);
+  await loaded.default({ module_or_path: at("wasm") });
   loaded.shelve(await scenarios);
   return loaded;
 });

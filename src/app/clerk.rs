@@ -89,7 +89,7 @@ impl Drop for Clerk {
     }
 }
 
-/// Where the worker's program is: its own file beside the page, told where the page's loader found the rest.
+/// The URL of `worker.js`, with the URLs of the program and the scenarios in its query.
 fn address() -> Option<String> {
     let loader = browser::loader()?;
     let base = browser::document().base_uri().ok().flatten()?;
@@ -97,9 +97,6 @@ fn address() -> Option<String> {
     let address = Url::new_with_base("worker.js", &base).ok()?;
     address.search_params().set("js", &at("data-js")?);
     address.search_params().set("wasm", &at("data-wasm")?);
-    if let Some(rest) = at("data-rest") {
-        address.search_params().set("rest", &rest);
-    }
     address.search_params().set("scenarios", &at("data-scenarios")?);
     Some(address.href())
 }

@@ -36,8 +36,7 @@ mod tutor;
 mod ui;
 mod why;
 
-use crate::locale::{Gripe, Language, Word};
-use crate::rest;
+use crate::locale::Language;
 use actions::{link, view, visit};
 use desk::Desk;
 use frames::Frames;
@@ -49,25 +48,13 @@ pub fn start() {
         return; // This is the worker's copy of the program.
     }
     failure::watch();
-    wasm_bindgen_futures::spawn_local(async {
-        let new = visit::is_first();
-        if !new {
-            rest::load().await;
-        }
-        // A link, a key or a lesson can ask for any scenario at once.
-        let complete = visit::bring_scenarios().await;
-        if let Some(desk) = open().filter(|_| !complete) {
-            desk.complain(ui::Place::Address, Gripe(Word::ScenariosUnreachable, Vec::new()));
-        }
-        if new {
-            rest::load().await;
-        }
-    });
+    visit::load_scenarios();
+    open();
 }
 
 /// Shows the page.
-fn open() -> Option<Desk> {
-    let root = browser::element("app")?;
+fn open() {
+    let Some(root) = browser::element("app") else { return };
     let ui = Ui::recalled();
     settings::wear(ui.theme);
     settings::set_split(settings::split());
@@ -92,8 +79,7 @@ fn open() -> Option<Desk> {
     }
     yew::Renderer::<panels::Page>::with_root_and_props(root.into(), panels::PageProps { desk: desk.clone() }).render();
     listen(&desk);
-    run_frames(desk.clone());
-    Some(desk)
+    run_frames(desk);
 }
 
 /// What is heard beyond the page's own elements.

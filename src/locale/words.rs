@@ -669,7 +669,6 @@ catalogue! {
     Loading = "Loading…", "正在加载…";
     TryAgain = "Try again", "重试";
     LessonUnreachable = "The lessons cannot be loaded. Check your connection.", "无法加载课程。请检查网络连接。";
-    ScenariosUnreachable = "The other scenarios cannot be loaded. Check your connection and reload the page.", "无法加载其他场景。请检查网络连接并重新加载页面。";
     NoScenario = "There is no scenario called \"{name}\". The gallery lists all of them.", "没有名为“{name}”的场景。场景库列出了全部场景。";
     MisspeltScenario = "There is no scenario called \"{name}\". Did you mean {meant}?", "没有名为“{name}”的场景。您是指 {meant} 吗？";
     NoLesson = "There is no lesson called \"{name}\". There are: {known}.", "没有名为“{name}”的课程。现有：{known}。";
@@ -740,6 +739,7 @@ catalogue! {
     RunIt = "Run it", "运行";
     HelpWhat = "Netsplit runs real protocol code on a simulated network. The same scenario, seed and interventions give the same run on every machine, event for event. The address of this page always contains the current run.", "Netsplit 在模拟网络上运行真实的协议代码。相同的场景、种子和干预在任何机器上都得到逐位相同的运行；本页地址始终包含当前的运行。";
     HelpHow = "Click a node, a message in transit or a link, and choose what happens to it. Step back, try something else, and send the link to somebody who should see it.", "点击节点、在途消息或链路，选择要发生的事。可以后退、另试一次，并把链接发给别人。";
+    HelpVersion = "Netsplit version {version}", "Netsplit 版本 {version}";
     Keys = "Keys", "快捷键";
     Pointer = "Pointer", "指针";
     HelpPointer = "Drag nodes to arrange them. Shift-click gathers nodes, which can then be cut off together. In the diagram, drag to pan, turn the wheel to zoom, and click an event to go there.", "拖动节点可重新排列。按住 Shift 点击可选取多个节点并一起隔离。在时空图中拖动可平移，滚轮可缩放，点击事件可前往该时刻。";

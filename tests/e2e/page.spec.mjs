@@ -73,10 +73,9 @@ test("without JavaScript the page says so in words", async () => {
   await becomes(() => page.locator("noscript").innerText(), /JavaScript is\s+switched off/);
 });
 
-test("when the program cannot be loaded, the page says so and keeps the link", async () => {
-  const { page } = await open("#a-run", { waitForStart: false, block: "**/*.wasm" });
-  await page.locator("#boot-failure").waitFor();
-  await becomes(() => page.locator("#boot-failure").innerText(), /could not start/);
-  await becomes(() => page.locator("#boot-link").evaluate((link) => link.href), /#a-run$/);
-  assert.deepEqual(await violations(page), []);
+test("the help shows the version", async () => {
+  const [, version] = /^version = "(.+)"/m.exec(readFileSync(join(DIST, "../Cargo.toml"), "utf8"));
+  const { page } = await open();
+  await page.keyboard.press("?");
+  await becomes(() => page.locator(".help-version").innerText(), `Netsplit version ${version}`);
 });

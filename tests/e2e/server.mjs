@@ -29,14 +29,16 @@ async function resolve(root, base, pathname) {
 }
 
 /**
- * Serves the folder `root` under the path `base` on a free port of this machine.
+ * Serves the folder `root` under the path `base` on a free port of this machine. `intercept` gets each path with its
+ * response first, and returns true if it answers the request itself.
  * @returns {Promise<{url: string, origin: string, requests: string[], close: () => Promise<void>}>}
  */
-export async function serve(root, base = "/lab/netsplit/") {
+export async function serve(root, base = "/lab/netsplit/", intercept = () => false) {
   const requests = [];
   const server = createServer(async (request, response) => {
     const { pathname } = new URL(request.url, "http://localhost");
     requests.push(pathname);
+    if (intercept(pathname, response)) return;
     const file = await resolve(root, base, pathname).catch(() => undefined);
     if (!file) {
       response.writeHead(404, { "content-type": "text/plain" }).end("not found\n");

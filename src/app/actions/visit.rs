@@ -25,13 +25,12 @@ pub(crate) fn show_everything(desk: &Desk) {
     desk.dress(Ui::end_welcome);
 }
 
-/// Loads the scenarios that are not part of the program, all but the first. Says whether they came.
-pub(crate) async fn bring_scenarios() -> bool {
-    let texts = match browser::loader().and_then(|loader| loader.get_attribute("data-scenarios")) {
-        Some(path) => browser::fetch(&path).await,
-        None => None,
-    };
-    texts.map(gallery::shelve).is_some()
+/// Fills the gallery with the scenarios that `www/boot.js` has downloaded and put into the page.
+pub(crate) fn load_scenarios() {
+    if let Some(texts) = browser::element("scenario-texts") {
+        gallery::shelve(texts.text_content().unwrap_or_default());
+        texts.remove();
+    }
 }
 
 /// What the page begins with: the first run of the gallery, or whatever else there is to play.

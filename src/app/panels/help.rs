@@ -28,6 +28,7 @@ pub(crate) fn Help() -> Html {
                 <dl class="key-list">{ for with_keys.collect::<Vec<_>>().iter().map(row) }</dl>
                 <h3>{ language.say(Word::Pointer) }</h3>
                 <p>{ language.say(Word::HelpPointer) }</p>
+                <p class="help-version">{ language.fill(Word::HelpVersion, &[("version", env!("CARGO_PKG_VERSION"))]) }</p>
             </div>
         </Frame>
     }
