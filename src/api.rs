@@ -1,5 +1,5 @@
-//! The JavaScript API: a run, from JavaScript and TypeScript. What goes in and comes out is plain data; what is wrong
-//! with it comes out as an `Error` that says what would be accepted.
+//! The JavaScript API: plays a run from JavaScript or TypeScript. Arguments and results are plain data. An invalid
+//! argument throws an `Error` that says what is accepted.
 
 mod crossing;
 mod entry;

@@ -1,4 +1,4 @@
-//! How values cross to JavaScript and back. Whatever comes out can be written by `JSON.stringify`.
+//! Converts values to and from JavaScript. Every result works with `JSON.stringify`.
 
 use js_sys::{Array, BigInt, Error, Function, JSON, Object, Reflect};
 use netsplit_sim::Time;

@@ -1,4 +1,4 @@
-//! Interventions as JavaScript writes them: objects, or TOML, like an entry of a scenario's timeline.
+//! Parses an intervention from a JavaScript object or from TOML, in the form of an entry of a scenario's timeline.
 
 use netsplit_scenario::{Scenario, Tree, file};
 use netsplit_sim::Intervention;

@@ -1,4 +1,4 @@
-//! The address bar: it always holds the run as it stands, so that reloading, coming back and sending it on lose
+//! Reads and writes the address bar. It always holds the current run, so reloading, going back and sharing lose
 //! nothing.
 
 use super::browser;
@@ -27,7 +27,7 @@ pub(crate) struct Address {
 }
 
 /// What an address asks for.
-pub(crate) enum Wish {
+pub(crate) enum Route {
     /// A run that somebody has seen.
     Link(Box<Link>),
     /// A scenario of the gallery.
@@ -60,12 +60,12 @@ pub(crate) fn of_lesson(name: &str, step: usize) -> String {
 }
 
 /// The lesson and the step that a fragment names.
-fn lesson_at(path: &str) -> Result<Wish, Complaint> {
+fn lesson_at(path: &str) -> Result<Route, Complaint> {
     let (name, step) = path.split_once('/').unwrap_or((path, "1"));
     let found = lesson::NAMES.iter().find(|known| **known == name);
     let step = step.parse::<usize>().unwrap_or(1).saturating_sub(1);
     let unknown = || Gripe(Word::NoLesson, vec![("name", name.to_owned()), ("known", lesson::NAMES.join(", "))]);
-    found.map(|name| Wish::Lesson(name, step)).ok_or_else(|| unknown().into())
+    found.map(|name| Route::Lesson(name, step)).ok_or_else(|| unknown().into())
 }
 
 /// The part of the address behind the `#`.
@@ -93,12 +93,12 @@ pub(crate) fn whole() -> String {
 }
 
 /// What a fragment asks for, or why it asks for nothing.
-pub(crate) fn read(fragment: &str) -> Result<Wish, Complaint> {
+pub(crate) fn read(fragment: &str) -> Result<Route, Complaint> {
     if fragment.len() > LONGEST {
         return Err(LinkError::TooLarge(Excess::Text { characters: fragment.len(), most: LONGEST }).into());
     }
     if let Some(name) = fragment.strip_prefix(THEORY) {
-        return theory::find(name).map(Wish::Theory).ok_or_else(|| {
+        return theory::find(name).map(Route::Theory).ok_or_else(|| {
             let known: Vec<_> = theory::PAGES.iter().map(of_theory).collect();
             Gripe(Word::NoTheory, vec![("name", name.to_owned()), ("known", known.join(", "))]).into()
         });
@@ -107,11 +107,11 @@ pub(crate) fn read(fragment: &str) -> Result<Wish, Complaint> {
         return lesson_at(path);
     }
     if fragment == LOG {
-        return Ok(Wish::Log);
+        return Ok(Route::Log);
     }
     let name = if fragment.is_empty() { gallery::first() } else { fragment.to_owned() };
     if let Some(scenario) = gallery::find(&name) {
-        return Ok(Wish::Scenario(Box::new(scenario)));
+        return Ok(Route::Scenario(Box::new(scenario)));
     }
     // Links have no such sign.
     if fragment.contains('/') {
@@ -119,7 +119,7 @@ pub(crate) fn read(fragment: &str) -> Result<Wish, Complaint> {
         let word = if meant.is_some() { Word::MisspeltScenario } else { Word::NoScenario };
         return Err(Gripe(word, vec![("name", fragment.to_owned()), ("meant", meant.unwrap_or_default())]).into());
     }
-    Ok(Wish::Link(Box::new(link::decode(fragment)?)))
+    Ok(Route::Link(Box::new(link::decode(fragment)?)))
 }
 
 impl Address {

@@ -1,4 +1,4 @@
-//! The edge to the browser: window, storage, clipboard, and listeners that can be silenced all at once.
+//! Wrappers for browser APIs: window, storage, clipboard, and event listeners that can all be disabled at once.
 
 use js_sys::{Function, Reflect};
 use std::cell::{Cell, RefCell};
@@ -16,7 +16,7 @@ thread_local! {
     static FRAME: Cell<i32> = const { Cell::new(0) };
 }
 
-/// Whether there is one: the program also runs beside the page, in a worker.
+/// Whether there is one: the program also runs in web workers.
 pub fn has_window() -> bool {
     web_sys::window().is_some()
 }

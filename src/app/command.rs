@@ -1,5 +1,4 @@
-//! Everything that can be done with the page as a whole, by key, by button, and in the command palette: what it is called,
-//! and which keys give it.
+//! The table of commands, with their names and keys. Keys, buttons and the command palette all use it.
 
 use crate::locale::{Language, Word};
 

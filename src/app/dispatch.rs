@@ -1,8 +1,8 @@
-//! How commands are carried out.
+//! Maps each command to its action.
 
-use super::actions::{compare, deeds, dialog, edit, find, hunt, lesson, link, run, script, show, theory, view};
+use super::actions::{compare, dialog, edit, find, hunt, interventions, lesson, link, run, script, show, theory, view};
 use super::command::Command;
-use super::desk::Desk;
+use super::handle::App;
 use super::lab::SPEEDS;
 use super::ui::{Detail, Dialog, Middle, Place, Shelf, Theme, Ui};
 use crate::draw::Axis;
@@ -13,12 +13,12 @@ use netsplit_study::theory::PAGES;
 
 impl Command {
     /// Does it.
-    pub fn run(self, desk: &Desk) {
-        if desk.state().has_theory() && theory::command(desk, self) {
+    pub fn run(self, app: &App) {
+        if app.state().has_theory() && theory::command(app, self) {
             return;
         }
         if !self.is_for_everybody() {
-            desk.dress(Ui::end_welcome);
+            app.change_ui(Ui::end_welcome);
         }
         match self {
             Command::PlayPause
@@ -27,47 +27,51 @@ impl Command {
             | Command::Start
             | Command::End
             | Command::Slower
-            | Command::Faster => self.run_transport(desk),
-            Command::Undo => deeds::undo(desk),
-            Command::CopyLink => link::copy(desk),
-            Command::CopyEmbed => link::copy_embed(desk),
-            Command::Present => show::present(desk),
-            Command::Onward | Command::Backward => show::click(desk, self == Command::Onward),
+            | Command::Faster => self.run_transport(app),
+            Command::Undo => interventions::undo(app),
+            Command::CopyLink => link::copy(app),
+            Command::CopyEmbed => link::copy_embed(app),
+            Command::Present => show::present(app),
+            Command::Onward | Command::Backward => show::click(app, self == Command::Onward),
             Command::NewSeed => match getrandom::u32() {
-                Ok(seed) => deeds::restart_with(desk, |scenario| scenario.seed = u64::from(seed)),
-                Err(_) => desk.complain(Place::Seed, Gripe(Word::NoRandomness, Vec::new())),
+                Ok(seed) => interventions::restart_with(app, |scenario| scenario.seed = u64::from(seed)),
+                Err(_) => app.show_error(Place::Seed, Gripe(Word::NoRandomness, Vec::new())),
             },
-            Command::Again if desk.state().tutor.is_some() => lesson::again(desk),
-            Command::Again => deeds::restart_with(desk, |_| ()),
-            Command::EditNetwork | Command::Gather if desk.state().lab.session().is_log() => desk.remark(Word::IsLog),
-            Command::Gather => desk.change(|state| {
+            Command::Again if app.state().lesson.is_some() => lesson::again(app),
+            Command::Again => interventions::restart_with(app, |_| ()),
+            Command::EditNetwork | Command::Gather if app.state().lab.session().is_log() => app.remark(Word::IsLog),
+            Command::Gather => app.change(|state| {
                 state.lab.gathering ^= true;
                 if !state.lab.gathering {
                     state.lab.gathered.clear();
                 }
             }),
             Command::CutOff => {
-                let gathered = desk.state().lab.gathered.clone();
-                if gathered.is_empty() { desk.remark(Word::NothingGathered) } else { deeds::cut_off(desk, &gathered) }
+                let gathered = app.state().lab.gathered.clone();
+                if gathered.is_empty() {
+                    app.remark(Word::NothingGathered)
+                } else {
+                    interventions::cut_off(app, &gathered)
+                }
             }
-            Command::Find => find::open(desk),
+            Command::Find => find::open(app),
             Command::RunUntil | Command::BackTo => {
-                find::open(desk);
-                find::run_until(desk, self == Command::BackTo);
+                find::open(app);
+                find::run_until(app, self == Command::BackTo);
             }
-            Command::Hunt => hunt::open(desk),
-            Command::Explore => hunt::explore(desk),
-            Command::Write => script::open(desk),
-            Command::Heal => deeds::intervene(desk, Intervention::Heal),
+            Command::Hunt => hunt::open(app),
+            Command::Explore => hunt::explore(app),
+            Command::Write => script::open(app),
+            Command::Heal => interventions::intervene(app, Intervention::Heal),
             Command::EditNetwork => {
-                let editing = desk.state().lab.editing;
-                edit::set_on(desk, !editing);
+                let editing = app.state().lab.editing;
+                edit::set_on(app, !editing);
             }
-            Command::Compare => compare::turn(desk),
-            Command::NextDifference => compare::step_difference(desk, true),
-            Command::PreviousDifference => compare::step_difference(desk, false),
-            Command::Clear => clear(desk),
-            Command::Theory => PAGES.first().into_iter().for_each(|page| theory::go_to(desk, page)),
+            Command::Compare => compare::turn(app),
+            Command::NextDifference => compare::step_difference(app, true),
+            Command::PreviousDifference => compare::step_difference(app, false),
+            Command::Clear => clear(app),
+            Command::Theory => PAGES.first().into_iter().for_each(|page| theory::go_to(app, page)),
             Command::ZoomIn
             | Command::ZoomOut
             | Command::PanBack
@@ -85,25 +89,25 @@ impl Command {
             | Command::Palette
             | Command::Performance
             | Command::OpenLog
-            | Command::SaveRun => self.run_view(desk),
-            Command::Nodes => arrange(desk, |ui| ui.show(Detail::Nodes)),
-            Command::Events => arrange(desk, |ui| ui.show(Detail::Events)),
-            Command::Clients => arrange(desk, |ui| ui.show(Detail::Clients)),
-            Command::FoldLeft => arrange(desk, Ui::fold_left),
-            Command::FoldRight => arrange(desk, Ui::fold_right),
-            Command::FoldMeasures => arrange(desk, Ui::fold_measures),
-            Command::FillCluster => arrange(desk, |ui| ui.fill(Middle::Cluster)),
-            Command::FillSpaceTime => arrange(desk, |ui| ui.fill(Middle::SpaceTime)),
-            Command::Operations => arrange(desk, Ui::turn_diagram),
+            | Command::SaveRun => self.run_view(app),
+            Command::Nodes => arrange(app, |ui| ui.show(Detail::Nodes)),
+            Command::Events => arrange(app, |ui| ui.show(Detail::Events)),
+            Command::Clients => arrange(app, |ui| ui.show(Detail::Clients)),
+            Command::FoldLeft => arrange(app, Ui::fold_left),
+            Command::FoldRight => arrange(app, Ui::fold_right),
+            Command::FoldMeasures => arrange(app, Ui::fold_measures),
+            Command::FillCluster => arrange(app, |ui| ui.fill(Middle::Cluster)),
+            Command::FillSpaceTime => arrange(app, |ui| ui.fill(Middle::SpaceTime)),
+            Command::Operations => arrange(app, Ui::turn_diagram),
             Command::Cut => {
-                desk.change(|state| state.lab.turn_cut());
-                link::save(desk);
+                app.change(|state| state.lab.turn_cut());
+                link::save(app);
             }
         }
     }
 
-    fn run_transport(self, desk: &Desk) {
-        desk.change(|state| match self {
+    fn run_transport(self, app: &App) {
+        app.change(|state| match self {
             Command::PlayPause => {
                 let playing = state.lab.playing();
                 state.ui.menu = None;
@@ -117,41 +121,41 @@ impl Command {
             Command::Slower => state.lab.speed = state.lab.speed.saturating_sub(1),
             _ => state.lab.speed = (state.lab.speed + 1).min(SPEEDS.len() - 1),
         });
-        let to = desk.state().lab.cursor().latest();
+        let to = app.state().lab.cursor().latest();
         if matches!(self, Command::StepBack | Command::StepOn | Command::Start | Command::End) {
-            desk.change(|state| {
+            app.change(|state| {
                 // A selected event is the moment that is shown: it goes along.
                 if let (Some(Selection::Event(_)), event) = (state.lab.selection, to) {
                     state.lab.selection = event.map(|EventId(id)| Selection::Event(EventId(id)));
                 }
             });
-            desk.stage().borrow_mut().follow(&desk.state());
+            app.stage().borrow_mut().follow(&app.state());
         }
     }
 
-    fn run_view(self, desk: &Desk) {
+    fn run_view(self, app: &App) {
         match self {
-            Command::ZoomIn => desk.stage().borrow_mut().zoom(true),
-            Command::ZoomOut => desk.stage().borrow_mut().zoom(false),
-            Command::PanBack => desk.stage().borrow_mut().pan(false),
-            Command::PanOn => desk.stage().borrow_mut().pan(true),
-            Command::Logical => view::show(desk, |showing| {
+            Command::ZoomIn => app.stage().borrow_mut().zoom(true),
+            Command::ZoomOut => app.stage().borrow_mut().zoom(false),
+            Command::PanBack => app.stage().borrow_mut().pan(false),
+            Command::PanOn => app.stage().borrow_mut().pan(true),
+            Command::Logical => view::show(app, |showing| {
                 showing.axis = match showing.axis {
                     Axis::Physical => Axis::Logical,
                     Axis::Logical => Axis::Physical,
                 };
             }),
-            Command::Downward => view::show(desk, |showing| showing.vertical ^= true),
-            Command::Collapse => view::show(desk, |showing| showing.collapsed ^= true),
+            Command::Downward => view::show(app, |showing| showing.vertical ^= true),
+            Command::Collapse => view::show(app, |showing| showing.collapsed ^= true),
             Command::Sift => {
-                view::show(desk, |_| ());
-                desk.dress(|ui| ui.sifting ^= true);
+                view::show(app, |_| ());
+                app.change_ui(|ui| ui.sifting ^= true);
             }
-            Command::ShowAll => desk.stage().borrow_mut().show_all(desk.state().lab.session()),
+            Command::ShowAll => app.stage().borrow_mut().show_all(app.state().lab.session()),
             Command::Theme => {
-                let worn = desk.state().ui.theme;
+                let worn = app.state().ui.theme;
                 view::set_theme(
-                    desk,
+                    app,
                     match worn {
                         Theme::System => Theme::Light,
                         Theme::Light => Theme::Dark,
@@ -160,71 +164,71 @@ impl Command {
                 );
             }
             Command::Language => view::set_language(
-                desk,
-                match desk.language() {
+                app,
+                match app.language() {
                     Language::En => Language::Zh,
                     Language::Zh => Language::En,
                 },
             ),
             Command::Gallery | Command::Lessons => {
                 let lessons = self == Command::Lessons;
-                desk.dress(|ui| ui.shelf = if lessons { Shelf::Lessons } else { Shelf::Scenarios });
-                dialog::open(desk, Dialog::Gallery);
+                app.change_ui(|ui| ui.shelf = if lessons { Shelf::Lessons } else { Shelf::Scenarios });
+                dialog::open(app, Dialog::Gallery);
             }
-            Command::Help => dialog::open(desk, Dialog::Help),
-            Command::Palette => dialog::open(desk, Dialog::Palette),
-            Command::Performance if desk.state().lab.session().is_log() => desk.remark(Word::IsLog),
-            Command::Performance => dialog::open(desk, Dialog::Performance),
-            Command::OpenLog => dialog::open(desk, Dialog::Log),
-            _ => dialog::open(desk, Dialog::Save),
+            Command::Help => dialog::open(app, Dialog::Help),
+            Command::Palette => dialog::open(app, Dialog::Palette),
+            Command::Performance if app.state().lab.session().is_log() => app.remark(Word::IsLog),
+            Command::Performance => dialog::open(app, Dialog::Performance),
+            Command::OpenLog => dialog::open(app, Dialog::Log),
+            _ => dialog::open(app, Dialog::Save),
         }
     }
 }
 
 /// Folds or fills panels. How they are is part of the address: whoever reloads at once finds them as they were left.
-fn arrange(desk: &Desk, how: impl FnOnce(&mut Ui)) {
-    desk.change(|state| how(&mut state.ui));
-    link::save(desk);
+fn arrange(app: &App, how: impl FnOnce(&mut Ui)) {
+    app.change(|state| how(&mut state.ui));
+    link::save(app);
 }
 
 /// Lays aside what was taken up last.
-fn clear(desk: &Desk) {
-    let dialog = desk.state().ui.dialog;
+fn clear(app: &App) {
+    let dialog = app.state().ui.dialog;
     if let Some(dialog) = dialog {
-        return dialog::close(desk, dialog);
+        return dialog::close(app, dialog);
     }
-    if desk.state().ui.presenting {
-        return show::present(desk);
+    if app.state().ui.presenting {
+        return show::present(app);
     }
-    if desk.state().finder.shows_something() {
-        return desk.change(|state| state.finder.put_away());
+    if app.state().finder.shows_something() {
+        return app.change(|state| state.finder.put_away());
     }
     let ui_done = {
-        let state = desk.state();
+        let state = app.state();
         state.ui.menu.is_some() || state.ui.form.is_some()
     };
-    desk.change(|state| {
+    app.change(|state| {
         state.lab.hold(false);
         if state.ui.menu.take().is_none() {
             state.ui.form = None;
         }
     });
-    if ui_done || (desk.state().inquiry.why().is_some() && desk.change(|state| state.inquiry.put_away())) {
+    if ui_done || (app.state().why_state.why().is_some() && app.change(|state| state.why_state.put_away())) {
         return;
     }
-    if desk.state().is_comparing() {
-        return compare::end(desk);
+    if app.state().is_comparing() {
+        return compare::end(app);
     }
-    let gathered = desk.state().lab.gathering || !desk.state().lab.gathered.is_empty();
-    let editing = desk.state().lab.editing && desk.state().lab.selection.is_none();
+    let gathered = app.state().lab.gathering || !app.state().lab.gathered.is_empty();
+    let editing = app.state().lab.editing && app.state().lab.selection.is_none();
     if editing && !gathered {
-        edit::set_on(desk, false);
+        edit::set_on(app, false);
     } else if gathered {
-        desk.change(|state| {
+        app.change(|state| {
             state.lab.gathering = false;
             state.lab.gathered.clear();
         });
     } else {
-        run::select(desk, None);
+        run::select(app, None);
     }
 }

@@ -1,4 +1,4 @@
-//! When the program itself fails: words instead of the page, the link that shows how, and a way to go on.
+//! Handles a panic: replaces the page with an error report, a link that reproduces it, and a way to continue.
 
 use super::browser;
 use std::cell::RefCell;
@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Document, Element};
 
 #[derive(Default)]
-struct LastWords {
+struct CrashContext {
     /// The run as it stood.
     now: String,
     /// The run before the latest thing that was done to it.
@@ -16,7 +16,7 @@ struct LastWords {
 }
 
 thread_local! {
-    static LAST: RefCell<LastWords> = RefCell::default();
+    static LAST: RefCell<CrashContext> = RefCell::default();
 }
 
 /// Keeps the link to the run as it stands, and that to the run before it was interfered with.

@@ -1,4 +1,4 @@
-//! What is looked for in a run: a condition as it is being written, and a pattern with the places where it was found.
+//! The state of the Find panel: the condition being typed, and a message pattern with its matches.
 
 use super::lab::Lab;
 use crate::draw::Lit;
@@ -45,9 +45,9 @@ impl Finder {
     /// Another run has taken the place of one: what was kept goes along, as far as it makes sense.
     pub fn follow(&mut self, before: &mut Lab, now: &mut Lab) {
         (self.mistake, self.found, self.line) = (None, None, None);
-        let mut quest = std::mem::take(&mut now.quest);
-        quest.take_over(&mut before.quest, || self.names(now));
-        now.quest = quest;
+        let mut breakpoints = std::mem::take(&mut now.breakpoints);
+        breakpoints.take_over(&mut before.breakpoints, || self.names(now));
+        now.breakpoints = breakpoints;
     }
     /// What stands out in the diagram.
     pub fn lit(&self) -> Option<&Lit> {

@@ -1,11 +1,11 @@
-//! What happens in every frame: the run plays, is drawn and measured, and now and then panels look and the address follows.
+//! The frame loop. Each frame advances, draws and measures the run. Some frames also update the panels and the address.
 
 use super::actions::{lesson, link, script};
-use super::beside::name_of_number;
-use super::desk::Desk;
+use super::comparison_state::name_of_number;
+use super::handle::App;
 use super::state::State;
 use super::ui::{Detail, Dialog};
-use super::{browser, telling};
+use super::{browser, describe};
 use crate::locale::Word;
 
 /// A frame that comes after so many milliseconds is late.
@@ -17,61 +17,61 @@ const BREATH: std::ops::RangeInclusive<f64> = 100.0..=400.0;
 
 /// Frame after frame.
 pub(crate) struct Frames {
-    desk: Desk,
+    app: App,
     /// How often panels look again, and whether they did right before this frame.
     breath: f64,
     breathed: bool,
 }
 
 impl Frames {
-    /// Those of a desk.
-    pub fn new(desk: Desk) -> Frames {
-        Frames { desk, breath: *BREATH.start(), breathed: false }
+    /// The frame loop of an app.
+    pub fn new(app: App) -> Frames {
+        Frames { app, breath: *BREATH.start(), breathed: false }
     }
 
     /// A frame at a time, so many milliseconds after the one before.
     pub fn next(&mut self, time: f64, wall: f64) {
         let begun = browser::now();
-        let desk = &self.desk;
-        let Some(mut state) = desk.borrow_mut() else { return };
+        let app = &self.app;
+        let Some(mut state) = app.borrow_mut() else { return };
         if state.theory.is_some() {
             let faded = state.ui.fade(begun);
-            let news = play_theory(desk, &mut state, time, wall);
+            let news = play_theory(app, &mut state, time, wall);
             drop(state);
             return if news || faded {
-                desk.ring()
+                app.notify()
             };
         }
-        let taught = state.teach();
+        let taught = state.advance_lesson();
         let was_playing = state.lab.playing();
         let moved = state.lab.play(wall, || browser::now() - begun > BUDGET);
         let stopped = was_playing && !state.lab.playing();
-        state.tend();
+        state.sync();
         if stopped && state.lab.alarm().is_some() {
             state.ui.detail = Detail::Thing;
         }
         let faded = state.ui.fade(begun);
-        if stopped && state.lab.at_end() && state.tutor.is_none() {
+        if stopped && state.lab.at_end() && state.lesson.is_none() {
             let text = state.ui.language.say(Word::EndReached).to_owned();
             state.ui.remark(text, begun);
         }
-        let moved = moved || state.lab.quest.underway().is_some();
+        let moved = moved || state.lab.breakpoints.underway().is_some();
         let pursued = state.lab.pursue(|| browser::now() - begun > BUDGET);
         state.tell_break(begun);
-        let State { lab, jury, inquiry, hunters, examiner, author, .. } = &mut *state;
-        let hunted = hunters.listen(begun) | examiner.listen();
-        let due_script = author.is_due(begun);
-        let learned = inquiry.frame(lab, || browser::now() - begun > BUDGET);
-        let mut stage = desk.stage().borrow_mut();
-        if let Some(lit) = inquiry.found().filter(|_| learned) {
+        let State { lab, consistency, why_state, hunt, exercise_runner, editor, .. } = &mut *state;
+        let hunted = hunt.listen(begun) | exercise_runner.listen();
+        let due_script = editor.is_due(begun);
+        let learned = why_state.frame(lab, || browser::now() - begun > BUDGET);
+        let mut stage = app.stage().borrow_mut();
+        if let Some(lit) = why_state.found().filter(|_| learned) {
             stage.bring(lit, lab.session());
         }
-        let news = jury.frame(lab, begun) | learned;
+        let news = consistency.frame(lab, begun) | learned;
         if news || moved {
             stage.stale();
         }
         if moved {
-            desk.address().borrow_mut().stale();
+            app.address().borrow_mut().stale();
         }
         if pursued {
             stage.follow(&state);
@@ -80,21 +80,21 @@ impl Frames {
         stage.frame(&state, time);
         drop((stage, state));
         if taught {
-            lesson::settle(&self.desk);
+            lesson::settle(&self.app);
         }
         if due_script {
-            script::rerun(&self.desk);
+            script::rerun(&self.app);
         }
         self.pace_panels(wall);
-        self.breathed = moved && self.desk.rest() > self.breath;
-        let measured = measure(&self.desk);
+        self.breathed = moved && self.app.since_notified() > self.breath;
+        let measured = measure(&self.app);
         if stopped || faded || self.breathed || news || measured || pursued || hunted || taught {
-            self.desk.ring();
+            self.app.notify();
         }
-        let due = self.desk.address().borrow().due(time);
+        let due = self.app.address().borrow().due(time);
         if due {
-            link::save(&self.desk);
-            self.desk.address().borrow_mut().written(time);
+            link::save(&self.app);
+            self.app.address().borrow_mut().written(time);
         }
     }
 
@@ -108,11 +108,11 @@ impl Frames {
 }
 
 /// A frame of a page of theory; true if panels should look again.
-fn play_theory(desk: &Desk, state: &mut State, time: f64, wall: f64) -> bool {
+fn play_theory(app: &App, state: &mut State, time: f64, wall: f64) -> bool {
     let language = state.ui.language;
     let Some(theory) = &mut state.theory else { return false };
-    let (moved, news) = theory.frame(wall, desk.rest() > *BREATH.start());
-    let mut stage = desk.stage().borrow_mut();
+    let (moved, news) = theory.frame(wall, app.since_notified() > *BREATH.start());
+    let mut stage = app.stage().borrow_mut();
     if moved {
         stage.stale();
     }
@@ -120,21 +120,21 @@ fn play_theory(desk: &Desk, state: &mut State, time: f64, wall: f64) -> bool {
     news
 }
 
-/// Measures the run while somebody looks at the measures, and plays what runs beside it; true if there is something new.
-fn measure(desk: &Desk) -> bool {
-    let state = desk.state();
-    let mut gauge = desk.gauge().borrow_mut();
-    gauge.work();
-    let beside = gauge.news && desk.rest() > *BREATH.start();
-    gauge.news &= !beside;
+/// Measures the run while somebody looks at the measures, and plays the background runs; true if there is something new.
+fn measure(app: &App) -> bool {
+    let state = app.state();
+    let mut metrics = app.metrics().borrow_mut();
+    metrics.work();
+    let measured = metrics.news && app.since_notified() > *BREATH.start();
+    metrics.news &= !measured;
     let inspected = state.ui.right_open && state.ui.detail == Detail::Performance;
     let shown = inspected || state.ui.dialog == Some(Dialog::Performance);
     let language = state.ui.language;
-    let other = state.beside.as_ref();
+    let other = state.compared.as_ref();
     let title = match other {
         Some(_) => name_of_number(&state.lab, state.lab.branches().current(), language),
-        None => telling::title(state.lab.session().scenario(), language).to_owned(),
+        None => describe::title(state.lab.session().scenario(), language).to_owned(),
     };
     let other = other.map(|it| (it.session(), name_of_number(&state.lab, it.number(), language)));
-    (shown && gauge.look(&state.lab, &title, other)) || beside
+    (shown && metrics.look(&state.lab, &title, other)) || measured
 }

@@ -1,4 +1,4 @@
-//! The log that is being opened.
+//! The state of the dialog that imports a log.
 
 use crate::locale::Worded;
 use netsplit_exchange::shiviz::Execution;

@@ -1,34 +1,34 @@
-//! The keyboard: which command a key gives, and when a key belongs to what has the focus.
+//! Maps keys to commands, unless the focused element needs the key.
 
 use super::browser;
 use super::command::Command;
-use super::desk::Desk;
+use super::handle::App;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 /// Listens to the keyboard.
-pub(crate) fn listen(desk: &Desk) {
+pub(crate) fn listen(app: &App) {
     // After a click the button keeps the focus, but Space then means the run and not the button again.
     let by_pointer = Rc::new(Cell::new(false));
-    let (pressed, desk) = (by_pointer.clone(), desk.clone());
+    let (pressed, app) = (by_pointer.clone(), app.clone());
     browser::listen(&browser::window(), "pointerdown", move |_: web_sys::Event| pressed.set(true));
     browser::listen(&browser::window(), "keydown", move |event: KeyboardEvent| {
         if event.key() == "Tab" {
             by_pointer.set(false);
         }
-        if let Some(command) = heard(&desk, &event, by_pointer.get()) {
+        if let Some(command) = heard(&app, &event, by_pointer.get()) {
             event.prevent_default();
             // Whoever holds a key down goes on and on, but does not turn something on and off.
             if command.goes_on() || !event.repeat() {
-                command.run(&desk);
+                command.run(&app);
             }
         }
     });
 }
 
-fn heard(desk: &Desk, event: &KeyboardEvent, by_pointer: bool) -> Option<Command> {
+fn heard(app: &App, event: &KeyboardEvent, by_pointer: bool) -> Option<Command> {
     if event.default_prevented() || event.alt_key() || event.is_composing() {
         return None;
     }
@@ -37,11 +37,11 @@ fn heard(desk: &Desk, event: &KeyboardEvent, by_pointer: bool) -> Option<Command
     let ctrl = event.ctrl_key() || event.meta_key();
     let spelled = if ctrl { format!("^{}", key.to_ascii_lowercase()) } else { letter(&key) };
     let command = *Command::ALL.iter().find(|command| command.keys().contains(&spelled.as_str()))?;
-    let dialog = desk.state().ui.dialog.is_some();
+    let dialog = app.state().ui.dialog.is_some();
     match command {
         Command::Clear | Command::Palette => return Some(command),
         // A clicker has these two keys. Elsewhere they scroll.
-        Command::Onward | Command::Backward if !desk.state().ui.presenting => return None,
+        Command::Onward | Command::Backward if !app.state().ui.presenting => return None,
         _ if typing || dialog => return None,
         _ => {}
     }

@@ -1,4 +1,4 @@
-//! What a browser remembers from visit to visit of how runs are drawn, and how the page looks.
+//! Display settings that the browser stores between visits: diagram options, theme and divider position.
 
 use super::browser;
 use super::ui::Theme;
@@ -17,7 +17,7 @@ pub(crate) fn showing(session: &dyn Session) -> Showing {
 }
 
 /// Puts a theme on the page.
-pub(crate) fn wear(theme: Theme) {
+pub(crate) fn apply_theme(theme: Theme) {
     let name = match theme {
         Theme::System => None,
         Theme::Light => Some("light"),

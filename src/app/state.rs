@@ -1,38 +1,38 @@
-//! What is on the page: the run, what is asked of it, and how the page is set up.
+//! The page's state: the current run, the state of each panel, and the UI settings.
 
-use super::author::Author;
-use super::beside::{Beside, Tended};
-use super::examiner::Examiner;
+use super::comparison_state::{ComparisonState, Synced};
+use super::consistency_state::ConsistencyState;
+use super::editor_state::EditorState;
+use super::exercise_runner::ExerciseRunner;
 use super::finder::Finder;
-use super::hunters::Hunters;
-use super::jury::Jury;
+use super::hunt_state::HuntState;
 use super::lab::Lab;
+use super::lesson_state::LessonState;
 use super::theory::Theory;
-use super::tutor::Tutor;
 use super::ui::Ui;
-use super::why::Inquiry;
+use super::why::WhyState;
 use crate::locale::Word;
 
 /// The run and the page around it.
 pub(crate) struct State {
     pub lab: Lab,
-    pub jury: Jury,
-    /// What somebody wants to know the reasons of.
-    pub inquiry: Inquiry,
+    pub consistency: ConsistencyState,
+    /// The open "why" question.
+    pub why_state: WhyState,
     pub finder: Finder,
-    /// Who searches for other runs.
-    pub hunters: Hunters,
+    /// The search for other runs.
+    pub hunt: HuntState,
     /// The script in the editor, if the run is of one.
-    pub author: Author,
-    /// Who judges it, if it is an exercise.
-    pub examiner: Examiner,
+    pub editor: EditorState,
+    /// Tests the script, if it is an exercise.
+    pub exercise_runner: ExerciseRunner,
     pub ui: Ui,
     /// The branch that the run is compared with, if it is.
-    pub beside: Option<Beside>,
+    pub compared: Option<ComparisonState>,
     /// The page of theory that lies on top of the run, if one does.
     pub theory: Option<Theory>,
-    /// Who leads through the run, if it belongs to a lesson.
-    pub tutor: Option<Tutor>,
+    /// The lesson that the run belongs to, if any.
+    pub lesson: Option<LessonState>,
 }
 
 impl State {
@@ -40,53 +40,53 @@ impl State {
     pub fn new(lab: Lab, ui: Ui) -> State {
         State {
             lab,
-            jury: Jury::default(),
-            inquiry: Inquiry::default(),
+            consistency: ConsistencyState::default(),
+            why_state: WhyState::default(),
             finder: Finder::default(),
-            hunters: Hunters::default(),
-            author: Author::default(),
-            examiner: Examiner::default(),
+            hunt: HuntState::default(),
+            editor: EditorState::default(),
+            exercise_runner: ExerciseRunner::default(),
             ui,
-            beside: None,
+            compared: None,
             theory: None,
-            tutor: None,
+            lesson: None,
         }
     }
-    /// Whether a page of theory is on the table.
+    /// Whether a page of theory is open.
     pub fn has_theory(&self) -> bool {
         self.theory.is_some()
     }
-    /// Whether a branch lies beside the run.
+    /// Whether the run is compared with a branch.
     pub fn is_comparing(&self) -> bool {
-        self.beside.is_some()
+        self.compared.is_some()
     }
     /// Goes on with a lesson if what its step waits for has come; true if it has.
-    pub fn teach(&mut self) -> bool {
-        let State { lab, tutor, .. } = self;
+    pub fn advance_lesson(&mut self) -> bool {
+        let State { lab, lesson, .. } = self;
         let come = lab.has_come();
-        tutor.iter_mut().filter(|_| come).for_each(|tutor| tutor.go_on(lab));
+        lesson.iter_mut().filter(|_| come).for_each(|lesson| lesson.go_on(lab));
         come
     }
     /// Ends a lesson: the panels are again as the person left them.
     pub fn end_lesson(&mut self) {
-        if self.tutor.take().is_some() {
-            self.lab.quest.wait_no_more();
+        if self.lesson.take().is_some() {
+            self.lab.breakpoints.wait_no_more();
             self.ui.restore();
         }
     }
-    /// Keeps the branch beside at the same moment as the run on the table.
-    pub fn tend(&mut self) {
-        let State { lab, beside, ui, author, examiner, .. } = self;
-        author.follow(lab);
-        examiner.follow(lab);
-        if beside.as_mut().is_some_and(|beside| beside.tend(lab) == Tended::Gone) {
-            *beside = None;
+    /// Keeps the compared branch at the same moment as the current run.
+    pub fn sync(&mut self) {
+        let State { lab, compared, ui, editor, exercise_runner, .. } = self;
+        editor.follow(lab);
+        exercise_runner.follow(lab);
+        if compared.as_mut().is_some_and(|compared| compared.sync(lab) == Synced::Gone) {
+            *compared = None;
             ui.leave_comparison();
         }
     }
     /// A break point has stopped the run: says which.
     pub fn tell_break(&mut self, now: f64) {
-        let Some(of) = self.lab.quest.take_stopped() else { return };
+        let Some(of) = self.lab.breakpoints.take_stopped() else { return };
         let text = self.ui.language.fill(Word::StoppedBy, &[("condition", &of.text)]);
         self.ui.remark(text, now);
     }

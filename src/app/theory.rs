@@ -1,4 +1,4 @@
-//! A page of theory on the table: what is played, how fast, and which nodes are chosen.
+//! The state of an open theory page: its runs, their speed, and the selected nodes.
 
 use super::browser;
 use super::command::Command;

@@ -1,7 +1,7 @@
-//! How the page is set up, and what of that a browser remembers from visit to visit.
+//! The UI state: language, theme, open panels and dialogs. The browser stores part of it between visits.
 
+use super::context_actions::Form;
 use super::import::Import;
-use super::offer::Form;
 use super::{address, browser};
 use crate::locale::{Complaint, Language};
 use netsplit_scenario::Selection;
@@ -34,7 +34,7 @@ pub(crate) enum Detail {
     Clients,
     Performance,
     Find,
-    /// What differs from the branch beside.
+    /// What differs from the compared branch.
     Comparison,
 }
 
@@ -101,7 +101,7 @@ pub(crate) enum Place {
     /// In a link whose run came out differently.
     Link,
     /// In something that was done to the run.
-    Deed,
+    Intervention,
     /// In the seed.
     Seed,
     /// In the network.
@@ -269,7 +269,7 @@ impl Ui {
         self.middle = if self.middle == middle { Middle::Both } else { middle };
     }
 
-    /// Says something in passing.
+    /// Shows a short notice.
     pub fn remark(&mut self, text: String, now: f64) {
         self.remark = Some((text, now + REMARK));
     }

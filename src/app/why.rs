@@ -1,5 +1,5 @@
-//! Why a field has its value, or an invariant does not hold: looked for a little in every frame, and lit in the diagram. A
-//! violation is looked into by itself.
+//! Finds out why a field has its value or an invariant is violated. The search advances in every frame, and the diagram
+//! highlights the result. A violation starts it automatically.
 
 use super::lab::Lab;
 use crate::draw::Lit;
@@ -23,7 +23,7 @@ pub(crate) enum Subject {
 
 /// What is being asked, if anything is.
 #[derive(Default)]
-pub(crate) struct Inquiry {
+pub(crate) struct WhyState {
     why: Option<Why>,
     /// The run that it is about: how many interventions it had, on which branch.
     of: (usize, u32),
@@ -49,7 +49,7 @@ pub(crate) struct Why {
     pub passages: Vec<Passage>,
 }
 
-impl Inquiry {
+impl WhyState {
     /// What is being asked.
     pub fn why(&self) -> Option<&Why> {
         self.why.as_ref()
@@ -59,9 +59,9 @@ impl Inquiry {
         let asked = |why: &&Why| matches!(why.subject, Subject::Field(..)) && !why.works();
         self.why.as_ref().filter(asked).map(|why| &why.lit)
     }
-    /// Another run is on the table.
+    /// Resets the state for another run.
     pub fn forget(&mut self) {
-        *self = Inquiry::default();
+        *self = WhyState::default();
     }
     /// Asks why a field is what it is at the cursor.
     pub fn ask(&mut self, lab: &Lab, node: NodeId, field: StateField) {

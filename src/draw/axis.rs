@@ -1,4 +1,4 @@
-//! What the length of a diagram stands for: the time that passed, or Lamport's, by which every message goes forward.
+//! The diagram's time axis: simulated time, or Lamport time, in which every message goes forward.
 
 use super::scale::{Scale, clock_text, mark_text};
 use netsplit_sim::trace::EventRow;

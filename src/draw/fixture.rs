@@ -1,4 +1,4 @@
-//! Runs for the drawings' tests: of every protocol in the catalogue, since a drawing must suit them all.
+//! Runs for the tests of the drawings, from every protocol in the catalogue.
 
 use super::{Asked, Glance, Now};
 use netsplit_scenario::{Session, catalogue, file, open};

@@ -1,4 +1,4 @@
-//! Lanes below an axis, one under the other, that can be scrolled.
+//! A scrollable stack of lanes below an axis.
 
 /// Where lanes are.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]

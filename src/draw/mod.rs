@@ -1,8 +1,8 @@
-//! The drawings: the cluster, the space-time diagram and the time line, each on a canvas of its own.
+//! The drawings: the cluster, the space-time diagram and the timeline, each on its own canvas.
 //!
-//! Every view is a *model* (what is drawn where, what lies under the pointer: plain Rust, tested natively) and a thin
-//! *painter* beside it in `paint.rs`. Once a frame the page calls `frame`, which brings the model up to date and says
-//! whether it is still moving, and then `paint`.
+//! Every view has a *model* (layout and hit testing: plain Rust, tested natively) and a thin *painter* in `paint.rs`.
+//! Once per frame the page calls `frame`, which updates the model and says whether it is still moving, and then
+//! `paint`.
 
 pub mod axis;
 pub mod cluster;

@@ -1,5 +1,4 @@
-//! What pictures with time from left to right have in common: the axis, the grid below it, the cursor, the moment pointed
-//! at, and words beside a point.
+//! Parts that all views with a time axis share: the axis, the grid, the cursor, the hovered time, and labels.
 
 use super::axis::Axis;
 use super::geometry::{Point, point};

@@ -1,4 +1,4 @@
-//! Time as a distance: the visible stretch of a run, the marks of its axis, and times as people read them.
+//! Converts between time and pixels, chooses the ticks of the axis, and formats times.
 
 use netsplit_sim::{Span, Time};
 

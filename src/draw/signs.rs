@@ -1,6 +1,7 @@
-//! The signs that tell apart what colours alone would: how nodes stand, what messages are, what people did. Each adds
-//! itself to the path. Shapes to be filled are left open: filling closes them, and Chromium's `closePath` takes longer
-//! the longer the path already is.
+//! Symbols for node states, message kinds and interventions, so that colour is never the only cue.
+//!
+//! Each function adds its symbol to the current path. Filled shapes stay open: filling closes them, and Chromium's
+//! `closePath` gets slower as the path grows.
 
 use super::Surface;
 use super::geometry::Point;

@@ -1,5 +1,4 @@
-//! A canvas as the painters see it: measured in CSS pixels, whatever the screen's resolution, with the few strokes of
-//! the brush that they all need.
+//! A canvas measured in CSS pixels at any screen resolution, with the drawing primitives that all painters use.
 
 use super::geometry::Point;
 use super::palette::Ink;

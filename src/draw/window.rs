@@ -1,4 +1,4 @@
-//! Which stretch of the run is in view: panning, zooming, and keeping up with the cursor.
+//! The visible time range: panning, zooming, and following the cursor.
 
 use crate::draw::axis::Axis;
 use crate::draw::geometry::{EASE_MS, ease};

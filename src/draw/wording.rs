@@ -1,4 +1,4 @@
-//! The few words that drawings carry.
+//! The texts in the drawings, in English and Chinese.
 
 use netsplit_protocols::Words;
 use netsplit_sim::InterventionKind;

@@ -1,4 +1,4 @@
-//! An exploration in a worker: every order of events within limits. One worker does it alone, because workers share no memory.
+//! Runs an exploration: every order of events within limits. It uses one worker, because workers share no memory.
 
 use super::news::{Coverage, Extent, Found, Pace, SearchNews};
 use netsplit_explore::hunt::Hunter;

@@ -1,5 +1,5 @@
-//! Work that would hold the page up, done beside it: `www/worker.js` runs this same program in a worker, where nothing is
-//! drawn, and hands it tasks.
+//! The tasks that run in a web worker, so that they do not block the page. `www/worker.js` starts a second copy of this
+//! program and passes it tasks.
 
 mod explore;
 mod news;

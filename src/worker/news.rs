@@ -1,4 +1,4 @@
-//! What a worker tells the page while it searches.
+//! The progress reports and findings that a worker sends during a search.
 
 use js_sys::Date;
 use netsplit_explore::hunt::{Catch, Small};

@@ -20,17 +20,17 @@ let browser;
 before(async () => (browser = await launch()));
 after(() => browser?.close());
 
-/** Opens the page on a server of its own. `answer` gets the first request for `file`; later ones are served as usual. */
+/** Opens the page on a server of its own. `answer` gets the requests for `file` until the page is reloaded. */
 async function open(t, file, answer, options = {}) {
-  let first = true;
+  let visits = 0;
   const server = await serve(DIST, undefined, (path, response) => {
-    if (!first || !file.test(path)) return false;
-    first = false;
+    if (path.endsWith("/")) visits += 1;
+    if (visits > 1 || !file.test(path)) return false;
     answer(response);
     return true;
   });
   t.after(() => server.close());
-  const opened = await openPage(browser, "about:blank", options);
+  const opened = await openPage(browser, "about:blank", { newcomer: true, ...options });
   t.after(() => opened.context.close());
   if (options.clock) await opened.page.clock.install();
   await opened.page.goto(server.url + LINK, { waitUntil: "commit" });

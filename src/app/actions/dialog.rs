@@ -1,10 +1,10 @@
-//! What lies over the page.
+//! Opens and closes dialogs.
 //!
-//! Each dialog is always in the page, and is shown and closed in the very moment in which that is asked for, before the page
-//! is rendered anew: whoever types on at once types into its field, or gives a command, however slow the machine is.
+//! Every dialog is always in the DOM, and opens or closes at once, before the next render. So on a slow machine, the
+//! next key press still reaches the right field or command.
 
 use crate::app::browser;
-use crate::app::desk::Desk;
+use crate::app::handle::App;
 use crate::app::ui::Dialog;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlDialogElement;
@@ -37,13 +37,13 @@ pub(crate) fn hide(dialog: Dialog) {
 }
 
 /// Lays a dialog aside.
-pub(crate) fn close(desk: &Desk, dialog: Dialog) {
-    desk.dress(|ui| ui.dialog = ui.dialog.filter(|open| *open != dialog));
+pub(crate) fn close(app: &App, dialog: Dialog) {
+    app.change_ui(|ui| ui.dialog = ui.dialog.filter(|open| *open != dialog));
     hide(dialog);
 }
 
 /// Lays a dialog over the page.
-pub(crate) fn open(desk: &Desk, dialog: Dialog) {
-    desk.dress(|ui| ui.dialog = Some(dialog));
+pub(crate) fn open(app: &App, dialog: Dialog) {
+    app.change_ui(|ui| ui.dialog = Some(dialog));
     show(dialog);
 }

@@ -1,9 +1,9 @@
-//! Work on the network: every change begins the run anew with the changed scenario, and every change can be undone.
+//! Edits the network. Each edit restarts the run with the changed scenario, and can be undone.
 
 use super::{link, run};
-use crate::app::desk::Desk;
-use crate::app::earlier::{Earlier, REMEMBERED};
+use crate::app::handle::App;
 use crate::app::lab::{Lab, Standing};
+use crate::app::replaced_run::{REMEMBERED, ReplacedRun};
 use crate::app::ui::Place;
 use crate::locale::Word;
 use netsplit_scenario::Selection;
@@ -14,8 +14,8 @@ use netsplit_sim::{NodeId, Topology};
 const PROBE: u32 = 2_000;
 
 /// Takes up the work on the network, or lays it aside.
-pub(crate) fn set_on(desk: &Desk, editing: bool) {
-    desk.change(|state| {
+pub(crate) fn set_on(app: &App, editing: bool) {
+    app.change(|state| {
         state.lab.editing = editing;
         state.lab.gathering = false;
         state.lab.gathered.clear();
@@ -31,41 +31,41 @@ pub(crate) fn set_on(desk: &Desk, editing: bool) {
 }
 
 /// Changes the network. What is wrong with that is told where it was done.
-pub(crate) fn change(desk: &Desk, change: &Change) {
+pub(crate) fn change(app: &App, change: &Change) {
     let (scenario, interventions, selection) = {
-        let state = desk.state();
+        let state = app.state();
         let lab = &state.lab;
         (lab.session().scenario().clone(), lab.session().interventions().len(), lab.selection)
     };
     let edited = edit(&scenario, change);
     let begun = edited.and_then(|edited| Ok((Lab::start(edited.scenario.clone())?, edited)));
-    desk.dress(|ui| (ui.menu, ui.form) = (None, None));
+    app.change_ui(|ui| (ui.menu, ui.form) = (None, None));
     let (mut lab, edited) = match begun {
         Ok(begun) => begun,
-        Err(refused) => return desk.complain(Place::Network, refused),
+        Err(refused) => return app.show_error(Place::Network, refused),
     };
     if edited.scenario == scenario {
         return;
     }
     lab.wake();
     lab.selection = selection.and_then(|thing| moved(thing, &edited.before));
-    let said = consequences(desk, change, &edited, interventions);
+    let said = consequences(app, change, &edited, interventions);
     let shaped = matches!(scenario.topology, Topology::Star | Topology::Tree | Topology::Grid);
     if shaped && matches!(edited.scenario.topology, Topology::Edges(_)) {
         // Links drawn by hand say nothing of where nodes belong: they stay where the shape had them. Not in a row,
         // where one link would lie on another.
-        desk.stage().borrow_mut().pin_nodes();
+        app.stage().borrow_mut().pin_nodes();
     }
-    begin_anew(desk, lab, false, Some(edited.before));
-    desk.dress(|ui| ui.edited = Some(said));
+    begin_anew(app, lab, false, Some(edited.before));
+    app.change_ui(|ui| ui.edited = Some(said));
 }
 
 /// What the change has led to, in words.
-fn consequences(desk: &Desk, change: &Change, edited: &Edited, interventions: usize) -> String {
-    let language = desk.language();
+fn consequences(app: &App, change: &Change, edited: &Edited, interventions: usize) -> String {
+    let language = app.language();
     let mut said = vec![language.say(Word::BegunAnew).to_owned()];
     if let Change::Remove(node) = change {
-        said.extend(moved_up(desk, *node));
+        said.extend(moved_up(app, *node));
     }
     if interventions > 0 {
         said.push(language.fill(Word::DeedsGone, &[("count", &interventions.to_string())]));
@@ -82,56 +82,56 @@ fn consequences(desk: &Desk, change: &Change, edited: &Edited, interventions: us
 }
 
 /// Who has another name once a node is gone: names are counted.
-fn moved_up(desk: &Desk, gone: NodeId) -> Option<String> {
-    let state = desk.state();
+fn moved_up(app: &App, gone: NodeId) -> Option<String> {
+    let state = app.state();
     let (lab, next) = (&state.lab, NodeId(gone.0.checked_add(1)?));
     let parts = lab.session().parts();
     let alike = parts.get(next.index())? == parts.get(gone.index())?;
     let gaps = [("was", lab.name(next)), ("is", lab.name(gone))];
-    alike.then(|| desk.language().fill(Word::MovedUp, &gaps))
+    alike.then(|| app.language().fill(Word::MovedUp, &gaps))
 }
 
-/// Puts a run in the place of the one on the table that can be undone. `before` says who was who, if nodes have
+/// Puts a run in the place of the current one that can be undone. `before` says who was who, if nodes have
 /// other numbers now.
-pub(crate) fn begin_anew(desk: &Desk, mut lab: Lab, playing: bool, before: Option<Vec<Option<NodeId>>>) {
-    let now = desk.state().lab.link(desk.stage().borrow().view());
+pub(crate) fn begin_anew(app: &App, mut lab: Lab, playing: bool, before: Option<Vec<Option<NodeId>>>) {
+    let now = app.state().lab.link(app.stage().borrow().view());
     let before = before.unwrap_or_else(|| same(lab.session().names().len()));
-    lab.editing = desk.state().lab.editing;
-    run::replace(desk, lab, playing);
-    desk.stage().borrow_mut().renumber(&before);
+    lab.editing = app.state().lab.editing;
+    run::replace(app, lab, playing);
+    app.stage().borrow_mut().renumber(&before);
     {
-        let mut earlier = desk.earlier().borrow_mut();
-        earlier.push(Earlier { link: now, before });
+        let mut earlier = app.earlier().borrow_mut();
+        earlier.push(ReplacedRun { link: now, before });
         if earlier.len() > REMEMBERED {
             earlier.remove(0);
         }
     }
-    link::push(desk);
+    link::push(app);
 }
 
 /// Whether there is something to undo.
-pub(crate) fn can_undo(desk: &Desk) -> bool {
-    !desk.state().lab.session().interventions().is_empty() || !desk.earlier().borrow().is_empty()
+pub(crate) fn can_undo(app: &App) -> bool {
+    !app.state().lab.session().interventions().is_empty() || !app.earlier().borrow().is_empty()
 }
 
 /// Goes back to the run that the latest change has replaced; false if there is none.
-pub(crate) fn go_back(desk: &Desk) -> bool {
-    let Some(Earlier { link, before }) = desk.earlier().borrow_mut().pop() else { return false };
+pub(crate) fn go_back(app: &App) -> bool {
+    let Some(ReplacedRun { link, before }) = app.earlier().borrow_mut().pop() else { return false };
     let Ok(mut lab) = Lab::follow(&link) else { return false };
     lab.standing = Standing::Fresh;
-    lab.editing = desk.state().lab.editing;
+    lab.editing = app.state().lab.editing;
     let mut back = vec![None; lab.session().names().len()];
     for (id, was) in before.iter().enumerate() {
         if let Some(slot) = was.and_then(|was| back.get_mut(was.index())) {
             *slot = Some(NodeId(id as u16));
         }
     }
-    run::replace(desk, lab, false);
-    let mut stage = desk.stage().borrow_mut();
+    run::replace(app, lab, false);
+    let mut stage = app.stage().borrow_mut();
     stage.renumber(&back);
     stage.set_places(&link.view.places);
     drop(stage);
-    link::push(desk);
+    link::push(app);
     true
 }
 

@@ -1,7 +1,7 @@
-//! Searching other runs of the scenario.
+//! Starts a hunt through other runs of the scenario, and opens the runs it finds.
 
 use super::{edit, find, link, run};
-use crate::app::desk::Desk;
+use crate::app::handle::App;
 use crate::app::lab::Lab;
 use crate::app::state::State;
 use crate::app::ui::{Detail, Place};
@@ -10,72 +10,72 @@ use crate::worker::Found;
 use netsplit_scenario::link::decode;
 
 /// Opens the panel, and searches for any broken promise if nobody has hunted yet.
-pub(crate) fn open(desk: &Desk) {
-    if desk.state().lab.session().is_log() {
-        return desk.remark(Word::IsLog);
+pub(crate) fn open(app: &App) {
+    if app.state().lab.session().is_log() {
+        return app.remark(Word::IsLog);
     }
-    desk.change(|State { lab, hunters, ui, .. }| {
+    app.change(|State { lab, hunt, ui, .. }| {
         ui.show(Detail::Find);
-        if !hunters.know(lab.session().scenario()) || (hunters.explores.is_some() && !hunters.are_out()) {
-            hunters.set_out(lab, None);
+        if !hunt.is_about(lab.session().scenario()) || (hunt.explores.is_some() && !hunt.is_running()) {
+            hunt.start(lab, None);
         }
     });
 }
 
 /// Searches for a run in which the condition in the field is so, or for any broken promise if there is none.
-pub(crate) fn start(desk: &Desk) {
-    desk.change(|State { lab, hunters, finder, .. }| {
+pub(crate) fn start(app: &App) {
+    app.change(|State { lab, hunt, finder, .. }| {
         if finder.text.trim().is_empty() {
-            hunters.set_out(lab, None);
+            hunt.start(lab, None);
         } else if finder.read(lab).is_some() {
-            hunters.set_out(lab, Some(finder.text.trim().to_owned()));
+            hunt.start(lab, Some(finder.text.trim().to_owned()));
         }
     });
-    find::look_at_mistake(desk);
+    find::look_at_mistake(app);
 }
 
 /// Opens the panel, and goes through every order of events.
-pub(crate) fn explore(desk: &Desk) {
-    if desk.state().lab.session().is_log() {
-        return desk.remark(Word::IsLog);
+pub(crate) fn explore(app: &App) {
+    if app.state().lab.session().is_log() {
+        return app.remark(Word::IsLog);
     }
-    desk.change(|State { lab, hunters, ui, .. }| {
+    app.change(|State { lab, hunt, ui, .. }| {
         ui.show(Detail::Find);
-        hunters.explore(lab);
+        hunt.explore(lab);
     });
 }
 
 /// Stops the search. What it has found stays.
-pub(crate) fn stop(desk: &Desk) {
-    desk.change(|State { lab, hunters, .. }| {
-        hunters.stop();
-        hunters.give_way(lab);
+pub(crate) fn stop(app: &App) {
+    app.change(|State { lab, hunt, .. }| {
+        hunt.stop();
+        hunt.resume_run(lab);
     });
 }
 
 /// Opens a run that was found, as a branch of this name.
-pub(crate) fn show_find(desk: &Desk, found: &Found, name: &str) {
-    match open_find(desk, found, name) {
-        Ok(()) => desk.change(|state| {
-            state.hunters.stop(); // whoever looks at a find has what they wanted
+pub(crate) fn show_find(app: &App, found: &Found, name: &str) {
+    match open_find(app, found, name) {
+        Ok(()) => app.change(|state| {
+            state.hunt.stop(); // whoever looks at a find has what they wanted
             state.ui.show(Detail::Thing);
         }),
-        Err(reason) => desk.complain(Place::Deed, reason),
+        Err(reason) => app.show_error(Place::Intervention, reason),
     }
 }
 
-/// A find that is no branch of the run on the table takes its place, which can be undone.
-fn open_find(desk: &Desk, found: &Found, name: &str) -> Result<(), Complaint> {
+/// A find that is no branch of the current run takes its place, which can be undone.
+fn open_find(app: &App, found: &Found, name: &str) -> Result<(), Complaint> {
     let find = decode(&found.link)?;
-    let deeds = desk.state().hunters.branch(&find, desk.state().lab.session().scenario());
-    match deeds.filter(|_| found.is_branch) {
-        Some(deeds) => {
-            desk.change(|state| state.lab.open_branch(state.hunters.origin, deeds, find.cursor, name))?;
-            desk.stage().borrow_mut().another_future();
-            link::push(desk);
+    let interventions = app.state().hunt.branch(&find, app.state().lab.session().scenario());
+    match interventions.filter(|_| found.is_branch) {
+        Some(interventions) => {
+            app.change(|state| state.lab.open_branch(state.hunt.origin, interventions, find.cursor, name))?;
+            app.stage().borrow_mut().another_future();
+            link::push(app);
         }
-        None => edit::begin_anew(desk, Lab::follow(&find)?, false, None),
+        None => edit::begin_anew(app, Lab::follow(&find)?, false, None),
     }
-    run::enlarge_short_run(desk);
+    run::enlarge_short_run(app);
     Ok(())
 }

@@ -1,10 +1,10 @@
-//! Lessons: taking one, and what one does in it.
+//! Opens a lesson and moves through its steps.
 
-use super::{deeds, link, run, view};
-use crate::app::desk::Desk;
+use super::{interventions, link, run, view};
+use crate::app::handle::App;
 use crate::app::lab::{Lab, NORMAL};
+use crate::app::lesson_state::{LessonState, Task};
 use crate::app::state::State;
-use crate::app::tutor::{Task, Tutor};
 use crate::app::ui::{Diagram, Middle, Place, Small};
 use crate::app::{address, browser};
 use crate::locale::{Complaint, Gripe, Word};
@@ -22,52 +22,52 @@ pub(crate) async fn load(name: &str) -> Option<String> {
 }
 
 /// Opens a lesson that comes with Netsplit, at one of its steps.
-pub(crate) fn open(desk: &Desk, name: &'static str, step: usize) {
-    let desk = desk.clone();
+pub(crate) fn open(app: &App, name: &'static str, step: usize) {
+    let app = app.clone();
     spawn_local(async move {
         let Some(text) = load(name).await else {
-            return desk.complain(Place::Address, Gripe(Word::LessonUnreachable, Vec::new()));
+            return app.show_error(Place::Address, Gripe(Word::LessonUnreachable, Vec::new()));
         };
         let begun = match lesson::read(&text) {
-            Ok(lesson) => begin(&desk, Some(name), lesson, step).map_err(Complaint::from),
+            Ok(lesson) => begin(&app, Some(name), lesson, step).map_err(Complaint::from),
             Err(error) => Err(error.into()),
         };
         if let Err(reason) = begun {
-            desk.complain(Place::Address, reason);
+            app.show_error(Place::Address, reason);
         }
     });
 }
 
 /// Begins a lesson.
-pub(crate) fn begin(desk: &Desk, name: Option<&'static str>, lesson: Lesson, step: usize) -> Result<(), Refusal> {
-    let (tutor, lab) = Tutor::begin(name, Rc::new(lesson), step)?;
-    run::put(desk, lab, false);
-    desk.change(|state| {
+pub(crate) fn begin(app: &App, name: Option<&'static str>, lesson: Lesson, step: usize) -> Result<(), Refusal> {
+    let (lesson, lab) = LessonState::begin(name, Rc::new(lesson), step)?;
+    run::put(app, lab, false);
+    app.change(|state| {
         state.lab.speed = NORMAL;
-        state.tutor = Some(tutor);
+        state.lesson = Some(lesson);
         (state.ui.left_open, state.ui.right_open, state.ui.measures_open) = (true, false, false);
         (state.ui.small, state.ui.diagram) = (Small::Text, Diagram::SpaceTime);
     });
-    settle(desk);
+    settle(app);
     Ok(())
 }
 
 /// A step has begun: the page shows what it needs, and the address holds it.
-pub(crate) fn settle(desk: &Desk) {
-    let fragment = desk.change(|state| {
-        let tutor = state.tutor.as_ref()?;
-        state.ui.middle = if tutor.step().diagram { Middle::Both } else { Middle::Cluster };
-        if tutor.task(&state.lab) == Task::Done {
-            tutor.name.into_iter().for_each(keep);
+pub(crate) fn settle(app: &App) {
+    let fragment = app.change(|state| {
+        let lesson = state.lesson.as_ref()?;
+        state.ui.middle = if lesson.step().diagram { Middle::Both } else { Middle::Cluster };
+        if lesson.task(&state.lab) == Task::Done {
+            lesson.name.into_iter().for_each(keep);
         }
-        Some(address::of_lesson(tutor.name?, tutor.place()))
+        Some(address::of_lesson(lesson.name?, lesson.place()))
     });
     // What the step speaks of may have happened at any time.
-    desk.stage().borrow_mut().show_all(desk.state().lab.session());
-    if let Some(fragment) = fragment.filter(|fragment| !desk.address().borrow().shows(fragment)) {
-        link::push_fragment(desk, &fragment);
+    app.stage().borrow_mut().show_all(app.state().lab.session());
+    if let Some(fragment) = fragment.filter(|fragment| !app.address().borrow().shows(fragment)) {
+        link::push_fragment(app, &fragment);
     }
-    view::title(desk);
+    view::title(app);
 }
 
 /// The names of the lessons that were taken to their end.
@@ -84,12 +84,12 @@ fn keep(name: &str) {
 }
 
 /// Goes on: to the next step if this one has been read, and else the run plays, or stops.
-pub(crate) fn go_on(desk: &Desk) {
-    let read = desk.change(|state| {
-        let tutor = state.tutor.as_mut()?;
-        match tutor.task(&state.lab) {
+pub(crate) fn go_on(app: &App) {
+    let read = app.change(|state| {
+        let lesson = state.lesson.as_mut()?;
+        match lesson.task(&state.lab) {
             Task::Read => {
-                tutor.go_on(&mut state.lab);
+                lesson.go_on(&mut state.lab);
                 return Some(());
             }
             _ => state.lab.set_playing(!state.lab.playing()),
@@ -97,61 +97,61 @@ pub(crate) fn go_on(desk: &Desk) {
         None
     });
     if read.is_some() {
-        settle(desk);
+        settle(app);
     }
 }
 
 /// Lets the run play, whatever somebody would have predicted.
-pub(crate) fn play(desk: &Desk) {
-    desk.change(|state| state.lab.set_playing(true));
+pub(crate) fn play(app: &App) {
+    app.change(|state| state.lab.set_playing(true));
 }
 
 /// Chooses an answer, and lets the run show whether it is right.
-pub(crate) fn choose(desk: &Desk, answer: usize) {
-    desk.change(|state| {
-        state.tutor.iter_mut().for_each(|tutor| tutor.choose(answer));
+pub(crate) fn choose(app: &App, answer: usize) {
+    app.change(|state| {
+        state.lesson.iter_mut().for_each(|lesson| lesson.choose(answer));
         state.lab.set_playing(true);
     });
 }
 
 /// Does what the step asks for.
-pub(crate) fn show_how(desk: &Desk) {
-    let asked = desk.state().tutor.as_ref().map(|tutor| tutor.step().deeds.clone());
-    asked.into_iter().flatten().for_each(|deed| deeds::intervene(desk, deed));
+pub(crate) fn show_how(app: &App) {
+    let asked = app.state().lesson.as_ref().map(|lesson| lesson.step().deeds.clone());
+    asked.into_iter().flatten().for_each(|what| interventions::intervene(app, what));
 }
 
 /// Begins the step again, with the run as it stood then.
-pub(crate) fn again(desk: &Desk) {
-    let begun = desk.change(|state| state.tutor.as_mut().map(Tutor::again));
+pub(crate) fn again(app: &App) {
+    let begun = app.change(|state| state.lesson.as_mut().map(LessonState::again));
     if let Some(begun) = begun {
-        replace(desk, begun);
+        replace(app, begun);
     }
 }
 
 /// Goes back to the step before.
-pub(crate) fn back(desk: &Desk) {
-    let known = desk.state().tutor.as_ref().map(|tutor| (tutor.name, tutor.lesson().clone(), tutor.place()));
+pub(crate) fn back(app: &App) {
+    let known = app.state().lesson.as_ref().map(|lesson| (lesson.name, lesson.lesson().clone(), lesson.place()));
     if let Some((name, lesson, place)) = known
-        && let Err(reason) = begin(desk, name, lesson, place.saturating_sub(1))
+        && let Err(reason) = begin(app, name, lesson, place.saturating_sub(1))
     {
-        desk.complain(Place::Deed, reason);
+        app.show_error(Place::Intervention, reason);
     }
 }
 
-fn replace(desk: &Desk, begun: Result<Lab, Refusal>) {
+fn replace(app: &App, begun: Result<Lab, Refusal>) {
     match begun {
         Ok(lab) => {
-            let tutor = desk.change(|state| state.tutor.take());
-            run::put(desk, lab, false);
-            desk.change(|state| state.tutor = tutor);
+            let lesson = app.change(|state| state.lesson.take());
+            run::put(app, lab, false);
+            app.change(|state| state.lesson = lesson);
         }
-        Err(reason) => desk.complain(Place::Deed, reason),
+        Err(reason) => app.show_error(Place::Intervention, reason),
     }
 }
 
 /// Ends the lesson. The run stays, with all there is to do with it.
-pub(crate) fn leave(desk: &Desk) {
-    desk.change(State::end_lesson);
-    link::push(desk);
-    view::title(desk);
+pub(crate) fn leave(app: &App) {
+    app.change(State::end_lesson);
+    link::push(app);
+    view::title(app);
 }

@@ -1,12 +1,11 @@
-//! What people can do with the page: each feature in a file of its own. Panels and commands call these, and these change what is
-//! on the desk.
+//! User actions, one file per feature. Panels and commands call them, and they change the app's state.
 
 pub(crate) mod compare;
-pub(crate) mod deeds;
 pub(crate) mod dialog;
 pub(crate) mod edit;
 pub(crate) mod find;
 pub(crate) mod hunt;
+pub(crate) mod interventions;
 pub(crate) mod lesson;
 pub(crate) mod link;
 pub(crate) mod pointer;

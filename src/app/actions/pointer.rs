@@ -1,7 +1,7 @@
-//! What the pointer does to the run: it selects, opens what can be done with a thing, scrubs, gathers and links nodes.
+//! Turns pointer gestures into actions: select, open the context menu, scrub, group nodes and link them.
 
 use super::{compare, edit, run};
-use crate::app::desk::Desk;
+use crate::app::handle::App;
 use crate::app::stage::{Board, Gesture};
 use crate::app::ui::Menu;
 use crate::draw::Thing;
@@ -14,131 +14,131 @@ use web_sys::{Element, MouseEvent, PointerEvent, WheelEvent};
 const AHEAD: u32 = 50_000;
 
 /// Where it is on a drawing, in the drawing's own pixels.
-fn place(desk: &Desk, board: Board, event: &MouseEvent) -> (f64, f64) {
-    desk.stage().borrow().under(board, (f64::from(event.offset_x()), f64::from(event.offset_y())))
+fn place(app: &App, board: Board, event: &MouseEvent) -> (f64, f64) {
+    app.stage().borrow().under(board, (f64::from(event.offset_x()), f64::from(event.offset_y())))
 }
 
 /// It goes down on a drawing.
-pub(crate) fn press(desk: &Desk, board: Board, event: &PointerEvent) {
+pub(crate) fn press(app: &App, board: Board, event: &PointerEvent) {
     if event.button() != 0 {
         return;
     }
     if let Some(canvas) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) {
         let _ = canvas.set_pointer_capture(event.pointer_id());
     }
-    let gathering = desk.state().lab.gathering;
-    let at = place(desk, board, event);
-    let gesture = desk.stage().borrow_mut().press(board, event.pointer_id(), at, gathering);
-    heed(desk, board, gesture, event);
+    let gathering = app.state().lab.gathering;
+    let at = place(app, board, event);
+    let gesture = app.stage().borrow_mut().press(board, event.pointer_id(), at, gathering);
+    handle_gesture(app, board, gesture, event);
 }
 
 /// It moves.
-pub(crate) fn point(desk: &Desk, board: Board, event: &PointerEvent) {
-    let (pointer, at, shift) = (event.pointer_id(), place(desk, board, event), event.shift_key());
-    let gesture = desk.stage().borrow_mut().point(board, pointer, at, shift, &desk.state().lab);
-    heed(desk, board, gesture, event);
+pub(crate) fn point(app: &App, board: Board, event: &PointerEvent) {
+    let (pointer, at, shift) = (event.pointer_id(), place(app, board, event), event.shift_key());
+    let gesture = app.stage().borrow_mut().point(board, pointer, at, shift, &app.state().lab);
+    handle_gesture(app, board, gesture, event);
 }
 
 /// It goes up.
-pub(crate) fn release(desk: &Desk, board: Board, event: &PointerEvent) {
-    let nodes = desk.state().lab.session().names().len();
-    let gesture = desk.stage().borrow_mut().release(event.pointer_id(), nodes);
-    heed(desk, board, gesture, event);
+pub(crate) fn release(app: &App, board: Board, event: &PointerEvent) {
+    let nodes = app.state().lab.session().names().len();
+    let gesture = app.stage().borrow_mut().release(event.pointer_id(), nodes);
+    handle_gesture(app, board, gesture, event);
 }
 
 /// It leaves.
-pub(crate) fn leave(desk: &Desk) {
-    desk.stage().borrow_mut().leave();
+pub(crate) fn leave(app: &App) {
+    app.stage().borrow_mut().leave();
 }
 
 /// The browser has taken it away.
-pub(crate) fn lose(desk: &Desk, event: &PointerEvent) {
-    desk.stage().borrow_mut().lose(event.pointer_id());
+pub(crate) fn lose(app: &App, event: &PointerEvent) {
+    app.stage().borrow_mut().lose(event.pointer_id());
 }
 
 /// The wheel turns over a drawing. Over the cluster it only counts with Ctrl, as which browsers report a pinch on a touchpad.
-pub(crate) fn wheel(desk: &Desk, board: Board, event: &WheelEvent) {
+pub(crate) fn wheel(app: &App, board: Board, event: &WheelEvent) {
     if board == Board::Cluster && !event.ctrl_key() {
         return;
     }
     event.prevent_default();
-    desk.stage().borrow_mut().turn_wheel(board, event);
+    app.stage().borrow_mut().turn_wheel(board, event);
 }
 
 /// The other button, or a long press: what can be done with the thing.
-pub(crate) fn ask(desk: &Desk, board: Board, event: &MouseEvent) {
+pub(crate) fn ask(app: &App, board: Board, event: &MouseEvent) {
     event.prevent_default();
-    let hit = desk.stage().borrow().hit(board, place(desk, board, event));
-    // What can be done is done to the run on the table.
-    if let Some(thing) = hit.filter(|_| board != Board::Beside) {
-        open_menu(desk, thing, event);
+    let hit = app.stage().borrow().hit(board, place(app, board, event));
+    // What can be done is done to the current run.
+    if let Some(thing) = hit.filter(|_| board != Board::Compared) {
+        open_menu(app, thing, event);
     }
 }
 
-fn heed(desk: &Desk, board: Board, gesture: Gesture, event: &MouseEvent) {
+fn handle_gesture(app: &App, board: Board, gesture: Gesture, event: &MouseEvent) {
     match gesture {
         Gesture::None => {}
         Gesture::Scrub(x) => {
-            let Some(time) = desk.stage().borrow().time_at(board, x) else { return };
-            desk.change(|state| {
+            let Some(time) = app.stage().borrow().time_at(board, x) else { return };
+            app.change(|state| {
                 state.lab.set_playing(false);
                 state.lab.reach(time, AHEAD);
             });
         }
-        Gesture::Cut(node, time) => desk.change(|state| state.lab.cut.iter_mut().for_each(|cut| cut.drag(node, time))),
-        Gesture::Link(from, to) => edit::change(desk, &Change::Link(from, to)),
-        Gesture::Gather(nodes) => desk.change(|state| {
+        Gesture::Cut(node, time) => app.change(|state| state.lab.cut.iter_mut().for_each(|cut| cut.drag(node, time))),
+        Gesture::Link(from, to) => edit::change(app, &Change::Link(from, to)),
+        Gesture::Gather(nodes) => app.change(|state| {
             state.lab.gathered.extend(nodes);
             state.lab.gathered.sort_unstable();
             state.lab.gathered.dedup();
         }),
-        Gesture::Drop => desk.change(|_| ()), // Where nodes were dragged to is part of the link.
-        Gesture::Click(thing) => click(desk, board, thing, event),
+        Gesture::Drop => app.change(|_| ()), // Where nodes were dragged to is part of the link.
+        Gesture::Click(thing) => click(app, board, thing, event),
     }
 }
 
-fn click(desk: &Desk, board: Board, thing: Option<Thing>, event: &MouseEvent) {
+fn click(app: &App, board: Board, thing: Option<Thing>, event: &MouseEvent) {
     let shift = event.shift_key();
     match (board, thing) {
-        (Board::Cluster, Some(Thing::Node(node))) if shift || desk.state().lab.gathering => {
-            desk.change(|state| state.lab.gather(node));
+        (Board::Cluster, Some(Thing::Node(node))) if shift || app.state().lab.gathering => {
+            app.change(|state| state.lab.gather(node));
         }
-        (Board::SpaceTime, Some(Thing::Event(event))) if shift => run::compare_events(desk, event),
-        (Board::Cluster, Some(thing)) => open_menu(desk, thing, event),
+        (Board::SpaceTime, Some(Thing::Event(event))) if shift => run::compare_events(app, event),
+        (Board::Cluster, Some(thing)) => open_menu(app, thing, event),
         (_, Some(Thing::Moment(time))) => {
-            desk.change(|state| {
+            app.change(|state| {
                 state.lab.set_playing(false);
                 state.lab.go_to_time(time);
             });
         }
         (Board::Cluster, None) => {
-            desk.dress(|ui| ui.menu = None);
-            desk.change(|state| state.lab.hold(false));
-            run::select(desk, None);
+            app.change_ui(|ui| ui.menu = None);
+            app.change(|state| state.lab.hold(false));
+            run::select(app, None);
         }
-        (Board::Beside, Some(Thing::Event(event))) => compare::choose(desk, event),
-        (Board::Beside, thing) => {
-            thing.and_then(selectable).into_iter().for_each(|it| compare::select_in_both(desk, it));
+        (Board::Compared, Some(Thing::Event(event))) => compare::choose(app, event),
+        (Board::Compared, thing) => {
+            thing.and_then(selectable).into_iter().for_each(|it| compare::select_in_both(app, it));
         }
         (_, thing) => {
             if let Some(thing) = thing.and_then(selectable) {
-                run::select(desk, Some(thing));
+                run::select(app, Some(thing));
             }
         }
     }
 }
 
-fn open_menu(desk: &Desk, thing: Thing, event: &MouseEvent) {
+fn open_menu(app: &App, thing: Thing, event: &MouseEvent) {
     let Some(thing) = selectable(thing) else { return };
     // A node's menu stands beside it, where it hides nothing of it.
     let beside = match thing {
-        Selection::Node(node) => desk.stage().borrow().place_of(node),
+        Selection::Node(node) => app.stage().borrow().place_of(node),
         _ => None,
     };
     let (x, y) = beside.unwrap_or((f64::from(event.client_x()), f64::from(event.client_y())));
-    run::select(desk, Some(thing));
+    run::select(app, Some(thing));
     if !matches!(thing, Selection::Event(_)) {
-        desk.change(|state| {
+        app.change(|state| {
             // A message would be gone before one has chosen what to do with it.
             state.lab.hold(matches!(thing, Selection::Message(_)));
             state.ui.menu = Some(Menu { thing, x: x + 8.0, y });

@@ -1,7 +1,7 @@
-//! What somebody who comes to the page finds there.
+//! The start of a visit: loads the scenarios, chooses the first run, and opens what the address names.
 
 use super::{lesson, run, theory};
-use crate::app::desk::Desk;
+use crate::app::handle::App;
 use crate::app::lab::Lab;
 use crate::app::ui::{Middle, Place, Ui};
 use crate::app::{address, browser};
@@ -15,14 +15,14 @@ pub(crate) fn is_first() -> bool {
 }
 
 /// Shows somebody who is new only the picture, and what to do first.
-pub(crate) fn welcome(desk: &Desk) {
+pub(crate) fn welcome(app: &App) {
     browser::remember("visited", "yes");
-    desk.dress(|ui| (ui.welcome, ui.middle) = (true, Middle::Cluster));
+    app.change_ui(|ui| (ui.welcome, ui.middle) = (true, Middle::Cluster));
 }
 
 /// Shows all panels to somebody who was new.
-pub(crate) fn show_everything(desk: &Desk) {
-    desk.dress(Ui::end_welcome);
+pub(crate) fn show_everything(app: &App) {
+    app.change_ui(Ui::end_welcome);
 }
 
 /// Fills the gallery with the scenarios that `www/boot.js` has downloaded and put into the page.
@@ -40,27 +40,27 @@ pub(crate) fn first_run() -> Option<Lab> {
     first.or_else(|| catalogue::protocols().iter().find_map(bare))
 }
 
-/// Opens what the address asks for, if that is not what is on the table.
-pub(crate) fn heed_address(desk: &Desk) {
+/// Opens what the address asks for, if that is not what is open.
+pub(crate) fn open_address(app: &App) {
     let fragment = address::fragment();
-    if desk.address().borrow().shows(&fragment) {
+    if app.address().borrow().shows(&fragment) {
         return;
     }
     let opened = match address::read(&fragment) {
-        Ok(address::Wish::Link(link)) => run::follow(desk, &link).map_err(Complaint::from),
-        Ok(address::Wish::Scenario(scenario)) => {
-            run::begin(*scenario).map(|lab| run::put(desk, lab, true)).map_err(Complaint::from)
+        Ok(address::Route::Link(link)) => run::follow(app, &link).map_err(Complaint::from),
+        Ok(address::Route::Scenario(scenario)) => {
+            run::begin(*scenario).map(|lab| run::put(app, lab, true)).map_err(Complaint::from)
         }
-        Ok(address::Wish::Theory(page)) => theory::open(desk, page, 0).map_err(Complaint::from),
-        Ok(address::Wish::Lesson(name, step)) => {
-            lesson::open(desk, name, step);
+        Ok(address::Route::Theory(page)) => theory::open(app, page, 0).map_err(Complaint::from),
+        Ok(address::Route::Lesson(name, step)) => {
+            lesson::open(app, name, step);
             Ok(())
         }
-        Ok(address::Wish::Log) => Err(Gripe(Word::LogIsGone, Vec::new()).into()),
+        Ok(address::Route::Log) => Err(Gripe(Word::LogIsGone, Vec::new()).into()),
         Err(reason) => Err(reason),
     };
-    desk.address().borrow_mut().adopt(&fragment);
+    app.address().borrow_mut().adopt(&fragment);
     if let Err(reason) = opened {
-        desk.complain(Place::Address, reason);
+        app.show_error(Place::Address, reason);
     }
 }

@@ -1,8 +1,8 @@
-//! The run on the table: the session, what is selected in it, and how it is being played.
+//! The current run: its session, the selection, and the playback state.
 
 mod playing;
 
-use super::quest::Quest;
+use super::breakpoints::Breakpoints;
 use crate::draw::{CutLine, Showing};
 use netsplit_exchange::{Export, ExportFormat};
 use netsplit_protocols::{About, Role};
@@ -67,7 +67,7 @@ pub(crate) struct Lab {
     /// Whether a plain click gathers nodes.
     pub gathering: bool,
     /// What the run is played for.
-    pub quest: Quest,
+    pub breakpoints: Breakpoints,
     /// Whether people are at work on the network and not on the run.
     pub editing: bool,
     /// An index into [`SPEEDS`].
@@ -133,7 +133,7 @@ impl Lab {
             showing: Showing::default(),
             gathered: Vec::new(),
             gathering: false,
-            quest: Quest::default(),
+            breakpoints: Breakpoints::default(),
             editing: false,
             speed: NORMAL,
             standing: Standing::Fresh,
@@ -289,11 +289,11 @@ impl Lab {
     /// Intervenes at the cursor; why not, if that makes no sense.
     pub fn intervene(&mut self, what: Intervention<Tree>) -> Result<EventId, Refusal> {
         let forks = self.branches.before_intervening(&*self.session);
-        self.quest.before(&*self.session);
+        self.breakpoints.before(&*self.session);
         let done = self.session.intervene(what);
         match &done {
             Ok(_) => {
-                self.quest.after_deed(&*self.session);
+                self.breakpoints.after_intervention(&*self.session);
                 self.after_change();
             }
             Err(_) if forks => self.branches.refused(),
@@ -302,7 +302,7 @@ impl Lab {
         done
     }
     /// The event of the latest intervention.
-    pub fn latest_deed(&self) -> Option<EventId> {
+    pub fn latest_intervention(&self) -> Option<EventId> {
         let latest = self.session.interventions().last()?;
         Some(EventId(branches::begun(latest.when, self.session.trace()).events))
     }
@@ -332,7 +332,7 @@ impl Lab {
     pub fn open_branch(
         &mut self,
         from: u32,
-        deeds: Vec<Planned<Tree>>,
+        interventions: Vec<Planned<Tree>>,
         at: Cursor,
         name: &str,
     ) -> Result<(), Unplayable> {
@@ -342,7 +342,7 @@ impl Lab {
         // A branch leaves what is recorded.
         self.reach(at.time, at.events);
         let known = self.branches.all().len();
-        let number = self.branches.add(&*self.session, deeds, at);
+        let number = self.branches.add(&*self.session, interventions, at);
         if self.branches.all().len() > known {
             self.branches.rename(number, name);
         }
@@ -363,7 +363,7 @@ impl Lab {
     }
     /// What was recorded and is no longer so must not stay selected.
     fn after_change(&mut self) {
-        self.quest.forget();
+        self.breakpoints.forget();
         self.selection = self.selection.filter(|it| self.exists(*it));
         self.standing = Standing::Fresh;
         self.dismissed.retain(|name| self.session.violations().iter().any(|it| it.invariant == *name));

@@ -1,7 +1,7 @@
-//! How a run is played: by frames, by steps, and to a moment.
+//! Playback: advances a run by a frame, by a step, or to a given time.
 
 use super::{LONGEST_FRAME, Lab};
-use crate::app::quest::Ending;
+use crate::app::breakpoints::Ending;
 use netsplit_scenario::Selection;
 use netsplit_scenario::session::{Cursor, Progress};
 use netsplit_sim::{Span, Time};
@@ -54,7 +54,7 @@ impl Lab {
         let end = self.session.scenario().until;
         let stop = if self.past_end || self.cursor().time >= end { Time::NEVER } else { end };
         loop {
-            let due = self.quest.due().unwrap_or(Time::NEVER);
+            let due = self.breakpoints.due().unwrap_or(Time::NEVER);
             match self.advance(until.min(stop).min(due)) {
                 Progress::Reached => break,
                 Progress::Paused if enough() || !self.playing => break,
@@ -80,19 +80,19 @@ impl Lab {
 
     /// Plays a batch of events; with break points one by one, and no further than to where one of them stops the run.
     fn advance(&mut self, until: Time) -> Progress {
-        if !self.quest.armed() {
+        if !self.breakpoints.armed() {
             return self.session.advance(until, BATCH);
         }
-        self.quest.before(&*self.session);
+        self.breakpoints.before(&*self.session);
         for _ in 0..BATCH {
             let before = self.session.cursor().events;
             let progress = self.session.advance(until, 1);
-            let stopped = self.session.cursor().events > before && self.quest.after(&*self.session);
+            let stopped = self.session.cursor().events > before && self.breakpoints.after(&*self.session);
             if stopped {
                 self.playing = false;
                 self.selection = self.cursor().latest().map(Selection::Event);
             }
-            if self.quest.due().is_some_and(|due| due < until) {
+            if self.breakpoints.due().is_some_and(|due| due < until) {
                 break;
             }
             if stopped || progress != Progress::Paused {
@@ -111,16 +111,16 @@ impl Lab {
             self.cursor().time + end.since(Time::ZERO)
         }
     }
-    /// Sets out for the next match of a condition, or back to the one before.
-    pub fn set_out(&mut self, query: Query, way: Way) {
+    /// Starts searching for the next match of a condition, or back to the one before.
+    pub fn start_pursuit(&mut self, query: Query, way: Way) {
         self.playing = false;
         self.held = false;
-        self.quest.pursue(query, way, &*self.session);
+        self.breakpoints.pursue(query, way, &*self.session);
     }
     /// Goes on with that, but no longer than `enough` says; true if it has ended.
     pub fn pursue(&mut self, enough: impl FnMut() -> bool) -> bool {
-        let ended = self.quest.go_on(&mut *self.session, enough);
-        if let (true, Some(Ending::Found(event))) = (ended, self.quest.ending()) {
+        let ended = self.breakpoints.go_on(&mut *self.session, enough);
+        if let (true, Some(Ending::Found(event))) = (ended, self.breakpoints.ending()) {
             self.selection = Some(Selection::Event(event));
         }
         self.past_end |= ended && self.cursor().time >= self.session.scenario().until;
@@ -135,14 +135,14 @@ impl Lab {
     /// One event forward.
     pub fn step(&mut self) {
         self.playing = false;
-        self.quest.before(&*self.session);
+        self.breakpoints.before(&*self.session);
         if self.session.step() {
-            self.quest.after_deed(&*self.session);
+            self.breakpoints.after_intervention(&*self.session);
         }
     }
     /// Whether the step of a lesson is over.
     pub fn has_come(&self) -> bool {
-        self.quest.due().is_some_and(|due| self.cursor().time >= due)
+        self.breakpoints.due().is_some_and(|due| self.cursor().time >= due)
     }
     /// One event back.
     pub fn step_back(&mut self) {

@@ -1,4 +1,4 @@
-//! A store's parts over its nodes: each column is a part, such as a region of keys, and each node shows which ones it has.
+//! Shows which nodes hold which parts of a store. Each column is one part, such as a region of keys.
 
 use crate::app::lab::Lab;
 use netsplit_scenario::{NodeNow, OpNow};

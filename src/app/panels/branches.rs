@@ -1,11 +1,11 @@
-//! The branches of the run, as lanes above the time line: each leaves another where somebody intervened in the past.
+//! Shows the run's branches as lanes above the timeline. A branch starts where the user intervened in the past.
 
 use super::controls::icon_button;
-use crate::app::actions::{compare, deeds};
-use crate::app::beside::{name_of, usual_name};
-use crate::app::desk::Desk;
+use crate::app::actions::{compare, interventions};
+use crate::app::comparison_state::{name_of, usual_name};
+use crate::app::describe;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
-use crate::app::telling;
 use crate::draw::timeline;
 use crate::locale::{Language, Word};
 use netsplit_scenario::branches::{Branch, LONGEST_NAME};
@@ -14,8 +14,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// Nothing while there is only one.
-pub(crate) fn branches(desk: &Desk) -> Html {
-    let state = desk.state();
+pub(crate) fn branches(app: &App) -> Html {
+    let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     let all = lab.branches().all();
     if all.len() < 2 {
@@ -27,7 +27,7 @@ pub(crate) fn branches(desk: &Desk) -> Html {
     let rows = all.iter().map(|branch| {
         let on = branch.number == lab.branches().current();
         let upto = if on { now } else { branch.upto.time };
-        row(desk, branch, on, (branch.forked.time, upto, span), language)
+        row(app, branch, on, (branch.forked.time, upto, span), language)
     });
     html! {
         <section class="branches" aria-label={language.say(Word::Branches)} data-branches={all.len().to_string()}>
@@ -36,34 +36,34 @@ pub(crate) fn branches(desk: &Desk) -> Html {
     }
 }
 
-fn row(desk: &Desk, branch: &Branch, on: bool, (from, to, span): (Time, Time, Time), language: Language) -> Html {
+fn row(app: &App, branch: &Branch, on: bool, (from, to, span): (Time, Time, Time), language: Language) -> Html {
     let number = branch.number;
     let usual = usual_name(branch, language);
     let name = name_of(branch, language);
-    let beside = desk.state().beside.as_ref().is_some_and(|beside| beside.number() == number);
+    let beside = app.state().compared.as_ref().is_some_and(|beside| beside.number() == number);
     let compare = {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| if beside { compare::end(&desk) } else { compare::begin(&desk, number) })
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| if beside { compare::end(&app) } else { compare::begin(&app, number) })
     };
     let rename = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |event: Event| {
             let name = event.target_unchecked_into::<HtmlInputElement>().value();
-            desk.change(|state| state.lab.rename_branch(number, &name));
+            app.change(|state| state.lab.rename_branch(number, &name));
         })
     };
     let switch = {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| deeds::switch_branch(&desk, number))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| interventions::switch_branch(&app, number))
     };
     let remove = {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| desk.change(|state| state.lab.remove_branch(number)))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| app.change(|state| state.lab.remove_branch(number)))
     };
     let share = |time: Time| 100.0 * time.0 as f64 / span.0.max(1) as f64;
     // Attributes: the page's policy refuses styles that stand in elements.
     let (left, width) = (format!("{:.2}%", share(from)), format!("{:.2}%", (share(to) - share(from)).max(0.3)));
-    let gaps = [("from", telling::moment(from)), ("to", telling::moment(to))];
+    let gaps = [("from", describe::moment(from)), ("to", describe::moment(to))];
     let gaps = gaps.each_ref().map(|(name, value)| (*name, value.as_str()));
     html! {
         <li class="branch" key={number} data-branch={number.to_string()} aria-current={on.then_some("true")}>

@@ -1,4 +1,4 @@
-//! What an event changed, in words.
+//! Describes the state changes of an event.
 
 use crate::locale::{Language, Word};
 use netsplit_study::why::FieldChange;

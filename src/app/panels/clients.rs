@@ -1,14 +1,14 @@
-//! What clients asked, and what it comes to: the consistency models as a lattice, what shows the verdict on one of them, and
-//! all requests.
+//! The Clients panel: the lattice of consistency models, the evidence for the chosen model's verdict, and all
+//! operations.
 
 use super::controls::{button, roving};
 use super::lists::MOST;
 use crate::app::actions::run;
-use crate::app::desk::Desk;
+use crate::app::consistency_state::ConsistencyState;
+use crate::app::describe;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
-use crate::app::jury::Jury;
 use crate::app::lab::Lab;
-use crate::app::telling;
 use crate::app::ui::Diagram;
 use crate::locale::{Language, Word, Worded};
 use netsplit_check::verdict::{Because, Contradiction, Edge, Level, Refutation, Verdict};
@@ -21,18 +21,18 @@ use yew::prelude::*;
 const MOST_CULPRITS: usize = 12;
 
 /// The client operations and their answers.
-pub(crate) fn clients(desk: &Desk) -> Html {
-    let state = desk.state();
+pub(crate) fn clients(app: &App) -> Html {
+    let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
-    let history = &state.jury.asked().history;
+    let history = &state.consistency.asked().history;
     if history.is_empty() {
         return html! { <p class="empty">{ language.say(Word::NoClients) }</p> };
     }
     let count = history.len().min(MOST);
-    let rows = history.iter().rev().take(MOST).enumerate().map(|(at, op)| op_row(desk, lab, op, language, at, count));
+    let rows = history.iter().rev().take(MOST).enumerate().map(|(at, op)| op_row(app, lab, op, language, at, count));
     html! {
         <>
-            { judgement(desk, lab, &state.jury, language) }
+            { judgement(app, lab, &state.consistency, language) }
             <h3 class="rows-head">{ language.say(Word::AllRequests) }</h3>
             <ol class="rows" aria-label={language.say(Word::Clients)}>{ for rows }</ol>
         </>
@@ -40,17 +40,17 @@ pub(crate) fn clients(desk: &Desk) -> Html {
 }
 
 /// The consistency models, each with its verdict, and what shows that of the chosen one.
-fn judgement(desk: &Desk, lab: &Lab, jury: &Jury, language: Language) -> Html {
-    let Some(chosen) = jury.chosen() else { return Html::default() };
+fn judgement(app: &App, lab: &Lab, consistency: &ConsistencyState, language: Language) -> Html {
+    let Some(chosen) = consistency.chosen() else { return Html::default() };
     let one = |level: Level| {
-        let judged = jury.judged().iter().find(|judged| judged.level == level);
+        let judged = consistency.judged().iter().find(|judged| judged.level == level);
         let promised = lab.session().promise() == Some(level);
-        model(desk, level, judged, (level == chosen.level, promised), language)
+        model(app, level, judged, (level == chosen.level, promised), language)
     };
     let guarantees =
         [Level::ReadYourWrites, Level::MonotonicReads, Level::MonotonicWrites, Level::WritesFollowReads].map(one);
     html! {
-        <section class="judgement" aria-label={language.say(Word::Consistency)} data-deliberates={jury.deliberates().to_string()}>
+        <section class="judgement" aria-label={language.say(Word::Consistency)} data-deliberates={consistency.is_checking().to_string()}>
             <div class="lattice" role="group" aria-label={language.say(Word::Consistency)}>
                 { one(Level::Linearizable) }{ one(Level::Sequential) }{ one(Level::Causal) }
                 <div class="guarantees">{ for guarantees }</div>
@@ -58,21 +58,21 @@ fn judgement(desk: &Desk, lab: &Lab, jury: &Jury, language: Language) -> Html {
             </div>
             <div class="shown" data-shown={chosen.level.name()}>
                 <p class="meaning">{ language.say(meaning(chosen.level)) }</p>
-                { witness(desk, lab, chosen, &jury.asked().history, language) }
+                { witness(app, lab, chosen, &consistency.asked().history, language) }
             </div>
         </section>
     }
 }
 
 /// A consistency model and whether it explains the history.
-fn model(desk: &Desk, level: Level, judged: Option<&Judged>, (on, promised): (bool, bool), language: Language) -> Html {
+fn model(app: &App, level: Level, judged: Option<&Judged>, (on, promised): (bool, bool), language: Language) -> Html {
     let (class, sign, word) = match judged.and_then(Judged::holds) {
         Some(true) => ("ok", Icon::Check, Word::ModelHolds),
         Some(false) => ("bad", Icon::Close, Word::ModelFails),
         None => ("open", Icon::Help, Word::ModelUnknown),
     };
-    let desk = desk.clone();
-    let onclick = Callback::from(move |_: MouseEvent| desk.change(|state| state.jury.choose(level)));
+    let app = app.clone();
+    let onclick = Callback::from(move |_: MouseEvent| app.change(|state| state.consistency.choose(level)));
     html! {
         <button type="button" class={classes!("model", class)} aria-pressed={on.to_string()} data-level={level.name()}
             data-holds={class} {onclick}>
@@ -84,24 +84,24 @@ fn model(desk: &Desk, level: Level, judged: Option<&Judged>, (on, promised): (bo
 }
 
 /// What shows the verdict.
-fn witness(desk: &Desk, lab: &Lab, judged: &Judged, history: &[OpNow], language: Language) -> Html {
+fn witness(app: &App, lab: &Lab, judged: &Judged, history: &[OpNow], language: Language) -> Html {
     match &judged.verdict {
         Verdict::Holds { order: None } => html! { <p>{ language.say(Word::Explained) }</p> },
         Verdict::Holds { order: Some(_) } => html! {
             <>
                 <p>{ language.say(Word::ExplainedByOrder) }</p>
-                <div class="shown-actions">{ draw(desk, history, &[], language) }</div>
+                <div class="shown-actions">{ draw(app, history, &[], language) }</div>
             </>
         },
         Verdict::Unknown(why) => {
             html! { <p>{ language.fill(Word::Undecided, &[("why", &why.told(language))]) }</p> }
         }
-        Verdict::Fails(refutation) => refuted(desk, lab, judged, refutation, history, language),
+        Verdict::Fails(refutation) => refuted(app, lab, judged, refutation, history, language),
     }
 }
 
 fn refuted(
-    desk: &Desk,
+    app: &App,
     lab: &Lab,
     judged: &Judged,
     refutation: &Refutation,
@@ -110,10 +110,10 @@ fn refuted(
 ) -> Html {
     let culprits: Vec<usize> = refutation.culprits().into_iter().filter(|place| *place < history.len()).collect();
     let count = culprits.len().min(MOST_CULPRITS);
-    let row = |(at, place): (usize, &usize)| op_row(desk, lab, &history[*place], language, at, count);
+    let row = |(at, place): (usize, &usize)| op_row(app, lab, &history[*place], language, at, count);
     let go = judged.moment(history).map(|event| {
-        let desk = desk.clone();
-        let onclick = Callback::from(move |_: MouseEvent| run::go_to(&desk, event));
+        let app = app.clone();
+        let onclick = Callback::from(move |_: MouseEvent| run::go_to(&app, event));
         button(Some(Icon::Target), language.say(Word::GoToMoment), onclick)
     });
     let edges = refutation.cycle.iter().filter(|edge| edge.from.max(edge.to) < history.len());
@@ -127,7 +127,7 @@ fn refuted(
                 <h3>{ language.say(Word::Why) }</h3>
                 <ol class="reasons">{ for edges.map(|edge| reason(lab, edge, history, language)) }</ol>
             }
-            <div class="shown-actions">{ for go }{ draw(desk, history, &culprits, language) }</div>
+            <div class="shown-actions">{ for go }{ draw(app, history, &culprits, language) }</div>
         </>
     }
 }
@@ -171,37 +171,37 @@ fn reason(lab: &Lab, edge: &Edge, history: &[OpNow], language: Language) -> Html
 }
 
 /// Shows the operations in the diagram: those that matter, or all.
-fn draw(desk: &Desk, history: &[OpNow], places: &[usize], language: Language) -> Html {
+fn draw(app: &App, history: &[OpNow], places: &[usize], language: Language) -> Html {
     let of_interest = || places.iter().filter_map(|place| history.get(*place));
     let from = of_interest().map(|now| now.invoked.1).min();
     let end = |now: &OpNow| now.answer.as_ref().map_or(now.invoked.1, |(_, at, _)| *at);
     let to: Option<Time> = of_interest().map(end).max();
-    let desk = desk.clone();
+    let app = app.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        desk.change(|state| {
+        app.change(|state| {
             state.ui.diagram = Diagram::Operations;
             state.ui.bring_diagram();
         });
         if let (Some(from), Some(to)) = (from, to) {
-            desk.stage().borrow_mut().show_operations(from, to);
+            app.stage().borrow_mut().show_operations(from, to);
         }
     });
     button(Some(Icon::Fit), language.say(Word::ShowInDiagram), onclick)
 }
 
-fn op_row(desk: &Desk, lab: &Lab, op: &OpNow, language: Language, at: usize, count: usize) -> Html {
-    let (desk, event) = (desk.clone(), op.answer.as_ref().map_or(op.invoked.0, |(event, ..)| *event));
-    let onclick = Callback::from(move |_: MouseEvent| run::go_to(&desk, event));
+fn op_row(app: &App, lab: &Lab, op: &OpNow, language: Language, at: usize, count: usize) -> Html {
+    let (app, event) = (app.clone(), op.answer.as_ref().map_or(op.invoked.0, |(event, ..)| *event));
+    let onclick = Callback::from(move |_: MouseEvent| run::go_to(&app, event));
     let answer = match &op.answer {
         Some((_, when, value)) => {
-            let took = telling::span(when.since(op.invoked.1));
+            let took = describe::span(when.since(op.invoked.1));
             format!("{} · {took}", form::short(value))
         }
         None => language.say(Word::Pending).to_owned(),
     };
     html! {
         <li key={op.id.0}><button type="button" class="row two" {onclick} onkeydown={roving(at, count)}>
-            <span class="row-at">{ telling::moment(op.invoked.1) }</span>
+            <span class="row-at">{ describe::moment(op.invoked.1) }</span>
             <span class="row-text">{ format!("{}: {}", lab.name(op.node), form::asked(lab.about(), &op.op)) }</span>
             <span class="row-answer">{ answer }</span>
         </button></li>

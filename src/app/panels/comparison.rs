@@ -1,4 +1,4 @@
-//! Two branches side by side: their space-time diagrams one above the other, and what differs in words.
+//! Compares two branches: their space-time diagrams, one above the other, and a list of differences.
 
 use super::controls::{icon_button, roving};
 use super::middle::{Drawing, alarm};
@@ -6,13 +6,13 @@ use super::top::run;
 use super::tree::plain;
 use super::trouble;
 use crate::app::actions::{compare, run};
-use crate::app::beside::{Beside, name_of_number};
 use crate::app::command::Command;
-use crate::app::desk::Desk;
+use crate::app::comparison_state::{ComparisonState, name_of_number};
+use crate::app::describe;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::stage::Board;
-use crate::app::telling;
 use crate::app::ui::Place;
 use crate::locale::{Language, Word};
 use netsplit_scenario::{Selection, StateNow};
@@ -42,47 +42,47 @@ fn letter(side: Side) -> &'static str {
 
 /// Two runs, to be told of.
 struct Pair<'a> {
-    desk: &'a Desk,
+    app: &'a App,
     lab: &'a Lab,
-    beside: &'a Beside,
+    compared: &'a ComparisonState,
     language: Language,
 }
 
 /// The two diagrams.
-pub(super) fn comparison(desk: &Desk) -> Html {
-    let state = desk.state();
-    let Some(beside) = &state.beside else { return Html::default() };
-    let pair = Pair { desk, lab: &state.lab, beside, language: state.ui.language };
-    let parting = beside.comparison().parting();
+pub(super) fn comparison(app: &App) -> Html {
+    let state = app.state();
+    let Some(compared) = &state.compared else { return Html::default() };
+    let pair = Pair { app, lab: &state.lab, compared, language: state.ui.language };
+    let parting = compared.comparison().parting();
     html! {
         <main class="middle">
-            { trouble(desk, Place::Address) }
-            { alarm(desk, &state.lab, state.ui.language) }
-            <section class="board comparison" aria-label={pair.say(Word::CompareBranches)} data-compare={beside.number().to_string()}
+            { trouble(app, Place::Address) }
+            { alarm(app, &state.lab, state.ui.language) }
+            <section class="board comparison" aria-label={pair.say(Word::CompareBranches)} data-compare={compared.number().to_string()}
                 data-differ-here={pair.count(Side::Here)} data-differ-there={pair.count(Side::There)}
-                data-parting={parting.map(|it| it.at.0.to_string())} data-beside-time={beside.session().cursor().time.0.to_string()}>
+                data-parting={parting.map(|it| it.at.0.to_string())} data-beside-time={compared.session().cursor().time.0.to_string()}>
                 { pair.head(parting) }
                 { pair.caption(Side::Here) }
                 <Drawing key="space-time" board={Board::SpaceTime} />
                 { pair.caption(Side::There) }
-                <Drawing key="beside" board={Board::Beside} />
+                <Drawing key="beside" board={Board::Compared} />
             </section>
         </main>
     }
 }
 
 /// What differs, in words: where the runs part, how much differs at which node, states field by field, and the first events.
-pub(super) fn differences(desk: &Desk) -> Html {
-    let state = desk.state();
-    let Some(beside) = &state.beside else { return Html::default() };
-    let pair = Pair { desk, lab: &state.lab, beside, language: state.ui.language };
+pub(super) fn differences(app: &App) -> Html {
+    let state = app.state();
+    let Some(compared) = &state.compared else { return Html::default() };
+    let pair = Pair { app, lab: &state.lab, compared, language: state.ui.language };
     html! {
         <div class="thing differences" data-differences="">
             <h2 class="hidden">{ pair.say(Word::Comparison) }</h2>
             <ul class="plain pair-names">
                 { for Side::BOTH.into_iter().map(|side| html! { <li>{ pair.badge(side) }{ pair.name(side) }</li> }) }
             </ul>
-            <p class="said">{ pair.told(beside.comparison().parting()) }</p>
+            <p class="said">{ pair.told(compared.comparison().parting()) }</p>
             { pair.states() }
             { pair.by_node() }
             { pair.first() }
@@ -98,14 +98,14 @@ impl Pair<'_> {
     fn run(&self, side: Side) -> &Lab {
         match side {
             Side::Here => self.lab,
-            Side::There => self.beside.lab(),
+            Side::There => self.compared.lab(),
         }
     }
     /// The branch's name.
     fn name(&self, side: Side) -> String {
         let number = match side {
             Side::Here => self.lab.branches().current(),
-            Side::There => self.beside.number(),
+            Side::There => self.compared.number(),
         };
         name_of_number(self.lab, number, self.language)
     }
@@ -113,10 +113,10 @@ impl Pair<'_> {
         html! { <abbr class={classes!("side", letter(side))} title={self.name(side)}>{ letter(side) }</abbr> }
     }
     fn count(&self, side: Side) -> String {
-        self.beside.comparison().differing(side).len().to_string()
+        self.compared.comparison().differing(side).len().to_string()
     }
     fn event(&self, side: Side, event: EventId) -> String {
-        telling::event(self.run(side), event, self.language)
+        describe::event(self.run(side), event, self.language)
     }
     fn node(&self, node: NodeId) -> String {
         if node == EventRow::NOWHERE {
@@ -126,12 +126,12 @@ impl Pair<'_> {
         }
     }
     fn is_otherwise(&self, side: Side, event: EventId) -> bool {
-        self.beside.comparison().counterpart(side, event).is_some()
+        self.compared.comparison().counterpart(side, event).is_some()
     }
     fn part_words(&self, parting: Parting, alone: Word, otherwise: Word) -> String {
         let Parting { at, event, side } = parting;
         let word = if self.is_otherwise(side, event) { otherwise } else { alone };
-        let (at, said) = (telling::moment(at), self.event(side, event));
+        let (at, said) = (describe::moment(at), self.event(side, event));
         let gaps = [("at", at.as_str()), ("event", &said), ("name", letter(side)), ("other", letter(side.other()))];
         self.language.fill(word, &gaps)
     }
@@ -139,7 +139,7 @@ impl Pair<'_> {
         match parting {
             Some(parting) => self.part_words(parting, Word::PartHere, Word::PartOtherwise),
             None => {
-                let until = telling::moment(self.beside.comparison().until());
+                let until = describe::moment(self.compared.comparison().until());
                 self.language.fill(Word::NothingDiffers, &[("at", &until)])
             }
         }
@@ -149,14 +149,14 @@ impl Pair<'_> {
 
     fn head(&self, parting: Option<Parting>) -> Html {
         let step =
-            |command: Command, icon: Icon| icon_button(icon, &command.title(self.language), run(self.desk, command));
+            |command: Command, icon: Icon| icon_button(icon, &command.title(self.language), run(self.app, command));
         let first = {
-            let desk = self.desk.clone();
-            Callback::from(move |_: MouseEvent| compare::go_to_parting(&desk))
+            let app = self.app.clone();
+            Callback::from(move |_: MouseEvent| compare::go_to_parting(&app))
         };
         let stop = {
-            let desk = self.desk.clone();
-            Callback::from(move |_: MouseEvent| compare::end(&desk))
+            let app = self.app.clone();
+            Callback::from(move |_: MouseEvent| compare::end(&app))
         };
         let name = self.say(Word::FirstDifference);
         html! {
@@ -178,14 +178,14 @@ impl Pair<'_> {
     }
 
     fn caption(&self, side: Side) -> Html {
-        let all = self.beside.comparison().compared(side).to_string();
+        let all = self.compared.comparison().compared(side).to_string();
         let gaps = [("count", self.count(side)), ("all", all)];
         let gaps = gaps.each_ref().map(|(name, value)| (*name, value.as_str()));
         let mut told = self.language.fill(Word::EventsDiffer, &gaps);
         // What only one of them has come to is faded, but not because it is the same.
-        let until = self.beside.comparison().until();
+        let until = self.compared.comparison().until();
         if self.run(side).session().recorded_until() > until {
-            let until = telling::moment(until);
+            let until = describe::moment(until);
             told = format!("{told} · {}", self.language.fill(Word::ComparedUntil, &[("at", &until)]));
         }
         html! {
@@ -200,8 +200,8 @@ impl Pair<'_> {
 
     /// The node that is looked at, or else those whose states differ at this moment, field by field.
     fn states(&self) -> Html {
-        let now = telling::moment(self.lab.cursor().time);
-        if let Some(node) = self.beside.node(self.lab) {
+        let now = describe::moment(self.lab.cursor().time);
+        if let Some(node) = self.compared.node(self.lab) {
             return self.state_of(node, &now, true);
         }
         // While a long run plays, nobody could read them, and to look so many of them up takes longer than a frame.
@@ -211,7 +211,9 @@ impl Pair<'_> {
         let differing: Vec<Html> = self
             .nodes_apart()
             .take(2 * STATES)
-            .filter(|node| self.lab.session().state(*node).zip(self.beside.session().state(*node)).is_some_and(differs))
+            .filter(|node| {
+                self.lab.session().state(*node).zip(self.compared.session().state(*node)).is_some_and(differs)
+            })
             .take(STATES)
             .map(|node| self.state_of(node, &now, false))
             .collect();
@@ -223,8 +225,8 @@ impl Pair<'_> {
 
     /// The nodes that may stand otherwise in the other run: all but those whose latest event is equal in both.
     fn nodes_apart(&self) -> impl Iterator<Item = NodeId> {
-        let comparison = self.beside.comparison();
-        let (here, there) = (self.lab.session().nodes(), self.beside.session().nodes());
+        let comparison = self.compared.comparison();
+        let (here, there) = (self.lab.session().nodes(), self.compared.session().nodes());
         here.into_iter().zip(there).filter_map(move |(here, there)| {
             let equal = here.latest.is_none_or(|event| !comparison.differs(Side::Here, event));
             let same = equal && here.latest.and_then(|event| comparison.counterpart(Side::Here, event)) == there.latest;
@@ -233,9 +235,9 @@ impl Pair<'_> {
     }
 
     fn state_of(&self, node: NodeId, now: &str, sole: bool) -> Html {
-        let states = (self.lab.session().state(node), self.beside.session().state(node));
+        let states = (self.lab.session().state(node), self.compared.session().state(node));
         let (Some(here), Some(there)) = states else { return Html::default() };
-        let first = match self.beside.comparison().parting_at(node) {
+        let first = match self.compared.comparison().parting_at(node) {
             Some(parting) => self.part_words(parting, Word::DiffersFirst, Word::DiffersFirstOtherwise),
             None => self.say(Word::NodeNeverDiffers).to_owned(),
         };
@@ -283,12 +285,12 @@ impl Pair<'_> {
 
     /// How many events differ at each node, and since when.
     fn by_node(&self) -> Html {
-        let comparison = self.beside.comparison();
+        let comparison = self.compared.comparison();
         let nodes = (0..self.lab.session().names().len() as u16).map(NodeId).chain([EventRow::NOWHERE]);
         let apart = nodes.filter_map(|node| Some((node, comparison.parting_at(node)?)));
         let row = |(node, parting): (NodeId, Parting)| {
-            let desk = self.desk.clone();
-            let select = Callback::from(move |_: MouseEvent| run::select(&desk, Some(Selection::Node(node))));
+            let app = self.app.clone();
+            let select = Callback::from(move |_: MouseEvent| run::select(&app, Some(Selection::Node(node))));
             let count = |side| html! { <td class="number">{ comparison.differing_at(side, node) }</td> };
             html! {
                 <tr data-apart={self.node(node)}>
@@ -300,7 +302,7 @@ impl Pair<'_> {
                         }
                     </th>
                     { for Side::BOTH.into_iter().map(count) }
-                    <td class="number">{ self.to_event(parting.side, parting.event, telling::moment(parting.at)) }</td>
+                    <td class="number">{ self.to_event(parting.side, parting.event, describe::moment(parting.at)) }</td>
                 </tr>
             }
         };
@@ -324,10 +326,10 @@ impl Pair<'_> {
     }
 
     fn go(&self, side: Side, event: EventId) -> Callback<MouseEvent> {
-        let desk = self.desk.clone();
+        let app = self.app.clone();
         Callback::from(move |_: MouseEvent| match side {
-            Side::Here => run::go_to(&desk, event),
-            Side::There => compare::choose(&desk, event),
+            Side::Here => run::go_to(&app, event),
+            Side::There => compare::choose(&app, event),
         })
     }
     fn to_event(&self, side: Side, event: EventId, text: String) -> Html {
@@ -336,7 +338,7 @@ impl Pair<'_> {
 
     /// The first events that differ: the diagrams' twin.
     fn first(&self) -> Html {
-        let comparison = self.beside.comparison();
+        let comparison = self.compared.comparison();
         let mut list: Vec<Parting> = Vec::new();
         for side in Side::BOTH {
             let trace = self.run(side).session().trace();
@@ -357,7 +359,7 @@ impl Pair<'_> {
             html! {
                 <li><button type="button" class="row" onclick={self.go(side, event)} onkeydown={roving(at, shown)}
                     data-difference={letter(side)} title={self.language.fill(word, &gap)}>
-                    <span class="row-at">{ telling::moment(parting.at) }</span>
+                    <span class="row-at">{ describe::moment(parting.at) }</span>
                     { self.badge(side) }
                     <span class="row-text">{ self.event(side, event) }</span>
                     <span class="hidden">{ self.language.fill(word, &gap) }</span>
@@ -395,7 +397,7 @@ fn all_fields<'a>(here: &'a StateNow, there: &'a StateNow) -> Vec<ComparedField<
 fn short(value: Option<&Value>) -> String {
     const MOST: usize = 80;
     let Some(value) = value else { return "–".to_owned() };
-    let text = plain(value).unwrap_or_else(|| telling::brief(value));
+    let text = plain(value).unwrap_or_else(|| describe::brief(value));
     match text.char_indices().nth(MOST) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text,

@@ -1,10 +1,10 @@
-//! What stands above the space-time diagram: along which axis it goes, which way round, and what it leaves out.
+//! The toolbar of the space-time diagram: axis, orientation and filters.
 
 use super::controls::icon_button;
 use super::top::run;
 use crate::app::actions::view;
 use crate::app::command::Command;
-use crate::app::desk::Desk;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::stage::Board;
@@ -19,77 +19,77 @@ use yew::prelude::*;
 const MOST_NODES: usize = 120;
 
 /// The diagram's tools.
-pub(crate) fn bar(desk: &Desk, diagram: Board) -> Html {
-    let state = desk.state();
+pub(crate) fn bar(app: &App, diagram: Board) -> Html {
+    let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     html! {
         <div class="diagram-bar" role="toolbar" aria-label={language.say(Word::DiagramTools)}>
-            if !lab.about().ops.is_empty() { { turn(desk, language, diagram) } }
-            if diagram == Board::SpaceTime { { ways(desk, lab, language) } }
+            if !lab.about().ops.is_empty() { { turn(app, language, diagram) } }
+            if diagram == Board::SpaceTime { { ways(app, lab, language) } }
             <span class="diagram-bar-rest"></span>
-            if diagram == Board::SpaceTime { { toggle(desk, Command::Cut, Icon::Snapshot, lab.cut.is_some(), "cut") } }
-            { icon_button(Icon::Target, language.say(Word::FollowCursor), follow(desk)) }
-            { icon_button(Icon::Fit, &Command::ShowAll.title(language), run(desk, Command::ShowAll)) }
-            { fill(desk, language) }
+            if diagram == Board::SpaceTime { { toggle(app, Command::Cut, Icon::Snapshot, lab.cut.is_some(), "cut") } }
+            { icon_button(Icon::Target, language.say(Word::FollowCursor), follow(app)) }
+            { icon_button(Icon::Fit, &Command::ShowAll.title(language), run(app, Command::ShowAll)) }
+            { fill(app, language) }
         </div>
     }
 }
 
 /// Which way it is shown.
-fn ways(desk: &Desk, lab: &Lab, language: Language) -> Html {
+fn ways(app: &App, lab: &Lab, language: Language) -> Html {
     let showing = &lab.showing;
     let logical = showing.axis == Axis::Logical;
-    let sifts = desk.state().ui.sifting;
+    let sifts = app.state().ui.sifting;
     html! {
         <>
             <button type="button" class="button bare turn" aria-pressed={logical.to_string()} data-action="logical"
-                onclick={run(desk, Command::Logical)} title={Command::Logical.title(language)}
+                onclick={run(app, Command::Logical)} title={Command::Logical.title(language)}
                 aria-label={language.say(Word::AxisLogical)}>{ language.say(Word::LamportShort) }</button>
-            { toggle(desk, Command::Downward, Icon::Downward, showing.vertical, "downward") }
-            { toggle(desk, Command::Collapse, Icon::Collapse, showing.collapsed, "collapse") }
+            { toggle(app, Command::Downward, Icon::Downward, showing.vertical, "downward") }
+            { toggle(app, Command::Collapse, Icon::Collapse, showing.collapsed, "collapse") }
             <button type="button" class="button bare" aria-expanded={sifts.to_string()} aria-controls="sieve"
-                aria-pressed={sifts.to_string()} data-action="sift" onclick={run(desk, Command::Sift)}
+                aria-pressed={sifts.to_string()} data-action="sift" onclick={run(app, Command::Sift)}
                 title={Command::Sift.title(language)} aria-label={language.say(Word::SiftDiagram)}>
                 { icon(Icon::Sift) }
             </button>
-            { left_out(desk, showing, language) }
+            { left_out(app, showing, language) }
         </>
     }
 }
 
-fn toggle(desk: &Desk, command: Command, which: Icon, on: bool, action: &'static str) -> Html {
-    let language = desk.language();
+fn toggle(app: &App, command: Command, which: Icon, on: bool, action: &'static str) -> Html {
+    let language = app.language();
     html! {
         <button type="button" class="button bare" aria-pressed={on.to_string()} data-action={action}
-            onclick={run(desk, command)} title={command.title(language)} aria-label={language.say(command.word())}>
+            onclick={run(app, command)} title={command.title(language)} aria-label={language.say(command.word())}>
             { icon(which) }
         </button>
     }
 }
 
-fn follow(desk: &Desk) -> Callback<MouseEvent> {
-    let desk = desk.clone();
+fn follow(app: &App) -> Callback<MouseEvent> {
+    let app = app.clone();
     Callback::from(move |_: MouseEvent| {
-        desk.stage().borrow_mut().follow(&desk.state());
-        desk.dress(|_| ());
+        app.stage().borrow_mut().follow(&app.state());
+        app.change_ui(|_| ());
     })
 }
 
-fn fill(desk: &Desk, language: Language) -> Html {
-    let fills = desk.state().ui.middle == Middle::SpaceTime;
+fn fill(app: &App, language: Language) -> Html {
+    let fills = app.state().ui.middle == Middle::SpaceTime;
     let (which, word) = if fills { (Icon::Shrink, Word::ShowBoth) } else { (Icon::Grow, Word::FillSpaceTime) };
     html! {
-        <span class="large-only">{ icon_button(which, language.say(word), run(desk, Command::FillSpaceTime)) }</span>
+        <span class="large-only">{ icon_button(which, language.say(word), run(app, Command::FillSpaceTime)) }</span>
     }
 }
 
 /// Which of the two diagrams is shown.
-fn turn(desk: &Desk, language: Language, diagram: Board) -> Html {
+fn turn(app: &App, language: Language, diagram: Board) -> Html {
     let one = |board: Board, word: Word| {
-        let (desk, on) = (desk.clone(), board == diagram);
+        let (app, on) = (app.clone(), board == diagram);
         let onclick = Callback::from(move |_: MouseEvent| {
             if !on {
-                desk.change(|state| state.ui.turn_diagram());
+                app.change(|state| state.ui.turn_diagram());
             }
         });
         html! {
@@ -101,7 +101,7 @@ fn turn(desk: &Desk, language: Language, diagram: Board) -> Html {
 }
 
 /// What is left out, and a way back.
-fn left_out(desk: &Desk, showing: &Showing, language: Language) -> Html {
+fn left_out(app: &App, showing: &Showing, language: Language) -> Html {
     let count = |word: Word, count: usize| language.fill(word, &[("count", &count.to_string())]);
     let mut said = Vec::new();
     if !showing.hidden.is_empty() {
@@ -117,9 +117,9 @@ fn left_out(desk: &Desk, showing: &Showing, language: Language) -> Html {
         return Html::default();
     }
     let back = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: MouseEvent| {
-            view::show(&desk, |showing| {
+            view::show(&app, |showing| {
                 showing.hidden.clear();
                 showing.silent.clear();
                 showing.saying.clear();
@@ -135,40 +135,40 @@ fn left_out(desk: &Desk, showing: &Showing, language: Language) -> Html {
 }
 
 /// What can be left out of the diagram, and laid together.
-pub(crate) fn sieve(desk: &Desk) -> Html {
-    let state = desk.state();
+pub(crate) fn sieve(app: &App) -> Html {
+    let state = app.state();
     if !state.ui.sifting {
         return Html::default();
     }
     let (lab, language) = (&state.lab, state.ui.language);
-    let kinds = desk.stage().try_borrow().map(|stage| stage.kinds().to_vec()).unwrap_or_default();
-    let types = kinds.iter().map(|kind| type_box(desk, lab, kind));
+    let kinds = app.stage().try_borrow().map(|stage| stage.kinds().to_vec()).unwrap_or_default();
+    let types = kinds.iter().map(|kind| type_box(app, lab, kind));
     let parts = groups(lab);
     html! {
         <div class="sieve" id="sieve" role="group" aria-label={language.say(Word::SiftDiagram)}>
-            { nodes(desk, lab, language) }
+            { nodes(app, lab, language) }
             <fieldset>
                 <legend>{ language.say(Word::TypesShown) }</legend>
                 if kinds.is_empty() { <span class="faint">{ language.say(Word::NoTypes) }</span> }
                 { for types }
             </fieldset>
-            if !lab.session().is_log() { { saying(desk, lab, language) } }
+            if !lab.session().is_log() { { saying(app, lab, language) } }
             if !parts.is_empty() {
                 <fieldset>
                     <legend>{ language.say(Word::GroupsShown) }</legend>
-                    { for parts.into_iter().map(|group| group_box(desk, lab, group)) }
+                    { for parts.into_iter().map(|group| group_box(app, lab, group)) }
                 </fieldset>
             }
-            <span class="sieve-close">{ icon_button(Icon::Close, language.say(Word::Close), run(desk, Command::Sift)) }</span>
+            <span class="sieve-close">{ icon_button(Icon::Close, language.say(Word::Close), run(app, Command::Sift)) }</span>
         </div>
     }
 }
 
-fn nodes(desk: &Desk, lab: &Lab, language: Language) -> Html {
+fn nodes(app: &App, lab: &Lab, language: Language) -> Html {
     let one = |(at, name): (usize, &String)| {
         let node = NodeId(at as u16);
-        let desk = desk.clone();
-        let turned = Callback::from(move |()| view::turn_node(&desk, node));
+        let app = app.clone();
+        let turned = Callback::from(move |()| view::turn_node(&app, node));
         check(name.clone(), !lab.showing.hides(node), turned, Html::default())
     };
     html! {
@@ -179,10 +179,10 @@ fn nodes(desk: &Desk, lab: &Lab, language: Language) -> Html {
     }
 }
 
-fn type_box(desk: &Desk, lab: &Lab, kind: &Kind) -> Html {
+fn type_box(app: &App, lab: &Lab, kind: &Kind) -> Html {
     let name = kind.name;
-    let desk = desk.clone();
-    let turned = Callback::from(move |()| view::show(&desk, |showing| showing.turn_type(name)));
+    let app = app.clone();
+    let turned = Callback::from(move |()| view::show(&app, |showing| showing.turn_type(name)));
     let shape = match kind.shape {
         Shape::Request => "request",
         Shape::Reply => "reply",
@@ -193,12 +193,12 @@ fn type_box(desk: &Desk, lab: &Lab, kind: &Kind) -> Html {
 }
 
 /// What messages must say to be drawn.
-fn saying(desk: &Desk, lab: &Lab, language: Language) -> Html {
+fn saying(app: &App, lab: &Lab, language: Language) -> Html {
     let oninput = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlInputElement>().value();
-            view::show(&desk, |showing| showing.saying = text);
+            view::show(&app, |showing| showing.saying = text);
         })
     };
     html! {
@@ -220,11 +220,11 @@ fn groups(lab: &Lab) -> Vec<Group> {
     all.filter(|group| group.nodes.len() > 1 && group.nodes.len() < parts.len()).collect()
 }
 
-fn group_box(desk: &Desk, lab: &Lab, group: Group) -> Html {
+fn group_box(app: &App, lab: &Lab, group: Group) -> Html {
     let on = lab.showing.groups.iter().any(|it| it.name == group.name);
     let count = html! { <span class="faint">{ group.nodes.len() }</span> };
-    let (desk, name) = (desk.clone(), group.name.clone());
-    let turned = Callback::from(move |()| view::show(&desk, |showing| showing.turn_group(group.clone())));
+    let (app, name) = (app.clone(), group.name.clone());
+    let turned = Callback::from(move |()| view::show(&app, |showing| showing.turn_group(group.clone())));
     check(name, on, turned, count)
 }
 

@@ -1,9 +1,9 @@
-//! The frame of what lies over the page.
+//! The frame that all dialogs share.
 
 use super::controls::icon_button;
-use super::use_desk;
+use super::use_app;
 use crate::app::actions::dialog::{close, hide, id, show};
-use crate::app::desk::Desk;
+use crate::app::handle::App;
 use crate::app::icons::Icon;
 use crate::app::ui::Dialog;
 use crate::locale::Word;
@@ -23,10 +23,10 @@ pub(crate) struct FrameProps {
 
 #[component]
 pub(crate) fn Frame(props: &FrameProps) -> Html {
-    let desk = use_desk();
+    let app = use_app();
     let of = props.of;
     // After every rendering, by what is so then: it may have been asked for, and laid aside again, in the meantime.
-    let now = desk.clone();
+    let now = app.clone();
     use_effect(move || {
         if now.state().ui.dialog == Some(of) {
             show(of);
@@ -35,17 +35,17 @@ pub(crate) fn Frame(props: &FrameProps) -> Html {
         }
     });
     let onclose = {
-        let (desk, then) = (desk.clone(), props.onclose.clone());
+        let (app, then) = (app.clone(), props.onclose.clone());
         Callback::from(move |_: Event| {
             then.emit(());
-            close(&desk, of);
+            close(&app, of);
         })
     };
     // A click beside it closes it.
     let onclick = Callback::from(move |event: MouseEvent| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         if target.is_some_and(|target| target.tag_name() == "DIALOG") {
-            close(&desk, of);
+            close(&app, of);
         }
     });
     html! {
@@ -56,16 +56,16 @@ pub(crate) fn Frame(props: &FrameProps) -> Html {
 }
 
 /// A dialog's title, what stands beside it, and the cross in its corner.
-pub(crate) fn head(desk: &Desk, dialog: Dialog, title: Word, beside: Html) -> Html {
+pub(crate) fn head(app: &App, dialog: Dialog, title: Word, beside: Html) -> Html {
     let cross = {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| close(&desk, dialog))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| close(&app, dialog))
     };
     html! {
         <div class="dialog-head">
-            <h2 id={format!("{}-title", id(dialog))}>{ desk.say(title) }</h2>
+            <h2 id={format!("{}-title", id(dialog))}>{ app.say(title) }</h2>
             { beside }
-            { icon_button(Icon::Close, desk.say(Word::Close), cross) }
+            { icon_button(Icon::Close, app.say(Word::Close), cross) }
         </div>
     }
 }

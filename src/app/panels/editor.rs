@@ -1,15 +1,15 @@
-//! The editor of a script: a text field over the same text in colours, so that keyboard, screen readers and undoing work as in
-//! every field.
+//! The script editor. A plain text field lies over a highlighted copy of its text, so the keyboard, screen readers and
+//! undo work as usual.
 
 use super::controls::button;
-use super::use_desk;
+use super::use_app;
 use crate::app::actions::script;
-use crate::app::author::{Author, FIELD};
 use crate::app::browser;
-use crate::app::desk::Desk;
+use crate::app::describe::kind_of_fault;
+use crate::app::editor_state::{EditorState, FIELD};
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::state::State;
-use crate::app::telling::kind_of_fault;
 use crate::locale::{Language, Word};
 use crate::worker::Found;
 use netsplit_explore::hunt::FaultKind;
@@ -33,22 +33,22 @@ const SAID: &str = "script-said";
 
 #[component]
 pub(super) fn Editor(props: &EditorProps) -> Html {
-    let desk = use_desk();
-    let language = desk.language();
+    let app = use_app();
+    let language = app.language();
     // Where the word begins that is being written, and where it ends.
     let word = use_state(|| 0..0);
-    let state = desk.state();
-    let author = &state.author;
-    let all = tokens(&author.text);
-    let lit: Vec<u32> = props.lit.iter().filter_map(|line| author.rows.get(*line).copied()).collect();
-    let offered = offered(&author.text, &all, &word);
+    let state = app.state();
+    let editor = &state.editor;
+    let all = tokens(&editor.text);
+    let lit: Vec<u32> = props.lit.iter().filter_map(|line| editor.rows.get(*line).copied()).collect();
+    let offered = offered(&editor.text, &all, &word);
     let oninput = {
-        let (desk, word) = (desk.clone(), word.clone());
+        let (app, word) = (app.clone(), word.clone());
         Callback::from(move |event: InputEvent| {
             let field: HtmlTextAreaElement = event.target_unchecked_into();
             let text = field.value();
             word.set(word_before(&text, &field));
-            desk.change(|state| state.author.write(text, browser::now()));
+            app.change(|state| state.editor.write(text, browser::now()));
         })
     };
     let onkeydown = {
@@ -57,16 +57,16 @@ pub(super) fn Editor(props: &EditorProps) -> Html {
     };
     html! {
         <div class="author">
-            { exercise(&desk, &state, language) }
+            { exercise(&app, &state, language) }
             <div class="editor">
-                <pre class="editor-under" aria-hidden="true">{ for rows(author, &all, &lit) }</pre>
-                <textarea id={FIELD} class="editor-field" value={author.text.clone()} {oninput} {onkeydown} wrap="off"
+                <pre class="editor-under" aria-hidden="true">{ for rows(editor, &all, &lit) }</pre>
+                <textarea id={FIELD} class="editor-field" value={editor.text.clone()} {oninput} {onkeydown} wrap="off"
                     spellcheck="false" autocapitalize="off" autocomplete="off" aria-label={language.say(Word::Script)}
-                    aria-describedby={SAID} aria-invalid={(!author.mistakes.is_empty()).to_string()} />
+                    aria-describedby={SAID} aria-invalid={(!editor.mistakes.is_empty()).to_string()} />
             </div>
             <div class="editor-foot">
                 { completions(&offered, &word, language) }
-                <div id={SAID} role="status">{ said(author, language) }</div>
+                <div id={SAID} role="status">{ said(editor, language) }</div>
             </div>
             <p class="faint">{ language.say(Word::ScriptHow) }</p>
         </div>
@@ -74,7 +74,7 @@ pub(super) fn Editor(props: &EditorProps) -> Html {
 }
 
 /// The text line by line, in colours.
-fn rows(author: &Author, all: &[Token], lit: &[u32]) -> Vec<Html> {
+fn rows(editor: &EditorState, all: &[Token], lit: &[u32]) -> Vec<Html> {
     let mut start = 0;
     let mut left = all;
     let row = |(number, line): (usize, &str)| {
@@ -85,14 +85,14 @@ fn rows(author: &Author, all: &[Token], lit: &[u32]) -> Vec<Html> {
         left = rest;
         let ran = lit.contains(&(number as u32));
         html! {
-            <span class={classes!("editor-line", ran.then_some("lit"))}>{ for pieces(author, here, span) }{ "\n" }</span>
+            <span class={classes!("editor-line", ran.then_some("lit"))}>{ for pieces(editor, here, span) }{ "\n" }</span>
         }
     };
-    author.text.split('\n').enumerate().map(row).collect()
+    editor.text.split('\n').enumerate().map(row).collect()
 }
 
-fn pieces(author: &Author, tokens: &[Token], line: Range<usize>) -> Vec<Html> {
-    let text = &author.text;
+fn pieces(editor: &EditorState, tokens: &[Token], line: Range<usize>) -> Vec<Html> {
+    let text = &editor.text;
     let mut at = line.start;
     let mut pieces = Vec::new();
     for token in tokens {
@@ -104,7 +104,7 @@ fn pieces(author: &Author, tokens: &[Token], line: Range<usize>) -> Vec<Html> {
             Kind::Name | Kind::Sign | Kind::Wrong => "",
         };
         let touches = |mistake: &Mistake| mistake.span.start < token.to && token.from < mistake.span.end;
-        let wrong = author.mistakes.iter().any(touches).then_some("wrong");
+        let wrong = editor.mistakes.iter().any(touches).then_some("wrong");
         pieces.push(html! { <span class={classes!(class, wrong)}>{ token.of(text).to_owned() }</span> });
         at = token.to as usize;
     }
@@ -216,35 +216,35 @@ fn selected_to(text: &str, field: &HtmlTextAreaElement) -> usize {
 
 // --- what is said about it ---
 
-fn said(author: &Author, language: Language) -> Html {
-    if let Some(reason) = &author.refused {
+fn said(editor: &EditorState, language: Language) -> Html {
+    if let Some(reason) = &editor.refused {
         return html! { <p class="wrong">{ reason.told(language) }</p> };
     }
-    if author.mistakes.is_empty() {
+    if editor.mistakes.is_empty() {
         return html! { <p class="good">{ icon(Icon::Check) }{ language.say(Word::ScriptRuns) }</p> };
     }
     let one = |mistake: &Mistake| {
-        let (line, _) = mistake.place(&author.text);
+        let (line, _) = mistake.place(&editor.text);
         let what = if language == Language::Zh { &mistake.what.zh } else { &mistake.what.en };
         let span = mistake.span.start as usize..mistake.span.end as usize;
         let onclick = Callback::from(move |_: MouseEvent| browser::choose(FIELD, span.clone()));
         let place = language.fill(Word::LineNumber, &[("line", &line.to_string())]);
         html! { <li><button type="button" class="link" {onclick}>{ place }</button>{ " " }{ what }</li> }
     };
-    html! { <ol class="editor-mistakes">{ for author.mistakes.iter().map(one) }</ol> }
+    html! { <ol class="editor-mistakes">{ for editor.mistakes.iter().map(one) }</ol> }
 }
 
 // --- the exercise ---
 
 /// The levels of an exercise, and how the solution does.
-fn exercise(desk: &Desk, state: &State, language: Language) -> Html {
-    let examiner = &state.examiner;
-    if !examiner.is_there() {
+fn exercise(app: &App, state: &State, language: Language) -> Html {
+    let exercise_runner = &state.exercise_runner;
+    if !exercise_runner.is_there() {
         return Html::default();
     }
-    let act = |act: fn(&Desk)| {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| act(&desk))
+    let act = |act: fn(&App)| {
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| act(&app))
     };
     let level = |(place, kinds): (usize, &&'static [&'static str])| {
         let faults: Vec<_> = kinds.iter().map(|kind| language.say(fault(kind))).collect();
@@ -253,46 +253,46 @@ fn exercise(desk: &Desk, state: &State, language: Language) -> Html {
         } else {
             faults.join(language.say(Word::Comma))
         };
-        let failed = place == examiner.passed && examiner.found.is_some();
+        let failed = place == exercise_runner.passed && exercise_runner.found.is_some();
         let (class, sign, how) = match () {
-            () if place < examiner.passed => ("good", icon(Icon::Check), Word::Passed),
+            () if place < exercise_runner.passed => ("good", icon(Icon::Check), Word::Passed),
             () if failed => ("bad", icon(Icon::Close), Word::NotPassed),
             () => ("open", html! { <span class="level-dot" /> }, Word::Open),
         };
         html! {
-            <li {class} aria-current={(place == examiner.passed && examiner.is_busy()).then_some("step")}>
+            <li {class} aria-current={(place == exercise_runner.passed && exercise_runner.is_busy()).then_some("step")}>
                 { sign }<span>{ faults }<span class="hidden">{ ": " }{ language.say(how) }</span></span>
             </li>
         }
     };
-    let all = examiner.levels.len();
+    let all = exercise_runner.levels.len();
     html! {
-        <section class="exercise" data-passed={examiner.passed.to_string()} data-busy={examiner.is_busy().to_string()}>
+        <section class="exercise" data-passed={exercise_runner.passed.to_string()} data-busy={exercise_runner.is_busy().to_string()}>
             <h3>{ language.say(Word::ExerciseLevels) }</h3>
-            <ol class="verdicts">{ for examiner.levels.iter().enumerate().map(level) }</ol>
+            <ol class="verdicts">{ for exercise_runner.levels.iter().enumerate().map(level) }</ol>
             <div class="find-actions">
-                if examiner.is_busy() {
+                if exercise_runner.is_busy() {
                     { button(Some(Icon::Close), language.say(Word::GiveUp), act(script::stop_judging)) }
-                    <span class="faint" role="status">{ language.fill(Word::Examining, &[("level", &(examiner.passed + 1).to_string()), ("share", &examiner.progress().to_string())]) }</span>
+                    <span class="faint" role="status">{ language.fill(Word::Examining, &[("level", &(exercise_runner.passed + 1).to_string()), ("share", &exercise_runner.progress().to_string())]) }</span>
                 } else {
-                    <button type="button" class="button primary" onclick={act(script::judge)} disabled={!state.author.mistakes.is_empty()} data-action="examine">
+                    <button type="button" class="button primary" onclick={act(script::judge)} disabled={!state.editor.mistakes.is_empty()} data-action="examine">
                         { icon(Icon::Search) }<span>{ language.say(Word::Examine) }</span>
                     </button>
                 }
-                if examiner.best >= all && !examiner.name().is_empty() {
+                if exercise_runner.best >= all && !exercise_runner.name().is_empty() {
                     { button(None, language.say(Word::ShowSolution), act(script::show_solution)) }
                 }
             </div>
             <div role="status">
-                if let Some(found) = &examiner.found {
-                    <p class="wrong">{ language.fill(Word::SolutionFails, &[("level", &(examiner.passed + 1).to_string()), ("subject", &broken(state, found, language))]) }</p>
+                if let Some(found) = &exercise_runner.found {
+                    <p class="wrong">{ language.fill(Word::SolutionFails, &[("level", &(exercise_runner.passed + 1).to_string()), ("subject", &broken(state, found, language))]) }</p>
                     <button type="button" class="button" onclick={act(script::show_failure)} data-action="show-failure">
                         { icon(Icon::Play) }<span>{ language.fill(Word::ShowFailure, &[("count", &found.events.to_string())]) }</span>
                     </button>
-                } else if examiner.passed >= all {
+                } else if exercise_runner.passed >= all {
                     <p class="good">{ icon(Icon::Check) }{ language.say(Word::AllPassed) }</p>
                 }
-                if let Some(reason) = examiner.failed() { <p class="wrong">{ language.fill(Word::HuntFailed, &[("reason", reason)]) }</p> }
+                if let Some(reason) = exercise_runner.failed() { <p class="wrong">{ language.fill(Word::HuntFailed, &[("reason", reason)]) }</p> }
             </div>
         </section>
     }

@@ -1,12 +1,12 @@
-//! The events round the cursor, each in a sentence: who did what on which input, by which rule, and what it changed. Whoever
-//! does not see the diagram reads here what it shows.
+//! Lists the events near the cursor, each with its node, input, rule and changes. This is the diagram's text
+//! alternative.
 
 use super::changes::changed;
 use super::controls::roving;
 use crate::app::actions::run;
-use crate::app::desk::Desk;
+use crate::app::describe;
+use crate::app::handle::App;
 use crate::app::lab::Lab;
-use crate::app::telling;
 use crate::locale::{Language, Word};
 use netsplit_sim::EventId;
 use netsplit_sim::trace::EventRow;
@@ -17,8 +17,8 @@ use yew::prelude::*;
 const BEHIND: u32 = 40;
 const AHEAD: u32 = 12;
 
-pub(crate) fn events(desk: &Desk) -> Html {
-    let state = desk.state();
+pub(crate) fn events(app: &App) -> Html {
+    let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     let events = lab.cursor().events;
     let first = events.saturating_sub(BEHIND);
@@ -33,13 +33,13 @@ pub(crate) fn events(desk: &Desk) -> Html {
     // The newest on top while the run plays: that is where one looks.
     let row = |(at, (id, event)): (usize, &(EventId, &EventRow))| {
         let passage = passages.iter().find(|passage| passage.event == *id);
-        row(desk, lab, *id, event, passage, language, roving(at, count))
+        row(app, lab, *id, event, passage, language, roving(at, count))
     };
     html! { <ol class="rows told" aria-label={language.say(Word::Events)}>{ for all.iter().rev().enumerate().map(row) }</ol> }
 }
 
 fn row(
-    desk: &Desk,
+    app: &App,
     lab: &Lab,
     id: EventId,
     event: &EventRow,
@@ -47,18 +47,18 @@ fn row(
     language: Language,
     onkeydown: Callback<KeyboardEvent>,
 ) -> Html {
-    let (to, cursor) = (desk.clone(), lab.cursor());
+    let (to, cursor) = (app.clone(), lab.cursor());
     let onclick = Callback::from(move |_: MouseEvent| run::go_to(&to, id));
     let class = classes!("row", (id.0 >= cursor.events).then_some("future"));
-    let rule = telling::rule(lab, id).map(|line| language.of(line.block));
+    let rule = describe::rule(lab, id).map(|line| language.of(line.block));
     let changed = passage.map(|passage| changed(&passage.changes, language)).unwrap_or_default();
     html! {
         <li key={id.0}>
             <button type="button" {class} {onclick} {onkeydown} data-event={id.0.to_string()}
                 aria-current={(Some(id) == cursor.latest()).then_some("true")}>
-                <span class="row-at">{ telling::when(lab, event.at) }</span>
+                <span class="row-at">{ describe::when(lab, event.at) }</span>
                 <span class="row-text">
-                    { telling::sentence(lab, id, passage, language) }
+                    { describe::sentence(lab, id, passage, language) }
                     if !changed.is_empty() { <span class="row-remark changed-words">{ changed }</span> }
                     if let Some(rule) = rule { <span class="row-rule">{ rule }</span> }
                 </span>

@@ -1,4 +1,4 @@
-//! What an exploration has covered, in words that claim no more than that.
+//! Reports exactly what an exploration has covered.
 
 use crate::locale::{Language, Word};
 use crate::worker::{Coverage, Extent, Limits};

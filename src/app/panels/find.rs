@@ -1,15 +1,15 @@
-//! The panel for finding: run until a condition matches or back to where it did, break points, patterns of messages.
+//! The Find panel: run forward or back to a condition, set breakpoints, and search for patterns of messages.
 
 use super::controls::{button, icon_button};
 use super::hunt::{OTHER_RUNS, other_runs};
-use super::use_desk;
+use super::use_app;
 use crate::app::actions::find;
+use crate::app::breakpoints::{Breakpoint, Ending};
 use crate::app::browser;
-use crate::app::desk::Desk;
+use crate::app::describe;
 use crate::app::finder::{self, FIELD, Found};
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
-use crate::app::quest::{Break, Ending};
-use crate::app::telling;
 use crate::locale::{Language, Word, Worded};
 use netsplit_study::find::Pattern;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -20,53 +20,53 @@ const LISTED: usize = 60;
 
 #[component]
 pub(crate) fn Find() -> Html {
-    let desk = use_desk();
-    let searching = desk.state().hunters.are_out();
+    let app = use_app();
+    let searching = app.state().hunt.is_running();
     use_effect_with(searching, |searching| {
         if *searching {
             browser::reveal(OTHER_RUNS);
         }
     });
     {
-        let desk = desk.clone();
-        use_effect_with((), move |()| find::attend(&desk));
+        let app = app.clone();
+        use_effect_with((), move |()| find::attend(&app));
     }
-    let protocol = desk.state().lab.about().name;
+    let protocol = app.state().lab.about().name;
     {
-        let desk = desk.clone();
-        use_effect_with(protocol, move |_| find::prepare(&desk));
+        let app = app.clone();
+        use_effect_with(protocol, move |_| find::prepare(&app));
     }
     html! {
         <div class="find">
-            <h2 class="hidden">{ desk.say(Word::Find) }</h2>
-            { condition(&desk) }
-            { other_runs(&desk) }
-            { breaks(&desk) }
-            { patterns(&desk) }
+            <h2 class="hidden">{ app.say(Word::Find) }</h2>
+            { condition(&app) }
+            { other_runs(&app) }
+            { breaks(&app) }
+            { patterns(&app) }
         </div>
     }
 }
 
 // --- conditions ---
 
-fn condition(desk: &Desk) -> Html {
-    let language = desk.language();
+fn condition(app: &App) -> Html {
+    let language = app.language();
     let oninput = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |event: InputEvent| {
-            find::write(&desk, event.target_unchecked_into::<HtmlInputElement>().value());
+            find::write(&app, event.target_unchecked_into::<HtmlInputElement>().value());
         })
     };
     let onkeydown = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Enter" && !event.is_composing() {
                 event.prevent_default();
-                find::run_until(&desk, event.shift_key());
+                find::run_until(&app, event.shift_key());
             }
         })
     };
-    let state = desk.state();
+    let state = app.state();
     let wrong = state.finder.mistake.is_some();
     html! {
         <section class="part find-condition-part">
@@ -74,42 +74,42 @@ fn condition(desk: &Desk) -> Html {
             <input id={FIELD} class="field find-field" type="text" autocomplete="off" autocapitalize="off" spellcheck="false"
                 placeholder={language.say(Word::ConditionHint)} value={state.finder.text.clone()} {oninput} {onkeydown}
                 aria-invalid={wrong.to_string()} aria-describedby="find-outcome" />
-            <div id="find-outcome" class="find-outcome" role="status">{ outcome(desk) }</div>
+            <div id="find-outcome" class="find-outcome" role="status">{ outcome(app) }</div>
             <div class="find-actions">
-                { until(desk, Icon::StepOn, Word::RunUntil, false, "Enter") }
-                { until(desk, Icon::StepBack, Word::BackTo, true, "Shift+Enter") }
-                <button type="button" class="button" onclick={keep(desk)} data-action="keep-break">
+                { until(app, Icon::StepOn, Word::RunUntil, false, "Enter") }
+                { until(app, Icon::StepBack, Word::BackTo, true, "Shift+Enter") }
+                <button type="button" class="button" onclick={keep(app)} data-action="keep-break">
                     { icon(Icon::Flag) }<span>{ language.say(Word::KeepBreak) }</span>
                 </button>
             </div>
             if state.finder.text.is_empty() {
-                { examples(desk) }
+                { examples(app) }
                 <p class="faint">{ language.say(Word::ConditionHow) }</p>
             }
         </section>
     }
 }
 
-fn until(desk: &Desk, sign: Icon, word: Word, back: bool, key: &'static str) -> Html {
+fn until(app: &App, sign: Icon, word: Word, back: bool, key: &'static str) -> Html {
     let onclick = {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| find::run_until(&desk, back))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| find::run_until(&app, back))
     };
-    let label = desk.say(word);
+    let label = app.say(word);
     html! {
         <button type="button" class={classes!("button", (!back).then_some("primary"))} {onclick} title={format!("{label} ({key})")}
             data-action={if back { "back-to" } else { "run-until" }}>{ icon(sign) }<span>{ label }</span></button>
     }
 }
 
-fn keep(desk: &Desk) -> Callback<MouseEvent> {
-    let desk = desk.clone();
-    Callback::from(move |_| find::keep_break(&desk))
+fn keep(app: &App) -> Callback<MouseEvent> {
+    let app = app.clone();
+    Callback::from(move |_| find::keep_break(&app))
 }
 
 /// What came of it: the mistake under the text, how far it has come, or where it is.
-fn outcome(desk: &Desk) -> Html {
-    let state = desk.state();
+fn outcome(app: &App) -> Html {
+    let state = app.state();
     let (lab, finder, language) = (&state.lab, &state.finder, state.ui.language);
     if let Some(mistake) = &finder.mistake {
         let what = mistake.slip.told(language);
@@ -121,35 +121,35 @@ fn outcome(desk: &Desk) -> Html {
             </div>
         };
     }
-    if let Some(event) = lab.quest.underway() {
+    if let Some(event) = lab.breakpoints.underway() {
         let onclick = {
-            let desk = desk.clone();
-            Callback::from(move |_: MouseEvent| desk.change(|state| state.lab.quest.give_up()))
+            let app = app.clone();
+            Callback::from(move |_: MouseEvent| app.change(|state| state.lab.breakpoints.give_up()))
         };
         let told = language.fill(Word::Pursuing, &[("event", &event.to_string())]);
         return html! { <p class="find-told">{ told }{ button(None, language.say(Word::GiveUp), onclick) }</p> };
     }
-    let told = match lab.quest.ending() {
+    let told = match lab.breakpoints.ending() {
         None => return Html::default(),
         Some(Ending::Found(event)) => {
-            let at = lab.session().trace().event(event).map(|row| telling::when(lab, row.at)).unwrap_or_default();
+            let at = lab.session().trace().event(event).map(|row| describe::when(lab, row.at)).unwrap_or_default();
             language.fill(Word::FoundAt, &[("event", &event.to_string()), ("time", &at)])
         }
-        Some(Ending::NotUpTo(time)) => language.fill(Word::NotFoundUpTo, &[("time", &telling::when(lab, time))]),
+        Some(Ending::NotUpTo(time)) => language.fill(Word::NotFoundUpTo, &[("time", &describe::when(lab, time))]),
         Some(Ending::NotBefore) => language.say(Word::NotFoundBefore).to_owned(),
     };
     html! { <p class="find-told">{ told }</p> }
 }
 
 /// Conditions that fit the protocol, to begin with.
-fn examples(desk: &Desk) -> Html {
-    let language = desk.language();
-    let examples = desk.state().finder.examples.clone();
+fn examples(app: &App) -> Html {
+    let language = app.language();
+    let examples = app.state().finder.examples.clone();
     let chip = |text: &String| {
         let onclick = {
-            let (desk, text) = (desk.clone(), text.clone());
+            let (app, text) = (app.clone(), text.clone());
             Callback::from(move |_: MouseEvent| {
-                find::write(&desk, text.clone());
+                find::write(&app, text.clone());
                 browser::focus(FIELD);
             })
         };
@@ -162,29 +162,29 @@ fn examples(desk: &Desk) -> Html {
 
 // --- break points ---
 
-fn breaks(desk: &Desk) -> Html {
-    let state = desk.state();
+fn breaks(app: &App) -> Html {
+    let state = app.state();
     let language = state.ui.language;
-    let all = state.lab.quest.breaks();
+    let all = state.lab.breakpoints.breaks();
     html! {
         <section class="part"><h3>{ language.say(Word::BreakPoints) }</h3>
             if all.is_empty() {
                 <p class="faint">{ language.say(Word::NoBreaks) }</p>
             } else {
-                <ul class="find-breaks">{ for all.iter().enumerate().map(|(place, of)| one_break(desk, place, of, language)) }</ul>
+                <ul class="find-breaks">{ for all.iter().enumerate().map(|(place, of)| one_break(app, place, of, language)) }</ul>
             }
         </section>
     }
 }
 
-fn one_break(desk: &Desk, place: usize, of: &Break, language: Language) -> Html {
+fn one_break(app: &App, place: usize, of: &Breakpoint, language: Language) -> Html {
     let onchange = {
-        let desk = desk.clone();
-        Callback::from(move |_: Event| desk.change(|state| state.lab.quest.switch(place)))
+        let app = app.clone();
+        Callback::from(move |_: Event| app.change(|state| state.lab.breakpoints.switch(place)))
     };
     let remove = {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| desk.change(|state| state.lab.quest.remove(place)))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| app.change(|state| state.lab.breakpoints.remove(place)))
     };
     html! {
         <li class={classes!("find-break", of.on.then_some("on"))}>
@@ -198,16 +198,16 @@ fn one_break(desk: &Desk, place: usize, of: &Break, language: Language) -> Html 
 }
 
 /// How many break points are on, beside the transport; nothing if none are.
-pub(crate) fn breaks_on(desk: &Desk) -> Html {
-    let state = desk.state();
-    let count = state.lab.quest.breaks().iter().filter(|of| of.on).count();
+pub(crate) fn breaks_on(app: &App) -> Html {
+    let state = app.state();
+    let count = state.lab.breakpoints.breaks().iter().filter(|of| of.on).count();
     if count == 0 {
         return Html::default();
     }
     let label = state.ui.language.fill(Word::BreaksOn, &[("count", &count.to_string())]);
     let onclick = {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| find::open(&desk))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| find::open(&app))
     };
     html! {
         <button type="button" class="breaks-on" {onclick} title={label.clone()} aria-label={label}>
@@ -230,36 +230,36 @@ fn words(pattern: Pattern) -> (Word, Word) {
     }
 }
 
-fn patterns(desk: &Desk) -> Html {
-    let state = desk.state();
+fn patterns(app: &App) -> Html {
+    let state = app.state();
     let language = state.ui.language;
     let pattern = state.finder.pattern();
     html! {
-        <section class="part" onkeydown={step_by_key(desk)}><h3>{ language.say(Word::Patterns) }</h3>
-            <div class="find-choices">{ which(desk) }{ size(desk) }{ kinds(desk) }</div>
+        <section class="part" onkeydown={step_by_key(app)}><h3>{ language.say(Word::Patterns) }</h3>
+            <div class="find-choices">{ which(app) }{ size(app) }{ kinds(app) }</div>
             <p class="faint">{ language.say(words(pattern).1) }</p>
             <div class="find-actions">
                 if let Some(found) = &state.finder.found {
-                    { stepping(desk, found, language) }
+                    { stepping(app, found, language) }
                 } else {
-                    <button type="button" class="button primary" onclick={step(desk, 0)} data-action="look">
+                    <button type="button" class="button primary" onclick={step(app, 0)} data-action="look">
                         { icon(Icon::Search) }<span>{ language.say(Word::Look) }</span>
                     </button>
                 }
             </div>
-            if let Some(found) = &state.finder.found { { list(desk, found) } }
+            if let Some(found) = &state.finder.found { { list(app, found) } }
         </section>
     }
 }
 
-fn which(desk: &Desk) -> Html {
-    let state = desk.state();
+fn which(app: &App) -> Html {
+    let state = app.state();
     let language = state.ui.language;
     let shown = state.finder.shape;
     let option = |(at, pattern): (usize, &Pattern)| {
         html! { <option value={at.to_string()} selected={at == shown}>{ language.say(words(*pattern).0) }</option> }
     };
-    let onchange = chosen(desk, |finder, value| {
+    let onchange = chosen(app, |finder, value| {
         finder.shape = value.parse().unwrap_or(0);
         finder.size = None;
     });
@@ -270,11 +270,11 @@ fn which(desk: &Desk) -> Html {
     }
 }
 
-fn size(desk: &Desk) -> Html {
-    let state = desk.state();
+fn size(app: &App) -> Html {
+    let state = app.state();
     let Some(size) = state.finder.pattern().size() else { return Html::default() };
     let option = |n: u32| html! { <option value={n.to_string()} selected={n == size}>{ n }</option> };
-    let onchange = chosen(desk, |finder, value| finder.size = value.parse().ok());
+    let onchange = chosen(app, |finder, value| finder.size = value.parse().ok());
     html! {
         <label>{ state.ui.language.say(Word::HowMany) }
             <select class="field" {onchange} data-field="size">{ for (2..=12).map(option) }</select>
@@ -282,14 +282,14 @@ fn size(desk: &Desk) -> Html {
     }
 }
 
-fn kinds(desk: &Desk) -> Html {
-    let state = desk.state();
+fn kinds(app: &App) -> Html {
+    let state = app.state();
     let (language, chosen_kind) = (state.ui.language, state.finder.kind.clone());
     let known = &state.finder.messages;
     let option = |name: &String| {
         html! { <option value={name.clone()} selected={chosen_kind.as_ref() == Some(name)}>{ name }</option> }
     };
-    let onchange = chosen(desk, |finder, value| finder.kind = (!value.is_empty()).then_some(value));
+    let onchange = chosen(app, |finder, value| finder.kind = (!value.is_empty()).then_some(value));
     html! {
         <label>{ language.say(Word::OfType) }
             <select class="field" {onchange} data-field="type">
@@ -301,41 +301,41 @@ fn kinds(desk: &Desk) -> Html {
 }
 
 /// A callback for a choice.
-fn chosen(desk: &Desk, choose: fn(&mut finder::Finder, String)) -> Callback<Event> {
-    let desk = desk.clone();
+fn chosen(app: &App, choose: fn(&mut finder::Finder, String)) -> Callback<Event> {
+    let app = app.clone();
     Callback::from(move |event: Event| {
         let value = event.target_unchecked_into::<HtmlSelectElement>().value();
-        find::choose_pattern(&desk, |finder| choose(finder, value));
+        find::choose_pattern(&app, |finder| choose(finder, value));
     })
 }
 
-fn step(desk: &Desk, by: isize) -> Callback<MouseEvent> {
-    let desk = desk.clone();
-    Callback::from(move |_| find::step_match(&desk, by))
+fn step(app: &App, by: isize) -> Callback<MouseEvent> {
+    let app = app.clone();
+    Callback::from(move |_| find::step_match(&app, by))
 }
 
 /// `n` and Shift with `n` go through the places, as in a pager.
-fn step_by_key(desk: &Desk) -> Callback<KeyboardEvent> {
-    let desk = desk.clone();
+fn step_by_key(app: &App) -> Callback<KeyboardEvent> {
+    let app = app.clone();
     Callback::from(move |event: KeyboardEvent| {
         let by = match event.key().as_str() {
             "n" => 1,
             "N" => -1,
             _ => return,
         };
-        if desk.state().finder.found.is_some() && !event.ctrl_key() && !event.meta_key() && !event.alt_key() {
+        if app.state().finder.found.is_some() && !event.ctrl_key() && !event.meta_key() && !event.alt_key() {
             event.prevent_default();
-            find::step_match(&desk, by);
+            find::step_match(&app, by);
         }
     })
 }
 
-fn stepping(desk: &Desk, found: &Found, language: Language) -> Html {
+fn stepping(app: &App, found: &Found, language: Language) -> Html {
     if found.matches.is_empty() {
         return html! {
             <>
                 <p class="find-told" role="status">{ language.say(Word::NoMatches) }</p>
-                <button type="button" class="button" onclick={step(desk, 0)} data-action="look">
+                <button type="button" class="button" onclick={step(app, 0)} data-action="look">
                     { icon(Icon::Search) }<span>{ language.say(Word::Look) }</span>
                 </button>
             </>
@@ -345,10 +345,10 @@ fn stepping(desk: &Desk, found: &Found, language: Language) -> Html {
         language.fill(Word::MatchOf, &[("place", &(found.at + 1).to_string()), ("count", &found.all.to_string())]);
     html! {
         <>
-            <button type="button" class="button" onclick={step(desk, -1)} data-action="previous-match" title="N">
+            <button type="button" class="button" onclick={step(app, -1)} data-action="previous-match" title="N">
                 { icon(Icon::StepBack) }<span>{ language.say(Word::PreviousMatch) }</span>
             </button>
-            <button type="button" class="button" onclick={step(desk, 1)} data-action="next-match" title="n">
+            <button type="button" class="button" onclick={step(app, 1)} data-action="next-match" title="n">
                 { icon(Icon::StepOn) }<span>{ language.say(Word::NextMatch) }</span>
             </button>
             <span class="find-place" role="status">{ place }</span>
@@ -356,24 +356,24 @@ fn stepping(desk: &Desk, found: &Found, language: Language) -> Html {
     }
 }
 
-fn list(desk: &Desk, found: &Found) -> Html {
-    let state = desk.state();
+fn list(app: &App, found: &Found) -> Html {
+    let state = app.state();
     let lab = &state.lab;
     let first = found.at.saturating_sub(LISTED / 2).min(found.matches.len().saturating_sub(LISTED));
     let row = |(place, of): (usize, &netsplit_study::find::Match)| {
         let onclick = {
-            let desk = desk.clone();
-            Callback::from(move |_: MouseEvent| find::show_match(&desk, place))
+            let app = app.clone();
+            Callback::from(move |_: MouseEvent| find::show_match(&app, place))
         };
         html! {
             <li key={place}>
                 <button type="button" class="row two" {onclick} aria-current={(place == found.at).then_some("true")}>
-                    <span class="row-at">{ telling::when(lab, finder::moment(of, lab)) }</span>
+                    <span class="row-at">{ describe::when(lab, finder::moment(of, lab)) }</span>
                     <span class="row-text">{ finder::told(of, lab) }</span>
                 </button>
             </li>
         }
     };
     let rows = found.matches.iter().enumerate().skip(first).take(LISTED);
-    html! { <ol class="rows find-matches" aria-label={desk.say(Word::Matches)}>{ for rows.map(row) }</ol> }
+    html! { <ol class="rows find-matches" aria-label={app.say(Word::Matches)}>{ for rows.map(row) }</ol> }
 }

@@ -1,9 +1,9 @@
-//! Particulars of an intervention, asked for where its effect will be seen.
+//! The form for the parameters of an intervention, shown next to its target.
 
-use super::use_desk;
-use crate::app::actions::deeds;
-use crate::app::offer::{self, Form};
-use crate::app::telling;
+use super::use_app;
+use crate::app::actions::interventions;
+use crate::app::context_actions::{self, Form};
+use crate::app::describe;
 use crate::locale::{Complaint, Language, Word};
 use netsplit_protocols::OpForm;
 use netsplit_scenario::Selection;
@@ -40,40 +40,40 @@ pub(crate) struct AskingProps {
 
 #[component]
 pub(crate) fn Asking(props: &AskingProps) -> Html {
-    let desk = use_desk();
+    let app = use_app();
     let form = props.form;
-    let language = desk.language();
-    let ops = desk.state().lab.about().ops;
+    let language = app.language();
+    let ops = app.state().lab.about().ops;
     let chosen = use_state(|| 0usize);
     let op = ops.get(*chosen).filter(|_| matches!(form, Form::Invoke(_)));
-    let values = use_state(|| first_values(&desk, form, op));
+    let values = use_state(|| first_values(&app, form, op));
     let lies = use_state(|| false);
     let wrong = use_state(|| None::<Complaint>);
     let body = use_node_ref();
     use_focus(body.clone());
 
     let onsubmit = {
-        let (desk, values, wrong, lies) = (desk.clone(), values.clone(), wrong.clone(), *lies);
+        let (app, values, wrong, lies) = (app.clone(), values.clone(), wrong.clone(), *lies);
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let given: Vec<String> = op.map(|op| op.name.to_owned()).into_iter().chain((*values).clone()).collect();
-            let filled = offer::fill_in(&desk.state().lab, form, &given, lies);
+            let filled = context_actions::fill_in(&app.state().lab, form, &given, lies);
             match filled {
-                Ok(what) => deeds::intervene(&desk, what),
+                Ok(what) => interventions::intervene(&app, what),
                 Err(reason) => wrong.set(Some(reason)),
             }
         })
     };
     let cancel = {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| desk.dress(|ui| ui.form = None))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| app.change_ui(|ui| ui.form = None))
     };
     let choose = {
-        let (desk, chosen, values) = (desk.clone(), chosen.clone(), values.clone());
+        let (app, chosen, values) = (app.clone(), chosen.clone(), values.clone());
         Callback::from(move |event: Event| {
             let at = event.target_unchecked_into::<HtmlSelectElement>().selected_index().max(0) as usize;
             chosen.set(at);
-            values.set(ops.get(at).map(|op| samples(&desk.state().lab, form, op)).unwrap_or_default());
+            values.set(ops.get(at).map(|op| samples(&app.state().lab, form, op)).unwrap_or_default());
         })
     };
     let toggle = {
@@ -82,7 +82,7 @@ pub(crate) fn Asking(props: &AskingProps) -> Html {
     };
     let option =
         |(at, op): (usize, &OpForm)| html! { <option selected={at == *chosen}>{ language.of(op.word) }</option> };
-    let labels = labels(&desk.state().lab, form, op, language);
+    let labels = labels(&app.state().lab, form, op, language);
     let field = |(at, label): (usize, String)| text_field(at, label, &values, wrong.is_some());
     html! {
         <form class="form" ref={body} {onsubmit} data-form="">
@@ -149,10 +149,10 @@ fn samples(lab: &crate::app::lab::Lab, form: Form, op: &OpForm) -> Vec<String> {
     op.fields.iter().map(|field| sample(field.sample)).collect()
 }
 
-fn first_values(desk: &crate::app::desk::Desk, form: Form, op: Option<&OpForm>) -> Vec<String> {
+fn first_values(app: &crate::app::handle::App, form: Form, op: Option<&OpForm>) -> Vec<String> {
     match op {
-        Some(op) => samples(&desk.state().lab, form, op),
-        None => offer::fields(&desk.state().lab, form).into_iter().map(|(_, value)| value).collect(),
+        Some(op) => samples(&app.state().lab, form, op),
+        None => context_actions::fields(&app.state().lab, form).into_iter().map(|(_, value)| value).collect(),
     }
 }
 
@@ -161,12 +161,12 @@ fn labels(lab: &crate::app::lab::Lab, form: Form, op: Option<&OpForm>, language:
         return op.fields.iter().map(|field| field.name.to_owned()).collect();
     }
     let usual = match form {
-        Form::Disk(node) => lab.session().state(node).map(|state| telling::span(state.disk)),
+        Form::Disk(node) => lab.session().state(node).map(|state| describe::span(state.disk)),
         _ => None,
     };
     let label = |(word, _): (Word, String)| match &usual {
         Some(now) => format!("{} ({now})", language.say(word)),
         None => language.say(word).to_owned(),
     };
-    offer::fields(lab, form).into_iter().map(label).collect()
+    context_actions::fields(lab, form).into_iter().map(label).collect()
 }

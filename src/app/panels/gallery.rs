@@ -1,16 +1,16 @@
-//! The gallery of scenarios, and opening one that somebody wrote.
+//! The gallery dialog, which also opens the user's own scenario files.
 
 use super::controls::{Tab, button, tabs};
 use super::dialog::{Frame, head};
 use super::lessons::Lessons;
 use super::scenarios::Scenarios;
 use super::theory_cards;
-use super::use_desk;
+use super::use_app;
 use crate::app::actions::dialog::close;
 use crate::app::actions::{lesson, run};
 use crate::app::browser;
 use crate::app::command::Command;
-use crate::app::desk::Desk;
+use crate::app::handle::App;
 use crate::app::icons::Icon;
 use crate::app::ui::{Dialog, Shelf};
 use crate::locale::{Complaint, Gripe, Word};
@@ -22,10 +22,10 @@ use yew::prelude::*;
 
 #[component]
 pub(crate) fn Gallery() -> Html {
-    let desk = use_desk();
-    let language = desk.language();
-    let shelf = desk.state().ui.shelf;
-    let open = desk.state().ui.dialog == Some(Dialog::Gallery);
+    let app = use_app();
+    let language = app.language();
+    let shelf = app.state().ui.shelf;
+    let open = app.state().ui.dialog == Some(Dialog::Gallery);
     let choices = [
         Tab { id: Shelf::Lessons, label: language.say(Word::Lessons).into(), panel: "gallery-page" },
         Tab { id: Shelf::Scenarios, label: language.say(Word::Scenarios).into(), panel: "gallery-page" },
@@ -33,19 +33,19 @@ pub(crate) fn Gallery() -> Html {
         Tab { id: Shelf::File, label: language.say(Word::ScenarioFile).into(), panel: "gallery-page" },
     ];
     let choose = {
-        let desk = desk.clone();
-        Callback::from(move |to| desk.dress(|ui| ui.shelf = to))
+        let app = app.clone();
+        Callback::from(move |to| app.change_ui(|ui| ui.shelf = to))
     };
     html! {
         <Frame of={Dialog::Gallery} label={language.say(Word::GalleryTitle)}>
-            { head(&desk, Dialog::Gallery, Word::GalleryTitle, tabs(language.say(Word::GalleryTitle), &choices, shelf, choose)) }
+            { head(&app, Dialog::Gallery, Word::GalleryTitle, tabs(language.say(Word::GalleryTitle), &choices, shelf, choose)) }
             <div class="dialog-body" id="gallery-page" role="tabpanel" aria-labelledby="gallery-title">
                 { match shelf {
                     // Lessons are loaded when somebody looks.
                     Shelf::Lessons if open => html! { <Lessons /> },
                     Shelf::Lessons => Html::default(),
                     Shelf::Scenarios => html! { <Scenarios /> },
-                    Shelf::Theory => theory_cards::all(&desk),
+                    Shelf::Theory => theory_cards::all(&app),
                     Shelf::File => html! { <Writing /> },
                 } }
             </div>
@@ -59,19 +59,19 @@ const LARGEST: f64 = 1_048_576.0;
 /// A scenario as text: written here, pasted, chosen or dropped.
 #[component]
 fn Writing() -> Html {
-    let desk = use_desk();
-    let language = desk.language();
-    let text = use_state(|| file::print(desk.state().lab.session().scenario()));
-    let wrong = use_state(|| None::<Flawed>);
+    let app = use_app();
+    let language = app.language();
+    let text = use_state(|| file::print(app.state().lab.session().scenario()));
+    let wrong = use_state(|| None::<OpenError>);
     let field = use_node_ref();
     let oninput = {
         let text = text.clone();
         Callback::from(move |event: InputEvent| text.set(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
     };
     let open = {
-        let (desk, text, wrong) = (desk.clone(), text.clone(), wrong.clone());
-        Callback::from(move |_: MouseEvent| match open_text(&desk, &text) {
-            Ok(()) => close(&desk, Dialog::Gallery),
+        let (app, text, wrong) = (app.clone(), text.clone(), wrong.clone());
+        Callback::from(move |_: MouseEvent| match open_text(&app, &text) {
+            Ok(()) => close(&app, Dialog::Gallery),
             Err(flawed) => wrong.set(Some(flawed)),
         })
     };
@@ -93,10 +93,10 @@ fn Writing() -> Html {
     });
     let ondragover = Callback::from(|event: DragEvent| event.prevent_default());
     let log = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: MouseEvent| {
-            close(&desk, Dialog::Gallery);
-            Command::OpenLog.run(&desk);
+            close(&app, Dialog::Gallery);
+            Command::OpenLog.run(&app);
         })
     };
     let show = {
@@ -116,7 +116,7 @@ fn Writing() -> Html {
             <textarea ref={field} class="field writing-text" rows="18" spellcheck="false" aria-describedby="writing-how"
                 aria-label={language.say(Word::ScenarioFile)} aria-invalid={wrong.is_some().to_string()}
                 value={(*text).clone()} {oninput} {ondrop} {ondragover} />
-            if let Some(Flawed { place, complaint }) = &*wrong {
+            if let Some(OpenError { place, complaint }) = &*wrong {
                 <p class="wrong" role="alert" data-file-error="">
                     if let Some((line, column)) = place {
                         <button type="button" class="link" onclick={show}>
@@ -135,39 +135,39 @@ fn Writing() -> Html {
 }
 
 /// Plays a scenario file, or begins a lesson.
-fn open_text(desk: &Desk, text: &str) -> Result<(), Flawed> {
+fn open_text(app: &App, text: &str) -> Result<(), OpenError> {
     if !text.lines().any(|line| line.trim() == "[[step]]") {
-        run::show_session(desk, file::open(text)?);
+        run::show_session(app, file::open(text)?);
         return Ok(());
     }
-    let begun = lesson::begin(desk, None, netsplit_study::lesson::read(text)?, 0);
-    begun.map_err(|refusal| Flawed { place: None, complaint: refusal.into() })
+    let begun = lesson::begin(app, None, netsplit_study::lesson::read(text)?, 0);
+    begun.map_err(|refusal| OpenError { place: None, complaint: refusal.into() })
 }
 
 /// What is wrong with a file, and at which line and column if that is known.
-struct Flawed {
+struct OpenError {
     place: Option<(u32, u32)>,
     complaint: Complaint,
 }
 
-impl From<FileError> for Flawed {
-    fn from(error: FileError) -> Flawed {
-        Flawed { place: Some((error.line, error.column)), complaint: (*error.misread).into() }
+impl From<FileError> for OpenError {
+    fn from(error: FileError) -> OpenError {
+        OpenError { place: Some((error.line, error.column)), complaint: (*error.misread).into() }
     }
 }
 
-fn read_file(file: web_sys::File, text: UseStateHandle<String>, wrong: UseStateHandle<Option<Flawed>>) {
+fn read_file(file: web_sys::File, text: UseStateHandle<String>, wrong: UseStateHandle<Option<OpenError>>) {
     if file.size() > LARGEST {
         let complaint = too_large(&file, LARGEST).into();
-        return wrong.set(Some(Flawed { place: None, complaint }));
+        return wrong.set(Some(OpenError { place: None, complaint }));
     }
     spawn_local(async move {
         match browser::text_of(&file).await {
             Some(read) => {
-                wrong.set(file::parse(&read).err().map(Flawed::from));
+                wrong.set(file::parse(&read).err().map(OpenError::from));
                 text.set(read);
             }
-            None => wrong.set(Some(Flawed { place: None, complaint: unreadable(&file).into() })),
+            None => wrong.set(Some(OpenError { place: None, complaint: unreadable(&file).into() })),
         }
     });
 }

@@ -1,7 +1,7 @@
-//! What this is, and every key.
+//! The help dialog: an introduction, the keys, and the version.
 
 use super::dialog::{Frame, head};
-use super::use_desk;
+use super::use_app;
 use crate::app::command::{Command, key_name};
 use crate::app::ui::Dialog;
 use crate::locale::Word;
@@ -9,8 +9,8 @@ use yew::prelude::*;
 
 #[component]
 pub(crate) fn Help() -> Html {
-    let desk = use_desk();
-    let language = desk.language();
+    let app = use_app();
+    let language = app.language();
     let key = |key: &&'static str| html! { <kbd>{ key_name(key, language) }</kbd> };
     let row = |command: &&Command| {
         html! {
@@ -20,7 +20,7 @@ pub(crate) fn Help() -> Html {
     let with_keys = Command::ALL.iter().filter(|command| !command.keys().is_empty());
     html! {
         <Frame of={Dialog::Help} label={language.say(Word::OpenHelp)}>
-            { head(&desk, Dialog::Help, Word::OpenHelp, Html::default()) }
+            { head(&app, Dialog::Help, Word::OpenHelp, Html::default()) }
             <div class="dialog-body" tabindex="0" role="group" aria-labelledby="help-title">
                 <p>{ language.say(Word::HelpWhat) }</p>
                 <p>{ language.say(Word::HelpHow) }</p>

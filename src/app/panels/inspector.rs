@@ -1,4 +1,4 @@
-//! The right panel: what is selected, and lists that say in words what the drawings show.
+//! The right panel: the selection, and lists that repeat the drawings as text.
 
 use super::clients::clients;
 use super::comparison::differences;
@@ -7,21 +7,21 @@ use super::events::events;
 use super::find::Find;
 use super::lists::nodes;
 use super::performance::performance;
-use super::thing::selected;
+use super::selection::selected;
 use super::top::run;
 use super::trouble;
 use super::why::why;
 use crate::app::command::Command;
-use crate::app::desk::Desk;
+use crate::app::handle::App;
 use crate::app::icons::Icon;
 use crate::app::ui::{Detail, Place};
 use crate::locale::Word;
 use yew::prelude::*;
 
-pub(crate) fn inspector(desk: &Desk) -> Html {
-    let state = desk.state();
+pub(crate) fn inspector(app: &App) -> Html {
+    let state = app.state();
     let (language, current) = (state.ui.language, state.ui.detail);
-    let fold = icon_button(Icon::PanelRight, &Command::FoldRight.title(language), run(desk, Command::FoldRight));
+    let fold = icon_button(Icon::PanelRight, &Command::FoldRight.title(language), run(app, Command::FoldRight));
     if !state.ui.right_open {
         return html! { <aside class="inspector folded" aria-label={language.say(Word::Inspector)}>{ fold }</aside> };
     }
@@ -32,28 +32,28 @@ pub(crate) fn inspector(desk: &Desk) -> Html {
     if !state.lab.session().is_log() {
         choices.extend([tab(Detail::Clients, Word::Clients), tab(Detail::Performance, Word::Figures)]);
     }
-    if state.beside.is_some() {
+    if state.compared.is_some() {
         choices.insert(0, tab(Detail::Comparison, Word::SideBySide));
     }
     choices.push(tab(Detail::Find, Word::Find));
     let current = if choices.iter().any(|tab| tab.id == current) { current } else { Detail::Thing };
     let choose = {
-        let desk = desk.clone();
-        Callback::from(move |detail| desk.dress(|ui| ui.detail = detail))
+        let app = app.clone();
+        Callback::from(move |detail| app.change_ui(|ui| ui.detail = detail))
     };
     html! {
         <aside class="inspector" id="panel-inspector" aria-label={language.say(Word::Inspector)}>
             <div class="panel-head">{ tabs(language.say(Word::Inspector), &choices, current, choose) }{ fold }</div>
-            { trouble(desk, Place::Deed) }
+            { trouble(app, Place::Intervention) }
             <div class="panel-body" id="inspector-page" role="tabpanel" tabindex="0" aria-label={language.say(Word::Inspector)}>
                 { match current {
-                    Detail::Thing => html! { <>{ why(desk) }{ selected(desk) }</> },
-                    Detail::Nodes => nodes(desk),
-                    Detail::Events => events(desk),
-                    Detail::Clients => clients(desk),
-                    Detail::Performance => performance(desk),
+                    Detail::Thing => html! { <>{ why(app) }{ selected(app) }</> },
+                    Detail::Nodes => nodes(app),
+                    Detail::Events => events(app),
+                    Detail::Clients => clients(app),
+                    Detail::Performance => performance(app),
                     Detail::Find => html! { <Find /> },
-                    Detail::Comparison => differences(desk),
+                    Detail::Comparison => differences(app),
                 } }
             </div>
         </aside>

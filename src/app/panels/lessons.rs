@@ -1,7 +1,7 @@
-//! The lessons there are. Their files are loaded when somebody looks.
+//! The list of lessons. Their files load when the list is shown.
 
 use super::controls::button;
-use super::use_desk;
+use super::use_app;
 use crate::app::actions::dialog::close;
 use crate::app::actions::lesson;
 use crate::app::icons::{Icon, icon};
@@ -26,8 +26,8 @@ pub(super) struct LessonsProps {
 
 #[component]
 pub(super) fn Lessons(props: &LessonsProps) -> Html {
-    let desk = use_desk();
-    let language = desk.language();
+    let app = use_app();
+    let language = app.language();
     let shelf = use_state(|| None::<Rc<Shelf>>);
     let tries = use_state(|| 0);
     {
@@ -58,10 +58,10 @@ pub(super) fn Lessons(props: &LessonsProps) -> Html {
     let taken = lesson::taken();
     let card = |(place, (name, of)): (usize, &(&'static str, Lesson<Written>))| {
         let onclick = {
-            let (desk, name) = (desk.clone(), *name);
+            let (app, name) = (app.clone(), *name);
             Callback::from(move |_: MouseEvent| {
-                close(&desk, Dialog::Gallery);
-                lesson::open(&desk, name, 0);
+                close(&app, Dialog::Gallery);
+                lesson::open(&app, name, 0);
             })
         };
         html! {

@@ -1,14 +1,14 @@
-//! Lists that say in words what the drawings show, for screen readers, the keyboard, and whoever likes lists.
+//! Lists that repeat the drawings as text, also for screen readers and the keyboard.
 
 use super::bands::Bands;
 use super::controls::roving;
-use super::thing::role_word;
-use crate::app::actions::{deeds, run};
+use super::selection::role_word;
+use crate::app::actions::{interventions, run};
 use crate::app::browser;
-use crate::app::desk::Desk;
+use crate::app::describe;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
-use crate::app::telling;
 use crate::locale::{Language, Word};
 use netsplit_protocols::label;
 use netsplit_scenario::{NodeNow, Selection};
@@ -21,36 +21,29 @@ pub(super) const MOST: usize = 200;
 const MOST_MAIL: usize = 50;
 
 /// The nodes, what is broken about the network, and what is in flight: the cluster's twin.
-pub(crate) fn nodes(desk: &Desk) -> Html {
-    let state = desk.state();
+pub(crate) fn nodes(app: &App) -> Html {
+    let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     let nodes = lab.session().nodes();
     let count = nodes.len().min(MOST);
     let bands = Bands::of(lab, &nodes);
     let rows = nodes.iter().take(MOST).enumerate().map(|(at, node)| {
         let band = bands.as_ref().map(|bands| bands.row(node)).unwrap_or_default();
-        node_row(desk, lab, node, language, (at, count), band)
+        node_row(app, lab, node, language, (at, count), band)
     });
     html! {
         <>
             <h2 class="hidden">{ language.say(Word::Nodes) }</h2>
             if bands.is_some() { <p class="faint bands-how">{ language.say(Word::BandsHow) }</p> }
             <ul class="rows" aria-label={language.say(Word::Nodes)}>{ for rows }</ul>
-            { network(desk, lab, language) }
-            { mail(desk, lab, language) }
+            { network(app, lab, language) }
+            { mail(app, lab, language) }
         </>
     }
 }
 
 /// A node, its place among so many, and what it has of the parts that nodes share.
-fn node_row(
-    desk: &Desk,
-    lab: &Lab,
-    node: &NodeNow,
-    language: Language,
-    (at, count): (usize, usize),
-    band: Html,
-) -> Html {
+fn node_row(app: &App, lab: &Lab, node: &NodeNow, language: Language, (at, count): (usize, usize), band: Html) -> Html {
     let id = node.id;
     let face = node.face.as_ref();
     let (tone, role) = match (node.condition, face) {
@@ -60,7 +53,7 @@ fn node_row(
         (Condition::Up, Some(face)) => (tone(face.prominence), role_word(lab, face.role, language)),
         (Condition::Up, None) => ("plain", String::new()),
     };
-    let role = match telling::liar(node.manner, language) {
+    let role = match describe::liar(node.manner, language) {
         Some(lies) => format!("{role} · {lies}"),
         None => role,
     };
@@ -69,16 +62,16 @@ fn node_row(
     let figure =
         face.and_then(|face| face.headline).map(|(name, value)| format!("{} {value}", language.of(label(name))));
     let select = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: MouseEvent| {
-            run::select(&desk, Some(Selection::Node(id)));
+            run::select(&app, Some(Selection::Node(id)));
             // The list is gone, and with it the button that had the focus.
             browser::focus("inspector-page");
         })
     };
     let gather = {
-        let desk = desk.clone();
-        Callback::from(move |_: Event| desk.change(|state| state.lab.gather(id)))
+        let app = app.clone();
+        Callback::from(move |_: Event| app.change(|state| state.lab.gather(id)))
     };
     let checked = lab.gathered.contains(&id);
     html! {
@@ -107,21 +100,21 @@ fn tone(prominence: Prominence) -> &'static str {
 }
 
 /// The sides of a partition, the links that are cut, and those that behave otherwise.
-fn network(desk: &Desk, lab: &Lab, language: Language) -> Html {
+fn network(app: &App, lab: &Lab, language: Language) -> Html {
     if lab.session().is_log() {
         return Html::default();
     }
     let network = lab.session().network();
     let heal = {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| deeds::intervene(&desk, Intervention::Heal))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| interventions::intervene(&app, Intervention::Heal))
     };
     let broken = !network.sides.is_empty() || !network.cut.is_empty();
     let links = network.cut.iter().chain(network.special.keys().filter(|way| !network.cut.contains(way)));
     let row = |(from, to): (netsplit_sim::NodeId, netsplit_sim::NodeId)| {
-        let desk = desk.clone();
+        let app = app.clone();
         let word = if network.cut.contains(&(from, to)) { Word::Severed } else { Word::Special };
-        let onclick = Callback::from(move |_: MouseEvent| run::select(&desk, Some(Selection::Link(from, to))));
+        let onclick = Callback::from(move |_: MouseEvent| run::select(&app, Some(Selection::Link(from, to))));
         html! {
             <li><button type="button" class="row" {onclick}>
                 <span>{ format!("{} → {}", lab.name(from), lab.name(to)) }</span>
@@ -156,14 +149,14 @@ fn sides(lab: &Lab) -> Option<String> {
     Some(all.join(" | "))
 }
 
-fn mail(desk: &Desk, lab: &Lab, language: Language) -> Html {
+fn mail(app: &App, lab: &Lab, language: Language) -> Html {
     let mail = lab.session().in_flight();
     let now = lab.cursor().time;
     let count = mail.len().min(MOST_MAIL);
     let row = |(at, it): (usize, &netsplit_scenario::MailNow)| {
-        let (desk, name) = (desk.clone(), it.name);
-        let onclick = Callback::from(move |_: MouseEvent| run::select(&desk, Some(Selection::Message(name))));
-        let left = telling::span(it.due.since(now));
+        let (app, name) = (app.clone(), it.name);
+        let onclick = Callback::from(move |_: MouseEvent| run::select(&app, Some(Selection::Message(name))));
+        let left = describe::span(it.due.since(now));
         html! {
             <li key={format!("{name:?}")}><button type="button" class="row" {onclick} onkeydown={roving(at, count)}>
                 <span class="row-name">{ it.tag.name }</span>

@@ -1,14 +1,13 @@
-//! Opening the log of a real system: a file, chosen or dropped anywhere on the page, or pasted; how it is to be read; and
-//! which of its executions.
+//! Imports the log of a real system. The user chooses, drops or pastes it, then picks a parser and an execution.
 
 use super::controls::button;
 use super::dialog::{Frame, head};
 use super::gallery::{too_large, unreadable};
-use super::use_desk;
+use super::use_app;
 use crate::app::actions::dialog::{self, close};
 use crate::app::actions::run;
 use crate::app::browser;
-use crate::app::desk::Desk;
+use crate::app::handle::App;
 use crate::app::icons::Icon;
 use crate::app::import::{Draft, Import, Reading};
 use crate::app::ui::Dialog;
@@ -31,10 +30,10 @@ const MOST: usize = 200;
 
 #[component]
 pub(crate) fn Logs() -> Html {
-    let desk = use_desk();
+    let app = use_app();
     html! {
-        <Frame of={Dialog::Log} label={desk.say(Word::OpenLog)}>
-            { head(&desk, Dialog::Log, Word::OpenLog, Html::default()) }
+        <Frame of={Dialog::Log} label={app.say(Word::OpenLog)}>
+            { head(&app, Dialog::Log, Word::OpenLog, Html::default()) }
             <div class="dialog-body"><Choosing /></div>
         </Frame>
     }
@@ -42,30 +41,30 @@ pub(crate) fn Logs() -> Html {
 
 #[component]
 fn Choosing() -> Html {
-    let desk = use_desk();
-    let language = desk.language();
-    let Import { draft, reading } = desk.state().ui.import.clone();
+    let app = use_app();
+    let language = app.language();
+    let Import { draft, reading } = app.state().ui.import.clone();
     let onchange = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             let file = field.files().and_then(|files| files.get(0));
-            file.into_iter().for_each(|file| take(&desk, file));
+            file.into_iter().for_each(|file| take(&app, file));
             field.set_value(""); // So that the same file can be chosen again.
         })
     };
     let written = |set: fn(&mut Draft, String)| {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlInputElement>().value();
-            desk.dress(|ui| set(&mut ui.import.draft, text));
+            app.change_ui(|ui| set(&mut ui.import.draft, text));
         })
     };
     let oninput = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-            desk.dress(|ui| {
+            app.change_ui(|ui| {
                 ui.import = Import {
                     draft: Draft { name: String::new(), text: text.into(), ..ui.import.draft.clone() },
                     reading: Reading::NotYet,
@@ -74,8 +73,8 @@ fn Choosing() -> Html {
         })
     };
     let again = {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| read(&desk))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| read(&app))
     };
     let field = |id: &'static str, word: Word, value: String, hint: &'static str, oninput: Callback<InputEvent>| {
         html! {
@@ -84,10 +83,10 @@ fn Choosing() -> Html {
         }
     };
     let parser = |parser: &'static str, word: Word| {
-        let desk = desk.clone();
+        let app = app.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            desk.dress(|ui| ui.import.draft.parser = parser.to_owned());
-            read(&desk);
+            app.change_ui(|ui| ui.import.draft.parser = parser.to_owned());
+            read(&app);
         });
         button(None, language.say(word), onclick)
     };
@@ -107,14 +106,14 @@ fn Choosing() -> Html {
             <p class="log-parsers">{ parser(USUAL_PARSER, Word::EventFirst) }{ parser(CLOCK_FIRST, Word::ClockFirst) }</p>
             { field("log-delimiter", Word::LogDelimiter, draft.delimiter.clone(), "", written(|draft, text| draft.delimiter = text)) }
             <div class="form-actions">{ button(Some(Icon::File), language.say(Word::ReadLog), again) }</div>
-            { outcome(&desk, &reading) }
+            { outcome(&app, &reading) }
         </div>
     }
 }
 
 /// What is wrong with the log, or what is in it.
-fn outcome(desk: &Desk, reading: &Reading) -> Html {
-    let language = desk.language();
+fn outcome(app: &App, reading: &Reading) -> Html {
+    let language = app.language();
     let all = match reading {
         Reading::NotYet => return Html::default(),
         Reading::UnderWay => return html! { <p role="status">{ language.say(Word::ReadingLog) }</p> },
@@ -130,8 +129,8 @@ fn outcome(desk: &Desk, reading: &Reading) -> Html {
     };
     let row = |(place, execution): (usize, &Execution)| {
         let onclick = {
-            let desk = desk.clone();
-            Callback::from(move |_: MouseEvent| open(&desk, place))
+            let app = app.clone();
+            Callback::from(move |_: MouseEvent| open(&app, place))
         };
         let name = if execution.name.is_empty() { format!("{}", place + 1) } else { execution.name.clone() };
         let counts = [
@@ -165,36 +164,36 @@ fn size(bytes: usize) -> String {
 }
 
 /// Takes up a file, and reads it.
-fn take(desk: &Desk, file: File) {
+fn take(app: &App, file: File) {
     if file.size() > LONGEST {
         let reason = Rc::new(too_large(&file, LONGEST));
-        return desk.dress(|ui| ui.import = Import { reading: Reading::Wrong(reason, None), ..Import::default() });
+        return app.change_ui(|ui| ui.import = Import { reading: Reading::Wrong(reason, None), ..Import::default() });
     }
-    let desk = desk.clone();
+    let app = app.clone();
     spawn_local(async move {
         match browser::text_of(&file).await {
             Some(text) => {
                 let name = file.name();
-                desk.dress(|ui| ui.import.draft = Draft { name, text: text.into(), ..ui.import.draft.clone() });
-                read(&desk);
+                app.change_ui(|ui| ui.import.draft = Draft { name, text: text.into(), ..ui.import.draft.clone() });
+                read(&app);
             }
-            None => desk.dress(|ui| ui.import.reading = Reading::Wrong(Rc::new(unreadable(&file)), None)),
+            None => app.change_ui(|ui| ui.import.reading = Reading::Wrong(Rc::new(unreadable(&file)), None)),
         }
     });
 }
 
 /// Reads the log as its draft says. A log of a single execution is opened at once.
-fn read(desk: &Desk) {
-    desk.dress(|ui| ui.import.reading = Reading::UnderWay);
-    let desk = desk.clone();
+fn read(app: &App) {
+    app.change_ui(|ui| ui.import.reading = Reading::UnderWay);
+    let app = app.clone();
     spawn_local(async move {
         browser::after_painting().await;
-        let draft = desk.state().ui.import.draft.clone();
+        let draft = app.state().ui.import.draft.clone();
         let asked = |text: &str| Some(text.trim().to_owned()).filter(|text| !text.is_empty());
         let (parser, delimiter) = (asked(&draft.parser), asked(&draft.delimiter));
         let found = shiviz::read_marked(&draft.text, parser.as_deref(), delimiter.as_deref());
         let single = matches!(&found, Ok(all) if all.len() == 1);
-        desk.dress(|ui| {
+        app.change_ui(|ui| {
             ui.import.reading = match found {
                 Ok(all) => Reading::Found(all.into()),
                 Err(flaw) => {
@@ -204,7 +203,7 @@ fn read(desk: &Desk) {
             };
         });
         if single {
-            open(&desk, 0);
+            open(&app, 0);
         }
     });
 }
@@ -215,21 +214,21 @@ fn quoted(text: &str, line: u32) -> Option<String> {
     (!found.trim().is_empty()).then(|| format!("{line}: {found}"))
 }
 
-/// Puts an execution on the table.
-fn open(desk: &Desk, place: usize) {
-    let import = desk.state().ui.import.clone();
+/// Opens an execution.
+fn open(app: &App, place: usize) {
+    let import = app.state().ui.import.clone();
     let Reading::Found(all) = &import.reading else { return };
     let Some(execution) = all.get(place) else { return };
     let replay = Replay::new(execution.clone(), &import.draft.name);
-    close(desk, Dialog::Log);
-    run::show_log(desk, Box::new(replay));
+    close(app, Dialog::Log);
+    run::show_log(app, Box::new(replay));
 }
 
 /// Files may be dropped anywhere on the page; what is no scenario is a log.
-pub(crate) fn heed_drops(desk: &Desk) {
+pub(crate) fn listen_for_drops(app: &App) {
     let window = browser::window();
     browser::listen(&window, "dragover", |event: DragEvent| event.prevent_default());
-    let desk = desk.clone();
+    let app = app.clone();
     browser::listen(&window, "drop", move |event: DragEvent| {
         if event.default_prevented() {
             return; // Somebody has taken it.
@@ -237,8 +236,8 @@ pub(crate) fn heed_drops(desk: &Desk) {
         event.prevent_default();
         let files = event.data_transfer().and_then(|data| data.files());
         let Some(file) = files.and_then(|files| files.get(0)) else { return };
-        desk.dress(|ui| ui.dialog = Some(Dialog::Log));
+        app.change_ui(|ui| ui.dialog = Some(Dialog::Log));
         dialog::show(Dialog::Log);
-        take(&desk, file);
+        take(&app, file);
     });
 }

@@ -1,4 +1,4 @@
-//! The Markdown of protocol pages, as far as they use it: headings, paragraphs, lists, tables, code, pictures, emphasis,
+//! Renders the Markdown that protocol pages use: headings, paragraphs, lists, tables, code, pictures, emphasis and
 //! links.
 
 use yew::prelude::*;

@@ -1,18 +1,18 @@
-//! The measures that the protocol declares, over the run: curves on the axis of the time line, and in words.
+//! Shows the protocol's own measures over time, as curves along the timeline and as text.
 
 use super::transport::pointer;
 use crate::app::actions::pointer;
-use crate::app::desk::Desk;
+use crate::app::describe;
+use crate::app::handle::App;
 use crate::app::stage::Board;
-use crate::app::telling;
 use crate::locale::{Language, Word};
 use netsplit_protocols::Measure;
 use netsplit_sim::Time;
 use netsplit_study::curve::{Curve, curves};
 use yew::prelude::*;
 
-pub(crate) fn measures(desk: &Desk) -> Html {
-    let state = desk.state();
+pub(crate) fn measures(app: &App) -> Html {
+    let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     let measures = lab.about().measures;
     if measures.is_empty() || !state.ui.measures_open {
@@ -21,11 +21,11 @@ pub(crate) fn measures(desk: &Desk) -> Html {
     let now = lab.cursor().time;
     let curves = curves(lab.session());
     let rows = measures.iter().zip(&curves).map(|(measure, curve)| row(measure, curve, now, language));
-    let press = pointer(desk, |desk, event| pointer::press(desk, Board::Measures, event));
-    let point = pointer(desk, |desk, event| pointer::point(desk, Board::Measures, event));
-    let release = pointer(desk, |desk, event| pointer::release(desk, Board::Measures, event));
-    let cancel = pointer(desk, pointer::lose);
-    let leave = pointer(desk, |desk, _| pointer::leave(desk));
+    let press = pointer(app, |app, event| pointer::press(app, Board::Measures, event));
+    let point = pointer(app, |app, event| pointer::point(app, Board::Measures, event));
+    let release = pointer(app, |app, event| pointer::release(app, Board::Measures, event));
+    let cancel = pointer(app, pointer::lose);
+    let leave = pointer(app, |app, _| pointer::leave(app));
     html! {
         <section class="measures" id="panel-measures" aria-label={language.say(Word::Measures)} data-count={measures.len().to_string()}>
             <ul class="measure-words">{ for rows }</ul>
@@ -41,7 +41,7 @@ pub(crate) fn measures(desk: &Desk) -> Html {
 fn row(measure: &Measure, curve: &Curve, now: Time, language: Language) -> Html {
     let (least, most) = curve.range();
     let unit = language.of(measure.unit);
-    let gaps = [("least", least.to_string()), ("most", most.to_string()), ("until", telling::moment(curve.until))];
+    let gaps = [("least", least.to_string()), ("most", most.to_string()), ("until", describe::moment(curve.until))];
     let gaps = gaps.each_ref().map(|(name, value)| (*name, value.as_str()));
     let went = language.fill(Word::MeasureWent, &gaps);
     html! {

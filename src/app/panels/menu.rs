@@ -1,11 +1,11 @@
-//! What can be done with a thing, right beside it.
+//! The context menu of a node, message or link.
 
 use super::controls::roving;
-use super::use_desk;
-use crate::app::actions::deeds;
+use super::use_app;
+use crate::app::actions::interventions;
 use crate::app::icons::icon;
 use crate::app::ui::Menu as At;
-use crate::app::{browser, offer, telling};
+use crate::app::{browser, context_actions, describe};
 use crate::locale::Language;
 use netsplit_scenario::Selection;
 use wasm_bindgen::JsCast;
@@ -22,16 +22,16 @@ const MARGIN: f64 = 8.0;
 
 #[component]
 pub(crate) fn Menu(props: &MenuProps) -> Html {
-    let desk = use_desk();
+    let app = use_app();
     let at = props.at;
-    let state = desk.state();
+    let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     let body = use_node_ref();
     {
         let body = body.clone();
         use_effect_with((at.x as i64, at.y as i64), move |_| {
             if let Some(menu) = body.cast::<HtmlElement>() {
-                put_beside(&menu, at);
+                compare_with(&menu, at);
                 let first = menu.query_selector("[role=menuitem]").ok().flatten();
                 if let Some(first) = first.and_then(|first| first.dyn_into::<HtmlElement>().ok()) {
                     let _ = first.focus();
@@ -39,14 +39,14 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
             }
         });
     }
-    let offers = offer::offers(lab, at.thing, language);
-    let count = offers.len();
-    let item = |(row, offer): (usize, offer::Offer)| {
-        let desk = desk.clone();
-        let onclick = Callback::from(move |_: MouseEvent| deeds::act(&desk, &offer.act));
+    let actions = context_actions::actions(lab, at.thing, language);
+    let count = actions.len();
+    let item = |(row, action): (usize, context_actions::ContextAction)| {
+        let app = app.clone();
+        let onclick = Callback::from(move |_: MouseEvent| interventions::act(&app, &action.act));
         html! {
             <button type="button" role="menuitem" class="menu-item" {onclick} onkeydown={roving(row, count)}>
-                { icon(offer.icon) }<span>{ offer.label }</span>
+                { icon(action.icon) }<span>{ action.label }</span>
             </button>
         }
     };
@@ -54,7 +54,7 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
     html! {
         <div ref={body} class="menu" role="menu" aria-label={title.clone()} data-menu="">
             <p class="menu-title" role="presentation">{ title }</p>
-            { for offers.into_iter().enumerate().map(item) }
+            { for actions.into_iter().enumerate().map(item) }
         </div>
     }
 }
@@ -62,14 +62,14 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
 fn title(lab: &crate::app::lab::Lab, thing: Selection, language: Language) -> String {
     match thing {
         Selection::Node(node) => lab.name(node).to_owned(),
-        Selection::Message(name) => telling::message(lab, name),
+        Selection::Message(name) => describe::message(lab, name),
         Selection::Link(from, to) => format!("{} → {}", lab.name(from), lab.name(to)),
-        Selection::Event(event) => telling::event(lab, event, language),
+        Selection::Event(event) => describe::event(lab, event, language),
     }
 }
 
 /// Beside its place, but within the window.
-fn put_beside(menu: &HtmlElement, at: At) {
+fn compare_with(menu: &HtmlElement, at: At) {
     let window = browser::window();
     let size = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|value| value.as_f64()).unwrap_or(0.0);
     let (width, height) = (size(window.inner_width()), size(window.inner_height()));

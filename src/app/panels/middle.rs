@@ -1,4 +1,4 @@
-//! The middle: what is being told, the cluster, and the space-time diagram below it.
+//! The centre of the page: the narration, the cluster, and the space-time diagram.
 
 use super::controls::{button, icon_button};
 use super::diagram;
@@ -7,18 +7,18 @@ use super::top::run;
 use super::transport::pointer;
 use super::welcome::welcome;
 use super::why::{evidence, in_short};
-use super::{trouble, use_desk};
-use crate::app::actions::{deeds, edit, lesson, pointer};
-use crate::app::beside::name_of_number;
+use super::{trouble, use_app};
+use crate::app::actions::{edit, interventions, lesson, pointer};
 use crate::app::command::Command;
-use crate::app::desk::Desk;
+use crate::app::comparison_state::name_of_number;
+use crate::app::context_actions;
+use crate::app::describe;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
-use crate::app::offer;
+use crate::app::lesson_state::Task;
 use crate::app::settings;
 use crate::app::stage::Board;
-use crate::app::telling;
-use crate::app::tutor::Task;
 use crate::app::ui::{Diagram, Middle, Place};
 use crate::draw::Axis;
 use crate::locale::{Language, Word};
@@ -32,10 +32,10 @@ use yew::prelude::*;
 /// So many nodes can be moved by buttons; all by dragging.
 const MOST_CUT: usize = 12;
 
-pub(crate) fn middle(desk: &Desk) -> Html {
-    let state = desk.state();
+pub(crate) fn middle(app: &App) -> Html {
+    let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
-    let told = telling::narration(lab, language);
+    let told = describe::narration(lab, language);
     let bare = state.ui.embedded || state.ui.presenting;
     let filled = if bare { Middle::Cluster } else { state.ui.middle };
     let diagram = match state.ui.diagram {
@@ -45,23 +45,23 @@ pub(crate) fn middle(desk: &Desk) -> Html {
     html! {
         <main class="middle">
             // There is always a heading, if only for those who listen.
-            if bare { <h1 class="hidden">{ telling::title(lab.session().scenario(), language) }</h1> }
-            { trouble(desk, Place::Address) }
-            { trouble(desk, Place::Link) }
-            { alarm(desk, lab, language) }
+            if bare { <h1 class="hidden">{ describe::title(lab.session().scenario(), language) }</h1> }
+            { trouble(app, Place::Address) }
+            { trouble(app, Place::Link) }
+            { alarm(app, lab, language) }
             if filled != Middle::SpaceTime {
                 <section class="board cluster" aria-label={language.say(Word::Cluster)}>
-                    if state.ui.welcome { { welcome(desk, lab, language) } }
+                    if state.ui.welcome { { welcome(app, lab, language) } }
                     <p class="narration" data-narration="">
                         { told.unwrap_or_else(|| language.say(Word::NothingYet).to_owned()) }
                     </p>
                     <Drawing board={Board::Cluster} />
-                    if !state.ui.welcome && !bare { { cluster_tools(desk, lab, language) } }
+                    if !state.ui.welcome && !bare { { cluster_tools(app, lab, language) } }
                     if lab.editing {
-                        { network(desk) }
+                        { network(app) }
                     } else {
-                        { gathered(desk, lab, language) }
-                        if !state.ui.welcome || !lab.session().interventions().is_empty() { { to_try(desk, lab, language) } }
+                        { gathered(app, lab, language) }
+                        if !state.ui.welcome || !lab.session().interventions().is_empty() { { to_try(app, lab, language) } }
                     }
                 </section>
             }
@@ -70,10 +70,10 @@ pub(crate) fn middle(desk: &Desk) -> Html {
                 <section class="board space-time" id="panel-space-time" aria-label={language.say(Word::SpaceTime)}
                     data-axis={if lab.showing.axis == Axis::Logical { "logical" } else { "physical" }}
                     data-time={if lab.showing.vertical { "down" } else { "onward" }}>
-                    { diagram::bar(desk, diagram) }
+                    { diagram::bar(app, diagram) }
                     if diagram == Board::SpaceTime {
-                        { diagram::sieve(desk) }
-                        { cut(desk, lab, language) }
+                        { diagram::sieve(app) }
+                        { cut(app, lab, language) }
                     }
                     { chosen(lab, language) }
                     <Drawing key={diagram.id()} board={diagram} />
@@ -86,31 +86,31 @@ pub(crate) fn middle(desk: &Desk) -> Html {
 /// What is selected, in a sentence: on a small screen, the panel that says more is behind a tab.
 fn chosen(lab: &Lab, language: Language) -> Html {
     let said = match lab.selection {
-        Some(Selection::Event(event)) => telling::sentence(lab, event, None, language),
-        Some(Selection::Message(name)) => telling::message(lab, name),
+        Some(Selection::Event(event)) => describe::sentence(lab, event, None, language),
+        Some(Selection::Message(name)) => describe::message(lab, name),
         Some(Selection::Node(_) | Selection::Link(..)) | None => return Html::default(),
     };
     html! { <p class="small-only chosen" role="status" data-chosen="">{ said }</p> }
 }
 
-fn cluster_tools(desk: &Desk, lab: &Lab, language: Language) -> Html {
-    let fills = desk.state().ui.middle == Middle::Cluster;
+fn cluster_tools(app: &App, lab: &Lab, language: Language) -> Html {
+    let fills = app.state().ui.middle == Middle::Cluster;
     let fill = if fills { (Icon::Shrink, Word::ShowBoth) } else { (Icon::Grow, Word::FillCluster) };
     html! {
         <div class="tools" role="toolbar" aria-label={language.say(Word::Cluster)}>
             if !lab.session().is_log() {
             <button type="button" class="button bare" aria-pressed={lab.editing.to_string()} data-action="edit"
-                onclick={run(desk, Command::EditNetwork)} title={Command::EditNetwork.title(language)}
+                onclick={run(app, Command::EditNetwork)} title={Command::EditNetwork.title(language)}
                 aria-label={language.say(Word::EditNetwork)}>{ icon(Icon::Network) }</button>
             <button type="button" class="button bare" aria-pressed={lab.gathering.to_string()} data-action="gather"
-                onclick={run(desk, Command::Gather)} title={Command::Gather.title(language)}
+                onclick={run(app, Command::Gather)} title={Command::Gather.title(language)}
                 aria-label={language.say(Word::GatherNodes)}>{ icon(Icon::Gather) }</button>
-            <button type="button" class="button bare" onclick={run(desk, Command::Undo)} data-action="undo"
-                disabled={!edit::can_undo(desk)} title={Command::Undo.title(language)}
+            <button type="button" class="button bare" onclick={run(app, Command::Undo)} data-action="undo"
+                disabled={!edit::can_undo(app)} title={Command::Undo.title(language)}
                 aria-label={language.say(Word::Undo)}>{ icon(Icon::Undo) }</button>
             }
             <span class="large-only">
-                { icon_button(fill.0, language.say(fill.1), run(desk, Command::FillCluster)) }
+                { icon_button(fill.0, language.say(fill.1), run(app, Command::FillCluster)) }
             </span>
         </div>
     }
@@ -118,7 +118,7 @@ fn cluster_tools(desk: &Desk, lab: &Lab, language: Language) -> Html {
 
 /// Whether the cut is consistent: if not, the message that goes back over it; if so, how many messages it finds in the
 /// channels. With the arrow keys it can be moved without a pointer.
-fn cut(desk: &Desk, lab: &Lab, language: Language) -> Html {
+fn cut(app: &App, lab: &Lab, language: Language) -> Html {
     let Some(line) = &lab.cut else { return Html::default() };
     let (trace, nodes) = (lab.session().trace(), lab.session().names());
     let cut = line.cut(trace);
@@ -134,9 +134,9 @@ fn cut(desk: &Desk, lab: &Lab, language: Language) -> Html {
         }
     };
     let step = |node: usize, on: bool| {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: MouseEvent| {
-            desk.change(|state| {
+            app.change(|state| {
                 let lab = &mut state.lab;
                 let Some(mut line) = lab.cut.take() else { return };
                 line.step(NodeId(node as u16), on, lab.session().trace());
@@ -163,16 +163,16 @@ fn cut(desk: &Desk, lab: &Lab, language: Language) -> Html {
 }
 
 /// What was gathered, and what can be done with it.
-fn gathered(desk: &Desk, lab: &Lab, language: Language) -> Html {
+fn gathered(app: &App, lab: &Lab, language: Language) -> Html {
     if !lab.gathering && lab.gathered.is_empty() {
         return Html::default();
     }
     let names = lab.gathered.iter().map(|node| lab.name(*node)).collect::<Vec<_>>().join(", ");
     let told = if names.is_empty() { language.say(Word::GatherHow).to_owned() } else { names };
     let stop = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: MouseEvent| {
-            desk.change(|state| {
+            app.change(|state| {
                 state.lab.gathering = false;
                 state.lab.gathered.clear();
             });
@@ -182,7 +182,7 @@ fn gathered(desk: &Desk, lab: &Lab, language: Language) -> Html {
         <div class="gathered" role="group" aria-label={language.say(Word::GatherNodes)} data-gathered="">
             <span>{ told }</span>
             if !lab.gathered.is_empty() {
-                { button(Some(Icon::Cut), language.say(Word::CutOffGathered), run(desk, Command::CutOff)) }
+                { button(Some(Icon::Cut), language.say(Word::CutOffGathered), run(app, Command::CutOff)) }
             }
             { icon_button(Icon::Close, language.say(Word::Close), stop) }
         </div>
@@ -190,53 +190,53 @@ fn gathered(desk: &Desk, lab: &Lab, language: Language) -> Html {
 }
 
 /// Three things to try; in a lesson, what its step asks for.
-fn to_try(desk: &Desk, lab: &Lab, language: Language) -> Html {
-    if let Some(tutor) = desk.state().tutor.as_ref().filter(|tutor| tutor.task(lab) != Task::Done) {
-        let asked = tutor.step().deeds.first().filter(|_| tutor.task(lab) == Task::Act);
+fn to_try(app: &App, lab: &Lab, language: Language) -> Html {
+    if let Some(lesson) = app.state().lesson.as_ref().filter(|lesson| lesson.task(lab) != Task::Done) {
+        let asked = lesson.step().deeds.first().filter(|_| lesson.task(lab) == Task::Act);
         let onclick = {
-            let desk = desk.clone();
-            Callback::from(move |_: MouseEvent| lesson::show_how(&desk))
+            let app = app.clone();
+            Callback::from(move |_: MouseEvent| lesson::show_how(&app))
         };
-        let one = |deed| {
+        let one = |intervention| {
             html! {
                 <div class="to-try" role="group" aria-label={language.say(Word::Try)}>
-                    <button type="button" class="button try" {onclick} data-try="">{ offer::asked(lab, deed, language) }</button>
+                    <button type="button" class="button try" {onclick} data-try="">{ context_actions::asked(lab, intervention, language) }</button>
                 </div>
             }
         };
         return asked.map(one).unwrap_or_default();
     }
-    let one = |offer: offer::Offer| {
-        let desk = desk.clone();
-        let onclick = Callback::from(move |_: MouseEvent| deeds::act(&desk, &offer.act));
+    let one = |action: context_actions::ContextAction| {
+        let app = app.clone();
+        let onclick = Callback::from(move |_: MouseEvent| interventions::act(&app, &action.act));
         html! {
             <button type="button" class="button try" {onclick} data-try="">
-                { icon(offer.icon) }<span>{ offer.label }</span>
+                { icon(action.icon) }<span>{ action.label }</span>
             </button>
         }
     };
-    let offers = offer::to_try(lab, language);
-    if offers.is_empty() {
+    let actions = context_actions::to_try(lab, language);
+    if actions.is_empty() {
         return Html::default();
     }
     html! {
         <div class="to-try" role="group" aria-label={language.say(Word::Try)}>
             <span class="to-try-label" aria-hidden="true">{ language.say(Word::Try) }</span>
-            { for offers.into_iter().map(one) }
+            { for actions.into_iter().map(one) }
         </div>
     }
 }
 
 /// A violated invariant: which, where, and what shows it.
-pub(super) fn alarm(desk: &Desk, lab: &Lab, language: Language) -> Html {
+pub(super) fn alarm(app: &App, lab: &Lab, language: Language) -> Html {
     let Some(violation) = lab.alarm() else { return Html::default() };
     let invariant = violation.invariant;
     let statement = lab.about().invariants.iter().find(|it| it.name == invariant).map(|it| language.of(it.statement));
     let nodes = violation.nodes().into_iter().map(|node| lab.name(node)).collect::<Vec<_>>().join(", ");
     let gaps = [("name", invariant), ("nodes", nodes.as_str()), ("event", &violation.event.to_string())];
     let close = {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| desk.change(|state| state.lab.dismiss(invariant)))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| app.change(|state| state.lab.dismiss(invariant)))
     };
     html! {
         <section class="alarm" role="alert" data-alarm={invariant}>
@@ -246,12 +246,12 @@ pub(super) fn alarm(desk: &Desk, lab: &Lab, language: Language) -> Html {
                     <p class="alarm-title">{ language.fill(Word::Violated, &gaps) }</p>{ " " }
                     if let Some(statement) = statement { <p class="alarm-statement">{ statement }</p> }
                 </div>
-                { evidence(desk, lab, violation, language) }
-                if !lab.session().is_log() { { in_short(desk, lab, invariant, language) } }
+                { evidence(app, lab, violation, language) }
+                if !lab.session().is_log() { { in_short(app, lab, invariant, language) } }
             </div>
             <div class="alarm-actions">
                 if !lab.session().is_log() {
-                    { button(Some(Icon::Link), language.say(Word::CopyLink), run(desk, Command::CopyLink)) }
+                    { button(Some(Icon::Link), language.say(Word::CopyLink), run(app, Command::CopyLink)) }
                 }
                 { icon_button(Icon::Close, language.say(Word::Close), close) }
             </div>
@@ -267,46 +267,46 @@ pub(super) struct DrawingProps {
 /// A canvas, led by the pointer. Lists beside it say the same in words.
 #[component]
 pub(super) fn Drawing(props: &DrawingProps) -> Html {
-    let desk = use_desk();
+    let app = use_app();
     let canvas = use_node_ref();
     let board = props.board;
     {
-        let (desk, canvas) = (desk.clone(), canvas.clone());
-        use_effect_with((), move |()| turn_wheel(&desk, board, &canvas));
+        let (app, canvas) = (app.clone(), canvas.clone());
+        use_effect_with((), move |()| turn_wheel(&app, board, &canvas));
     }
-    let on = |act: fn(&Desk, Board, &PointerEvent)| {
-        let desk = desk.clone();
-        Callback::from(move |event: PointerEvent| act(&desk, board, &event))
+    let on = |act: fn(&App, Board, &PointerEvent)| {
+        let app = app.clone();
+        Callback::from(move |event: PointerEvent| act(&app, board, &event))
     };
     let oncontextmenu = {
-        let desk = desk.clone();
-        Callback::from(move |event: MouseEvent| pointer::ask(&desk, board, &event))
+        let app = app.clone();
+        Callback::from(move |event: MouseEvent| pointer::ask(&app, board, &event))
     };
     let label = match board {
-        Board::Cluster => desk.say(Word::ClusterPicture).to_owned(),
-        Board::Operations => desk.say(Word::OperationsPicture).to_owned(),
-        Board::Beside => {
-            let state = desk.state();
-            let name = state.beside.as_ref().map(|it| name_of_number(&state.lab, it.number(), state.ui.language));
+        Board::Cluster => app.say(Word::ClusterPicture).to_owned(),
+        Board::Operations => app.say(Word::OperationsPicture).to_owned(),
+        Board::Compared => {
+            let state = app.state();
+            let name = state.compared.as_ref().map(|it| name_of_number(&state.lab, it.number(), state.ui.language));
             state.ui.language.fill(Word::BesidePicture, &[("name", &name.unwrap_or_default())])
         }
-        _ => desk.say(Word::SpaceTimePicture).to_owned(),
+        _ => app.say(Word::SpaceTimePicture).to_owned(),
     };
     html! {
         <canvas ref={canvas} id={board.id()} role="img" aria-label={label}
             onpointerdown={on(pointer::press)}
             onpointermove={on(pointer::point)}
             onpointerup={on(pointer::release)}
-            onpointercancel={pointer(&desk, pointer::lose)}
-            onpointerleave={pointer(&desk, |desk, _| pointer::leave(desk))} {oncontextmenu} />
+            onpointercancel={pointer(&app, pointer::lose)}
+            onpointerleave={pointer(&app, |app, _| pointer::leave(app))} {oncontextmenu} />
     }
 }
 
 /// Listens to the wheel as a listener that may keep the page from zooming, which Yew's may not.
-fn turn_wheel(desk: &Desk, board: Board, canvas: &NodeRef) -> Box<dyn FnOnce()> {
+fn turn_wheel(app: &App, board: Board, canvas: &NodeRef) -> Box<dyn FnOnce()> {
     let Some(canvas) = canvas.cast::<HtmlElement>() else { return Box::new(|| ()) };
-    let desk = desk.clone();
-    let turned = Closure::<dyn Fn(WheelEvent)>::new(move |event: WheelEvent| pointer::wheel(&desk, board, &event));
+    let app = app.clone();
+    let turned = Closure::<dyn Fn(WheelEvent)>::new(move |event: WheelEvent| pointer::wheel(&app, board, &event));
     let options = AddEventListenerOptions::new();
     options.set_passive(false);
     let function = turned.as_ref().unchecked_ref::<js_sys::Function>().clone();
@@ -323,14 +323,14 @@ const NUDGE: i32 = 4;
 /// The divider between the two drawings.
 #[component]
 fn Divider() -> Html {
-    let desk = use_desk();
+    let app = use_app();
     let share = use_state(settings::split);
     let held = use_mut_ref(|| false);
     let set = {
-        let (desk, share) = (desk.clone(), share.clone());
+        let (app, share) = (app.clone(), share.clone());
         Callback::from(move |to: i32| {
             share.set(settings::set_split(to));
-            desk.stage().borrow_mut().stale();
+            app.stage().borrow_mut().stale();
         })
     };
     let down = {
@@ -365,7 +365,7 @@ fn Divider() -> Html {
     };
     html! {
         <div class="divider" role="separator" tabindex="0" aria-orientation="horizontal" aria-valuemin="15"
-            aria-valuemax="85" aria-valuenow={share.to_string()} aria-label={desk.say(Word::Divider)}
+            aria-valuemax="85" aria-valuenow={share.to_string()} aria-label={app.say(Word::Divider)}
             onpointerdown={down} onpointermove={drag} onpointerup={up} onkeydown={key} />
     }
 }

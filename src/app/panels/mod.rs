@@ -1,4 +1,4 @@
-//! The panels round the drawings.
+//! The page's root component, and the panels around the drawings.
 
 mod bands;
 mod branches;
@@ -31,10 +31,10 @@ mod performance;
 mod picture;
 mod save;
 mod scenarios;
+mod selection;
 mod text;
 mod theory;
 mod theory_cards;
-mod thing;
 mod top;
 mod transport;
 mod tree;
@@ -42,44 +42,44 @@ mod welcome;
 mod why;
 
 use super::browser;
-use super::desk::Desk;
+use super::describe;
+use super::handle::App;
 use super::icons::{Icon, icon};
 use super::lab::Standing;
-use super::telling;
 use super::ui::{Middle, Place, Small};
 use crate::locale::Word;
 use controls::{Tab, tabs};
-pub(crate) use logs::heed_drops;
+pub(crate) use logs::listen_for_drops;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct PageProps {
-    pub desk: Desk,
+    pub app: App,
 }
 
-/// The shared desk.
+/// The handle that all panels share.
 #[hook]
-fn use_desk() -> Desk {
-    use_context::<Desk>().expect("every panel stands on the desk")
+fn use_app() -> App {
+    use_context::<App>().expect("`Page` provides the app to every panel")
 }
 
 /// The whole page.
 #[component]
 pub(crate) fn Page(props: &PageProps) -> Html {
     let revision = use_state(|| 0u32);
-    let desk = props.desk.at(*revision);
+    let app = props.app.at(*revision);
     {
-        let desk = desk.clone();
-        use_effect_with((), move |()| desk.on_change(Callback::from(move |now| revision.set(now))));
+        let app = app.clone();
+        use_effect_with((), move |()| app.on_change(Callback::from(move |now| revision.set(now))));
     }
     let close_menu = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |event: PointerEvent| {
             let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
             let inside = target.is_some_and(|it| it.closest(".menu, canvas").ok().flatten().is_some());
-            if !inside && desk.state().ui.menu.is_some() {
-                desk.change(|state| {
+            if !inside && app.state().ui.menu.is_some() {
+                app.change(|state| {
                     state.ui.menu = None;
                     state.lab.hold(false);
                 });
@@ -87,21 +87,21 @@ pub(crate) fn Page(props: &PageProps) -> Html {
         })
     };
     html! {
-        <ContextProvider<Desk> context={desk.clone()}>
-            if desk.state().has_theory() { { theory::page(&desk) } } else { { frame(&desk, close_menu) } }
-            { over(&desk) }
-        </ContextProvider<Desk>>
+        <ContextProvider<App> context={app.clone()}>
+            if app.state().has_theory() { { theory::page(&app) } } else { { frame(&app, close_menu) } }
+            { over(&app) }
+        </ContextProvider<App>>
     }
 }
 
 /// The page proper. Its attributes say how the run stands, for tests and for people's own style sheets.
-fn frame(desk: &Desk, onpointerdown: Callback<PointerEvent>) -> Html {
-    let state = desk.state();
+fn frame(app: &App, onpointerdown: Callback<PointerEvent>) -> Html {
+    let state = app.state();
     let (lab, ui) = (&state.lab, &state.ui);
     let cursor = lab.cursor();
     let small = match ui.small {
         // Two diagrams take the place of the cluster, and there is none below.
-        Small::SpaceTime if state.beside.is_some() => "inspector",
+        Small::SpaceTime if state.compared.is_some() => "inspector",
         Small::SpaceTime => "space-time",
         Small::Inspector => "inspector",
         Small::Measures if lab.about().measures.is_empty() || !ui.measures_open => "space-time",
@@ -109,7 +109,7 @@ fn frame(desk: &Desk, onpointerdown: Callback<PointerEvent>) -> Html {
         Small::Text => "text",
     };
     let middle = match ui.middle {
-        _ if state.beside.is_some() => "comparison",
+        _ if state.compared.is_some() => "comparison",
         Middle::Both => "both",
         Middle::Cluster => "cluster",
         Middle::SpaceTime => "space-time",
@@ -133,23 +133,23 @@ fn frame(desk: &Desk, onpointerdown: Callback<PointerEvent>) -> Html {
             data-editing={lab.editing.to_string()} data-topology={network::shape_name(&lab.session().scenario().topology)}
             data-links={lab.links().to_string()} data-nodes={lab.session().names().len().to_string()}
             data-scenario={lab.session().scenario().name.clone()}>
-            if !bare { { top::top_bar(desk) } }
-            if state.tutor.is_some() { <lesson::LessonPanel /> } else if !quiet { { text::text_panel(desk) } }
-            if state.beside.is_some() { { comparison::comparison(desk) } } else { { middle::middle(desk) } }
-            if !bare { { small_tabs(desk) } }
-            if !quiet || (ui.welcome && lab.selection.is_some()) { { inspector::inspector(desk) } }
+            if !bare { { top::top_bar(app) } }
+            if state.lesson.is_some() { <lesson::LessonPanel /> } else if !quiet { { text::text_panel(app) } }
+            if state.compared.is_some() { { comparison::comparison(app) } } else { { middle::middle(app) } }
+            if !bare { { small_tabs(app) } }
+            if !quiet || (ui.welcome && lab.selection.is_some()) { { inspector::inspector(app) } }
             if !quiet {
-                { measures::measures(desk) }
-                { branches::branches(desk) }
+                { measures::measures(app) }
+                { branches::branches(app) }
             }
-            { transport::transport(desk) }
+            { transport::transport(app) }
         </div>
     }
 }
 
 /// What lies over the page.
-fn over(desk: &Desk) -> Html {
-    let state = desk.state();
+fn over(app: &App) -> Html {
+    let state = app.state();
     let remark = state.ui.remark.as_ref().map(|(text, _)| html! { <p class="remark">{ text }</p> });
     html! {
         <>
@@ -168,12 +168,12 @@ fn over(desk: &Desk) -> Html {
 }
 
 /// On a small screen: what stands between cluster and transport.
-fn small_tabs(desk: &Desk) -> Html {
-    let language = desk.language();
-    let current = desk.state().ui.small;
-    let comparing = desk.state().is_comparing();
-    let measured = !desk.state().lab.about().measures.is_empty();
-    let text = if desk.state().tutor.is_some() { Word::Lesson } else { Word::Text };
+fn small_tabs(app: &App) -> Html {
+    let language = app.language();
+    let current = app.state().ui.small;
+    let comparing = app.state().is_comparing();
+    let measured = !app.state().lab.about().measures.is_empty();
+    let text = if app.state().lesson.is_some() { Word::Lesson } else { Word::Text };
     let mut choices = vec![
         Tab { id: Small::SpaceTime, label: language.say(Word::SpaceTime).into(), panel: "panel-space-time" },
         Tab { id: Small::Inspector, label: language.say(Word::Inspector).into(), panel: "panel-inspector" },
@@ -188,9 +188,9 @@ fn small_tabs(desk: &Desk) -> Html {
     choices.retain(|tab| !(comparing && tab.id == Small::SpaceTime));
     let current = if comparing && current == Small::SpaceTime { Small::Inspector } else { current };
     let choose = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |small| {
-            desk.dress(|ui| {
+            app.change_ui(|ui| {
                 ui.measures_open |= small == Small::Measures;
                 ui.small = small;
             });
@@ -206,31 +206,31 @@ const READ_OUT: f64 = 4000.0;
 /// Says to screen readers what the narration shows, but not faster than one can listen.
 #[component]
 fn Herald() -> Html {
-    let desk = use_desk();
+    let app = use_app();
     let last = use_mut_ref(|| (String::new(), 0.0_f64));
-    let state = desk.state();
+    let state = app.state();
     let mut last = last.borrow_mut();
     let now = browser::now();
     if now - last.1 > READ_OUT || !state.lab.moving() {
-        *last = (telling::narration(&state.lab, state.ui.language).unwrap_or_default(), now);
+        *last = (describe::narration(&state.lab, state.ui.language).unwrap_or_default(), now);
     }
     html! { <p class="hidden" aria-live="polite">{ last.0.clone() }</p> }
 }
 
 /// What went wrong, told where it went wrong.
-fn trouble(desk: &Desk, place: Place) -> Html {
-    let state = desk.state();
+fn trouble(app: &App, place: Place) -> Html {
+    let state = app.state();
     let Some((_, complaint)) = state.ui.trouble.as_ref().filter(|(at, _)| *at == place) else { return Html::default() };
     let close = {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| desk.dress(|ui| ui.trouble = None))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| app.change_ui(|ui| ui.trouble = None))
     };
-    let opening = (place == Place::Address).then(|| desk.say(Word::BadAddress));
+    let opening = (place == Place::Address).then(|| app.say(Word::BadAddress));
     html! {
         <div class="trouble" role="alert" data-trouble="">
             { icon(Icon::Alert) }
             <p>if let Some(opening) = opening { <strong>{ opening }</strong>{ " " } }{ complaint.told(state.ui.language) }</p>
-            { controls::icon_button(Icon::Close, desk.say(Word::Close), close) }
+            { controls::icon_button(Icon::Close, app.say(Word::Close), close) }
         </div>
     }
 }

@@ -1,14 +1,14 @@
-//! The bar for work on the network: its shape, who is in it, what the latest change has led to.
+//! The toolbar for editing the network: its topology, its nodes, and the effects of the latest edit.
 
 use super::controls::button;
 use super::top::run;
 use super::trouble;
-use crate::app::actions::{deeds, edit};
+use crate::app::actions::{edit, interventions};
 use crate::app::command::Command;
-use crate::app::desk::Desk;
+use crate::app::context_actions;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
-use crate::app::offer;
 use crate::app::ui::Place;
 use crate::locale::{Gripe, Language, Word};
 use netsplit_scenario::edit::Change;
@@ -59,19 +59,19 @@ fn shape_named(name: &str) -> Option<Topology> {
     })
 }
 
-pub(crate) fn network(desk: &Desk) -> Html {
-    let state = desk.state();
+pub(crate) fn network(app: &App) -> Html {
+    let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     let said = state.ui.edited.clone().unwrap_or_else(|| language.say(Word::EditHow).to_owned());
     html! {
         <div class="network" role="group" aria-label={language.say(Word::EditNetwork)} data-network="">
-            { trouble(desk, Place::Network) }
+            { trouble(app, Place::Network) }
             <p class="network-said" role="status" data-edited="">{ said }</p>
             <div class="network-tools">
-                { shape(desk, lab, language) }
-                { for additions(lab, language).into_iter().map(|(label, why, change)| add(desk, &label, &why, change)) }
-                { for chosen(lab, language).into_iter().map(|offer| act(desk, offer)) }
-                <button type="button" class="button primary" onclick={run(desk, Command::EditNetwork)} data-action="edit-done">
+                { shape(app, lab, language) }
+                { for additions(lab, language).into_iter().map(|(label, why, change)| add(app, &label, &why, change)) }
+                { for chosen(lab, language).into_iter().map(|action| act(app, action)) }
+                <button type="button" class="button primary" onclick={run(app, Command::EditNetwork)} data-action="edit-done">
                     { language.say(Word::EditDone) }
                 </button>
             </div>
@@ -79,14 +79,14 @@ pub(crate) fn network(desk: &Desk) -> Html {
     }
 }
 
-fn shape(desk: &Desk, lab: &Lab, language: Language) -> Html {
+fn shape(app: &App, lab: &Lab, language: Language) -> Html {
     let topology = &lab.session().scenario().topology;
     let current = shape_name(topology);
     let onchange = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |event: Event| {
             let name = event.target_unchecked_into::<HtmlSelectElement>().value();
-            shape_named(&name).into_iter().for_each(|topology| edit::change(&desk, &Change::Shape(topology)));
+            shape_named(&name).into_iter().for_each(|topology| edit::change(&app, &Change::Shape(topology)));
         })
     };
     let option = |(name, word): (&'static str, Word)| {
@@ -98,18 +98,18 @@ fn shape(desk: &Desk, lab: &Lab, language: Language) -> Html {
             <label class="network-field"><span>{ language.say(Word::Shape) }</span>
                 <select class="field" {onchange} data-shape="">{ for drawn }{ for SHAPES.into_iter().map(option) }</select>
             </label>
-            if let Topology::Random(degree) = topology { { self::degree(desk, *degree, language) } }
+            if let Topology::Random(degree) = topology { { self::degree(app, *degree, language) } }
         </>
     }
 }
 
-fn degree(desk: &Desk, degree: u16, language: Language) -> Html {
-    let desk = desk.clone();
+fn degree(app: &App, degree: u16, language: Language) -> Html {
+    let app = app.clone();
     let onchange = Callback::from(move |event: Event| {
         let given = event.target_unchecked_into::<HtmlInputElement>().value();
         match given.trim().parse() {
-            Ok(degree) => edit::change(&desk, &Change::Shape(Topology::Random(degree))),
-            Err(_) => desk.complain(Place::Network, Gripe(Word::BadDegree, vec![("given", given)])),
+            Ok(degree) => edit::change(&app, &Change::Shape(Topology::Random(degree))),
+            Err(_) => app.show_error(Place::Network, Gripe(Word::BadDegree, vec![("given", given)])),
         }
     });
     html! {
@@ -137,55 +137,59 @@ fn additions(lab: &Lab, language: Language) -> Vec<(String, String, Change)> {
 }
 
 /// What can be done with what is selected, or with the two that are gathered.
-fn chosen(lab: &Lab, language: Language) -> Vec<offer::Offer> {
+fn chosen(lab: &Lab, language: Language) -> Vec<context_actions::ContextAction> {
     let pair = match lab.gathered[..] {
-        [one, other] => Some(offer::wire(lab, one, other, language)),
+        [one, other] => Some(context_actions::wire(lab, one, other, language)),
         _ => None,
     };
-    let selected = lab.selection.map(|thing| offer::offers(lab, thing, language)).unwrap_or_default();
+    let selected = lab.selection.map(|thing| context_actions::actions(lab, thing, language)).unwrap_or_default();
     pair.into_iter().chain(selected).collect()
 }
 
 /// Everything that can be done with the network as it is, for the command palette.
-pub(crate) fn offers(lab: &Lab, language: Language) -> Vec<offer::Offer> {
+pub(crate) fn actions(lab: &Lab, language: Language) -> Vec<context_actions::ContextAction> {
     if !lab.editing {
         return Vec::new();
     }
-    let offer = |icon: Icon, label: String, change: Change| offer::Offer { label, icon, act: offer::Act::Edit(change) };
-    let added = additions(lab, language).into_iter().map(|(label, _, change)| offer(Icon::Add, label, change));
+    let action = |icon: Icon, label: String, change: Change| context_actions::ContextAction {
+        label,
+        icon,
+        act: context_actions::Act::Edit(change),
+    };
+    let added = additions(lab, language).into_iter().map(|(label, _, change)| action(Icon::Add, label, change));
     let shaped = SHAPES.iter().filter_map(|(name, word)| {
         let label = format!("{}: {}", language.say(Word::Shape), language.say(*word));
-        Some(offer(Icon::Network, label, Change::Shape(shape_named(name)?)))
+        Some(action(Icon::Network, label, Change::Shape(shape_named(name)?)))
     });
     added.chain(shaped).collect()
 }
 
-fn add(desk: &Desk, label: &str, why: &str, change: Change) -> Html {
-    let desk = desk.clone();
+fn add(app: &App, label: &str, why: &str, change: Change) -> Html {
+    let app = app.clone();
     let name = label.to_owned();
-    let onclick = Callback::from(move |_: MouseEvent| edit::change(&desk, &change));
+    let onclick = Callback::from(move |_: MouseEvent| edit::change(&app, &change));
     html! {
         <button type="button" class="button" {onclick} title={why.to_owned()} data-add={name}>{ icon(Icon::Add) }<span>{ label }</span></button>
     }
 }
 
-fn act(desk: &Desk, offer: offer::Offer) -> Html {
-    let desk = desk.clone();
-    button(Some(offer.icon), &offer.label, Callback::from(move |_: MouseEvent| deeds::act(&desk, &offer.act)))
+fn act(app: &App, action: context_actions::ContextAction) -> Html {
+    let app = app.clone();
+    button(Some(action.icon), &action.label, Callback::from(move |_: MouseEvent| interventions::act(&app, &action.act)))
 }
 
 /// More nodes than this are linked by name in the command palette, or by drawing.
 const MOST: usize = 60;
 
 /// A node's links, each to be taken out or drawn: the keyboard's way.
-pub(crate) fn linked(desk: &Desk, node: NodeId) -> Html {
-    let state = desk.state();
+pub(crate) fn linked(app: &App, node: NodeId) -> Html {
+    let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     let linked = lab.session().neighbours(node);
     let one = |other: NodeId| {
-        let (desk, on) = (desk.clone(), linked.binary_search(&other).is_ok());
+        let (app, on) = (app.clone(), linked.binary_search(&other).is_ok());
         let change = if on { Change::Unlink(node, other) } else { Change::Link(node, other) };
-        let onchange = Callback::from(move |_: Event| edit::change(&desk, &change));
+        let onchange = Callback::from(move |_: Event| edit::change(&app, &change));
         html! {
             <li key={other.0}><label class="check">
                 <input type="checkbox" checked={on} {onchange} data-link={lab.name(other).to_owned()} /><span>{ lab.name(other) }</span>

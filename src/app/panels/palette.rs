@@ -1,18 +1,18 @@
-//! The command palette: everything that can be done, found by typing.
+//! The command palette: finds any action by name.
 //!
-//! Enter goes by what the field says, however far behind the drawn list is.
+//! Enter uses the current text of the field, even if the rendered list lags behind.
 
 use super::dialog::Frame;
 use super::network;
-use super::use_desk;
+use super::use_app;
 use crate::app::actions::dialog::close;
-use crate::app::actions::{compare, deeds, run, theory};
-use crate::app::beside::name_of;
+use crate::app::actions::{compare, interventions, run, theory};
 use crate::app::command::{Command, key_name};
-use crate::app::desk::Desk;
+use crate::app::comparison_state::name_of;
+use crate::app::context_actions::{self, Act};
+use crate::app::describe;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
-use crate::app::offer::{self, Act};
-use crate::app::telling;
 use crate::app::ui::Dialog;
 use crate::locale::{Language, Word};
 use netsplit_scenario::{Selection, gallery};
@@ -22,7 +22,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[derive(Clone)]
-enum Deed {
+enum Effect {
     Command(Command),
     Act(Act),
     Compare(u32),
@@ -36,7 +36,7 @@ struct Entry {
     label: String,
     hint: String,
     icon: Icon,
-    deed: Deed,
+    effect: Effect,
 }
 
 /// So many entries are shown at a time.
@@ -46,13 +46,13 @@ const NODES: u16 = 50;
 
 #[component]
 pub(crate) fn Palette() -> Html {
-    let desk = use_desk();
-    let language = desk.language();
-    let embedded = desk.state().ui.embedded;
-    let open = desk.state().ui.dialog == Some(Dialog::Palette);
+    let app = use_app();
+    let language = app.language();
+    let embedded = app.state().ui.embedded;
+    let open = app.state().ui.dialog == Some(Dialog::Palette);
     let query = use_state(String::new);
     let at = use_state(|| 0usize);
-    let all = use_memo(open, |open| if *open { entries(&desk) } else { Vec::new() });
+    let all = use_memo(open, |open| if *open { entries(&app) } else { Vec::new() });
     let onclose = {
         let (query, at) = (query.clone(), at.clone());
         Callback::from(move |()| {
@@ -70,7 +70,7 @@ pub(crate) fn Palette() -> Html {
         })
     };
     let onkeydown = {
-        let (desk, at, last) = (desk.clone(), at, found.len().saturating_sub(1));
+        let (app, at, last) = (app.clone(), at, found.len().saturating_sub(1));
         let drawn = query.clone();
         Callback::from(move |event: KeyboardEvent| {
             match event.key().as_str() {
@@ -79,8 +79,8 @@ pub(crate) fn Palette() -> Html {
                 "Enter" => {
                     let written = event.target_unchecked_into::<HtmlInputElement>().value();
                     let row = if written == *drawn { current } else { 0 };
-                    let all = entries(&desk);
-                    search(&all, &written).nth(row).into_iter().for_each(|entry| run(&desk, entry));
+                    let all = entries(&app);
+                    search(&all, &written).nth(row).into_iter().for_each(|entry| run(&app, entry));
                 }
                 _ => return,
             }
@@ -89,8 +89,8 @@ pub(crate) fn Palette() -> Html {
     };
     let option = |(row, entry): (usize, &&Entry)| {
         let onclick = {
-            let (desk, entry) = (desk.clone(), (*entry).clone());
-            Callback::from(move |_: MouseEvent| run(&desk, &entry))
+            let (app, entry) = (app.clone(), (*entry).clone());
+            Callback::from(move |_: MouseEvent| run(&app, &entry))
         };
         html! {
             <li role="option" id={format!("palette-{row}")} class="palette-row" aria-selected={(row == current).to_string()} {onclick}>
@@ -123,58 +123,68 @@ fn matches(label: &str, query: &str) -> bool {
     query.to_ascii_lowercase().split_whitespace().all(|word| label.contains(word))
 }
 
-fn run(desk: &Desk, entry: &Entry) {
-    close(desk, Dialog::Palette);
-    match &entry.deed {
-        Deed::Command(command) => command.run(desk),
-        Deed::Act(act) => deeds::act(desk, act),
-        Deed::Compare(branch) => compare::begin(desk, *branch),
-        Deed::Select(thing) => run::select(desk, Some(*thing)),
-        Deed::Open(name) => super::scenarios::open_named(desk, name),
-        Deed::Theory(page) => theory::go_to(desk, page),
+fn run(app: &App, entry: &Entry) {
+    close(app, Dialog::Palette);
+    match &entry.effect {
+        Effect::Command(command) => command.run(app),
+        Effect::Act(act) => interventions::act(app, act),
+        Effect::Compare(branch) => compare::begin(app, *branch),
+        Effect::Select(thing) => run::select(app, Some(*thing)),
+        Effect::Open(name) => super::scenarios::open_named(app, name),
+        Effect::Theory(page) => theory::go_to(app, page),
     }
 }
 
 /// Everything that can be done now: first with what is selected, then with the page, with every node, with the gallery.
-fn entries(desk: &Desk) -> Vec<Entry> {
-    let state = desk.state();
+fn entries(app: &App) -> Vec<Entry> {
+    let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
-    if desk.state().has_theory() {
+    if app.state().has_theory() {
         return commands(language, Command::is_of_theory).chain(places(language)).collect();
     }
     let mut list = Vec::new();
-    let mut offers = |thing: Selection, name: &str| {
-        for offer in offer::offers(lab, thing, language) {
-            let label = format!("{name}: {}", offer.label);
-            list.push(Entry { label, hint: String::new(), icon: offer.icon, deed: Deed::Act(offer.act) });
+    let mut actions = |thing: Selection, name: &str| {
+        for action in context_actions::actions(lab, thing, language) {
+            let label = format!("{name}: {}", action.label);
+            list.push(Entry { label, hint: String::new(), icon: action.icon, effect: Effect::Act(action.act) });
         }
     };
     match lab.selection {
-        Some(thing @ Selection::Message(name)) => offers(thing, &telling::message(lab, name)),
-        Some(thing @ Selection::Link(from, to)) => offers(thing, &format!("{} → {}", lab.name(from), lab.name(to))),
-        Some(thing @ Selection::Node(node)) => offers(thing, lab.name(node)),
+        Some(thing @ Selection::Message(name)) => actions(thing, &describe::message(lab, name)),
+        Some(thing @ Selection::Link(from, to)) => actions(thing, &format!("{} → {}", lab.name(from), lab.name(to))),
+        Some(thing @ Selection::Node(node)) => actions(thing, lab.name(node)),
         _ => {}
     }
-    for offer in network::offers(lab, language) {
-        list.push(Entry { label: offer.label, hint: String::new(), icon: offer.icon, deed: Deed::Act(offer.act) });
+    for action in network::actions(lab, language) {
+        list.push(Entry {
+            label: action.label,
+            hint: String::new(),
+            icon: action.icon,
+            effect: Effect::Act(action.act),
+        });
     }
-    for offer in offer::to_try(lab, language) {
-        list.push(Entry { label: offer.label, hint: String::new(), icon: offer.icon, deed: Deed::Act(offer.act) });
+    for action in context_actions::to_try(lab, language) {
+        list.push(Entry {
+            label: action.label,
+            hint: String::new(),
+            icon: action.icon,
+            effect: Effect::Act(action.act),
+        });
     }
     list.extend(commands(language, |command| !matches!(command, Command::Palette | Command::Clear)));
     for branch in lab.branches().all().iter().filter(|branch| branch.number != lab.branches().current()) {
         let label = language.fill(Word::CompareBranch, &[("name", &name_of(branch, language))]);
-        list.push(Entry { label, hint: String::new(), icon: Icon::Compare, deed: Deed::Compare(branch.number) });
+        list.push(Entry { label, hint: String::new(), icon: Icon::Compare, effect: Effect::Compare(branch.number) });
     }
     let nodes = (0..lab.session().names().len() as u16).take(usize::from(NODES)).map(NodeId);
     for node in nodes {
         let (name, thing) = (lab.name(node), Selection::Node(node));
         let label = language.fill(Word::GoToNode, &[("node", name)]);
-        list.push(Entry { label, hint: String::new(), icon: Icon::Target, deed: Deed::Select(thing) });
+        list.push(Entry { label, hint: String::new(), icon: Icon::Target, effect: Effect::Select(thing) });
         if lab.selection != Some(thing) {
-            for offer in offer::offers(lab, thing, language) {
-                let label = format!("{name}: {}", offer.label);
-                list.push(Entry { label, hint: String::new(), icon: offer.icon, deed: Deed::Act(offer.act) });
+            for action in context_actions::actions(lab, thing, language) {
+                let label = format!("{name}: {}", action.label);
+                list.push(Entry { label, hint: String::new(), icon: action.icon, effect: Effect::Act(action.act) });
             }
         }
     }
@@ -186,16 +196,16 @@ fn commands(language: Language, wanted: fn(Command) -> bool) -> impl Iterator<It
     Command::ALL.iter().copied().filter(move |command| wanted(*command)).map(move |command| {
         let hint = command.keys().first().map(|key| key_name(key, language)).unwrap_or_default();
         let label = language.say(command.word()).to_owned();
-        Entry { label, hint, icon: Icon::Target, deed: Deed::Command(command) }
+        Entry { label, hint, icon: Icon::Target, effect: Effect::Command(command) }
     })
 }
 
 /// The runs of the gallery and the pages of theory.
 fn places(language: Language) -> impl Iterator<Item = Entry> {
     let open = move |what: &str| format!("{}: {what}", language.say(Word::OpenRun));
-    let entry = |label, deed| Entry { label, hint: String::new(), icon: Icon::File, deed };
-    let runs = gallery::entries().map(move |run| entry(open(&run.full_name()), Deed::Open(run.full_name())));
+    let entry = |label, effect| Entry { label, hint: String::new(), icon: Icon::File, effect };
+    let runs = gallery::entries().map(move |run| entry(open(&run.full_name()), Effect::Open(run.full_name())));
     runs.chain(PAGES.iter().map(move |page| {
-        entry(open(&format!("theory/{}, {}", page.name, language.of(page.title))), Deed::Theory(page))
+        entry(open(&format!("theory/{}, {}", page.name, language.of(page.title))), Effect::Theory(page))
     }))
 }

@@ -1,9 +1,9 @@
-//! Taking a run home: in the formats of other tools, and as a picture.
+//! Exports the run in the formats of other tools, or as a picture.
 
 use super::dialog::{Frame, head};
-use super::use_desk;
+use super::use_app;
 use crate::app::browser;
-use crate::app::desk::Desk;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::ui::Dialog;
 use crate::locale::Word;
@@ -42,8 +42,8 @@ impl Kind {
 
 #[component]
 pub(crate) fn Save() -> Html {
-    let desk = use_desk();
-    let language = desk.language();
+    let app = use_app();
+    let language = app.language();
     let in_view = use_state(|| false);
     let told = use_state(|| None::<String>);
     let choice = |on: bool, word: Word| {
@@ -57,8 +57,8 @@ pub(crate) fn Save() -> Html {
     };
     let kinds = ExportFormat::ALL.map(Kind::Text).into_iter().chain([Kind::Png]);
     let one = |kind: Kind| {
-        let (desk, in_view, told) = (desk.clone(), *in_view, told.clone());
-        let onclick = Callback::from(move |_: MouseEvent| told.set(Some(save(&desk, kind, in_view))));
+        let (app, in_view, told) = (app.clone(), *in_view, told.clone());
+        let onclick = Callback::from(move |_: MouseEvent| told.set(Some(save(&app, kind, in_view))));
         html! {
             <li><button type="button" class="row save-kind" {onclick} data-save={kind.name()}>
                 { icon(Icon::File) }<span class="row-name">{ kind.name() }</span><span class="row-role">{ language.of(kind.words()) }</span>
@@ -71,7 +71,7 @@ pub(crate) fn Save() -> Html {
     };
     html! {
         <Frame of={Dialog::Save} label={language.say(Word::SaveRun)} {onclose}>
-            { head(&desk, Dialog::Save, Word::SaveRun, Html::default()) }
+            { head(&app, Dialog::Save, Word::SaveRun, Html::default()) }
             <div class="dialog-body">
                 <fieldset class="choices"><legend>{ language.say(Word::SaveWhat) }</legend>
                     { choice(false, Word::SaveAllSoFar) }{ choice(true, Word::SaveInView) }
@@ -84,15 +84,15 @@ pub(crate) fn Save() -> Html {
 }
 
 /// Saves a stretch of the run, and says what is in the file.
-fn save(desk: &Desk, kind: Kind, in_view: bool) -> String {
-    let language = desk.language();
+fn save(app: &App, kind: Kind, in_view: bool) -> String {
+    let language = app.language();
     let wanted: Range<u32> = match in_view {
-        true => desk.stage().borrow().events_in_view(&desk.state()),
+        true => app.stage().borrow().events_in_view(&app.state()),
         false => 0..u32::MAX,
     };
-    let export = desk.change(|state| state.lab.export(kind.format(), wanted.clone()));
-    let whole = wanted.end.min(desk.state().lab.cursor().events);
-    let name = desk.state().lab.file_name();
+    let export = app.change(|state| state.lab.export(kind.format(), wanted.clone()));
+    let whole = wanted.end.min(app.state().lab.cursor().events);
+    let name = app.state().lab.file_name();
     match kind {
         Kind::Text(format) => browser::save(&format!("{name}.{}", format.ending()), format.media_type(), &export.text),
         Kind::Png => browser::save_png(format!("{name}.png"), &export.text),

@@ -1,12 +1,12 @@
-//! The scenarios of the gallery, each with a small picture; and what else answers a search.
+//! The gallery's scenario cards with their thumbnails, and other search results.
 
 use super::lessons::Lessons;
 use super::theory_cards;
-use super::use_desk;
+use super::use_app;
 use crate::app::actions::dialog::close;
 use crate::app::actions::run;
-use crate::app::desk::Desk;
-use crate::app::telling;
+use crate::app::describe;
+use crate::app::handle::App;
 use crate::app::ui::{Dialog, Place};
 use crate::locale::{Language, Word};
 use netsplit_protocols::About;
@@ -28,11 +28,11 @@ struct Entry {
 
 #[component]
 pub(super) fn Scenarios() -> Html {
-    let desk = use_desk();
-    let language = desk.language();
+    let app = use_app();
+    let language = app.language();
     let query = use_state(String::new);
     let wanted = use_state(|| None::<Tag>);
-    let open = desk.state().ui.dialog == Some(Dialog::Gallery);
+    let open = app.state().ui.dialog == Some(Dialog::Gallery);
     let all = use_memo(open, |open| if *open { entries() } else { Vec::new() });
     {
         let (query, wanted) = (query.clone(), wanted.clone());
@@ -50,10 +50,10 @@ pub(super) fn Scenarios() -> Html {
     let search = Search::new(&query);
     let fits = |it: &&Entry| wanted.is_none_or(|tag| it.tags.contains(&tag)) && search.fits(&texts(it));
     let found: Vec<&Entry> = all.iter().filter(fits).collect();
-    let current = desk.state().lab.session().scenario().name.clone();
+    let current = app.state().lab.session().scenario().name.clone();
     let group = |about: &&'static About| {
         let here = found.iter().filter(|entry| entry.about.name == about.name);
-        let cards: Vec<Html> = here.map(|entry| card(&desk, entry, entry.scenario.name == current, language)).collect();
+        let cards: Vec<Html> = here.map(|entry| card(&app, entry, entry.scenario.name == current, language)).collect();
         if cards.is_empty() {
             return Html::default();
         }
@@ -78,9 +78,9 @@ pub(super) fn Scenarios() -> Html {
         <>
             // From the field, the next stop is what it has found.
             <div class="tags" role="group" aria-label={language.say(Word::OnlyWith)}>{ for Tag::ALL.into_iter().map(tag) }</div>
-            <input class="field gallery-search" type="search" {oninput} value={(*query).clone()} autofocus={!desk.state().ui.embedded}
+            <input class="field gallery-search" type="search" {oninput} value={(*query).clone()} autofocus={!app.state().ui.embedded}
                 aria-label={language.say(Word::Search)} placeholder={language.say(Word::SearchHint)} />
-            if asked { { elsewhere(&desk, &search, language) } }
+            if asked { { elsewhere(&app, &search, language) } }
             { for catalogue::protocols().iter().map(group) }
             if found.is_empty() { <p class="empty">{ language.say(Word::NothingFound) }</p> }
         </>
@@ -107,12 +107,12 @@ fn texts(entry: &Entry) -> String {
 }
 
 /// Lessons and pages of theory that answer a search.
-fn elsewhere(desk: &Desk, search: &Search, language: Language) -> Html {
+fn elsewhere(app: &App, search: &Search, language: Language) -> Html {
     let fits = |page: &&netsplit_study::theory::Page| {
         let words = [page.title, page.short, page.invitation()];
         search.fits(&words.map(|words| format!("{} {}", words.en, words.chinese())).join("\n"))
     };
-    let pages: Vec<Html> = PAGES.iter().filter(fits).map(|page| theory_cards::card(desk, page)).collect();
+    let pages: Vec<Html> = PAGES.iter().filter(fits).map(|page| theory_cards::card(app, page)).collect();
     html! {
         <>
             <Lessons search={search.clone()} />
@@ -125,13 +125,13 @@ fn elsewhere(desk: &Desk, search: &Search, language: Language) -> Html {
     }
 }
 
-fn card(desk: &Desk, entry: &Entry, current: bool, language: Language) -> Html {
+fn card(app: &App, entry: &Entry, current: bool, language: Language) -> Html {
     let Entry { scenario, tags, first, .. } = entry;
     let onclick = {
-        let (desk, name) = (desk.clone(), scenario.name.clone());
+        let (app, name) = (app.clone(), scenario.name.clone());
         Callback::from(move |_: MouseEvent| {
-            close(&desk, Dialog::Gallery);
-            open_named(&desk, &name);
+            close(&app, Dialog::Gallery);
+            open_named(&app, &name);
         })
     };
     let begin = first.then(|| language.say(Word::StartHere)).into_iter();
@@ -140,8 +140,8 @@ fn card(desk: &Desk, entry: &Entry, current: bool, language: Language) -> Html {
         <li key={scenario.name.clone()}><button type="button" class="card pictured" {onclick} aria-current={current.then_some("true")} data-scenario-card={scenario.name.clone()}>
             <canvas class="portrait" aria-hidden="true" data-portrait={scenario.name.clone()} />
             <span class="card-text">
-                <span class="card-title">{ telling::title(scenario, language) }</span>
-                <span class="card-watch brief">{ telling::watch(scenario, language) }</span>
+                <span class="card-title">{ describe::title(scenario, language) }</span>
+                <span class="card-watch brief">{ describe::watch(scenario, language) }</span>
                 <span class="card-note">{ notes.join(" · ") }</span>
             </span>
         </button></li>
@@ -149,10 +149,10 @@ fn card(desk: &Desk, entry: &Entry, current: bool, language: Language) -> Html {
 }
 
 /// Starts a scenario of the gallery by its full name.
-pub(super) fn open_named(desk: &Desk, name: &str) {
+pub(super) fn open_named(app: &App, name: &str) {
     if let Some(scenario) = gallery::find(name)
-        && let Err(reason) = run::start(desk, scenario)
+        && let Err(reason) = run::start(app, scenario)
     {
-        desk.complain(Place::Deed, reason);
+        app.show_error(Place::Intervention, reason);
     }
 }

@@ -1,18 +1,19 @@
-//! The left panel: what to watch for, the pseudo-code with the running line lit, the rules, the protocol's page.
+//! The left panel: the scenario's notes, the pseudo-code with the running line highlighted, the rules, and the
+//! protocol's page.
 
 use super::controls::{Tab, button, icon_button, tabs, through};
 use super::editor::Editor;
 use super::markdown::{inline, markdown};
 use super::picture;
 use super::top::run;
-use super::use_desk;
-use crate::app::actions::{deeds, find, run};
+use super::use_app;
+use crate::app::actions::{find, interventions, run};
 use crate::app::browser;
 use crate::app::command::Command;
-use crate::app::desk::Desk;
+use crate::app::describe;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
-use crate::app::telling;
 use crate::app::ui::Text;
 use crate::locale::{Language, Word};
 use netsplit_protocols::{Bug, Invariant, Line, Words};
@@ -21,10 +22,10 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-pub(crate) fn text_panel(desk: &Desk) -> Html {
-    let state = desk.state();
+pub(crate) fn text_panel(app: &App) -> Html {
+    let state = app.state();
     let (lab, language, current) = (&state.lab, state.ui.language, state.ui.text);
-    let fold = icon_button(Icon::PanelLeft, &Command::FoldLeft.title(language), run(desk, Command::FoldLeft));
+    let fold = icon_button(Icon::PanelLeft, &Command::FoldLeft.title(language), run(app, Command::FoldLeft));
     if !state.ui.left_open {
         return html! { <aside class="text-panel folded" aria-label={language.say(Word::Text)}>{ fold }</aside> };
     }
@@ -40,21 +41,21 @@ pub(crate) fn text_panel(desk: &Desk) -> Html {
     }
     let current = if choices.iter().any(|tab| tab.id == current) { current } else { Text::Page };
     let choose = {
-        let desk = desk.clone();
-        Callback::from(move |text| desk.dress(|ui| ui.text = text))
+        let app = app.clone();
+        Callback::from(move |text| app.change_ui(|ui| ui.text = text))
     };
     let scenario = lab.session().scenario();
     html! {
         <aside class={classes!("text-panel", (writes && current == Text::Code).then_some("wide"))} id="panel-text" aria-label={language.say(Word::Text)}>
             <div class="story">
-                <div class="story-head"><h2>{ telling::title(scenario, language) }</h2>{ fold }</div>
-                <p>{ telling::watch(scenario, language) }</p>
+                <div class="story-head"><h2>{ describe::title(scenario, language) }</h2>{ fold }</div>
+                <p>{ describe::watch(scenario, language) }</p>
             </div>
             <div class="panel-head">{ tabs(language.say(Word::Text), &choices, current, choose) }</div>
             <div class="panel-body" id="text-page" role="tabpanel" tabindex="0" aria-label={language.say(Word::Text)}>
                 { match current {
-                    Text::Code => code(desk),
-                    Text::Rules => rules(desk, lab, language),
+                    Text::Code => code(app),
+                    Text::Rules => rules(app, lab, language),
                     Text::Page => html! { <ProtocolPage /> },
                 } }
             </div>
@@ -65,8 +66,8 @@ pub(crate) fn text_panel(desk: &Desk) -> Html {
 /// The protocol's own page, loaded when somebody opens it; parsed once, and once more when its pictures look otherwise.
 #[component]
 fn ProtocolPage() -> Html {
-    let desk = use_desk();
-    let about = desk.state().lab.about();
+    let app = use_app();
+    let about = app.state().lab.about();
     let text = use_state(|| Rc::<str>::from(about.page));
     {
         let text = text.clone();
@@ -82,8 +83,8 @@ fn ProtocolPage() -> Html {
             });
         });
     }
-    let looks = ((*text).clone(), desk.state().ui.theme, desk.language());
-    let page = use_memo(looks, |(text, ..)| markdown(text, &|file, alt| figure(&desk, file, alt)));
+    let looks = ((*text).clone(), app.state().ui.theme, app.language());
+    let page = use_memo(looks, |(text, ..)| markdown(text, &|file, alt| figure(&app, file, alt)));
     html! {
         <>
             { (*page).clone() }
@@ -93,15 +94,15 @@ fn ProtocolPage() -> Html {
 }
 
 /// A picture, which is small here and can be shown large.
-fn figure(desk: &Desk, file: &str, alt: &str) -> Html {
-    let label = desk.language().fill(Word::EnlargePicture, &[("what", alt)]);
+fn figure(app: &App, file: &str, alt: &str) -> Html {
+    let label = app.language().fill(Word::EnlargePicture, &[("what", alt)]);
     let onclick = {
-        let (desk, file, alt) = (desk.clone(), file.to_owned(), alt.to_owned());
-        Callback::from(move |_: MouseEvent| picture::show(&desk, &file, &alt))
+        let (app, file, alt) = (app.clone(), file.to_owned(), alt.to_owned());
+        Callback::from(move |_: MouseEvent| picture::show(&app, &file, &alt))
     };
     html! {
         <button type="button" class="figure-button" {onclick} aria-haspopup="dialog" aria-label={label}>
-            <img class="figure" src={picture::address(desk, file)} alt="" loading="lazy" />
+            <img class="figure" src={picture::address(app, file)} alt="" loading="lazy" />
         </button>
     }
 }
@@ -109,8 +110,8 @@ fn figure(desk: &Desk, file: &str, alt: &str) -> Html {
 /// While a run plays, a line stays lit for so many wall milliseconds.
 const LIT: u64 = 250;
 
-fn code(desk: &Desk) -> Html {
-    let state = desk.state();
+fn code(app: &App) -> Html {
+    let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     let lit = lit(lab);
     if lab.session().scenario().script().is_some() {
@@ -131,11 +132,11 @@ fn code(desk: &Desk) -> Html {
         let (on, open) = (lit.contains(number), chosen == Some(*number));
         html! {
             <li class={classes!("code-line", on.then_some("lit"), open.then_some("chosen"))} aria-current={on.then_some("step")}>
-                <button type="button" class="code-text" onclick={choose_line(desk, *number)} aria-expanded={open.to_string()}
+                <button type="button" class="code-text" onclick={choose_line(app, *number)} aria-expanded={open.to_string()}
                     tabindex={if *number == stop { "0" } else { "-1" }} onkeydown={through(".code", ".code-text")}>
                     { for inline(language.of(line.text)) }
                 </button>
-                if open { { line_actions(desk, *number) } }
+                if open { { line_actions(app, *number) } }
             </li>
         }
     };
@@ -146,23 +147,23 @@ fn code(desk: &Desk) -> Html {
 }
 
 /// A click on a line shows what can be done with it, another one hides that.
-fn choose_line(desk: &Desk, number: usize) -> Callback<MouseEvent> {
-    let desk = desk.clone();
+fn choose_line(app: &App, number: usize) -> Callback<MouseEvent> {
+    let app = app.clone();
     Callback::from(move |_| {
-        find::dress(&desk, |finder| finder.line = if finder.line == Some(number) { None } else { Some(number) });
+        find::change_ui(&app, |finder| finder.line = if finder.line == Some(number) { None } else { Some(number) });
     })
 }
 
 /// To run until a line of the pseudo-code runs, or to go back to where it did.
-fn line_actions(desk: &Desk, number: usize) -> Html {
+fn line_actions(app: &App, number: usize) -> Html {
     let one = |word: Word, sign: Icon, back: bool| {
-        let desk_then = desk.clone();
+        let app_then = app.clone();
         let onclick =
-            Callback::from(move |_: MouseEvent| find::run_until_this(&desk_then, format!("line {}", number + 1), back));
-        button(Some(sign), desk.say(word), onclick)
+            Callback::from(move |_: MouseEvent| find::run_until_this(&app_then, format!("line {}", number + 1), back));
+        button(Some(sign), app.say(word), onclick)
     };
     html! {
-        <span class="code-actions" role="group" aria-label={desk.say(Word::AtLine)}>
+        <span class="code-actions" role="group" aria-label={app.say(Word::AtLine)}>
             { one(Word::RunUntil, Icon::StepOn, false) }{ one(Word::BackTo, Icon::StepBack, true) }
         </span>
     }
@@ -181,7 +182,7 @@ fn lit(lab: &Lab) -> Vec<usize> {
     told.flat_map(|(id, _)| trace.lines_of(id)).map(usize::from).collect()
 }
 
-fn rules(desk: &Desk, lab: &Lab, language: Language) -> Html {
+fn rules(app: &App, lab: &Lab, language: Language) -> Html {
     let about = lab.about();
     let expectations = lab.session().expectations();
     html! {
@@ -193,13 +194,13 @@ fn rules(desk: &Desk, lab: &Lab, language: Language) -> Html {
             }
             if !about.invariants.is_empty() {
                 <section class="part"><h3>{ language.say(Word::MustHold) }</h3>
-                    <ul class="verdicts">{ for about.invariants.iter().map(|it| invariant(desk, lab, it, language)) }</ul>
+                    <ul class="verdicts">{ for about.invariants.iter().map(|it| invariant(app, lab, it, language)) }</ul>
                 </section>
             }
             if !about.bugs.is_empty() {
                 <section class="part"><h3>{ language.say(Word::Bugs) }</h3>
                     <p class="faint">{ language.say(Word::BugsHow) }</p>
-                    <ul class="bugs">{ for about.bugs.iter().map(|it| bug(desk, lab, it, language)) }</ul>
+                    <ul class="bugs">{ for about.bugs.iter().map(|it| bug(app, lab, it, language)) }</ul>
                 </section>
             }
         </>
@@ -215,13 +216,13 @@ fn expectation(outcome: &Outcome, language: Language) -> Html {
     html! { <li class={class}>{ icon(sign) }<span>{ &outcome.text }<span class="hidden">{ language.say(word) }</span></span></li> }
 }
 
-fn invariant(desk: &Desk, lab: &Lab, invariant: &Invariant, language: Language) -> Html {
+fn invariant(app: &App, lab: &Lab, invariant: &Invariant, language: Language) -> Html {
     let broken = lab.session().violations().iter().find(|it| it.invariant == invariant.name);
     let go = broken.map(|violation| {
-        let (desk, event) = (desk.clone(), violation.event);
+        let (app, event) = (app.clone(), violation.event);
         let onclick = Callback::from(move |_: MouseEvent| {
-            desk.change(|state| state.lab.raise_alarms());
-            run::go_to(&desk, event);
+            app.change(|state| state.lab.raise_alarms());
+            run::go_to(&app, event);
         });
         html! { <button type="button" class="link" {onclick}>{ language.fill(Word::BrokenAt, &[("event", &event.to_string())]) }</button> }
     });
@@ -233,12 +234,12 @@ fn invariant(desk: &Desk, lab: &Lab, invariant: &Invariant, language: Language) 
     }
 }
 
-fn bug(desk: &Desk, lab: &Lab, bug: &'static Bug, language: Language) -> Html {
+fn bug(app: &App, lab: &Lab, bug: &'static Bug, language: Language) -> Html {
     let on = lab.session().scenario().bugs.iter().any(|name| name == bug.name);
     let onchange = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: Event| {
-            deeds::restart_with(&desk, |scenario| {
+            interventions::restart_with(&app, |scenario| {
                 scenario.bugs.retain(|name| name != bug.name);
                 if !on {
                     scenario.bugs.push(bug.name.to_owned());

@@ -1,4 +1,4 @@
-//! A page of theory: its runs side by side, what is counted of each, what to do to them and what to achieve.
+//! A theory page: its runs side by side, with their counters, actions and goals.
 
 use super::clients;
 use super::top::{brand, run, setting};
@@ -6,11 +6,11 @@ use super::transport::{keys, speed_slider};
 use super::trouble;
 use crate::app::actions::theory;
 use crate::app::command::Command;
-use crate::app::desk::Desk;
+use crate::app::describe;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
-use crate::app::tables::canvas_id;
-use crate::app::telling;
 use crate::app::theory::{Theory, act_word, fastest};
+use crate::app::theory_views::canvas_id;
 use crate::app::ui::Place;
 use crate::locale::{Language, Word};
 use netsplit_scenario::Session;
@@ -23,37 +23,37 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// The whole page.
-pub(crate) fn page(desk: &Desk) -> Html {
-    let state = desk.state();
+pub(crate) fn page(app: &App) -> Html {
+    let state = app.state();
     let Some(theory) = &state.theory else { return Html::default() };
     let (game, language) = (&theory.game, state.ui.language);
-    let runs = game.runs().enumerate().map(|(place, run)| one_run(desk, theory, place, run, language));
+    let runs = game.runs().enumerate().map(|(place, run)| one_run(app, theory, place, run, language));
     html! {
         <div class="theory" data-theory={game.page().name} data-time={game.time().0.to_string()}
             data-playing={theory.playing().to_string()}>
-            { top(desk, game.page(), language) }
+            { top(app, game.page(), language) }
             <main class="theory-body" tabindex="-1">
                 { opening(theory, language) }
-                { trouble(desk, Place::Deed) }
-                { trouble(desk, Place::Address) }
+                { trouble(app, Place::Intervention) }
+                { trouble(app, Place::Address) }
                 <div class="runs" data-runs={game.runs().len().to_string()}>{ for runs }</div>
-                { choices(desk, theory, language) }
-                { tools(desk, theory, language) }
+                { choices(app, theory, language) }
+                { tools(app, theory, language) }
                 { reason(game.page(), language) }
             </main>
-            { transport(desk, theory, language) }
+            { transport(app, theory, language) }
         </div>
     }
 }
 
 /// The bar at the top: back to the laboratory, and the other pages.
-fn top(desk: &Desk, current: &'static Page, language: Language) -> Html {
+fn top(app: &App, current: &'static Page, language: Language) -> Html {
     let link = |page: &'static Page| {
         let onclick = {
-            let desk = desk.clone();
+            let app = app.clone();
             Callback::from(move |event: MouseEvent| {
                 event.prevent_default();
-                theory::go_to(&desk, page);
+                theory::go_to(&app, page);
             })
         };
         let here = page.name == current.name;
@@ -64,20 +64,20 @@ fn top(desk: &Desk, current: &'static Page, language: Language) -> Html {
         }
     };
     let leave = {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| theory::leave(&desk))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| theory::leave(&app))
     };
     html! {
         <header class="top">
             <h1 class="brand" aria-label="Netsplit">{ brand() }<span>{ "Netsplit" }</span></h1>
-            <button type="button" class="button title" onclick={run(desk, Command::Gallery)} data-action="gallery"
+            <button type="button" class="button title" onclick={run(app, Command::Gallery)} data-action="gallery"
                 title={Command::Gallery.title(language)} aria-haspopup="dialog">
                 <span>{ language.say(Word::Theory) }</span>{ icon(Icon::Down) }
             </button>
             <nav class="theory-pages" aria-label={language.say(Word::Theory)}><ul>{ for PAGES.iter().map(link) }</ul></nav>
             <span class="spacer" />
             <button type="button" class="button" onclick={leave} data-action="laboratory">{ language.say(Word::Laboratory) }</button>
-            { setting(desk) }
+            { setting(app) }
         </header>
     }
 }
@@ -111,12 +111,12 @@ fn opening(theory: &Theory, language: Language) -> Html {
     }
 }
 
-fn one_run(desk: &Desk, theory: &Theory, place: usize, run: &dyn Session, language: Language) -> Html {
+fn one_run(app: &App, theory: &Theory, place: usize, run: &dyn Session, language: Language) -> Html {
     let scenario = run.scenario();
-    let title = telling::title(scenario, language).to_owned();
-    let (open, link) = (taking(desk, place), theory::run_link(desk, place).unwrap_or_default());
+    let title = describe::title(scenario, language).to_owned();
+    let (open, link) = (taking(app, place), theory::run_link(app, place).unwrap_or_default());
     let href = if link.starts_with('#') { link } else { format!("#{link}") };
-    let (click, point, leave) = pointers(desk, place);
+    let (click, point, leave) = pointers(app, place);
     let game = &theory.game;
     let counts = game.page().counts.iter().map(|count| one_count(game, place, *count, language));
     html! {
@@ -125,7 +125,7 @@ fn one_run(desk: &Desk, theory: &Theory, place: usize, run: &dyn Session, langua
                 <a class="run-open" {href} onclick={open} title={language.say(Word::OpenInLab)}
                     aria-label={format!("{}: {title}", language.say(Word::OpenInLab))}>{ icon(Icon::Grow) }</a>
             </div>
-            <p class="faint">{ telling::watch(scenario, language) }</p>
+            <p class="faint">{ describe::watch(scenario, language) }</p>
             <canvas id={canvas_id(place)} role="img" aria-label={language.fill(Word::RunPicture, &[("title", &title)])}
                 onclick={click} onpointermove={point} onpointerleave={leave} />
             <dl class="figures">{ for counts }</dl>
@@ -158,33 +158,33 @@ fn told(figure: Option<Counted>, unit: CountUnit) -> String {
     match (figure, unit) {
         (None, _) => "–".to_owned(),
         (Some(Counted(number)), CountUnit::Plain | CountUnit::Verdict) => number.to_string(),
-        (Some(Counted(number)), CountUnit::Time) => telling::span(Span(number)),
+        (Some(Counted(number)), CountUnit::Time) => describe::span(Span(number)),
         (Some(Counted(number)), CountUnit::Tenths) => format!("{}.{}", number / 10, number % 10),
     }
 }
 
-fn taking(desk: &Desk, place: usize) -> Callback<MouseEvent> {
-    let desk = desk.clone();
+fn taking(app: &App, place: usize) -> Callback<MouseEvent> {
+    let app = app.clone();
     Callback::from(move |event: MouseEvent| {
         if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
             event.prevent_default();
-            theory::take_to_lab(&desk, place);
+            theory::take_to_lab(&app, place);
         }
     })
 }
 
 type Pointers = (Callback<MouseEvent>, Callback<PointerEvent>, Callback<PointerEvent>);
 
-fn pointers(desk: &Desk, place: usize) -> Pointers {
+fn pointers(app: &App, place: usize) -> Pointers {
     let click = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |event: MouseEvent| {
-            theory::pick_at(&desk, place, (f64::from(event.offset_x()), f64::from(event.offset_y())));
+            theory::pick_at(&app, place, (f64::from(event.offset_x()), f64::from(event.offset_y())));
         })
     };
     let point = |at: fn(&PointerEvent) -> Option<(f64, f64)>| {
-        let desk = desk.clone();
-        Callback::from(move |event: PointerEvent| desk.stage().borrow_mut().tables.point(place, at(&event)))
+        let app = app.clone();
+        Callback::from(move |event: PointerEvent| app.stage().borrow_mut().theory_views.point(place, at(&event)))
     };
     let over = point(|event| Some((f64::from(event.offset_x()), f64::from(event.offset_y()))));
     (click, over, point(|_| None))
@@ -214,13 +214,13 @@ fn histogram(game: &Game, place: usize, language: Language) -> Html {
             <svg viewBox="0 0 160 40" preserveAspectRatio="none" role="img" aria-label={said.clone()}>
                 { for columns.iter().enumerate().filter(|(_, count)| **count > 0).map(bar) }
             </svg>
-            <figcaption><span>{ "0" }</span><span>{ said }</span><span>{ format!("≥ {}", telling::span(WIDEST)) }</span></figcaption>
+            <figcaption><span>{ "0" }</span><span>{ said }</span><span>{ format!("≥ {}", describe::span(WIDEST)) }</span></figcaption>
         </figure>
     }
 }
 
 /// Where people deliver the messages of a run: what there is to choose from, and what can still come of each choice.
-fn choices(desk: &Desk, theory: &Theory, language: Language) -> Html {
+fn choices(app: &App, theory: &Theory, language: Language) -> Html {
     if theory.game.page().schedule.is_none() {
         return Html::default();
     }
@@ -234,8 +234,8 @@ fn choices(desk: &Desk, theory: &Theory, language: Language) -> Html {
         let id = mail.iter().find(|mail| mail.name == choice.name).map(|mail| mail.id);
         let says = id.and_then(|id| run.message(id)).map(|body| content(&body)).unwrap_or_default();
         let onclick = {
-            let (desk, name) = (desk.clone(), choice.name);
-            Callback::from(move |_: MouseEvent| theory::deliver(&desk, name))
+            let (app, name) = (app.clone(), choice.name);
+            Callback::from(move |_: MouseEvent| theory::deliver(&app, name))
         };
         let node = |id: netsplit_sim::NodeId| run.names().get(id.index()).cloned().unwrap_or_default();
         let (class, values) = match choice.reach() {
@@ -269,10 +269,10 @@ fn choices(desk: &Desk, theory: &Theory, language: Language) -> Html {
 /// What a message says, in a few words: its kind, and all that is not simply no.
 fn content(body: &Value) -> String {
     let Some((kind, Value::Object(fields))) = body.as_object().and_then(|body| body.iter().next()) else {
-        return telling::brief(body);
+        return describe::brief(body);
     };
     let said = fields.iter().filter(|(_, value)| **value != Value::Bool(false));
-    let said = said.map(|(name, value)| format!("{name} {}", telling::brief(value)));
+    let said = said.map(|(name, value)| format!("{name} {}", describe::brief(value)));
     format!("{kind}: {}", said.collect::<Vec<_>>().join(", "))
 }
 
@@ -300,16 +300,16 @@ fn values(reach: &Reach) -> String {
 }
 
 /// What can be done: to all runs at the push of a button, or to the nodes that are chosen.
-fn tools(desk: &Desk, theory: &Theory, language: Language) -> Html {
+fn tools(app: &App, theory: &Theory, language: Language) -> Html {
     let page = theory.game.page();
-    let set_up = (!page.variants.is_empty()).then(|| variants(desk, &theory.game, language));
+    let set_up = (!page.variants.is_empty()).then(|| variants(app, &theory.game, language));
     if page.deeds.is_empty() && page.lies.is_empty() {
         return set_up
             .map_or_else(Html::default, |set_up| html! { <section class="theory-tools">{ set_up }</section> });
     }
     let names = theory.game.names().into_iter().map(|name| {
-        let (desk, told, picked) = (desk.clone(), name.to_owned(), theory.picked.iter().any(|it| it == name));
-        let onclick = Callback::from(move |_: MouseEvent| theory::change(&desk, |theory| theory.pick(&told)).unwrap_or_default());
+        let (app, told, picked) = (app.clone(), name.to_owned(), theory.picked.iter().any(|it| it == name));
+        let onclick = Callback::from(move |_: MouseEvent| theory::change(&app, |theory| theory.pick(&told)).unwrap_or_default());
         html! {
             <button type="button" class="button pick" aria-pressed={picked.to_string()} {onclick} data-pick={name.to_owned()}>
                 { name }
@@ -317,7 +317,7 @@ fn tools(desk: &Desk, theory: &Theory, language: Language) -> Html {
         }
     });
     let deed = |deed: &'static Deed| {
-        let act = desk.clone();
+        let act = app.clone();
         let onclick = Callback::from(move |_: MouseEvent| theory::intervene(&act, deed));
         html! {
             <button type="button" class="button" {onclick} data-deed={deed.title.en}>{ language.of(deed.title) }</button>
@@ -325,13 +325,13 @@ fn tools(desk: &Desk, theory: &Theory, language: Language) -> Html {
     };
     let disabled = theory.picked.is_empty();
     let ask = |ask: &'static Ask| {
-        let asking = desk.clone();
+        let asking = app.clone();
         let onclick = Callback::from(move |_: MouseEvent| theory::ask(&asking, ask));
         html! {
             <button type="button" class="button" {onclick} {disabled} data-ask={ask.title.en}>{ language.of(ask.title) }</button>
         }
     };
-    let acts = acts(page).into_iter().map(|act| one_act(desk, act, disabled, language));
+    let acts = acts(page).into_iter().map(|act| one_act(app, act, disabled, language));
     html! {
         <section class="theory-tools" aria-label={language.say(Word::AllRuns)}>
             { for set_up }
@@ -367,7 +367,7 @@ fn acts(page: &Page) -> Vec<Act> {
     lies.chain([Act::CutOff, Act::Crash, Act::Restart]).collect()
 }
 
-fn one_act(desk: &Desk, act: Act, disabled: bool, language: Language) -> Html {
+fn one_act(app: &App, act: Act, disabled: bool, language: Language) -> Html {
     let sign = match act {
         Act::Crash => Icon::Crash,
         Act::Restart => Icon::Restart,
@@ -376,8 +376,8 @@ fn one_act(desk: &Desk, act: Act, disabled: bool, language: Language) -> Html {
         Act::Turn(_) => Icon::Mask,
     };
     let onclick = {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| theory::act(&desk, act))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| theory::act(&app, act))
     };
     html! {
         <button type="button" class="button" {onclick} {disabled} data-act={format!("{act:?}")}>
@@ -387,12 +387,12 @@ fn one_act(desk: &Desk, act: Act, disabled: bool, language: Language) -> Html {
 }
 
 /// The other set-ups of the page.
-fn variants(desk: &Desk, game: &Game, language: Language) -> Html {
+fn variants(app: &App, game: &Game, language: Language) -> Html {
     let onchange = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |event: Event| {
             let field: HtmlSelectElement = event.target_unchecked_into();
-            theory::restart(&desk, usize::try_from(field.selected_index()).unwrap_or(0));
+            theory::restart(&app, usize::try_from(field.selected_index()).unwrap_or(0));
         })
     };
     let option = |(place, variant): (usize, &Variant)| {
@@ -416,19 +416,19 @@ fn reason(page: &Page, language: Language) -> Html {
     }
 }
 
-fn transport(desk: &Desk, theory: &Theory, language: Language) -> Html {
+fn transport(app: &App, theory: &Theory, language: Language) -> Html {
     let chosen = {
-        let desk = desk.clone();
-        Callback::from(move |speed| theory::change(&desk, |theory| theory.speed = speed).unwrap_or_default())
+        let app = app.clone();
+        Callback::from(move |speed| theory::change(&app, |theory| theory.speed = speed).unwrap_or_default())
     };
-    let told = language.fill(Word::PerSecond, &[("span", &telling::span(theory.pace()))]);
+    let told = language.fill(Word::PerSecond, &[("span", &describe::span(theory.pace()))]);
     html! {
         <footer class="transport" aria-label={language.say(Word::Transport)}>
             <div class="controls">
-                { keys(desk, theory.playing()) }
+                { keys(app, theory.playing()) }
                 { speed_slider(language, theory.speed, fastest(), told, chosen) }
-                <div class="position"><span class="clock">{ telling::moment(theory.game.time()) }</span></div>
-                <button type="button" class="button" onclick={run(desk, Command::Again)} data-action="again"
+                <div class="position"><span class="clock">{ describe::moment(theory.game.time()) }</span></div>
+                <button type="button" class="button" onclick={run(app, Command::Again)} data-action="again"
                     title={Command::Again.title(language)}>{ icon(Icon::Undo) }<span>{ language.say(Word::StartAgain) }</span></button>
             </div>
         </footer>

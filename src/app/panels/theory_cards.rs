@@ -1,25 +1,25 @@
-//! The pages of theory in the gallery.
+//! The gallery's cards for theory pages.
 
 use crate::app::actions::dialog::close;
 use crate::app::actions::theory;
-use crate::app::desk::Desk;
+use crate::app::handle::App;
 use crate::app::ui::Dialog;
 use netsplit_study::theory::{PAGES, Page};
 use yew::prelude::*;
 
 /// All of them.
-pub(super) fn all(desk: &Desk) -> Html {
-    html! { <ul class="cards">{ for PAGES.iter().map(|page| card(desk, page)) }</ul> }
+pub(super) fn all(app: &App) -> Html {
+    html! { <ul class="cards">{ for PAGES.iter().map(|page| card(app, page)) }</ul> }
 }
 
 /// One of them.
-pub(super) fn card(desk: &Desk, page: &'static Page) -> Html {
-    let language = desk.language();
+pub(super) fn card(app: &App, page: &'static Page) -> Html {
+    let language = app.language();
     let onclick = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: MouseEvent| {
-            close(&desk, Dialog::Gallery);
-            theory::go_to(&desk, page);
+            close(&app, Dialog::Gallery);
+            theory::go_to(&app, page);
         })
     };
     html! {

@@ -1,78 +1,78 @@
-//! The bar at the top: which run this is, how it stands, and what goes for the page as a whole.
+//! The top bar: the run's title and status, and the controls for the whole page.
 
 use super::controls::icon_button;
 use super::trouble;
-use crate::app::actions::{deeds, run, view};
+use crate::app::actions::{interventions, run, view};
 use crate::app::command::Command;
-use crate::app::desk::Desk;
+use crate::app::describe;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::{Lab, Standing};
-use crate::app::telling;
 use crate::app::ui::{Place, Small, Text, Theme};
 use crate::locale::{Gripe, Language, Word};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-pub(crate) fn top_bar(desk: &Desk) -> Html {
-    let state = desk.state();
+pub(crate) fn top_bar(app: &App) -> Html {
+    let state = app.state();
     let language = state.ui.language;
-    let (title, shelf) = match &state.tutor {
-        Some(tutor) => (language.either(&tutor.lesson().title).to_owned(), Command::Lessons),
-        None => (telling::title(state.lab.session().scenario(), language).to_owned(), Command::Gallery),
+    let (title, shelf) = match &state.lesson {
+        Some(lesson) => (language.either(&lesson.lesson().title).to_owned(), Command::Lessons),
+        None => (describe::title(state.lab.session().scenario(), language).to_owned(), Command::Gallery),
     };
     html! {
         <header class="top">
             <h1 class="brand" aria-label="Netsplit">{ brand() }<span>{ "Netsplit" }</span></h1>
-            <button type="button" class="button title" onclick={run(desk, shelf)} data-action="gallery"
+            <button type="button" class="button title" onclick={run(app, shelf)} data-action="gallery"
                 title={shelf.title(language)} aria-haspopup="dialog">
                 <span>{ title }</span>{ icon(Icon::Down) }
             </button>
-            if !state.ui.welcome && state.tutor.is_none() {
-                { seed(desk) }
-                { verdict(desk, &state.lab, language) }
-                { search(desk, &state.lab, language) }
+            if !state.ui.welcome && state.lesson.is_none() {
+                { seed(app) }
+                { verdict(app, &state.lab, language) }
+                { search(app, &state.lab, language) }
                 { standing(&state.lab, language) }
             }
             <span class="spacer" />
-            <button type="button" class="button" onclick={run(desk, Command::CopyLink)} data-action="copy-link"
+            <button type="button" class="button" onclick={run(app, Command::CopyLink)} data-action="copy-link"
                 title={Command::CopyLink.title(language)} aria-label={language.say(Word::CopyLink)}>
                 { icon(Icon::Link) }<span class="wide">{ language.say(Word::CopyLink) }</span>
             </button>
-            <button type="button" class="button bare large-only" onclick={run(desk, Command::SaveRun)} data-action="save"
+            <button type="button" class="button bare large-only" onclick={run(app, Command::SaveRun)} data-action="save"
                 title={Command::SaveRun.title(language)} aria-label={language.say(Word::SaveRun)} aria-haspopup="dialog">
                 { icon(Icon::Save) }
             </button>
-            <button type="button" class="button bare palette-open" onclick={run(desk, Command::Palette)}
+            <button type="button" class="button bare palette-open" onclick={run(app, Command::Palette)}
                 title={Command::Palette.title(language)} aria-label={Command::Palette.title(language)}>
                 { icon(Icon::Search) }
             </button>
-            { setting(desk) }
+            { setting(app) }
         </header>
     }
 }
 
 /// How the page is set up, and help.
-pub(crate) fn setting(desk: &Desk) -> Html {
-    let language = desk.language();
-    let theme = match desk.state().ui.theme {
+pub(crate) fn setting(app: &App) -> Html {
+    let language = app.language();
+    let theme = match app.state().ui.theme {
         Theme::System => (Icon::System, Word::ThemeSystem),
         Theme::Light => (Icon::Sun, Word::ThemeLight),
         Theme::Dark => (Icon::Moon, Word::ThemeDark),
     };
     html! {
         <>
-            { icon_button(theme.0, language.say(theme.1), run(desk, Command::Theme)) }
-            { language_choice(desk) }
-            <button type="button" class="button bare" onclick={run(desk, Command::Help)} data-action="help"
+            { icon_button(theme.0, language.say(theme.1), run(app, Command::Theme)) }
+            { language_choice(app) }
+            <button type="button" class="button bare" onclick={run(app, Command::Help)} data-action="help"
                 title={Command::Help.title(language)} aria-label={language.say(Word::OpenHelp)}>{ icon(Icon::Help) }</button>
         </>
     }
 }
 
 /// A callback that gives a command.
-pub(crate) fn run(desk: &Desk, command: Command) -> Callback<MouseEvent> {
-    let desk = desk.clone();
-    Callback::from(move |_| command.run(&desk))
+pub(crate) fn run(app: &App, command: Command) -> Callback<MouseEvent> {
+    let app = app.clone();
+    Callback::from(move |_| command.run(&app))
 }
 
 /// The mark: three nodes, one of them cut off.
@@ -87,20 +87,20 @@ pub(crate) fn brand() -> Html {
     }
 }
 
-fn seed(desk: &Desk) -> Html {
-    let language = desk.language();
-    if desk.state().lab.session().is_log() {
+fn seed(app: &App) -> Html {
+    let language = app.language();
+    if app.state().lab.session().is_log() {
         return Html::default();
     }
-    let seed = desk.state().lab.session().scenario().seed;
+    let seed = app.state().lab.session().scenario().seed;
     let onchange = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             match field.value().trim().parse::<u64>() {
                 Ok(new) if new == seed => {}
-                Ok(new) => deeds::restart_with(&desk, |scenario| scenario.seed = new),
-                Err(_) => desk.complain(Place::Seed, Gripe(Word::BadSeed, vec![("seed", field.value())])),
+                Ok(new) => interventions::restart_with(&app, |scenario| scenario.seed = new),
+                Err(_) => app.show_error(Place::Seed, Gripe(Word::BadSeed, vec![("seed", field.value())])),
             }
         })
     };
@@ -109,27 +109,27 @@ fn seed(desk: &Desk) -> Html {
             <label for="seed">{ language.say(Word::Seed) }</label>
             <input id="seed" class="field" inputmode="numeric" autocomplete="off" maxlength="20" size="10"
                 value={seed.to_string()} {onchange} />
-            <button type="button" class="button bare" onclick={run(desk, Command::NewSeed)} data-action="new-seed"
+            <button type="button" class="button bare" onclick={run(app, Command::NewSeed)} data-action="new-seed"
                 title={Command::NewSeed.title(language)} aria-label={language.say(Word::NewSeed)}>{ icon(Icon::Die) }</button>
-            { trouble(desk, Place::Seed) }
+            { trouble(app, Place::Seed) }
         </div>
     }
 }
 
-fn verdict(desk: &Desk, lab: &Lab, language: Language) -> Html {
+fn verdict(app: &App, lab: &Lab, language: Language) -> Html {
     let (all, broken) = (lab.about().invariants.len(), lab.session().violations());
     let onclick = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: MouseEvent| {
-            let first = desk.state().lab.session().violations().first().map(|violation| violation.event);
-            desk.dress(|ui| {
+            let first = app.state().lab.session().violations().first().map(|violation| violation.event);
+            app.change_ui(|ui| {
                 ui.text = Text::Rules;
                 ui.left_open = true;
                 ui.small = Small::Text;
             });
             if let Some(event) = first {
-                desk.change(|state| state.lab.raise_alarms());
-                run::go_to(&desk, event);
+                app.change(|state| state.lab.raise_alarms());
+                run::go_to(&app, event);
             }
         })
     };
@@ -151,12 +151,12 @@ fn verdict(desk: &Desk, lab: &Lab, language: Language) -> Html {
 }
 
 /// Beside the good news: somebody may want to see it disproved.
-fn search(desk: &Desk, lab: &Lab, language: Language) -> Html {
+fn search(app: &App, lab: &Lab, language: Language) -> Html {
     if lab.session().is_log() || lab.about().invariants.is_empty() || !lab.session().violations().is_empty() {
         return Html::default();
     }
     html! {
-        <button type="button" class="link large-only" onclick={run(desk, Command::Hunt)} data-action="hunt"
+        <button type="button" class="link large-only" onclick={run(app, Command::Hunt)} data-action="hunt"
             title={Command::Hunt.title(language)}>{ language.say(Word::TryToBreak) }</button>
     }
 }
@@ -177,14 +177,14 @@ fn standing(lab: &Lab, language: Language) -> Html {
     }
 }
 
-fn language_choice(desk: &Desk) -> Html {
-    let current = desk.language();
+fn language_choice(app: &App) -> Html {
+    let current = app.language();
     let onchange = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |event: Event| {
             let field: web_sys::HtmlSelectElement = event.target_unchecked_into();
             if let Some(language) = Language::of_tag(&field.value()) {
-                view::set_language(&desk, language);
+                view::set_language(&app, language);
             }
         })
     };

@@ -1,28 +1,28 @@
-//! The bar at the bottom: playing, stepping, and the time line.
+//! The bottom bar: play and step buttons, and the timeline.
 
 use super::find::breaks_on;
 use super::top::run;
 use crate::app::actions::pointer;
 use crate::app::address;
 use crate::app::command::Command;
-use crate::app::desk::Desk;
+use crate::app::describe;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::{Lab, SPEEDS};
 use crate::app::stage::Board;
-use crate::app::telling;
 use crate::locale::{Language, Word};
 use netsplit_exchange::replay::TICK;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-pub(crate) fn transport(desk: &Desk) -> Html {
-    let state = desk.state();
+pub(crate) fn transport(app: &App) -> Html {
+    let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     if state.ui.embedded {
         return html! {
             <footer class="transport" aria-label={language.say(Word::Transport)}>
-                <div class="controls">{ keys(desk, lab.playing()) }</div>
-                { timeline(desk) }
+                <div class="controls">{ keys(app, lab.playing()) }</div>
+                { timeline(app) }
                 <a class="embed-whole" href={address::unembedded()} target="_blank" rel="noopener">{ "Netsplit" }{ icon(Icon::Grow) }</a>
             </footer>
         };
@@ -30,27 +30,27 @@ pub(crate) fn transport(desk: &Desk) -> Html {
     html! {
         <footer class="transport" aria-label={language.say(Word::Transport)}>
             <div class="controls">
-            { keys(desk, lab.playing()) }
-            { speed(desk, lab, language) }
-            { position(desk, lab, language) }
+            { keys(app, lab.playing()) }
+            { speed(app, lab, language) }
+            { position(app, lab, language) }
             if !lab.about().measures.is_empty() {
                 <button type="button" class="button bare large-only" aria-pressed={state.ui.measures_open.to_string()}
-                    onclick={run(desk, Command::FoldMeasures)} title={Command::FoldMeasures.title(language)}
+                    onclick={run(app, Command::FoldMeasures)} title={Command::FoldMeasures.title(language)}
                     aria-label={language.say(Word::Measures)} data-action="measures">{ icon(Icon::Curve) }</button>
             }
             </div>
-            { timeline(desk) }
+            { timeline(app) }
         </footer>
     }
 }
 
 /// Playing and stepping.
-pub(crate) fn keys(desk: &Desk, playing: bool) -> Html {
-    let language = desk.language();
+pub(crate) fn keys(app: &App, playing: bool) -> Html {
+    let language = app.language();
     let play = if playing { (Icon::Pause, Word::Pause) } else { (Icon::Play, Word::Play) };
     let key = |command: Command, which: Icon| {
         html! {
-            <button type="button" class="button bare" onclick={run(desk, command)} title={command.title(language)}
+            <button type="button" class="button bare" onclick={run(app, command)} title={command.title(language)}
                 aria-label={language.say(command.word())} aria-keyshortcuts={command.aria_keys()}
                 data-action={format!("{command:?}")}>{ icon(which) }</button>
         }
@@ -59,7 +59,7 @@ pub(crate) fn keys(desk: &Desk, playing: bool) -> Html {
         <div class="keys" role="group" aria-label={language.say(Word::Transport)}>
                 { key(Command::Start, Icon::First) }
                 { key(Command::StepBack, Icon::StepBack) }
-                <button type="button" class="button play" onclick={run(desk, Command::PlayPause)} data-action="play"
+                <button type="button" class="button play" onclick={run(app, Command::PlayPause)} data-action="play"
                     title={Command::PlayPause.title(language)} aria-label={language.say(play.1)}
                     aria-keyshortcuts="Space">{ icon(play.0) }</button>
                 { key(Command::StepOn, Icon::StepOn) }
@@ -68,17 +68,17 @@ pub(crate) fn keys(desk: &Desk, playing: bool) -> Html {
     }
 }
 
-fn speed(desk: &Desk, lab: &Lab, language: Language) -> Html {
+fn speed(app: &App, lab: &Lab, language: Language) -> Html {
     let oninput = {
-        let desk = desk.clone();
-        Callback::from(move |speed| desk.change(|state| state.lab.speed = speed))
+        let app = app.clone();
+        Callback::from(move |speed| app.change(|state| state.lab.speed = speed))
     };
     let told = match lab.pace() {
         Some(pace) if lab.session().is_log() => {
             let steps = language.fill(Word::Steps, &[("count", &(pace.0 / TICK.0).to_string())]);
             language.fill(Word::PerSecond, &[("span", &steps)])
         }
-        Some(pace) => language.fill(Word::PerSecond, &[("span", &telling::span(pace))]),
+        Some(pace) => language.fill(Word::PerSecond, &[("span", &describe::span(pace))]),
         None => language.say(Word::AsFastAsItGoes).to_owned(),
     };
     speed_slider(language, lab.speed, SPEEDS.len() - 1, told, oninput)
@@ -105,30 +105,30 @@ pub(crate) fn speed_slider(
     }
 }
 
-fn position(desk: &Desk, lab: &Lab, language: Language) -> Html {
+fn position(app: &App, lab: &Lab, language: Language) -> Html {
     let cursor = lab.cursor();
     let events = language.fill(Word::EventCount, &[("count", &cursor.events.to_string())]);
     html! {
         <div class="position">
-            <span class="clock">{ telling::when(lab, cursor.time) }</span>
-            <span class="count">{ breaks_on(desk) }{ events }</span>
+            <span class="clock">{ describe::when(lab, cursor.time) }</span>
+            <span class="count">{ breaks_on(app) }{ events }</span>
         </div>
     }
 }
 
 /// The whole run at a glance, as a slider for the keyboard.
-fn timeline(desk: &Desk) -> Html {
-    let language = desk.language();
+fn timeline(app: &App) -> Html {
+    let language = app.language();
     let (now, all, told) = {
-        let state = desk.state();
+        let state = app.state();
         let cursor = state.lab.cursor();
-        (cursor.events, state.lab.session().trace().len(), telling::when(&state.lab, cursor.time))
+        (cursor.events, state.lab.session().trace().len(), describe::when(&state.lab, cursor.time))
     };
-    let press = pointer(desk, |desk, event| pointer::press(desk, Board::Timeline, event));
-    let point = pointer(desk, |desk, event| pointer::point(desk, Board::Timeline, event));
-    let release = pointer(desk, |desk, event| pointer::release(desk, Board::Timeline, event));
-    let cancel = pointer(desk, pointer::lose);
-    let leave = pointer(desk, |desk, _| pointer::leave(desk));
+    let press = pointer(app, |app, event| pointer::press(app, Board::Timeline, event));
+    let point = pointer(app, |app, event| pointer::point(app, Board::Timeline, event));
+    let release = pointer(app, |app, event| pointer::release(app, Board::Timeline, event));
+    let cancel = pointer(app, pointer::lose);
+    let leave = pointer(app, |app, _| pointer::leave(app));
     html! {
         <div class="timeline" role="slider" tabindex="0" aria-label={language.say(Word::Timeline)} aria-valuemin="0"
             aria-valuemax={all.to_string()} aria-valuenow={now.to_string()} aria-valuetext={told}>
@@ -139,7 +139,7 @@ fn timeline(desk: &Desk) -> Html {
 }
 
 /// A callback for what the pointer does on a drawing.
-pub(crate) fn pointer(desk: &Desk, act: fn(&Desk, &PointerEvent)) -> Callback<PointerEvent> {
-    let desk = desk.clone();
-    Callback::from(move |event: PointerEvent| act(&desk, &event))
+pub(crate) fn pointer(app: &App, act: fn(&App, &PointerEvent)) -> Callback<PointerEvent> {
+    let app = app.clone();
+    Callback::from(move |event: PointerEvent| act(&app, &event))
 }

@@ -1,6 +1,6 @@
-//! A state as a tree, with what the latest step changed set off.
+//! Shows a state as a tree, and highlights what the latest step changed.
 
-use super::why::Asker;
+use super::why::WhyButton;
 use netsplit_study::why::TreeStep;
 use serde_json::Value;
 use yew::prelude::*;
@@ -10,7 +10,7 @@ const FOLDED: usize = 12;
 const MOST: usize = 200;
 
 /// A value and, if it is known, what it was before; with somebody to ask why, if it is a state.
-pub(crate) fn tree(now: &Value, before: Option<&Value>, asking: Option<&Asker>) -> Html {
+pub(crate) fn tree(now: &Value, before: Option<&Value>, asking: Option<&WhyButton>) -> Html {
     match now {
         Value::Object(fields) if fields.is_empty() => html! { <p class="faint">{ "–" }</p> },
         Value::Object(fields) => {
@@ -24,12 +24,12 @@ pub(crate) fn tree(now: &Value, before: Option<&Value>, asking: Option<&Asker>) 
 }
 
 /// Of whom to ask why a part is as it is.
-fn part(asking: Option<&Asker>, step: TreeStep) -> Option<Asker> {
-    asking.map(|whole| Asker { field: whole.field.part(step), ..whole.clone() })
+fn part(asking: Option<&WhyButton>, step: TreeStep) -> Option<WhyButton> {
+    asking.map(|whole| WhyButton { field: whole.field.part(step), ..whole.clone() })
 }
 
 /// A row. `before` is nothing if there is nothing to compare with, and `Some(None)` if the row is new.
-fn row(name: &str, now: &Value, before: Option<Option<&Value>>, asking: Option<&Asker>) -> Html {
+fn row(name: &str, now: &Value, before: Option<Option<&Value>>, asking: Option<&WhyButton>) -> Html {
     let changed = before.is_some_and(|before| before != Some(now));
     let class = classes!("tree-row", changed.then_some("changed"));
     if let Some(text) = plain(now) {
@@ -44,18 +44,18 @@ fn row(name: &str, now: &Value, before: Option<Option<&Value>>, asking: Option<&
     }
     html! {
         <div class={classes!(class, "deep")}>
-            <dt>{ name }{ for asking.map(Asker::button) }</dt>
+            <dt>{ name }{ for asking.map(WhyButton::button) }</dt>
             <dd>{ inner(now, before, asking) }</dd>
         </div>
     }
 }
 
 /// In a list of descriptions there are terms and descriptions alone.
-fn ask(asking: &Asker) -> Html {
+fn ask(asking: &WhyButton) -> Html {
     html! { <dd class="ask-cell">{ asking.button() }</dd> }
 }
 
-fn inner(now: &Value, before: Option<Option<&Value>>, asking: Option<&Asker>) -> Html {
+fn inner(now: &Value, before: Option<Option<&Value>>, asking: Option<&WhyButton>) -> Html {
     if let Some((columns, rows)) = columns(now) {
         return table(&columns, rows, before);
     }

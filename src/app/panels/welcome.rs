@@ -1,32 +1,32 @@
-//! What somebody sees who comes for the first time: one sentence, a running cluster, and one thing to do. The panels appear when
-//! they are of use, or when somebody asks for all of them.
+//! The first-visit view: one sentence, a running cluster, and one suggested action. Panels appear when they become
+//! useful, or on request.
 
 use super::controls::button;
-use crate::app::actions::{deeds, lesson, visit};
-use crate::app::desk::Desk;
+use crate::app::actions::{interventions, lesson, visit};
+use crate::app::context_actions;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
-use crate::app::offer;
 use crate::locale::{Language, Word};
 use netsplit_study::lesson::NAMES;
 use yew::prelude::*;
 
-pub(super) fn welcome(desk: &Desk, lab: &Lab, language: Language) -> Html {
+pub(super) fn welcome(app: &App, lab: &Lab, language: Language) -> Html {
     let acted = !lab.session().interventions().is_empty();
     let about = lab.about();
-    let first = offer::to_try(lab, language).into_iter().next().filter(|_| !acted);
-    let first = first.map(|offer| {
-        let desk = desk.clone();
-        let onclick = Callback::from(move |_: MouseEvent| deeds::act(&desk, &offer.act));
+    let first = context_actions::to_try(lab, language).into_iter().next().filter(|_| !acted);
+    let first = first.map(|action| {
+        let app = app.clone();
+        let onclick = Callback::from(move |_: MouseEvent| interventions::act(&app, &action.act));
         html! {
             <button type="button" class="button primary" {onclick} data-action="welcome-try">
-                { icon(offer.icon) }<span>{ offer.label }</span>
+                { icon(action.icon) }<span>{ action.label }</span>
             </button>
         }
     });
     let learn = NAMES.first().map(|name| {
-        let desk = desk.clone();
-        let onclick = Callback::from(move |_: MouseEvent| lesson::open(&desk, name, 0));
+        let app = app.clone();
+        let onclick = Callback::from(move |_: MouseEvent| lesson::open(&app, name, 0));
         html! {
             <button type="button" class={classes!("button", acted.then_some("primary"))} {onclick} data-action="first-lesson">
                 { language.say(Word::FirstLesson) }
@@ -34,8 +34,8 @@ pub(super) fn welcome(desk: &Desk, lab: &Lab, language: Language) -> Html {
         }
     });
     let everything = {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| visit::show_everything(&desk))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| visit::show_everything(&app))
     };
     html! {
         <section class="welcome" data-welcome={if acted { "acted" } else { "first" }}>

@@ -1,15 +1,15 @@
-//! Why something is as it is, in sentences: who wrote it, step by step further back, and what it needed.
+//! Explains a value or a violation in sentences: which event wrote it, that event's causes, and which events it needed.
 
 use super::changes::{change, changed};
 use super::controls::{button, icon_button};
-use super::use_desk;
+use super::use_app;
 use crate::app::actions::run;
 use crate::app::browser;
-use crate::app::desk::Desk;
+use crate::app::describe;
+use crate::app::handle::App;
 use crate::app::icons::Icon;
 use crate::app::lab::Lab;
 use crate::app::state::State;
-use crate::app::telling;
 use crate::app::ui::{Detail, Small};
 use crate::app::why::{Subject, Why};
 use crate::locale::{Language, Word};
@@ -25,9 +25,9 @@ const SMALL: &str = "(max-width: 860px)";
 const MOST: usize = 200;
 
 /// What the inspector says of it, above what is selected.
-pub(super) fn why(desk: &Desk) -> Html {
-    let state = desk.state();
-    let Some(why) = state.inquiry.why() else { return Html::default() };
+pub(super) fn why(app: &App) -> Html {
+    let state = app.state();
+    let Some(why) = state.why_state.why() else { return Html::default() };
     let key = format!("{:?} {:?}", why.subject, why.at);
     let asked = matches!(why.subject, Subject::Field(..));
     html! { <Answered {key} {asked} /> }
@@ -41,7 +41,7 @@ struct AnsweredProps {
 
 #[component]
 fn Answered(props: &AnsweredProps) -> Html {
-    let (desk, heading) = (use_desk(), use_node_ref());
+    let (app, heading) = (use_app(), use_node_ref());
     {
         let (heading, asked) = (heading.clone(), props.asked);
         use_effect_with((), move |()| {
@@ -50,9 +50,9 @@ fn Answered(props: &AnsweredProps) -> Html {
             }
         });
     }
-    let state = desk.state();
+    let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
-    let Some(why) = state.inquiry.why() else { return Html::default() };
+    let Some(why) = state.why_state.why() else { return Html::default() };
     let title = match &why.subject {
         Subject::Field(node, field) => {
             let path = field.to_string();
@@ -62,9 +62,9 @@ fn Answered(props: &AnsweredProps) -> Html {
         Subject::Violation(invariant) => language.fill(Word::WhyViolated, &[("name", invariant)]),
     };
     let close = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: MouseEvent| {
-            desk.change(|state| state.inquiry.put_away());
+            app.change(|state| state.why_state.put_away());
         })
     };
     let subject = match &why.subject {
@@ -78,26 +78,26 @@ fn Answered(props: &AnsweredProps) -> Html {
                 { icon_button(Icon::Close, language.say(Word::WhyPutAway), close) }
             </div>
             { match &why.subject {
-                Subject::Field(..) => writes(&desk, lab, why, language),
-                Subject::Violation(invariant) => shown(&desk, lab, invariant, language),
+                Subject::Field(..) => writes(&app, lab, why, language),
+                Subject::Violation(invariant) => shown(&app, lab, invariant, language),
             } }
-            { needed(&desk, lab, why, language) }
+            { needed(&app, lab, why, language) }
         </section>
     }
 }
 
 /// What shows a violation, if no callout does.
-fn shown(desk: &Desk, lab: &Lab, invariant: &str, language: Language) -> Html {
+fn shown(app: &App, lab: &Lab, invariant: &str, language: Language) -> Html {
     let called_out = lab.alarm().is_some_and(|violation| violation.invariant == invariant);
     let violation = lab.session().violations().iter().find(|it| it.invariant == invariant && !called_out);
-    violation.map_or_else(Html::default, |violation| evidence(desk, lab, violation, language))
+    violation.map_or_else(Html::default, |violation| evidence(app, lab, violation, language))
 }
 
 /// What shows a violation.
-pub(super) fn evidence(desk: &Desk, lab: &Lab, violation: &Violation, language: Language) -> Html {
+pub(super) fn evidence(app: &App, lab: &Lab, violation: &Violation, language: Language) -> Html {
     let piece = |piece: &Evidence| {
-        let (desk, event) = (desk.clone(), piece.event);
-        let go = Callback::from(move |_: MouseEvent| run::go_to(&desk, event));
+        let (app, event) = (app.clone(), piece.event);
+        let go = Callback::from(move |_: MouseEvent| run::go_to(&app, event));
         html! {
             <li>
                 <strong>{ lab.name(piece.node) }</strong>{ " " }{ language.told(&piece.text, &piece.zh) }{ " " }
@@ -111,22 +111,22 @@ pub(super) fn evidence(desk: &Desk, lab: &Lab, violation: &Violation, language: 
 }
 
 /// The writes of a field and what triggered them.
-fn writes(desk: &Desk, lab: &Lab, why: &Why, language: Language) -> Html {
+fn writes(app: &App, lab: &Lab, why: &Why, language: Language) -> Html {
     let Some(chain) = &why.chain else {
         let word = if why.works() { Word::WhySearching } else { Word::WhyNeverWritten };
         return html! { <p class="said" role="status">{ language.say(word) }</p> };
     };
     let further = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: MouseEvent| {
-            desk.change(|state| {
-                let State { lab, inquiry, .. } = state;
-                inquiry.further(lab);
+            app.change(|state| {
+                let State { lab, why_state, .. } = state;
+                why_state.further(lab);
             });
         })
     };
     let name = chain.field.as_ref().map(StateField::name).unwrap_or_default();
-    let row = |link: &ChainLink| row(desk, lab, why, link.event, reason(lab, link, &name, language), language);
+    let row = |link: &ChainLink| row(app, lab, why, link.event, reason(lab, link, &name, language), language);
     html! {
         <>
             <ol class="rows" data-why-list="writes">{ for chain.links.iter().rev().take(MOST).rev().map(row) }</ol>
@@ -156,7 +156,7 @@ fn reason(lab: &Lab, link: &ChainLink, field: &str, language: Language) -> Strin
 }
 
 /// What it needed: by these events alone it comes about, and none can be left out.
-fn needed(desk: &Desk, lab: &Lab, why: &Why, language: Language) -> Html {
+fn needed(app: &App, lab: &Lab, why: &Why, language: Language) -> Html {
     let said = match (&why.answer, why.works()) {
         (Some(Ok(answer)), _) => counted(answer, language),
         (Some(Err(Unanswered::NoSuchEvents | Unanswered::NotInTheRun)), _) => {
@@ -171,14 +171,14 @@ fn needed(desk: &Desk, lab: &Lab, why: &Why, language: Language) -> Html {
         let passage = why.passages.iter().find(|passage| passage.event == *event);
         passage.map(|passage| changed(&passage.changes, language)).unwrap_or_default()
     };
-    let row = |event: &EventId| row(desk, lab, why, *event, changes(event), language);
+    let row = |event: &EventId| row(app, lab, why, *event, changes(event), language);
     let list = found || matches!(why.subject, Subject::Violation(_));
     html! {
         <>
             <h3 class="why-needed">{ language.say(Word::WhyNeeded) }</h3>
             <p class="said" role="status" data-why-count="">{ said }</p>
             if list {
-                { stepper(desk, lab, &events, language) }
+                { stepper(app, lab, &events, language) }
                 <ol class="rows" data-why-list="needed">{ for events.iter().take(MOST).map(row) }</ol>
             }
         </>
@@ -196,12 +196,12 @@ fn counted(answer: &Answer, language: Language) -> String {
 }
 
 /// From one of the events to the next, and how far one has come.
-fn stepper(desk: &Desk, lab: &Lab, events: &[EventId], language: Language) -> Html {
+fn stepper(app: &App, lab: &Lab, events: &[EventId], language: Language) -> Html {
     let here = lab.cursor().latest();
     let passed = events.iter().filter(|event| Some(**event) <= here).count();
     let to = |event: Option<EventId>| {
-        let desk = desk.clone();
-        Callback::from(move |_: MouseEvent| event.into_iter().for_each(|event| run::go_to(&desk, event)))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| event.into_iter().for_each(|event| run::go_to(&app, event)))
     };
     let on_one = here.is_some_and(|here| events.binary_search(&here).is_ok());
     let before = passed.checked_sub(if on_one { 2 } else { 1 }).and_then(|at| events.get(at)).copied();
@@ -217,17 +217,17 @@ fn stepper(desk: &Desk, lab: &Lab, events: &[EventId], language: Language) -> Ht
     }
 }
 
-fn row(desk: &Desk, lab: &Lab, why: &Why, event: EventId, remark: String, language: Language) -> Html {
+fn row(app: &App, lab: &Lab, why: &Why, event: EventId, remark: String, language: Language) -> Html {
     let passage = why.passages.iter().find(|passage| passage.event == event);
-    let desk = desk.clone();
-    let onclick = Callback::from(move |_: MouseEvent| run::go_to(&desk, event));
+    let app = app.clone();
+    let onclick = Callback::from(move |_: MouseEvent| run::go_to(&app, event));
     let here = (lab.cursor().latest() == Some(event)).then_some("true");
     html! {
         <li key={event.0}>
             <button type="button" class="row" {onclick} aria-current={here} data-event={event.0.to_string()}>
                 <span class="row-at">{ event.to_string() }</span>
                 <span class="row-text">
-                    { telling::sentence(lab, event, passage, language) }
+                    { describe::sentence(lab, event, passage, language) }
                     if !remark.is_empty() { <span class="row-remark">{ remark }</span> }
                 </span>
             </button>
@@ -236,17 +236,17 @@ fn row(desk: &Desk, lab: &Lab, why: &Why, event: EventId, remark: String, langua
 }
 
 /// In a violation's callout: how little it needed, and the way through it.
-pub(super) fn in_short(desk: &Desk, lab: &Lab, invariant: &'static str, language: Language) -> Html {
-    let state = desk.state();
+pub(super) fn in_short(app: &App, lab: &Lab, invariant: &'static str, language: Language) -> Html {
+    let state = app.state();
     let open = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: MouseEvent| {
-            desk.change(|state| {
-                let State { lab, inquiry, ui, .. } = state;
+            app.change(|state| {
+                let State { lab, why_state, ui, .. } = state;
                 if let Some(violation) = lab.session().violations().iter().find(|it| it.invariant == invariant)
-                    && !inquiry.why().is_some_and(|why| why.subject == Subject::Violation(invariant))
+                    && !why_state.why().is_some_and(|why| why.subject == Subject::Violation(invariant))
                 {
-                    inquiry.ask_of(lab, violation);
+                    why_state.ask_of(lab, violation);
                 }
                 (ui.detail, ui.small, ui.right_open) = (Detail::Thing, Small::Inspector, true);
                 // There the callout would lie over the reasons.
@@ -256,7 +256,7 @@ pub(super) fn in_short(desk: &Desk, lab: &Lab, invariant: &'static str, language
             });
         })
     };
-    let why = state.inquiry.why().filter(|why| why.subject == Subject::Violation(invariant));
+    let why = state.why_state.why().filter(|why| why.subject == Subject::Violation(invariant));
     let said = match why.map(|why| (&why.answer, why.works())) {
         None => None,
         Some((Some(Ok(answer)), _)) => {
@@ -270,7 +270,7 @@ pub(super) fn in_short(desk: &Desk, lab: &Lab, invariant: &'static str, language
     html! {
         <div class="alarm-why">
             if let Some(said) = said { <span>{ said }</span> }
-            if !events.is_empty() { { stepper(desk, lab, &events, language) } }
+            if !events.is_empty() { { stepper(app, lab, &events, language) } }
             { button(None, language.say(Word::WhyShow), open) }
         </div>
     }
@@ -278,7 +278,7 @@ pub(super) fn in_short(desk: &Desk, lab: &Lab, invariant: &'static str, language
 
 /// How the fields of a tree are asked about.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Asker {
+pub(crate) struct WhyButton {
     /// What the tree shows.
     pub field: StateField,
     /// Whose it is.
@@ -289,18 +289,18 @@ pub(crate) struct Asker {
     pub language: Language,
 }
 
-impl Asker {
+impl WhyButton {
     /// About a node's durable or volatile state.
-    pub fn of(desk: &Desk, node: NodeId, durable: bool) -> Asker {
-        let (language, desk) = (desk.language(), desk.clone());
+    pub fn of(app: &App, node: NodeId, durable: bool) -> WhyButton {
+        let (language, app) = (app.language(), app.clone());
         let ask = Callback::from(move |field: StateField| {
-            desk.change(|state| {
-                let State { lab, inquiry, .. } = state;
+            app.change(|state| {
+                let State { lab, why_state, .. } = state;
                 lab.set_playing(false);
-                inquiry.ask(lab, node, field);
+                why_state.ask(lab, node, field);
             });
         });
-        Asker { field: StateField { durable, path: Vec::new() }, node, ask, language }
+        WhyButton { field: StateField { durable, path: Vec::new() }, node, ask, language }
     }
     /// The button that asks.
     pub fn button(&self) -> Html {

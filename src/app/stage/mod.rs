@@ -1,19 +1,19 @@
-//! The drawings on their canvases: painted once a frame, outside the panels' rendering, and led by the pointer.
+//! Owns the canvases. It paints them once per frame, independently of the panels, and handles the pointer on them.
 
-mod neighbour;
+mod compared_diagram;
 mod pointing;
 
 use crate::app::browser;
-use crate::app::portraits;
 use crate::app::state::State;
-use crate::app::tables::{Light, Tables};
 use crate::app::theory::Theory;
+use crate::app::theory_views::{FrameContext, TheoryViews};
+use crate::app::thumbnails;
 use crate::app::ui::Dialog;
 use crate::draw::{
     ClusterView, Glance, Kind, Language, Lit, MeasuresView, Now, OperationsView, Palette, Showing, SpaceTimeView,
     Surface, Thing, TimelineView,
 };
-use neighbour::Neighbour;
+use compared_diagram::ComparedDiagram;
 use netsplit_scenario::{Selection, Session, View};
 use netsplit_sim::{NodeId, Time};
 use netsplit_study::compare::Side;
@@ -30,8 +30,8 @@ const READABLE: f64 = 850.0;
 pub(crate) enum Board {
     Cluster,
     SpaceTime,
-    /// The space-time of the branch beside.
-    Beside,
+    /// The space-time of the compared branch.
+    Compared,
     Operations,
     Timeline,
     Measures,
@@ -39,14 +39,14 @@ pub(crate) enum Board {
 
 impl Board {
     const ALL: [Board; 6] =
-        [Board::Cluster, Board::SpaceTime, Board::Beside, Board::Operations, Board::Timeline, Board::Measures];
+        [Board::Cluster, Board::SpaceTime, Board::Compared, Board::Operations, Board::Timeline, Board::Measures];
 
     /// Its canvas in the page.
     pub fn id(self) -> &'static str {
         match self {
             Board::Cluster => "cluster",
             Board::SpaceTime => "space-time",
-            Board::Beside => "beside",
+            Board::Compared => "beside",
             Board::Operations => "operations",
             Board::Timeline => "timeline",
             Board::Measures => "measures",
@@ -62,12 +62,12 @@ const NOTCH: f64 = 1.2;
 pub(crate) struct Stage {
     cluster: ClusterView,
     spacetime: SpaceTimeView,
-    neighbour: Neighbour,
+    compared_diagram: ComparedDiagram,
     operations: OperationsView,
     timeline: TimelineView,
     measures: MeasuresView,
     /// The drawings of a page of theory.
-    pub tables: Tables,
+    pub theory_views: TheoryViews,
     /// By board.
     surfaces: [Option<Surface>; 6],
     palette: Option<Palette>,
@@ -97,9 +97,9 @@ impl Stage {
     pub fn recolour(&mut self) {
         self.palette = None;
         self.stale = true;
-        portraits::forget();
+        thumbnails::forget();
     }
-    /// Another run is on the table.
+    /// Resets the state for another run.
     pub fn forget(&mut self) {
         self.cluster.forget();
         self.forget_time();
@@ -123,7 +123,7 @@ impl Stage {
         self.fresh = true;
         self.stale = true;
     }
-    /// A changed run is on the table: for each of its nodes, which one it was.
+    /// A changed run is open: for each of its nodes, which one it was.
     pub fn renumber(&mut self, before: &[Option<NodeId>]) {
         self.cluster.renumber(before);
         self.forget_time();
@@ -242,14 +242,14 @@ impl Stage {
                     self.lay_out(board, &surface, session);
                 }
                 match board {
-                    Board::Beside => self.paint_beside(&surface, &palette, state, wall_ms, stale || resized),
+                    Board::Compared => self.paint_compared(&surface, &palette, state, wall_ms, stale || resized),
                     _ => self.paint(board, &surface, &palette, state, wall_ms, stale || resized),
                 }
             }
             self.surfaces[board as usize] = Some(surface);
         }
         if state.ui.dialog == Some(Dialog::Gallery) {
-            portraits::frame(&palette);
+            thumbnails::frame(&palette);
         }
         self.palette = Some(palette);
         if std::mem::take(&mut self.whole) {
@@ -262,7 +262,7 @@ impl Stage {
         let palette = self.palette.take().unwrap_or_else(Palette::read);
         self.calm = browser::wants_calm();
         let stale = std::mem::take(&mut self.stale);
-        self.tables.frame(theory, &Light { palette: &palette, language, wall_ms, calm: self.calm, stale });
+        self.theory_views.frame(theory, &FrameContext { palette: &palette, language, wall_ms, calm: self.calm, stale });
         self.palette = Some(palette);
     }
 
@@ -281,7 +281,7 @@ impl Stage {
         match board {
             Board::Cluster => self.cluster.layout(width, height, session),
             Board::SpaceTime => self.spacetime.layout(width, height, session),
-            Board::Beside => self.neighbour.view.layout(width, height, session),
+            Board::Compared => self.compared_diagram.view.layout(width, height, session),
             Board::Operations => self.operations.layout(width, height, session),
             Board::Timeline => self.timeline.layout(width, height, session),
             Board::Measures => self.measures.layout(width, height, session),
@@ -294,14 +294,14 @@ impl Stage {
         let glance = Glance {
             session: lab.session(),
             now: &self.now,
-            asked: state.jury.asked(),
+            asked: state.consistency.asked(),
             selection: lab.selection,
             pinned: lab.pinned,
-            lit: (state.inquiry.why().map(|why| &why.lit).or(state.finder.lit())).filter(|_| !lab.moving()),
+            lit: (state.why_state.why().map(|why| &why.lit).or(state.finder.lit())).filter(|_| !lab.moving()),
             cut: lab.cut.as_ref(),
-            contrast: state.beside.as_ref().map(|beside| beside.contrast(lab, Side::Here, self.pointed())),
+            contrast: state.compared.as_ref().map(|compared| compared.contrast(lab, Side::Here, self.pointed())),
             hover: self.hover.filter(|(over, _)| *over == board).map(|(_, thing)| thing),
-            marked: state.tutor.as_ref().map_or(&[], |tutor| tutor.marked()),
+            marked: state.lesson.as_ref().map_or(&[], |lesson| lesson.marked()),
             group: &lab.gathered,
             editing: lab.editing,
             wall_ms,
@@ -313,7 +313,7 @@ impl Stage {
             Board::Cluster => self.cluster.frame(&glance),
             Board::SpaceTime => {
                 // Two runs are laid beside each other along the time that passed, with every node.
-                let plain = state.beside.is_some().then(Showing::default);
+                let plain = state.compared.is_some().then(Showing::default);
                 self.spacetime.show(plain.as_ref().unwrap_or(&lab.showing), glance.session);
                 self.spacetime.frame(&glance)
             }
@@ -324,7 +324,7 @@ impl Stage {
                 self.timeline.frame(&glance)
             }
             Board::Measures => self.measures.frame(&glance),
-            Board::Beside => false, // another run
+            Board::Compared => false, // another run
         };
         if !(moving || stale) {
             return;
@@ -339,7 +339,7 @@ impl Stage {
             Board::Operations => self.operations.paint(surface, palette, &glance),
             Board::Timeline => self.timeline.paint(surface, palette, &glance),
             Board::Measures => self.measures.paint(surface, palette, &glance),
-            Board::Beside => {}
+            Board::Compared => {}
         }
     }
 
@@ -393,7 +393,7 @@ impl Stage {
         match board {
             Board::Cluster => self.cluster.hit(at.0, at.1),
             Board::SpaceTime => self.spacetime.hit(at.0, at.1),
-            Board::Beside => self.neighbour.view.hit(at.0, at.1),
+            Board::Compared => self.compared_diagram.view.hit(at.0, at.1),
             Board::Operations => self.operations.hit(at.0, at.1),
             Board::Timeline => self.timeline.hit(at.0, at.1),
             Board::Measures => self.measures.hit(at.0, at.1),
@@ -404,7 +404,7 @@ impl Stage {
     pub fn time_at(&self, board: Board, x: f64) -> Option<Time> {
         match board {
             Board::Cluster => None,
-            Board::SpaceTime | Board::Beside => Some(self.spacetime.time_at(x)),
+            Board::SpaceTime | Board::Compared => Some(self.spacetime.time_at(x)),
             Board::Operations => Some(self.operations.time_at(x)),
             Board::Timeline => Some(self.timeline.time_at(x)),
             Board::Measures => Some(self.measures.time_at(x)),

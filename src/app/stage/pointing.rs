@@ -1,4 +1,4 @@
-//! Gestures on the drawings: a pointer drags, pans, zooms, and draws round nodes and from node to node.
+//! Recognises pointer gestures on the drawings: drag, pan, zoom, lasso, and drawing a link between nodes.
 
 use super::{Board, NOTCH, Stage};
 use crate::app::lab::Lab;
@@ -89,7 +89,7 @@ impl Stage {
             (Board::SpaceTime, Some(Thing::Handle(node))) => {
                 return Gesture::Cut(node, self.spacetime.moment_of(node, at.0, at.1));
             }
-            (Board::SpaceTime | Board::Beside | Board::Operations, _) => self.drag_diagram(grip, at),
+            (Board::SpaceTime | Board::Compared | Board::Operations, _) => self.drag_diagram(grip, at),
             (Board::Timeline, Some(Thing::Window)) => {
                 let first = self.timeline.dragged(at.0 - grip.at.0);
                 self.spacetime.begin_at(first, lab.session());

@@ -1,5 +1,4 @@
-//! The way between two nodes: from rim to rim, each direction on a lane of its own so that a question and its answer
-//! pass each other.
+//! The path of messages between two nodes. Each direction has its own lane, so a request and its reply pass each other.
 
 use crate::draw::geometry::Point;
 

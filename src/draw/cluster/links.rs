@@ -1,4 +1,4 @@
-//! The links between nodes and what has become of them.
+//! The links between nodes, and their faults.
 
 use netsplit_scenario::Session;
 use netsplit_sim::{Network, NodeId};

@@ -1,21 +1,21 @@
-//! The cluster: nodes, the links between them, and the messages on their way.
+//! The cluster view: nodes, links, and messages in transit.
 
 mod lanes;
+mod layout;
 mod links;
-mod mail;
+mod messages;
 mod paint;
-mod seats;
 mod zoom;
 
 use super::geometry::{EASE_MS, Point, ease, point};
 use super::{Glance, Standing, Thing};
 use lanes::Lane;
+use layout::Plan;
 use links::Links;
-use mail::Mail;
+use messages::MessageLayer;
 use netsplit_protocols::HashRing;
 use netsplit_scenario::{NodeNow, Recorded, Session};
 use netsplit_sim::{EventId, Face, NodeId, Prominence, Time, Topology};
-use seats::Plan;
 use std::collections::BTreeMap;
 use zoom::Zoom;
 
@@ -24,7 +24,7 @@ use zoom::Zoom;
 pub struct ClusterView {
     size: Point,
     topology: Topology,
-    nodes: Vec<Sitter>,
+    nodes: Vec<NodeBox>,
     radius: f64,
     /// For each node, how wide what is written under it may become; empty where nothing is.
     widths: Vec<f64>,
@@ -42,7 +42,7 @@ pub struct ClusterView {
     dragged: BTreeMap<NodeId, Point>,
     links: Links,
     hulls: Hulls,
-    mail: Mail,
+    mail: MessageLayer,
     /// Whether somebody is at work on the links: messages would only be in the way.
     editing: bool,
     zoom: Zoom,
@@ -50,7 +50,7 @@ pub struct ClusterView {
 
 /// A node in the picture.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
-struct Sitter {
+struct NodeBox {
     at: Point,
     /// Where it is on its way from and to, and since when.
     from: Point,
@@ -118,7 +118,7 @@ impl ClusterView {
         self.size = point(width, height);
         let parts = session.parts();
         if self.nodes.len() != parts.len() || self.arrived.is_some() {
-            self.nodes.resize(parts.len(), Sitter::default());
+            self.nodes.resize(parts.len(), NodeBox::default());
             (self.outside, self.sites) = places(session);
             self.links = Links::of(session);
         }
@@ -137,7 +137,7 @@ impl ClusterView {
             outside: &self.outside,
             sides: if self.sides.is_empty() { &self.sites } else { &self.sides },
         };
-        let seated = seats::seats(&plan);
+        let seated = layout::seats(&plan);
         self.radius = seated.radius;
         for (id, (node, seat)) in self.nodes.iter_mut().zip(seated.at).enumerate() {
             let dragged = self.dragged.get(&NodeId(id as u16));
@@ -224,8 +224,8 @@ impl ClusterView {
 
     fn measure_widths(&mut self) {
         let seats: Vec<Point> = self.nodes.iter().map(|node| node.to).collect();
-        let written = self.radius >= seats::FULL;
-        self.widths = if written { seats::written_widths(&seats, self.radius, self.size.x) } else { Vec::new() };
+        let written = self.radius >= layout::FULL;
+        self.widths = if written { layout::written_widths(&seats, self.radius, self.size.x) } else { Vec::new() };
     }
 
     /// Seats everyone anew if the network fell apart or healed.
@@ -241,7 +241,7 @@ impl ClusterView {
 
     /// How far from a node's middle its links begin.
     fn reach(&self) -> f64 {
-        self.radius + if self.radius >= seats::FULL { 10.0 } else { 3.0 }
+        self.radius + if self.radius >= layout::FULL { 10.0 } else { 3.0 }
     }
     fn lane(&self, from: NodeId, to: NodeId) -> Option<Lane> {
         Some(Lane::between(self.nodes.get(from.index())?.at, self.nodes.get(to.index())?.at, self.reach()))
@@ -273,10 +273,10 @@ impl ClusterView {
 
     /// Drags a node to a place.
     pub fn drag(&mut self, node: NodeId, x: f64, y: f64) {
-        let Some(sitter) = self.nodes.get_mut(node.index()) else { return };
+        let Some(node_box) = self.nodes.get_mut(node.index()) else { return };
         let most = point((self.size.x - self.radius).max(self.radius), (self.size.y - self.radius).max(self.radius));
         let at = point(x.clamp(self.radius, most.x), y.clamp(self.radius, most.y));
-        (sitter.at, sitter.from, sitter.to) = (at, at, at);
+        (node_box.at, node_box.from, node_box.to) = (at, at, at);
         self.measure_widths();
         self.dragged.insert(node, point(at.x / self.size.x.max(1.0), at.y / self.size.y.max(1.0)));
     }
@@ -305,7 +305,7 @@ impl ClusterView {
     }
 }
 
-impl Sitter {
+impl NodeBox {
     /// Brings the node to the present moment. True while it moves, turns or glows.
     fn frame(&mut self, now: &NodeNow, glance: &Glance, gently: bool) -> bool {
         let wall = glance.wall_ms;

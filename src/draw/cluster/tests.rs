@@ -1,4 +1,4 @@
-//! Where nodes, links and messages are, and what is found there.
+//! Tests of the cluster view's layout and hit testing.
 
 use super::*;
 use crate::draw::fixture::{glance, look, runs, speaking};
@@ -151,10 +151,10 @@ fn what_is_lost_leaves_a_cross_for_a_while() {
         session.intervene(Intervention::Drop(name)).expect("it is in flight");
         let now = look(&*session);
         assert!(view.frame(&glance(&*session, &now, 1_020.0)));
-        assert_eq!(view.mail.ghosts.len(), 1);
-        assert_eq!(view.mail.ghosts[0].spot.name, name);
-        view.frame(&glance(&*session, &now, 1_020.0 + mail::AFTERLIFE_MS));
-        assert!(view.mail.ghosts.is_empty());
+        assert_eq!(view.mail.lost_messages.len(), 1);
+        assert_eq!(view.mail.lost_messages[0].spot.name, name);
+        view.frame(&glance(&*session, &now, 1_020.0 + messages::AFTERLIFE_MS));
+        assert!(view.mail.lost_messages.is_empty());
     }
 }
 

@@ -1,4 +1,4 @@
-//! The picture of the cluster, looked at more closely: fingers hold on to what is under them.
+//! Zooms and pans the cluster view. The point under a finger stays under it.
 
 use crate::draw::geometry::{Point, point};
 

@@ -1,4 +1,4 @@
-//! Measures over the run: a curve each, one under the other, on the axis of the time line.
+//! The measures view: one curve per measure, stacked along the timeline's axis.
 
 mod paint;
 

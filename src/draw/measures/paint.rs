@@ -14,29 +14,29 @@ impl MeasuresView {
     pub fn paint(&self, surface: &Surface, palette: &Palette, glance: &Glance) {
         surface.begin();
         let Some(scale) = self.scale else { return };
-        let brush = Brush { view: self, surface, palette, scale };
+        let painter = Painter { view: self, surface, palette, scale };
         let until = glance.session.recorded_until().max(self.cursor);
         for (number, curve) in self.curves.iter().enumerate() {
             let row = self.row(number, curve);
-            brush.ground(&row);
-            brush.curve(curve, &row, until);
-            brush.most(&row);
+            painter.ground(&row);
+            painter.curve(curve, &row, until);
+            painter.most(&row);
         }
-        brush.cursor();
+        painter.cursor();
         if let Some(Thing::Moment(time)) = glance.hover {
-            brush.hovered(time.min(until));
+            painter.hovered(time.min(until));
         }
     }
 }
 
-struct Brush<'a> {
+struct Painter<'a> {
     view: &'a MeasuresView,
     surface: &'a Surface,
     palette: &'a Palette,
     scale: Scale,
 }
 
-impl Brush<'_> {
+impl Painter<'_> {
     /// The line of zero.
     fn ground(&self, row: &Row) {
         let (left, right) = (self.scale.left, self.scale.left + self.scale.width);

@@ -1,5 +1,5 @@
-//! What clients asked: a lane per client, time from left to right, a bar per operation from its invocation to its answer;
-//! through them the order that explains the answers, or, where there is none, what shows it.
+//! The operations view: a lane per client, and a bar per operation from invocation to response. It also shows an order
+//! that explains the responses, or the evidence that none exists.
 
 mod paint;
 

@@ -1,4 +1,4 @@
-//! Paints operations: bars, the order through them or what speaks against one, and the column of clients.
+//! Paints the operations view: bars, the order or the evidence against one, and the client names.
 
 use super::{Asked, Bar, OperationsView, THICKNESS};
 use crate::draw::axis::Axis;
@@ -10,7 +10,7 @@ use crate::draw::{Glance, Palette, Surface, Thing};
 use netsplit_scenario::Selection;
 
 /// A bar tells what it is about if it is at least so wide, in pixels.
-const TELLING: f64 = 26.0;
+const MIN_LABELLED_WIDTH: f64 = 26.0;
 /// What does not matter now is painted so strongly.
 const FADED: f64 = 0.3;
 
@@ -21,17 +21,17 @@ impl OperationsView {
         let (right, bottom, scale) = (self.size.x, self.size.y, &self.window.scale);
         let (axis, top, turned) = (Axis::Physical, AXIS, false);
         let ruler = Ruler { surface, palette, scale, axis, top, right, bottom, turned };
-        let brush = Brush { view: self, surface, palette, glance, asked: glance.asked };
+        let painter = Painter { view: self, surface, palette, glance, asked: glance.asked };
         ruler.clip(|| {
             ruler.grid();
-            brush.lanes();
-            self.bars.iter().for_each(|bar| brush.bar(bar));
-            brush.path();
-            brush.arrows();
+            painter.lanes();
+            self.bars.iter().for_each(|bar| painter.bar(bar));
+            painter.path();
+            painter.arrows();
         });
         ruler.axis(self.cursor);
         ruler.edge();
-        brush.names();
+        painter.names();
         ruler.cursor(self.cursor);
         match glance.hover {
             Some(Thing::Moment(time)) => ruler.moment(time),
@@ -44,7 +44,7 @@ impl OperationsView {
     }
 }
 
-struct Brush<'a> {
+struct Painter<'a> {
     view: &'a OperationsView,
     surface: &'a Surface,
     palette: &'a Palette,
@@ -52,7 +52,7 @@ struct Brush<'a> {
     asked: &'a Asked,
 }
 
-impl Brush<'_> {
+impl Painter<'_> {
     /// A hairline for each client.
     fn lanes(&self) {
         self.surface.context().begin_path();
@@ -79,7 +79,7 @@ impl Brush<'_> {
         self.surface.dashes(if bar.open { &[4.0, 3.0] } else { &[] });
         self.surface.stroke(ink, if culprit || stuck { 2.0 } else { 1.0 });
         self.surface.dashes(&[]);
-        if width > TELLING {
+        if width > MIN_LABELLED_WIDTH {
             let font = &self.palette.fonts.small;
             let from = left.max(self.view.window.scale.left) + 6.0;
             let text = self.surface.shortened(&bar.text, font, left + width - from - 4.0);

@@ -1,4 +1,4 @@
-//! What goes through nodes that are left out: an edge from the last event in view before it to the first one after it.
+//! Edges that stand for causal paths through hidden nodes, from the last visible event before to the first one after.
 
 use super::showing::Tracks;
 use netsplit_sim::trace::EventRow;

@@ -1,5 +1,4 @@
-//! What could have known of an event, and what it could have known of: its causal future and past, which are lit while one
-//! points at it or has it selected.
+//! The causal past and future of an event. They are highlighted while it is hovered or selected.
 
 use super::index::Line;
 use crate::draw::{Glance, Thing};

@@ -1,4 +1,4 @@
-//! A run beside another one: what differs stands out, what is the same in both is faded.
+//! Marks the differences between two runs in the diagram. Events that both share are faded.
 
 use super::flight::Flight;
 use super::rows::COLUMN;

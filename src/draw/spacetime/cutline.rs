@@ -1,5 +1,5 @@
-//! A cut through the run that people drag: for each node, a moment of its own. It is consistent if no message goes back
-//! over it; then the channels hold what was sent before it and received after it.
+//! A draggable cut through the run, with one time per node. It is consistent if no message crosses it backwards. The
+//! channels then hold the messages sent before it and received after it.
 
 use super::SpaceTimeView;
 use crate::draw::Glance;

@@ -1,4 +1,4 @@
-//! A message in the picture.
+//! The position of a message's arrow in the diagram.
 
 use crate::draw::geometry::Point;
 use netsplit_sim::{MsgId, MsgName, Shape};

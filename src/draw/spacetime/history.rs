@@ -1,5 +1,5 @@
-//! How each node stood over time: when it was down or paused, from what the trace records, and its standing while it
-//! was up, noted as the run is watched.
+//! The status of each node over time. Crashes and pauses come from the trace; other changes are recorded while the run
+//! plays.
 
 use crate::draw::axis::Axis;
 use crate::draw::{Glance, Standing};

@@ -1,11 +1,10 @@
-//! Where everything in a trace is along an axis, kept in order as the trace grows, so that a frame looks up what is in view
-//! and touches nothing else.
+//! An index of the trace, sorted along the axis and updated as the trace grows. A frame reads only its visible part.
 
 use super::bridges::Bridges;
 use super::history::is_client_operation;
-use super::saying::Saying;
 use super::showing::{Showing, Tracks};
 use super::spans::Spans;
+use super::text_filter::Saying;
 use crate::draw::axis::{Axis, TICK};
 use netsplit_scenario::Session;
 use netsplit_sim::trace::{EventRow, Fate, MessageRow, What};

@@ -1,4 +1,4 @@
-//! Where arrows go that leave the picture, beyond its edges of time or of lanes.
+//! Finds the destinations of arrows that leave the visible time range or lanes.
 
 use super::flight::{End, Flight};
 use crate::draw::geometry::Point;

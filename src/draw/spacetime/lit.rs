@@ -1,4 +1,4 @@
-//! Events that stand out before all others, with the messages by which they hang together: what something came of.
+//! A highlighted set of events and the messages between them, such as the causes of a value.
 
 use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, MsgId, Trace};

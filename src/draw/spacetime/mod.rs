@@ -1,5 +1,5 @@
-//! Space-time: a lane per node, time from left to right, events as dots and messages as arrows between them. It may be turned,
-//! with time from top to bottom: everything here is laid out as if it were not, and turned where it meets the screen.
+//! The space-time diagram: a lane per node, events as dots, and messages as arrows. Layout always has time from left to
+//! right. For a vertical diagram, coordinates are swapped at the screen.
 
 mod bridges;
 mod cone;
@@ -12,9 +12,9 @@ mod leaving;
 mod lit;
 mod paint;
 mod rows;
-mod saying;
 mod showing;
 mod spans;
+mod text_filter;
 
 use super::axis::{Axis, TICK};
 use super::geometry::{Point, point};

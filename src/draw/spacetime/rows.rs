@@ -1,4 +1,4 @@
-//! What the diagram shows of a run's trace: the events and messages of the visible window, and nothing else.
+//! Collects the events and messages of the visible time range.
 
 use super::flight::{End, Flight};
 use super::history::is_client_operation;

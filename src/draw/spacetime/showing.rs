@@ -1,4 +1,4 @@
-//! What people want to see of a run: along which axis, which way round, of which nodes and which messages.
+//! The diagram's display options: axis, orientation, and the visible nodes and messages.
 
 use crate::draw::axis::Axis;
 use netsplit_sim::NodeId;

@@ -1,5 +1,5 @@
-//! Stretches along an axis, found by the window that they reach into without looking at any others. They are kept in classes
-//! by length: whatever of a class reaches into a window ends no later after it than the class's longest stretch.
+//! An interval index: finds the intervals that overlap a range. Intervals are grouped by length, so a query scans at
+//! most one group's longest length beyond the range.
 
 /// Stretches with a number each.
 #[derive(Clone, Default)]

@@ -1,4 +1,4 @@
-//! The diagram: that what is drawn is what the trace says, along both axes and whatever is left out.
+//! Tests that the diagram matches the trace, on both axes and with any filter.
 
 use super::bridges::Bridges;
 use super::flight::End;
@@ -353,7 +353,7 @@ fn only_messages_that_say_the_words_are_drawn() {
         let mut view = view(&*session);
         let Some((_, MessageRow { tag, .. })) = session.trace().messages_in(0..1).next() else { continue };
         let name = tag.name;
-        let saying = saying::Saying::of(name).expect("it has words");
+        let saying = text_filter::Saying::of(name).expect("it has words");
         let says =
             |(id, row): &(MsgId, &MessageRow)| saying.is_in(row.tag.name, &session.message(*id).expect("it was sent"));
         let wanted = session.trace().messages_in(0..u32::MAX).filter(says).count();

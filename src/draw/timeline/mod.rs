@@ -1,4 +1,4 @@
-//! The time line: the whole run at a glance, with marks for what people did and what went wrong.
+//! The timeline: the whole run, with marks for interventions and violations.
 
 mod paint;
 

@@ -1,4 +1,4 @@
-//! Paints the time line.
+//! Paints the timeline.
 
 use super::{COLUMN, Mark, ROOMY, Sort, TIMES, TimelineView};
 use crate::draw::axis::Axis;
@@ -18,18 +18,18 @@ impl TimelineView {
     pub fn paint(&self, surface: &Surface, palette: &Palette, glance: &Glance) {
         surface.begin();
         let Some(scale) = self.scale else { return };
-        let brush = Brush { view: self, surface, palette, glance, scale };
-        brush.window();
-        brush.times();
-        brush.histogram();
-        brush.track();
-        brush.marks();
-        brush.hovered();
-        brush.cursor();
+        let painter = Painter { view: self, surface, palette, glance, scale };
+        painter.window();
+        painter.times();
+        painter.histogram();
+        painter.track();
+        painter.marks();
+        painter.hovered();
+        painter.cursor();
     }
 }
 
-struct Brush<'a> {
+struct Painter<'a> {
     view: &'a TimelineView,
     surface: &'a Surface,
     palette: &'a Palette,
@@ -37,7 +37,7 @@ struct Brush<'a> {
     scale: Scale,
 }
 
-impl Brush<'_> {
+impl Painter<'_> {
     /// A log's times are Lamport's.
     fn axis(&self) -> Axis {
         if self.glance.session.is_log() { Axis::Logical } else { Axis::Physical }

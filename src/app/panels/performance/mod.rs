@@ -1,5 +1,5 @@
-//! How well the run goes: a page of the inspector with the figures and small plots, and a dialog with large ones, where runs
-//! are compared and settings varied.
+//! Performance of the run: an inspector tab with figures and small plots, and a dialog with large plots, comparisons
+//! and parameter sweeps.
 
 mod numbers;
 mod plots;
@@ -7,12 +7,12 @@ mod vary;
 
 use super::controls::{Tab, button, icon_button, tabs};
 use super::dialog::{Frame, head};
-use super::use_desk;
+use super::use_app;
 use crate::app::actions::dialog;
 use crate::app::browser;
-use crate::app::desk::Desk;
-use crate::app::gauge::Kept;
+use crate::app::handle::App;
 use crate::app::icons::Icon;
+use crate::app::metrics_state::Kept;
 use crate::app::ui::{Dialog, Place};
 use crate::locale::{Language, Word};
 use netsplit_plot::{Chart, Theme as Ground, svg};
@@ -49,21 +49,21 @@ fn style(language: Language, size: (f64, f64)) -> Style {
 }
 
 /// The page of the inspector.
-pub(crate) fn performance(desk: &Desk) -> Html {
-    let language = desk.language();
-    let gauge = desk.gauge().borrow();
-    let Some(now) = gauge.now() else { return html! { <p class="empty">{ language.say(Word::Measuring) }</p> } };
-    let charts = style(language, SMALL).all(&gauge.shown());
+pub(crate) fn performance(app: &App) -> Html {
+    let language = app.language();
+    let metrics = app.metrics().borrow();
+    let Some(now) = metrics.now() else { return html! { <p class="empty">{ language.say(Word::Measuring) }</p> } };
+    let charts = style(language, SMALL).all(&metrics.shown());
     let open = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: MouseEvent| {
-            desk.dress(|ui| ui.dialog = Some(Dialog::Performance));
+            app.change_ui(|ui| ui.dialog = Some(Dialog::Performance));
             dialog::show(Dialog::Performance);
         })
     };
     html! {
         <div class="performance-page">
-            <div class="performance-bar">{ limit(desk) }{ button(Some(Icon::Grow), language.say(Word::PlotsLarge), open) }</div>
+            <div class="performance-bar">{ limit(app) }{ button(Some(Icon::Grow), language.say(Word::PlotsLarge), open) }</div>
             { numbers::requests(now, language) }
             { for charts.iter().map(plots::plot) }
             { numbers::latencies(now, language, false) }
@@ -74,16 +74,16 @@ pub(crate) fn performance(desk: &Desk) -> Html {
 }
 
 /// Within which time an answer is in time.
-fn limit(desk: &Desk) -> Html {
-    let language = desk.language();
-    let current = desk.gauge().borrow().limit;
+fn limit(app: &App) -> Html {
+    let language = app.language();
+    let current = app.metrics().borrow().limit;
     let onchange = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |event: Event| {
             let field: web_sys::HtmlSelectElement = event.target_unchecked_into();
             if let Ok(limit) = field.value().parse() {
-                desk.gauge().borrow_mut().limit = limit;
-                desk.dress(|_| ());
+                app.metrics().borrow_mut().limit = limit;
+                app.change_ui(|_| ());
             }
         })
     };
@@ -109,10 +109,10 @@ enum Page {
 /// The dialog.
 #[component]
 pub(crate) fn Performance() -> Html {
-    let desk = use_desk();
-    let language = desk.language();
+    let app = use_app();
+    let language = app.language();
     let page = use_state(|| Page::Run);
-    let open = desk.state().ui.dialog == Some(Dialog::Performance);
+    let open = app.state().ui.dialog == Some(Dialog::Performance);
     let choices = [
         Tab { id: Page::Run, label: language.say(Word::ThisRun).into(), panel: "performance-body" },
         Tab { id: Page::Vary, label: language.say(Word::VarySetting).into(), panel: "performance-body" },
@@ -123,11 +123,11 @@ pub(crate) fn Performance() -> Html {
     };
     html! {
         <Frame of={Dialog::Performance} label={language.say(Word::Performance)}>
-            { head(&desk, Dialog::Performance, Word::Performance, tabs(language.say(Word::Performance), &choices, *page, choose)) }
+            { head(&app, Dialog::Performance, Word::Performance, tabs(language.say(Word::Performance), &choices, *page, choose)) }
             <div class="dialog-body" id="performance-body" role="tabpanel" tabindex="0" aria-labelledby="performance-title">
                 if open {
                     { match *page {
-                        Page::Run => this_run(&desk),
+                        Page::Run => this_run(&app),
                         Page::Vary => html! { <vary::Varying /> },
                     } }
                 }
@@ -136,34 +136,34 @@ pub(crate) fn Performance() -> Html {
     }
 }
 
-fn this_run(desk: &Desk) -> Html {
-    let language = desk.language();
-    let gauge = desk.gauge().borrow();
-    let Some(now) = gauge.now() else { return html! { <p class="empty">{ language.say(Word::Measuring) }</p> } };
-    let runs = gauge.shown();
+fn this_run(app: &App) -> Html {
+    let language = app.language();
+    let metrics = app.metrics().borrow();
+    let Some(now) = metrics.now() else { return html! { <p class="empty">{ language.say(Word::Measuring) }</p> } };
+    let runs = metrics.shown();
     let charts = style(language, room(false)).all(&runs);
     html! {
         <>
-            <div class="performance-bar">{ limit(desk) }{ comparison(desk, gauge.kept.as_ref(), gauge.is_comparing()) }</div>
+            <div class="performance-bar">{ limit(app) }{ comparison(app, metrics.kept.as_ref(), metrics.is_comparing()) }</div>
             <div class="plots">{ for charts.iter().map(plots::plot) }</div>
             { numbers::figures(&runs, language) }
             { numbers::latencies(now, language, true) }
             { numbers::whereabouts(now, language) }
             { numbers::types(now, language) }
-            { downloads(desk) }
+            { downloads(app) }
         </>
     }
 }
 
 /// What the run is compared with.
-fn comparison(desk: &Desk, kept: Option<&Kept>, under_way: bool) -> Html {
-    let language = desk.language();
+fn comparison(app: &App, kept: Option<&Kept>, under_way: bool) -> Html {
+    let language = app.language();
     if under_way || kept.is_some() {
         let drop = {
-            let desk = desk.clone();
+            let app = app.clone();
             Callback::from(move |_: MouseEvent| {
-                desk.gauge().borrow_mut().drop_comparison();
-                desk.dress(|_| ());
+                app.metrics().borrow_mut().drop_comparison();
+                app.change_ui(|_| ());
             })
         };
         let with = match kept {
@@ -175,21 +175,21 @@ fn comparison(desk: &Desk, kept: Option<&Kept>, under_way: bool) -> Html {
         };
     }
     let keep = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: MouseEvent| {
-            let mut gauge = desk.gauge().borrow_mut();
-            gauge.kept = gauge.now().cloned();
-            drop(gauge);
-            desk.dress(|_| ());
+            let mut metrics = app.metrics().borrow_mut();
+            metrics.kept = metrics.now().cloned();
+            drop(metrics);
+            app.change_ui(|_| ());
         })
     };
-    html! { <>{ button(Some(Icon::Duplicate), language.say(Word::KeepRun), keep) }{ rivals(desk) }</> }
+    html! { <>{ button(Some(Icon::Duplicate), language.say(Word::KeepRun), keep) }{ rivals(app) }</> }
 }
 
 /// Protocols that understand the same requests, to play the same scenario with.
-fn rivals(desk: &Desk) -> Html {
-    let language = desk.language();
-    let state = desk.state();
+fn rivals(app: &App) -> Html {
+    let language = app.language();
+    let state = app.state();
     let scenario = state.lab.session().scenario();
     let forms: Vec<&str> = scenario.workload.iter().flat_map(|workload| &workload.ops).filter_map(form).collect();
     let understands = |about: &&&'static netsplit_protocols::About| {
@@ -200,13 +200,13 @@ fn rivals(desk: &Desk) -> Html {
         return Html::default();
     }
     let onchange = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |event: Event| {
             let field: web_sys::HtmlSelectElement = event.target_unchecked_into();
             let name = field.value();
             field.set_value("");
             if let Some(about) = catalogue::about(&name) {
-                challenge(&desk, about);
+                challenge(&app, about);
             }
         })
     };
@@ -229,10 +229,10 @@ fn form(op: &netsplit_scenario::Tree) -> Option<&str> {
     }
 }
 
-/// Plays the scenario on the table with another protocol, as it usually is: the same network, seed, requests and faults.
-fn challenge(desk: &Desk, about: &'static netsplit_protocols::About) {
-    let language = desk.language();
-    let scenario = desk.state().lab.session().scenario().clone();
+/// Plays the current scenario with another protocol, as it usually is: the same network, seed, requests and faults.
+fn challenge(app: &App, about: &'static netsplit_protocols::About) {
+    let language = app.language();
+    let scenario = app.state().lab.session().scenario().clone();
     let rival = Scenario {
         protocol: about.name.to_owned(),
         nodes: BTreeMap::new(),
@@ -244,26 +244,26 @@ fn challenge(desk: &Desk, about: &'static netsplit_protocols::About) {
     // A fault may be aimed at a node or a role that the other protocol does not have: then it is played without faults.
     let calm = Scenario { timeline: Vec::new(), special: Vec::new(), ..rival.clone() };
     match netsplit_scenario::open(rival).or_else(|_| netsplit_scenario::open(calm)) {
-        Ok(session) => desk.gauge().borrow_mut().compare(language.of(about.title).to_owned(), session),
-        Err(error) => return desk.complain(Place::Deed, error),
+        Ok(session) => app.metrics().borrow_mut().compare(language.of(about.title).to_owned(), session),
+        Err(error) => return app.show_error(Place::Intervention, error),
     }
-    desk.dress(|_| ());
+    app.change_ui(|_| ());
 }
 
-fn downloads(desk: &Desk) -> Html {
+fn downloads(app: &App) -> Html {
     let save = |kind: Kind| {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: MouseEvent| {
-            let language = desk.language();
-            let gauge = desk.gauge().borrow();
-            let Some(now) = gauge.now() else { return };
-            let runs = gauge.shown();
+            let language = app.language();
+            let metrics = app.metrics().borrow();
+            let Some(now) = metrics.now() else { return };
+            let runs = metrics.shown();
             let csv = || report::csv(&now.performance, now.names());
             let json = || format!("{:#}", report::json(&now.performance, now.names()));
-            kind.save(&desk, csv, json, || style(language, FILE).all(&runs));
+            kind.save(&app, csv, json, || style(language, FILE).all(&runs));
         })
     };
-    saving(desk.language(), save)
+    saving(app.language(), save)
 }
 
 /// A kind of file to take home.
@@ -278,12 +278,12 @@ enum Kind {
 impl Kind {
     fn save(
         self,
-        desk: &Desk,
+        app: &App,
         csv: impl FnOnce() -> String,
         json: impl FnOnce() -> String,
         charts: impl FnOnce() -> Vec<Chart>,
     ) {
-        let name = desk.state().lab.file_name();
+        let name = app.state().lab.file_name();
         match self {
             Kind::Csv => browser::save(&format!("{name}.csv"), "text/csv", &csv()),
             Kind::Json => browser::save(&format!("{name}.json"), "application/json", &json()),

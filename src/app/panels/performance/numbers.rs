@@ -1,7 +1,7 @@
-//! The measures as tables: what plots show, in numbers.
+//! Shows the performance metrics as tables.
 
-use crate::app::gauge::Kept;
-use crate::app::telling::span;
+use crate::app::describe::span;
+use crate::app::metrics_state::Kept;
 use crate::locale::{Language, Word};
 use netsplit_sim::Span;
 use netsplit_study::performance::Served;

@@ -1,4 +1,4 @@
-//! A plot as elements of the page, in its colours.
+//! Renders a plot as DOM elements in the page's colours.
 
 use netsplit_plot::{Chart, Outline, Shape};
 use yew::prelude::*;

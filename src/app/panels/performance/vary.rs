@@ -1,12 +1,12 @@
-//! A parameter sweep in the page: it plays a little in every frame, and can be stopped.
+//! The controls and results of a parameter sweep. The sweep advances in every frame, and can be stopped.
 
 use super::super::controls::button;
-use super::super::use_desk;
+use super::super::use_app;
 use super::{FILE, plots, room, saving, style};
-use crate::app::desk::Desk;
-use crate::app::gauge::Study;
+use crate::app::describe;
+use crate::app::handle::App;
 use crate::app::icons::Icon;
-use crate::app::telling;
+use crate::app::metrics_state::SweepState;
 use crate::locale::{Complaint, Gripe, Language, Word, Worded};
 use netsplit_study::vary::{Measured, Plan, Variation, values};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -24,8 +24,8 @@ const USUAL: [(&str, &str); 3] = [
 ];
 
 /// Keys to choose from, each with values to begin with.
-fn keys(desk: &Desk) -> Vec<(String, String)> {
-    let state = desk.state();
+fn keys(app: &App) -> Vec<(String, String)> {
+    let state = app.state();
     let session = state.lab.session();
     let parts = session.about().parts.iter().filter(|part| part.usual > 0);
     let nodes = |part: &netsplit_protocols::Part| {
@@ -42,9 +42,9 @@ fn keys(desk: &Desk) -> Vec<(String, String)> {
 
 #[component]
 pub(super) fn Varying() -> Html {
-    let desk = use_desk();
-    let language = desk.language();
-    let known = keys(&desk);
+    let app = use_app();
+    let language = app.language();
+    let known = keys(&app);
     let (key, list) = known.first().cloned().unwrap_or_default();
     let (key, list, seeds) = (use_state(|| key), use_state(|| list), use_state(|| SEEDS.to_string()));
     let wrong = use_state(|| None::<Complaint>);
@@ -63,10 +63,10 @@ pub(super) fn Varying() -> Html {
         })
     };
     let onsubmit = {
-        let (desk, key, list, seeds, wrong) = (desk.clone(), key.clone(), list.clone(), seeds.clone(), wrong.clone());
+        let (app, key, list, seeds, wrong) = (app.clone(), key.clone(), list.clone(), seeds.clone(), wrong.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            wrong.set(begin(&desk, &key, &list, &seeds).err());
+            wrong.set(begin(&app, &key, &list, &seeds).err());
         })
     };
     let option = |(name, _): &(String, String)| html! { <option value={name.clone()} /> };
@@ -90,33 +90,33 @@ pub(super) fn Varying() -> Html {
 }
 
 /// Begins a sweep with what is written in the form; why not, if that makes no sense.
-fn begin(desk: &Desk, key: &str, list: &str, seeds: &str) -> Result<(), Complaint> {
-    let language = desk.language();
+fn begin(app: &App, key: &str, list: &str, seeds: &str) -> Result<(), Complaint> {
+    let language = app.language();
     let count = seeds.trim().parse::<u64>().ok().filter(|count| (1..=MOST_SEEDS).contains(count));
     let count = count.ok_or_else(|| Gripe(Word::BadSeeds, vec![("most", MOST_SEEDS.to_string())]))?;
-    let scenario = desk.state().lab.session().scenario().clone();
+    let scenario = app.state().lab.session().scenario().clone();
     let plan = Plan {
-        bases: vec![(telling::title(&scenario, language).to_owned(), scenario)],
+        bases: vec![(describe::title(&scenario, language).to_owned(), scenario)],
         key: key.trim().to_owned(),
         values: values(list),
         seeds: 1..count + 1,
-        limit: desk.gauge().borrow().limit,
+        limit: app.metrics().borrow().limit,
     };
     let variation = Variation::new(plan)?;
-    desk.gauge().borrow_mut().study = Some(Study::new(variation));
-    desk.change(|state| state.lab.set_playing(false));
+    app.metrics().borrow_mut().sweep = Some(SweepState::new(variation));
+    app.change(|state| state.lab.set_playing(false));
     Ok(())
 }
 
 /// How far the sweep is, and what has come of it so far.
 #[component]
 fn Outcome() -> Html {
-    let desk = use_desk();
-    let language = desk.language();
+    let app = use_app();
+    let language = app.language();
     let chosen = use_state(|| None::<String>);
-    let gauge = desk.gauge().borrow();
-    let Some(study) = &gauge.study else { return Html::default() };
-    let variation = &study.variation;
+    let metrics = app.metrics().borrow();
+    let Some(sweep) = &metrics.sweep else { return Html::default() };
+    let variation = &sweep.variation;
     let figures: Vec<Measured> = variation.figures().collect();
     let figure = figures.iter().find(|figure| chosen.as_deref() == Some(figure.name())).or(figures.first()).copied();
     let onchange = {
@@ -129,48 +129,48 @@ fn Outcome() -> Html {
     };
     html! {
         <>
-            { progress(&desk, study, language) }
-            if let Some(reason) = &study.refused { <p class="wrong" role="alert">{ reason.told(language) }</p> }
+            { progress(&app, sweep, language) }
+            if let Some(reason) = &sweep.refused { <p class="wrong" role="alert">{ reason.told(language) }</p> }
             if let Some(figure) = figure {
                 <label class="performance-limit vary-figure"><span>{ language.say(Word::Figures) }</span>
                     <select class="field" {onchange} data-action="figure">{ for figures.iter().map(option) }</select></label>
                 { plots::plot(&style(language, room(true)).varied(variation, figure)) }
                 <p class="faint">{ language.say(Word::VaryPlot) }</p>
-                { downloads(&desk, figure) }
+                { downloads(&app, figure) }
             }
         </>
     }
 }
 
-fn progress(desk: &Desk, study: &Study, language: Language) -> Html {
-    let (done, all) = (study.variation.done(), study.variation.runs());
+fn progress(app: &App, sweep: &SweepState, language: Language) -> Html {
+    let (done, all) = (sweep.variation.done(), sweep.variation.runs());
     let stop = {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: MouseEvent| {
-            desk.gauge().borrow_mut().study.iter_mut().for_each(Study::stop);
-            desk.dress(|_| ());
+            app.metrics().borrow_mut().sweep.iter_mut().for_each(SweepState::stop);
+            app.change_ui(|_| ());
         })
     };
     let told = language.fill(Word::RunsDone, &[("done", &done.to_string()), ("all", &all.to_string())]);
     html! {
-        <div class="performance-bar" data-study={if study.is_running() { "running" } else { "over" }}>
+        <div class="performance-bar" data-study={if sweep.is_running() { "running" } else { "over" }}>
             <progress max={all.to_string()} value={done.to_string()} aria-label={told.clone()} />
             <span>{ told }</span>
-            if study.is_running() { { button(Some(Icon::Close), language.say(Word::Cancel), stop) } }
+            if sweep.is_running() { { button(Some(Icon::Close), language.say(Word::Cancel), stop) } }
         </div>
     }
 }
 
-fn downloads(desk: &Desk, figure: Measured) -> Html {
+fn downloads(app: &App, figure: Measured) -> Html {
     let save = |kind: super::Kind| {
-        let desk = desk.clone();
+        let app = app.clone();
         Callback::from(move |_: MouseEvent| {
-            let gauge = desk.gauge().borrow();
-            let Some(Study { variation, .. }) = &gauge.study else { return };
+            let metrics = app.metrics().borrow();
+            let Some(SweepState { variation, .. }) = &metrics.sweep else { return };
             let json = || format!("{:#}", variation.json());
-            let language = desk.language();
-            kind.save(&desk, || variation.csv(), json, || vec![style(language, FILE).varied(variation, figure)]);
+            let language = app.language();
+            kind.save(&app, || variation.csv(), json, || vec![style(language, FILE).varied(variation, figure)]);
         })
     };
-    saving(desk.language(), save)
+    saving(app.language(), save)
 }

@@ -1,7 +1,7 @@
-//! Paints what is written at nodes: figures, strips, levels, badges.
+//! Paints the labels of nodes: numbers, strips, levels and badges.
 
-use super::Brush;
-use crate::draw::cluster::{Sitter, seats};
+use super::Painter;
+use crate::draw::cluster::{NodeBox, layout};
 use crate::draw::geometry::{Point, point};
 use crate::draw::surface::Align;
 use crate::draw::wording::{self, Term};
@@ -19,11 +19,11 @@ const WIDEST_BAR: f64 = 12.0;
 /// So many cells have room beside a figure.
 const BESIDE: usize = 2;
 
-impl Brush<'_> {
+impl Painter<'_> {
     /// What stands under the disc: the headline figure, the strip, the remark.
-    pub(super) fn figures(&self, id: NodeId, sitter: &Sitter, now: &NodeNow) {
-        let Point { x, y } = sitter.at;
-        let full = self.view.radius >= seats::FULL;
+    pub(super) fn figures(&self, id: NodeId, node_box: &NodeBox, now: &NodeNow) {
+        let Point { x, y } = node_box.at;
+        let full = self.view.radius >= layout::FULL;
         let mut line = y + self.view.radius + if full { 19.0 } else { 15.0 };
         let fonts = &self.palette.fonts;
         let condition = match now.condition {
@@ -58,7 +58,7 @@ impl Brush<'_> {
             let note = self.surface.shortened(
                 self.glance.lang.told(note, face.note_zh.as_deref().unwrap_or_default()),
                 &fonts.small,
-                self.view.widths.get(id.index()).copied().unwrap_or(seats::writing_width(self.view.radius)),
+                self.view.widths.get(id.index()).copied().unwrap_or(layout::writing_width(self.view.radius)),
             );
             let left = x - self.surface.width_of(&note, &fonts.small) / 2.0;
             self.surface.haloed(&note, left, line, &fonts.small, &self.palette.faint, &self.palette.surface);
@@ -155,11 +155,11 @@ impl Brush<'_> {
     }
 
     /// A word on a small flag at the node's shoulder: what it holds.
-    pub(super) fn badge(&self, sitter: &Sitter, word: &str) {
+    pub(super) fn badge(&self, node_box: &NodeBox, word: &str) {
         let font = &self.palette.fonts.small_strong;
         let width = self.surface.width_of(word, font) + 12.0;
-        let left = (sitter.at.x + self.view.radius * 0.45).min(self.view.size.x - width - 3.0);
-        let top = sitter.at.y - self.view.radius - 10.0;
+        let left = (node_box.at.x + self.view.radius * 0.45).min(self.view.size.x - width - 3.0);
+        let top = node_box.at.y - self.view.radius - 10.0;
         self.surface.rounded(left, top, width, 18.0, 4.0);
         self.surface.fill(&self.palette.text);
         self.surface.stroke(&self.palette.surface, 2.0);

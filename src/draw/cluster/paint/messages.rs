@@ -1,8 +1,8 @@
-//! Paints messages, what is left of lost ones, and their names.
+//! Paints messages, their names, and the marks of lost ones.
 
-use super::Brush;
-use crate::draw::cluster::mail::{Ghost, SHAPES, Spot};
-use crate::draw::cluster::seats;
+use super::Painter;
+use crate::draw::cluster::layout;
+use crate::draw::cluster::messages::{LostMessage, SHAPES, Spot};
 use crate::draw::geometry::{Point, point};
 use crate::draw::palette::Ink;
 use crate::draw::{Thing, signs};
@@ -14,7 +14,7 @@ const NAMED: (usize, usize) = (12, 5);
 /// More messages than this are drawn as plain dots.
 const DETAILED: usize = 2_500;
 
-impl Brush<'_> {
+impl Painter<'_> {
     pub(super) fn messages(&self) {
         let spots = &self.view.mail.spots;
         let many = spots.len() > DETAILED;
@@ -68,16 +68,16 @@ impl Brush<'_> {
         }
     }
 
-    pub(super) fn ghosts(&self) {
+    pub(super) fn lost_messages(&self) {
         let wall = self.glance.wall_ms;
-        for ghost @ Ghost { spot, .. } in &self.view.mail.ghosts {
+        for lost_message @ LostMessage { spot, .. } in &self.view.mail.lost_messages {
             let size = (self.view.radius * 0.2).clamp(2.5, 5.5);
-            self.surface.opacity(0.5 * ghost.strength(wall) * (1.0 - ghost.crossed(wall)));
+            self.surface.opacity(0.5 * lost_message.strength(wall) * (1.0 - lost_message.crossed(wall)));
             self.surface.disc(spot.at.x, spot.at.y, size);
             self.surface.fill(self.palette.shape(spot.tag.shape));
-            self.surface.opacity(ghost.strength(wall));
+            self.surface.opacity(lost_message.strength(wall));
             self.surface.context().begin_path();
-            let open = if self.glance.calm { 1.0 } else { ghost.crossed(wall) };
+            let open = if self.glance.calm { 1.0 } else { lost_message.crossed(wall) };
             signs::cross(self.surface, spot.at, size * (0.4 + 0.6 * open));
             self.surface.stroke(&self.palette.lost, 2.0);
         }
@@ -87,9 +87,9 @@ impl Brush<'_> {
     /// The names of messages: of all if they are few, else of the one pointed at or selected. A name that would lie
     /// on another, or on a node, is left out.
     pub(super) fn labels(&self) {
-        let (spots, ghosts) = (&self.view.mail.spots, &self.view.mail.ghosts);
+        let (spots, lost_messages) = (&self.view.mail.spots, &self.view.mail.lost_messages);
         let most = if self.view.size.x < 600.0 { NAMED.1 } else { NAMED.0 };
-        let few = spots.len() + ghosts.len() <= most && self.view.radius >= seats::FULL;
+        let few = spots.len() + lost_messages.len() <= most && self.view.radius >= layout::FULL;
         let chosen = |spot: &&Spot| {
             self.glance.selection == Some(Selection::Message(spot.name))
                 || matches!(self.glance.hover, Some(Thing::Message(id, _)) if id == spot.id)
@@ -100,7 +100,9 @@ impl Brush<'_> {
         }
         if few {
             let wall = self.glance.wall_ms;
-            let lost = ghosts.iter().map(|ghost| (&ghost.spot, &self.palette.lost, ghost.strength(wall)));
+            let lost = lost_messages
+                .iter()
+                .map(|lost_message| (&lost_message.spot, &self.palette.lost, lost_message.strength(wall)));
             for (spot, ink, strength) in lost.chain(spots.iter().map(|spot| (spot, &self.palette.muted, 1.0))) {
                 let sides = [true, false].map(|outer| Label { strength, ..self.label(spot, outer, ink) });
                 taken.extend(sides.into_iter().find(|label| self.is_free(label, &taken)));
@@ -119,7 +121,7 @@ impl Brush<'_> {
         let radius = self.view.radius;
         let on_node = self.view.nodes.iter().any(|node| {
             let written = node.at.plus(point(0.0, radius + 10.0));
-            label.touches_disc(node.at, radius + 8.0) || label.touches_box(written, 48.0, seats::WRITING + 2.0)
+            label.touches_disc(node.at, radius + 8.0) || label.touches_box(written, 48.0, layout::WRITING + 2.0)
         });
         in_picture && !on_node && !taken.iter().any(|other| label.touches(other))
     }

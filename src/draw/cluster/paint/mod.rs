@@ -1,5 +1,5 @@
-//! Paints the cluster: from the ground up, links, hulls, messages, nodes, labels. One path and one fill per colour
-//! wherever there can be many of a kind.
+//! Paints the cluster from back to front: links, hulls, messages, nodes, labels. Numerous shapes share one path and one
+//! fill per colour.
 
 mod figures;
 mod messages;
@@ -7,7 +7,7 @@ mod network;
 mod nodes;
 mod ring;
 
-use super::{ClusterView, seats};
+use super::{ClusterView, layout};
 use crate::draw::geometry::Point;
 use crate::draw::{Glance, Palette, Surface, Thing};
 use netsplit_scenario::Selection;
@@ -18,39 +18,39 @@ impl ClusterView {
     pub fn paint(&self, surface: &Surface, palette: &Palette, glance: &Glance) {
         surface.begin();
         surface.look_closer(self.zoom.times, self.zoom.corner);
-        let brush = Brush { view: self, surface, palette, glance };
-        brush.hulls();
-        brush.links();
-        brush.ring();
-        brush.streams();
-        brush.chosen_link();
+        let painter = Painter { view: self, surface, palette, glance };
+        painter.hulls();
+        painter.links();
+        painter.ring();
+        painter.streams();
+        painter.chosen_link();
         if !self.editing {
-            brush.messages();
+            painter.messages();
         }
-        brush.marks();
-        if self.radius >= seats::SMALL {
-            brush.large_nodes();
+        painter.marks();
+        if self.radius >= layout::SMALL {
+            painter.large_nodes();
         } else {
-            brush.small_nodes();
+            painter.small_nodes();
         }
         if !self.editing {
-            brush.ghosts();
-            brush.labels();
+            painter.lost_messages();
+            painter.labels();
         }
     }
 }
 
 /// All that painting needs, in one hand.
-struct Brush<'a> {
+struct Painter<'a> {
     view: &'a ClusterView,
     surface: &'a Surface,
     palette: &'a Palette,
     glance: &'a Glance<'a>,
 }
 
-impl Brush<'_> {
+impl Painter<'_> {
     fn at(&self, node: NodeId) -> Point {
-        self.view.nodes.get(node.index()).map_or(Point::default(), |sitter| sitter.at)
+        self.view.nodes.get(node.index()).map_or(Point::default(), |node_box| node_box.at)
     }
     fn is_outside(&self, node: NodeId) -> bool {
         self.view.outside.get(node.index()).copied().unwrap_or(false)

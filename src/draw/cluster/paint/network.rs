@@ -1,15 +1,15 @@
 //! Paints links, cuts, and the sides of a partition.
 
-use super::Brush;
+use super::Painter;
+use crate::draw::cluster::layout;
 use crate::draw::cluster::links::State;
-use crate::draw::cluster::seats;
 use crate::draw::geometry::{Point, outline, point};
 use crate::draw::palette::Ink;
 use crate::draw::{Thing, signs};
 use netsplit_scenario::Selection;
 use netsplit_sim::NodeId;
 
-impl Brush<'_> {
+impl Painter<'_> {
     pub(super) fn hulls(&self) {
         let strength = self.view.hulls.strength;
         for (side, nodes) in &self.view.hulls.groups {
@@ -23,7 +23,7 @@ impl Brush<'_> {
 
     /// A soft shape round nodes and what is written under them.
     fn hull(&self, nodes: &[NodeId], ink: &Ink, strength: f64, dashes: &[f64]) {
-        let full = self.view.radius >= seats::FULL;
+        let full = self.view.radius >= layout::FULL;
         let pad = self.view.radius + if full { 18.0 } else { 8.0 };
         let mut points: Vec<Point> = nodes.iter().map(|node| self.at(*node)).collect();
         if full {

@@ -1,7 +1,7 @@
 //! Paints nodes: their discs, timers and signs.
 
-use super::Brush;
-use crate::draw::cluster::{Sitter, seats};
+use super::Painter;
+use crate::draw::cluster::{NodeBox, layout};
 use crate::draw::geometry::{Point, point};
 use crate::draw::palette::Ink;
 use crate::draw::surface::Align;
@@ -14,15 +14,15 @@ use std::f64::consts::{PI, TAU};
 /// A name is at most so many radii wide.
 const WIDEST: f64 = 3.2;
 
-impl Brush<'_> {
+impl Painter<'_> {
     /// Nodes as dots: one path for each way to stand.
     pub(super) fn small_nodes(&self) {
         let radius = self.view.radius;
         let context = self.surface.context();
         for standing in [Standing::Plain, Standing::Outside, Standing::Striving, Standing::Leading, Standing::Down] {
             context.begin_path();
-            for sitter in self.view.nodes.iter().filter(|sitter| sitter.standing == standing) {
-                let at = sitter.at;
+            for node_box in self.view.nodes.iter().filter(|node_box| node_box.standing == standing) {
+                let at = node_box.at;
                 match standing {
                     Standing::Outside => context.rect(at.x - radius, at.y - radius, 2.0 * radius, 2.0 * radius),
                     Standing::Striving => signs::diamond(self.surface, at, radius * 1.3),
@@ -48,9 +48,9 @@ impl Brush<'_> {
 
     fn paused_dots(&self) {
         self.surface.context().begin_path();
-        for (sitter, now) in self.view.nodes.iter().zip(self.glance.now.nodes()) {
+        for (node_box, now) in self.view.nodes.iter().zip(self.glance.now.nodes()) {
             if now.condition == Condition::Paused {
-                signs::bars(self.surface, sitter.at, self.view.radius * 0.8);
+                signs::bars(self.surface, node_box.at, self.view.radius * 0.8);
             }
         }
         self.surface.fill(&self.palette.surface);
@@ -59,12 +59,12 @@ impl Brush<'_> {
     /// Liars wear a mask: on large discs at the shoulder, so that the role stays to be seen; small ones are all mask.
     fn masks(&self) {
         let radius = self.view.radius;
-        let (aside, size) = if radius >= seats::BRIEF { (radius * 0.74, radius * 0.42) } else { (0.0, radius * 1.1) };
-        for (sitter, now) in self.view.nodes.iter().zip(self.glance.now.nodes()) {
+        let (aside, size) = if radius >= layout::BRIEF { (radius * 0.74, radius * 0.42) } else { (0.0, radius * 1.1) };
+        for (node_box, now) in self.view.nodes.iter().zip(self.glance.now.nodes()) {
             if now.manner == Manner::Honest {
                 continue;
             }
-            let at = point(sitter.at.x + aside, sitter.at.y - aside);
+            let at = point(node_box.at.x + aside, node_box.at.y - aside);
             self.surface.context().begin_path();
             signs::mask(self.surface, at, size);
             self.surface.fill(&self.palette.danger);
@@ -87,8 +87,8 @@ impl Brush<'_> {
 
     pub(super) fn large_nodes(&self) {
         self.timer_rings();
-        for (id, (sitter, now)) in self.view.nodes.iter().zip(self.glance.now.nodes()).enumerate() {
-            self.node(NodeId(id as u16), sitter, now);
+        for (id, (node_box, now)) in self.view.nodes.iter().zip(self.glance.now.nodes()).enumerate() {
+            self.node(NodeId(id as u16), node_box, now);
         }
         self.masks();
         self.rings();
@@ -96,32 +96,32 @@ impl Brush<'_> {
 
     /// The rings round nodes that run down with their timers.
     fn timer_rings(&self) {
-        let radius = self.view.radius + if self.view.radius >= seats::FULL { 5.0 } else { 3.0 };
-        let width = if self.view.radius >= seats::FULL { 3.0 } else { 1.75 };
+        let radius = self.view.radius + if self.view.radius >= layout::FULL { 5.0 } else { 3.0 };
+        let width = if self.view.radius >= layout::FULL { 3.0 } else { 1.75 };
         let time = self.glance.now.cursor().time;
         let running: Vec<_> = self
             .view
             .nodes
             .iter()
             .zip(self.glance.now.nodes())
-            .filter_map(|(sitter, now)| {
+            .filter_map(|(node_box, now)| {
                 let name = now.face.as_ref()?.ring?;
                 let timer = now.timers.iter().find(|timer| timer.name == name)?;
                 let whole = timer.due.since(timer.armed).0 as f64;
                 let left = if whole > 0.0 { timer.due.since(time).0 as f64 / whole } else { 0.0 };
-                Some((sitter, left))
+                Some((node_box, left))
             })
             .collect();
         self.surface.context().begin_path();
-        running.iter().for_each(|(sitter, _)| self.surface.add_disc(sitter.at.x, sitter.at.y, radius));
+        running.iter().for_each(|(node_box, _)| self.surface.add_disc(node_box.at.x, node_box.at.y, radius));
         self.surface.stroke(&self.palette.line, width);
         self.surface.context().set_line_cap("round");
         for standing in [Standing::Plain, Standing::Striving, Standing::Leading, Standing::Outside] {
             self.surface.context().begin_path();
-            for (sitter, left) in running.iter().filter(|(sitter, _)| sitter.standing == standing) {
+            for (node_box, left) in running.iter().filter(|(node_box, _)| node_box.standing == standing) {
                 // It empties clockwise from the top, as a clock's hand goes.
                 let from = -PI / 2.0 + TAU * (1.0 - left.clamp(0.0, 1.0));
-                let Point { x, y } = sitter.at;
+                let Point { x, y } = node_box.at;
                 self.surface.context().move_to(x + radius * from.cos(), y + radius * from.sin());
                 self.surface.add_arc(x, y, radius, from, PI * 1.5);
             }
@@ -130,33 +130,33 @@ impl Brush<'_> {
         self.surface.context().set_line_cap("butt");
     }
 
-    fn node(&self, id: NodeId, sitter: &Sitter, now: &NodeNow) {
+    fn node(&self, id: NodeId, node_box: &NodeBox, now: &NodeNow) {
         let wall = self.glance.wall_ms;
-        let turn = sitter.turn(wall);
-        let (before, after) = (self.palette.standing(sitter.stood), self.palette.standing(sitter.standing));
+        let turn = node_box.turn(wall);
+        let (before, after) = (self.palette.standing(node_box.stood), self.palette.standing(node_box.standing));
         let ink = if turn < 1.0 { before.mix(after, turn) } else { after.clone() };
-        let glow = if self.glance.calm { 0.0 } else { sitter.glow(wall) };
-        if glow > 0.01 && sitter.standing != Standing::Down {
+        let glow = if self.glance.calm { 0.0 } else { node_box.glow(wall) };
+        if glow > 0.01 && node_box.standing != Standing::Down {
             // A ripple: it acted just now.
             let reach = (self.view.radius * 0.4).min(11.0) * (1.0 - glow);
             self.surface.opacity(0.4 * glow);
-            self.surface.disc(sitter.at.x, sitter.at.y, self.view.radius + 5.0 + reach);
+            self.surface.disc(node_box.at.x, node_box.at.y, self.view.radius + 5.0 + reach);
             self.surface.stroke(&ink, 2.0);
             self.surface.opacity(1.0);
         }
-        self.body(sitter, now, &ink, turn);
-        self.face(id, sitter, now, &ink, turn);
-        if self.view.radius >= seats::BRIEF {
-            self.figures(id, sitter, now);
+        self.body(node_box, now, &ink, turn);
+        self.face(id, node_box, now, &ink, turn);
+        if self.view.radius >= layout::BRIEF {
+            self.figures(id, node_box, now);
         }
-        if let (Some(word), true) = (now.face.as_ref().and_then(|face| face.badge), self.view.radius >= seats::FULL) {
-            self.badge(sitter, self.glance.lang.of(label(word)));
+        if let (Some(word), true) = (now.face.as_ref().and_then(|face| face.badge), self.view.radius >= layout::FULL) {
+            self.badge(node_box, self.glance.lang.of(label(word)));
         }
     }
 
-    fn body(&self, sitter: &Sitter, now: &NodeNow, ink: &Ink, turn: f64) {
-        let (Point { x, y }, radius) = (sitter.at, self.view.radius);
-        match sitter.standing {
+    fn body(&self, node_box: &NodeBox, now: &NodeNow, ink: &Ink, turn: f64) {
+        let (Point { x, y }, radius) = (node_box.at, self.view.radius);
+        match node_box.standing {
             Standing::Outside => {
                 let half = radius * 0.8;
                 self.surface.rounded(x - half, y - half, 2.0 * half, 2.0 * half, radius * 0.3);
@@ -164,8 +164,8 @@ impl Brush<'_> {
             _ => self.surface.disc(x, y, radius),
         }
         let filled = |standing: Standing| if standing == Standing::Leading { 1.0 } else { 0.12 };
-        let share = filled(sitter.stood) + (filled(sitter.standing) - filled(sitter.stood)) * turn;
-        let down = sitter.standing == Standing::Down;
+        let share = filled(node_box.stood) + (filled(node_box.standing) - filled(node_box.stood)) * turn;
+        let down = node_box.standing == Standing::Down;
         let ground = if down { self.palette.surface.clone() } else { self.palette.surface.mix(ink, share) };
         self.surface.fill(&ground);
         if down {
@@ -181,23 +181,23 @@ impl Brush<'_> {
     }
 
     /// What stands in the disc: the name, and above it the sign of how the node stands.
-    fn face(&self, id: NodeId, sitter: &Sitter, now: &NodeNow, ink: &Ink, turn: f64) {
+    fn face(&self, id: NodeId, node_box: &NodeBox, now: &NodeNow, ink: &Ink, turn: f64) {
         let radius = self.view.radius;
-        let at = sitter.at;
+        let at = node_box.at;
         // What is written changes with the ground it stands on.
-        let words = match if turn < 0.5 { sitter.stood } else { sitter.standing } {
+        let words = match if turn < 0.5 { node_box.stood } else { node_box.standing } {
             Standing::Leading => &self.palette.on_role,
             Standing::Down => &self.palette.muted,
             _ => &self.palette.text,
         };
         let signed =
-            now.condition == Condition::Paused || matches!(sitter.standing, Standing::Leading | Standing::Striving);
+            now.condition == Condition::Paused || matches!(node_box.standing, Standing::Leading | Standing::Striving);
         // In a small disc there is room for the sign alone; the name stands under it.
-        let inside = radius >= seats::BRIEF;
+        let inside = radius >= layout::BRIEF;
         let sign = point(at.x, at.y - if inside { radius * 0.4 } else { 0.0 });
         let size = (radius * 0.29).max(4.5);
         self.surface.context().begin_path();
-        match (now.condition, sitter.standing) {
+        match (now.condition, node_box.standing) {
             (Condition::Paused, standing) => {
                 signs::bars(self.surface, sign, size);
                 self.surface.fill(if standing == Standing::Leading { words } else { ink });
@@ -212,9 +212,9 @@ impl Brush<'_> {
             }
             _ => {}
         }
-        if radius >= seats::SMALL {
+        if radius >= layout::SMALL {
             let name = self.glance.session.names().get(id.index()).map_or("", String::as_str);
-            let font = if radius >= seats::FULL { &self.palette.fonts.name } else { &self.palette.fonts.small };
+            let font = if radius >= layout::FULL { &self.palette.fonts.name } else { &self.palette.fonts.small };
             if inside {
                 let below = if signed { radius * 0.32 } else { 0.0 };
                 let name = self.surface.shortened(name, font, radius * WIDEST);
@@ -230,7 +230,7 @@ impl Brush<'_> {
 
     /// A halo round each node that a lesson speaks of.
     pub(super) fn marks(&self) {
-        let width = if self.view.radius >= seats::FULL { 12.0 } else { 7.0 };
+        let width = if self.view.radius >= layout::FULL { 12.0 } else { 7.0 };
         self.surface.opacity(0.3);
         for node in self.glance.marked {
             let Point { x, y } = self.at(*node);
@@ -242,8 +242,8 @@ impl Brush<'_> {
 
     /// Rings round what is pointed at or selected.
     fn rings(&self) {
-        let radius = self.view.radius + if self.view.radius >= seats::FULL { 10.0 } else { 5.0 };
-        for (id, sitter) in self.view.nodes.iter().enumerate() {
+        let radius = self.view.radius + if self.view.radius >= layout::FULL { 10.0 } else { 5.0 };
+        for (id, node_box) in self.view.nodes.iter().enumerate() {
             let id = NodeId(id as u16);
             let (ink, width) = if self.is_selected(id) {
                 (&self.palette.accent, 2.0)
@@ -252,7 +252,7 @@ impl Brush<'_> {
             } else {
                 continue;
             };
-            self.surface.disc(sitter.at.x, sitter.at.y, radius);
+            self.surface.disc(node_box.at.x, node_box.at.y, radius);
             self.surface.stroke(ink, width);
         }
     }

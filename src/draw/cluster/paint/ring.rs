@@ -1,7 +1,7 @@
-//! Paints the circle of consistent hashing: whose each part of it is, and where keys lie.
+//! Paints the ring of consistent hashing: the owner of each arc, and the positions of keys.
 
-use super::Brush;
-use crate::draw::cluster::seats;
+use super::Painter;
+use crate::draw::cluster::layout;
 use crate::draw::geometry::{Point, point};
 use crate::draw::palette::Ink;
 use netsplit_protocols::HashRing;
@@ -15,7 +15,7 @@ const WIDTH: f64 = 7.0;
 /// More keys than this would hide the circle.
 const MOST_KEYS: usize = 200;
 
-impl Brush<'_> {
+impl Painter<'_> {
     /// The circle in the middle of the nodes. The parts of a node have its colour, which is beside the node as well.
     pub(super) fn ring(&self) {
         let Some(ring) = &self.view.ring else { return };
@@ -62,11 +62,11 @@ impl Brush<'_> {
         let sum = seats.iter().fold(Point::default(), |sum, at| sum.plus(*at));
         let middle = sum.times(1.0 / seats.len().max(1) as f64);
         let free = |seat: &Point| {
-            let written = if seat.y < middle.y { seats::WRITING } else { 0.0 };
+            let written = if seat.y < middle.y { layout::WRITING } else { 0.0 };
             seat.distance(middle) - self.view.radius - written - 18.0
         };
         let within = (middle, seats.iter().map(free).fold(RADII.1, f64::min));
-        let left = seats.iter().map(|at| at.x).fold(size.x, f64::min) - seats::writing_width(self.view.radius) / 2.0;
+        let left = seats.iter().map(|at| at.x).fold(size.x, f64::min) - layout::writing_width(self.view.radius) / 2.0;
         let beside = (point(left / 2.0, size.y / 2.0), (left.min(size.y) / 2.0 - 18.0).min(RADII.1));
         [within, beside].into_iter().find(|(_, radius)| *radius >= RADII.0)
     }

@@ -1,6 +1,6 @@
-//! Paints what stands out: what is selected or pointed at, the veil over the future, marks through all lanes.
+//! Paints the selection, the hovered item, the shading over the future, and marks that cross all lanes.
 
-use super::Brush;
+use super::Painter;
 use crate::draw::axis::Axis;
 use crate::draw::geometry::{Point, point};
 use crate::draw::palette::Ink;
@@ -14,7 +14,7 @@ use netsplit_sim::{EventId, MsgId};
 /// How strongly what is not lit is veiled.
 const UNLIT: f64 = 0.62;
 
-impl Brush<'_> {
+impl Painter<'_> {
     /// The selected event with the messages it received and sent, the selected and the hovered message.
     pub(super) fn chosen(&self) {
         let trace = self.glance.session.trace();

@@ -1,6 +1,6 @@
-//! Paints what differs from the run beside: in full, over all that is the same and therefore faded.
+//! Paints the differences from the compared run, over the faded events that both share.
 
-use super::Brush;
+use super::Painter;
 use crate::draw::geometry::point;
 use crate::draw::signs;
 use crate::draw::spacetime::contrast::{Contrast, Odd};
@@ -14,7 +14,7 @@ const SAME: f64 = 0.66;
 /// More events than this stand closer together.
 const CROWD: usize = 120;
 
-impl Brush<'_> {
+impl Painter<'_> {
     /// What differs, before what does not.
     pub(super) fn contrast(&self) {
         let Some(contrast) = &self.glance.contrast else { return };

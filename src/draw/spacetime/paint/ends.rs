@@ -1,6 +1,6 @@
-//! Paints where arrows go that leave the picture, and what goes through hidden nodes.
+//! Paints the destinations of arrows that leave the view, and paths through hidden nodes.
 
-use super::Brush;
+use super::Painter;
 use crate::draw::geometry::Point;
 use crate::draw::signs;
 use crate::draw::spacetime::leaving::Leaving;
@@ -13,7 +13,7 @@ const BESIDE: f64 = 9.0;
 /// Of more edges than this, none has a head.
 const HEADED: usize = 300;
 
-impl Brush<'_> {
+impl Painter<'_> {
     /// A mark at the edge for each end that is outside, with the name of who is there while there is room.
     pub(super) fn ends(&self) {
         let leaving = &self.view.rows.leaving;

@@ -1,6 +1,6 @@
-//! Paints what events happen on: the grid, the axis, the lanes with their names, the cursor.
+//! Paints the background: the grid, the axis, the lanes with their names, and the cursor.
 
-use super::Brush;
+use super::Painter;
 use crate::draw::Standing;
 use crate::draw::axis::Axis;
 use crate::draw::geometry::{Point, point};
@@ -15,7 +15,7 @@ use netsplit_sim::{Condition, NodeId, Time};
 /// Words fill no more of the column that they head than this leaves, in pixels.
 const BESIDE: f64 = 26.0;
 
-impl Brush<'_> {
+impl Painter<'_> {
     pub(super) fn grid(&self) {
         self.ruler().grid();
         let selected = match self.glance.selection {

@@ -1,6 +1,6 @@
-//! Paints what something came of, and fades the rest.
+//! Paints the highlighted events, and fades the others.
 
-use super::Brush;
+use super::Painter;
 use crate::draw::geometry::Point;
 use crate::draw::spacetime::flight::{End, Flight};
 use netsplit_sim::NodeId;
@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 /// How strongly the rest is veiled.
 const UNLIT: f64 = 0.7;
 
-impl Brush<'_> {
+impl Painter<'_> {
     /// What stands out: its events, the messages between them, and along each lane the way from one to the next.
     pub(super) fn lit(&self) {
         let Some(lit) = self.glance.lit.filter(|lit| !lit.events().is_empty()) else { return };

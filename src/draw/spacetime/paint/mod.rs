@@ -1,5 +1,5 @@
-//! Paints space-time: grid, lanes, messages, events, the veil over what is yet to come, the cursor, and the column of
-//! names, which stays in view.
+//! Paints the space-time diagram: grid, lanes, messages, events, the shading over the future, the cursor, and the fixed
+//! column of names.
 
 mod chosen;
 mod contrast;
@@ -21,39 +21,39 @@ impl SpaceTimeView {
         surface.turn(self.showing.vertical);
         let (session, now) = (glance.session, glance.now.cursor().time);
         let field = self.field(session.trace(), session.recorded_until().max(now));
-        let brush = Brush { view: self, surface, palette, glance, field };
-        let ruler = brush.ruler();
+        let painter = Painter { view: self, surface, palette, glance, field };
+        let ruler = painter.ruler();
         ruler.clip(|| {
-            brush.grid();
-            brush.lanes();
-            brush.density();
-            brush.bridges();
-            brush.flights();
-            brush.dots();
-            brush.contrast();
-            brush.chosen();
+            painter.grid();
+            painter.lanes();
+            painter.density();
+            painter.bridges();
+            painter.flights();
+            painter.dots();
+            painter.contrast();
+            painter.chosen();
             // Beside another run, what is yet to come is compared as well.
             if glance.contrast.is_none() {
-                brush.veil();
+                painter.veil();
             }
-            brush.cone();
-            brush.lit();
-            brush.way();
-            brush.cut();
-            brush.ends();
+            painter.cone();
+            painter.lit();
+            painter.way();
+            painter.cut();
+            painter.ends();
         });
         ruler.axis(self.cursor);
-        brush.marks();
-        brush.parting();
-        brush.names();
-        brush.cursor();
-        surface.upright(|| brush.stamps());
-        brush.told();
-        brush.pointer();
+        painter.marks();
+        painter.parting();
+        painter.names();
+        painter.cursor();
+        surface.upright(|| painter.stamps());
+        painter.told();
+        painter.pointer();
     }
 }
 
-struct Brush<'a> {
+struct Painter<'a> {
     view: &'a SpaceTimeView,
     surface: &'a Surface,
     palette: &'a Palette,
@@ -61,7 +61,7 @@ struct Brush<'a> {
     field: Field<'a>,
 }
 
-impl Brush<'_> {
+impl Painter<'_> {
     fn left(&self) -> f64 {
         self.view.gutter
     }

@@ -1,6 +1,6 @@
 //! Paints messages and events.
 
-use super::Brush;
+use super::Painter;
 use crate::draw::geometry::Point;
 use crate::draw::palette::Ink;
 use crate::draw::signs;
@@ -16,7 +16,7 @@ const DOUBLE: f64 = 3.0;
 /// Dots beyond this number are smaller, and have no rim.
 const ROOMY: usize = 1_200;
 
-impl Brush<'_> {
+impl Painter<'_> {
     pub(super) fn flights(&self) {
         let flights = &self.view.rows.flights;
         // Some of very many are a hint of who talks to whom, and not each a message to be read.

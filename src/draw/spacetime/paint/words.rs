@@ -1,6 +1,6 @@
-//! Paints what lies under the pointer in words, and vector times.
+//! Paints the label of the hovered item, and vector timestamps.
 
-use super::Brush;
+use super::Painter;
 use crate::draw::Thing;
 use crate::draw::geometry::{Point, point};
 use crate::draw::scale::time_text;
@@ -11,7 +11,7 @@ use netsplit_protocols::label;
 use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, MsgId, NodeId};
 
-impl Brush<'_> {
+impl Painter<'_> {
     /// The moment under the pointer, or what lies there in words.
     pub(super) fn pointer(&self) {
         match self.glance.hover {

@@ -1,5 +1,5 @@
-//! Playing a run until something is so: break points, which stop it whenever they match, and pursuits, which go to the next
-//! match or back to the one before.
+//! Conditions that stop a run. A breakpoint stops it at every match. A pursuit goes once to the next or the previous
+//! match.
 
 use netsplit_scenario::Session;
 use netsplit_scenario::lesson::Step;
@@ -10,7 +10,7 @@ use netsplit_study::find::{Names, Pursued, Pursuit, Query, Watch, Way, sight};
 const PORTION: u32 = 256;
 
 /// A condition that stops the run.
-pub(crate) struct Break {
+pub(crate) struct Breakpoint {
     /// As it was written.
     pub text: String,
     /// Whether it stops the run now.
@@ -37,28 +37,28 @@ struct Awaited {
     due: Option<Time>,
 }
 
-/// What a run is played for.
+/// The conditions that stop a playing run.
 #[derive(Default)]
-pub(crate) struct Quest {
+pub(crate) struct Breakpoints {
     /// What the step of a lesson waits for.
     awaited: Option<Awaited>,
-    breaks: Vec<Break>,
+    breaks: Vec<Breakpoint>,
     /// The break point that has just stopped the run.
     stopped: Option<usize>,
     pursuit: Option<(Pursuit, Way)>,
     ending: Option<Ending>,
 }
 
-impl Quest {
+impl Breakpoints {
     /// The break points.
-    pub fn breaks(&self) -> &[Break] {
+    pub fn breaks(&self) -> &[Breakpoint] {
         &self.breaks
     }
     /// Keeps a condition as a break point; one that is kept already is switched on.
     pub fn keep(&mut self, text: &str, query: Query) {
         match self.breaks.iter_mut().find(|known| known.text == text) {
             Some(known) => known.on = true,
-            None => self.breaks.push(Break { text: text.to_owned(), on: true, watch: Watch::new(query) }),
+            None => self.breaks.push(Breakpoint { text: text.to_owned(), on: true, watch: Watch::new(query) }),
         }
     }
     /// Switches a break point on or off.
@@ -76,14 +76,14 @@ impl Quest {
         self.stopped = None;
     }
     /// Takes over the break points of another run, those that make sense in this one.
-    pub fn take_over(&mut self, other: &mut Quest, names: impl FnOnce() -> Names) {
+    pub fn take_over(&mut self, other: &mut Breakpoints, names: impl FnOnce() -> Names) {
         if other.breaks.is_empty() {
             return;
         }
         let names = names();
         for of in other.breaks.drain(..) {
             if let Ok(query) = Query::read(&of.text, &names) {
-                self.breaks.push(Break { text: of.text, on: of.on, watch: Watch::new(query) });
+                self.breaks.push(Breakpoint { text: of.text, on: of.on, watch: Watch::new(query) });
             }
         }
     }
@@ -118,7 +118,7 @@ impl Quest {
         }
     }
     /// After an event that people have brought about: what a lesson waits for can be that.
-    pub fn after_deed(&mut self, session: &dyn Session) {
+    pub fn after_intervention(&mut self, session: &dyn Session) {
         let Some(Awaited { watch: Some(watch), lasts, due }) = &mut self.awaited else { return };
         if due.is_none() && watch.after(&*sight(session)) {
             *due = Some(session.cursor().time + *lasts);
@@ -126,7 +126,7 @@ impl Quest {
     }
     /// After an event was played: whether a break point stops the run.
     pub fn after(&mut self, session: &dyn Session) -> bool {
-        self.after_deed(session);
+        self.after_intervention(session);
         let sight = sight(session);
         for (place, of) in self.breaks.iter_mut().enumerate().filter(|(_, of)| of.on) {
             if of.watch.after(&*sight) {
@@ -136,7 +136,7 @@ impl Quest {
         self.stopped.is_some()
     }
     /// The break point that has stopped the run, once.
-    pub fn take_stopped(&mut self) -> Option<&Break> {
+    pub fn take_stopped(&mut self) -> Option<&Breakpoint> {
         self.breaks.get(self.stopped.take()?)
     }
     /// The run has been changed: what was seen of it no longer counts.

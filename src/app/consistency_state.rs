@@ -1,8 +1,8 @@
-//! What clients asked up to the cursor, and what it comes to. Judging takes its time: a clerk does it beside the page, on the
-//! history as it was when it was asked, and is asked again when there is more to judge.
+//! The clients' history up to the cursor, and its consistency verdicts. Checking is slow, so a worker checks a
+//! snapshot, and checks again when the history has grown.
 
-use super::clerk::{Clerk, Said};
 use super::lab::Lab;
+use super::worker_client::{WorkerClient, WorkerMessage};
 use crate::draw::{Asked, Shown};
 use crate::worker::Task;
 use netsplit_check::verdict::{Level, Verdict};
@@ -11,16 +11,16 @@ use netsplit_scenario::verdicts::Judged;
 /// While a run plays, the history is read this often, in milliseconds.
 const READ: f64 = 150.0;
 
-/// Who judges.
+/// The worker that checks the history.
 #[derive(Default)]
-pub(crate) struct Jury {
+pub(crate) struct ConsistencyState {
     asked: Asked,
     /// The run at which `asked` was read: how many events, how many interventions, the hash.
     read: Option<(u32, usize, u64)>,
     read_at: f64,
     /// Whether more was asked than is being judged.
     behind: bool,
-    clerk: Option<Clerk>,
+    client: Option<WorkerClient>,
     /// The browser has no workers.
     alone: bool,
     /// Of the history that is being judged: up to how many events it goes, and what it comes to so far.
@@ -30,7 +30,7 @@ pub(crate) struct Jury {
     chosen: Option<Level>,
 }
 
-impl Jury {
+impl ConsistencyState {
     /// What clients asked.
     pub fn asked(&self) -> &Asked {
         &self.asked
@@ -40,8 +40,8 @@ impl Jury {
         &self.judged.1
     }
     /// Whether there is more to judge than has been.
-    pub fn deliberates(&self) -> bool {
-        self.behind || self.clerk.as_ref().is_some_and(Clerk::is_busy)
+    pub fn is_checking(&self) -> bool {
+        self.behind || self.client.as_ref().is_some_and(WorkerClient::is_busy)
     }
     /// The level whose verdict is shown: the one that somebody chose, or else the strongest.
     pub fn chosen(&self) -> Option<&Judged> {
@@ -54,11 +54,11 @@ impl Jury {
         self.show();
     }
 
-    /// Another run is on the table.
+    /// Resets the state for another run.
     pub fn dismiss(&mut self) {
-        // A clerk who is at work on the old one would take its time.
-        let clerk = self.clerk.take().filter(|clerk| !clerk.is_busy());
-        *self = Jury { chosen: self.chosen, clerk, alone: self.alone, ..Jury::default() };
+        // A worker that is still checking the previous run would delay this one.
+        let client = self.client.take().filter(|client| !client.is_busy());
+        *self = ConsistencyState { chosen: self.chosen, client, alone: self.alone, ..ConsistencyState::default() };
     }
 
     /// Goes on. True if there is something new to see.
@@ -87,7 +87,7 @@ impl Jury {
         // What was judged is no longer a part of what is seen.
         if another_past || here.0 < self.judged.0 {
             self.judged = (0, Vec::new());
-            self.clerk = self.clerk.take().filter(|clerk| !clerk.is_busy());
+            self.client = self.client.take().filter(|client| !client.is_busy());
         }
         let shown = std::mem::take(&mut self.asked.shown);
         self.asked = Asked::of(history);
@@ -99,31 +99,31 @@ impl Jury {
     }
 
     fn give(&mut self, lab: &Lab) {
-        if self.clerk.is_none() {
-            self.clerk = Clerk::hire();
-            self.alone = self.clerk.is_none();
+        if self.client.is_none() {
+            self.client = WorkerClient::spawn();
+            self.alone = self.client.is_none();
         }
-        let Some(clerk) = self.clerk.as_mut().filter(|clerk| !clerk.is_busy()) else { return };
+        let Some(client) = self.client.as_mut().filter(|client| !client.is_busy()) else { return };
         self.behind = false;
         self.judging = (self.read.map_or(0, |(events, ..)| events), Vec::new());
         if lab.session().promise().is_some() && !self.asked.history.is_empty() {
             let (protocol, history) = (lab.about().name.to_owned(), self.asked.history.clone());
-            clerk.give(&Task::Judge { protocol, history });
+            client.give(&Task::Judge { protocol, history });
         }
     }
 
     fn hear(&mut self) -> bool {
-        let said = self.clerk.as_mut().map(Clerk::listen).unwrap_or_default();
+        let message = self.client.as_mut().map(WorkerClient::listen).unwrap_or_default();
         let mut news = false;
-        for said in said {
-            match said {
-                Said::Part(text) => self.judging.1.extend(serde_json::from_str::<Judged>(&text)),
-                Said::Done => {
+        for message in message {
+            match message {
+                WorkerMessage::Part(text) => self.judging.1.extend(serde_json::from_str::<Judged>(&text)),
+                WorkerMessage::Done => {
                     news |= self.judging.1 != self.judged.1;
                     self.judged = std::mem::take(&mut self.judging);
                 }
                 // It will not do better the next time with the same history: wait until there is more.
-                Said::Failed(_) => self.clerk = None,
+                WorkerMessage::Failed(_) => self.client = None,
             }
         }
         if news {

@@ -1,4 +1,4 @@
-//! A lesson that somebody takes: at which step they are, what they predicted, and what came of it.
+//! The progress of a lesson: the current step, the user's prediction, and the outcome.
 
 use super::lab::Lab;
 use netsplit_scenario::{Link, Refusal, View};
@@ -10,8 +10,8 @@ use std::rc::Rc;
 /// A step that is played without anybody watching is over by then.
 const LATEST: Time = Time(Span::secs(60).0);
 
-/// Leads somebody through a lesson.
-pub(crate) struct Tutor {
+/// The progress of a lesson.
+pub(crate) struct LessonState {
     /// Its name, if it is one of those that come with Netsplit.
     pub name: Option<&'static str>,
     lesson: Rc<Lesson>,
@@ -50,16 +50,16 @@ pub(crate) enum Task {
     Done,
 }
 
-impl Tutor {
+impl LessonState {
     /// Begins a lesson at one of its steps. What comes before is played as it is meant.
-    pub fn begin(name: Option<&'static str>, lesson: Rc<Lesson>, place: usize) -> Result<(Tutor, Lab), Refusal> {
+    pub fn begin(name: Option<&'static str>, lesson: Rc<Lesson>, place: usize) -> Result<(LessonState, Lab), Refusal> {
         let place = place.min(lesson.steps.len() - 1);
         let mut session = lesson::begin(&lesson)?;
         for step in &lesson.steps[..place] {
             lesson::play(step, &mut *session, LATEST)?;
         }
         let mut lab = Lab::around(session);
-        let mut tutor = Tutor {
+        let mut state = LessonState {
             name,
             lesson,
             place,
@@ -70,8 +70,8 @@ impl Tutor {
             guess: None,
             outcome: None,
         };
-        tutor.enter(&mut lab);
-        Ok((tutor, lab))
+        state.enter(&mut lab);
+        Ok((state, lab))
     }
 
     /// The lesson.
@@ -121,12 +121,12 @@ impl Tutor {
         since.any(|(event, _)| self.is_asked(lab, event) == Some(true))
     }
     /// The latest thing that people did in this step.
-    fn deed(&self, lab: &Lab) -> Option<EventId> {
-        lab.latest_deed().filter(|event| event.0 >= self.start.cursor.events)
+    fn intervention(&self, lab: &Lab) -> Option<EventId> {
+        lab.latest_intervention().filter(|event| event.0 >= self.start.cursor.events)
     }
     /// The same, if it is nothing that the step asked for.
     pub fn detour(&self, lab: &Lab) -> Option<EventId> {
-        self.deed(lab).filter(|event| self.is_asked(lab, *event) == Some(false))
+        self.intervention(lab).filter(|event| self.is_asked(lab, *event) == Some(false))
     }
     /// Whether an intervention is one that the step asks for; nothing if the event is none.
     fn is_asked(&self, lab: &Lab, event: EventId) -> Option<bool> {
@@ -177,12 +177,15 @@ impl Tutor {
         let nodes = |target: &netsplit_sim::Target| lesson::nodes(target, session);
         self.text = lesson::filled(&step.text, session);
         self.marked = step.look.iter().flat_map(nodes).collect();
-        let asked = step.deeds.iter().map(|deed| (deed.kind(), deed.targets().into_iter().flat_map(nodes).collect()));
+        let asked = step
+            .deeds
+            .iter()
+            .map(|intervention| (intervention.kind(), intervention.targets().into_iter().flat_map(nodes).collect()));
         self.asked = asked.collect();
         self.start = lab.link(View::default());
         self.guess = None;
         let now = lab.cursor().time;
-        lab.quest.wait_for(step, step.until.clone(), now);
+        lab.breakpoints.wait_for(step, step.until.clone(), now);
         lab.set_playing(false);
     }
 }

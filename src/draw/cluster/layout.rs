@@ -1,4 +1,4 @@
-//! Where nodes sit if nobody drags them: on a circle when they are few, else in the shape of their network.
+//! The default position ("seat") of each node: on a circle if there are few, otherwise by the network's topology.
 
 use crate::draw::geometry::{Point, point};
 use netsplit_sim::Topology;
@@ -20,7 +20,7 @@ pub struct Plan<'a> {
 
 /// A seat for every node.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Seats {
+pub struct Layout {
     /// The middle of each node.
     pub at: Vec<Point>,
     /// The radius of their discs.
@@ -65,7 +65,7 @@ impl Room {
 }
 
 /// Seats everyone.
-pub fn seats(plan: &Plan) -> Seats {
+pub fn seats(plan: &Plan) -> Layout {
     let most = (plan.width.min(plan.height) / 12.0).clamp(FULL, 34.0);
     // The largest nodes that leave room for all that is written under them, or at least for their figures.
     let full = std::iter::successors(Some(most), |radius| Some(radius - 1.0)).take_while(|radius| *radius >= FULL);
@@ -80,13 +80,13 @@ pub fn seats(plan: &Plan) -> Seats {
     for ((radius, writing), stretch) in tries {
         let at = seat(plan, radius, stretch);
         if is_legible(&at, radius, writing) {
-            return Seats { at, radius };
+            return Layout { at, radius };
         }
     }
     let radius = (nearest(&seat(plan, SMALL, STRETCHES[0])) * 0.3).clamp(2.5, BRIEF - 0.5);
     let at = seat(plan, radius, STRETCHES[0]);
     let radius = (nearest(&at) * 0.3).clamp(2.5, radius);
-    Seats { at, radius }
+    Layout { at, radius }
 }
 
 /// How wide what is written under a node may be.
@@ -427,7 +427,7 @@ mod tests {
 
     #[test]
     fn five_sit_on_a_circle_with_the_first_at_the_top() {
-        let Seats { at, radius } = seats(&plan(&Topology::Mesh, &[false; 5], &[]));
+        let Layout { at, radius } = seats(&plan(&Topology::Mesh, &[false; 5], &[]));
         assert!(at[1..].iter().all(|other| other.y > at[0].y));
         assert!((at[0].x - 420.0).abs() < 1.0);
         assert!(at[1].x > at[0].x && at[4].x < at[0].x, "clockwise");
@@ -468,7 +468,7 @@ mod tests {
     #[test]
     fn clients_sit_beside_the_group() {
         let outside = [false, false, false, true, true];
-        let Seats { at, .. } = seats(&plan(&Topology::Mesh, &outside, &[]));
+        let Layout { at, .. } = seats(&plan(&Topology::Mesh, &outside, &[]));
         let right = at[..3].iter().map(|p| p.x).fold(0.0, f64::max);
         assert!(at[3].x > right + 30.0 && at[4].x == at[3].x && at[4].y > at[3].y);
         assert_eq!(seats(&plan(&Topology::Mesh, &[true; 3], &[])).at.len(), 3, "only clients: they are the group");

@@ -1,9 +1,9 @@
-//! The examiner of an exercise: at one level after the other it lets workers play a solution with ever more faults, until a run
-//! breaks a promise or all levels are passed.
+//! Tests the solution of an exercise. Workers run it with more faults at each level, until a run violates a property or
+//! all levels pass.
 
 use super::browser;
-use super::crew::Crew;
 use super::lab::Lab;
+use super::worker_pool::WorkerPool;
 use crate::worker::{Found, Task};
 use netsplit_scenario::{Scenario, file};
 use netsplit_script::read;
@@ -11,9 +11,9 @@ use netsplit_script::read;
 /// So many runs must be without fault at each level.
 const RUNS: u64 = 200;
 
-/// An exercise, and how somebody does in it.
+/// An exercise, and the user's progress in it.
 #[derive(Default)]
-pub(crate) struct Examiner {
+pub(crate) struct ExerciseRunner {
     /// The exercise as it was opened; a run that was found is a part of it.
     base: Option<Scenario>,
     /// The kinds of faults at each level.
@@ -24,13 +24,13 @@ pub(crate) struct Examiner {
     pub best: usize,
     /// The run that broke a promise.
     pub found: Option<Found>,
-    crew: Crew,
+    pool: WorkerPool,
     /// What is being judged.
     text: String,
 }
 
-impl Examiner {
-    /// Turns to the exercise of the run on the table, if it has one.
+impl ExerciseRunner {
+    /// Turns to the exercise of the current run, if it has one.
     pub fn follow(&mut self, lab: &Lab) {
         let scenario = lab.session().scenario();
         let known = self.base.as_ref().map(Scenario::exam);
@@ -39,7 +39,7 @@ impl Examiner {
         }
         let levels = scenario.exam().and_then(|exam| read(exam).ok()).map(|exam| exam.levels).unwrap_or_default();
         let base = scenario.exam().is_some().then(|| scenario.clone());
-        *self = Examiner { levels, ..Examiner::default() };
+        *self = ExerciseRunner { levels, ..ExerciseRunner::default() };
         self.best = base.as_ref().and_then(|base| recall(&base.name)).unwrap_or(0);
         self.base = base;
     }
@@ -51,13 +51,13 @@ impl Examiner {
     pub fn name(&self) -> &str {
         self.base.as_ref().map_or("", |base| &base.name)
     }
-    /// Whether somebody is at work.
+    /// Whether a test is running.
     pub fn is_busy(&self) -> bool {
-        self.crew.is_out()
+        self.pool.is_active()
     }
     /// How much of the level is done, of a hundred.
     pub fn progress(&self) -> u64 {
-        self.crew.done.iter().map(|done| done[0]).sum::<u64>().min(RUNS) * 100 / RUNS
+        self.pool.done.iter().map(|done| done[0]).sum::<u64>().min(RUNS) * 100 / RUNS
     }
 
     /// Judges a script, from the first level on.
@@ -65,33 +65,33 @@ impl Examiner {
         (self.passed, self.found, self.text) = (0, None, text.to_owned());
         self.begin_level();
     }
-    /// Why nobody can judge, in the words of the program.
+    /// The error that ended the test, untranslated.
     pub fn failed(&self) -> Option<&str> {
-        self.crew.failed.as_deref()
+        self.pool.failed.as_deref()
     }
     /// Breaks off.
     pub fn stop(&mut self) {
-        self.crew.dismiss();
+        self.pool.stop();
     }
 
     fn begin_level(&mut self) {
-        self.crew.dismiss();
+        self.pool.stop();
         let (Some(base), Some(kinds)) = (&self.base, self.levels.get(self.passed)) else { return };
         let scenario = file::print(&base.clone().with_script(&self.text));
         let only = kinds.join(",");
-        self.crew = Crew::hire(|part, of| {
+        self.pool = WorkerPool::spawn(|part, of| {
             let (scenario, only, runs) = (scenario.clone(), Some(only.clone()), Some(RUNS.div_ceil(of)));
             Task::Hunt { scenario, condition: None, part, of, only, branches: false, runs }
         });
     }
 
-    /// Hears what the workers have to say; true if there is something new.
+    /// Reads the workers' messages; true if there is something new.
     pub fn listen(&mut self) -> bool {
-        let Some(mut found) = self.crew.listen() else { return false };
+        let Some(mut found) = self.pool.listen() else { return false };
         if let Some(found) = found.pop() {
             self.found = Some(found);
-            self.crew.dismiss();
-        } else if self.crew.is_done() {
+            self.pool.stop();
+        } else if self.pool.is_done() {
             self.pass();
         }
         true

@@ -1,21 +1,21 @@
-//! The space-time diagram of the branch beside: always the same stretch of time as that of the run on the table.
+//! The space-time diagram of the compared branch. It always shows the same time range as that of the current run.
 
 use super::{Board, Stage};
-use crate::app::beside::leaf_through;
+use crate::app::comparison_state::leaf_through;
 use crate::app::state::State;
 use crate::draw::{Asked, Glance, Now, Palette, SpaceTimeView, Surface, Thing};
 use netsplit_scenario::Session;
 use netsplit_sim::{EventId, Time};
 use netsplit_study::compare::Side;
 
-/// The drawing of a branch beside.
+/// The diagram of the compared branch.
 #[derive(Default)]
-pub(super) struct Neighbour {
+pub(super) struct ComparedDiagram {
     pub view: SpaceTimeView,
     now: Now,
     /// What clients asked is not drawn here.
     asked: Asked,
-    /// Which run it was that lay beside when both were looked through.
+    /// The compared branch's `turn` when both runs were last scanned.
     turn: u32,
 }
 
@@ -27,24 +27,24 @@ impl Stage {
     pub(super) fn pointed(&self) -> Option<(Side, EventId)> {
         match self.hover? {
             (Board::SpaceTime, Thing::Event(event)) => Some((Side::Here, event)),
-            (Board::Beside, Thing::Event(event)) => Some((Side::There, event)),
+            (Board::Compared, Thing::Event(event)) => Some((Side::There, event)),
             _ => None,
         }
     }
 
-    /// Another branch lies beside.
-    pub fn another_neighbour(&mut self) {
-        self.neighbour.turn = 0;
+    /// Resets the diagram for another compared branch.
+    pub fn reset_compared(&mut self) {
+        self.compared_diagram.turn = 0;
     }
 
-    /// Looks once through both runs when one is laid beside the other: along their lanes it is drawn how nodes stood, and what
+    /// Looks once through both runs when a comparison begins: along their lanes it is drawn how nodes stood, and what
     /// is drawn must not depend on who was watched.
     pub fn watch(&mut self, state: &mut State) {
-        let State { lab, beside: Some(beside), ui, .. } = state else { return };
-        if beside.turn() == self.neighbour.turn {
+        let State { lab, compared: Some(compared), ui, .. } = state else { return };
+        if compared.turn() == self.compared_diagram.turn {
             return;
         }
-        self.neighbour.turn = beside.turn();
+        self.compared_diagram.turn = compared.turn();
         let moments = MOMENTS / lab.session().names().len().max(1) as u32;
         let (now, asked, lang) = (&mut Now::default(), &Asked::default(), ui.language);
         let mut watch = |view: &mut SpaceTimeView, session: &mut dyn Session| {
@@ -58,14 +58,14 @@ impl Stage {
         let here = lab.cursor();
         watch(&mut self.spacetime, lab.session_mut());
         lab.return_to(here);
-        watch(&mut self.neighbour.view, beside.session_mut());
-        beside.align(lab);
-        self.neighbour.now.forget();
+        watch(&mut self.compared_diagram.view, compared.session_mut());
+        compared.align(lab);
+        self.compared_diagram.now.forget();
         self.stale = true;
     }
 
-    /// Paints the branch beside.
-    pub(super) fn paint_beside(
+    /// Paints the compared branch.
+    pub(super) fn paint_compared(
         &mut self,
         surface: &Surface,
         palette: &Palette,
@@ -73,20 +73,20 @@ impl Stage {
         wall_ms: f64,
         stale: bool,
     ) {
-        let (lab, Some(beside)) = (&state.lab, &state.beside) else { return };
+        let (lab, Some(compared)) = (&state.lab, &state.compared) else { return };
         let pointed = self.pointed();
-        let Neighbour { view, now, asked, .. } = &mut self.neighbour;
-        now.look(beside.session());
+        let ComparedDiagram { view, now, asked, .. } = &mut self.compared_diagram;
+        now.look(compared.session());
         let pace = lab.pace().map_or(1e9, |span| span.0 as f64 / 1000.0);
         let glance = Glance {
-            selection: beside.selection(lab),
-            contrast: Some(beside.contrast(lab, Side::There, pointed)),
-            hover: self.hover.filter(|(over, _)| *over == Board::Beside).map(|(_, thing)| thing),
+            selection: compared.selection(lab),
+            contrast: Some(compared.contrast(lab, Side::There, pointed)),
+            hover: self.hover.filter(|(over, _)| *over == Board::Compared).map(|(_, thing)| thing),
             wall_ms,
             pace: if lab.moving() { pace } else { 0.0 },
             calm: self.calm,
             lang: state.ui.language,
-            ..Glance::bare(beside.session(), now, asked)
+            ..Glance::bare(compared.session(), now, asked)
         };
         let moved = view.align(&self.spacetime);
         if view.frame(&glance) || moved || stale {

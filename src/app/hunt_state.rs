@@ -1,19 +1,19 @@
-//! A search for other runs of the scenario, in which a promise is broken or a condition is so. Workers do it beside the page
-//! ([`crate::worker`]).
+//! The state of a hunt: a search for other runs of the scenario that violate a property or meet a condition. Web
+//! workers run it ([`crate::worker`]).
 
 use super::browser;
-use super::crew::Crew;
 use super::lab::Lab;
+use super::worker_pool::WorkerPool;
 use crate::worker::{Coverage, Found, Limits, Task};
 use netsplit_explore::hunt::FaultBudget;
 use netsplit_scenario::link::Link;
 use netsplit_scenario::{Cursor, Scenario, Tree, file};
 use netsplit_sim::intervention::{Planned, in_order};
 
-/// Who searches, and what they have found.
+/// The state of a hunt or an exploration, and its findings.
 #[derive(Default)]
-pub(crate) struct Hunters {
-    /// The condition that they look for; nothing if any broken promise will do.
+pub(crate) struct HuntState {
+    /// The condition to search for; `None` means any violation.
     pub condition: Option<String>,
     /// What was found, in the order of finding.
     pub finds: Vec<Found>,
@@ -23,29 +23,29 @@ pub(crate) struct Hunters {
     pub limits: Limits,
     /// The limits of the latest search, if that is an exploration.
     pub explores: Option<Limits>,
-    /// After so many seconds they stop by themselves.
+    /// The time limit of the search, in seconds.
     pub seconds: Option<u32>,
-    /// The number of the branch that they set out from.
+    /// The number of the branch that the search started from.
     pub origin: u32,
-    crew: Crew,
-    /// The scenario that they vary.
+    pool: WorkerPool,
+    /// The scenario that the search varies.
     of: Option<Scenario>,
-    /// What had been done to it when they set out.
-    deeds: Vec<Planned<Tree>>,
+    /// The run's interventions when the search started.
+    interventions: Vec<Planned<Tree>>,
     begun: f64,
-    /// How long they have searched, in milliseconds.
+    /// How long the search has run, in milliseconds.
     took: f64,
-    /// Where the run on the table was stopped for them.
+    /// Where the current run was paused for the search.
     stopped_at: Option<Cursor>,
 }
 
-impl Hunters {
-    /// Whether anybody searches.
-    pub fn are_out(&self) -> bool {
-        self.crew.is_out()
+impl HuntState {
+    /// Whether a search is running.
+    pub fn is_running(&self) -> bool {
+        self.pool.is_active()
     }
-    /// Whether anybody has searched runs of this protocol, with these nodes and settings.
-    pub fn know(&self, it: &Scenario) -> bool {
+    /// Whether the latest search was of this protocol, with these nodes and settings.
+    pub fn is_about(&self, it: &Scenario) -> bool {
         let same = |of: &Scenario| {
             (&of.protocol, &of.nodes, &of.config, &of.bugs) == (&it.protocol, &it.nodes, &it.config, &it.bugs)
         };
@@ -53,27 +53,27 @@ impl Hunters {
     }
     /// So many runs and events were played, in so many milliseconds; and so many different situations one of them reached.
     pub fn done(&self) -> ([u64; 3], f64) {
-        let sum = |at: usize| self.crew.done.iter().map(|done| done[at]).sum();
-        let reached = self.crew.done.iter().map(|done| done[2]).max().unwrap_or(0);
+        let sum = |at: usize| self.pool.done.iter().map(|done| done[at]).sum();
+        let reached = self.pool.done.iter().map(|done| done[2]).max().unwrap_or(0);
         ([sum(0), sum(1), reached], self.took)
     }
 
     /// What an exploration has gone through.
     pub fn coverage(&self) -> Option<&Coverage> {
-        self.crew.coverage.as_ref()
+        self.pool.coverage.as_ref()
     }
 
-    /// Why they cannot go on, in the words of the program.
+    /// The error that ended the search, untranslated.
     pub fn failed(&self) -> Option<&str> {
-        self.crew.failed.as_deref()
+        self.pool.failed.as_deref()
     }
 
     /// Begins a hunt.
-    pub fn set_out(&mut self, lab: &mut Lab, condition: Option<String>) {
+    pub fn start(&mut self, lab: &mut Lab, condition: Option<String>) {
         let scenario = self.begin(lab);
         (self.condition, self.explores) = (condition.clone(), None);
         let only = self.budget.map(|budget| budget.to_string());
-        self.crew = Crew::hire(|part, of| {
+        self.pool = WorkerPool::spawn(|part, of| {
             let (scenario, condition) = (scenario.clone(), condition.clone());
             Task::Hunt { scenario, condition, part, of, only: only.clone(), branches: true, runs: None }
         });
@@ -82,9 +82,9 @@ impl Hunters {
     pub fn explore(&mut self, lab: &mut Lab) {
         let (scenario, limits) = (self.begin(lab), self.limits);
         self.explores = Some(limits);
-        self.crew = Crew::of(1, |_, _| Task::Explore { scenario: scenario.clone(), limits });
+        self.pool = WorkerPool::of(1, |_, _| Task::Explore { scenario: scenario.clone(), limits });
     }
-    /// Begins anew with the run on the table as it stands, with all that was done to it. It does not play on meanwhile.
+    /// Begins anew with the current run as it stands, with all that was done to it. It does not play on meanwhile.
     /// Gives that run as a scenario file.
     fn begin(&mut self, lab: &mut Lab) -> String {
         if lab.playing() {
@@ -97,31 +97,31 @@ impl Hunters {
         (self.begun, self.took) = (browser::now(), 0.0);
         self.of = Some(session.scenario().clone());
         self.origin = lab.branches().current();
-        self.deeds = session.interventions().to_vec();
+        self.interventions = session.interventions().to_vec();
         scenario
     }
     /// All that is done in a find, if this is still the scenario that it is a branch of.
     pub fn branch(&self, find: &Link, scenario: &Scenario) -> Option<Vec<Planned<Tree>>> {
         let fits = self.of.as_ref() == Some(scenario);
-        fits.then(|| in_order([&self.deeds[..], &find.interventions].concat()))
+        fits.then(|| in_order([&self.interventions[..], &find.interventions].concat()))
     }
-    /// Calls them back.
+    /// Terminates all workers.
     pub fn stop(&mut self) {
-        self.crew.dismiss();
+        self.pool.stop();
     }
-    /// The run on the table plays on, if it was stopped for them and still stands there.
-    pub fn give_way(&mut self, lab: &mut Lab) {
+    /// Resumes the current run, if the search paused it and its cursor has not moved.
+    pub fn resume_run(&mut self, lab: &mut Lab) {
         if self.stopped_at.take() == Some(lab.cursor()) {
             lab.set_playing(true);
         }
     }
 
-    /// Hears what they have to say; true if there is something new.
+    /// Reads the workers' messages; true if there is something new.
     pub fn listen(&mut self, now: f64) -> bool {
-        let Some(found) = self.crew.listen() else { return false };
+        let Some(found) = self.pool.listen() else { return false };
         found.into_iter().for_each(|found| keep(&mut self.finds, found));
         self.took = now - self.begun;
-        if self.crew.is_done() || self.seconds.is_some_and(|seconds| self.took >= 1_000.0 * f64::from(seconds)) {
+        if self.pool.is_done() || self.seconds.is_some_and(|seconds| self.took >= 1_000.0 * f64::from(seconds)) {
             self.stop();
         }
         true

@@ -1,5 +1,5 @@
-//! How well the run on the table goes, measured a little in every frame; the run it is compared with; and a parameter sweep
-//! under way.
+//! Performance metrics of the current run and the runs it is compared with, and the running parameter sweep. Each frame
+//! computes a part.
 
 use super::browser;
 use super::lab::Lab;
@@ -76,39 +76,39 @@ impl Reading {
     }
 }
 
-/// The measures, and what else runs beside the run on the table.
-pub(crate) struct Gauge {
+/// The metrics, and the runs that are played in the background for them.
+pub(crate) struct MetricsState {
     /// Within so long a request must be answered.
     pub limit: Span,
     now: Reading,
-    /// The branch beside.
-    beside: Reading,
+    /// The compared branch.
+    compared: Reading,
     /// The run to compare with.
     pub kept: Option<Kept>,
     /// Another run that is to be compared with, on its way to its end.
     rival: Option<(String, Box<dyn Session>)>,
     /// The sweep.
-    pub study: Option<Study>,
-    /// What runs beside the run on the table has come to something that nobody has been told yet.
+    pub sweep: Option<SweepState>,
+    /// A background run has a result that the panels have not shown yet.
     pub news: bool,
 }
 
-impl Default for Gauge {
-    fn default() -> Gauge {
-        Gauge {
+impl Default for MetricsState {
+    fn default() -> MetricsState {
+        MetricsState {
             limit: LIMIT,
             now: Reading::default(),
-            beside: Reading::default(),
+            compared: Reading::default(),
             kept: None,
             rival: None,
-            study: None,
+            sweep: None,
             news: false,
         }
     }
 }
 
 /// A parameter sweep.
-pub(crate) struct Study {
+pub(crate) struct SweepState {
     /// The runs.
     pub variation: Variation,
     next: usize,
@@ -117,18 +117,18 @@ pub(crate) struct Study {
     pub refused: Option<Unplayable>,
 }
 
-impl Gauge {
-    /// Forgets what was measured of the run on the table: another one is there.
+impl MetricsState {
+    /// Forgets what was measured of the current run: another one is there.
     pub fn forget(&mut self) {
-        (self.now, self.beside) = (Reading::default(), Reading::default());
+        (self.now, self.compared) = (Reading::default(), Reading::default());
     }
     /// The latest measures, if there are any yet.
     pub fn now(&self) -> Option<&Kept> {
         self.now.kept.as_ref()
     }
-    /// All runs that stand in one plot: the one on the table, the branch beside, and what else it is compared with.
+    /// All runs that stand in one plot: the current one, the compared branch, and what else it is compared with.
     pub fn shown(&self) -> Vec<Shown<'_>> {
-        let runs = self.now.kept.iter().chain(&self.beside.kept).chain(&self.kept);
+        let runs = self.now.kept.iter().chain(&self.compared.kept).chain(&self.kept);
         runs.map(Kept::shown).collect()
     }
     /// Whether another run is being played to be compared with.
@@ -144,13 +144,13 @@ impl Gauge {
         (self.kept, self.rival) = (None, None);
     }
 
-    /// Measures the run and the branch beside it if that is due, called once in a frame while somebody looks; true if there is
+    /// Measures the run and the compared branch if that is due, called once in a frame while somebody looks; true if there is
     /// something new.
-    pub fn look(&mut self, lab: &Lab, title: &str, beside: Option<(&dyn Session, String)>) -> bool {
+    pub fn look(&mut self, lab: &Lab, title: &str, compared: Option<(&dyn Session, String)>) -> bool {
         let news = self.now.look(lab.session(), title, lab.moving(), self.limit);
-        match beside {
-            Some((session, title)) => self.beside.look(session, &title, lab.moving(), self.limit) || news,
-            None => std::mem::take(&mut self.beside).kept.is_some() || news,
+        match compared {
+            Some((session, title)) => self.compared.look(session, &title, lab.moving(), self.limit) || news,
+            None => std::mem::take(&mut self.compared).kept.is_some() || news,
         }
     }
 
@@ -168,16 +168,16 @@ impl Gauge {
                     return;
                 }
             }
-        } else if let Some(study) = &mut self.study {
-            self.news |= study.work(enough);
+        } else if let Some(sweep) = &mut self.sweep {
+            self.news |= sweep.work(enough);
         }
     }
 }
 
-impl Study {
+impl SweepState {
     /// A sweep at its beginning.
-    pub fn new(variation: Variation) -> Study {
-        Study { variation, next: 0, running: None, refused: None }
+    pub fn new(variation: Variation) -> SweepState {
+        SweepState { variation, next: 0, running: None, refused: None }
     }
     /// Whether there is more to play.
     pub fn is_running(&self) -> bool {

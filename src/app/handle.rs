@@ -1,10 +1,10 @@
-//! What all panels share: the run, how the page is set up, and the bell that makes panels look again.
+//! `App`, the handle that all panels share. It holds the state and notifies the panels of changes.
 
 use super::address::Address;
 use super::browser;
-use super::earlier::Earlier;
-use super::gauge::Gauge;
 use super::lab::Lab;
+use super::metrics_state::MetricsState;
+use super::replaced_run::ReplacedRun;
 use super::stage::Stage;
 use super::state::State;
 use super::ui::{Place, Ui};
@@ -16,52 +16,52 @@ use yew::Callback;
 struct Inner {
     state: RefCell<State>,
     stage: RefCell<Stage>,
-    gauge: RefCell<Gauge>,
+    metrics: RefCell<MetricsState>,
     address: RefCell<Address>,
     /// The runs that changes have replaced, the latest last.
-    earlier: RefCell<Vec<Earlier>>,
+    earlier: RefCell<Vec<ReplacedRun>>,
     revision: Cell<u32>,
-    rung: Cell<f64>,
-    bell: RefCell<Option<Callback<u32>>>,
+    notified_at: Cell<f64>,
+    listener: RefCell<Option<Callback<u32>>>,
 }
 
 /// A handle to all of it. Two handles are equal if nothing has changed between them.
 #[derive(Clone)]
-pub(crate) struct Desk {
+pub(crate) struct App {
     inner: Rc<Inner>,
     revision: u32,
 }
 
-impl PartialEq for Desk {
-    fn eq(&self, other: &Desk) -> bool {
+impl PartialEq for App {
+    fn eq(&self, other: &App) -> bool {
         self.revision == other.revision && Rc::ptr_eq(&self.inner, &other.inner)
     }
 }
 
-impl Desk {
-    /// A desk with a run on it.
-    pub fn new(lab: Lab, ui: Ui) -> Desk {
+impl App {
+    /// An app that shows this run.
+    pub fn new(lab: Lab, ui: Ui) -> App {
         let inner = Inner {
             state: RefCell::new(State::new(lab, ui)),
             stage: RefCell::new(Stage::default()),
-            gauge: RefCell::default(),
+            metrics: RefCell::default(),
             address: RefCell::new(Address::default()),
             earlier: RefCell::default(),
             revision: Cell::new(0),
-            rung: Cell::new(0.0),
-            bell: RefCell::new(None),
+            notified_at: Cell::new(0.0),
+            listener: RefCell::new(None),
         };
-        Desk { inner: Rc::new(inner), revision: 0 }
+        App { inner: Rc::new(inner), revision: 0 }
     }
 
     /// A handle that tells whether anything has changed up to a revision.
-    pub fn at(&self, revision: u32) -> Desk {
-        Desk { inner: self.inner.clone(), revision }
+    pub fn at(&self, revision: u32) -> App {
+        App { inner: self.inner.clone(), revision }
     }
-    /// Who is told when panels should look again.
-    pub fn on_change(&self, bell: Callback<u32>) {
-        *self.inner.bell.borrow_mut() = Some(bell.clone());
-        bell.emit(self.inner.revision.get()); // What changed before anybody listened is news too.
+    /// Sets the callback that renders the panels after a change.
+    pub fn on_change(&self, listener: Callback<u32>) {
+        *self.inner.listener.borrow_mut() = Some(listener.clone());
+        listener.emit(self.inner.revision.get()); // What changed before anybody listened is news too.
     }
     /// The run and the page, for looking.
     pub fn state(&self) -> Ref<'_, State> {
@@ -90,12 +90,12 @@ impl Desk {
     }
 
     /// The measures.
-    pub fn gauge(&self) -> &RefCell<Gauge> {
-        &self.inner.gauge
+    pub fn metrics(&self) -> &RefCell<MetricsState> {
+        &self.inner.metrics
     }
 
     /// The runs that changes have replaced.
-    pub fn earlier(&self) -> &RefCell<Vec<Earlier>> {
+    pub fn earlier(&self) -> &RefCell<Vec<ReplacedRun>> {
         &self.inner.earlier
     }
 
@@ -104,42 +104,42 @@ impl Desk {
         let result = {
             let mut state = self.inner.state.borrow_mut();
             let result = change(&mut state);
-            state.tend();
+            state.sync();
             result
         };
         self.inner.stage.borrow_mut().stale();
         self.inner.address.borrow_mut().stale();
-        self.ring();
+        self.notify();
         result
     }
-    /// Changes nothing but what lies over the page.
-    pub fn dress(&self, change: impl FnOnce(&mut Ui)) {
+    /// Changes only the UI state, and leaves the address alone.
+    pub fn change_ui(&self, change: impl FnOnce(&mut Ui)) {
         change(&mut self.inner.state.borrow_mut().ui);
         self.inner.stage.borrow_mut().stale();
-        self.ring();
+        self.notify();
     }
 
-    /// How long ago panels looked, in milliseconds.
-    pub fn rest(&self) -> f64 {
-        browser::now() - self.inner.rung.get()
+    /// How long ago the panels were notified, in milliseconds.
+    pub fn since_notified(&self) -> f64 {
+        browser::now() - self.inner.notified_at.get()
     }
-    /// Has the panels look again.
-    pub fn ring(&self) {
-        self.inner.rung.set(browser::now());
+    /// Makes the panels render again.
+    pub fn notify(&self) {
+        self.inner.notified_at.set(browser::now());
         self.inner.revision.set(self.inner.revision.get().wrapping_add(1));
-        let bell = self.inner.bell.borrow().clone();
-        if let Some(bell) = bell {
-            bell.emit(self.inner.revision.get());
+        let listener = self.inner.listener.borrow().clone();
+        if let Some(listener) = listener {
+            listener.emit(self.inner.revision.get());
         }
     }
 
-    /// Says what is wrong, where it went wrong.
-    pub fn complain(&self, place: Place, complaint: impl Into<Complaint>) {
-        self.dress(|ui| ui.trouble = Some((place, complaint.into())));
+    /// Shows an error at the place that caused it.
+    pub fn show_error(&self, place: Place, complaint: impl Into<Complaint>) {
+        self.change_ui(|ui| ui.trouble = Some((place, complaint.into())));
     }
-    /// Says something in passing.
+    /// Shows a short notice.
     pub fn remark(&self, word: Word) {
         let text = self.say(word).to_owned();
-        self.dress(|ui| ui.remark(text, browser::now()));
+        self.change_ui(|ui| ui.remark(text, browser::now()));
     }
 }

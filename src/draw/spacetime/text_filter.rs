@@ -1,4 +1,4 @@
-//! Which messages are drawn by what they say: those in which some words follow each other, such as `term 3`.
+//! Filters messages by their text: a message matches if it contains a sequence of words, such as `term 3`.
 
 use serde_json::Value;
 

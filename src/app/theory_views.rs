@@ -1,4 +1,4 @@
-//! The drawings of a page of theory: one cluster for each of its runs, on a canvas of its own.
+//! The drawings of a theory page: one canvas with a cluster for each run.
 
 use super::browser;
 use super::theory::Theory;
@@ -10,12 +10,12 @@ use web_sys::HtmlCanvasElement;
 
 /// All drawings of a page.
 #[derive(Default)]
-pub(crate) struct Tables {
-    tables: Vec<Table>,
+pub(crate) struct TheoryViews {
+    theory_views: Vec<TheoryView>,
 }
 
 /// What all drawings have in common in a frame.
-pub(crate) struct Light<'a> {
+pub(crate) struct FrameContext<'a> {
     pub palette: &'a Palette,
     pub language: Language,
     pub wall_ms: f64,
@@ -24,7 +24,7 @@ pub(crate) struct Light<'a> {
 }
 
 #[derive(Default)]
-struct Table {
+struct TheoryView {
     cluster: ClusterView,
     now: Now,
     surface: Option<Surface>,
@@ -38,23 +38,23 @@ pub(crate) fn canvas_id(run: usize) -> String {
     format!("run-{run}")
 }
 
-impl Tables {
+impl TheoryViews {
     /// Other runs are to be drawn.
     pub fn forget(&mut self) {
-        self.tables.clear();
+        self.theory_views.clear();
     }
 
     /// Draws what has changed or still moves.
-    pub fn frame(&mut self, theory: &Theory, light: &Light) {
-        self.tables.resize_with(theory.game.runs().len(), Table::default);
-        for (place, (table, run)) in self.tables.iter_mut().zip(theory.game.runs()).enumerate() {
-            table.frame(place, run, theory, light);
+    pub fn frame(&mut self, theory: &Theory, context: &FrameContext) {
+        self.theory_views.resize_with(theory.game.runs().len(), TheoryView::default);
+        for (place, (view, run)) in self.theory_views.iter_mut().zip(theory.game.runs()).enumerate() {
+            view.frame(place, run, theory, context);
         }
     }
 
     /// The node at a place of a drawing.
     pub fn node_at(&self, run: usize, at: (f64, f64)) -> Option<NodeId> {
-        match self.tables.get(run)?.cluster.hit(at.0, at.1) {
+        match self.theory_views.get(run)?.cluster.hit(at.0, at.1) {
             Some(Thing::Node(node)) => Some(node),
             _ => None,
         }
@@ -62,16 +62,16 @@ impl Tables {
     /// The pointer is there.
     pub fn point(&mut self, run: usize, at: Option<(f64, f64)>) {
         let thing = at.and_then(|at| self.node_at(run, at)).map(Thing::Node);
-        let Some(table) = self.tables.get_mut(run) else { return };
-        table.hover = thing;
-        if let Some(surface) = &table.surface {
+        let Some(view) = self.theory_views.get_mut(run) else { return };
+        view.hover = thing;
+        if let Some(surface) = &view.surface {
             let _ = surface.canvas().class_list().toggle_with_force("pointing", thing.is_some());
         }
     }
 }
 
-impl Table {
-    fn frame(&mut self, place: usize, run: &dyn Session, theory: &Theory, light: &Light) {
+impl TheoryView {
+    fn frame(&mut self, place: usize, run: &dyn Session, theory: &Theory, context: &FrameContext) {
         let Some((mut surface, new)) = self.surface(place) else { return };
         self.now.look(run);
         let resized = surface.fit() || new;
@@ -79,23 +79,23 @@ impl Table {
             if resized {
                 self.cluster.layout(surface.width(), surface.height(), run);
             }
-            self.paint(&surface, run, theory, light, resized);
+            self.paint(&surface, run, theory, context, resized);
         }
         self.surface = Some(surface);
     }
 
-    fn paint(&mut self, surface: &Surface, run: &dyn Session, theory: &Theory, light: &Light, resized: bool) {
+    fn paint(&mut self, surface: &Surface, run: &dyn Session, theory: &Theory, context: &FrameContext, resized: bool) {
         let glance = Glance {
             hover: self.hover,
             group: &theory.picked_in(run),
-            wall_ms: light.wall_ms,
+            wall_ms: context.wall_ms,
             pace: if theory.playing() { theory.pace().0 as f64 / 1000.0 } else { 0.0 },
-            calm: light.calm,
-            lang: light.language,
+            calm: context.calm,
+            lang: context.language,
             ..Glance::bare(run, &self.now, &self.asked)
         };
-        if self.cluster.frame(&glance) || light.stale || resized {
-            self.cluster.paint(surface, light.palette, &glance);
+        if self.cluster.frame(&glance) || context.stale || resized {
+            self.cluster.paint(surface, context.palette, &glance);
         }
     }
 

@@ -1,4 +1,4 @@
-//! What happened, in a sentence.
+//! Describes events, messages and times in the user's language.
 
 use super::lab::Lab;
 use crate::locale::{Language, Word, fill};
@@ -13,7 +13,7 @@ use netsplit_study::why::Passage;
 
 /// While the run plays, the weightiest event of this many wall milliseconds is told: faster, and nobody could read it.
 const TOLD_FOR: u64 = 1600;
-/// What was done to the run is worth telling before almost all that happens by itself; a request is daily business.
+/// The narration ranks interventions above almost all other events. Client requests are routine and rank lower.
 const FAULT_WEIGHT: u8 = 9;
 const REQUEST_WEIGHT: u8 = 5;
 /// Further back than this nobody looks for something to tell.

@@ -1,5 +1,5 @@
-//! Messages in the picture: where each is on its way, what is left to see of those that were lost, and the stream on
-//! each link when they are too quick to follow.
+//! Messages in the cluster view: their positions, the marks of lost ones, and a stream on each link when they are too
+//! fast to follow.
 
 use super::lanes::Lane;
 use crate::draw::geometry::{EASE_MS, Point, ease};
@@ -28,7 +28,7 @@ pub struct Spot {
 
 /// What is left of a message that was lost.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Ghost {
+pub struct LostMessage {
     /// The message, where it was lost.
     pub spot: Spot,
     /// When it was lost, by the browser's clock.
@@ -49,11 +49,11 @@ const DOOM_SPREAD: f64 = 0.2;
 
 /// All messages in the picture.
 #[derive(Default)]
-pub struct Mail {
+pub struct MessageLayer {
     /// On their way.
     pub spots: Vec<Spot>,
     /// Lost a moment ago.
-    pub ghosts: Vec<Ghost>,
+    pub lost_messages: Vec<LostMessage>,
     /// How much goes from whom to whom, when time runs too fast to follow single messages.
     pub streams: BTreeMap<(NodeId, NodeId), f64>,
     /// Whether time runs too fast for that.
@@ -79,14 +79,14 @@ fn longest_flight(mail: &[MailNow]) -> Option<f64> {
     mail.iter().filter(|one| !one.doomed).map(|one| one.due.since(one.sent).0 as f64).reduce(f64::max)
 }
 
-impl Mail {
+impl MessageLayer {
     /// Brings the picture to the present. True while something in it moves by itself.
     pub fn frame(&mut self, glance: &Glance, lane: impl Fn(NodeId, NodeId) -> Option<Lane>) -> bool {
         self.hurry(glance);
         self.bury(glance);
         self.place(glance.now, &lane);
         self.stream(glance);
-        !self.ghosts.is_empty() || (!self.streams.is_empty() && !glance.calm)
+        !self.lost_messages.is_empty() || (!self.streams.is_empty() && !glance.calm)
     }
 
     fn hurry(&mut self, glance: &Glance) {
@@ -100,18 +100,18 @@ impl Mail {
 
     /// Looks for messages that were there a frame ago and have been lost since. Both lists are sorted by number.
     fn bury(&mut self, glance: &Glance) {
-        self.ghosts.retain(|ghost| glance.wall_ms - ghost.since < AFTERLIFE_MS);
+        self.lost_messages.retain(|lost_message| glance.wall_ms - lost_message.since < AFTERLIFE_MS);
         let time = glance.now.cursor().time;
         let went_on = time >= self.seen;
         self.seen = time;
         if !went_on {
-            self.ghosts.clear();
+            self.lost_messages.clear();
         } else if !self.hurried {
             let mut present = glance.now.mail().iter().map(|mail| mail.id).peekable();
             for spot in &self.spots {
                 while present.next_if(|id| *id < spot.id).is_some() {}
                 if present.peek() != Some(&spot.id) && was_lost(glance, spot) {
-                    self.ghosts.push(Ghost { spot: *spot, since: glance.wall_ms });
+                    self.lost_messages.push(LostMessage { spot: *spot, since: glance.wall_ms });
                 }
             }
         }
@@ -158,7 +158,7 @@ fn was_lost(glance: &Glance, spot: &Spot) -> bool {
     row.is_some_and(|row| row.name == spot.name && matches!(row.fate, Fate::Lost | Fate::NobodyThere))
 }
 
-impl Ghost {
+impl LostMessage {
     /// How much of it is left to see, from 1 to 0.
     pub fn strength(&self, wall_ms: f64) -> f64 {
         let age = wall_ms - self.since;
@@ -206,13 +206,13 @@ mod tests {
     }
 
     #[test]
-    fn a_ghost_crosses_out_and_then_fades() {
+    fn a_lost_message_is_crossed_out_and_then_fades() {
         let row = mail(1, 0, 10, true);
         let here = Point::default();
         let spot = Spot { id: row.id, name: row.name, tag: row.tag, at: here, along: here, lie: false };
-        let ghost = Ghost { spot, since: 1_000.0 };
-        assert_eq!((ghost.strength(1_000.0), ghost.crossed(1_000.0)), (1.0, 0.0));
-        assert_eq!((ghost.strength(1_200.0), ghost.crossed(1_200.0)), (1.0, 1.0));
-        assert!(ghost.strength(1_000.0 + AFTERLIFE_MS) < 1e-9);
+        let lost_message = LostMessage { spot, since: 1_000.0 };
+        assert_eq!((lost_message.strength(1_000.0), lost_message.crossed(1_000.0)), (1.0, 0.0));
+        assert_eq!((lost_message.strength(1_200.0), lost_message.crossed(1_200.0)), (1.0, 1.0));
+        assert!(lost_message.strength(1_000.0 + AFTERLIFE_MS) < 1e-9);
     }
 }

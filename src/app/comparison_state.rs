@@ -1,4 +1,5 @@
-//! A branch beside the run on the table: it is kept at the same moment, and what differs between the two is known.
+//! The branch that the current run is compared with. It is kept at the same simulated time, with the differences
+//! between the two.
 
 use super::lab::Lab;
 use crate::draw::Contrast;
@@ -11,24 +12,24 @@ use netsplit_study::compare::{Comparison, Side};
 /// So many events at most are played at a time to bring one run as far as the other.
 pub(crate) const MOST: u32 = 50_000;
 
-/// A branch beside the run on the table.
-pub(crate) struct Beside {
+/// The branch that the current run is compared with.
+pub(crate) struct ComparisonState {
     number: u32,
-    /// The branch on the table when this was looked at last.
+    /// The current branch when this was looked at last.
     against: u32,
     lab: Lab,
     comparison: Comparison,
     /// An event of it that somebody picked.
     chosen: Option<EventId>,
-    /// How the run on the table stood when this was looked at last.
+    /// How the current run stood when this was looked at last.
     seen: Option<(Cursor, u32, usize, u64)>,
-    /// Grows whenever another run lies here.
+    /// Grows whenever the compared branch is replaced.
     turn: u32,
 }
 
-/// What came of tending.
+/// The result of [`ComparisonState::sync`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Tended {
+pub(crate) enum Synced {
     /// There is nothing new.
     Same,
     /// The runs are at another moment, or have changed.
@@ -37,12 +38,12 @@ pub(crate) enum Tended {
     Gone,
 }
 
-impl Beside {
-    /// Lays a branch beside the run on the table, and plays either as far as the other is recorded.
-    pub fn open(lab: &mut Lab, number: u32) -> Result<Beside, Unplayable> {
+impl ComparisonState {
+    /// Compares the current run with a branch, and plays either as far as the other is recorded.
+    pub fn open(lab: &mut Lab, number: u32) -> Result<ComparisonState, Unplayable> {
         let other = play(lab, number)?;
         lab.record(other.session().recorded_until(), MOST);
-        let mut beside = Beside {
+        let mut compared = ComparisonState {
             number,
             against: lab.branches().current(),
             lab: other,
@@ -51,8 +52,8 @@ impl Beside {
             seen: None,
             turn: 1,
         };
-        beside.keep_up(lab);
-        Ok(beside)
+        compared.keep_up(lab);
+        Ok(compared)
     }
 
     /// The number of the branch.
@@ -67,15 +68,15 @@ impl Beside {
     pub fn session(&self) -> &dyn Session {
         self.lab.session()
     }
-    /// What both have in common: the run on the table is the one here.
+    /// What both have in common: the current run is the one here.
     pub fn comparison(&self) -> &Comparison {
         &self.comparison
     }
-    /// Which run it is that lies here: a number that changes with it.
+    /// A number that changes whenever the compared branch is replaced.
     pub fn turn(&self) -> u32 {
         self.turn
     }
-    /// Both traces, that of the run on the table first.
+    /// Both traces, that of the current run first.
     pub fn traces<'a>(&'a self, lab: &'a Lab) -> [&'a Trace; 2] {
         [lab.session().trace(), self.session().trace()]
     }
@@ -85,7 +86,7 @@ impl Beside {
         let echo = echo.and_then(|(at, event)| self.comparison.counterpart(at, event));
         Contrast { comparison: &self.comparison, side, traces: self.traces(lab), echo }
     }
-    /// What is selected in it: an event picked here, or what is selected on the table.
+    /// What is selected in it: an event picked here, or what is selected in the current run.
     pub fn selection(&self, lab: &Lab) -> Option<Selection> {
         match (self.chosen, lab.selection?) {
             (Some(event), _) => Some(Selection::Event(event)),
@@ -107,32 +108,32 @@ impl Beside {
         }
     }
 
-    /// Keeps it at the same moment as the run on the table.
-    pub fn tend(&mut self, lab: &mut Lab) -> Tended {
+    /// Keeps it at the same moment as the current run.
+    pub fn sync(&mut self, lab: &mut Lab) -> Synced {
         let current = lab.branches().current();
         let swapped = current == self.number;
         if swapped {
-            // The one that was beside is on the table now: the other one takes its place.
+            // The compared branch has become the current one, so the two swap.
             self.number = self.against;
         }
         if current != self.against || swapped {
             (self.against, self.seen, self.chosen) = (current, None, None);
         }
         if self.number == current || lab.branches().get(self.number).is_none() {
-            return Tended::Gone;
+            return Synced::Gone;
         }
         if swapped {
-            let Ok(other) = play(lab, self.number) else { return Tended::Gone };
+            let Ok(other) = play(lab, self.number) else { return Synced::Gone };
             (self.lab, self.turn) = (other, self.turn + 1);
             lab.record(self.session().recorded_until(), MOST);
         }
         let session = lab.session();
         let now = (session.cursor(), session.trace().len(), session.interventions().len(), session.hash());
         if self.seen == Some(now) {
-            return Tended::Same;
+            return Synced::Same;
         }
         self.keep_up(lab);
-        Tended::Moved
+        Synced::Moved
     }
 
     fn keep_up(&mut self, lab: &Lab) {
@@ -150,11 +151,11 @@ impl Beside {
     pub fn choose(&mut self, event: EventId) {
         self.chosen = Some(event);
     }
-    /// Its session, to be moved through; [`Beside::align`] brings it back.
+    /// Its session, to be moved through; [`ComparisonState::align`] brings it back.
     pub fn session_mut(&mut self) -> &mut dyn Session {
         self.lab.session_mut()
     }
-    /// Brings it to the moment of the run on the table.
+    /// Brings it to the moment of the current run.
     pub fn align(&mut self, lab: &Lab) {
         self.comparison.align(lab.session(), self.lab.session_mut(), MOST);
     }
@@ -199,69 +200,69 @@ mod tests {
     use netsplit_sim::{Intervention, Time};
 
     /// A run in which a node crashed in the past, beside the one in which it did not.
-    fn pair() -> (Lab, Beside) {
+    fn pair() -> (Lab, ComparisonState) {
         let mut lab = Lab::around(file::open("protocol = \"raft\"\nseed = 3\n").expect("it is a scenario"));
         lab.reach(Time(1_500_000_000), 100_000);
         lab.go_to_time(Time(600_000_000));
         lab.intervene(Intervention::Crash(NodeId(0).into())).expect("it is up");
-        let beside = Beside::open(&mut lab, 0).expect("there is such a branch");
-        (lab, beside)
+        let compared = ComparisonState::open(&mut lab, 0).expect("there is such a branch");
+        (lab, compared)
     }
 
-    fn times(lab: &Lab, beside: &Beside) -> (Time, Time) {
-        (lab.cursor().time, beside.session().cursor().time)
+    fn times(lab: &Lab, compared: &ComparisonState) -> (Time, Time) {
+        (lab.cursor().time, compared.session().cursor().time)
     }
 
     #[test]
     fn both_are_played_as_far_as_either_is_recorded_and_stand_at_the_same_moment() {
-        let (mut lab, mut beside) = pair();
+        let (mut lab, mut compared) = pair();
         assert!(lab.session().recorded_until() >= Time(1_500_000_000));
         assert_eq!(lab.cursor().time, Time(600_000_000), "the moment that is shown stays");
-        assert_eq!(beside.comparison().parting().map(|it| (it.at, it.side)), Some((Time(600_000_000), Side::Here)));
+        assert_eq!(compared.comparison().parting().map(|it| (it.at, it.side)), Some((Time(600_000_000), Side::Here)));
         for at in [900, 50, 1_400, 0, 2_000].map(|ms| Time(ms * 1_000_000)) {
             lab.reach(at, 100_000);
-            assert_eq!(beside.tend(&mut lab), Tended::Moved);
-            let (here, there) = times(&lab, &beside);
+            assert_eq!(compared.sync(&mut lab), Synced::Moved);
+            let (here, there) = times(&lab, &compared);
             assert_eq!(here, there);
-            assert_eq!(beside.tend(&mut lab), Tended::Same);
+            assert_eq!(compared.sync(&mut lab), Synced::Same);
         }
     }
 
     #[test]
-    fn who_plays_the_branch_beside_changes_places_with_it() {
-        let (mut lab, mut beside) = pair();
-        let before = beside.comparison().parting().expect("they differ");
+    fn opening_the_compared_branch_swaps_the_two() {
+        let (mut lab, mut compared) = pair();
+        let before = compared.comparison().parting().expect("they differ");
         lab.switch_branch(0).expect("it is there");
-        assert_eq!(beside.tend(&mut lab), Tended::Moved);
-        assert_eq!(beside.number(), 1);
-        let after = beside.comparison().parting().expect("they differ");
+        assert_eq!(compared.sync(&mut lab), Synced::Moved);
+        assert_eq!(compared.number(), 1);
+        let after = compared.comparison().parting().expect("they differ");
         assert_eq!((after.at, after.event, after.side), (before.at, before.event, before.side.other()));
     }
 
     #[test]
     fn nothing_is_compared_with_a_branch_that_is_gone() {
-        let (mut lab, mut beside) = pair();
+        let (mut lab, mut compared) = pair();
         lab.remove_branch(0);
-        assert_eq!(beside.tend(&mut lab), Tended::Gone);
+        assert_eq!(compared.sync(&mut lab), Synced::Gone);
     }
 
     #[test]
-    fn what_is_undone_lies_beside_the_run_without_it() {
-        let (mut lab, mut beside) = pair();
+    fn an_undone_branch_can_be_compared_with_the_run() {
+        let (mut lab, mut compared) = pair();
         assert_eq!(lab.undo(), Ok(true));
-        assert_eq!(beside.tend(&mut lab), Tended::Moved);
-        assert_eq!((lab.branches().current(), beside.number()), (0, 1));
+        assert_eq!(compared.sync(&mut lab), Synced::Moved);
+        assert_eq!((lab.branches().current(), compared.number()), (0, 1));
     }
 
     #[test]
     fn whatever_is_done_meanwhile_is_compared_as_well() {
-        let (mut lab, mut beside) = pair();
-        let before = beside.comparison().differing(Side::Here).len();
+        let (mut lab, mut compared) = pair();
+        let before = compared.comparison().differing(Side::Here).len();
         lab.go_to_time(Time(300_000_000));
         lab.intervene(Intervention::Crash(NodeId(1).into())).expect("it is up");
         lab.reach(Time(1_500_000_000), 100_000);
-        assert_eq!(beside.tend(&mut lab), Tended::Moved);
-        assert_eq!(beside.comparison().parting().map(|it| it.at), Some(Time(300_000_000)));
-        assert_ne!(beside.comparison().differing(Side::Here).len(), before);
+        assert_eq!(compared.sync(&mut lab), Synced::Moved);
+        assert_eq!(compared.comparison().parting().map(|it| it.at), Some(Time(300_000_000)));
+        assert_ne!(compared.comparison().differing(Side::Here).len(), before);
     }
 }

@@ -1,9 +1,10 @@
-//! What can be done with a thing: the same list on the thing itself, in the inspector and in the command palette.
+//! The actions available on a node, message or link. The context menu, the inspector and the command palette show the
+//! same list.
 
 use super::command::Command;
+use super::describe;
 use super::icons::Icon;
 use super::lab::Lab;
-use super::telling;
 use crate::locale::{Complaint, Gripe, Language, Word};
 use netsplit_protocols::OpForm;
 use netsplit_query::words::Misspelt;
@@ -13,9 +14,9 @@ use netsplit_sim::time::NotASpan;
 use netsplit_sim::{Condition, Intervention, Manner, MsgName, NodeId, Prominence, Ratio, Span, Target};
 use netsplit_study::lesson;
 
-/// Something that can be done.
+/// An action on a node, a message or a link.
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Offer {
+pub(crate) struct ContextAction {
     /// What it is called.
     pub label: String,
     /// Its sign.
@@ -62,82 +63,86 @@ pub(crate) enum Form {
     Delay(MsgName),
 }
 
-struct Offers<'a> {
+struct ContextActions<'a> {
     lab: &'a Lab,
     language: Language,
-    list: Vec<Offer>,
+    list: Vec<ContextAction>,
 }
 
-impl Offers<'_> {
+impl ContextActions<'_> {
     fn put(&mut self, word: Word, icon: Icon, act: Act) {
-        self.list.push(Offer { label: self.language.say(word).to_owned(), icon, act });
+        self.list.push(ContextAction { label: self.language.say(word).to_owned(), icon, act });
     }
     fn put_for(&mut self, word: Word, icon: Icon, to: NodeId, act: Act) {
         let label = self.language.fill(word, &[("to", self.lab.name(to))]);
-        self.list.push(Offer { label, icon, act });
+        self.list.push(ContextAction { label, icon, act });
     }
 }
 
 /// What can be done with a thing as it is now.
-pub(crate) fn offers(lab: &Lab, thing: Selection, language: Language) -> Vec<Offer> {
-    let mut offers = Offers { lab, language, list: Vec::new() };
+pub(crate) fn actions(lab: &Lab, thing: Selection, language: Language) -> Vec<ContextAction> {
+    let mut actions = ContextActions { lab, language, list: Vec::new() };
     if lab.session().is_log() {
         if let Selection::Node(node) = thing {
-            turn(&mut offers, node);
+            turn(&mut actions, node);
         }
-        return offers.list;
+        return actions.list;
     }
     match thing {
         Selection::Node(node) if lab.editing => {
             let label = language.fill(Word::RemoveNode, &[("node", lab.name(node))]);
-            offers.list.push(Offer { label, icon: Icon::Remove, act: Act::Edit(Change::Remove(node)) });
+            actions.list.push(ContextAction { label, icon: Icon::Remove, act: Act::Edit(Change::Remove(node)) });
         }
-        Selection::Link(from, to) if lab.editing => offers.list.push(wire(lab, from, to, language)),
-        Selection::Node(node) => of_node(&mut offers, node),
-        Selection::Link(from, to) => of_link(&mut offers, from, to),
-        Selection::Message(name) => of_message(&mut offers, name),
+        Selection::Link(from, to) if lab.editing => actions.list.push(wire(lab, from, to, language)),
+        Selection::Node(node) => of_node(&mut actions, node),
+        Selection::Link(from, to) => of_link(&mut actions, from, to),
+        Selection::Message(name) => of_message(&mut actions, name),
         Selection::Event(_) => {}
     }
-    offers.list
+    actions.list
 }
 
 /// A link to be drawn between two nodes or, if there is one, to be taken out.
-pub(crate) fn wire(lab: &Lab, from: NodeId, to: NodeId, language: Language) -> Offer {
+pub(crate) fn wire(lab: &Lab, from: NodeId, to: NodeId, language: Language) -> ContextAction {
     let gaps = [("node", lab.name(from)), ("to", lab.name(to))];
     if lab.session().neighbours(from).binary_search(&to).is_ok() {
         let label = language.fill(Word::TakeLinkOut, &gaps);
-        return Offer { label, icon: Icon::Cut, act: Act::Edit(Change::Unlink(from, to)) };
+        return ContextAction { label, icon: Icon::Cut, act: Act::Edit(Change::Unlink(from, to)) };
     }
-    Offer { label: language.fill(Word::DrawLink, &gaps), icon: Icon::Mend, act: Act::Edit(Change::Link(from, to)) }
+    ContextAction {
+        label: language.fill(Word::DrawLink, &gaps),
+        icon: Icon::Mend,
+        act: Act::Edit(Change::Link(from, to)),
+    }
 }
 
-fn of_node(offers: &mut Offers, node: NodeId) {
-    let nodes = offers.lab.session().nodes();
+fn of_node(actions: &mut ContextActions, node: NodeId) {
+    let nodes = actions.lab.session().nodes();
     let Some(now) = nodes.get(node.index()) else { return };
     let target = || Target::Node(node);
     match now.condition {
-        Condition::Down => offers.put(Word::Restart, Icon::Restart, Act::Do(Intervention::Restart(target()))),
+        Condition::Down => actions.put(Word::Restart, Icon::Restart, Act::Do(Intervention::Restart(target()))),
         Condition::Paused => {
-            offers.put(Word::Resume, Icon::Play, Act::Do(Intervention::Resume(target())));
-            offers.put(Word::Crash, Icon::Crash, Act::Do(Intervention::Crash(target())));
+            actions.put(Word::Resume, Icon::Play, Act::Do(Intervention::Resume(target())));
+            actions.put(Word::Crash, Icon::Crash, Act::Do(Intervention::Crash(target())));
         }
         Condition::Up => {
-            offers.put(Word::Crash, Icon::Crash, Act::Do(Intervention::Crash(target())));
-            offers.put(Word::PauseNode, Icon::Pause, Act::Do(Intervention::Pause(target())));
+            actions.put(Word::Crash, Icon::Crash, Act::Do(Intervention::Crash(target())));
+            actions.put(Word::PauseNode, Icon::Pause, Act::Do(Intervention::Pause(target())));
             if !now.timers.is_empty() {
                 let ring = now.face.as_ref().and_then(|face| face.ring).map(str::to_owned);
                 let armed = ring.filter(|name| now.timers.iter().any(|timer| timer.name == name));
-                offers.put(Word::TimeOut, Icon::Clock, Act::Do(Intervention::Fire(target(), armed)));
+                actions.put(Word::TimeOut, Icon::Clock, Act::Do(Intervention::Fire(target(), armed)));
             }
-            if !offers.lab.about().ops.is_empty() {
-                offers.put(Word::SendRequest, Icon::Send, Act::Ask(Form::Invoke(node)));
+            if !actions.lab.about().ops.is_empty() {
+                actions.put(Word::SendRequest, Icon::Send, Act::Ask(Form::Invoke(node)));
             }
         }
     }
-    offers.put(Word::CutOff, Icon::Cut, Act::Do(Intervention::Partition(vec![vec![target()]])));
-    offers.put(Word::SkewClock, Icon::Skew, Act::Ask(Form::Clock(node)));
-    offers.put(Word::SlowDisk, Icon::Disk, Act::Ask(Form::Disk(node)));
-    offers.put(Word::LoseDisk, Icon::LoseDisk, Act::Do(Intervention::Wipe(target())));
+    actions.put(Word::CutOff, Icon::Cut, Act::Do(Intervention::Partition(vec![vec![target()]])));
+    actions.put(Word::SkewClock, Icon::Skew, Act::Ask(Form::Clock(node)));
+    actions.put(Word::SlowDisk, Icon::Disk, Act::Ask(Form::Disk(node)));
+    actions.put(Word::LoseDisk, Icon::LoseDisk, Act::Do(Intervention::Wipe(target())));
     let turns = [
         (Word::TurnHonest, Manner::Honest),
         (Word::TurnSilent, Manner::Silent),
@@ -147,21 +152,21 @@ fn of_node(offers: &mut Offers, node: NodeId) {
         (Word::TurnDeceiving, Manner::Deceiving),
     ];
     for (word, manner) in turns.into_iter().filter(|(_, manner)| *manner != now.manner) {
-        offers.put(word, Icon::Mask, Act::Do(Intervention::Turn(target(), manner)));
+        actions.put(word, Icon::Mask, Act::Do(Intervention::Turn(target(), manner)));
     }
-    turn(offers, node);
+    turn(actions, node);
 }
 
 /// What concerns the diagram and not the run.
-fn turn(offers: &mut Offers, node: NodeId) {
-    match offers.lab.showing.hides(node) {
-        true => offers.put(Word::UnhideNode, Icon::Eye, Act::Turn(node)),
-        false => offers.put(Word::HideNode, Icon::EyeOff, Act::Turn(node)),
+fn turn(actions: &mut ContextActions, node: NodeId) {
+    match actions.lab.showing.hides(node) {
+        true => actions.put(Word::UnhideNode, Icon::Eye, Act::Turn(node)),
+        false => actions.put(Word::HideNode, Icon::EyeOff, Act::Turn(node)),
     }
 }
 
-fn of_link(offers: &mut Offers, from: NodeId, to: NodeId) {
-    let network = offers.lab.session().network();
+fn of_link(actions: &mut ContextActions, from: NodeId, to: NodeId) {
+    let network = actions.lab.session().network();
     let (there, back) = (network.cut.contains(&(from, to)), network.cut.contains(&(to, from)));
     let special = network.special.contains_key(&(from, to));
     let plain = network.link;
@@ -169,45 +174,45 @@ fn of_link(offers: &mut Offers, from: NodeId, to: NodeId) {
     let one = |make: fn(Target, Target) -> Intervention<Tree>| Act::Do(make(ends().0, ends().1));
     let other = |make: fn(Target, Target) -> Intervention<Tree>| Act::Do(make(ends().1, ends().0));
     if there {
-        offers.put_for(Word::MendTowards, Icon::Mend, to, one(Intervention::Mend));
+        actions.put_for(Word::MendTowards, Icon::Mend, to, one(Intervention::Mend));
     } else {
-        offers.put_for(Word::CutTowards, Icon::Cut, to, one(Intervention::Cut));
+        actions.put_for(Word::CutTowards, Icon::Cut, to, one(Intervention::Cut));
     }
     if back {
-        offers.put_for(Word::MendTowards, Icon::Mend, from, other(Intervention::Mend));
+        actions.put_for(Word::MendTowards, Icon::Mend, from, other(Intervention::Mend));
     } else {
-        offers.put_for(Word::CutTowards, Icon::Cut, from, other(Intervention::Cut));
+        actions.put_for(Word::CutTowards, Icon::Cut, from, other(Intervention::Cut));
     }
     let both =
         |make: fn(Target, Target) -> Intervention<Tree>| Act::Both(make(ends().0, ends().1), make(ends().1, ends().0));
     if there && back {
-        offers.put(Word::MendBoth, Icon::Mend, both(Intervention::Mend));
+        actions.put(Word::MendBoth, Icon::Mend, both(Intervention::Mend));
     } else if !there && !back {
-        offers.put(Word::CutBoth, Icon::Cut, both(Intervention::Cut));
+        actions.put(Word::CutBoth, Icon::Cut, both(Intervention::Cut));
     }
-    offers.put_for(Word::SlowTowards, Icon::Slow, to, Act::Ask(Form::Slow(from, to)));
-    offers.put_for(Word::LoseTowards, Icon::Lose, to, Act::Ask(Form::Lose(from, to)));
+    actions.put_for(Word::SlowTowards, Icon::Slow, to, Act::Ask(Form::Slow(from, to)));
+    actions.put_for(Word::LoseTowards, Icon::Lose, to, Act::Ask(Form::Lose(from, to)));
     if special {
         let usual = Intervention::Relink(ends().0, ends().1, plain);
-        offers.put_for(Word::UsualTowards, Icon::Mend, to, Act::Do(usual));
+        actions.put_for(Word::UsualTowards, Icon::Mend, to, Act::Do(usual));
     }
 }
 
-fn of_message(offers: &mut Offers, name: MsgName) {
-    if !offers.lab.session().in_flight().iter().any(|mail| mail.name == name) {
+fn of_message(actions: &mut ContextActions, name: MsgName) {
+    if !actions.lab.session().in_flight().iter().any(|mail| mail.name == name) {
         return;
     }
-    offers.put(Word::DropIt, Icon::Crash, Act::Do(Intervention::Drop(name)));
-    offers.put(Word::DuplicateIt, Icon::Duplicate, Act::Do(Intervention::Duplicate(name)));
-    offers.put(Word::DeliverIt, Icon::Send, Act::Do(Intervention::Deliver(name)));
-    offers.put(Word::DelayIt, Icon::Slow, Act::Ask(Form::Delay(name)));
-    if offers.lab.session().can_be_damaged(name) {
-        offers.put(Word::DamageIt, Icon::Damage, Act::Do(Intervention::Damage(name)));
+    actions.put(Word::DropIt, Icon::Crash, Act::Do(Intervention::Drop(name)));
+    actions.put(Word::DuplicateIt, Icon::Duplicate, Act::Do(Intervention::Duplicate(name)));
+    actions.put(Word::DeliverIt, Icon::Send, Act::Do(Intervention::Deliver(name)));
+    actions.put(Word::DelayIt, Icon::Slow, Act::Ask(Form::Delay(name)));
+    if actions.lab.session().can_be_damaged(name) {
+        actions.put(Word::DamageIt, Icon::Damage, Act::Do(Intervention::Damage(name)));
     }
 }
 
 /// Things to try, made from what the protocol is and how the run stands.
-pub(crate) fn to_try(lab: &Lab, language: Language) -> Vec<Offer> {
+pub(crate) fn to_try(lab: &Lab, language: Language) -> Vec<ContextAction> {
     if lab.session().is_log() {
         return Vec::new();
     }
@@ -230,7 +235,7 @@ pub(crate) fn to_try(lab: &Lab, language: Language) -> Vec<Offer> {
             Condition::Paused => Intervention::Resume(node.id.into()),
             _ => Intervention::Restart(node.id.into()),
         };
-        list.push(Offer { label, icon: Icon::Restart, act: Act::Do(act) });
+        list.push(ContextAction { label, icon: Icon::Restart, act: Act::Do(act) });
     }
     list.push(cut_in_two(lab, language));
     list.extend(lab.about().ops.first().map(|op| send(lab, op, language)));
@@ -238,7 +243,7 @@ pub(crate) fn to_try(lab: &Lab, language: Language) -> Vec<Offer> {
         let role = nodes.get(leader.index()).and_then(|now| lab.role(now.face.as_ref()?.role));
         let role = role.map_or("", |role| language.of(role.word));
         let label = language.fill(Word::WhyLeads, &[("node", lab.name(leader)), ("role", role)]);
-        list.push(Offer { label, icon: Icon::Help, act: Act::WhyRole(leader) });
+        list.push(ContextAction { label, icon: Icon::Help, act: Act::WhyRole(leader) });
     }
     list
 }
@@ -274,8 +279,8 @@ pub(crate) fn asked(lab: &Lab, what: &Intervention<Tree>, language: Language) ->
 }
 
 /// Where the run is over: the same with other luck, a search for trouble, and the scenario that comes next.
-fn what_next(lab: &Lab, language: Language) -> Vec<Offer> {
-    let command = |command: Command, icon: Icon| Offer {
+fn what_next(lab: &Lab, language: Language) -> Vec<ContextAction> {
+    let command = |command: Command, icon: Icon| ContextAction {
         label: language.say(command.word()).to_owned(),
         icon,
         act: Act::Give(command),
@@ -284,8 +289,8 @@ fn what_next(lab: &Lab, language: Language) -> Vec<Offer> {
     let here = &lab.session().scenario().name;
     let next = gallery::entries().skip_while(|entry| entry.full_name() != *here).nth(1);
     if let Some((name, scenario)) = next.and_then(|entry| Some((entry.full_name(), entry.scenario().ok()?))) {
-        let label = language.fill(Word::NextScenario, &[("title", telling::title(&scenario, language))]);
-        list.push(Offer { label, icon: Icon::StepOn, act: Act::Open(name) });
+        let label = language.fill(Word::NextScenario, &[("title", describe::title(&scenario, language))]);
+        list.push(ContextAction { label, icon: Icon::StepOn, act: Act::Open(name) });
     }
     list
 }
@@ -295,7 +300,7 @@ fn has_role(lab: &Lab, node: NodeId) -> bool {
     lab.session().state(node).is_some_and(|state| state.volatile.as_ref().is_some_and(|it| it.get("role").is_some()))
 }
 
-fn crash(lab: &Lab, leader: Option<NodeId>, language: Language) -> Option<Offer> {
+fn crash(lab: &Lab, leader: Option<NodeId>, language: Language) -> Option<ContextAction> {
     let nodes = lab.session().nodes();
     let inside = |node: &&netsplit_scenario::NodeNow| {
         node.face.as_ref().is_some_and(|face| face.prominence != Prominence::Outside)
@@ -309,22 +314,22 @@ fn crash(lab: &Lab, leader: Option<NodeId>, language: Language) -> Option<Offer>
         }
         None => language.fill(Word::TryCrashNode, &[("node", lab.name(node))]),
     };
-    Some(Offer { label, icon: Icon::Crash, act: Act::Do(Intervention::Crash(node.into())) })
+    Some(ContextAction { label, icon: Icon::Crash, act: Act::Do(Intervention::Crash(node.into())) })
 }
 
 /// The fewer, with whoever leads among them: what follows is worth watching on both sides.
-fn cut_in_two(lab: &Lab, language: Language) -> Offer {
+fn cut_in_two(lab: &Lab, language: Language) -> ContextAction {
     let network = lab.session().network();
     if !network.sides.is_empty() || !network.cut.is_empty() {
         let label = language.say(Word::TryHeal).to_owned();
-        return Offer { label, icon: Icon::Mend, act: Act::Do(Intervention::Heal) };
+        return ContextAction { label, icon: Icon::Mend, act: Act::Do(Intervention::Heal) };
     }
     let count = lab.session().names().len();
     let first = lab.leader().map_or(0, NodeId::index);
     let fewer = count.saturating_sub(1).max(2) / 2;
     let group = (0..fewer).map(|step| Target::Node(NodeId(((first + step) % count.max(1)) as u16))).collect();
     let label = language.say(Word::TryCut).to_owned();
-    Offer { label, icon: Icon::Cut, act: Act::Do(Intervention::Partition(vec![group])) }
+    ContextAction { label, icon: Icon::Cut, act: Act::Do(Intervention::Partition(vec![group])) }
 }
 
 /// As a sentence begins.
@@ -333,14 +338,18 @@ fn capitalised(words: &str) -> String {
     letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }
 
-fn send(lab: &Lab, op: &OpForm, language: Language) -> Offer {
+fn send(lab: &Lab, op: &OpForm, language: Language) -> ContextAction {
     // Somebody outside asks if there is anybody: then the request is seen to travel.
     let nodes = lab.session().nodes();
     let outside = nodes.iter().find(|node| node.face.as_ref().is_some_and(|it| it.prominence == Prominence::Outside));
     let node = outside.map(|node| node.id).or(lab.leader()).unwrap_or(NodeId(0));
     let values: Vec<String> = op.fields.iter().map(|field| field.sample.to_owned()).collect();
     let label = capitalised(language.of(op.word));
-    Offer { label, icon: Icon::Send, act: Act::Do(Intervention::Invoke(node.into(), form::operation(op, &values))) }
+    ContextAction {
+        label,
+        icon: Icon::Send,
+        act: Act::Do(Intervention::Invoke(node.into(), form::operation(op, &values))),
+    }
 }
 
 /// A form's fields as they are first shown: the word for each, and what stands in it.

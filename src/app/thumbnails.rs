@@ -1,5 +1,5 @@
-//! Small pictures of scenarios: each shows its cluster at the moment that the scenario is about. They are drawn one in a frame,
-//! when they come into sight.
+//! Thumbnails of scenarios. Each shows the cluster at the scenario's key moment. They are drawn when they become
+//! visible, one per frame.
 
 use super::browser;
 use crate::draw::{Asked, ClusterView, Glance, Now, Palette, Surface};

@@ -1,4 +1,4 @@
-//! Whoever does the page's heavy work beside it: a worker with this same program (`www/worker.js`), one task at a time.
+//! The page's handle to one web worker (`www/worker.js`), which runs one task at a time.
 
 use super::browser;
 use crate::worker::Task;
@@ -9,9 +9,9 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Url, Worker, WorkerOptions, WorkerType};
 
-/// What a clerk says.
+/// A message from the worker.
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) enum Said {
+pub(crate) enum WorkerMessage {
     /// A part of the answer, as JSON.
     Part(String),
     /// The task is done.
@@ -20,10 +20,10 @@ pub(crate) enum Said {
     Failed(String),
 }
 
-/// A worker and what it has said.
-pub(crate) struct Clerk {
+/// A web worker and its unread messages.
+pub(crate) struct WorkerClient {
     worker: Worker,
-    said: Rc<RefCell<Vec<(u32, Said)>>>,
+    inbox: Rc<RefCell<Vec<(u32, WorkerMessage)>>>,
     /// The task under way, by number.
     busy: Option<u32>,
     tasks: u32,
@@ -31,27 +31,27 @@ pub(crate) struct Clerk {
     _broken: Closure<dyn FnMut(web_sys::Event)>,
 }
 
-impl Clerk {
-    /// Hires one; `None` if this browser has no workers, or the page was not loaded as it should be.
-    pub fn hire() -> Option<Clerk> {
+impl WorkerClient {
+    /// Starts a worker; `None` if this browser has no workers, or the page was not loaded as it should be.
+    pub fn spawn() -> Option<WorkerClient> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
         let worker = Worker::new_with_options(&address()?, &options).ok()?;
-        let said: Rc<RefCell<Vec<(u32, Said)>>> = Rc::default();
-        let hear = said.clone();
+        let inbox: Rc<RefCell<Vec<(u32, WorkerMessage)>>> = Rc::default();
+        let hear = inbox.clone();
         let heard = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
             hear.borrow_mut().extend(read(&event.data()));
         });
         worker.set_onmessage(Some(heard.as_ref().unchecked_ref()));
-        let hear = said.clone();
+        let hear = inbox.clone();
         let broken = Closure::<dyn FnMut(web_sys::Event)>::new(move |_: web_sys::Event| {
-            hear.borrow_mut().push((u32::MAX, Said::Failed("the worker broke down".to_owned())));
+            hear.borrow_mut().push((u32::MAX, WorkerMessage::Failed("the worker broke down".to_owned())));
         });
         worker.set_onerror(Some(broken.as_ref().unchecked_ref()));
-        Some(Clerk { worker, said, busy: None, tasks: 0, _heard: heard, _broken: broken })
+        Some(WorkerClient { worker, inbox, busy: None, tasks: 0, _heard: heard, _broken: broken })
     }
 
-    /// Whether it is at work.
+    /// Whether a task is running.
     pub fn is_busy(&self) -> bool {
         self.busy.is_some()
     }
@@ -64,24 +64,24 @@ impl Clerk {
         let text = serde_json::to_string(task).unwrap_or_default();
         set("number", self.tasks.into());
         set("task", text.into());
-        self.said.borrow_mut().clear();
+        self.inbox.borrow_mut().clear();
         self.busy = self.worker.post_message(&message).is_ok().then_some(self.tasks);
     }
 
-    /// What it has said of its task since one listened last.
-    pub fn listen(&mut self) -> Vec<Said> {
-        let said = self.said.take();
-        let own = said.into_iter().filter(|(number, _)| Some(*number) == self.busy || *number == u32::MAX);
-        let own: Vec<Said> = own.map(|(_, said)| said).collect();
-        if own.iter().any(|said| !matches!(said, Said::Part(_))) {
+    /// Takes the unread messages about the current task.
+    pub fn listen(&mut self) -> Vec<WorkerMessage> {
+        let inbox = self.inbox.take();
+        let own = inbox.into_iter().filter(|(number, _)| Some(*number) == self.busy || *number == u32::MAX);
+        let own: Vec<WorkerMessage> = own.map(|(_, inbox)| inbox).collect();
+        if own.iter().any(|inbox| !matches!(inbox, WorkerMessage::Part(_))) {
             self.busy = None;
         }
         own
     }
 }
 
-/// Whoever is no longer needed stops at once.
-impl Drop for Clerk {
+/// Terminates the worker.
+impl Drop for WorkerClient {
     fn drop(&mut self) {
         self.worker.set_onmessage(None);
         self.worker.set_onerror(None);
@@ -102,14 +102,14 @@ fn address() -> Option<String> {
 }
 
 /// Reads a message of the worker.
-fn read(message: &JsValue) -> Option<(u32, Said)> {
+fn read(message: &JsValue) -> Option<(u32, WorkerMessage)> {
     let get = |name: &str| Reflect::get(message, &name.into()).ok();
     let number = get("number")?.as_f64()? as u32;
     let text = |name: &str| get(name).and_then(|value| value.as_string());
-    let said = match (text("part"), text("failed")) {
-        (Some(part), _) => Said::Part(part),
-        (None, Some(reason)) => Said::Failed(reason),
-        (None, None) => Said::Done,
+    let inbox = match (text("part"), text("failed")) {
+        (Some(part), _) => WorkerMessage::Part(part),
+        (None, Some(reason)) => WorkerMessage::Failed(reason),
+        (None, None) => WorkerMessage::Done,
     };
-    Some((number, said))
+    Some((number, inbox))
 }

@@ -1,16 +1,16 @@
-//! What is selected: what can be done with it, what it is, and what this step changed about it.
+//! The inspector's view of the selection: its actions, its details, and what the latest step changed.
 
 use super::controls::button;
 use super::form::Asking;
 use super::markdown::inline;
 use super::network::linked;
 use super::tree::tree;
-use super::why::Asker;
-use crate::app::actions::{deeds, run};
-use crate::app::desk::Desk;
+use super::why::WhyButton;
+use crate::app::actions::{interventions, run};
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
-use crate::app::{offer, telling};
+use crate::app::{context_actions, describe};
 use crate::locale::{Language, Word};
 use netsplit_protocols::label;
 use netsplit_scenario::rules::rules;
@@ -20,13 +20,13 @@ use netsplit_sim::trace::{Fate, MessageRow, What};
 use netsplit_sim::{Condition, EventId, MsgName, NodeId, Time};
 use yew::prelude::*;
 
-pub(crate) fn selected(desk: &Desk) -> Html {
-    let state = desk.state();
+pub(crate) fn selected(app: &App) -> Html {
+    let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     let Some(thing) = lab.selection else {
         return html! { <p class="empty">{ language.say(Word::NothingSelected) }</p> };
     };
-    let look = Look { desk, lab, language };
+    let look = Look { app, lab, language };
     let body = match thing {
         Selection::Node(node) => look.node(node),
         Selection::Event(event) => look.event(event),
@@ -48,7 +48,7 @@ pub(crate) fn selected(desk: &Desk) -> Html {
 const MOST_LINKS: usize = 60;
 
 struct Look<'a> {
-    desk: &'a Desk,
+    app: &'a App,
     lab: &'a Lab,
     language: Language,
 }
@@ -102,37 +102,37 @@ impl Look<'_> {
                 now.face.as_ref().map(|face| role_word(self.lab, face.role, self.language)).unwrap_or_default()
             }
         };
-        match telling::liar(now.manner, self.language) {
+        match describe::liar(now.manner, self.language) {
             Some(lies) => format!("{stands} · {lies}"),
             None => stands,
         }
     }
 
     fn actions(&self, thing: Selection) -> Html {
-        let offers = offer::offers(self.lab, thing, self.language);
-        if offers.is_empty() {
+        let actions = context_actions::actions(self.lab, thing, self.language);
+        if actions.is_empty() {
             return Html::default();
         }
-        let one = |offer: offer::Offer| {
-            let desk = self.desk.clone();
-            let onclick = Callback::from(move |_: MouseEvent| deeds::act(&desk, &offer.act));
-            html! { <button type="button" class="button act" {onclick}>{ icon(offer.icon) }<span>{ offer.label }</span></button> }
+        let one = |action: context_actions::ContextAction| {
+            let app = self.app.clone();
+            let onclick = Callback::from(move |_: MouseEvent| interventions::act(&app, &action.act));
+            html! { <button type="button" class="button act" {onclick}>{ icon(action.icon) }<span>{ action.label }</span></button> }
         };
-        html! { <div class="actions" role="group" aria-label={self.say(Word::Actions)}>{ for offers.into_iter().map(one) }</div> }
+        html! { <div class="actions" role="group" aria-label={self.say(Word::Actions)}>{ for actions.into_iter().map(one) }</div> }
     }
 
     fn at(&self, time: Time) -> String {
-        telling::when(self.lab, time)
+        describe::when(self.lab, time)
     }
 
     fn to_event(&self, event: EventId) -> Html {
-        let desk = self.desk.clone();
-        let onclick = Callback::from(move |_: MouseEvent| run::go_to(&desk, event));
+        let app = self.app.clone();
+        let onclick = Callback::from(move |_: MouseEvent| run::go_to(&app, event));
         html! { <button type="button" class="link" {onclick}>{ event.to_string() }</button> }
     }
     fn to_thing(&self, thing: Selection, text: String) -> Html {
-        let desk = self.desk.clone();
-        let onclick = Callback::from(move |_: MouseEvent| run::select(&desk, Some(thing)));
+        let app = self.app.clone();
+        let onclick = Callback::from(move |_: MouseEvent| run::select(&app, Some(thing)));
         html! { <button type="button" class="link" {onclick}>{ text }</button> }
     }
 
@@ -140,7 +140,7 @@ impl Look<'_> {
 
     fn node(&self, node: NodeId) -> Html {
         if self.lab.editing {
-            return linked(self.desk, node);
+            return linked(self.app, node);
         }
         let Some(state) = self.lab.session().state(node) else { return Html::default() };
         // What an earlier event changed is not news.
@@ -166,7 +166,7 @@ impl Look<'_> {
         }
         let now = self.lab.cursor().time;
         let one = |timer: &netsplit_scenario::TimerNow| {
-            let left = telling::span(timer.due.since(now));
+            let left = describe::span(timer.due.since(now));
             fact(self.language.of(label(timer.name)), html! { self.language.fill(Word::RunsOutIn, &[("span", &left)]) })
         };
         section(self.say(Word::Timers), "", html! { <dl class="tree">{ for timers.iter().map(one) }</dl> })
@@ -178,7 +178,7 @@ impl Look<'_> {
                 now.volatile.as_ref().map(|state| tree(state, before.and_then(|it| it.volatile.as_ref()), None));
             return section(self.say(Word::Logged), "", html! { <>{ for logged }</> });
         }
-        let asking = |durable| Asker::of(self.desk, node, durable);
+        let asking = |durable| WhyButton::of(self.app, node, durable);
         let durable = tree(&now.durable, before.map(|it| &it.durable), Some(&asking(true)));
         let volatile = match &now.volatile {
             Some(state) => tree(state, before.and_then(|it| it.volatile.as_ref()), Some(&asking(false))),
@@ -231,7 +231,7 @@ impl Look<'_> {
             "",
             html! {
                 <dl class="tree">
-                    { fact(self.say(Word::WriteTakes), html! { format!("{} {lies}", telling::span(state.disk)) }) }
+                    { fact(self.say(Word::WriteTakes), html! { format!("{} {lies}", describe::span(state.disk)) }) }
                     { fact(self.say(Word::Unsynced), html! { unsynced.to_string() }) }
                 </dl>
             },
@@ -259,7 +259,7 @@ impl Look<'_> {
         }
         html! {
             <>
-                <p class="said">{ telling::event(self.lab, event, self.language) }</p>
+                <p class="said">{ describe::event(self.lab, event, self.language) }</p>
                 { self.order(event) }
                 { self.lines(event) }
                 <dl class="tree">
@@ -278,8 +278,8 @@ impl Look<'_> {
     /// How the event is ordered with the one that it is compared with, and what shows it; or the offer to compare it.
     fn order(&self, event: EventId) -> Html {
         let pin = |to: Option<EventId>, word: Word, icon: Icon| {
-            let desk = self.desk.clone();
-            button(Some(icon), self.say(word), Callback::from(move |_: MouseEvent| run::pin(&desk, to)))
+            let app = self.app.clone();
+            button(Some(icon), self.say(word), Callback::from(move |_: MouseEvent| run::pin(&app, to)))
         };
         let Some(pinned) = self.lab.pinned.filter(|pinned| *pinned != event) else {
             let (to, word) = match self.lab.pinned {
@@ -298,7 +298,7 @@ impl Look<'_> {
         let told = self.language.fill(word, &[("event", &event.to_string()), ("other", &pinned.to_string())]);
         let shown = match path(trace, from, to) {
             Some(path) => {
-                let step = |event: &EventId| html! { <li>{ self.to_event(*event) }{ " " }{ telling::event(self.lab, *event, self.language) }</li> };
+                let step = |event: &EventId| html! { <li>{ self.to_event(*event) }{ " " }{ describe::event(self.lab, *event, self.language) }</li> };
                 html! { <ol class="plain">{ for path.iter().map(step) }</ol> }
             }
             None => self.entries(pinned, event),
@@ -379,7 +379,7 @@ impl Look<'_> {
             Fate::Lost | Fate::Doomed => Word::FateDoomed,
             _ => Word::FateInFlight,
         };
-        self.language.fill(word, &[("at", &self.at(row.ends)), ("span", &telling::span(row.ends.since(now)))])
+        self.language.fill(word, &[("at", &self.at(row.ends)), ("span", &describe::span(row.ends.since(now)))])
     }
 
     fn is_damaged(&self, name: MsgName) -> bool {
@@ -404,7 +404,7 @@ impl Look<'_> {
                     { fact(self.say(Word::SentAt), html! { <>{ self.at(row.sent) }{ " " }{ for row.cause.some().map(|it| self.to_event(it)) }</> }) }
                     if let Some(event) = arrived { { fact(self.say(Word::ArrivedAt), html! { <>{ self.at(row.ends) }{ " " }{ self.to_event(event) }</> }) } }
                     if !self.lab.session().is_log() {
-                        { fact(self.say(Word::Travels), html! { telling::span(row.ends.since(row.sent)) }) }
+                        { fact(self.say(Word::Travels), html! { describe::span(row.ends.since(row.sent)) }) }
                     }
                     { fact(self.say(Word::LinkName), self.to_thing(link, format!("{} → {}", self.lab.name(name.from), self.lab.name(name.to)))) }
                     { fact(self.say(Word::Number), html! { (name.nth + 1).to_string() }) }

@@ -1,4 +1,4 @@
-//! The script that somebody writes: what stands in the editor, what is wrong with it, and which of its lines can run.
+//! The state of the script editor: the text, its errors, and its executable lines.
 
 use super::lab::Lab;
 use crate::locale::Complaint;
@@ -8,12 +8,12 @@ use netsplit_script::{Mistake, read};
 
 /// The editor in the page.
 pub(crate) const FIELD: &str = "script-editor";
-/// Whoever writes pauses this long before it runs, in milliseconds.
+/// The script runs after a pause in typing of this length, in milliseconds.
 const PAUSE: f64 = 150.0;
 
-/// What stands in the editor.
+/// The contents of the editor.
 #[derive(Default)]
-pub(crate) struct Author {
+pub(crate) struct EditorState {
     /// The text.
     pub text: String,
     /// What is wrong with it.
@@ -31,8 +31,8 @@ pub(crate) struct Author {
     typed: Option<f64>,
 }
 
-impl Author {
-    /// Shows the script of the run on the table, unless it is the one that was typed here.
+impl EditorState {
+    /// Shows the script of the current run, unless it is the one that was typed here.
     pub fn follow(&mut self, lab: &Lab) {
         let scenario = lab.session().scenario();
         let running = scenario.script();
@@ -73,7 +73,7 @@ impl Author {
         let runs = self.mistakes.is_empty() && self.running.as_ref() != Some(&self.text);
         self.base.as_ref().filter(|_| runs).map(|base| with_other_script(base, &self.text))
     }
-    /// The run on the table is about to be that of what was typed.
+    /// The current run is about to be that of what was typed.
     pub fn expect(&mut self) {
         self.submitted = true;
     }

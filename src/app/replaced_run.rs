@@ -1,10 +1,10 @@
-//! The runs that others have replaced and that can come back.
+//! A run that an edit has replaced, kept for undo.
 
 use netsplit_scenario::Link;
 use netsplit_sim::NodeId;
 
 /// A run that a change has replaced.
-pub(crate) struct Earlier {
+pub(crate) struct ReplacedRun {
     /// The run.
     pub link: Link,
     /// For each node of the run that came after it, which one it was here.

@@ -1,0 +1,76 @@
+//! A pool of web workers that share one search.
+
+use super::browser;
+use super::worker_client::{WorkerClient, WorkerMessage};
+use crate::worker::{Coverage, Found, SearchNews, Task};
+
+/// More workers than this are never started.
+const MOST: u64 = 8;
+
+/// The workers of one search.
+#[derive(Default)]
+pub(crate) struct WorkerPool {
+    clients: Vec<WorkerClient>,
+    /// What each has played: runs, events, different situations.
+    pub done: Vec<[u64; 3]>,
+    /// What an exploration has gone through.
+    pub coverage: Option<Coverage>,
+    /// The error that ended the search, untranslated; empty if this browser has no workers.
+    pub failed: Option<String>,
+}
+
+impl WorkerPool {
+    /// Starts one worker per spare core. Each gets the task for its share: which one, of how many.
+    pub fn spawn(task: impl Fn(u64, u64) -> Task) -> WorkerPool {
+        WorkerPool::of(browser::cores().saturating_sub(1).clamp(1, MOST), task)
+    }
+    /// The same with `of` workers.
+    pub fn of(of: u64, task: impl Fn(u64, u64) -> Task) -> WorkerPool {
+        let mut clients: Vec<WorkerClient> = (0..of).filter_map(|_| WorkerClient::spawn()).collect();
+        for (part, client) in (0..).zip(&mut clients) {
+            client.give(&task(part, of));
+        }
+        WorkerPool {
+            done: vec![[0; 3]; clients.len()],
+            coverage: None,
+            failed: clients.is_empty().then(String::new),
+            clients,
+        }
+    }
+    /// Whether the pool has workers.
+    pub fn is_active(&self) -> bool {
+        !self.clients.is_empty()
+    }
+    /// Whether all have come to the end of their tasks.
+    pub fn is_done(&self) -> bool {
+        self.is_active() && self.clients.iter().all(|client| !client.is_busy())
+    }
+    /// Terminates all workers.
+    pub fn stop(&mut self) {
+        self.clients.clear();
+    }
+
+    /// Takes the unread findings; `None` if no worker has sent a message.
+    pub fn listen(&mut self) -> Option<Vec<Found>> {
+        let mut finds = None;
+        for (client, done) in self.clients.iter_mut().zip(&mut self.done) {
+            for message in client.listen() {
+                let finds = finds.get_or_insert_with(Vec::new);
+                match message {
+                    WorkerMessage::Part(text) => match serde_json::from_str(&text) {
+                        Ok(SearchNews::Done { runs, events, reached }) => *done = [runs, events, reached],
+                        Ok(SearchNews::Explored(coverage)) => self.coverage = Some(coverage),
+                        Ok(SearchNews::Found(found)) => finds.push(found),
+                        Err(error) => self.failed = Some(error.to_string()),
+                    },
+                    WorkerMessage::Failed(reason) => self.failed = Some(reason),
+                    WorkerMessage::Done => {}
+                }
+            }
+        }
+        if self.failed.is_some() {
+            self.stop();
+        }
+        finds
+    }
+}
