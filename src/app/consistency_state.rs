@@ -113,9 +113,9 @@ impl ConsistencyState {
     }
 
     fn hear(&mut self) -> bool {
-        let message = self.client.as_mut().map(WorkerClient::listen).unwrap_or_default();
+        let messages = self.client.as_mut().map(WorkerClient::listen).unwrap_or_default();
         let mut news = false;
-        for message in message {
+        for message in messages {
             match message {
                 WorkerMessage::Part(text) => self.judging.1.extend(serde_json::from_str::<Judged>(&text)),
                 WorkerMessage::Done => {
