@@ -1,4 +1,4 @@
-//! The log that is being opened.
+//! The state of the dialog that imports a log.
 
 use crate::locale::ErrorMessage;
 use netsplit_exchange::shiviz::Execution;

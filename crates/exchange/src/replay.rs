@@ -44,7 +44,7 @@ pub static LOG: About = About {
     measures: &[],
     settles: Span::ZERO,
     liars: None,
-    page: include_str!("../../../docs/logs.md"),
+    page: "",
     scenarios: &[],
 };
 

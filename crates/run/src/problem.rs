@@ -236,7 +236,7 @@ impl Localise for Problem {
             ),
 
             Problem::Unreadable(error) => told!("{error}", "无法读取：{error}"),
-            Problem::Impossible(impossible) => Bilingual { en: impossible.to_string(), zh: impossible.chinese() },
+            Problem::Impossible(impossible) => impossible.localise(),
             Problem::Misunderstood { protocol, error } => {
                 told!("this operation is not valid for {protocol}: {error}", "此操作对 {protocol} 无效：{error}")
             }

@@ -11,7 +11,8 @@ pub use netsplit_protocols::any::MailNow;
 use netsplit_protocols::any::{AnyExcerpts, AnyRecording};
 use netsplit_query::Sight;
 use netsplit_sim::{
-    Bilingual, EventId, Intervention, Localise, MsgId, MsgName, Network, NodeId, Planned, Sample, Time, Trace, Violation, told,
+    Bilingual, EventId, Intervention, Localise, MsgId, MsgName, Network, NodeId, Planned, Sample, Time, Trace,
+    Violation, told,
 };
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

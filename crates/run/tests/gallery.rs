@@ -68,7 +68,7 @@ fn every_label_at_a_node_has_chinese_words() {
         }));
     }
     let lacking: Vec<_> = labels.into_iter().filter(|name| label(name).zh == *name).collect();
-    assert!(lacking.is_empty(), "crates/protocols/src/labels.rs lacks {lacking:?}");
+    assert!(lacking.is_empty(), "add these to the `LABELS` of their protocol: {lacking:?}");
 }
 
 #[test]

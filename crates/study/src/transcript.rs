@@ -6,7 +6,6 @@ use netsplit_check::transactions::Isolation;
 use netsplit_check::verdict::{Level, Verdict};
 use netsplit_protocols::Line;
 use netsplit_run::JUDGED_WITHIN;
-use netsplit_run::rules::rules;
 use netsplit_run::session::{OpNow, Outcome, Session};
 use netsplit_run::transactions::{Isolated, judge_transactions};
 use netsplit_run::verdicts::Judged;
@@ -251,7 +250,7 @@ fn sides(session: &dyn Session) -> String {
 }
 
 fn narration(session: &dyn Session, event: EventId, row: &EventRow) -> String {
-    let lines = rules(session.about());
+    let lines = session.about().lines;
     let ran = session.trace().lines_of(event).filter_map(|line| lines.get(usize::from(line)));
     let told = ran.filter(|line| !line.say.en.is_empty()).max_by_key(|line| line.weight);
     told.map_or_else(String::new, |rule| fill(session, rule, row))

@@ -23,10 +23,10 @@ fn sweep(base: Scenario, seeds: Range<u64>) -> Sweep {
 const WRITES_PAGE: &str = "cargo xtask bench bugs writes docs/bugs.md";
 
 /// The rows of docs/bugs.md, cell by cell.
-fn page_of_bugs() -> Vec<Vec<&'static str>> {
-    let page = include_str!("../../../docs/bugs.md");
+fn page_of_bugs() -> Vec<Vec<String>> {
+    let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/bugs.md")).expect("the page");
     let rows = page.lines().filter(|line| line.starts_with("| ")).skip(1);
-    rows.map(|row| row.trim_matches('|').split('|').map(str::trim).collect()).collect()
+    rows.map(|row| row.trim_matches('|').split('|').map(|cell| cell.trim().to_owned()).collect()).collect()
 }
 
 /// The first seed that finds a bug, as docs/bugs.md has it.

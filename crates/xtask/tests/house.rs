@@ -33,13 +33,31 @@ fn sources(folder: &str) -> BTreeMap<String, String> {
     found
 }
 
-/// The names of the catalogue's protocols: the folders of crates/protocols that say what they are about.
-fn protocols() -> Vec<String> {
-    let folder = root().join("crates/protocols/src");
-    let entries = fs::read_dir(folder).expect("the protocols").flatten();
+/// The crates of the families of protocols, and those beside them, as folders below `crates`.
+fn families() -> Vec<String> {
+    let entries = fs::read_dir(root().join("crates/protocols")).expect("the protocols").flatten();
+    let crates = entries.filter(|entry| entry.path().join("Cargo.toml").is_file());
+    crates.map(|entry| format!("protocols/{}", entry.file_name().display())).collect()
+}
+
+/// The crates whose code runs inside the simulation.
+fn simulated() -> Vec<String> {
+    [families(), ["sim", "script"].map(str::to_owned).into()].concat()
+}
+
+/// All crates of the workspace but the page, as folders below `crates`.
+fn crates() -> Vec<String> {
+    let entries = fs::read_dir(root().join("crates")).expect("the crates").flatten();
+    let names = entries.map(|entry| entry.file_name().display().to_string());
+    names.filter(|name| name != "bench").chain(families()).collect()
+}
+
+/// The catalogue's protocols, by the names of their folders: those that have an `about.rs`.
+fn protocols() -> BTreeMap<String, PathBuf> {
+    let sources = simulated().into_iter().map(|package| root().join("crates").join(package).join("src"));
+    let entries = sources.flat_map(|source| fs::read_dir(source).expect("a crate's code").flatten());
     let protocols = entries.filter(|entry| entry.path().join("about.rs").is_file());
-    let names = protocols.map(|entry| entry.file_name().into_string().expect("a name"));
-    names.collect()
+    protocols.map(|entry| (entry.file_name().display().to_string(), entry.path())).collect()
 }
 
 /// The code of a file: without comments, and without its tests.
@@ -60,19 +78,34 @@ fn names_protocol(code: &str, folder: &str) -> bool {
 /// table of which test exercises which line, checks it by running them, and writes it to docs/rules.
 #[test]
 fn every_protocol_has_its_table_of_rules_and_tests() {
-    let tests = root().join("crates/protocols/tests");
     // An entry without rules of its own lists the processes of another, and they have their table there.
-    let own_rules = |folder: &String| root().join("crates/protocols/src").join(folder).join("lines.rs").is_file();
-    for folder in protocols().into_iter().filter(own_rules) {
-        let read = |path: PathBuf| fs::read_to_string(path).unwrap_or_default();
-        let file = read(tests.join(&folder).with_extension("rs")) + &read(tests.join(&folder).join("mod.rs"));
-        assert!(file.contains("rules::rules! {"), "crates/protocols/tests/{folder}.rs has no table of rules");
-        let page = root().join("docs/rules").join(folder.replace('_', "-")).with_extension("md");
-        assert!(
-            page.is_file(),
-            "NETSPLIT_BLESS=1 cargo test -p netsplit-protocols every_line writes {}",
-            page.display()
-        );
+    for (name, folder) in protocols().into_iter().filter(|(_, folder)| folder.join("lines.rs").is_file()) {
+        let read = |file: &str| fs::read_to_string(folder.join(file)).unwrap_or_default();
+        assert!((read("tests.rs") + &read("tests/mod.rs")).contains("rules! {"), "{name} has no table of rules");
+        assert!(read("mod.rs").contains("mod tests;"), "{name} has no `mod tests;`");
+        let page = root().join("docs/rules").join(name.replace('_', "-")).with_extension("md");
+        assert!(page.is_file(), "`cargo xtask bless` writes {}", page.display());
+    }
+}
+
+#[test]
+fn every_protocol_is_in_the_catalogue() {
+    let catalogue = fs::read_to_string(root().join("crates/protocols/src/catalogue.rs")).expect("the catalogue");
+    for name in protocols().keys() {
+        assert!(catalogue.contains(&format!("::{name}::")), "catalogue.rs lacks {name}");
+    }
+}
+
+/// Hash tables, clocks and floats differ between runs or machines. Clippy reads the nearest clippy.toml above a crate.
+#[test]
+fn lints_guard_all_code_that_runs_in_the_simulation() {
+    let bans = fs::read_to_string(root().join("crates/sim/clippy.toml")).expect("the bans");
+    for package in simulated().into_iter().filter(|package| package != "protocols/lab") {
+        let folder = root().join("crates").join(&package);
+        let nearest = folder.ancestors().find_map(|folder| fs::read_to_string(folder.join("clippy.toml")).ok());
+        assert_eq!(nearest.as_ref(), Some(&bans), "{package}");
+        let top = fs::read_to_string(folder.join("src/lib.rs")).expect("a library");
+        assert!(top.contains("deny(clippy::float_arithmetic)"), "{package} may compute with floats");
     }
 }
 
@@ -80,13 +113,14 @@ fn every_protocol_has_its_table_of_rules_and_tests() {
 #[test]
 fn every_file_of_tests_is_part_of_its_program() {
     let mut found = 0;
-    for entry in fs::read_dir(root().join("crates")).expect("the crates").flatten() {
-        let folder = entry.path().join("tests");
-        let Ok(program) = fs::read_to_string(folder.join("main.rs")) else { continue };
+    let of_crates = crates().into_iter().map(|package| (root().join("crates").join(package), "main.rs"));
+    for (folder, top) in of_crates.chain(protocols().into_values().map(|folder| (folder, "mod.rs"))) {
+        let folder = folder.join("tests");
+        let Ok(program) = fs::read_to_string(folder.join(top)) else { continue };
         for file in fs::read_dir(&folder).expect("tests").flatten().map(|entry| entry.path()) {
             let name = file.file_stem().expect("a name").display().to_string();
             let is_module = file.extension().is_some_and(|ending| ending == "rs") || file.join("mod.rs").is_file();
-            if is_module && name != "main" {
+            if is_module && !file.ends_with(top) {
                 assert!(program.contains(&format!("mod {name};")), "{} has no `mod {name};`", folder.display());
                 found += 1;
             }
@@ -98,34 +132,39 @@ fn every_file_of_tests_is_part_of_its_program() {
 /// Dependencies point one way, so that each crate can be read, tested and replaced without those above it.
 #[test]
 fn dependencies_point_one_way() {
-    let allowed: [(&str, &[&str]); 10] = [
-        ("sim", &[]),
-        ("script", &["sim"]),
-        ("protocols", &["sim", "script"]),
-        ("plot", &[]),
-        ("query", &["sim"]),
-        ("scenario", &["sim", "protocols", "query"]),
-        ("study", &["sim", "protocols", "plot", "query", "scenario"]),
-        ("explore", &["sim", "script", "protocols", "query", "scenario", "study"]),
-        ("exchange", &["sim", "protocols", "scenario", "study"]),
-        ("cli", &["sim", "protocols", "plot", "scenario", "study", "explore", "exchange"]),
+    let layers: [&[&str]; 9] = [
+        &["text", "consistency"],
+        &["sim", "check", "plot"],
+        &["protocols/common", "query"],
+        &["script"],
+        &["protocols"],
+        &["run"],
+        &["study"],
+        &["scenario"],
+        &["explore", "exchange"],
     ];
-    for (package, below) in allowed {
-        let text = manifest(package);
-        for other in ["sim", "script", "protocols", "plot", "query", "scenario", "study", "explore", "exchange", "cli"]
+    let depends = |package: &str, other: &str| {
+        let name = format!("netsplit-{}", other.trim_start_matches("protocols/"));
+        [".workspace", " ="].iter().any(|rest| manifest(package).contains(&format!("\n{name}{rest}")))
+    };
+    for (height, layer) in layers.iter().enumerate() {
+        for (package, other) in
+            layer.iter().flat_map(|it| layers[height..].concat().into_iter().map(move |to| (it, to)))
         {
-            let depends =
-                text.contains(&format!("netsplit-{other}.workspace")) || text.contains(&format!("netsplit-{other} ="));
-            assert!(!depends || below.contains(&other), "{package} must not depend on {other}");
+            assert!(!depends(package, other), "{package} must not depend on {other}");
         }
     }
+    for package in simulated() {
+        assert!(!depends(&package, "check") && !depends(&package, "query"), "{package} would wait for them");
+    }
+    assert!(depends("study", "run"), "dependencies are recognised");
 }
 
 /// The engine serves all protocols alike; the page and the command line learn of them from the catalogue, so that a
 /// new one appears everywhere without a line of theirs.
 #[test]
 fn engine_page_and_command_line_name_no_protocol() {
-    let names = protocols();
+    let names: Vec<_> = protocols().into_keys().collect();
     assert!(names.iter().any(|name| name == "raft") && names.iter().any(|name| name == "ping"));
     for folder in
         ["crates/sim/src", "crates/query/src", "crates/explore/src", "crates/exchange/src", "crates/cli/src", "src"]
@@ -141,8 +180,8 @@ fn engine_page_and_command_line_name_no_protocol() {
 /// What runs in a page also runs natively, and is tested there.
 #[test]
 fn only_the_page_touches_the_browser() {
-    for package in ["sim", "script", "protocols", "plot", "query", "scenario", "study", "explore", "exchange", "cli"] {
-        let text = manifest(package);
+    for package in crates().into_iter().filter(|package| package != "twin") {
+        let text = manifest(&package);
         for browser in ["web-sys", "js-sys", "wasm-bindgen"] {
             assert!(!text.contains(browser), "{package} depends on {browser}");
         }
@@ -151,8 +190,8 @@ fn only_the_page_touches_the_browser() {
 
 /// Formats that outlive a release are defined in one place. Settings as values in memory are no format.
 #[test]
-fn only_scenario_defines_formats() {
-    for package in ["sim", "script", "protocols", "plot"] {
+fn only_run_defines_formats() {
+    for package in &[simulated(), vec!["plot".to_owned()]].concat() {
         for format in ["toml", "postcard", "base64"] {
             let text = manifest(package);
             let used = text.split("[dev-dependencies]").next().unwrap_or(&text); // tests may read what they like
@@ -166,9 +205,10 @@ fn only_scenario_defines_formats() {
 /// pointers differ from run to run.
 #[test]
 fn no_state_is_as_wide_as_a_pointer() {
-    for (file, text) in sources("crates/protocols/src") {
+    let all = sources("crates/protocols").into_iter().chain(sources("crates/script/src/script"));
+    for (file, text) in all.filter(|(file, _)| !file.contains("/tests/") && !file.contains("/lab/")) {
         for narrow in ["Vec<usize>", "[usize", "Map<usize", "Set<usize>", "*const", "*mut"] {
-            assert!(file.ends_with("src/lib.rs") || !code(&text).contains(narrow), "{file} has {narrow}");
+            assert!(file.ends_with("src/entry.rs") || !code(&text).contains(narrow), "{file} has {narrow}");
         }
     }
 }
@@ -177,20 +217,7 @@ fn no_state_is_as_wide_as_a_pointer() {
 #[test]
 fn no_code_is_unsafe() {
     assert!(manifest("netsplit").contains("unsafe_code = \"forbid\""));
-    for package in [
-        "sim",
-        "protocols",
-        "plot",
-        "query",
-        "scenario",
-        "study",
-        "explore",
-        "exchange",
-        "cli",
-        "twin",
-        "xtask",
-        "netsplit",
-    ] {
+    for package in &[crates(), vec!["netsplit".to_owned()]].concat() {
         let inherits = manifest(package).contains("[lints]\nworkspace = true");
         assert!(inherits, "{package} does not inherit the workspace's lints");
     }

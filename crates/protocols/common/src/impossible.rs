@@ -2,6 +2,7 @@
 
 use crate::{Words, words};
 use netsplit_sim::Span;
+use netsplit_text::{Bilingual, Localise};
 use std::fmt;
 use std::ops::RangeInclusive;
 
@@ -35,6 +36,12 @@ impl Impossible {
     }
     fn fill(&self, text: &str) -> String {
         self.gaps.iter().fold(text.to_owned(), |text, (gap, value)| text.replace(&format!("{{{gap}}}"), value))
+    }
+}
+
+impl Localise for Impossible {
+    fn localise(&self) -> Bilingual {
+        Bilingual { en: self.fill(self.words.en), zh: self.chinese() }
     }
 }
 

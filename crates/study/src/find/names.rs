@@ -7,7 +7,6 @@ use netsplit_query::{Names, Sight};
 use netsplit_run::gallery;
 use netsplit_run::model::Scenario;
 use netsplit_run::open::open_unhashed;
-use netsplit_run::rules::rules;
 use netsplit_run::session::Session;
 use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, NodeId, Prominence, Time};
@@ -124,7 +123,7 @@ impl Lexicon {
         names.parts = about.parts.iter().enumerate().map(|(at, part)| (part.name.to_owned(), playing(at))).collect();
         names.words.extend(about.roles.iter().map(|role| role.name.to_owned()));
         names.invariants = about.invariants.iter().map(|invariant| invariant.name).collect();
-        names.lines = rules(about).iter().map(|line| vec![line.text.en.to_owned(), line.text.zh.to_owned()]).collect();
+        names.lines = about.lines.iter().map(|line| vec![line.text.en.to_owned(), line.text.zh.to_owned()]).collect();
         names.events = recorded;
         names
     }

@@ -1,11 +1,10 @@
-//! What happened, in a sentence.
+//! Describes events, messages and times in the user's language.
 
 use super::lab::Lab;
 use crate::locale::{Language, Word, fill};
 use netsplit_exchange::replay::TICK;
 use netsplit_explore::hunt::FaultKind;
 use netsplit_protocols::{Line, label};
-use netsplit_scenario::rules::rules;
 use netsplit_scenario::{Scenario, form};
 use netsplit_sim::trace::{EventRow, FaultRow, What};
 use netsplit_sim::{EventId, InterventionKind, Manner, MsgName, NodeId, Span, Time};
@@ -13,7 +12,7 @@ use netsplit_study::why::Passage;
 
 /// While the run plays, the weightiest event of this many wall milliseconds is told: faster, and nobody could read it.
 const TOLD_FOR: u64 = 1600;
-/// What was done to the run is worth telling before almost all that happens by itself; a request is daily business.
+/// The narration ranks interventions above almost all other events. Client requests are routine and rank lower.
 const FAULT_WEIGHT: u8 = 9;
 const REQUEST_WEIGHT: u8 = 5;
 /// Further back than this nobody looks for something to tell.
@@ -51,7 +50,7 @@ fn weight(lab: &Lab, id: EventId, row: &EventRow) -> Option<u8> {
     if let What::Fault(index) = row.what {
         return fault_weight(lab, index);
     }
-    let lines = rules(lab.about());
+    let lines = lab.about().lines;
     let told = lab.session().trace().lines_of(id).filter_map(|line| lines.get(usize::from(line)));
     told.filter(|line| !line.say.en.is_empty()).map(|line| line.weight).max()
 }
@@ -72,13 +71,13 @@ fn tell(lab: &Lab, id: EventId, language: Language) -> Option<(u8, String)> {
 
 /// Of the lines that ran in an event and have something to say, the heaviest.
 fn spoken(lab: &Lab, id: EventId) -> Option<&'static Line> {
-    let lines = lab.session().trace().lines_of(id).filter_map(|line| rules(lab.about()).get(usize::from(line)));
+    let lines = lab.session().trace().lines_of(id).filter_map(|line| lab.about().lines.get(usize::from(line)));
     lines.filter(|line| !line.say.en.is_empty()).max_by_key(|line| line.weight)
 }
 
 /// The rule that an event is told by: the heaviest that has something to say, or else the heaviest that ran.
 pub(crate) fn rule(lab: &Lab, id: EventId) -> Option<&'static Line> {
-    let lines = || lab.session().trace().lines_of(id).filter_map(|line| rules(lab.about()).get(usize::from(line)));
+    let lines = || lab.session().trace().lines_of(id).filter_map(|line| lab.about().lines.get(usize::from(line)));
     spoken(lab, id).or_else(|| lines().max_by_key(|line| line.weight))
 }
 
