@@ -65,7 +65,7 @@ fn lesson_at(path: &str) -> Result<Route, ErrorMessage> {
     let found = lesson::NAMES.iter().find(|known| **known == name);
     let step = step.parse::<usize>().unwrap_or(1).saturating_sub(1);
     let unknown = || ErrorMessage::new(Word::NoLesson, &[("name", name), ("known", &lesson::NAMES.join(", "))]);
-    found.map(|name| Route::Lesson(name, step)).ok_or_else(|| unknown().into())
+    found.map(|name| Route::Lesson(name, step)).ok_or_else(unknown)
 }
 
 /// The part of the address behind the `#`.

@@ -3,7 +3,7 @@
 #[path = "../../sim/tests/bounce/mod.rs"]
 pub mod bounce;
 pub mod crowd;
-#[path = "../../protocols/tests/raft/figure16/trials.rs"]
+#[path = "../../protocols/raft/src/raft/tests/figure16/trials.rs"]
 pub mod figure_16;
 pub mod figures;
 pub mod histories;

@@ -142,9 +142,11 @@ fn every_storm_ends_whole_and_stays_quiet_for_as_long_as_promises_take() {
 
 #[test]
 fn the_page_of_bugs_lists_those_of_the_catalogue() {
-    let listed: Vec<Vec<&str>> = page_of_bugs().iter().map(|row| row[..3].to_vec()).collect();
+    let mut listed: Vec<Vec<String>> = page_of_bugs().iter().map(|row| row[..3].to_vec()).collect();
     let bugs = catalogue::protocols().iter().flat_map(|about| about.bugs.iter().map(|bug| (about.name, bug)));
-    let known: Vec<Vec<&str>> = bugs.map(|(protocol, bug)| vec![protocol, bug.name, bug.breaks]).collect();
+    let mut known: Vec<Vec<&str>> = bugs.map(|(protocol, bug)| vec![protocol, bug.name, bug.breaks]).collect();
+    listed.sort();
+    known.sort();
     assert_eq!(listed, known, "{WRITES_PAGE}");
 }
 

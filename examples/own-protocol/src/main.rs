@@ -3,7 +3,7 @@
 //!     cargo run -- run token/round
 
 use netsplit_protocols::any::AnyProtocol;
-use netsplit_protocols::{About, Bugs, Cast, Entry, Impossible, catalogue, words};
+use netsplit_protocols::{About, Bugs, Cast, Entry, Impossible, catalogue, lines, scenario, words};
 use netsplit_sim::{Cx, Face, Node, NodeId, Process, Prominence, Protocol, Seat, Shape, Span, Tag};
 use serde::Serialize;
 use std::rc::Rc;
@@ -18,7 +18,7 @@ impl Protocol for Token {
     type Timer = ();
     type Op = ();
     type Ret = ();
-    type Line = u16;
+    type Line = Line;
     type View<'a> = &'a Holder;
 
     fn tag(_: &()) -> Tag {
@@ -26,6 +26,16 @@ impl Protocol for Token {
     }
     fn timer_name(_: ()) -> &'static str {
         "work"
+    }
+}
+
+lines! {
+    /// The lines of the pseudo-code.
+    pub enum Line, LINES;
+
+    "Holder" | "持有者" {
+        Pass 1: "when the work is done: pass the token on" | "工作完成时：传出令牌"
+            => "{node} passes the token on." | "{node} 传出令牌。";
     }
 }
 
@@ -55,6 +65,7 @@ impl Process<Token> for Holder {
         cx.set_timer((), Span::millis(10)..Span::millis(30));
     }
     fn on_timer(&mut self, _: (), cx: &mut Cx<Token>) {
+        cx.line(Line::Pass);
         self.holds = false;
         let next = cx.neighbours.iter().find(|other| **other > cx.me).or(cx.neighbours.first());
         next.into_iter().for_each(|next| cx.send(*next, ()));
@@ -73,7 +84,8 @@ impl Entry for Token {
         name: "token",
         title: words("Token", "令牌"),
         summary: words("A token goes round.", "令牌依次传递。"),
-        scenarios: &[("round", "title = \"A token goes round\"\nprotocol = \"token\"\n")],
+        lines: LINES,
+        scenarios: &[scenario!(embedded "round")],
         ..About::PLAIN
     };
     type Config = std::collections::BTreeMap<String, String>;

@@ -218,7 +218,7 @@ fn selected_to(text: &str, field: &HtmlTextAreaElement) -> usize {
 
 fn said(editor: &EditorState, language: Language) -> Html {
     if let Some(reason) = &editor.refused {
-        return html! { <p class="wrong">{ language.either(&reason.localise()) }</p> };
+        return html! { <p class="wrong">{ reason.told(language) }</p> };
     }
     if editor.mistakes.is_empty() {
         return html! { <p class="good">{ icon(Icon::Check) }{ language.say(Word::ScriptRuns) }</p> };

@@ -96,7 +96,7 @@ pub(crate) fn Asking(props: &AskingProps) -> Html {
             if matches!(form, Form::Disk(_)) {
                 <label class="check"><input type="checkbox" checked={*lies} onchange={toggle} /><span>{ language.say(Word::FieldLies) }</span></label>
             }
-            if let Some(reason) = &*wrong { <p class="wrong" role="alert" id="form-wrong">{ language.either(&reason.localise()) }</p> }
+            if let Some(reason) = &*wrong { <p class="wrong" role="alert" id="form-wrong">{ reason.told(language) }</p> }
             <div class="form-actions">
                 <button type="submit" class="button primary">{ language.say(Word::DoIt) }</button>
                 <button type="button" class="button" onclick={cancel}>{ language.say(Word::Cancel) }</button>

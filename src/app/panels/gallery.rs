@@ -158,7 +158,7 @@ impl From<FileError> for OpenError {
 
 fn read_file(file: web_sys::File, text: UseStateHandle<String>, wrong: UseStateHandle<Option<OpenError>>) {
     if file.size() > LARGEST {
-        let complaint = too_large(&file, LARGEST).into();
+        let complaint = too_large(&file, LARGEST);
         return wrong.set(Some(OpenError { place: None, complaint }));
     }
     spawn_local(async move {
@@ -167,7 +167,7 @@ fn read_file(file: web_sys::File, text: UseStateHandle<String>, wrong: UseStateH
                 wrong.set(file::parse(&read).err().map(OpenError::from));
                 text.set(read);
             }
-            None => wrong.set(Some(OpenError { place: None, complaint: unreadable(&file).into() })),
+            None => wrong.set(Some(OpenError { place: None, complaint: unreadable(&file) })),
         }
     });
 }

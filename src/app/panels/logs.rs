@@ -119,7 +119,7 @@ fn outcome(app: &App, reading: &Reading) -> Html {
         Reading::Wrong(reason, line) => {
             return html! {
                 <div class="wrong" role="alert" data-log-error="">
-                    <p>{ language.either(&reason.localise()) }</p>
+                    <p>{ reason.told(language) }</p>
                     if let Some(line) = line { <p class="mono" data-log-line="">{ line }</p> }
                 </div>
             };

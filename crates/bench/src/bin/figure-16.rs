@@ -86,7 +86,7 @@ const PREFACE: &str = "\
 
 This page repeats Figure 16 of the Raft paper (§9.3). The leader of five servers crashes, and the time until another
 server leads is measured. `cargo xtask bench figure-16` writes this page and the plots in `docs/figures`; do not edit
-them. They come out the same on every machine. `crates/protocols/tests/raft/figure16.rs` checks the most important
+them. They come out the same on every machine. `crates/protocols/raft/src/raft/tests/figure16.rs` checks the most important
 numbers.
 
 The set-up follows the paper:

@@ -42,10 +42,14 @@ macro_rules! lines {
 /// An element of [`About::scenarios`](crate::About::scenarios): `scenario!("calm")` is the file `scenarios/calm.toml` beside
 /// the calling file, and `scenario!("starts", "echo")` is `starts/echo.toml`.
 ///
-/// WebAssembly has the text only with the feature `gallery`. The page is built without it, and loads all scenarios as one file.
+/// The page loads Netsplit's own scenarios as one file, so WebAssembly has the text only with the feature `gallery`.
+/// `scenario!(embedded "calm")` always has it: write this in a crate of your own.
 #[cfg(any(not(target_arch = "wasm32"), feature = "gallery"))]
 #[macro_export]
 macro_rules! scenario {
+    (embedded $name:literal) => {
+        ($name, include_str!(concat!("scenarios/", $name, ".toml")))
+    };
     ($name:literal) => {
         $crate::scenario!("scenarios", $name)
     };
@@ -58,6 +62,9 @@ macro_rules! scenario {
 #[cfg(not(any(not(target_arch = "wasm32"), feature = "gallery")))]
 #[macro_export]
 macro_rules! scenario {
+    (embedded $name:literal) => {
+        ($name, include_str!(concat!("scenarios/", $name, ".toml")))
+    };
     ($name:literal) => {
         ($name, "")
     };

@@ -83,7 +83,7 @@ pub(super) fn Varying() -> Html {
                     <input class="field" inputmode="numeric" size="5" value={(*seeds).clone()} oninput={write(&seeds)} data-vary="seeds" /></label>
                 <button type="submit" class="button primary" data-action="vary">{ language.say(Word::RunIt) }</button>
             </form>
-            if let Some(reason) = &*wrong { <p class="wrong" role="alert">{ language.either(&reason.localise()) }</p> }
+            if let Some(reason) = &*wrong { <p class="wrong" role="alert">{ reason.told(language) }</p> }
             <Outcome />
         </>
     }

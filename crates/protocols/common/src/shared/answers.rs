@@ -151,7 +151,7 @@ mod tests {
 
     /// Plays interventions at times in milliseconds. Returns the times of the violation and of its request.
     fn found(done: &[(u64, Intervention<Op>)]) -> Option<(Time, Time)> {
-        let mut run = netsplit_lab::<Answered>(1);
+        let mut run = lab::<Answered>(1);
         for (at, what) in done {
             run.advance(Time::ZERO + Span::millis(*at), u32::MAX);
             run.intervene(what.clone());

@@ -116,7 +116,7 @@ mod tests {
 
     #[test]
     fn answers_to_answers_are_a_flood_as_soon_as_there_are_two_for_one() {
-        let mut run = netsplit_lab::<Bounded>(2);
+        let mut run = lab::<Bounded>(2);
         run.intervene(Intervention::Invoke(NodeId(0).into(), Op::Answer));
         assert_eq!(run.advance(Time::ZERO + Span::secs(10), u32::MAX), Played::Violated);
         let violation = &run.violations()[0];
@@ -127,7 +127,7 @@ mod tests {
 
     #[test]
     fn copies_that_somebody_makes_are_no_flood_of_the_protocol() {
-        let mut run = netsplit_lab::<Bounded>(1);
+        let mut run = lab::<Bounded>(1);
         run.intervene(Intervention::Invoke(NodeId(0).into(), Op::Answer));
         for _ in 0..200 {
             let name = run.world().in_flight().map(|(_, mail)| mail.name).next().expect("a message");
@@ -139,7 +139,7 @@ mod tests {
 
     #[test]
     fn many_requests_and_much_patience_of_the_network_are_no_flood() {
-        let mut run = netsplit_lab::<Bounded>(1);
+        let mut run = lab::<Bounded>(1);
         for millis in 0..2_000 {
             run.advance(Time::ZERO + Span::millis(millis), u32::MAX);
             run.intervene(Intervention::Invoke(NodeId(0).into(), Op::Answer));

@@ -47,7 +47,7 @@ pub const ABOUT: About = About {
     page: "",
     scenarios: &[
         // Always embedded, even without the gallery: the page shows it to newcomers at once.
-        ("calm", include_str!("scenarios/calm.toml")),
+        scenario!(embedded "calm"),
         scenario!("leader-crash"),
         scenario!("figure-16"),
         scenario!("minority-partition"),
