@@ -1,4 +1,4 @@
-//! What a protocol says about itself: plain data, from which page, command line and sweeps are made.
+//! A protocol's description as plain data. The page, the command and the searches are built from it.
 
 use netsplit_sim::Span;
 
@@ -9,7 +9,7 @@ pub use netsplit_text::{Words, words};
 #[doc(hidden)]
 pub fn bring_chinese(_lines: &'static str) {}
 
-/// A protocol, described.
+/// The description of a protocol.
 #[derive(Debug)]
 pub struct About {
     /// Its name in files and links: `raft`.
@@ -20,7 +20,7 @@ pub struct About {
     pub summary: Words,
     /// The paper, with year.
     pub source: &'static str,
-    /// The parts nodes can play; the first is the one there must be.
+    /// The kinds of nodes, such as servers and clients. Every run has nodes of the first kind.
     pub parts: &'static [Part],
     /// The roles a node's face can show. Scenarios may name nodes by them.
     pub roles: &'static [Role],
@@ -32,12 +32,12 @@ pub struct About {
     pub lines: &'static [Line],
     /// What clients can ask for.
     pub ops: &'static [OpForm],
-    /// What can be measured of a whole run as it goes on, in the order of `Entry::measure`.
+    /// The figures that are sampled during a run, in the order of `Entry::measure`.
     pub measures: &'static [Measure],
-    /// How long after the last fault, at its usual settings, whatever it promises in the end must have come true: sweeps
-    /// let it run for that long. Zero if it promises nothing about time.
+    /// With default settings, its liveness promises hold this long after the last fault, and sweeps play that long. Zero if
+    /// it promises nothing about time.
     pub settles: Span,
-    /// How many liars it puts up with; nothing if it trusts everybody. Sweeps turn so many nodes into liars.
+    /// How many liars it tolerates, or `None` if it trusts every node. Sweeps turn this many nodes into liars.
     pub liars: Option<Liars>,
     /// Its page, in Markdown. If this is empty, the page is the file `docs/protocols/NAME.md`.
     pub page: &'static str,
@@ -46,7 +46,7 @@ pub struct About {
 }
 
 impl About {
-    /// A protocol of which nothing is said yet: the rest of a description that leaves something out.
+    /// An empty description, for the fields that you leave out: `About { name: "token", ..About::PLAIN }`.
     pub const PLAIN: About = About {
         name: "",
         title: words("", ""),
@@ -66,25 +66,25 @@ impl About {
     };
 }
 
-/// How many liars a protocol puts up with.
+/// How many liars a protocol tolerates.
 #[derive(Clone, Copy, Debug)]
 pub struct Liars {
-    /// Among the nodes of the first part there may be f liars if there are this many times f, and one more.
+    /// To tolerate f liars, it needs `of * f + 1` nodes of the first part.
     pub of: u16,
-    /// The setting that says how many it is to put up with, if that is another number.
+    /// The name of the setting that chooses f, if it has one.
     pub setting: &'static str,
 }
 
-/// A part that nodes can play.
+/// A kind of node, such as a server or a client.
 #[derive(Debug)]
 pub struct Part {
     /// Its name in scenario files: `server`.
     pub name: &'static str,
-    /// What its nodes are called, with a number behind: `n` for n1, n2...
+    /// The prefix of its nodes' names: `n` for n1, n2...
     pub prefix: &'static str,
     /// How many there are if a scenario does not say.
     pub usual: u16,
-    /// How few there may be.
+    /// The least number of such nodes.
     pub least: u16,
 }
 
@@ -117,7 +117,7 @@ pub struct Bug {
     pub name: &'static str,
     /// What goes wrong in the code.
     pub what: Words,
-    /// The invariant that notices.
+    /// The name of the invariant that it violates.
     pub breaks: &'static str,
 }
 
@@ -128,10 +128,10 @@ pub struct Line {
     pub block: Words,
     /// The rule, in our words.
     pub text: Words,
-    /// The sentence that tells of it when it runs; empty if it goes without saying. `{node}` is who, `{from}` the
+    /// The sentence that narrates it when it runs, or empty. `{node}` is the node, `{from}` the
     /// sender of the message, `{figure}` the headline figure after the event, `{waited}` how long the timer ran.
     pub say: Words,
-    /// How much it matters when several lines ran in one event: the highest is told.
+    /// If several lines ran in one event, the one with the highest weight is narrated.
     pub weight: u8,
 }
 
@@ -151,21 +151,20 @@ pub struct Measure {
 pub struct OpForm {
     /// The operation's name as it is serialised: `put`. Every operation is a variant with named fields, if only `{}`.
     pub name: &'static str,
-    /// What somebody does who invokes it, as on a button, but in lower case: `send a write`.
+    /// The label of its button, in lower case: `send a write`.
     pub word: Words,
     /// Its fields.
     pub fields: &'static [Field],
-    /// Whether it is about the cluster itself, as is a change of members: people ask for that now and then, where clients
-    /// ask all day.
+    /// Whether it administers the cluster, as a change of members does. Such requests are rare.
     pub cluster: bool,
 }
 
-/// What answers are called, in every protocol, with which a node turns somebody away: it cannot serve, and did nothing. That
-/// a lock is taken, or that a value is not as expected, is an answer like others.
+/// The names of the answers with which a node refuses a request and does nothing, in every protocol. A lock that is taken, or
+/// a failed compare-and-set, is an ordinary answer.
 pub const REFUSALS: &[&str] = &["not-leader", "not-here", "refused", "locked"];
-/// What the answer is called that says that nobody knows whether the request was served: for a client that is no answer.
+/// The name of the answer for a request whose outcome is unknown. It counts as no answer.
 pub const UNKNOWN: &str = "timed-out";
-/// What the answer is called that says that there is no such operation, however well all goes.
+/// The name of the answer for an operation that the protocol does not support.
 pub const UNSUPPORTED: &str = "unsupported";
 
 /// A field of an operation.
@@ -173,13 +172,13 @@ pub const UNSUPPORTED: &str = "unsupported";
 pub struct Field {
     /// Its name as it is serialised.
     pub name: &'static str,
-    /// What to fill in if a person does not.
+    /// Its default value in the form.
     pub sample: &'static str,
-    /// What can be filled in.
+    /// Its type.
     pub kind: FieldKind,
 }
 
-/// What a field of an operation takes.
+/// The type of a field of an operation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FieldKind {
     /// Any text.

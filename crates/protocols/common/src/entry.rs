@@ -8,9 +8,9 @@ use serde::{Serialize, de::DeserializeOwned};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// What makes a protocol an entry of the catalogue.
+/// A protocol with its description, settings and invariants: an entry of the catalogue.
 pub trait Entry: Protocol {
-    /// What it says about itself.
+    /// Its description.
     const ABOUT: &'static About;
     /// Its names of figures, flags and timers in both languages, other than the common [`LABELS`](crate::LABELS).
     const LABELS: &'static [Words] = &[];
@@ -18,18 +18,17 @@ pub trait Entry: Protocol {
     type Config: Clone + Default + Serialize + DeserializeOwned + 'static;
     /// Checks its invariants.
     type Monitor: Monitor<Self>;
-    /// The invariants that speak of nodes' states alone, now and before, and of no time: all orders of events can be gone
-    /// through for them. The monitor says by [`Monitor::hash_memory`] what it remembers for them.
+    /// The invariants that depend only on the nodes' present and past states, not on time. `netsplit explore` checks these.
+    /// [`Monitor::hash_memory`] must cover what the monitor remembers for them.
     const TIMELESS: &'static [&'static str] = &[];
-    /// Whether there can be such invariants. Without any, nobody goes through orders of events, and the page's module does
-    /// without what that takes.
+    /// Whether it can have such invariants. If not, the code for exploring is not compiled for it.
     const EXPLORED: bool = !Self::TIMELESS.is_empty();
-    /// The same with these settings, if they hold the invariants.
+    /// [`Entry::TIMELESS`] for these settings. A script declares its invariants in its settings.
     fn timeless(_config: &Self::Config) -> Vec<&'static str> {
         Self::TIMELESS.to_vec()
     }
 
-    /// What it says about itself with these settings; the same as ever, unless the settings hold the protocol.
+    /// Its description for these settings. A script describes itself in its settings.
     ///
     /// # Errors
     /// The settings are impossible.
@@ -37,7 +36,10 @@ pub trait Entry: Protocol {
         Ok(Self::ABOUT)
     }
 
-    /// The processes of a world, in the order of `cast`, or which setting is impossible and what would be accepted.
+    /// The processes of a world, in the order of `cast`.
+    ///
+    /// # Errors
+    /// A setting is impossible. The error names it, and says what would be accepted.
     fn processes(config: &Self::Config, bugs: Bugs, cast: &Cast) -> Result<Vec<Rc<dyn Node<Self>>>, Impossible>;
 
     /// The strongest consistency model that clients may count on with these settings; nothing if it is no store.
@@ -45,18 +47,18 @@ pub trait Entry: Protocol {
         None
     }
 
-    /// What [`About::measures`] come to at this moment, with the help of what the monitor remembers of the run.
+    /// The current values of [`About::measures`].
     fn measure(_world: &World<Self>, _monitor: &Self::Monitor) -> Vec<u64> {
         Vec::new()
     }
 
-    /// The circle that says which keys belong to which node, if it has one.
+    /// The hash ring that assigns keys to nodes, if it has one.
     fn ring(_world: &World<Self>) -> Option<HashRing> {
         None
     }
 }
 
-/// A circle of consistent hashing, to be drawn. Places on it are counted in 65,536ths, from the top to the right.
+/// A ring of consistent hashing, for drawing. Positions count 65,536ths of a turn, clockwise from the top.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct HashRing {
     /// The places of nodes, in ascending order: a key belongs to the node that comes next.
@@ -65,16 +67,16 @@ pub struct HashRing {
     pub keys: Vec<u16>,
 }
 
-/// What the catalogue lists: a protocol; or the same processes under another name, with other settings to begin with and
-/// told of in other words.
+/// An item of the catalogue. Every [`Entry`] is one. Implement this to list a protocol again with another name, description and
+/// default settings, as `raft-kv` does with Raft.
 pub trait Listed {
-    /// Whose processes play.
+    /// The protocol whose processes run.
     type Of: Entry;
-    /// What is said about it.
+    /// Its description.
     const ABOUT: &'static About;
     /// As [`Entry::LABELS`].
     const LABELS: &'static [Words] = <Self::Of as Entry>::LABELS;
-    /// The settings that begin otherwise than those of the protocol, as JSON.
+    /// The default settings that differ from the protocol's, as JSON.
     const USUAL: &'static str = "{}";
 
     /// As [`Entry::about`].
@@ -113,7 +115,7 @@ impl<E: Entry> Listed for E {
     }
 }
 
-/// Who plays what: one part (an index into [`About::parts`]) per node, in order of node id.
+/// The kind of each node, as an index into [`About::parts`], in order of node id.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Cast {
     /// The part of each node.
@@ -129,10 +131,10 @@ impl Cast {
         let nodes = self.parts.iter().enumerate().filter(|(_, p)| **p == part);
         nodes.map(|(id, _)| NodeId(id as u16)).collect()
     }
-    /// A seat for each node: `seats` has one way to make them for each part, in the order of [`About::parts`].
+    /// Creates all nodes. `seats` has one constructor for each part, in the order of [`About::parts`].
     ///
     /// # Errors
-    /// A node plays a part that there is not.
+    /// A node has a part without a constructor.
     pub fn seats<S, N: ?Sized>(
         &self,
         about: &About,
