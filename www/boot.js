@@ -22,6 +22,7 @@ const TEXTS = {
   starting: ["Starting…", "正在启动…"],
   noWasm: ["This browser has no WebAssembly, or it is switched off.", "此浏览器不支持 WebAssembly，或已将其关闭。"],
   program: ["The program did not load. Check your connection.", "程序加载失败。请检查网络连接。"],
+  unusable: ["The program is damaged, or this browser cannot run it.", "程序已损坏，或此浏览器无法运行它。"],
   scenarios: ["The scenarios did not load. Check your connection.", "场景加载失败。请检查网络连接。"],
 };
 
@@ -145,7 +146,8 @@ if (typeof WebAssembly === "undefined") {
     advanced();
     await load();
   } catch (error) {
-    fail("program", error);
+    const arrived = [WebAssembly.CompileError, WebAssembly.LinkError, WebAssembly.RuntimeError].some((kind) => error instanceof kind);
+    fail(arrived ? "unusable" : "program", error);
     throw error; // The console keeps the stack.
   }
 }

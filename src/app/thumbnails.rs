@@ -9,7 +9,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlCanvasElement;
 
 /// Those that have not been drawn yet.
-const BLANK: &str = "canvas[data-portrait]:not([data-drawn])";
+const BLANK: &str = "canvas[data-thumbnail]:not([data-drawn])";
 
 /// Draws the next one that is in sight.
 pub(crate) fn frame(palette: &Palette) {
@@ -17,7 +17,7 @@ pub(crate) fn frame(palette: &Palette) {
     let canvases = (0..blank.length()).filter_map(|at| blank.item(at)?.dyn_into::<HtmlCanvasElement>().ok());
     let Some(canvas) = canvases.into_iter().find(browser::is_in_sight) else { return };
     let _ = canvas.set_attribute("data-drawn", "");
-    let name = canvas.get_attribute("data-portrait").unwrap_or_default();
+    let name = canvas.get_attribute("data-thumbnail").unwrap_or_default();
     let session = gallery::find(&name).and_then(|scenario| open_unhashed(scenario).ok());
     if let (Some(mut session), Some(surface)) = (session, Surface::new(canvas)) {
         go_to_key_moment(&mut *session);

@@ -133,6 +133,11 @@ for (const [name, file] of Object.entries(FILES)) {
   });
 }
 
+test("a damaged program is not blamed on the connection", async (t) => {
+  const { page } = await open(t, WASM, (response) => response.writeHead(200).end("not a program"));
+  await failsAndRecovers(page, /program is damaged/);
+});
+
 test("the program also starts from a server that gives it the wrong content type", async (t) => {
   const { page } = await open(t, WASM, (response) => response.writeHead(200, { "content-type": "text/plain" }).end(read(WASM)));
   await started(page);

@@ -61,7 +61,7 @@ fn take(
     }
     let (before, start) = (session.trace().len(), session.cursor().time);
     let over = lesson::play(step, session, Time::ZERO + LONGEST)
-        .map_err(|refusal| InputError::Unknown(format!("the deed of this step is impossible: {refusal}")))?;
+        .map_err(|refusal| InputError::Unknown(format!("this step's `do` action failed: {refusal}")))?;
     let transcript = Transcript::of(session);
     if !step.deeds.is_empty() {
         let here = session.cursor().events;

@@ -127,7 +127,7 @@ fn value(of: &Value) -> Value {
     }
 }
 
-/// What maps are marked by, here as in [`Session::state_of_maps`].
+/// The key that marks a map, as in `netsplit_scenario::state::tree_of_maps`.
 const MAP: &str = "#map";
 
 /// The words of Python. Its reader makes classes of records, which cannot have such fields.

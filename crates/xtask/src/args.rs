@@ -16,8 +16,8 @@ cargo xtask serve [--port N] [--open] [--release]
 cargo xtask test [WORD] [--quick] [--only STEP]... [--skip STEP]... [--again]
     Runs every check and test, and ends with the line `N passed, N failed`. A step that has passed on exactly the same
     files is not run again, unless you name it.
-    WORD         run only native tests whose name contains it, and build only their crates. If modules have exactly this
-                 name, only their crates are searched. With --only, filter the tests of that step instead
+    WORD         run only native tests whose name contains it, and build only their crates. A protocol's name
+                 runs the tests in its own crate. With --only, filter the tests of that step instead
     --quick      only the format and the native tests, with few seeds
     --again      run also what has passed on the same files
     Steps: fmt, javascript, clippy, example, clippy-wasm, native, mermaid, wasm-node, wasm-browser, page, firefox,

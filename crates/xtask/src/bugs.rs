@@ -60,6 +60,9 @@ pub fn add_missing(project: &Project) -> Result<(), Failure> {
             let output =
                 project.command("cargo", &["run", "--quiet", "--package", "netsplit-cli", "--", NAME, &name]).output();
             let output = output.map_err(|error| format!("cannot run cargo: {error}"))?;
+            if !matches!(output.status.code(), Some(0 | 1)) {
+                return Err(format!("cannot measure {name}: {}", String::from_utf8_lossy(&output.stderr)));
+            }
             let table = String::from_utf8_lossy(&output.stdout);
             page.extend(table.split_inclusive('\n').filter(|line| line.starts_with(&row)));
         }

@@ -95,7 +95,7 @@ fn node_version(project: &Project) -> Result<(), Failure> {
 
 fn too_old(found: &str) -> Failure {
     format!(
-        "the page tests need Node.js {OLDEST_NODE} or newer, and {found}: install it, from nodejs.org or with a \
+        "this command needs Node.js {OLDEST_NODE} or newer, and {found}: install it, from nodejs.org or with a \
          version manager such as fnm or nvm, and run this command again"
     )
 }

@@ -82,12 +82,16 @@ pub fn install(project: &Project, browser: bool, node: bool) -> Result<(), Failu
 }
 
 fn with_apt(project: &Project, mut missing: Vec<&'static Program>) -> Result<(), Failure> {
+    without_old_node(project, &mut missing);
+    if missing.is_empty() {
+        return Ok(());
+    }
     let mut prefix = vec!["env", "DEBIAN_FRONTEND=noninteractive", "apt-get"];
     if first_line_of(project, "id", &["-u"]).as_deref() != Some("0") {
         let by_hand = format!("sudo apt-get install {}", packages(&missing, |program| program.apt).join(" "));
         allow(&missing, &by_hand)?;
         // sudo asks for the password here, where the question is not lost among the output.
-        let check: &[&str] = if io::stdin().is_terminal() { &["true"] } else { &["-n", "true"] };
+        let check: &[&str] = if is_interactive() { &["true"] } else { &["-n", "true"] };
         if !project.command("sudo", check).status().is_ok_and(|status| status.success()) {
             return Err(instructions(&missing, &by_hand));
         }
@@ -98,9 +102,7 @@ fn with_apt(project: &Project, mut missing: Vec<&'static Program>) -> Result<(),
     if offered(project, HEADLESS_SHELL.apt[0]).is_some() {
         missing.iter_mut().filter(|it| it.what == CHROMIUM.what).for_each(|it| *it = &HEADLESS_SHELL);
     }
-    if !is_there(project, &NODE) && offered(project, NODE.apt[0]).is_none_or(|version| version < OLDEST_NODE) {
-        missing.retain(|it| it.what != NODE.what && it.what != NPM.what); // it would be of no use
-    }
+    without_old_node(project, &mut missing); // the lists may have been empty before
     if missing.is_empty() {
         return Ok(());
     }
@@ -108,9 +110,21 @@ fn with_apt(project: &Project, mut missing: Vec<&'static Program>) -> Result<(),
     install_by(project, &listed(&missing), apt_get(&install))
 }
 
+/// Leaves out Node.js and npm if Node.js is missing and apt-get offers one that is too old.
+fn without_old_node(project: &Project, missing: &mut Vec<&Program>) {
+    if !is_there(project, &NODE) && offered(project, NODE.apt[0]).is_some_and(|version| version < OLDEST_NODE) {
+        missing.retain(|it| it.what != NODE.what && it.what != NPM.what);
+    }
+}
+
+/// Whether somebody is there to answer a question.
+fn is_interactive() -> bool {
+    io::stdin().is_terminal() && std::env::var_os("CI").is_none()
+}
+
 /// Asks the person at the terminal whether `command` may run. CI agrees; anything else without a terminal does not.
 fn allow(missing: &[&Program], command: &str) -> Result<(), Failure> {
-    let agreed = if io::stdin().is_terminal() {
+    let agreed = if is_interactive() {
         report::note(&format!("missing: {}. Run `{command}`? [y/N]", listed(missing)));
         let answer = io::stdin().lines().next().and_then(Result::ok).unwrap_or_default();
         ["y", "yes"].contains(&answer.trim().to_lowercase().as_str())

@@ -138,7 +138,7 @@ fn card(app: &App, entry: &Entry, current: bool, language: Language) -> Html {
     let notes: Vec<&str> = begin.chain(tags.iter().map(|tag| language.of(tag.word()))).collect();
     html! {
         <li key={scenario.name.clone()}><button type="button" class="card pictured" {onclick} aria-current={current.then_some("true")} data-scenario-card={scenario.name.clone()}>
-            <canvas class="portrait" aria-hidden="true" data-portrait={scenario.name.clone()} />
+            <canvas class="thumbnail" aria-hidden="true" data-thumbnail={scenario.name.clone()} />
             <span class="card-text">
                 <span class="card-title">{ describe::title(scenario, language) }</span>
                 <span class="card-watch brief">{ describe::watch(scenario, language) }</span>

@@ -1,4 +1,4 @@
-//! The coverage of a hunt. It tells which runs are worth mutating, and which events a trap can wait for.
+//! The coverage of a hunt. It tells which runs are worth mutating, and which events a fault rule can wait for.
 
 use super::fault_rule::Trigger;
 use netsplit_sim::digest::digest;

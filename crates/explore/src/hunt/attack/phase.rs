@@ -233,7 +233,7 @@ impl Attack {
         Phase { rules, pace: Some(self.hops(0..6).scale(1, 2)), ..plain }
     }
 
-    /// Traps that lose all messages of some types, to the nodes whose bits are set.
+    /// Fault rules that lose all messages of some types, to the nodes whose bits are set.
     fn lose_types(&mut self, deaf: u64) -> Vec<FaultRule> {
         let lose = |(trigger, _)| match trigger {
             Trigger::Sent(name) if self.draw.one_in(4) => {
