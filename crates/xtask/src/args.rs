@@ -18,7 +18,7 @@ cargo xtask test [WORD] [--quick] [--only STEP]... [--skip STEP]... [--again]
     files is not run again, unless you name it.
     WORD         run only native tests whose name contains it, and build only their crates. A protocol's name
                  runs the tests in its own crate. With --only, filter the tests of that step instead
-    --quick      only the format and the native tests, with few seeds
+    --quick      only the format and the native tests, with few seeds and without the long searches
     --again      run also what has passed on the same files
     Steps: fmt, javascript, clippy, example, clippy-wasm, native, mermaid, wasm-node, wasm-browser, page, firefox,
     webkit, size

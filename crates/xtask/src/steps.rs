@@ -131,6 +131,9 @@ pub const STEPS: &[Step] = &[
     },
 ];
 
+/// Tests that a quick run leaves out: they need their thousands of runs to show anything.
+const LONG_SEARCHES: [&str; 2] = ["exercises::", "hunt::"];
+
 fn native(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
     let mut command = project.command("cargo", &["test", "--no-fail-fast"]);
     if let Some(word) = &options.filter {
@@ -144,7 +147,8 @@ fn native(project: &Project, options: &TestOptions) -> Result<Command, Failure> 
         command.arg("--workspace");
     }
     if options.quick {
-        command.env("NETSPLIT_SEEDS", "10");
+        command.env("NETSPLIT_SEEDS", "10").env("PROPTEST_CASES", "100");
+        command.arg("--").args(LONG_SEARCHES.map(|name| format!("--skip={name}")));
     } else if std::env::var_os("CI").is_some() {
         // Every commit sweeps seeds that none before it has; the log says which, for trying again.
         let first = first_seed(project)?;
