@@ -3,6 +3,8 @@
 #[path = "../../sim/tests/bounce/mod.rs"]
 pub mod bounce;
 pub mod crowd;
+// The file of trials is shared with the tests of Raft, and names it `crate::raft`.
+use netsplit_protocols::raft;
 #[path = "../../protocols/raft/src/raft/tests/figure16/trials.rs"]
 pub mod figure_16;
 pub mod figures;

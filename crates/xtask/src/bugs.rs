@@ -1,6 +1,7 @@
 //! `cargo xtask bench bugs`: how many seeds each known bug takes to be found, printed and kept in docs/bugs.md.
 
 use std::fs;
+use std::process::Command;
 
 use crate::Failure;
 use crate::project::{Project, protocols};
@@ -49,17 +50,19 @@ pub fn bench(project: &Project) -> Result<bool, Failure> {
     Ok(true)
 }
 
-/// Measures the protocols that have no row on the page, and appends their rows.
+/// Measures the protocols that have no row on the page, and appends their rows. The tests must have been built.
 pub fn add_missing(project: &Project) -> Result<(), Failure> {
+    // `cargo run` would choose other features of the dependencies than the tests, and compile everything again.
+    let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
+    let program = project.root.join(target).join("debug/netsplit");
     let path = project.root.join(PAGE);
     let cannot = |error| format!("{}: {error}", path.display());
     let mut page = fs::read_to_string(&path).map_err(cannot)?;
     for (name, _) in protocols(&project.root)? {
         let row = format!("| {name} |");
         if !page.contains(&row) {
-            let output =
-                project.command("cargo", &["run", "--quiet", "--package", "netsplit-cli", "--", NAME, &name]).output();
-            let output = output.map_err(|error| format!("cannot run cargo: {error}"))?;
+            let output = Command::new(&program).args([NAME, &name]).output();
+            let output = output.map_err(|error| format!("cannot run {}: {error}", program.display()))?;
             if !matches!(output.status.code(), Some(0 | 1)) {
                 return Err(format!("cannot measure {name}: {}", String::from_utf8_lossy(&output.stderr)));
             }

@@ -2,9 +2,9 @@
 
 use netsplit_bench::{Row, table};
 use netsplit_scenario::branches::Branches;
-use netsplit_study::compare::Comparison;
 use netsplit_scenario::{Session, gallery, open};
 use netsplit_sim::{Intervention, NodeId, Target, Time};
+use netsplit_study::compare::Comparison;
 use std::time::Instant;
 
 const EVENTS: u32 = 100_000;

@@ -2,9 +2,9 @@
 //! breakpoints during play.
 
 use netsplit_bench::{Row, table};
-use netsplit_study::find::{Lexicon, Pattern, Pursued, Pursuit, Query, Watch, Way, matches, pattern, sight};
 use netsplit_scenario::{Session, gallery, open};
 use netsplit_sim::Time;
+use netsplit_study::find::{Lexicon, Pattern, Pursued, Pursuit, Query, Watch, Way, matches, pattern, sight};
 use std::time::Instant;
 
 const EVENTS: u32 = 100_000;
@@ -26,7 +26,12 @@ fn main() {
     table("patterns in 100,000 events, one core, milliseconds", &rows);
 
     let mut rows = Vec::new();
-    for text in ["any node.role == leader", "any node.role == leader and len(log) > 100000", "event timer election", "lamport > 1000000"] {
+    for text in [
+        "any node.role == leader",
+        "any node.role == leader and len(log) > 100000",
+        "event timer election",
+        "lamport > 1000000",
+    ] {
         let query = read(text, &*session);
         let mut found = 0;
         let time = median(|| found = matches(&query, &*session).len());

@@ -35,14 +35,11 @@ fn main() {
         };
         cast.parts.iter().map(role).collect()
     });
-    compare(
-        &Subject { parts: &[3], requests: vec![(0, propose("a"))], timeouts: 1, crashes: 0 },
-        |cast| {
-            let settings = paxos::Settings::new(&Default::default(), Bugs::NONE, cast).expect("the usual settings");
-            let settings = Arc::new(settings);
-            cast.parts.iter().map(|_| role::<_, paxos::Server>(&settings)).collect()
-        },
-    );
+    compare(&Subject { parts: &[3], requests: vec![(0, propose("a"))], timeouts: 1, crashes: 0 }, |cast| {
+        let settings = paxos::Settings::new(&Default::default(), Bugs::NONE, cast).expect("the usual settings");
+        let settings = Arc::new(settings);
+        cast.parts.iter().map(|_| role::<_, paxos::Server>(&settings)).collect()
+    });
     compare(&Subject { parts: &[3, 0], requests: vec![(0, put("1").into())], timeouts: 2, crashes: 0 }, |cast| {
         let settings = raft::Settings::new(&Default::default(), Bugs::NONE, cast).expect("the usual settings");
         let settings = Arc::new(settings);
@@ -62,8 +59,11 @@ fn figure_8() {
         let asks = asks::<raft::Raft>(&[(NodeId(0), put("1").into()), (NodeId(1), put("2").into())]);
         let bounds =
             Bounds { requests: 2, timeouts: 4, crashes: 0, depth: 19, memory: 8 << 30, judging: true, reduced: true };
-        let (seconds, explored) =
-            timed(|| shared::explore(&scenario, &asks, bounds, 2, &mut |_| false).expect("it can be played").expect("it has invariants"));
+        let (seconds, explored) = timed(|| {
+            shared::explore(&scenario, &asks, bounds, 2, &mut |_| false)
+                .expect("it can be played")
+                .expect("it has invariants")
+        });
         assert_eq!(explored.scenario.is_some(), bug.is_some(), "only the rule prevents it");
         let bytes = explored.memory as f64 / explored.states as f64;
         println!("{seconds:.1} s, {bytes:.1} bytes a state: {}", explored.statement());
@@ -113,7 +113,9 @@ where
 
 fn explore<P: Entry>(parts: &[u16], requests: &[(NodeId, P::Op)], bounds: Bounds, threads: usize) -> Explored {
     let (scenario, asks) = (scenario::<P>(parts), asks::<P>(requests));
-    shared::explore(&scenario, &asks, bounds, threads, &mut |_| false).expect("it can be played").expect("it has invariants")
+    shared::explore(&scenario, &asks, bounds, threads, &mut |_| false)
+        .expect("it can be played")
+        .expect("it has invariants")
 }
 
 fn scenario<P: Entry>(parts: &[u16]) -> Scenario {
