@@ -61,7 +61,7 @@ try {
   const median = (what) => visits.map((it) => it[what]).sort((a, b) => a - b)[Math.floor(VISITS / 2)].toFixed(0);
   console.log(`a first visit at 10 Mbit/s with the processor slowed four times, median of ${VISITS}`);
   console.log(`  something is painted after ${median("painted")} ms`);
-  console.log(`  the laboratory is there after ${median("there")} ms (under 2000)`);
+  console.log(`  the laboratory is there after ${median("there")} ms`);
   console.log(`  something happens in it after ${median("moving")} ms`);
 } finally {
   await browser.close();
