@@ -1,5 +1,6 @@
 //! The operations of clients.
 
+use netsplit_text::{Bilingual, told};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
@@ -128,6 +129,20 @@ impl Op {
             Op::Cas { key, from, to } => format!("{key} {from} {to}"),
             Op::Assign(keys) => keys.iter().map(u32::to_string).collect::<Vec<String>>().join(" "),
             Op::Txn(parts) => parts.iter().map(Micro::to_string).collect::<Vec<String>>().join(", "),
+        }
+    }
+
+    /// The operation in words that tell its key from its value.
+    pub(crate) fn describe(&self) -> Bilingual {
+        match self {
+            Op::Get { key } => told!("read key {key}", "读取键 {key}"),
+            Op::Write { key, value } => told!("write {value} to key {key}", "向键 {key} 写入 {value}"),
+            Op::Cas { key, from, to } => {
+                told!("cas key {key} from {from} to {to}", "cas：把键 {key} 从 {from} 改为 {to}")
+            }
+            Op::Send { key, message } => told!("send {message} to key {key}", "向键 {key} 发送 {message}"),
+            Op::Txn(_) => told!("txn [{}]", "事务 [{}]", self.argument()),
+            _ => told!("{self}", "{self}"),
         }
     }
 

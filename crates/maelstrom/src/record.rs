@@ -3,6 +3,8 @@
 use crate::choices::Workload;
 use crate::op::Op;
 use crate::outcome::Outcome;
+use crate::settings::Test;
+use netsplit_text::{Bilingual, told};
 use serde::Serialize;
 
 /// When something happened at a client.
@@ -28,6 +30,25 @@ pub struct Record {
 }
 
 impl Record {
+    /// The operation in one line: its times, its client and node, what was asked, and what came of it.
+    pub fn describe(&self, test: &Test) -> Bilingual {
+        let (client, node, asked, from) =
+            (self.client, test.node_of(self.client), self.op.describe(), seconds(self.invoked));
+        let Some((when, outcome)) = &self.completed else {
+            return told!(
+                [asked],
+                "from {from} s, c{client} at n{node}: {asked} → no answer yet",
+                "自 {from} 秒起，c{client} 请求 n{node}：{asked} → 尚无应答"
+            );
+        };
+        let (to, outcome) = (seconds(*when), outcome.describe(&self.op));
+        told!(
+            [asked, outcome],
+            "{from} to {to} s, c{client} at n{node}: {asked} → {outcome}",
+            "{from} 至 {to} 秒，c{client} 请求 n{node}：{asked} → {outcome}"
+        )
+    }
+
     pub(crate) fn outcome(&self) -> Option<&Outcome> {
         self.completed.as_ref().map(|(_, outcome)| outcome)
     }
@@ -51,4 +72,9 @@ impl Record {
         let Some(Outcome::Ok(answer)) = self.outcome() else { return None };
         answer.field(self.op.result_field(workload == Workload::Broadcast)?)
     }
+}
+
+/// With a tenth of a millisecond, because an operation on one machine takes little more.
+fn seconds(moment: Moment) -> String {
+    format!("{}.{:04}", moment.at / 1_000_000, moment.at % 1_000_000 / 100)
 }
