@@ -1,8 +1,10 @@
 //! `netsplit export` and `import-shiviz`: writes runs in other formats, and reads logs of real systems.
 
 use crate::args::{ExportArgs, ImportShivizArgs};
-use crate::{CommandError, ExitStatus, input, play, remark};
-use netsplit_exchange::shiviz::{self, Event, Execution, LogError};
+use crate::{CommandError, ExitStatus, input, play, recorded, remark};
+use netsplit_exchange::ExportFormat;
+use netsplit_exchange::shiviz::{self, Event, Execution, Log, LogError};
+use netsplit_scenario::Session;
 use netsplit_sim::EventId;
 use netsplit_text::Localise;
 use serde_json::{Map, Value, json};
@@ -30,10 +32,7 @@ const LONGEST_LOG: u64 = 1 << 30;
 
 /// Plays a run to its end and writes it in another format.
 pub fn export(how: &ExportArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-    let mut input = input::read_until(&how.run, how.until)?;
-    input.reseed(how.seed);
-    let mut session = input.start()?;
-    play::to_the_end(&mut *session, how.until.unwrap_or_else(|| play::end(&input)));
+    let mut session = played(how)?;
     let wanted = how.events.clone().unwrap_or(0..u32::MAX);
     let all = session.cursor().events;
     if wanted.start >= all {
@@ -58,12 +57,32 @@ pub fn export(how: &ExportArgs, out: &mut impl Write) -> Result<ExitStatus, Comm
     Ok(ExitStatus::Well)
 }
 
+/// The run or the log to export, at its end.
+fn played(how: &ExportArgs) -> Result<Box<dyn Session>, CommandError> {
+    if recorded::is_log(&how.run) {
+        if matches!(how.to, ExportFormat::History | ExportFormat::Edn) {
+            return Err(recorded::refusal(&how.run, recorded::NO_HISTORY));
+        }
+        let options = [("--seed", how.seed.is_some()), ("--until", how.until.is_some())];
+        return Ok(Box::new(recorded::open(&how.run, &options)?.0));
+    }
+    let mut input = input::read_until(&how.run, how.until)?;
+    input.reseed(how.seed);
+    let mut session = input.start()?;
+    play::to_the_end(&mut *session, how.until.unwrap_or_else(|| play::end(&input)));
+    Ok(session)
+}
+
+/// Reads the log in a file, and says on standard error what was left out or guessed.
+pub fn read_log(path: &str, parser: Option<&str>, delimiter: Option<&str>) -> Result<Log, BadLog> {
+    let log = shiviz::read_log(&read(path)?, parser, delimiter).map_err(|flaw| BadLog::Flaw(path.to_owned(), flaw))?;
+    log.remarks.iter().for_each(|said| remark(&format!("{path}: {}", said.localise().en)));
+    Ok(log)
+}
+
 /// Reads a log and prints its executions.
 pub fn import_shiviz(how: &ImportShivizArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-    let text = read(&how.log)?;
-    let flaw = |flaw| BadLog::Flaw(how.log.clone(), flaw);
-    let log = shiviz::read_log(&text, how.parser.as_deref(), how.delimiter.as_deref()).map_err(flaw)?;
-    log.remarks.iter().for_each(|said| remark(&format!("{}: {}", how.log, said.localise().en)));
+    let log = read_log(&how.log, how.parser.as_deref(), how.delimiter.as_deref())?;
     for execution in &log.executions {
         for mark in execution.marks.iter().take(MOST_TOLD) {
             remark(&format!("line {}: {}", mark.line, mark.what));

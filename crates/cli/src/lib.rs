@@ -4,7 +4,6 @@
 mod args;
 mod bugs;
 mod check;
-mod conclusion;
 mod exchange;
 mod explain;
 mod explore;
@@ -23,6 +22,7 @@ mod patience;
 mod play;
 mod programs;
 mod progress;
+mod recorded;
 mod serve;
 mod sweep;
 mod test;
@@ -35,6 +35,7 @@ use args::{Arguments, Command};
 use input::InputError;
 use netsplit_scenario::file::FileError;
 use netsplit_study::find::Mistake;
+use netsplit_study::internal::Conclusion;
 use netsplit_text::Printed;
 use std::io::{BufWriter, ErrorKind, Write};
 use std::process::ExitCode;
@@ -45,6 +46,12 @@ pub enum ExitStatus {
     Well,
     /// Something was violated or is not known, or what was looked for is not there.
     Violated,
+}
+
+impl ExitStatus {
+    fn of(conclusion: &Conclusion) -> ExitStatus {
+        if conclusion.is_well() { ExitStatus::Well } else { ExitStatus::Violated }
+    }
 }
 
 /// Why a command could not do its work.
@@ -122,6 +129,7 @@ fn carry_out(command: Command, out: &mut impl Write) -> Result<ExitStatus, Comma
     match command {
         Command::List { json } => list::list(json, out),
         Command::Run(how) if how.watch => watch::watch(&how, out),
+        Command::Run(how) if recorded::is_log(&how.run) => recorded::run(&how, out),
         Command::Run(how) => play::run(&how, out),
         Command::Link { run, seed } => play::link(&run, seed, out),
         Command::Open(how) => serve::open(&how, out),
@@ -136,6 +144,7 @@ fn carry_out(command: Command, out: &mut impl Write) -> Result<ExitStatus, Comma
         Command::Explore(how) => explore::explore(&how, out),
         Command::Test(how) => test::test(&how, out),
         Command::Vary(how) => vary::vary(&how, out),
+        Command::Why(how) if recorded::is_log(&how.run) => recorded::why(&how, out),
         Command::Why(how) => why::why(&how, out),
         Command::Lesson(how) => lesson::lesson(&how, out),
         Command::Grade(how) => grade::grade(&how, out),

@@ -1,13 +1,13 @@
 //! `netsplit run`, `link` and `show`: the commands for a single run.
 
 use crate::args::{OutputForm, RunArgs};
-use crate::conclusion::Conclusion;
 use crate::input::{self, Input, InputError};
 use crate::{CommandError, ExitStatus, remark};
 use netsplit_scenario::branches::Branches;
 use netsplit_scenario::{Cursor, Link, Progress, Session, View, file, link as codec, script};
 use netsplit_sim::{EventId, Span, Time};
-use netsplit_study::flaws::{Flaw, unfinished};
+use netsplit_study::flaws::{Flaw, flaws, unfinished};
+use netsplit_study::internal::Conclusion;
 use netsplit_study::performance::{measure, report};
 use netsplit_study::transcript::{self, Summary};
 use serde_json::json;
@@ -29,14 +29,17 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
             "this is an exercise, and one run says little. `netsplit grade EXERCISE SOLUTION` checks all its levels",
         );
     }
+    let conclude = |session: &dyn Session, flaws: Vec<_>| {
+        Conclusion::of_flaws(session, flaws.into_iter().chain(unfinished).collect()).verified(verified)
+    };
     if let Some(form) = how.measures {
         measures(&*session, how.limit, form, out)?;
-        let conclusion = Conclusion::new(&*session, &transcript::summary(&*session), unfinished, verified);
+        let conclusion = conclude(&*session, flaws(&*session));
         if !conclusion.is_well() {
             out.flush()?;
             remark(&conclusion.to_string());
         }
-        return Ok(conclusion.verdict());
+        return Ok(ExitStatus::of(&conclusion));
     }
     if how.json {
         transcript::tell(&mut *session, |told| writeln!(out, "{}", json!(told)))?;
@@ -44,18 +47,17 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
         transcript::tell(&mut *session, |told| writeln!(out, "{}", told.text()))?;
     }
     let summary = transcript::summary(&*session);
-    let conclusion = Conclusion::new(&*session, &summary, unfinished, verified);
+    let conclusion = conclude(&*session, summary.flaws.clone());
     if how.json {
         in_json(&summary, out)?;
         let performance = report::json(&measure(&*session, how.limit), session.names());
-        let (verdict, flaws) = (conclusion.word(), conclusion.flaws_in_json());
-        writeln!(out, "{}", json!({ "performance": performance, "verdict": verdict, "flaws": flaws }))?;
+        writeln!(out, "{}", conclusion.added_to(json!({ "performance": performance })))?;
     } else {
         out.write_all(summary.text().as_bytes())?;
         measures(&*session, how.limit, OutputForm::Table, out)?;
         writeln!(out, "verdict: {conclusion}")?;
     }
-    Ok(conclusion.verdict())
+    Ok(ExitStatus::of(&conclusion))
 }
 
 /// How well a run went.

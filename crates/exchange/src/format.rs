@@ -112,7 +112,7 @@ formats! {
         ending: "itf.json",
         media_type: JSON,
         most_events: itf::MOST_EVENTS,
-        write: |session, events, _| itf::write(session, events),
+        write: itf::write,
     },
     /// The JSON that Perfetto and Chrome's tracing open.
     Perfetto => Row {

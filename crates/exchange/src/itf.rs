@@ -1,7 +1,7 @@
 //! Exports a run in the Informal Trace Format (Apalache ADR 015), for the viewers and tools of TLA+ and Quint: one
 //! state after each event. Every integer is a `#bigint`, as the format has required since 2023-09-14.
 
-use crate::story::{Export, title};
+use crate::story::{Export, conclusion, title};
 use netsplit_scenario::state::tree_of_maps;
 use netsplit_scenario::{Recorded, Session};
 use netsplit_sim::{EventId, NodeId};
@@ -16,13 +16,14 @@ const LONGEST: usize = 64 << 20;
 
 const VARIABLES: [&str; 6] = ["event", "time", "node", "what", "nodes", "in_flight"];
 
-/// The states after the events of a range; leaves the cursor anywhere.
-pub fn write(session: &mut dyn Session, events: Range<u32>) -> Export {
+/// The states after the events of a range; leaves the cursor anywhere. `wanted` is the end of what was asked for.
+pub fn write(session: &mut dyn Session, events: Range<u32>, wanted: u32) -> Export {
     let transcript = Transcript::of(session);
     let head = json!({
         "format": "ITF", "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
         "source": title(session), "description": "a state after every event; times are in nanoseconds",
     });
+    let head = conclusion(session, wanted).into_iter().fold(head, |head, conclusion| conclusion.added_to(head));
     let mut text = format!("{{\"#meta\":{head},\n\"vars\":{},\n\"states\":[", json!(VARIABLES));
     let mut nodes: Vec<String> = Vec::new();
     let mut shown = events.start..events.start;

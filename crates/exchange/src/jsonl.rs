@@ -20,7 +20,8 @@ pub fn write(story: &Story<'_>) -> String {
         "protocol": scenario.protocol, "title": scenario.prose.title, "seed": scenario.seed, "nodes": session.names(),
     }));
     story.scenes().for_each(|scene| line(event(story, scene)));
-    line(json!({ "end": true, "from": events.start, "to": events.end }));
+    let end = json!({ "end": true, "from": events.start, "to": events.end });
+    line(story.conclusion().into_iter().fold(end, |end, conclusion| conclusion.added_to(end)));
     text
 }
 

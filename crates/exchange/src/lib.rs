@@ -12,6 +12,7 @@ mod mermaid;
 pub mod pattern;
 mod perfetto;
 mod program_history;
+mod recorded_test;
 pub mod replay;
 pub mod shiviz;
 mod story;
@@ -22,3 +23,9 @@ mod svg_phrase;
 pub use export::Format;
 pub use export::{Export, ExportFormat, export};
 pub use replay::Replay;
+
+/// For Netsplit's own crates. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::recorded_test::{NETWORK, OPERATION, RecordedTest, STDERR, VERDICT};
+}

@@ -37,6 +37,9 @@ pub fn write(story: &Story<'_>) -> Export {
     if let (Some(first), 1..) = (seen.first(), left) {
         text.push_str(&format!("  Note over p{}: and {left} more events\n", first.0));
     }
+    if let (Some(first), Some(verdict)) = (seen.first(), story.short_verdict()) {
+        text.push_str(&format!("  Note over p{}: {}\n", first.0, escaped(&verdict)));
+    }
     Export { text, events }
 }
 

@@ -23,7 +23,11 @@ pub fn write(story: &Story<'_>) -> String {
         arrows(story, scene, &mut file);
     }
     downtimes(story, &mut file);
-    file.text.push_str("]}\n");
+    file.text.push(']');
+    if let Some(conclusion) = story.conclusion() {
+        file.text.push_str(&format!(",\"otherData\":{}", conclusion.added_to(json!({}))));
+    }
+    file.text.push_str("}\n");
     file.text
 }
 

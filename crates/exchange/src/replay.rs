@@ -1,5 +1,6 @@
 //! Plays the log of a real system as a read-only run: it can play, pause and rewind, but takes no interventions.
 
+use crate::recorded_test::RecordedTest;
 use crate::shiviz::{Event, Execution, Mark};
 use netsplit_check::verdict::Level;
 use netsplit_protocols::about::{Part, Role, words};
@@ -13,10 +14,15 @@ use netsplit_sim::{
     Span, Time, Trace, Violation, told,
 };
 use netsplit_study::find::Sight;
+use netsplit_study::internal::TEST_PASSES;
 use serde_json::{Map, Value};
 
 /// What is known of every log alike.
-pub static LOG: About = About {
+pub static LOG: About = ANY_LOG;
+/// The same for the recording of a test.
+static RECORDING: About = About { invariants: &[TEST, CLOCKS, COMPLETE], ..ANY_LOG };
+
+const ANY_LOG: About = About {
     name: "log",
     title: words("Log of a real system", "真实系统的日志"),
     summary: words(
@@ -26,18 +32,7 @@ pub static LOG: About = About {
     source: "Beschastnikh, Wang, Brun, Ernst: Debugging Distributed Systems. CACM 59(8), 2016",
     parts: &[Part { name: HOST, prefix: HOST, usual: 1, least: 1 }],
     roles: &[Role { name: HOST, word: words("host", "主机"), letter: "" }],
-    invariants: &[
-        Invariant {
-            name: CLOCKS_AGREE,
-            statement: words("No clock contradicts another.", "时钟之间互不矛盾。"),
-            source: "Fidge 1988; Mattern 1989",
-        },
-        Invariant {
-            name: LOG_COMPLETE,
-            statement: words("No event is missing from the log.", "日志中没有缺失的事件。"),
-            source: "Fidge 1988; Mattern 1989",
-        },
-    ],
+    invariants: &[CLOCKS, COMPLETE],
     bugs: &[],
     lines: &[],
     ops: &[],
@@ -46,6 +41,22 @@ pub static LOG: About = About {
     liars: None,
     page: "",
     scenarios: &[],
+};
+
+const CLOCKS: Invariant = Invariant {
+    name: CLOCKS_AGREE,
+    statement: words("No clock contradicts another.", "时钟之间互不矛盾。"),
+    source: "Fidge 1988; Mattern 1989",
+};
+const COMPLETE: Invariant = Invariant {
+    name: LOG_COMPLETE,
+    statement: words("No event is missing from the log.", "日志中没有缺失的事件。"),
+    source: "Fidge 1988; Mattern 1989",
+};
+const TEST: Invariant = Invariant {
+    name: TEST_PASSES,
+    statement: words("The program passes the recorded test.", "程序通过所记录的测试。"),
+    source: "netsplit test",
 };
 
 const HOST: &str = "host";
@@ -78,6 +89,8 @@ pub struct Replay {
     settled: Vec<EventId>,
     /// What the log itself shows to be wrong with it.
     violations: Vec<Violation>,
+    /// The test that the log records, if it does.
+    test: Option<RecordedTest>,
     cursor: Cursor,
 }
 
@@ -104,6 +117,8 @@ impl Replay {
         for (id, row) in execution.trace.events() {
             events_of[row.node.index()].push(id);
         }
+        let test = RecordedTest::of(&execution);
+        let marked = execution.marks.iter().map(|mark| violation(&execution, mark));
         Replay {
             scenario: scenario(&execution, file),
             parts: vec![0; nodes],
@@ -111,7 +126,8 @@ impl Replay {
             neighbours,
             events_of,
             settled,
-            violations: execution.marks.iter().map(|mark| violation(&execution, mark)).collect(),
+            violations: marked.chain(test.as_ref().and_then(|test| failed_test(&execution, test))).collect(),
+            test,
             cursor: Cursor::default(),
             execution,
         }
@@ -191,6 +207,16 @@ fn violation(execution: &Execution, mark: &Mark) -> Violation {
     Violation { invariant, event: mark.event, evidence: vec![Evidence::new(node, mark.event, text)] }
 }
 
+/// The failure of a recorded test, with its reason and the operations that show it.
+fn failed_test(execution: &Execution, test: &RecordedTest) -> Option<Violation> {
+    let node = execution.trace.event(test.event).filter(|_| test.holds == Some(false))?.node;
+    let reason = Evidence::new(node, test.event, told!("verdict: {}", "结论：{}", test.reason));
+    let operations = test.operations.iter().map(|(event, text)| (event, told!("operation: {text}", "操作：{text}")));
+    let stderr = test.stderr.iter().map(|(event, text)| (event, told!("stderr: {text}", "标准错误：{text}")));
+    let facts = operations.chain(stderr).map(|(event, text)| Evidence::new(node, *event, text));
+    Some(Violation { invariant: TEST_PASSES, event: test.event, evidence: [reason].into_iter().chain(facts).collect() })
+}
+
 /// What stands in the place of a scenario.
 fn scenario(execution: &Execution, file: &str) -> Scenario {
     let until = execution.trace.events().next_back().map_or(Time::ZERO, |(_, row)| row.at);
@@ -216,7 +242,8 @@ impl Session for Replay {
         &self.scenario
     }
     fn about(&self) -> &'static About {
-        &LOG
+        // A test without a verdict must not be listed as an invariant that holds.
+        if self.test.as_ref().is_some_and(|test| test.holds.is_some()) { &RECORDING } else { &LOG }
     }
     fn said(&self, event: EventId) -> Option<&str> {
         self.logged(event).map(|event| event.text.as_str())
@@ -339,6 +366,9 @@ impl Session for Replay {
 impl AnyLog for Replay {
     fn sight(&self, events: u32, time: Time) -> Box<dyn Sight + '_> {
         Box::new(Glimpse { replay: self, events, time })
+    }
+    fn undecided(&self) -> Option<&str> {
+        self.test.as_ref().filter(|test| test.holds.is_none()).map(|test| test.reason.as_str())
     }
 }
 

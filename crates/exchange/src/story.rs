@@ -3,9 +3,13 @@
 use netsplit_scenario::Session;
 use netsplit_sim::trace::{EventRow, Fate, MessageRow};
 use netsplit_sim::{EventId, MsgId, NodeId};
+use netsplit_study::internal::Conclusion;
 use netsplit_study::transcript::{Told, Transcript};
 use netsplit_text::line;
 use std::ops::Range;
+
+/// A picture shows so many characters of the verdict.
+const LONGEST_VERDICT: usize = 125;
 
 /// A run in another format.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -23,6 +27,7 @@ pub struct Story<'a> {
     told: Vec<Told>,
     /// The end of what was asked for, which may be more than the format can hold.
     wanted: u32,
+    conclusion: Option<Conclusion>,
 }
 
 /// One event of a story.
@@ -44,13 +49,13 @@ pub(crate) enum Outcome {
 impl<'a> Story<'a> {
     /// Tells a stretch of a run; `wanted` is the end of what was asked for.
     pub(crate) fn of(session: &'a mut dyn Session, events: Range<u32>, wanted: u32) -> Story<'a> {
-        let transcript = Transcript::of(session);
+        let (transcript, conclusion) = (Transcript::of(session), conclusion(session, wanted));
         let mut told = Vec::with_capacity(events.len());
         for event in events.clone().map(EventId) {
             session.seek(event.0 + 1);
             told.push(transcript.tell(session, event));
         }
-        Story { session, events, told, wanted }
+        Story { session, events, told, wanted, conclusion }
     }
     /// In a format that has room for all of it.
     pub(crate) fn whole(self, write: fn(&Story<'_>) -> String) -> Export {
@@ -65,6 +70,16 @@ impl<'a> Story<'a> {
     /// The end of what was asked for.
     pub(crate) fn wanted(&self) -> u32 {
         self.wanted
+    }
+    /// The verdict on the run, if the end of the run was asked for.
+    pub(crate) fn conclusion(&self) -> Option<&Conclusion> {
+        self.conclusion.as_ref()
+    }
+    /// The same in a line that fits into a picture.
+    pub(crate) fn short_verdict(&self) -> Option<String> {
+        let whole = format!("verdict: {}", self.conclusion()?);
+        let cut = whole.char_indices().nth(LONGEST_VERDICT).map(|(end, _)| format!("{}…", &whole[..end]));
+        Some(cut.unwrap_or(whole))
     }
     pub(crate) fn scenes(&self) -> impl Iterator<Item = Scene<'_>> {
         let trace = self.session.trace();
@@ -90,6 +105,11 @@ impl<'a> Story<'a> {
     pub(crate) fn title(&self) -> String {
         title(self.session)
     }
+}
+
+/// The verdict on a run, if an export that ends before event `end` has the last event that is recorded.
+pub(crate) fn conclusion(session: &dyn Session, end: u32) -> Option<Conclusion> {
+    (end == session.trace().len()).then(|| Conclusion::of(session))
 }
 
 pub(crate) fn title(session: &dyn Session) -> String {

@@ -32,6 +32,7 @@ const ARROW: &str = "#59626f";
 pub fn write(story: &Story<'_>) -> String {
     let picture = Picture::of(story);
     let mut text = picture.head();
+    picture.verdict(&mut text);
     picture.lanes(&mut text);
     picture.ticks(&mut text);
     picture.messages(&mut text);
@@ -84,6 +85,13 @@ impl<'a> Picture<'a> {
              <text x=\"16\" y=\"24\" font-size=\"15\" font-weight=\"600\" fill=\"#111827\">{title}</text>\n\
              <text x=\"16\" y=\"42\" fill=\"#4b5563\">{described}</text>\n"
         )
+    }
+
+    fn verdict(&self, text: &mut String) {
+        let (Some(conclusion), Some(verdict)) = (self.story.conclusion(), self.story.short_verdict()) else { return };
+        let colour = conclusion.holds().map_or("#4b5563", |holds| if holds { "#047857" } else { "#b91c1c" });
+        let y = self.bottom() + 58;
+        text.push_str(&format!("<text x=\"16\" y=\"{y}\" fill=\"{colour}\">{}</text>\n", markup(&verdict)));
     }
 
     /// A line for each node, broken while it is down.

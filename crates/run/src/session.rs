@@ -159,6 +159,10 @@ pub enum Recorded<'a> {
 pub trait AnyLog {
     /// The moment after so many events, at a time, as conditions see it.
     fn sight(&self, events: u32, time: Time) -> Box<dyn Sight + '_>;
+    /// If the log is the recording of a test that has neither passed nor failed: why, in English.
+    fn undecided(&self) -> Option<&str> {
+        None
+    }
 }
 
 /// A position in a run.

@@ -1,12 +1,14 @@
-//! Lists the failures of a run. `netsplit run` and `netsplit sweep` both use this module, so their verdicts agree.
+//! Lists the failures of a run. Single runs, sweeps and hunts are all judged by this list, so their verdicts agree.
 
+use crate::conclusion::TEST_PASSES;
 use netsplit_check::verdict::Level;
 use netsplit_run::JUDGED_WITHIN;
-use netsplit_run::model::{Expectation, Scenario};
+use netsplit_run::model::Expectation;
 use netsplit_run::program;
 use netsplit_run::script;
-use netsplit_run::session::{NodeNow, OpNow, Outcome, Session};
+use netsplit_run::session::{NodeNow, OpNow, Outcome, Recorded, Session};
 use netsplit_run::transactions::{PROMISED, judge_transactions};
+use netsplit_run::verdicts::Judged;
 use netsplit_sim::{Condition, EventId, InterventionKind, Ratio, Time};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -63,6 +65,7 @@ impl Flaw {
 impl Display for Flaw {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
+            Flaw::Invariant(TEST_PASSES) => f.write_str("the recorded test has failed"),
             Flaw::Invariant(name) => write!(f, "{name} is violated"),
             Flaw::Consistency(level) => {
                 write!(f, "what clients saw is not {}, although the store promises it", level.name())
@@ -70,9 +73,15 @@ impl Display for Flaw {
             Flaw::Isolation => {
                 write!(f, "transactions did not have {}, although the store promises it", PROMISED.name())
             }
-            Flaw::Expectation(text) => write!(f, "not as expected: {text}"),
+            Flaw::Expectation(text) if text == DEADLOCK => {
+                f.write_str("deadlock: a request waits, and nothing is left to happen")
+            }
+            Flaw::Expectation(text) => match promised_isolation(text) {
+                Some(isolation) => write!(f, "transactions were not {isolation}, although the script promises it"),
+                None => write!(f, "the expectation \"{text}\" is not met"),
+            },
             Flaw::Undecided(text) if text.starts_with(NO_VERDICT) => f.write_str(text),
-            Flaw::Undecided(text) => write!(f, "not known: {text}. The check took too long"),
+            Flaw::Undecided(text) => write!(f, "not known whether {text}: the check took too long"),
             Flaw::Unfinished(at, until) => write!(
                 f,
                 "the run stopped at {at} of {until}, because it became too large. Set an earlier end (`until`), or use fewer \
@@ -84,9 +93,13 @@ impl Display for Flaw {
 
 /// What is wrong with a run up to where it is recorded, the worst first, each with the event after which it showed.
 pub fn flaws(session: &dyn Session) -> Vec<(EventId, Flaw)> {
-    let mut flaws: Vec<(EventId, Flaw)> =
-        session.violations().iter().map(|violation| (violation.event, Flaw::Invariant(violation.invariant))).collect();
-    flaws.extend(broken_promise(session));
+    flaws_with(session, binding_promise(session).and_then(|promise| session.judged(promise)).as_ref())
+}
+
+/// The same, given the verdict on the [`binding_promise`], which can take long to find.
+pub(crate) fn flaws_with(session: &dyn Session, promise: Option<&Judged>) -> Vec<(EventId, Flaw)> {
+    let mut flaws: Vec<_> = violations(session).collect();
+    flaws.extend(promise.and_then(|judged| broken_promise(session, judged)));
     flaws.extend(broken_isolation(session));
     flaws.extend(deadlock(session));
     flaws.extend(no_verdict(session));
@@ -102,21 +115,33 @@ pub fn unfinished(session: &dyn Session, until: Time) -> Option<(EventId, Flaw)>
     (session.limit_reached().is_some() && at < until).then_some((latest, Flaw::Unfinished(at, until)))
 }
 
-/// The consistency model that a run must keep. None if its scenario expects an anomaly, to show how that comes about, or
-/// if the store only promises to converge: no run can disprove that.
+/// The consistency model that a run must keep, even if its scenario is there to show an anomaly. None if the store only
+/// promises to converge: no run can disprove that.
 pub fn binding_promise(session: &dyn Session) -> Option<Level> {
-    session.promise().filter(|level| *level != Level::Convergent && !shows_an_anomaly(session.scenario()))
+    session.promise().filter(|level| *level != Level::Convergent)
+}
+
+/// The violated invariants, the earliest first.
+pub(crate) fn violations(session: &dyn Session) -> impl Iterator<Item = (EventId, Flaw)> {
+    session.violations().iter().map(|violation| (violation.event, Flaw::Invariant(violation.invariant)))
 }
 
 /// Whether clients saw less than the store promises.
-fn broken_promise(session: &dyn Session) -> Option<(EventId, Flaw)> {
-    let promise = binding_promise(session)?;
-    let judged = session.judged(promise)?;
+pub(crate) fn broken_promise(session: &dyn Session, judged: &Judged) -> Option<(EventId, Flaw)> {
+    let promise = judged.level;
     match judged.holds() {
         Some(true) => None,
         Some(false) => Some((judged.moment(&session.history()).unwrap_or(latest(session)), Flaw::Consistency(promise))),
         None => Some((latest(session), Flaw::Undecided(format!("what clients saw is {}", promise.name())))),
     }
+}
+
+/// A script's promise of isolation is a [`Flaw::Expectation`] with the isolation's name between these words.
+const SCRIPT_PROMISES: (&str, &str) = ("transactions are ", ", as the script promises");
+
+/// The isolation that the text of a [`Flaw::Expectation`] names, if that is a script's promise.
+pub(crate) fn promised_isolation(text: &str) -> Option<&str> {
+    text.strip_prefix(SCRIPT_PROMISES.0)?.strip_suffix(SCRIPT_PROMISES.1)
 }
 
 /// Whether transactions saw each other as they must not.
@@ -127,7 +152,7 @@ fn broken_isolation(session: &dyn Session) -> Option<(EventId, Flaw)> {
         (Some(false), _) => Some((judged.moment().unwrap_or(latest(session)), Flaw::Isolation)),
         (_, Some(true)) => None,
         (_, Some(false)) => {
-            let flaw = Flaw::Expectation(format!("transactions are {}, as the script promises", promised.name()));
+            let flaw = Flaw::Expectation([SCRIPT_PROMISES.0, promised.name(), SCRIPT_PROMISES.1].concat());
             Some((judged.moment_without(promised).unwrap_or(latest(session)), flaw))
         }
         (_, None) => Some((latest(session), Flaw::Undecided(format!("transactions have {}", promised.name())))),
@@ -138,7 +163,10 @@ fn broken_isolation(session: &dyn Session) -> Option<(EventId, Flaw)> {
 const NO_VERDICT: &str = "the test has no verdict";
 
 /// Why a program has neither passed its test nor failed it, by the end of its scenario.
-fn no_verdict(session: &dyn Session) -> Option<(EventId, Flaw)> {
+pub(crate) fn no_verdict(session: &dyn Session) -> Option<(EventId, Flaw)> {
+    if let Recorded::Log(log) = session.recorded() {
+        return log.undecided().map(|why| (latest(session), Flaw::Undecided(format!("{NO_VERDICT}: {why}"))));
+    }
     let is_over = session.recorded_until() >= session.scenario().until;
     let summary = is_over.then(|| program::report(session))?.filter(|summary| summary.holds().is_none())?;
     let why = match summary.report.findings.iter().find(|finding| finding.holds.is_none()) {
@@ -197,10 +225,6 @@ fn is_kept(session: &dyn Session, op: &OpNow) -> bool {
     }
     let request = json!([op.op.as_object().and_then(|op| op.keys().next()), op.id]);
     session.state(op.node).and_then(|state| state.volatile).is_some_and(|memory| holds(&memory, &request))
-}
-
-fn shows_an_anomaly(scenario: &Scenario) -> bool {
-    scenario.expect.iter().any(|expected| matches!(expected, Expectation::Consistent(_, false)))
 }
 
 fn missed(session: &dyn Session, expected: &Expectation, how: &Outcome) -> Option<(EventId, Flaw)> {

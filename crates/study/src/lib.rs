@@ -3,6 +3,7 @@
 //! [`recorded`](netsplit_run::Session::recorded).
 
 pub mod compare;
+mod conclusion;
 pub mod curve;
 pub mod find;
 pub mod flaws;
@@ -21,3 +22,9 @@ pub mod why;
 
 pub use curve::Curve;
 pub use synonyms as search;
+
+/// For Netsplit's own crates. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::conclusion::{Conclusion, TEST_PASSES};
+}

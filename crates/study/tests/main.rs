@@ -7,6 +7,8 @@ mod bodies;
 mod branches;
 mod causality;
 mod compare;
+mod conclusion;
+mod current_request;
 mod explanations;
 mod find;
 mod golden;

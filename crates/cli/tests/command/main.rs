@@ -6,6 +6,7 @@ mod program_history;
 mod programs;
 #[cfg(unix)]
 mod real_processes;
+mod recordings;
 mod search_limits;
 mod searches;
 #[cfg(unix)]
@@ -13,6 +14,7 @@ mod serving;
 #[path = "../../../maelstrom/tests/programs/built.rs"]
 mod switches;
 mod teaching;
+mod verdicts;
 mod watching;
 mod workloads;
 
@@ -256,7 +258,7 @@ fn run_and_sweep_come_to_the_same_verdict() {
     let path = file("stale.toml", STALE.as_bytes());
     let alone = run(&["run", &path, "--quiet", "--seed", "5"]);
     assert_eq!(code(&alone), 1);
-    assert_eq!(last_line(&alone), "verdict: fails: not as expected: what clients saw is linearizable");
+    assert_eq!(last_line(&alone), r#"verdict: fails: the expectation "what clients saw is linearizable" is not met"#);
     let json: serde_json::Value = serde_json::from_str(&last_line(&run(&["run", &path, "--json"]))).unwrap();
     assert_eq!((&json["verdict"], &json["flaws"][0]["kind"]), (&"fails".into(), &"expectation".into()));
     let swept = run(&["sweep", &path, "--seeds", "5..6", "--as-written"]);

@@ -1,11 +1,12 @@
 //! What the picture shows of a run: a card for each node, the content of each message, and the quorums. The page draws
 //! this, and reads it out to screen readers. Where a protocol says nothing, `plain.rs` makes it from the serialised state.
 
+mod current_request;
 mod plain;
 mod replicas;
 mod tone;
 
-use netsplit_protocols::any::{AnyRecording, AnyWorld, Described, LastRequest};
+use netsplit_protocols::any::{AnyRecording, AnyWorld, Described, Invoked};
 use netsplit_protocols::script::systems;
 use netsplit_run::state::tree;
 use netsplit_run::{MailNow, OpNow, Recorded, Session};
@@ -85,7 +86,7 @@ pub fn clocks(session: &dyn Session, events: Range<u32>, see: &mut dyn FnMut(Eve
     });
 }
 
-/// The last request at a node, with its answer.
+/// A request at a node, with its answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Request {
@@ -109,19 +110,26 @@ impl Request {
     }
 }
 
-/// The last request of each node that has had one by the cursor.
+/// For each node that has had a request by the cursor: the one that it has just answered, or else the one that it works on,
+/// or else its last.
 pub fn requests(session: &dyn Session) -> Vec<Request> {
     let (mut all, names) = (Vec::new(), session.names());
     let Some(recording) = recording(session) else { return all };
-    recording.last_requests(&mut |LastRequest { id, node, invoked, request, answer, .. }| {
-        let asked = request.description.unwrap_or_else(|| plain::request(&tree(request.body, names)));
-        let answer = answer.map(|(at, answer)| {
-            let mut items = answer.description.unwrap_or_else(|| plain::answer(&tree(answer.body, names)));
+    let (current, events) = (current_request::by_node(recording, names.len()), recording.world().events());
+    recording.operations(&mut |Invoked { id, node, op, invoked: (_, invoked), answer }| {
+        if current.get(node.index()) != Some(&Some(id)) {
+            return;
+        }
+        let (asked, answered) = recording.operation(id);
+        let asked = asked.unwrap_or_else(|| plain::request(&tree(op, names)));
+        let answer = answer.filter(|(event, ..)| event.0 < events).map(|(_, at, body)| {
+            let mut items = answered.unwrap_or_else(|| plain::answer(&tree(body, names)));
             pad_vectors(&mut items, session);
             (items, at.since(invoked))
         });
         all.push(Request { id, node, invoked, asked, answer });
     });
+    all.reverse();
     all
 }
 

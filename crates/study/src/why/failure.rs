@@ -3,7 +3,7 @@
 use super::contradiction::{contradiction_in_words, dated, edge_in_words};
 use super::goal::{Answers, Model};
 use super::text::{NODES, Sentence, at_most, clauses, listed, name};
-use crate::flaws::deadlock;
+use crate::flaws::{binding_promise, deadlock};
 use netsplit_check::transactions::Isolation;
 use netsplit_check::verdict::{Level, Verdict};
 use netsplit_protocols::shared::answers::EVERY_REQUEST;
@@ -48,9 +48,7 @@ impl Failure {
             Expectation::Consistent(level, _) => Some(*level),
             _ => None,
         });
-        // That all will agree some day no run disproves.
-        let promised = session.promise().filter(|level| *level != Level::Convergent);
-        let levels: Vec<Level> = promised.into_iter().chain(expected).collect();
+        let levels: Vec<Level> = binding_promise(session).into_iter().chain(expected).collect();
         let levels = Level::ALL.into_iter().filter(|level| levels.contains(level));
         let violated = session.violations().iter().map(|violation| Failure::of_violation(session, violation));
         let refuted = levels.filter_map(|level| Failure::of_level(session, level));

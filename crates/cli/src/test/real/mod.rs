@@ -57,10 +57,10 @@ pub fn run(how: &TestArgs, options: &Options) -> Result<Outcome, CommandError> {
         next: vec![("to see the recording in the page", format!("netsplit open {}", shell::word(&path)))],
         saved: Some(path.clone()),
     };
-    for text in outcome.stopped.iter().flat_map(|stopped| &stopped.stderr) {
-        network.conclude(now, &format!("the end of the stopped node's stderr: {text}"));
-    }
-    network.conclude(now, &format!("verdict: {}", outcome.verdict()));
+    let stderr = outcome.stopped.first().map_or(&[][..], |stopped| &stopped.stderr);
+    let guilty = outcome.report.failure().into_iter().flat_map(|finding| &finding.operations);
+    let guilty: Vec<String> = guilty.map(|place| clients.records[*place].describe(test).en).collect();
+    network.recording.conclude(std::time::Duration::from_micros(now), stderr, &guilty, &outcome.verdict());
     // Trouble with the recording must not hide the verdict.
     match network.recording.finish() {
         Ok(None) => {}

@@ -3,6 +3,7 @@
 use super::recording::{Clock, Recording};
 use crate::args::TestArgs;
 use crate::test::log::log;
+use netsplit_exchange::internal::NETWORK;
 use netsplit_scenario::program::Options;
 use netsplit_scenario::program::maelstrom::{Address, Message, Traffic};
 use netsplit_sim::{Dice, Latency, Span};
@@ -13,9 +14,6 @@ use std::time::Duration;
 
 /// The nodes flood the network if their messages in flight take so many bytes.
 const MOST_IN_FLIGHT: usize = 256 << 20;
-
-/// The host of the events that happen at no node.
-const NETWORK: &str = "network";
 
 /// A message in flight.
 pub struct Packet {
@@ -105,11 +103,6 @@ impl<'a> Network<'a> {
     /// Records something that happens at a node or a client.
     pub fn event(&mut self, now: u64, at: Address, text: &str) {
         self.record(now, at, text, &[], false);
-    }
-
-    /// Records something that comes after all events so far.
-    pub fn conclude(&mut self, now: u64, text: &str) {
-        self.recording.add(Duration::from_micros(now), NETWORK, text, &self.recording.everything());
     }
 
     fn record(&mut self, now: u64, at: Address, text: &str, heard: &[u32], is_logged: bool) -> Clock {

@@ -1,5 +1,6 @@
 //! Records a run of real processes as a ShiViz log, which the page opens like the log of any real system.
 
+use netsplit_exchange::internal::{NETWORK, OPERATION, STDERR, VERDICT};
 use netsplit_exchange::shiviz::{MOST_EVENTS, USUAL_PARSER};
 use netsplit_scenario::program::wasi::shortened;
 use netsplit_text::line;
@@ -11,6 +12,8 @@ use std::time::Duration;
 const MOST_BYTES: usize = 256 << 20;
 /// An event's text is cut after so many characters.
 const LONGEST_TEXT: usize = 4_000;
+/// The verdict comes with at most so many lines of evidence of each kind. A full log has room left for them.
+const MOST_EVIDENCE: usize = 20;
 
 /// A vector clock: by host, the number of its events that are known.
 pub type Clock = Vec<u32>;
@@ -39,10 +42,24 @@ impl<W: Write> Recording<W> {
     /// Adds an event at a host, whose name needs no escapes. `heard` is the clock of the event that sent it a message.
     /// Returns the event's clock.
     pub fn add(&mut self, now: Duration, host: &str, text: &str, heard: &[u32]) -> Clock {
-        if self.events >= MOST_EVENTS || self.bytes >= MOST_BYTES {
+        if self.events + 2 * MOST_EVIDENCE + 1 >= MOST_EVENTS || self.bytes >= MOST_BYTES {
             self.full_at.get_or_insert(now);
         }
-        if self.full_at.is_some() || self.error.is_some() {
+        if self.full_at.is_some() { Clock::new() } else { self.write(now, host, text, heard) }
+    }
+
+    /// Adds the last events, also to a full log: the end of a stopped node's standard error, the operations that show a
+    /// failure, and the verdict as `netsplit test` prints it.
+    pub fn conclude(&mut self, now: Duration, stderr: &[String], operations: &[String], verdict: &str) {
+        let stderr = stderr[stderr.len().saturating_sub(MOST_EVIDENCE)..].iter().map(|text| format!("{STDERR}{text}"));
+        let operations = operations.iter().take(MOST_EVIDENCE).map(|text| format!("{OPERATION}{text}"));
+        for text in stderr.chain(operations).chain([format!("{VERDICT}{verdict}")]) {
+            self.write(now, NETWORK, &text, &self.everything());
+        }
+    }
+
+    fn write(&mut self, now: Duration, host: &str, text: &str, heard: &[u32]) -> Clock {
+        if self.error.is_some() {
             return Clock::new();
         }
         let clock = self.tick(host, heard);
@@ -69,7 +86,7 @@ impl<W: Write> Recording<W> {
     }
 
     /// A clock that knows all events so far.
-    pub fn everything(&self) -> Clock {
+    fn everything(&self) -> Clock {
         self.hosts.iter().enumerate().map(|(place, (_, clock))| clock[place]).collect()
     }
 
@@ -84,5 +101,27 @@ impl<W: Write> Recording<W> {
     pub fn finish(mut self) -> io::Result<Option<Duration>> {
         self.flush();
         self.error.map_or(Ok(self.full_at), Err)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use netsplit_exchange::internal::RecordedTest;
+    use netsplit_exchange::shiviz::read_file;
+
+    #[test]
+    fn a_full_recording_still_ends_with_the_verdict_and_its_operations() {
+        let mut bytes = Vec::new();
+        let mut recording = Recording::new(&mut bytes);
+        recording.add(Duration::ZERO, "n0", "starts", &[]);
+        recording.bytes = MOST_BYTES;
+        recording.add(Duration::from_secs(1), "n0", "is left out", &[]);
+        recording.conclude(Duration::from_secs(2), &[], &["c1 reads 7".to_owned()], "fails: a stale read");
+        assert_eq!(recording.finish().unwrap(), Some(Duration::from_secs(1)));
+        let execution = read_file(&String::from_utf8(bytes).unwrap(), None, None).unwrap().remove(0);
+        let test = RecordedTest::of(&execution).unwrap();
+        assert_eq!((execution.events.len(), test.holds, &*test.reason), (3, Some(false), "a stale read"));
+        assert_eq!(test.operations[0].1, "c1 reads 7");
     }
 }

@@ -1,0 +1,38 @@
+//! The last line of `netsplit run`, its exit code, its JSON and the exports give the same verdict.
+
+use super::{code, file, last_line, out, run};
+use serde_json::Value;
+
+fn last_object(arguments: &[&str]) -> Value {
+    serde_json::from_str(&last_line(&run(arguments))).unwrap()
+}
+
+#[test]
+fn every_form_of_the_verdict_agrees() {
+    let unmet = file("unmet.toml", b"protocol = 'raft'\nuntil = '400ms'\n[[expect]]\nanswered = 3\n");
+    let cases = [
+        ("abd/calm", "holds", "all holds"),
+        ("abd/minority-quorum", "fails", "fails, as the scenario expects: atomic is violated"),
+        ("chain-replication/early-tail", "fails", "fails, as the scenario expects: what clients saw is not linea"),
+        (&unmet, "fails", "fails: the expectation "),
+    ];
+    for (name, word, sentence) in cases {
+        let (told, json) = (run(&["run", name, "--quiet"]), last_object(&["run", name, "--json"]));
+        assert!(last_line(&told).starts_with(&format!("verdict: {sentence}")), "{}", last_line(&told));
+        assert_eq!((code(&told), &json["verdict"]), (i32::from(word != "holds"), &word.into()), "{name}");
+        let exported = |format| out(&run(&["export", name, "--to", format]));
+        let whole = |format| serde_json::from_str::<Value>(&exported(format)).unwrap();
+        let lines = last_object(&["export", name, "--to", "jsonl"]);
+        for object in [&lines, &whole("itf")["#meta"], &whole("perfetto")["otherData"]] {
+            assert_eq!((&object["verdict"], &object["flaws"]), (&json["verdict"], &json["flaws"]), "{name}");
+        }
+        assert!(exported("svg").contains(&format!(">verdict: {sentence}")), "{name}");
+        assert!(exported("mermaid").lines().last().unwrap().contains(word), "{name}");
+    }
+}
+
+#[test]
+fn a_part_of_a_run_has_no_verdict() {
+    let end = last_object(&["export", "abd/minority-quorum", "--to", "jsonl", "--events", "0..3"]);
+    assert_eq!((&end["end"], end.get("verdict")), (&true.into(), None));
+}

@@ -1,0 +1,146 @@
+//! The verdict on a run: whether it holds, and if not, why. The page's badge, the last line of `netsplit run`, its exit
+//! code, its JSON and the exports all show this one value.
+
+use crate::flaws::{self, DEADLOCK, Flaw};
+use crate::why;
+use netsplit_check::transactions::Isolation;
+use netsplit_check::verdict::Level;
+use netsplit_run::transactions::PROMISED;
+use netsplit_run::verdicts::Judged;
+use netsplit_run::{Expectation, Session};
+use netsplit_sim::{EventId, Time};
+use netsplit_text::line;
+use serde_json::{Value, json};
+use std::fmt::{Display, Formatter, Result};
+
+/// The invariant of a recording of real processes that stands for its test.
+pub const TEST_PASSES: &str = "test-passes";
+
+/// The verdict on a run.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Conclusion {
+    flaws: Vec<(EventId, Flaw)>,
+    /// Whether the scenario is there to show the first of them.
+    expected: bool,
+    /// Whether it is the run that its link was made of; true if there is no link.
+    verified: bool,
+    /// When the run was stopped, if the scenario expects something of a later time.
+    so_far: Option<Time>,
+}
+
+impl Conclusion {
+    /// Judges a run whose cursor is at the end of what is recorded.
+    pub fn of(session: &dyn Session) -> Conclusion {
+        Conclusion::with_promise(session, None)
+    }
+
+    /// The same. `promise` is the verdict on the [promised model](flaws::binding_promise), if the caller has it already.
+    pub fn with_promise(session: &dyn Session, promise: Option<&Judged>) -> Conclusion {
+        let found = promise.map_or_else(|| flaws::flaws(session), |judged| flaws::flaws_with(session, Some(judged)));
+        let unfinished = flaws::unfinished(session, session.scenario().until);
+        Conclusion::of_flaws(session, found.into_iter().chain(unfinished).collect())
+    }
+
+    /// From all flaws of a run that was played as far as it should, or could.
+    pub fn of_flaws(session: &dyn Session, flaws: Vec<(EventId, Flaw)>) -> Conclusion {
+        let is_open = session.expectations().iter().any(|outcome| outcome.met.is_none());
+        Conclusion { so_far: is_open.then_some(session.cursor().time), ..Conclusion::new(session, flaws) }
+    }
+
+    /// What is known of a run without any search, so that it can be shown while the run plays. `promise` is the latest
+    /// verdict on the promised model.
+    pub fn provisional(session: &dyn Session, promise: Option<&Judged>) -> Conclusion {
+        let broken = promise.and_then(|judged| flaws::broken_promise(session, judged));
+        let undecided = session.is_log().then(|| flaws::no_verdict(session)).flatten();
+        Conclusion::new(session, flaws::violations(session).chain(broken).chain(undecided).collect())
+    }
+
+    fn new(session: &dyn Session, flaws: Vec<(EventId, Flaw)>) -> Conclusion {
+        let expect = &session.scenario().expect;
+        let expected = flaws.first().is_some_and(|(_, flaw)| expect.iter().any(|it| announces(it, flaw)));
+        Conclusion { flaws, expected, verified: true, so_far: None }
+    }
+
+    /// Notes whether the run is the one that its link was made of.
+    #[must_use]
+    pub fn verified(self, verified: bool) -> Conclusion {
+        Conclusion { verified, ..self }
+    }
+
+    /// Whether the run holds; nothing if that is unknown.
+    pub fn holds(&self) -> Option<bool> {
+        if self.failures().next().is_some() { Some(false) } else { self.flaws.is_empty().then_some(true) }
+    }
+
+    /// Whether the run holds, and does not differ from its link. Only then is the exit code 0.
+    pub fn is_well(&self) -> bool {
+        self.holds() == Some(true) && self.verified
+    }
+
+    /// The flaws that are known to be wrong, the worst first.
+    pub fn failures(&self) -> impl Iterator<Item = &Flaw> {
+        let is_known = |flaw: &&Flaw| !matches!(flaw, Flaw::Undecided(_) | Flaw::Unfinished(..));
+        self.flaws.iter().map(|(_, flaw)| flaw).filter(is_known)
+    }
+
+    /// The name by which [`why::Failure::named`] finds the worst failure. A missed expectation has none.
+    pub fn failure_name(&self) -> Option<&'static str> {
+        match self.failures().next()? {
+            Flaw::Invariant(name) => Some(name),
+            Flaw::Consistency(level) => Some(level.name()),
+            Flaw::Isolation => Some(PROMISED.name()),
+            Flaw::Expectation(text) if text == DEADLOCK => Some(why::DEADLOCK),
+            Flaw::Expectation(text) => {
+                let promised = flaws::promised_isolation(text)?;
+                Isolation::ALL.into_iter().map(Isolation::name).find(|name| *name == promised)
+            }
+            Flaw::Undecided(_) | Flaw::Unfinished(..) => None,
+        }
+    }
+
+    /// The verdict for programs: `holds`, `fails`, `unknown`, or `differs` from its link.
+    pub fn word(&self) -> &'static str {
+        match self.holds() {
+            Some(true) if self.verified => "holds",
+            Some(true) => "differs",
+            Some(false) => "fails",
+            None => "unknown",
+        }
+    }
+
+    /// Adds the keys `verdict` and `flaws` to a JSON object.
+    pub fn added_to(&self, mut object: Value) -> Value {
+        let one =
+            |(event, flaw): &(EventId, Flaw)| json!({ "kind": flaw.kind(), "event": event, "text": flaw.to_string() });
+        object["verdict"] = self.word().into();
+        object["flaws"] = self.flaws.iter().map(one).collect();
+        object
+    }
+}
+
+/// Whether an expectation says that the run has this flaw.
+fn announces(expectation: &Expectation, flaw: &Flaw) -> bool {
+    fn implies(stronger: Level, weaker: Level) -> bool {
+        stronger == weaker || stronger.implies().iter().any(|next| implies(*next, weaker))
+    }
+    match (expectation, flaw) {
+        (Expectation::Violated(expected), Flaw::Invariant(name)) => expected == name,
+        (Expectation::Consistent(expected, false), Flaw::Consistency(promise)) => implies(*promise, *expected),
+        _ => false,
+    }
+}
+
+impl Display for Conclusion {
+    fn fmt(&self, f: &mut Formatter<'_>) -> Result {
+        match (self.word(), self.so_far) {
+            ("holds", None) => f.write_str("all holds")?,
+            ("holds", Some(time)) => write!(f, "all holds up to {time}; the scenario also has expectations for later")?,
+            ("differs", _) => {
+                f.write_str("all holds, but this run differs from the one that the link was made from")?
+            }
+            (word, _) => write!(f, "{word}{}: ", if self.expected { ", as the scenario expects" } else { "" })?,
+        }
+        let flaws: Vec<String> = self.flaws.iter().map(|(_, flaw)| flaw.to_string()).collect();
+        f.write_str(&line(&flaws.join("; ")))
+    }
+}

@@ -1,0 +1,67 @@
+//! The one verdict on a run.
+
+use netsplit_run::{Progress, Scenario, Session, file, gallery, open};
+use netsplit_sim::EventId;
+use netsplit_study::flaws::{DEADLOCK, Flaw, binding_promise};
+use netsplit_study::internal::Conclusion;
+use netsplit_study::why::Failure;
+
+fn played(scenario: Scenario) -> Box<dyn Session> {
+    let until = scenario.until;
+    let mut session = open(scenario).expect("it can be played");
+    while session.advance(until, u32::MAX) == Progress::Violated {}
+    session
+}
+
+fn verdict(name: &str) -> String {
+    Conclusion::of(&*played(gallery::find(name).expect(name))).to_string()
+}
+
+#[test]
+fn every_scenario_with_a_bug_fails_as_it_expects_and_the_failure_can_be_explained() {
+    let mut count = 0;
+    for entry in gallery::entries() {
+        let (name, scenario) = (entry.full_name(), entry.scenario().expect("a scenario"));
+        if scenario.bugs.is_empty() {
+            continue;
+        }
+        let session = played(scenario);
+        let conclusion = Conclusion::of(&*session);
+        assert_eq!((conclusion.holds(), conclusion.is_well()), (Some(false), false), "{name}: {conclusion}");
+        assert!(conclusion.to_string().starts_with("fails, as the scenario expects: "), "{name}: {conclusion}");
+        let failure = conclusion.failure_name().and_then(|name| Failure::named(&*session, name));
+        assert!(failure.is_some(), "{name}: {conclusion}");
+        // The page brings its own verdict on the promise.
+        let promise = binding_promise(&*session).and_then(|level| session.judged(level));
+        assert_eq!(Conclusion::with_promise(&*session, promise.as_ref()), conclusion, "{name}");
+        count += 1;
+    }
+    assert!(count > 100, "only {count} scenarios have a bug");
+}
+
+#[test]
+fn an_anomaly_that_the_store_does_not_rule_out_is_no_failure() {
+    assert_eq!(verdict("raft-kv/cut-off-stale"), "all holds");
+    assert_eq!(verdict("causal-kv/not-sequential"), "all holds");
+}
+
+#[test]
+fn a_broken_promise_is_told_as_broken() {
+    let spanner = verdict("spanner/no-commit-wait");
+    assert!(
+        spanner.ends_with("transactions were not strict-serializable, although the script promises it"),
+        "{spanner}"
+    );
+    let deadlock = Flaw::Expectation(DEADLOCK.to_owned()).to_string();
+    assert!(deadlock.starts_with("deadlock: a request waits"), "{deadlock}");
+}
+
+#[test]
+fn what_is_undecided_neither_holds_nor_fails_and_hides_no_failure() {
+    let session = played(file::parse("protocol = 'ping'\nuntil = '1ms'").expect("a scenario"));
+    let undecided = (EventId(0), Flaw::Undecided("what clients saw is causal".to_owned()));
+    let unknown = Conclusion::of_flaws(&*session, vec![undecided.clone()]);
+    assert_eq!((unknown.holds(), unknown.word(), unknown.is_well()), (None, "unknown", false));
+    let failed = Conclusion::of_flaws(&*session, vec![undecided, (EventId(0), Flaw::Isolation)]);
+    assert_eq!((failed.holds(), failed.failure_name()), (Some(false), Some("snapshot-isolation")));
+}
