@@ -1,7 +1,7 @@
 //! The table of a program's open files.
 
 use crate::abi::{CallResult, Errno};
-use crate::storage::below;
+use crate::storage::{Place, below};
 use crate::streams::Stream;
 use std::collections::BTreeMap;
 
@@ -18,6 +18,8 @@ pub enum Target {
     Directory {
         path: String,
         preopened: bool,
+        /// The cookie and the place of the last entry that was listed whole.
+        listed: Option<(u64, Place)>,
     },
     File(OpenFile),
     /// A file or directory that was removed or replaced while it was open. It can only be closed.
@@ -58,7 +60,7 @@ pub struct Descriptors(BTreeMap<u64, Descriptor>);
 
 impl Default for Descriptors {
     fn default() -> Self {
-        let root = Target::Directory { path: String::new(), preopened: true };
+        let root = Target::Directory { path: String::new(), preopened: true, listed: None };
         let targets = [Target::Stdin, Target::Stream(Stream::Stdout), Target::Stream(Stream::Stderr), root];
         Descriptors((0..).zip(targets.map(|target| Descriptor { target, flags: 0 })).collect())
     }
@@ -73,6 +75,14 @@ impl Descriptors {
     pub fn directory(&mut self, fd: u64) -> CallResult<&str> {
         match &self.get(fd)?.target {
             Target::Directory { path, .. } => Ok(path),
+            _ => Err(Errno::NotDirectory.into()),
+        }
+    }
+
+    /// How far an open directory was listed.
+    pub fn listed(&mut self, fd: u64) -> CallResult<&mut Option<(u64, Place)>> {
+        match &mut self.get(fd)?.target {
+            Target::Directory { listed, .. } => Ok(listed),
             _ => Err(Errno::NotDirectory.into()),
         }
     }

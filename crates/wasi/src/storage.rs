@@ -18,6 +18,13 @@ pub enum Kind {
     File = 4,
 }
 
+/// Where an entry stands in its directory's list, also after it is removed: directories come first, then files, then `tmp`.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Place {
+    group: u8,
+    pub name: String,
+}
+
 pub struct Storage {
     disk: Disk,
     limit: u64,
@@ -90,10 +97,12 @@ impl Storage {
         self.disk.files.get(path).map_or(&[], Vec::as_slice)
     }
 
-    /// The names in a directory.
-    pub fn list(&self, directory: &str) -> Vec<&str> {
-        let paths = self.paths().chain([TMP]).map(split);
-        paths.filter(|(parent, _)| *parent == directory).map(|(_, name)| name).collect()
+    /// The entries of a directory, in order.
+    pub fn list(&self, directory: &str) -> Vec<Place> {
+        let directories = self.disk.directories.iter().map(|path| (0, split(path)));
+        let all = directories.chain(self.disk.files.keys().map(|path| (1, split(path)))).chain([(2, split(TMP))]);
+        let inside = all.filter(|(_, (parent, _))| *parent == directory);
+        inside.map(|(group, (_, name))| Place { group, name: name.to_owned() }).collect()
     }
 
     fn paths(&self) -> impl Iterator<Item = &str> {

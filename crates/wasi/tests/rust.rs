@@ -132,6 +132,14 @@ fn a_long_directory_is_listed_whole() {
 }
 
 #[test]
+fn removing_files_while_listing_them_skips_none() {
+    let mut boot = Boot::default();
+    boot.disk.files.extend((0..500).map(|number| (format!("tmp/file-{number}"), Vec::new())));
+    let mut node = Node::new(&PROGRAM, boot);
+    assert_eq!([node.ask("empty tmp"), node.ask("list tmp")], ["done", "[]"]);
+}
+
+#[test]
 fn files_survive_a_crash_even_in_the_step_that_wrote_them() {
     let mut before = node();
     assert_eq!(before.send("mkdir d\nwrite d/a kept\npanic").stop.map(|stop| stop.reason), Some(Reason::Panicked));

@@ -32,7 +32,7 @@ pub fn open(host: &mut Host, memory: &mut Memory<'_>, args: Args) -> CallResult 
     let only_reads = !writable && how & (CREATE | TRUNCATE) == 0;
     let target = if how & DIRECTORY != 0 || (only_reads && host.storage.kind(&path) == Some(Kind::Directory)) {
         host.storage.expect(&path, Kind::Directory)?;
-        Target::Directory { path, preopened: false }
+        Target::Directory { path, preopened: false, listed: None }
     } else {
         host.storage.expect(&path, Kind::File)?;
         if how & TRUNCATE != 0 && !host.storage.content(&path).is_empty() {

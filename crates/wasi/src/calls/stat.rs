@@ -56,20 +56,30 @@ pub fn preopened_name(host: &mut Host, memory: &mut Memory<'_>, [fd, at, length,
 }
 
 /// Lists a directory from the entry number `cookie` on. A full buffer cuts the last entry off, and the program asks again.
+/// It then goes on after the last whole entry, wherever that stands by now: the program may remove files meanwhile.
 pub fn read_directory(
     host: &mut Host,
     memory: &mut Memory<'_>,
     [fd, at, length, cookie, result, ..]: Args,
 ) -> CallResult {
-    let directory = host.descriptors.directory(fd)?;
+    let directory = host.descriptors.directory(fd)?.to_owned();
+    let (entries, listed) = (host.storage.list(&directory), host.descriptors.listed(fd)?);
+    let skipped = match listed {
+        Some((known, last)) if *known == cookie => entries.partition_point(|entry| entry <= last),
+        _ => usize::try_from(cookie).unwrap_or(usize::MAX),
+    };
     let mut bytes = Vec::new();
-    for (next, name) in (1u64..).zip(host.storage.list(directory)).filter(|(next, _)| *next > cookie) {
+    for (entry, number) in entries.into_iter().skip(skipped).zip(1..) {
         if bytes.len() as u64 >= length {
             break;
         }
-        let path = resolve(directory, name.as_bytes())?;
+        let (next, name) = (cookie + number, &entry.name);
+        let path = resolve(&directory, name.as_bytes())?;
         let header = [next, inode(&path), file_type(&host.storage, Some(&path)) << 32 | name.len() as u64];
         bytes.extend(header.into_iter().flat_map(u64::to_le_bytes).chain(name.bytes()));
+        if bytes.len() as u64 <= length {
+            *listed = Some((next, entry));
+        }
     }
     let length = memory.scatter(&[(at, length)], &bytes)?;
     memory.put_size(result, length)

@@ -39,6 +39,7 @@ fn obey(words: &[&str]) -> io::Result<String> {
         ["mkdir", path] => done(fs::create_dir_all(path)?),
         ["rmdir", path] => done(fs::remove_dir(path)?),
         ["remove", path] => done(fs::remove_file(path)?),
+        ["empty", path] => done(fs::read_dir(path)?.try_for_each(|entry| fs::remove_file(entry?.path()))?),
         ["rename", from, to] => done(fs::rename(from, to)?),
         ["list", path] => format!("{:?}", fs::read_dir(path)?.map(|it| it.unwrap().file_name()).collect::<Vec<_>>()),
 
