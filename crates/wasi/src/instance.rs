@@ -4,12 +4,13 @@ use crate::abi::Args;
 use crate::calls::{Call, Halt};
 use crate::host::Host;
 use crate::limiter::Limiter;
+use crate::meter::FUEL;
 use crate::stderr_tail::StderrTail;
 use crate::streams::Stream;
 use netsplit_wasi_types::{Boot, Input, Limits, Output, Reason, Stop, Trap};
 use wasmi::{
-    AsContextMut, Caller, Error, Extern, ExternType, Func, FuncType, Module, ResumableCall, ResumableCallHostTrap,
-    Store, TrapCode, Val,
+    AsContext, AsContextMut, Caller, Error, Extern, ExternType, Func, FuncType, Global, Module, ResumableCall,
+    ResumableCallHostTrap, Store, TrapCode, Val,
 };
 
 const PAGE_BYTES: u64 = 1 << 16;
@@ -21,6 +22,8 @@ struct Context {
     host: Host,
     limiter: Limiter,
     memory: Option<wasmi::Memory>,
+    /// The module's counter of what is left for this step.
+    fuel: Option<Global>,
     /// The call that has just interrupted the program.
     interruption: Option<(&'static Call, Args, Halt)>,
 }
@@ -48,7 +51,7 @@ impl Instance {
     pub(crate) fn new(module: &Module, imports: &[(&'static Call, FuncType)], boot: Boot) -> Self {
         let limits = boot.limits;
         let limiter = Limiter { bytes: limits.memory, exceeded: false };
-        let context = Context { host: Host::new(boot), limiter, memory: None, interruption: None };
+        let context = Context { host: Host::new(boot), limiter, memory: None, fuel: None, interruption: None };
         let mut store = Store::new(module.engine(), context);
         store.limiter(|context| &mut context.limiter);
         let imports = imports.iter().map(|(call, ty)| function(&mut store, call, ty.clone()).into()).collect();
@@ -83,13 +86,18 @@ impl Machine {
 
     /// Runs the program until it waits. Returns when it wants to be woken.
     fn run(&mut self) -> Result<Option<u64>, Reason> {
-        self.store.set_fuel(self.limits.fuel).expect("the engine counts fuel");
+        let fuel = i64::try_from(self.limits.fuel).unwrap_or(i64::MAX);
         let outcome = match self.state.take().expect("a machine that has stopped is dropped") {
             State::New { module, imports } => {
-                self.instantiate(&module, &imports)?.call_resumable(&mut self.store, &[], &mut [])
+                let start = self.instantiate(&module, &imports)?;
+                set_fuel(&mut self.store, fuel);
+                start.call_resumable(&mut self.store, &[], &mut [])
             }
             State::Waiting { call, args, rest } => match attempt(&mut self.store, call, args) {
-                Ok((errno, _)) => rest.resume(&mut self.store, &[Val::I32(errno)], &mut []),
+                Ok((errno, _)) => {
+                    set_fuel(&mut self.store, fuel);
+                    rest.resume(&mut self.store, &[Val::I32(errno)], &mut [])
+                }
                 Err(halt) => return self.halt(halt, State::Waiting { call, args, rest }),
             },
         };
@@ -99,8 +107,7 @@ impl Machine {
             }
             (_, Some((_, _, Halt::Stop(reason)))) => Err(reason),
             (Ok(ResumableCall::Finished), _) => Err(Reason::Exited { code: 0 }),
-            (Ok(ResumableCall::OutOfFuel(_)), _) => Err(self.reason(Some(TrapCode::OutOfFuel))),
-            (Ok(ResumableCall::HostTrap(_)), _) => Err(self.reason(None)),
+            (Ok(ResumableCall::HostTrap(_) | ResumableCall::OutOfFuel(_)), _) => Err(self.reason(None)),
             (Err(error), _) => Err(self.reason(error.as_trap_code())),
         }
     }
@@ -123,6 +130,7 @@ impl Machine {
         let instance = wasmi::Instance::new(&mut self.store, module, imports);
         let instance = instance.map_err(|_| self.reason(Some(TrapCode::MemoryOutOfBounds)))?;
         self.store.data_mut().memory = instance.get_memory(&self.store, "memory");
+        self.store.data_mut().fuel = instance.get_global(&self.store, FUEL);
         Ok(instance.get_func(&self.store, "_start").expect("a program without `_start` is refused"))
     }
 
@@ -132,14 +140,16 @@ impl Machine {
         let memory = Reason::Memory { limit: self.limits.memory };
         match trap {
             _ if self.store.data().limiter.exceeded => memory,
+            _ if fuel(&self.store) < 0 => Reason::Looped { fuel: self.limits.fuel },
             Some(GrowthOperationLimited | OutOfSystemMemory) => memory,
-            Some(OutOfFuel) => Reason::Looped { fuel: self.limits.fuel },
             // Rust's `panic!` and C's `abort` end with this instruction.
             Some(UnreachableCodeReached) => Reason::Panicked,
             Some(StackOverflow) => Reason::Trapped(Trap::StackOverflow),
             Some(MemoryOutOfBounds) => Reason::Trapped(Trap::OutOfBounds),
             Some(IntegerDivisionByZero | IntegerOverflow | BadConversionToInteger) => Reason::Trapped(Trap::Arithmetic),
-            Some(TableOutOfBounds | IndirectCallToNull | BadSignature) | None => Reason::Trapped(Trap::BadCall),
+            Some(TableOutOfBounds | IndirectCallToNull | BadSignature | OutOfFuel) | None => {
+                Reason::Trapped(Trap::BadCall)
+            }
         }
     }
 
@@ -156,6 +166,15 @@ impl Machine {
         let (stdout, stderr) = (streams.take_lines(Stream::Stdout), streams.take_lines(Stream::Stderr));
         Output { stdout, stderr, disk: storage.take_changes(), ..Output::default() }
     }
+}
+
+fn fuel(store: impl AsContext<Data = Context>) -> i64 {
+    store.as_context().data().fuel.and_then(|counter| counter.get(&store).i64()).unwrap_or(0)
+}
+
+fn set_fuel(mut store: impl AsContextMut<Data = Context>, fuel: i64) {
+    let counter = store.as_context().data().fuel.expect("no code runs before the counter is known");
+    counter.set(&mut store, Val::I64(fuel)).expect("the counter is a mutable i64");
 }
 
 fn attempt(mut store: impl AsContextMut<Data = Context>, call: &Call, args: Args) -> Result<(i32, u64), Halt> {
@@ -177,7 +196,9 @@ fn function(store: &mut Store<Context>, call: &'static Call, ty: FuncType) -> Fu
         match attempt(&mut caller, call, args) {
             Ok((errno, price)) => {
                 results.fill(Val::I32(errno));
-                caller.set_fuel(caller.get_fuel()?.saturating_sub(price))
+                let left = fuel(&caller).saturating_sub_unsigned(price);
+                set_fuel(&mut caller, left);
+                if left < 0 { Err(TrapCode::OutOfFuel.into()) } else { Ok(()) }
             }
             Err(halt) => {
                 caller.data_mut().interruption = Some((call, args, halt));

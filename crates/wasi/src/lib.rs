@@ -24,6 +24,7 @@ mod host;
 mod instance;
 mod limiter;
 mod memory;
+mod meter;
 mod program;
 mod spin;
 mod stderr_tail;

@@ -2,9 +2,10 @@
 
 use crate::calls::{Call, MODULE};
 use crate::instance::Instance;
+use crate::meter::{MeterError, metered};
 use netsplit_wasi_types::{Boot, Refusal};
 use std::sync::Arc;
-use wasmi::{CompilationMode, Config, CustomFuelCosts, Engine, ExternType, FuncType, ImportType, Module, ValType};
+use wasmi::{CompilationMode, Config, Engine, ExternType, FuncType, ImportType, Module, ValType};
 
 const MAX_BYTES: u64 = 128 << 20;
 /// Programs import a few dozen functions. Each instance makes its own.
@@ -31,8 +32,13 @@ impl Program {
     /// The file is no such module, or it is damaged.
     pub fn load(wasm: &[u8]) -> Result<Self, Refusal> {
         check_header(wasm)?;
-        let module =
-            Module::new(&engine(), wasm).map_err(|error| Refusal::Damaged { detail: one_line(&error.to_string()) })?;
+        let engine = engine();
+        Module::validate(&engine, wasm).map_err(damaged)?;
+        let wasm = metered(wasm).map_err(|error| match error {
+            MeterError::Unreadable(error) => damaged(error),
+            MeterError::Refused(refusal) => refusal,
+        })?;
+        let module = Module::new(&engine, wasm).map_err(damaged)?;
         if module.imports().any(|import| matches!(import.module(), "go" | "gojs")) {
             return Err(Refusal::GoForBrowser);
         }
@@ -67,14 +73,8 @@ fn check_header(wasm: &[u8]) -> Result<(), Refusal> {
 
 fn engine() -> Engine {
     let mut config = Config::default();
-    // A program calls a small part of its functions, so they are compiled on demand. That must cost no fuel: otherwise a
-    // step's fuel would depend on which instance called a function first.
-    config.compilation_mode(CompilationMode::LazyTranslation).consume_fuel(true);
-    config.fuel_cost(CustomFuelCosts {
-        bytes_copied_per_fuel: 8,
-        fuel_per_bytes_translated: 0,
-        fuel_per_bytes_validated: 0,
-    });
+    // A program calls a small part of its functions, so they are compiled on demand.
+    config.compilation_mode(CompilationMode::LazyTranslation);
     config.set_max_recursion_depth(MAX_CALL_DEPTH).set_max_stack_height(MAX_STACK_BYTES).set_max_cached_stacks(0);
     config.wasm_multi_memory(false).allow_start_fn(false).ignore_custom_sections(true);
     Engine::new(&config)
@@ -89,6 +89,10 @@ fn resolve(import: &ImportType<'_>) -> Result<(&'static Call, FuncType), Refusal
 fn signature(call: &Call) -> FuncType {
     let parameters = call.parameters.bytes().map(|letter| if letter == b'L' { ValType::I64 } else { ValType::I32 });
     FuncType::new(parameters, (call.name != "proc_exit").then_some(ValType::I32))
+}
+
+fn damaged(error: impl ToString) -> Refusal {
+    Refusal::Damaged { detail: one_line(&error.to_string()) }
 }
 
 /// Text that comes from the module, made fit for a message.

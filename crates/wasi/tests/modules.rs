@@ -10,11 +10,20 @@ const CONST: u8 = 0x41;
 const CALL: u8 = 0x10;
 const DROP: u8 = 0x1a;
 const END: u8 = 0x0b;
+const BLOCK: u8 = 0x02;
+const LOOP: u8 = 0x03;
+const IF: u8 = 0x04;
+const ELSE: u8 = 0x05;
+const BR_IF: u8 = 0x0d;
+/// The type of a block without values.
+const EMPTY: u8 = 0x40;
 const MINUS_ONE: u8 = 0x7f;
 
-/// Bytes after their number, which must be below 128.
+/// Bytes after their number.
 fn sized(bytes: &[u8]) -> Vec<u8> {
-    [&[u8::try_from(bytes.len()).expect("a short part")], bytes].concat()
+    let mut sized = Vec::new();
+    wasm_encoder::Encode::encode(bytes, &mut sized);
+    sized
 }
 
 /// A module with one page of memory. Function 0 is an import with two parameters and a result. Function 1 is exported.
@@ -115,6 +124,85 @@ fn fuel_does_not_depend_on_what_was_compiled_before() {
     let cold = (0..).find(|&amount| suffices(&Program::load(&wasm).expect("a program"), amount));
     assert_eq!(warm, cold);
     assert!(warm > Some(100), "a call costs fuel");
+}
+
+/// The least fuel with which this code reaches its end.
+fn cost(code: &[u8]) -> u64 {
+    let program = Program::load(&command(code)).expect("a program");
+    let amounts: Vec<u64> = (0..1 << 17).collect();
+    amounts.partition_point(|&amount| reason(&program, fuel(amount)) != Some(Reason::Exited { code: 0 })) as u64
+}
+
+/// Runs `body` 1,000 times. It counts in the memory's first word, with 11 instructions a round.
+fn repeated(body: &[u8]) -> Vec<u8> {
+    let (load, store, add, differs) = ([CONST, 0, 0x28, 2, 0], [0x36, 2, 0], 0x6a, 0x47);
+    let count = [&[CONST, 0][..], &load, &[CONST, 1, add], &store, &load, &[CONST, 0xe8, 0x07, differs, BR_IF, 0]];
+    [&[LOOP, EMPTY], body, &count.concat(), &[END]].concat()
+}
+
+#[test]
+fn fuel_counts_the_instructions_that_run_and_not_those_that_are_skipped() {
+    let work = [CONST, 0, DROP].repeat(500);
+    assert_eq!(cost(&repeated(&[])), 11_000);
+    assert_eq!(cost(&repeated(&work[..300])), 111_000);
+    let unless = |skips: u8, work: &[u8]| repeated(&[&[BLOCK, EMPTY, CONST, skips, BR_IF, 0], work, &[END]].concat());
+    assert_eq!(cost(&unless(1, &work)), 13_000);
+    // The long path has paid before the join, where the 2 of the short one count again.
+    assert_eq!(cost(&unless(0, &work[..300])), 115_000);
+    // A short stretch counts even if it is skipped.
+    assert_eq!((cost(&unless(0, &work[..30])), cost(&unless(1, &work[..30]))), (23_000, 23_000));
+    let either =
+        |first: u8| repeated(&[&[CONST, first, IF, EMPTY], &work[..300], &[ELSE], &work[..180], &[END]].concat());
+    assert_eq!((cost(&either(1)), cost(&either(0))), (113_000, 73_000));
+}
+
+#[test]
+fn filling_and_copying_cost_by_their_length() {
+    let (constant, computed) = (&[CONST, 0xc0, 0xb8, 0x02][..], &[CONST, 0xc0, 0xb8, 0x02, CONST, 0, 0x6a][..]); // 40,000
+    for operation in [&[0xfc, 11, 0][..], &[0xfc, 10, 0, 0]] {
+        for length in [constant, computed] {
+            let cost = cost(&[&[CONST, 0, CONST, 0], length, operation].concat());
+            assert!((5_000..5_010).contains(&cost), "{cost}");
+        }
+    }
+}
+
+#[test]
+fn no_way_to_repeat_escapes_the_counter() {
+    let next = [CONST, 0, CONST, 0, 0x28, 2, 0, CONST, 1, 0x6a, 0x36, 2, 0];
+    let back = [CONST, 0, CONST, 0, 0x28, 2, 0, CONST, 1, 0x6b, 0x36, 2, 0];
+    // Calls itself twice, 60 deep, and leaves in this way.
+    let tree = |leave: &[u8]| {
+        let is_deep = [CONST, 0, 0x28, 2, 0, CONST, 60, 0x46, BR_IF, 0];
+        [&is_deep[..], &next, &[CALL, 1, CALL, 1], &back, leave].concat()
+    };
+    for code in [
+        vec![LOOP, EMPTY, CONST, 1, BR_IF, 0, END],
+        vec![LOOP, EMPTY, BLOCK, EMPTY, CONST, 1, 0x0e, 1, 0, 1, END, END], // br_table
+        vec![LOOP, EMPTY, CONST, 0, IF, EMPTY, ELSE, 0x0c, 1, END, END],
+        vec![0x12, 1], // return_call
+        tree(&[]),
+        tree(&[0x0f]),    // return
+        tree(&[0x0c, 0]), // br
+    ] {
+        let program = Program::load(&command(&code)).expect("a program");
+        assert_eq!(reason(&program, fuel(100_000)), Some(Reason::Looped { fuel: 100_000 }), "{code:?}");
+    }
+}
+
+#[test]
+fn a_module_can_neither_reach_the_counter_nor_run_before_it_is_set() {
+    let sets_global = command(&[0x42, 1, 0x24, 0]);
+    let claims_name = module((WASI, "random_get"), "netsplit:fuel", &[]);
+    let mut has_start_function = command(&[]);
+    let code_section = has_start_function.len() - 6;
+    has_start_function.splice(code_section..code_section, [8, 1, 1]);
+    for (file, words) in
+        [(sets_global, "unknown global"), (claims_name, "duplicate export"), (has_start_function, "start")]
+    {
+        let refusal = Program::load(&file).err();
+        assert!(matches!(&refusal, Some(Refusal::Damaged { detail }) if detail.contains(words)), "{refusal:?}");
+    }
 }
 
 #[test]
