@@ -1,14 +1,18 @@
 //! The settings of the protocol: the program, and Maelstrom's test.
 
 use crate::execution::digest::Digest;
+use netsplit_common::impossible::within;
 use netsplit_common::{Impossible, words};
 use netsplit_maelstrom::{Consistency, Test, Topology, Workload};
 use netsplit_sim::{Bilingual, Ratio, Span};
+use netsplit_wasi_types::Limits;
 use serde::{Deserialize, Serialize};
 
 /// As many as a scenario's workloads may generate.
 const MOST_REQUESTS: u64 = 100_000;
 const MILLION: u64 = 1_000_000;
+/// A node that loops reaches the higher limit within an hour.
+const INSTRUCTION_LIMITS: std::ops::RangeInclusive<u64> = MILLION..=MILLION * MILLION;
 
 /// What a scenario can set. The names and defaults are Maelstrom's.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -34,6 +38,8 @@ pub struct Config {
     max_writes_per_key: u32,
     /// The timeouts of `lin-kv` and of the final polls of `kafka` grow with it.
     mean_latency: Span,
+    /// The most instructions that a node may run without waiting.
+    pub instruction_limit: u64,
 }
 
 impl Default for Config {
@@ -63,7 +69,14 @@ impl Config {
             max_txn_length: test.max_txn_length,
             max_writes_per_key: test.max_writes_per_key,
             mean_latency: span(if has_timeouts { test.latency } else { 0 }),
+            instruction_limit: Limits::default().fuel,
         }
+    }
+
+    /// The limits at which a node is stopped.
+    pub(crate) fn limits(&self) -> Result<Limits, Impossible> {
+        within("instruction-limit", self.instruction_limit, INSTRUCTION_LIMITS)?;
+        Ok(Limits { fuel: self.instruction_limit, ..Limits::default() })
     }
 
     /// The test for so many nodes and clients.

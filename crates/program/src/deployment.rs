@@ -3,11 +3,13 @@
 use crate::execution::interpreter::Module;
 use netsplit_maelstrom::{Address, ServiceKind, Test};
 use netsplit_sim::{NodeId, Span, Time};
+use netsplit_wasi_types::Limits;
 use std::sync::Arc;
 
 /// The nodes have the first ids, then come the clients, and then the services.
 pub(crate) struct Deployment {
     pub module: Arc<Module>,
+    pub limits: Limits,
     pub test: Test,
     pub services: Vec<ServiceKind>,
 }

@@ -57,7 +57,7 @@ impl Entry for Program {
         })?;
         let (node, client) = (Seat::<Self, Node>::new, Seat::<Self, Client>::new);
         let service = Seat::<Self, Service>::new;
-        let deployment = Arc::new(Arc::new(Deployment { module, test, services }));
+        let deployment = Arc::new(Arc::new(Deployment { module, limits: config.limits()?, test, services }));
         cast.seats(&ABOUT, &deployment, &[node, client, service, service, service, service])
     }
 }

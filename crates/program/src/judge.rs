@@ -209,8 +209,13 @@ impl Judge {
         self.result = Some(Rc::new((report, statistics, records)));
     }
 
-    fn results(&self, Deployment { test, .. }: &Deployment, records: &[Record]) -> (Report, Statistics) {
-        (maelstrom::judge(test, records), Statistics::of(test, records, self.traffic))
+    fn results(&self, Deployment { module, test, .. }: &Deployment, records: &[Record]) -> (Report, Statistics) {
+        let mut report = maelstrom::judge(test, records);
+        let has_duplicates = report.findings.iter().any(|it| it.property == "unique" && it.holds == Some(false));
+        if has_duplicates && module.mentions("runtime.goexit") {
+            report.remarks.push(crate::reasons::same_process_id());
+        }
+        (report, Statistics::of(test, records, self.traffic))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Why a program is refused or has stopped, in both languages. The interpreter's types have the English.
 
 use netsplit_sim::{Bilingual, told};
-use netsplit_wasi_types::{Reason, Refusal, Trap};
+use netsplit_wasi_types::{Reason, Refusal, Stop, Trap};
 
 /// Why a file cannot be run, and what to do instead.
 pub fn refused(refusal: &Refusal) -> Bilingual {
@@ -19,8 +19,67 @@ pub fn refused(refusal: &Refusal) -> Bilingual {
     Bilingual { en: refusal.to_string(), zh }
 }
 
-/// Why a program stopped, as a clause without the node's name.
-pub(crate) fn stopped(reason: &Reason) -> Bilingual {
+/// Why a program stopped, as a clause without the node's name. If the simulation may be to blame, more sentences say so.
+pub(crate) fn stopped(stop: &Stop) -> Bilingual {
+    let what = what_happened(&stop.reason);
+    let Some(limit) = limit_of_simulation(stop) else { return what };
+    let native = native_build();
+    told!([what, limit, native], "{what}. {limit}. {native}", "{what}。{limit}。{native}")
+}
+
+/// The limit of the simulation that would stop a right program in this way.
+fn limit_of_simulation(Stop { reason, stderr }: &Stop) -> Option<Bilingual> {
+    let logged = |texts: &[&str]| stderr.iter().any(|line| texts.iter().any(|text| line.contains(text)));
+    Some(match reason {
+        Reason::Looped { .. } => told!(
+            "If it only has much to compute, raise --instruction-limit (`instruction-limit` in a scenario). \
+             If a goroutine never waits, this is a limit of the simulation, which has no pre-emption",
+            "如果它只是计算量大，请调高 --instruction-limit（场景中为 `instruction-limit`）。\
+             如果某个 goroutine 从不等待，这是模拟的限制：模拟中没有抢占"
+        ),
+        // Go reports a true deadlock itself.
+        Reason::Deadlocked if !logged(&["all goroutines are asleep"]) => told!(
+            "This may be a limit of the simulation, which has no pre-emption and no signals: Go reads no input while a \
+             goroutine is always ready, as after signal.Notify, or in a loop with `select` and `default` or with a sleep of nanoseconds",
+            "这可能是模拟的限制：模拟中没有抢占，也没有信号。只要有 goroutine 始终就绪，Go 就不会读取输入，\
+             例如调用了 signal.Notify，或循环中有带 `default` 的 `select`、只休眠几纳秒"
+        ),
+        Reason::Panicked | Reason::Exited { code: 1.. } if logged(&NOT_IN_WASI) => told!(
+            "This is a limit of the simulation, which has no threads, sockets or other services of an operating system",
+            "这是模拟的限制：模拟中没有线程、套接字等操作系统服务"
+        ),
+        _ => return None,
+    })
+}
+
+/// How the libraries of Rust and Go say that WASI lacks something.
+const NOT_IN_WASI: [&str; 6] = [
+    "failed to spawn thread",
+    "can't spawn worker thread",
+    "kind: Unsupported",
+    "not supported on this platform",
+    "std/src/sys/pal/wasi/",
+    "ot implemented on wasip1",
+];
+
+fn native_build() -> Bilingual {
+    told!(
+        "A native build has no such limit: make one with `go build` or `cargo build --release`, and give it to `netsplit test --bin`",
+        "本机构建没有这个限制：请用 `go build` 或 `cargo build --release` 构建，再交给 `netsplit test --bin`"
+    )
+}
+
+/// For duplicate ids of a program in Go, whose library for WASI has a constant in place of the process id.
+pub(crate) fn same_process_id() -> Bilingual {
+    let native = native_build();
+    told!(
+        [native],
+        "if the ids rely on os.Getpid, this is a limit of the simulation: in Go for WASI it is 3 on every node. {native}",
+        "如果标识符依赖 os.Getpid，这是模拟的限制：在面向 WASI 的 Go 中，它在每个节点上都是 3。{native}"
+    )
+}
+
+fn what_happened(reason: &Reason) -> Bilingual {
     let zh = match reason {
         Reason::Exited { code } => format!("已退出，退出码为 {code}"),
         Reason::Panicked => "发生了 panic".to_owned(),
@@ -55,4 +114,19 @@ pub(crate) fn not_set_up(request: &str, outcome: &Bilingual) -> Bilingual {
         "did not answer {request} with {request}_ok: {outcome}",
         "没有用 {request}_ok 应答 {request}：{outcome}"
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_panic_about_what_wasi_lacks_blames_the_simulation() {
+        let panicked = |line: &str| stopped(&Stop { reason: Reason::Panicked, stderr: vec![line.to_owned()] });
+        let thread =
+            panicked(r#"failed to spawn thread: Os { code: 58, kind: Unsupported, message: "Not supported" }"#);
+        assert!(thread.en.contains("no threads") && thread.en.contains("`cargo build --release`"), "{}", thread.en);
+        assert!(thread.zh.contains("没有线程"));
+        assert_eq!(panicked("thread 'main' panicked at src/main.rs:3:5:").en, "panicked");
+    }
 }

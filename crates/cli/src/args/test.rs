@@ -67,6 +67,9 @@ pub struct TestArgs {
     /// The most writes to one key
     #[arg(long, value_name = "N", value_parser = count, default_value = "16")]
     max_writes_per_key: u32,
+    /// The most instructions that a WebAssembly node may run without waiting [default: 2e9]
+    #[arg(long, value_name = "N", value_parser = instructions)]
+    instruction_limit: Option<u64>,
     /// Print what the nodes write to standard error
     #[arg(long)]
     pub log_stderr: bool,
@@ -111,6 +114,7 @@ impl TestArgs {
         (options.latency_dist, options.nemesis_interval) = (self.latency_dist, self.nemesis_interval);
         options.nemesis = Nemesis::ALL.into_iter().filter(|fault| self.nemesis.contains(fault)).collect();
         options.seed = self.seed.unwrap_or(options.seed);
+        options.instruction_limit = self.instruction_limit.unwrap_or(options.instruction_limit);
         options
     }
 }
@@ -138,6 +142,10 @@ fn count(text: &str) -> Result<u32, &'static str> {
 fn number(text: &str) -> Result<f64, &'static str> {
     let number = text.parse().ok().filter(|number: &f64| number.is_finite() && *number >= 0.0);
     number.ok_or("expected a number that is not negative, such as 10 or 0.5")
+}
+
+fn instructions(text: &str) -> Result<u64, &'static str> {
+    number(text).map(|number| number as u64).map_err(|_| "expected a number of instructions, such as 2e10")
 }
 
 fn rate(text: &str) -> Result<f64, &'static str> {

@@ -35,7 +35,25 @@ pub(crate) struct Module {
     /// Nothing without an interpreter.
     pub loaded: Option<Box<dyn Loaded>>,
     pub executions: AtomicU64,
+    names_home: OnceLock<bool>,
 }
+
+impl Module {
+    /// Whether a text occurs in the program's file.
+    pub fn mentions(&self, text: &str) -> bool {
+        let text = text.as_bytes();
+        self.bytes.windows(text.len()).any(|part| part[0] == text[0] && part == text)
+    }
+
+    /// Only a program that names `HOME` gets it. A variable takes memory, which moves Go's garbage collections, and so
+    /// would change the stored runs of all other programs.
+    pub fn environment(&self) -> Vec<(String, String)> {
+        let names_home = *self.names_home.get_or_init(|| self.mentions(HOME));
+        names_home.then(|| (HOME.to_owned(), "/".to_owned())).into_iter().collect()
+    }
+}
+
+const HOME: &str = "HOME";
 
 static INTERPRETER: OnceLock<Box<dyn Interpreter>> = OnceLock::new();
 static MODULES: Mutex<BTreeMap<Digest, Arc<Module>>> = Mutex::new(BTreeMap::new());
@@ -61,7 +79,8 @@ pub fn add_program(bytes: Arc<[u8]>) -> Result<Digest, Refusal> {
     let digest = Digest::of(&bytes);
     if module(digest).is_none_or(|known| known.loaded.is_none() && is_installed()) {
         let loaded = INTERPRETER.get().map(|interpreter| interpreter.load(&bytes)).transpose()?;
-        modules().insert(digest, Arc::new(Module { digest, bytes, loaded, executions: AtomicU64::new(0) }));
+        let (executions, names_home) = Default::default();
+        modules().insert(digest, Arc::new(Module { digest, bytes, loaded, executions, names_home }));
     }
     Ok(digest)
 }

@@ -11,14 +11,15 @@ mod key;
 pub(crate) mod memo;
 pub(crate) mod reaction;
 
+use crate::deployment::Deployment;
 use crate::list::List;
 use files::Files;
-use interpreter::{Instance, Loaded, Module};
+use interpreter::{Instance, Loaded};
 use key::Key;
 
-use netsplit_maelstrom::{Message, Test};
+use netsplit_maelstrom::Message;
 use netsplit_sim::{Span, Time};
-use netsplit_wasi_types::{Boot, Input, Output};
+use netsplit_wasi_types::{Boot, Input, Limits, Output};
 use reaction::Reaction;
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -59,9 +60,11 @@ struct Step {
 
 impl Execution {
     /// A program that has not run yet.
-    pub fn new(module: &Module, test: &Test, seed: u64, files: &Files) -> Execution {
+    pub fn new(Deployment { module, limits, test, .. }: &Deployment, seed: u64, files: &Files) -> Execution {
         // The numbers of nodes and clients decide which lines are messages.
         let key = Key::default().then(&(module.digest, test.nodes, test.concurrency, seed, files));
+        // The key is part of the run's hash, and stored runs with the usual limits must keep theirs.
+        let key = if *limits == Limits::default() { key } else { key.then(limits) };
         Execution { seed, files: files.clone(), steps: List::default(), count: 0, key }
     }
 
@@ -69,8 +72,7 @@ impl Execution {
     /// interpreter is installed.
     pub fn step(
         &mut self,
-        module: &Module,
-        test: &Test,
+        deployment: &Deployment,
         (monotonic, clock): (Span, Time),
         message: Option<Message>,
     ) -> Option<Arc<Reaction>> {
@@ -78,18 +80,19 @@ impl Execution {
         (self.key, self.count) = (after.then(&(monotonic, clock, &message)), number + 1);
         self.steps.push(Step { after, number, monotonic, clock, message });
         memo::recall(self.key).or_else(|| {
-            let Some(loaded) = &module.loaded else {
+            let Some(loaded) = &deployment.module.loaded else {
                 memo::miss();
                 return None;
             };
-            let reaction = Arc::new(Reaction::of(self.execute(module, &**loaded, test.nodes as usize), test));
+            let reaction = Arc::new(Reaction::of(self.execute(deployment, &**loaded), &deployment.test));
             memo::keep(self.key, &reaction);
             Some(reaction)
         })
     }
 
     /// Brings an instance up to the latest input, and returns its last output.
-    fn execute(&self, module: &Module, loaded: &dyn Loaded, nodes: usize) -> Output {
+    fn execute(&self, deployment: &Deployment, loaded: &dyn Loaded) -> Output {
+        let (module, limits, nodes) = (&deployment.module, deployment.limits, deployment.test.nodes as usize);
         INSTANCES.with_borrow_mut(|instances| {
             let mut missing = Vec::new();
             let place = self.steps.backwards().find_map(|step| {
@@ -100,7 +103,8 @@ impl Execution {
                 Some((_, instance)) => instance,
                 None => {
                     instances.drain(..(instances.len() + 1).saturating_sub(nodes + SPARE_INSTANCES));
-                    loaded.start(Boot { seed: self.seed, disk: self.files.disk(), ..Boot::default() })
+                    let (env, disk) = (module.environment(), self.files.disk());
+                    loaded.start(Boot { env, seed: self.seed, disk, limits, ..Boot::default() })
                 }
             };
             module.executions.fetch_add(missing.len() as u64, Ordering::Relaxed);

@@ -67,7 +67,7 @@ impl Reaction {
         let lengths = output.stdout.iter().chain(&output.stderr).map(String::len).chain(output.disk.iter().map(change));
         let bytes = lengths.fold(3 * OVERHEAD, |sum, length| sum + length + OVERHEAD) as u64;
         let digest = digest(&(&output.stdout, &output.stderr, output.wake_at));
-        let mut stop = output.stop.map(|stop| Stop::new(reasons::stopped(&stop.reason), stop.stderr));
+        let mut stop = output.stop.map(|stop| Stop::new(reasons::stopped(&stop), stop.stderr));
         let mut messages = Vec::new();
         for line in &output.stdout {
             match Message::parse(line.as_bytes(), test) {

@@ -72,8 +72,9 @@ impl Node {
             Stage::Running => inputs.pop_front().or_else(|| self.held.pop_front().map(Some)),
             _ => inputs.pop_front(),
         } {
-            let Deployment { module, test, .. } = &**self.deployment;
-            let Some(reaction) = self.execution.step(module, test, (cx.counted(), cx.clock()), input) else { return };
+            let Some(reaction) = self.execution.step(&self.deployment, (cx.counted(), cx.clock()), input) else {
+                return;
+            };
             self.carry_out(&reaction, &mut inputs, cx);
             self.latest.push(reaction);
         }
@@ -179,7 +180,7 @@ impl Process<Program> for Node {
         arm(Timer::Begin, Span::ZERO, cx);
         Node {
             deployment: Fixed::new(deployment),
-            execution: Execution::new(&deployment.module, &deployment.test, cx.choose(u64::MAX), &files),
+            execution: Execution::new(deployment, cx.choose(u64::MAX), &files),
             files,
             stage: Stage::Booted,
             held: VecDeque::new(),

@@ -35,6 +35,8 @@ pub struct Options {
     pub nemesis_interval: u64,
     /// Decides every draw.
     pub seed: u64,
+    /// The most instructions that a simulated node may run without waiting.
+    pub instruction_limit: u64,
 }
 
 /// A distribution of latencies.
@@ -90,8 +92,8 @@ impl Nemesis {
 impl Options {
     /// A test without faults, with Maelstrom's defaults and seed 1.
     pub fn new(test: Test) -> Options {
-        let latency_dist = LatencyDist::Constant;
-        Options { test, latency_dist, nemesis: Vec::new(), nemesis_interval: 10_000_000, seed: 1 }
+        let (latency_dist, instruction_limit) = (LatencyDist::Constant, Config::default().instruction_limit);
+        Options { test, latency_dist, nemesis: Vec::new(), nemesis_interval: 10_000_000, seed: 1, instruction_limit }
     }
 
     /// The network's latency. A mean of zero stands for that of one machine: if no time passed at all, requests would
@@ -134,6 +136,8 @@ pub fn scenario(name: &str, digest: Digest, options: &Options) -> Result<Scenari
     scenario.nodes.extend(unused.map(|service| (service.name().to_owned(), 0)));
     let mut config = Config::of(test);
     (config.program, config.digest) = (name.to_owned(), Some(digest));
+    // A scenario has no larger numbers. This one is refused below.
+    config.instruction_limit = options.instruction_limit.min(i64::MAX.cast_unsigned());
     let usual = serde_json::to_value(Config::default()).unwrap_or_default();
     if let Ok(Value::Object(settings)) = serde_json::to_value(config) {
         let differing = settings.into_iter().filter(|(key, value)| key == "workload" || usual[key] != *value);
