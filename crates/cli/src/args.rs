@@ -39,7 +39,9 @@ impl Arguments {
     /// The command's arguments; help and mistakes end the program here.
     pub fn read() -> Arguments {
         let command = Arguments::command().after_help(examples());
-        Arguments::from_arg_matches(&command.get_matches()).unwrap_or_else(|error| error.exit())
+        // The last step of Gossip Glomers has a typographic dash in its command, and people paste it.
+        let words = std::env::args_os().map(|word| if word == "–-nemesis" { "--nemesis".into() } else { word });
+        Arguments::from_arg_matches(&command.get_matches_from(words)).unwrap_or_else(|error| error.exit())
     }
 }
 

@@ -1,5 +1,5 @@
-//! `cargo xtask bench programs`: how much faster than real time `netsplit test` plays the Go example, how much of that time
-//! is not the interpreter's, and how memory grows with the length of the run.
+//! `cargo xtask bench programs`: tests the Go example with the options of every step of Gossip Glomers, and prints the
+//! verdicts, the figures that the challenges ask about, and what each test costs.
 //!
 //! `NETSPLIT_COMMAND` names a program to measure in place of a release build. The page is left out then.
 
@@ -15,33 +15,81 @@ use crate::{Failure, programs, search};
 /// What `cargo xtask bench` calls it.
 pub const NAME: &str = "programs";
 /// What is measured.
-pub const ABOUT: &str = "a WebAssembly node against real time, natively and in Chromium; the page must have been built";
+pub const ABOUT: &str =
+    "the Go example in every step of Gossip Glomers, and one in Chromium; the page must have been built";
 
-const TEST: &str = "test -w broadcast --node-count 5 --rate 10 --nemesis partition --json";
-/// In seconds: that of the challenge, and ten times as much.
-const TIME_LIMITS: [u32; 2] = [20, 200];
-/// The seconds before the final reads. In real time, a test takes these and its time limit.
-const RECOVERY: u32 = 10;
+/// Step 3c for ten times as long, to see how memory grows.
+const LONG: &str = "long -w broadcast --node-count 5 --time-limit 200 --rate 10 --nemesis partition";
 
-/// Measures and prints. Says whether it could.
+/// Measures and prints. Says whether all tests hold.
 pub fn bench(project: &Project) -> Result<bool, Failure> {
     setup::ensure(project, Need::Go)?;
     let (command, node) = (search::command(project)?, programs::build_go(project)?);
-    println!("time limit   real time   processor   times real time   not the interpreter   peak memory");
-    for limit in TIME_LIMITS {
-        measure(&command, &node, limit)?;
+    let challenges = programs::challenges(project)?;
+    println!(
+        "| step | verdict | operations | skipped | messages per operation | stable latency: median, maximum | processor time | outside the interpreter | peak memory |"
+    );
+    println!("|---|---|--:|--:|--:|--:|--:|--:|--:|");
+    let mut all_hold = true;
+    for (step, options) in challenges.lines().chain([LONG]).filter_map(|line| line.split_once(' ')) {
+        if step != "#" {
+            let test = measure(&command, &node, options)?;
+            all_hold &= test.holds;
+            println!("| {step} | {} |", test.cells()?.join(" | "));
+        }
     }
     if env::var_os("NETSPLIT_COMMAND").is_some() {
-        return Ok(true);
+        return Ok(all_hold);
     }
     let page = project.command("node", &["tests/bench/programs.mjs"]).arg(&node).status();
-    page.map(|status| status.success()).map_err(|error| format!("cannot run node: {error}"))
+    page.map(|status| all_hold && status.success()).map_err(|error| format!("cannot run node: {error}"))
 }
 
-fn measure(command: &Path, node: &Path, limit: u32) -> Result<(), Failure> {
+/// One test.
+struct Measured {
+    holds: bool,
+    /// What `netsplit test --json` printed.
+    json: String,
+    processor_seconds: f64,
+    peak_kib: Option<u64>,
+}
+
+impl Measured {
+    /// The value after the last of these keys, each of which is looked for after the one before it.
+    fn value(&self, keys: &[&str]) -> Option<&str> {
+        let rest = keys.iter().try_fold(&*self.json, |rest, key| Some(rest.split_once(&format!("\"{key}\":"))?.1))?;
+        Some(rest.split([',', '}']).next()?.trim_matches('"'))
+    }
+
+    fn number(&self, keys: &[&str]) -> Result<f64, Failure> {
+        let number = self.value(keys).and_then(|text| text.parse().ok());
+        number.ok_or_else(|| format!("the result has no number {}: {}", keys.join("."), self.json))
+    }
+
+    fn cells(&self) -> Result<[String; 8], Failure> {
+        let milliseconds = |key| self.number(&["stable_latency", key]).map(|nanoseconds| nanoseconds / 1e6);
+        let latency = match self.value(&["stable_latency"]) {
+            Some("null") => "-".to_owned(),
+            _ => format!("{:.0} ms, {:.0} ms", milliseconds("median")?, milliseconds("max")?),
+        };
+        let outside = 1.0 - self.number(&["interpreter_seconds"])? / self.number(&["seconds"])?;
+        Ok([
+            self.value(&["verdict"]).unwrap_or("-").to_owned(),
+            self.number(&["operations", "all"])?.to_string(),
+            self.number(&["operations", "skipped"])?.to_string(),
+            format!("{:.1}", self.number(&["messages_per_operation", "servers"])?),
+            latency,
+            format!("{:.1} s", self.processor_seconds),
+            format!("{:.0} %", outside * 100.0),
+            self.peak_kib.map_or("-".to_owned(), |kib| format!("{} MiB", kib / 1_024)),
+        ])
+    }
+}
+
+fn measure(command: &Path, node: &Path, options: &str) -> Result<Measured, Failure> {
     let failed = |error: std::io::Error| format!("cannot run {}: {error}", command.display());
     let mut test = Command::new(command);
-    test.args(TEST.split(' ')).args(["--time-limit", &limit.to_string(), "--bin"]).arg(node).stdout(Stdio::piped());
+    test.args(["test", "--json", "--bin"]).arg(node).args(options.split_whitespace()).stdout(Stdio::piped());
     let (begun, before) = (Instant::now(), seconds_of_children());
     let child = test.spawn().map_err(failed)?;
     let process = child.id();
@@ -53,18 +101,8 @@ fn measure(command: &Path, node: &Path, limit: u32) -> Result<(), Failure> {
     }
     let output = waiting.join().map_err(|_| "cannot wait for the test")?.map_err(failed)?;
     let used = seconds_of_children().zip(before).map_or(begun.elapsed().as_secs_f64(), |(now, before)| now - before);
-    let result = String::from_utf8_lossy(&output.stdout);
-    if !output.status.success() {
-        return Err(format!("the test does not hold: {result}"));
-    }
-    let number = |key: &str| {
-        let text = result.split_once(&format!("\"{key}\":")).and_then(|(_, rest)| rest.split([',', '}']).next());
-        text.and_then(|text| text.parse::<f64>().ok()).ok_or(format!("the result has no number {key}: {result}"))
-    };
-    let (real, own) = (f64::from(limit + RECOVERY), 1.0 - number("interpreter_seconds")? / number("seconds")?);
-    let memory = peak.map_or("-".to_owned(), |kib| format!("{} MiB", kib / 1_024));
-    println!("{limit:>8} s {real:>9.1} s {used:>9.2} s {:>17.1} {:>19.1} % {memory:>13}", real / used, own * 100.0);
-    Ok(())
+    let json = String::from_utf8_lossy(&output.stdout).into_owned();
+    Ok(Measured { holds: output.status.success(), json, processor_seconds: used, peak_kib: peak })
 }
 
 /// The processor time of all children that have ended, on Linux. Elsewhere the clock on the wall must do.

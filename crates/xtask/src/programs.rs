@@ -30,9 +30,15 @@ pub fn build_rust(project: &Project) -> Result<PathBuf, Failure> {
 
 /// Returns the path of the module.
 pub fn build_go(project: &Project) -> Result<PathBuf, Failure> {
-    let module = project.root.join(BUILT).join("go-broadcast.wasm");
+    let module = project.root.join(BUILT).join("go-node.wasm");
     run(go(project, &["build", "-buildvcs=false", "-o"]).arg(&module))?;
     Ok(module)
+}
+
+/// The steps of Gossip Glomers, each on a line: its name, and its options. Comments begin with `# `.
+pub fn challenges(project: &Project) -> Result<String, Failure> {
+    let path = project.root.join(GO).join("challenges.txt");
+    std::fs::read_to_string(&path).map_err(|error| format!("cannot read {}: {error}", path.display()))
 }
 
 pub fn lint_rust(project: &Project) -> Result<String, Failure> {

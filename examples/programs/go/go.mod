@@ -1,3 +1,3 @@
-module broadcast
+module glomers
 
 go 1.21

@@ -2,6 +2,7 @@
 
 mod explained;
 mod files;
+mod go;
 mod program_history;
 mod programs;
 #[cfg(unix)]

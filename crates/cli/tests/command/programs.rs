@@ -2,19 +2,19 @@
 
 use super::{code, err, file, hash, last_line, netsplit, out, refused, run, run_with, switches};
 use serde_json::Value;
-use std::process::{Command, Output};
+use std::process::Output;
 
 /// The test node in a file of this name.
 fn node(name: &str, switch: &str) -> String {
     file(name, &switches::wasm(switch))
 }
 
-fn test(bin: &str, options: &str) -> Output {
+pub fn test(bin: &str, options: &str) -> Output {
     let folder = env!("CARGO_TARGET_TMPDIR");
     netsplit().args(["test", "--bin", bin]).args(options.split_whitespace()).env("TMPDIR", folder).output().unwrap()
 }
 
-fn result(bin: &str, options: &str) -> Value {
+pub fn result(bin: &str, options: &str) -> Value {
     let output = test(bin, &format!("{options} --json"));
     serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{options}: {}", err(&output)))
 }
@@ -44,7 +44,7 @@ fn maelstroms_options_work_as_they_are() {
         ("echo", "--node-count 1 --log-stderr --log-net-send --log-net-recv"),
         ("unique-ids", "--rate 20 --node-count 3 --availability total --nemesis partition"),
         ("broadcast", "--node-count 4 --topology tree4 --latency 100 --latency-dist exponential"),
-        ("g-counter", "--node-count 3 --nemesis partition --nemesis-interval 0.5"),
+        ("g-counter", "--node-count 3 –-nemesis partition --nemesis-interval 0.5"),
         ("kafka", "--node-count 2 --concurrency 2n --rate 20"),
         ("txn-rw-register", "--node-count 1 --concurrency 2n --consistency-models read-uncommitted --availability 0.5"),
         ("txn-list-append", "--node-count 1 --key-count 2 --max-txn-length 2 --max-writes-per-key 8 --concurrency 3"),
@@ -86,6 +86,23 @@ fn a_node_that_panics_is_named_with_its_last_words() {
 }
 
 #[test]
+fn the_instruction_limit_is_named_and_travels_with_the_run() {
+    let (bin, options) = (node("limit.wasm", "echo loop"), "-w echo --node-count 1 --time-limit 3");
+    let stopped = result(&bin, &format!("{options} --instruction-limit 3e6"));
+    let reason = stopped["reason"].as_str().unwrap();
+    assert!(reason.contains("about 3000000 instructions") && reason.contains("--instruction-limit"), "{reason}");
+    for again in [&stopped["link"], &stopped["saved"]].into_iter().filter_map(Value::as_str) {
+        assert!(out(&run(&["show", again, "--program", &bin])).contains("instruction-limit = 3"));
+    }
+    let again = run(&["run", stopped["link"].as_str().unwrap(), "--program", &bin, "--quiet"]);
+    assert!(out(&again).contains("about 3000000 instructions") && err(&again).contains("verified"), "{}", out(&again));
+    let link = |more: &str| result(&node("usual.wasm", "echo"), &format!("{options} {more}"))["link"].clone();
+    assert_eq!(link(""), link("--instruction-limit 2000000000"));
+    assert_ne!(link(""), link("--instruction-limit 2e10"));
+    refused(&["test", "--bin", &bin, "--instruction-limit", "1e30"], &["1000000000000"]);
+}
+
+#[test]
 fn a_scenario_file_names_its_program_relative_to_itself() {
     let bin = node("beside.wasm", "echo");
     let link = result(&bin, "-w echo --time-limit 1")["link"].as_str().unwrap().to_owned();
@@ -121,23 +138,4 @@ fn wrong_input_names_what_is_wrong() {
     refused(&["test", "--bin", &file("damaged.wasm", &switches::wasm("echo")[..999])], &["damaged.wasm: "]);
     refused(&["run", &bin], &["netsplit test"]);
     refused(&["run", "raft/calm", "--program", &bin], &["--program is for"]);
-}
-
-/// xtask finds the tests that need Go by this name.
-mod go {
-    use super::{Command, code, err, out, test};
-
-    #[test]
-    #[ignore = "needs Go 1.21 or newer: cargo xtask test --only go-programs"]
-    fn the_example_survives_partitions() {
-        let bin = format!("{}/go-example.wasm", env!("CARGO_TARGET_TMPDIR"));
-        let mut go = Command::new("go");
-        go.args(["build", "-buildvcs=false", "-o", &bin, "."]).envs([("GOOS", "wasip1"), ("GOARCH", "wasm")]);
-        let built =
-            go.current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/programs/go")).output().unwrap();
-        assert!(built.status.success(), "{}", err(&built));
-        let options = "-w broadcast --node-count 3 --time-limit 4 --rate 10 --nemesis partition --nemesis-interval 1";
-        let output = test(&bin, options);
-        assert_eq!(code(&output), 0, "{}{}", out(&output), err(&output));
-    }
 }
