@@ -105,7 +105,7 @@ fn a_scenario_changes_settings_and_switches_bugs() {
 
 #[test]
 fn every_contextual_word_is_still_a_name() {
-    let words = "answers assert breaks bug durable eventually hash kind no of print ring setting within";
+    let words = "answers assert breaks bug default durable eventually hash kind no of print ring setting within";
     for word in words.split(' ') {
         let variable = format!(
             "memory {word} = 1\nmemory y = {word}\npromise linearizable\non start {{\n{word} += 1\ny = {word} }}"
@@ -164,6 +164,35 @@ fn a_request_needs_an_answer_unless_a_fault_excuses_it() {
     let majority = format!("{outage}\n{}\n[nodes]\nnode = 3", outage.replace("n2", "n3"));
     assert!(found(&first("kept = request"), &majority).is_empty());
     assert_eq!(found(&format!("promise answers\n{}", first("kept = request")), &majority), ["every-request-answered"]);
+}
+
+#[test]
+fn a_queue_that_moves_behind_a_forgotten_request_is_no_wait_for_ever() {
+    let script = |answers: usize| {
+        format!(
+            "memory jobs = []\nmemory done = 0\non request forget() {{ }}
+            on request job() {{ jobs += [request]; start timer work in 200ms }}
+            on timer work {{
+                if done < {answers} {{ reply to jobs[done] }}
+                done += 1
+                if done < 30 {{ start timer work in 200ms }} }}"
+        )
+    };
+    let asks = |forgotten: &str| {
+        format!(
+            "[[timeline]]\nat = '1ms'\ncut = ['n1', 'n3']\n[[timeline]]\nat = '5ms'\nheal = true
+            [[timeline]]\nat = '{forgotten}'\ninvoke = 'n3'\nop = {{ forget = {{}} }}
+            [[timeline]]\nat = '50ms'\nevery = '1ms'\ntimes = 12\ninvoke = 'n1'\nop = {{ job = {{}} }}"
+        )
+    };
+    let waiting = |answers, forgotten| {
+        let session = played(&script(answers), "until = '6s'", &asks(forgotten));
+        session.violations().iter().map(|it| (it.invariant, it.nodes())).collect::<Vec<_>>()
+    };
+    assert_eq!(waiting(12, "3ms"), []);
+    assert_eq!(waiting(12, "55ms"), [], "the forgotten one is in the middle");
+    assert_eq!(waiting(11, "3ms"), [("every-request-answered", vec![NodeId(0)])], "the queue stops");
+    assert_eq!(waiting(12, "1500ms"), [("every-request-answered", vec![NodeId(2)])], "no fault excuses it");
 }
 
 #[test]

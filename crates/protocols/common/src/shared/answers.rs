@@ -120,9 +120,11 @@ impl Answers {
     ) -> Option<&'a Operation<P>> {
         loop {
             let first = scene.history.operation(*self.waiting.front()?)?;
-            let answered = first.answer.as_ref().is_some_and(|(event, ..)| *event <= scene.event);
-            if !answered && !scene.world.has_lied(first.node) && !given_up(first) {
-                return Some(first);
+            match first.answer.as_ref().filter(|(event, ..)| *event <= scene.event) {
+                // It may have been answered while an older one still waited, which was given up since.
+                Some((_, at, _)) => self.first_since = self.first_since.max(*at),
+                None if scene.world.has_lied(first.node) || given_up(first) => {}
+                None => return Some(first),
             }
             self.waiting.pop_front();
         }
