@@ -31,7 +31,7 @@ pub struct Balancer {
 pub struct Member {
     /// How many connections are open to it.
     pub connections: u64,
-    /// The latest health check that it answered.
+    /// The health check from which its silence is counted: the latest that it answered, or a later one if answers are slow.
     answered: u64,
     /// Its circuit breaker.
     pub breaker: Breaker,
@@ -57,7 +57,9 @@ impl Process<LoadBalancer> for Balancer {
 
     fn boot(settings: &Arc<Settings>, _disk: (), cx: &mut Cx<LoadBalancer>) -> Balancer {
         let now = cx.counted().0;
-        let member = |server: &NodeId| (*server, Member { connections: 0, answered: now, breaker: Breaker::Closed(0) });
+        // Nobody knows yet how far away the servers are, so the first answer may take the whole `timeout`.
+        let answered = now + settings.late_checks();
+        let member = |server: &NodeId| (*server, Member { connections: 0, answered, breaker: Breaker::Closed(0) });
         let pool = settings.servers.iter().map(member).collect();
         let settings = Fixed::new(settings);
         let mut balancer = Balancer { settings, pool, open: Map::new(), last: cx.me, attempt: now, round: now };
@@ -215,7 +217,7 @@ impl Balancer {
         cx.line(Line::Check);
         self.round += 1;
         for (server, member) in &self.pool {
-            if self.round.saturating_sub(member.answered) == self.settings.misses() + 1 {
+            if self.round.saturating_sub(member.answered) == self.settings.silent_checks() + 1 {
                 cx.line(Line::TakeOut);
             }
             cx.send(*server, Msg::Check { round: self.round });
@@ -224,9 +226,14 @@ impl Balancer {
     }
 
     fn on_healthy(&mut self, from: NodeId, round: u64, cx: &mut Cx<LoadBalancer>) {
+        // Once any server has answered, the silence of those that never have begins to count.
+        self.pool
+            .values_mut()
+            .filter(|member| member.answered > self.round)
+            .for_each(|member| member.answered = self.round);
         let Some(member) = self.pool.get_mut(&from) else { return };
         let was_up = is_up(member, self.round, &self.settings);
-        member.answered = member.answered.max(round);
+        member.answered = member.answered.max(round.saturating_add(self.settings.late_checks()).min(self.round));
         if !was_up && is_up(member, self.round, &self.settings) {
             cx.line(Line::TakeBack);
         }
@@ -255,7 +262,7 @@ impl Balancer {
     }
 }
 
-/// Whether a server has answered one of the latest health checks.
+/// Whether a server has answered a health check lately.
 fn is_up(member: &Member, round: u64, settings: &Settings) -> bool {
-    round.saturating_sub(member.answered) <= settings.misses()
+    round.saturating_sub(member.answered) <= settings.silent_checks()
 }

@@ -7,6 +7,9 @@ use netsplit_common::{Cast, Impossible};
 use netsplit_sim::{NodeId, Span};
 use serde::{Deserialize, Serialize};
 
+/// How long a server may be silent at most, however long a request may take.
+const HEALTH_TIMEOUT: Span = Span::secs(1);
+
 /// What a scenario can set.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
@@ -19,7 +22,7 @@ pub struct Config {
     pub work: (Span, Span),
     /// How many requests a server has at most, with the one that it works on.
     pub queue: u32,
-    /// How long the balancer waits for a server to answer a request or a health check.
+    /// How long the balancer waits for a server to answer a request. A later answer to a health check does not count either.
     pub timeout: Span,
     /// How often it tries another server for one request.
     pub retries: u32,
@@ -108,10 +111,22 @@ impl Settings {
     pub fn patience(&self) -> Span {
         self.config.timeout.scale(u64::from(self.config.retries) + 2, 1)
     }
-    /// A server that does not answer so many health checks in a row is taken for down: two, or as many as are sent within
-    /// `timeout`. Otherwise a distant server would be taken for down while its answers are on their way.
+    /// An answer to a health check counts until so many more are sent: two, or as many as are sent within `timeout`.
+    /// Otherwise a distant server would be taken for down while its answers are on their way.
     pub(super) fn misses(&self) -> u64 {
-        self.config.timeout.0.div_ceil(self.config.health_check.0.max(1)).max(2)
+        self.checks_within(self.config.timeout)
+    }
+    /// A server is taken for down if no answer arrives while so many health checks are sent. The answers of a distant
+    /// server come as often as those of a near one, so this need not grow with `timeout`.
+    pub(super) fn silent_checks(&self) -> u64 {
+        self.checks_within(self.config.timeout.min(HEALTH_TIMEOUT))
+    }
+    /// By so many health checks an answer may be late, and still count like one to the latest.
+    pub(super) fn late_checks(&self) -> u64 {
+        self.misses() - self.silent_checks()
+    }
+    fn checks_within(&self, span: Span) -> u64 {
+        span.0.div_ceil(self.config.health_check.0.max(1)).max(2)
     }
     /// How fast a server is, in percent.
     pub fn speed(&self, server: NodeId) -> u64 {

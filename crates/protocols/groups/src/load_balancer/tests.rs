@@ -156,6 +156,25 @@ fn a_distant_server_that_answers_within_the_timeout_is_up() {
 }
 
 #[test]
+fn a_long_timeout_of_requests_keeps_no_dead_server_in_the_pool() {
+    // It crashes before its first answer, or after many.
+    for alive in [0, 1_000] {
+        let mut room = plan(Config { timeout: Span::secs(5), ..config() }).start();
+        room.run(alive).crash(0).run(1_150);
+        assert!(room.ran(Line::TakeOut), "after {alive} ms");
+        assert_eq!(ask(&mut room, 6).run(500).answers(), [Ret::Ok; 6], "after {alive} ms");
+    }
+}
+
+#[test]
+fn a_server_that_is_seconds_away_is_up_until_its_answers_stop() {
+    let far = Plan { link: netsplit_lab::constant(1_500), ..plan(Config { timeout: Span::secs(10), ..config() }) };
+    let mut room = Plan { timeline: load(CLIENT, 50, Span::millis(100)), ..far }.start();
+    assert_eq!((room.run(12_000).answers(), room.ran(Line::TakeOut)), (vec![Ret::Ok; 50], false));
+    assert!(room.crash(0).run(2_700).ran(Line::TakeOut) && room.violation().is_none());
+}
+
+#[test]
 fn without_a_server_requests_are_refused() {
     let mut room = plan(config()).start();
     room.crash(0).crash(1).crash(2).run(301);
