@@ -138,6 +138,9 @@ pub(super) fn content(msg: &Msg) -> Content {
         }
         Msg::Absorb { source } => Content::new([range(&source.region)]),
         Msg::RefuseMerge { region: id, .. } => Content::new([region(id)]).agreeing(false),
+        Msg::Waits { txn: waiter, holder } if waiter == holder => {
+            Content::new([txn(waiter), Item::note(words("waits?", "在等待？"))])
+        }
         Msg::Waits { txn: waiter, holder } => {
             Content::new([txn(waiter), Item::note(words("for", "等待")), txn(holder)])
         }

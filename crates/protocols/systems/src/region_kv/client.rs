@@ -129,6 +129,7 @@ impl Process<RegionKv> for Client {
                 self.send_those(lost, cx);
             }
             Msg::Deadlock { txn } => self.on_deadlock(txn, cx),
+            Msg::Waits { txn, .. } => self.on_holder_waits(txn),
             _ => {} // for others
         }
     }
@@ -251,6 +252,13 @@ impl Client {
         for (_, times) in self.questions.values_mut().filter_map(|question| question.met.as_mut()) {
             *times = EXPIRED;
         }
+    }
+
+    /// The holder of a lock is alive, and waits for another lock. Rolled back, it would lose its place in that queue, and
+    /// might never reach the front. So its time begins anew, unless it has been found in a circle.
+    fn on_holder_waits(&mut self, holder: Txn) {
+        let met = self.questions.values_mut().filter_map(|question| question.met.as_mut());
+        met.filter(|(txn, times)| *txn == holder && *times < EXPIRED).for_each(|(_, times)| *times = 0);
     }
 
     // --- Questions
@@ -383,6 +391,9 @@ impl Client {
         let expired = times > EXPIRED;
         if let Request::Lock { txn: own, .. } = request {
             cx.send(self.driver, Msg::Waits { txn: own, holder: txn });
+            if (EXPIRED / 2..EXPIRED).contains(&times) {
+                cx.send(self.driver, Msg::Waits { txn, holder: txn });
+            }
         }
         if expired && self.settings.broken(Bug::PrimaryNotLookedUp) {
             return self.unlock(nth, txn, primary, Status::RolledBack, cx);

@@ -80,9 +80,9 @@ pub enum Bug {
     RemovedTwice,
 }
 
-/// More rules that can be broken on purpose: faults that TiKV had. They follow [`Bug`] in the catalogue's list.
+/// More rules that can be broken on purpose; they need rare schedules. They follow [`Bug`] in the catalogue's list.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum TikvBug {
+pub(super) enum RareBug {
     /// A split that is applied late replaces the replica that has begun meanwhile.
     LateSplitOverwrites = Bug::RemovedTwice as isize + 1,
     /// A store that never applies a split never begins its replica of the new region.
@@ -158,8 +158,8 @@ impl Settings {
         self.bugs.on(bug as usize)
     }
 
-    /// Whether one of TiKV's faults is switched on.
-    pub(super) fn repeats(&self, bug: TikvBug) -> bool {
+    /// Whether one of the rare bugs is switched on.
+    pub(super) fn repeats(&self, bug: RareBug) -> bool {
         self.bugs.on(bug as usize)
     }
 

@@ -139,6 +139,12 @@ impl Process<RegionKv> for Driver {
                 }
                 self.stores.insert(from, Seen { held, silent: 0 });
             }
+            Msg::Waits { txn, holder } if txn == holder => {
+                self.waits
+                    .get(&txn)
+                    .into_iter()
+                    .for_each(|(holder, _)| cx.send(from, Msg::Waits { txn, holder: *holder }));
+            }
             Msg::Waits { txn, holder } => self.on_wait(from, txn, holder, cx),
             _ => {} // for others
         }

@@ -153,7 +153,8 @@ pub enum Msg {
         /// The epoch in which it is frozen.
         version: u64,
     },
-    /// A transaction waits for another.
+    /// A transaction waits for another. If both are the same, a client asks whether that one waits; if so, the driver
+    /// answers for whom.
     Waits {
         /// Which.
         txn: Txn,

@@ -1,6 +1,6 @@
 //! The state machine that every replica of a region runs on the region's log.
 
-use super::config::TikvBug;
+use super::config::RareBug;
 use super::locks::QueuedRow;
 use super::request::{Answer, Call, Command, Merge, Request, Status, Txn};
 use super::row::{Lock, Row};
@@ -207,7 +207,7 @@ impl State {
     /// refuse: a late prewrite could follow, and the old value would be committed a second time.
     fn lock(&mut self, key: &Text, txn: Txn, primary: Text, settings: &Settings) -> Answer {
         let too_old = self.rows.get(key).is_some_and(|row| row.may_have_forgotten(txn));
-        if too_old && !settings.repeats(TikvBug::LateLockAccepted) {
+        if too_old && !settings.repeats(RareBug::LateLockAccepted) {
             return Answer::Conflict;
         }
         let answer = self.with_row(key, |row| row.lock(txn, primary));

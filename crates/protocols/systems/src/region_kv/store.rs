@@ -4,7 +4,7 @@
 //! replica applies it, and the leader answers. A read bypasses the log: Raft confirms that the replica leads, usually
 //! by its lease, and then the replica's state is up to date.
 
-use super::config::TikvBug;
+use super::config::RareBug;
 use super::replica::{Kept, Replica};
 use super::request::{Command, Merge};
 use super::state::{Change, Outcome, State};
@@ -210,7 +210,7 @@ impl Store {
         let (id, me) = (state.region.id, self.settings.peer(cx.me, 0));
         let Some(peer) = me.filter(|peer| state.region.peers.contains(peer)) else { return };
         let overwrites =
-            self.settings.broken(Bug::SplitStartsEarly) || self.settings.repeats(TikvBug::LateSplitOverwrites);
+            self.settings.broken(Bug::SplitStartsEarly) || self.settings.repeats(RareBug::LateSplitOverwrites);
         if self.disk.gone.contains_key(&id) || self.disk.replicas.contains_key(&id) && !overwrites {
             return;
         }
@@ -268,7 +268,7 @@ impl Store {
         }
         let since = *self.awaited.entry(id).or_insert(cx.counted());
         let (_, longest) = self.settings.config.election_timeout;
-        cx.counted() < since + longest || self.settings.repeats(TikvBug::SnapshotSkipsSplit)
+        cx.counted() < since + longest || self.settings.repeats(RareBug::SnapshotSkipsSplit)
     }
 
     // --- Raft

@@ -140,6 +140,35 @@ fn no_client_starves_when_all_want_the_same_two_accounts() {
 }
 
 #[test]
+fn a_holder_that_queues_for_a_busy_key_does_not_expire() {
+    // Two clients share the quiet key k1. Each holds it for longer than a lock lasts, while it queues for k7.
+    for config in [Config::default(), pessimistic()] {
+        let mut cluster = Plan::<RegionKv>::of(&[4, 3, 20]).config(config).start();
+        cluster.run(500);
+        for nth in 2..20 {
+            (0..8).for_each(|_| _ = cluster.ask(C1 + nth, transfer("k7", "k8", 0)));
+        }
+        cluster.run(1_000).ask(C1, transfer("k1", "k7", 0)).ask(C1 + 1, transfer("k1", "k7", 0)).run(9_000);
+        let open = |nth| match cluster.view(C1 + nth) {
+            View::Client(client) => client.open(),
+            _ => unreachable!("the last are clients"),
+        };
+        assert_eq!((open(0), open(1), cluster.violations()), (0, 0, vec![]));
+        assert!(open(2) > 0, "k7 is still busy");
+    }
+}
+
+#[test]
+fn a_holder_that_crashes_while_it_queues_expires() {
+    let mut cluster = Plan::<RegionKv>::of(&[4, 3, 20]).config(pessimistic()).start();
+    cluster.run(500);
+    (2..20).for_each(|nth| _ = cluster.ask(C1 + nth, transfer("k7", "k8", 0)));
+    cluster.run(100).ask(C1, transfer("k1", "k7", 1)).run(200).ask(C1 + 1, transfer("k1", "k2", 1)).run(1_500);
+    cluster.crash(C1).run(8_000);
+    assert_eq!((cluster.answers().len(), cluster.violations()), (19, vec![]));
+}
+
+#[test]
 fn the_load_of_idle_regions_falls_to_zero_and_they_merge() {
     let mut cluster = ready(Config { splits: Vec::new(), split_size: 200, split_load: 30, ..Config::default() });
     for nth in 0..200 {
