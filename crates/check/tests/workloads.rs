@@ -233,3 +233,30 @@ fn the_history_itself_can_count_as_memory() {
     options.count_history = true;
     assert_eq!(judge("counter", &text, &options).holds(), None);
 }
+
+#[test]
+fn an_update_that_seems_refused_and_counts_as_done_gets_a_remark() {
+    let remarks = |model, text: &str| {
+        let (workload, history) = read(model, text);
+        workload.remarks(&history).into_iter().map(|remark| remark.en).collect::<String>()
+    };
+    for (model, function, value, answer) in [
+        ("register", "write", "1", "false"),
+        ("kv", "delete", "nil", "false"),
+        ("queue", "enqueue", "1", ":error"),
+        ("g-set", "add", "1", "false"),
+        ("counter", "increment", "1", "false"),
+        ("register", "cas", "[1 2]", "\"false\""),
+    ] {
+        let remark = remarks(model, &op(0, function, value, "ok", answer).repeat(2));
+        assert!(remark.starts_with(&format!("line 1: this {function} was answered")), "{function}: {remark}");
+        assert!(remark.contains("counts as done (2 in all)"), "{remark}");
+    }
+    let meant = [
+        did("write", "false", "ok"),
+        saw(0, "false"),
+        op(0, "write", "1", "fail", "false"),
+        op(0, "cas", "[1 2]", "ok", "false"),
+    ];
+    assert_eq!(remarks("register", &meant.concat()), "");
+}

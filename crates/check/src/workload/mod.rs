@@ -22,6 +22,7 @@ mod changed_type;
 mod convergent;
 mod history;
 mod kafka;
+mod refusals;
 mod unique_ids;
 
 pub use crate::anomaly::Anomaly;
@@ -291,6 +292,6 @@ impl Workload {
             None if self == Workload::Kafka => kafka::unseen(calls),
             _ => None,
         };
-        remark.into_iter().collect()
+        remark.into_iter().chain(refusals::counted_as_done(calls)).collect()
     }
 }
