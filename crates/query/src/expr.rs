@@ -108,6 +108,8 @@ pub(crate) enum Field {
     Figure,
     /// ...or only if it is called so.
     Headline(String),
+    /// A variable that some nodes have on the disk, and others in memory.
+    Variable(String),
     Condition,
     Manner,
     Unsynced,
@@ -325,7 +327,7 @@ impl<'a> Telling<'a> {
         };
         let own = Field::OWN.iter().find(|(_, own)| own == field).map(|(name, _)| *name);
         let field = match field {
-            Field::Headline(name) => spelled(name),
+            Field::Headline(name) | Field::Variable(name) => spelled(name),
             _ => own.unwrap_or_default().to_owned(),
         };
         let steps = steps.iter().map(|step| match step {

@@ -147,6 +147,11 @@ impl<'a> Moment<'a> {
         let reading = self.reading(node);
         let face = || reading.face.get_or_init(|| self.sight.face(node)).as_ref();
         let text = |text: &str| Val::text(text).owned();
+        let variable = |name: &str| {
+            let durable = reading.durable.get_or_init(|| self.sight.durable(node));
+            let volatile = || reading.volatile.get_or_init(|| self.sight.volatile(node)).as_ref();
+            follow(durable.get(name).or_else(|| volatile()?.get(name)), steps)
+        };
         let whole = match field {
             Field::Name => text(self.sight.name(node)),
             Field::Condition => text(condition(self.sight.condition(node))),
@@ -166,12 +171,11 @@ impl<'a> Moment<'a> {
                 let headline = face().and_then(|face| face.headline).filter(|(called, _)| called == name);
                 // Another kind of node shows a figure of this name; this one may have a variable that is called so.
                 if headline.is_none() && face().is_some() {
-                    let durable = reading.durable.get_or_init(|| self.sight.durable(node));
-                    let volatile = || reading.volatile.get_or_init(|| self.sight.volatile(node)).as_ref();
-                    return follow(durable.get(name).or_else(|| volatile()?.get(name)), steps);
+                    return variable(name);
                 }
                 headline.map_or(Val::Absent, |(_, figure)| Val::Number(figure.into()))
             }
+            Field::Variable(name) => return variable(name),
             Field::Durable => {
                 return follow(Some(reading.durable.get_or_init(|| self.sight.durable(node))), steps);
             }

@@ -158,6 +158,9 @@ impl<'a> Reader<'a> {
         if self.names.headlines.contains(name) {
             return Some((Field::Headline(name.to_owned()), Vec::new(), None));
         }
+        if self.names.durable.field(name).and(self.names.volatile.field(name)).is_some() {
+            return Some((Field::Variable(name.to_owned()), Vec::new(), None));
+        }
         let within = |field: Field, shape: &'a KnownFields| {
             let found = shape.field(name)?;
             Some((field, vec![Step::Field(name.to_owned())], Some(found)))

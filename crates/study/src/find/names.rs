@@ -18,7 +18,7 @@ const SCENARIOS: usize = 16;
 const EVENTS: u32 = 3_000;
 /// ...and looked into at so many moments, ...
 const MOMENTS: u32 = 6;
-/// ...at so many nodes from each end.
+/// ...at so many nodes from each end, and the first of each part.
 const NODES: u16 = 4;
 
 /// What was learned of a protocol.
@@ -57,16 +57,16 @@ impl Lexicon {
         for _ in 0..MOMENTS {
             now += portion;
             session.advance(now, EVENTS / MOMENTS);
-            self.look(&*sight(&*session), session.names().len());
+            self.look(&*sight(&*session), session.parts());
         }
         self.listen(&*session);
     }
 
     /// Takes note of the nodes' fields.
-    fn look(&mut self, sight: &dyn Sight, nodes: usize) {
-        let nodes = nodes as u16;
-        let last = nodes.saturating_sub(NODES).max(NODES.min(nodes));
-        for node in (0..NODES.min(nodes)).chain(last..nodes).map(NodeId) {
+    fn look(&mut self, sight: &dyn Sight, parts: &[usize]) {
+        let nodes = parts.len() as u16;
+        let begins_part = |node: u16| parts[usize::from(node) - 1] != parts[usize::from(node)];
+        for node in (0..nodes).filter(|node| *node < NODES || nodes - node <= NODES || begins_part(*node)).map(NodeId) {
             let volatile = sight.volatile(node);
             self.heard.note_state(&sight.durable(node), volatile.as_ref());
             let Some(face) = sight.face(node) else { continue };
@@ -102,15 +102,14 @@ impl Lexicon {
         let mut lexicon = self.clone();
         let about = lexicon.about;
         lexicon.listen(session);
-        let nodes = session.names().len();
         let recorded = session.trace().len();
-        lexicon.look(&*sight(session), nodes);
+        lexicon.look(&*sight(session), session.parts());
         // States that no scenario of the gallery knows may be found in this run.
         let mut moments: Vec<u32> = (1..=MOMENTS).map(|part| recorded / MOMENTS * part).collect();
         moments.dedup();
         for moment in moments {
             sights(session, moment..moment + 1, &mut |sight| {
-                lexicon.look(sight, nodes);
+                lexicon.look(sight, session.parts());
                 ControlFlow::Continue(())
             });
         }
