@@ -28,6 +28,8 @@ pub(crate) enum Intrinsic {
     StartTimer,
     /// The timer's number, and the list of its arguments.
     StopTimer,
+    /// A value, and another that is computed only if the first is `none`.
+    Default,
 }
 
 /// The number of the first one. A script is too short for so many functions.
@@ -37,8 +39,8 @@ impl Intrinsic {
     /// The operation that a call's number stands for.
     pub fn of(number: u16) -> Option<Intrinsic> {
         use Intrinsic::*;
-        const ALL: [Intrinsic; 10] =
-            [Bug, Members, First, Print, Assert, Hash, SortByField, SortByFunction, StartTimer, StopTimer];
+        const ALL: [Intrinsic; 11] =
+            [Bug, Members, First, Print, Assert, Hash, SortByField, SortByFunction, StartTimer, StopTimer, Default];
         ALL.get(usize::from(number.checked_sub(FIRST)?)).copied()
     }
     pub fn call(self, given: impl IntoIterator<Item = Expr>) -> Term {

@@ -16,6 +16,7 @@ pub mod program;
 mod read;
 pub mod script;
 pub mod systems;
+mod timed;
 pub mod token;
 mod value;
 

@@ -1,5 +1,6 @@
 //! Errors in a script, with their positions.
 
+use crate::token::with_line_feeds;
 use netsplit_sim::Bilingual;
 use std::fmt;
 use std::ops::Range;
@@ -27,7 +28,8 @@ impl Wrong {
 impl Mistake {
     /// Its line and column in the script, both from 1; a column is a character.
     pub fn place(&self, script: &str) -> (usize, usize) {
-        let before = script.get(..self.span.start as usize).unwrap_or(script);
+        let script = with_line_feeds(script);
+        let before = script.get(..self.span.start as usize).unwrap_or(&script);
         let line = before.matches('\n').count() + 1;
         (line, before.rsplit('\n').next().unwrap_or("").chars().count() + 1)
     }

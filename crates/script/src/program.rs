@@ -99,11 +99,8 @@ pub struct Needs {
 impl Program {
     /// The invariants that can be judged by the states that nodes are and were in, whenever that is.
     pub fn timeless(&self) -> impl Iterator<Item = &'static str> {
-        let needs_time = |needs: Needs| needs.time || needs.functions && self.functions_need_time;
-        // What is remembered is worth nothing where some of those who see to it know less than they should.
-        let past_needs_time = self.invariants.iter().any(|it| it.needs.past && needs_time(it.needs));
-        let timely = move |it: &Invariant| needs_time(it.needs) || it.needs.past && past_needs_time;
-        self.invariants.iter().filter(move |it| !timely(it)).map(|it| it.name)
+        let timed = crate::timed::invariants(self);
+        self.invariants.iter().zip(timed).filter(|(_, is_timed)| !is_timed).map(|(it, _)| it.name)
     }
 }
 

@@ -1,5 +1,6 @@
 //! The tokenizer for scripts. It accepts any text, because the editor highlights a script while it is typed.
 
+use std::borrow::Cow;
 use std::ops::Range;
 
 /// A word or sign.
@@ -100,13 +101,15 @@ pub fn tokens(text: &str) -> Vec<Token> {
     let mut all: Vec<Token> = Vec::new();
     let mut at = 0;
     let mut first = true;
+    // Where lines end in LF, a text in quotes may hold a CR.
+    let line_end = if text.contains('\n') { '\n' } else { '\r' };
     while let Some(c) = text[at..].chars().next() {
         if c.is_whitespace() {
-            first |= c == '\n';
+            first |= is_line_end(c);
             at += c.len_utf8();
             continue;
         }
-        let (kind, len) = token(&text[at..], c);
+        let (kind, len) = token(&text[at..], c, line_end);
         all.push(Token { kind, from: at as u32, to: (at + len) as u32, first });
         first = false;
         at += len;
@@ -114,10 +117,31 @@ pub fn tokens(text: &str) -> Vec<Token> {
     all
 }
 
-fn token(rest: &str, c: char) -> (Kind, usize) {
+fn is_line_end(c: char) -> bool {
+    matches!(c, '\n' | '\r')
+}
+
+/// The script with LF for each CR that ends a line alone. Every token keeps its place, and lines can be counted by LF.
+pub(crate) fn with_line_feeds(text: &str) -> Cow<'_, str> {
+    let mut alone =
+        text.match_indices('\r').map(|(at, _)| at).filter(|at| !text[at + 1..].starts_with('\n')).peekable();
+    if alone.peek().is_none() {
+        return text.into();
+    }
+    let (all, mut unified) = (tokens(text), text.to_owned());
+    for at in alone {
+        let next = all.partition_point(|token| token.span().end <= at);
+        if all.get(next).is_none_or(|token| !token.span().contains(&at)) {
+            unified.replace_range(at..=at, "\n");
+        }
+    }
+    unified.into()
+}
+
+fn token(rest: &str, c: char, line_end: char) -> (Kind, usize) {
     let up_to = |ends: fn(char) -> bool| rest.find(ends).unwrap_or(rest.len());
     if rest.starts_with("//") {
-        return (Kind::Comment, up_to(|c| c == '\n'));
+        return (Kind::Comment, up_to(is_line_end));
     }
     if is_letter(c) {
         let len = up_to(|c| !is_letter(c) && !unicode_ident::is_xid_continue(c));
@@ -127,7 +151,7 @@ fn token(rest: &str, c: char) -> (Kind, usize) {
         return (Kind::Number, up_to(|c| !is_letter(c) && !c.is_ascii_digit()));
     }
     if c == '"' {
-        return quoted(rest);
+        return quoted(rest, line_end);
     }
     match SIGNS.iter().find(|sign| rest.starts_with(**sign)) {
         Some(sign) => (Kind::Sign, sign.len()),
@@ -140,11 +164,11 @@ fn is_letter(c: char) -> bool {
     c.is_alphabetic() || c == '_'
 }
 
-fn quoted(rest: &str) -> (Kind, usize) {
+fn quoted(rest: &str, line_end: char) -> (Kind, usize) {
     let mut escaped = false;
     for (at, c) in rest.char_indices().skip(1) {
         match c {
-            '\n' => return (Kind::Wrong, at),
+            _ if c == line_end => return (Kind::Wrong, at),
             '"' if !escaped => return (Kind::Text, at + 1),
             _ => escaped = c == '\\' && !escaped,
         }

@@ -30,6 +30,12 @@ pub trait Monitor<P: Protocol>: Clone + Default + 'static {
     /// Checks the world after an event. Returns the first violation that it has not reported before; see [`Reported`].
     fn after(&mut self, scene: &Scene<P>) -> Result<(), Violation>;
 
+    /// The monitor that the model checker begins with. It may leave out the invariants that need time, whose violations
+    /// mean nothing there and could hide others.
+    fn timeless() -> Self {
+        Self::default()
+    }
+
     /// Hashes the ghost state that can affect later verdicts, without times or event ids. The model checker
     /// ([`Locals`](crate::locals::Locals)) uses this hash to recognise that two orders of events reach the same state.
     fn hash_memory(&self, _hasher: &mut StateHasher) {}

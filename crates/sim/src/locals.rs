@@ -72,6 +72,7 @@ pub struct Locals<P: Protocol, M> {
     /// The local state after the latest act, not yet stored under a number.
     fresh: Option<Local<P>>,
     sent: Vec<Letter<P>>,
+    path: Vec<u16>,
     effects: Vec<Effect<P>>,
     memories: Vec<Option<M>>,
     fresh_memory: Option<M>,
@@ -129,6 +130,7 @@ impl<P: Protocol, M: Monitor<P>> Locals<P, M> {
             messages: Vec::new(),
             fresh: None,
             sent: Vec::new(),
+            path: Vec::new(),
             effects: Vec::new(),
             memories: Vec::new(),
             fresh_memory: None,
@@ -151,6 +153,10 @@ impl<P: Protocol, M: Monitor<P>> Locals<P, M> {
     /// The name of the armed timer at index `place` in a local state.
     pub fn timer(&self, state: u32, place: u8) -> &'static str {
         P::timer_name(self.local(state).timers[usize::from(place)])
+    }
+    /// The lines and branches that the latest act ran, numbered as in [`Trace::path_of`].
+    pub fn path(&self) -> &[u16] {
+        &self.path
     }
     /// Stores the local state after the latest act under `number`.
     pub fn keep_state(&mut self, number: u32) {
@@ -227,7 +233,7 @@ impl<P: Protocol, M: Monitor<P>> Locals<P, M> {
     /// whatever the node's current state.
     pub fn judge(&mut self, memory: Option<u32>, before: &[u32], at: NodeId, act: Act, after: u32) -> Judged {
         let remembered = |memories: &[Option<M>]| memories.get(memory? as usize)?.clone();
-        let mut monitor = remembered(&self.memories).unwrap_or_default();
+        let mut monitor = remembered(&self.memories).unwrap_or_else(M::timeless);
         let size = self.first.len() as u32;
         for node in self.stage.world.ids() {
             let started = before.get(node.index()).map(|number| &self.local(*number).node);
@@ -242,7 +248,7 @@ impl<P: Protocol, M: Monitor<P>> Locals<P, M> {
             match monitor.after(&Scene { world, trace, history, event, node: Some(at) }) {
                 Err(violation) if really => violated = Some(violation.invariant),
                 // The crash was only simulated. Reset the monitor, so that it does not count this as reported.
-                Err(_) => monitor = remembered(&self.memories).unwrap_or_default(),
+                Err(_) => monitor = remembered(&self.memories).unwrap_or_else(M::timeless),
                 Ok(()) => {}
             }
         };
@@ -284,6 +290,7 @@ impl<P: Protocol, M: Monitor<P>> Locals<P, M> {
 
     fn carry_out(&mut self, at: NodeId, timers: &mut Vec<P::Timer>, came: &mut Came) {
         self.sent.clear();
+        self.path.clear();
         for effect in self.effects.drain(..) {
             match effect {
                 // A message to a node that is not there is not sent.
@@ -304,7 +311,8 @@ impl<P: Protocol, M: Monitor<P>> Locals<P, M> {
                         timers.remove(place);
                     }
                 }
-                Effect::Send(..) | Effect::Reply(..) | Effect::Line(_) => {}
+                Effect::Line(line) => self.path.push(line.into()),
+                Effect::Send(..) | Effect::Reply(..) => {}
             }
         }
     }

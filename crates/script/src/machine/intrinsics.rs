@@ -34,6 +34,12 @@ impl Machine<'_> {
                 return Ok(Value::Number(((hash >> 32) % HASHES) as i64));
             }
             (Intrinsic::SortByField | Intrinsic::SortByFunction, [list, by]) => return self.sorted(which, list, by),
+            (Intrinsic::Default, [value, otherwise]) => {
+                return match self.value(value)? {
+                    Value::None => self.value(otherwise),
+                    value => Ok(value),
+                };
+            }
             (Intrinsic::Print, _) => {
                 let text = self.words(given)?;
                 self.host.print(text);

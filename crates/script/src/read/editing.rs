@@ -10,6 +10,7 @@ pub const CONTEXTUAL: &[&str] = &[
     "assert",
     "breaks",
     "bug",
+    "default",
     "durable",
     "eventually",
     "hash",

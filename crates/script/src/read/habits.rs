@@ -44,6 +44,12 @@ const HABITS: &[(&str, &str)] = &[
 /// What to write instead of something that means nothing here.
 pub(super) fn instead(found: &str) -> Option<Bilingual> {
     let habit = |found: &str| HABITS.iter().find(|(habit, _)| *habit == found).map(|(_, right)| (*right).to_owned());
+    if found == "?" {
+        return Some(told!(
+            "`?` means nothing here: write `default(x, 0)` for a value that may be `none`, or use `if`",
+            "`?` 在此没有意义：值可能为 `none` 时请写 `default(x, 0)`，否则请用 `if`"
+        ));
+    }
     let right = match narrow(found) {
         Some(sign) => habit(&sign).unwrap_or(sign),
         None => habit(found)?,
@@ -72,7 +78,8 @@ pub(super) fn misleading(text: &str) -> Vec<Mistake> {
     all
 }
 
-/// What in a script can run and is hardly meant, in the order of the text: a `//` that was meant to divide.
+/// What in a script can run and is hardly meant, in the order of the text: a `//` that was meant to divide, and a comment that
+/// seems to end before its line does.
 pub fn warnings(text: &str) -> Vec<Mistake> {
     let all = tokens(text);
     let divides = |pair: &&[Token]| {
@@ -86,7 +93,24 @@ pub fn warnings(text: &str) -> Vec<Mistake> {
             "`//` 表示注释，本行其余内容被忽略：除法请写 `/`"
         ),
     };
-    all.windows(2).filter(divides).map(warning).collect()
+    let mut found: Vec<Mistake> = all.windows(2).filter(divides).map(warning).collect();
+    found.extend(all.iter().filter_map(|token| false_line_end(*token, text)));
+    found.sort_by_key(|mistake| mistake.span.start);
+    found
+}
+
+/// Some editors show these characters as line breaks. The script would then seem to go on within a comment.
+const OTHER_BREAKS: [char; 5] = ['\u{b}', '\u{c}', '\u{85}', '\u{2028}', '\u{2029}'];
+
+fn false_line_end(token: Token, text: &str) -> Option<Mistake> {
+    let comment = Some(token.of(text).trim_end()).filter(|_| token.kind == Kind::Comment)?;
+    let (at, found) = comment.char_indices().find(|(_, c)| OTHER_BREAKS.contains(c))?;
+    let (from, code) = (token.from + at as u32, format!("U+{:04X}", u32::from(found)));
+    let what = told!(
+        "{code} does not end a line, so this comment goes on after it: write an ordinary line break",
+        "{code} 不是换行符，其后的内容仍属于注释：请改用普通换行"
+    );
+    Some(Mistake { span: from..from + found.len_utf8() as u32, what })
 }
 
 fn ends_value(token: Token, text: &str) -> bool {

@@ -20,7 +20,7 @@ use crate::design::{Design, PATIENCE};
 use crate::intern::lasting;
 use crate::mistake::Mistake;
 use crate::program::{Line, Needs, Program, Variable};
-use crate::token::{Kind, Token, tokens};
+use crate::token::{Kind, Token, tokens, with_line_feeds};
 use coverage::Coverage;
 use declared::{Outline, Owner};
 use netsplit_sim::{Bilingual, told};
@@ -46,7 +46,7 @@ type Read<T> = Result<T, Mistake>;
 /// # Errors
 /// The mistakes, in the order of the text.
 pub fn read(text: &str) -> Result<Program, Vec<Mistake>> {
-    parsed(text).map(|reader| reader.program)
+    parsed(&with_line_feeds(text)).map(|reader| reader.program)
 }
 
 /// So many designs are kept: a search starts thousands of runs of one script and its exam.
@@ -61,6 +61,7 @@ thread_local! {
 /// # Errors
 /// The mistakes, in the order of the text.
 pub fn design(text: &str) -> Result<Arc<Design>, Vec<Mistake>> {
+    let text = &*with_line_feeds(text);
     RECENT.with_borrow_mut(|recent| {
         let design = match recent.iter().position(|known| known.program.text == text) {
             Some(at) => recent.remove(at),

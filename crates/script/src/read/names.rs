@@ -116,6 +116,9 @@ impl<'a> Reader<'a> {
         if name == "hash" {
             return Ok(Intrinsic::Hash.call(self.given(name, span, 1..=1)?));
         }
+        if name == "default" {
+            return Ok(Intrinsic::Default.call(self.given(name, span, 2..=2)?));
+        }
         if let Some((_, built, takes)) = Built::ALL.iter().find(|(known, ..)| *known == name) {
             self.needs.time |= *built == Built::Clock;
             return Ok(Term::Built(*built, self.given(name, span, takes.clone())?));

@@ -41,6 +41,8 @@ pub struct Judge {
     healed: Healed,
     disks: Disks,
     usage: Usage,
+    /// Whether it judges for the model checker, which has neither time nor requests.
+    is_timeless: bool,
 }
 
 /// The script or its exam, with what its invariants remember.
@@ -58,6 +60,7 @@ struct Check {
     /// Of an invariant that was declared with `eventually`.
     deadline: Option<Deadline>,
     fails_since: Option<Time>,
+    is_left_out: bool,
 }
 
 impl Monitor<Script> for Judge {
@@ -83,6 +86,10 @@ impl Monitor<Script> for Judge {
             found.push(deadline.answers(scene, &mut self.answers, &self.healed));
         }
         self.reported.first_new(found)
+    }
+
+    fn timeless() -> Judge {
+        Judge { is_timeless: true, ..Judge::default() }
     }
 
     fn hash_memory(&self, hasher: &mut StateHasher) {
@@ -120,9 +127,12 @@ impl Judge {
             let state = State { ghosts: &mut ghosts, ..State::default() };
             // What goes wrong here goes wrong again when an invariant needs it.
             let _mistake = Machine::new(program, state, &mut observer).begin(Variable::Ghost, &program.ghosts.first);
+            let timeless: Option<Vec<_>> = self.is_timeless.then(|| program.timeless().collect());
             let checks = program.invariants.iter().map(|invariant| {
                 let within = design.eventually.iter().find(|(name, _)| *name == invariant.name);
-                Check { held: None, deadline: within.map(|(_, within)| Deadline::new(*within)), fails_since: None }
+                let is_left_out = timeless.as_ref().is_some_and(|names| !names.contains(&invariant.name));
+                let deadline = within.map(|(_, within)| Deadline::new(*within));
+                Check { held: None, deadline, fails_since: None, is_left_out }
             });
             self.observers.push(Observed { design: design.clone(), ghosts, checks: checks.collect() });
         }
@@ -150,9 +160,10 @@ impl Judge {
         let calm = works_since.map_or(Span::ZERO, |since| now.since(since));
         for Observed { design, ghosts, checks } in &mut self.observers {
             let program = &design.program;
-            for (invariant, check) in
-                program.invariants.iter().zip(checks).filter(|(it, _)| !self.reported.has(it.name))
-            {
+            for (invariant, check) in program.invariants.iter().zip(checks) {
+                if check.is_left_out || self.reported.has(invariant.name) {
+                    continue;
+                }
                 check.deadline.iter_mut().for_each(|deadline| deadline.watch(scene, works_since));
                 if let Some(held) = check.held.as_ref().filter(|held| held.is_unchanged(scene, ghosts)) {
                     total += held.cost;

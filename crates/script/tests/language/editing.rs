@@ -1,6 +1,6 @@
 //! What the editor learns about a text.
 
-use netsplit_script::token::Kind;
+use netsplit_script::token::{KEYWORDS, Kind};
 use netsplit_script::{highlight, vocabulary};
 
 #[test]
@@ -16,4 +16,12 @@ fn completion_knows_kinds_settings_and_bugs_of_an_unfinished_script() {
     for word in ["retry", "forgets", "proxy", "proxies", "eventually", "hash", "sort", "while"] {
         assert!(words.iter().any(|known| known == word), "{word}");
     }
+}
+
+#[test]
+fn the_manual_lists_the_reserved_words() {
+    let manual = include_str!("../../../../docs/protocols/script.md").replace('\r', "");
+    let (_, rest) = manual.split_once("These words are reserved").expect("the manual has the sentence");
+    let listed = rest.split("\n\n").nth(1).expect("the list follows it");
+    assert_eq!(listed.split_whitespace().collect::<Vec<_>>(), KEYWORDS);
 }

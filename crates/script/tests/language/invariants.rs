@@ -88,3 +88,25 @@ fn the_comment_above_an_invariant_or_its_ghosts_says_what_it_means() {
         assert_eq!(program.invariants[0].statement, statement);
     }
 }
+
+#[test]
+fn an_invariant_needs_time_only_if_what_it_reads_does() {
+    let timeless = |rest: &str| {
+        let script = format!("ghost a = 0\nghost b = {{}}\nfunction pure(x) {{ return x }}\n{rest}");
+        read(&script).expect("it is right").timeless().collect::<Vec<_>>().join(" ")
+    };
+    for (rest, expected) in [
+        ("invariant i { a += 1 } eventually e { if a < 2 { fail 1 } }", "i"),
+        ("invariant i { a += 1 } invariant t { b[a] = calm }", "i"),
+        ("invariant i { let x = a } eventually e { a = 1 }", ""),
+        ("invariant j { let x = b.k } invariant i { b.k = a } invariant t { for r in asked { a += 1 } }", ""),
+        ("function now() { return clock() } invariant i { let x = pure(1) }", "i"),
+        ("function f(x) { return g(x) } function g(x) { return f(calm) } invariant i { let x = [pure(f(1))] }", ""),
+        (
+            "function f(x) { return calm } invariant i { let x = sort([1], f) } invariant j { let x = sort([1], pure) }",
+            "j",
+        ),
+    ] {
+        assert_eq!(timeless(rest), expected, "{rest}");
+    }
+}

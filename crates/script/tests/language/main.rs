@@ -5,5 +5,6 @@ mod editing;
 mod floods;
 mod invariants;
 mod lab;
+mod line_ends;
 mod meaning;
 mod mistakes;

@@ -160,3 +160,18 @@ fn names_can_have_combining_marks() {
         assert_eq!(result(&format!("let {name} = 4\nresult = {name}")), "4");
     }
 }
+
+#[test]
+fn default_replaces_none_and_nothing_else() {
+    for (expression, value) in [
+        ("default({a: 1}.b, 5) + 1", "6"),
+        ("default(0, 5)", "0"),
+        ("default(false, true)", "false"),
+        ("default([], 1 / 0)", "[]"),
+        ("default(none, default(none, 2))", "2"),
+    ] {
+        assert_eq!(result(&format!("result = {expression}")), value, "{expression}");
+    }
+    let own = "memory result = 0 function default(a, b) { return b } on start { result = default(1, 2) }";
+    assert_eq!(Lab::new(own, 1).play(1).value(0, "result"), "2");
+}

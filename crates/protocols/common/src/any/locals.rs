@@ -28,6 +28,10 @@ pub trait AnyLocals {
     fn is_outdated(&self, message: u32, state: u32) -> bool;
     /// Runs one step of a node from a local state.
     fn act(&mut self, at: NodeId, state: u32, act: Act, choices: &[u64]) -> Came;
+    /// The lines and branches that the latest act ran.
+    fn path(&self) -> &[u16] {
+        &[]
+    }
     /// Runs the monitor on one step of a node.
     fn judge(&mut self, memory: Option<u32>, before: &[u32], at: NodeId, act: Act, after: u32) -> Judged;
 }
@@ -71,6 +75,9 @@ impl<P: Entry> AnyLocals for Held<P> {
     }
     fn act(&mut self, at: NodeId, state: u32, act: Act, choices: &[u64]) -> Came {
         self.locals.act(at, state, act, choices)
+    }
+    fn path(&self) -> &[u16] {
+        self.locals.path()
     }
     fn judge(&mut self, memory: Option<u32>, before: &[u32], at: NodeId, act: Act, after: u32) -> Judged {
         let judged = self.locals.judge(memory, before, at, act, after);
