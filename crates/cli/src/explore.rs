@@ -3,7 +3,7 @@
 use crate::args::ExploreArgs;
 use crate::input::{self, InputError};
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, patience, remark};
+use crate::{CommandError, ExitStatus, never_ran, patience, remark};
 use netsplit_explore::space::{Bounds, Explored, MOST_NODES, Scope, Standing, requests, shared, tolerated};
 use netsplit_scenario::{check::check, names};
 use netsplit_study::sweep::link_to;
@@ -38,20 +38,28 @@ pub fn explore(how: &ExploreArgs, out: &mut impl Write) -> Result<ExitStatus, Co
     warn(&scope, how.crashes, tolerated(&base, bounds).crashes);
     let threads = threads(how.threads);
     let patience = patience::until_interrupted(None);
-    let explored = shared::explore(&base, &asks, bounds, threads, &mut |_| patience.is_over());
-    let Some(explored) = explored.map_err(InputError::Unplayable)? else {
+    let explored = shared::explore_with_coverage(&base, &asks, bounds, threads, &mut |_| patience.is_over());
+    let Some((explored, covered)) = explored.map_err(InputError::Unplayable)? else {
         let (protocol, left_out) = (&base.protocol, [&scope.unchecked[..], &scope.models].concat().join(", "));
         let nothing =
             format!("{protocol} has no invariants about states alone: use `netsplit hunt`, which checks {left_out}");
         return Err(InputError::Unknown(nothing).into());
     };
     let link = explored.scenario.clone().map(link_to).transpose().map_err(InputError::Unplayable)?;
+    let found_nothing = !matches!(explored.standing, Standing::Found(_));
     if how.json {
-        writeln!(out, "{}", in_json(&explored, &scope, link.as_deref()))?;
+        let mut json = in_json(&explored, &scope, link.as_deref());
+        if found_nothing {
+            never_ran::add_to(&mut json, &base, &covered);
+        }
+        writeln!(out, "{json}")?;
     } else {
         writeln!(out, "{}", explored.statement())?;
         link.iter().try_for_each(|link| writeln!(out, "  {link}"))?;
         tell_scope(&scope, out)?;
+        if found_nothing {
+            never_ran::tell(&base, &covered, out)?;
+        }
     }
     let is_complete = matches!(explored.standing, Standing::Whole | Standing::Deep);
     Ok(if is_complete && scope.checks_a_promise() { ExitStatus::Well } else { ExitStatus::Violated })

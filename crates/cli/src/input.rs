@@ -310,6 +310,23 @@ impl Input {
         }
     }
 
+    /// A text in which each "line 3 of the script" names that line of the scenario file, if the script stands in one.
+    pub fn with_file_lines(&self, text: &str) -> String {
+        const SCRIPT: &str = " of the script: ";
+        let Some((file, above)) = self.script_in.as_ref().filter(|(_, above)| *above > 0) else {
+            return text.to_owned();
+        };
+        let moved = |part: &str| {
+            let (before, line) = part.strip_suffix(SCRIPT)?.rsplit_once("line ")?;
+            Some(format!(
+                "{before}line {} of {}: ",
+                line.parse::<u32>().ok()?.checked_add(*above)?,
+                netsplit_text::line(file)
+            ))
+        };
+        text.split_inclusive(SCRIPT).map(|part| moved(part).unwrap_or_else(|| part.to_owned())).collect()
+    }
+
     /// Starts the run, with all that people did in it planned.
     pub fn start(&self) -> Result<Box<dyn Session>, InputError> {
         check(&self.scenario)?;

@@ -44,7 +44,7 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
     if how.json {
         transcript::tell(&mut *session, |told| writeln!(out, "{}", json!(told)))?;
     } else if !how.quiet {
-        transcript::tell(&mut *session, |told| writeln!(out, "{}", told.text()))?;
+        transcript::tell(&mut *session, |told| writeln!(out, "{}", input.with_file_lines(&told.text())))?;
     }
     let summary = transcript::summary(&*session);
     let conclusion = conclude(&*session, summary.flaws.clone());
@@ -53,7 +53,7 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
         let performance = report::json(&measure(&*session, how.limit), session.names());
         writeln!(out, "{}", conclusion.added_to(json!({ "performance": performance })))?;
     } else {
-        out.write_all(summary.text().as_bytes())?;
+        out.write_all(input.with_file_lines(&summary.text()).as_bytes())?;
         measures(&*session, how.limit, OutputForm::Table, out)?;
         writeln!(out, "verdict: {conclusion}")?;
     }

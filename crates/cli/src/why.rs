@@ -1,7 +1,7 @@
 //! `netsplit why`: explains a failure or a field's value, and lists the events that it depends on.
 
 use crate::args::WhyArgs;
-use crate::input::{self, InputError};
+use crate::input::{self, Input, InputError};
 use crate::play::{end, to_the_end};
 use crate::{CommandError, ExitStatus};
 use netsplit_scenario::Session;
@@ -24,12 +24,17 @@ pub fn why(how: &WhyArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
     to_the_end(&mut *session, end(&input));
     match &how.field {
         Some(field) => of_field(&*session, how, field, out)?,
-        None => of_failure(&mut *session, how, out)?,
+        None => of_failure(&mut *session, how, &input, out)?,
     }
     Ok(ExitStatus::Well)
 }
 
-fn of_failure(session: &mut dyn Session, how: &WhyArgs, out: &mut impl Write) -> Result<(), CommandError> {
+fn of_failure(
+    session: &mut dyn Session,
+    how: &WhyArgs,
+    input: &Input,
+    out: &mut impl Write,
+) -> Result<(), CommandError> {
     let (failure, others) = failure(session, how.violation.as_deref().unwrap_or_default())?;
     match failure.name {
         DEADLOCK => writeln!(out, "the run ends in a deadlock at {}\n", failure.event)?,
@@ -37,14 +42,15 @@ fn of_failure(session: &mut dyn Session, how: &WhyArgs, out: &mut impl Write) ->
     }
     out.flush()?;
     let explanation = explain(session, &failure, how.steps);
-    explanation.story.iter().try_for_each(|sentence| writeln!(out, "{}", line(&sentence.text.en)))?;
+    let shown = |text: &str| input.with_file_lines(&line(text));
+    explanation.story.iter().try_for_each(|sentence| writeln!(out, "{}", shown(&sentence.text.en)))?;
     if let Some(step) = &explanation.decisive {
         writeln!(out, "\nthe decisive step:")?;
         print_step(step, ' ', out)?;
     }
     if !explanation.evidence.is_empty() {
         writeln!(out, "\nthe evidence:")?;
-        explanation.evidence.iter().try_for_each(|sentence| writeln!(out, "  {}", line(&sentence.text.en)))?;
+        explanation.evidence.iter().try_for_each(|sentence| writeln!(out, "  {}", shown(&sentence.text.en)))?;
     }
     print_chances(&explanation.chances, out)?;
     print_steps(&explanation, out)?;

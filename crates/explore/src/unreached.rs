@@ -111,8 +111,15 @@ impl Reached {
 
     /// The same as a hunt has it.
     pub fn covered(&self) -> Covered {
+        Covered::of_path((0..=u16::MAX).filter(|step| self.0[usize::from(*step)].load(Ordering::Relaxed)))
+    }
+}
+
+impl Covered {
+    /// Of lines and branches that are numbered as in [`Trace::path_of`].
+    pub(crate) fn of_path(path: impl Iterator<Item = u16>) -> Covered {
         let mut covered = Covered::default();
-        for step in (0..=u16::MAX).filter(|step| self.0[usize::from(*step)].load(Ordering::Relaxed)) {
+        for step in path {
             let set = if step & Trace::BRANCH == 0 { &mut covered.lines } else { &mut covered.branches };
             set.insert(step & !Trace::BRANCH);
         }

@@ -2,7 +2,7 @@
 //! code, its JSON and the exports all show this one value.
 
 use crate::flaws::{self, DEADLOCK, Flaw};
-use crate::why;
+use crate::{dropped, why};
 use netsplit_check::transactions::Isolation;
 use netsplit_check::verdict::Level;
 use netsplit_run::transactions::PROMISED;
@@ -26,6 +26,8 @@ pub struct Conclusion {
     verified: bool,
     /// When the run was stopped, if the scenario expects something of a later time.
     so_far: Option<Time>,
+    /// A remark on requests that no node ever got.
+    dropped: Option<String>,
 }
 
 impl Conclusion {
@@ -44,7 +46,8 @@ impl Conclusion {
     /// From all flaws of a run that was played as far as it should, or could.
     pub fn of_flaws(session: &dyn Session, flaws: Vec<(EventId, Flaw)>) -> Conclusion {
         let is_open = session.expectations().iter().any(|outcome| outcome.met.is_none());
-        Conclusion { so_far: is_open.then_some(session.cursor().time), ..Conclusion::new(session, flaws) }
+        let (so_far, dropped) = (is_open.then_some(session.cursor().time), dropped::at_paused_nodes(session));
+        Conclusion { so_far, dropped, ..Conclusion::new(session, flaws) }
     }
 
     /// What is known of a run without any search, so that it can be shown while the run plays. `promise` is the latest
@@ -58,7 +61,7 @@ impl Conclusion {
     fn new(session: &dyn Session, flaws: Vec<(EventId, Flaw)>) -> Conclusion {
         let expect = &session.scenario().expect;
         let expected = flaws.first().is_some_and(|(_, flaw)| expect.iter().any(|it| announces(it, flaw)));
-        Conclusion { flaws, expected, verified: true, so_far: None }
+        Conclusion { flaws, expected, verified: true, so_far: None, dropped: None }
     }
 
     /// Notes whether the run is the one that its link was made of.
@@ -108,12 +111,13 @@ impl Conclusion {
         }
     }
 
-    /// Adds the keys `verdict` and `flaws` to a JSON object.
+    /// Adds the keys `verdict` and `flaws` to a JSON object, and `remark` if requests were dropped at a paused node.
     pub fn added_to(&self, mut object: Value) -> Value {
         let one =
             |(event, flaw): &(EventId, Flaw)| json!({ "kind": flaw.kind(), "event": event, "text": flaw.to_string() });
         object["verdict"] = self.word().into();
         object["flaws"] = self.flaws.iter().map(one).collect();
+        self.dropped.iter().for_each(|said| object["remark"] = said.as_str().into());
         object
     }
 }
@@ -141,6 +145,7 @@ impl Display for Conclusion {
             (word, _) => write!(f, "{word}{}: ", if self.expected { ", as the scenario expects" } else { "" })?,
         }
         let flaws: Vec<String> = self.flaws.iter().map(|(_, flaw)| flaw.to_string()).collect();
-        f.write_str(&line(&flaws.join("; ")))
+        f.write_str(&line(&flaws.join("; ")))?;
+        self.dropped.iter().filter(|_| self.flaws.is_empty()).try_for_each(|said| write!(f, "; {}", line(said)))
     }
 }

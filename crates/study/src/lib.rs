@@ -5,6 +5,7 @@
 pub mod compare;
 mod conclusion;
 pub mod curve;
+mod dropped;
 pub mod find;
 pub mod flaws;
 pub mod lesson;

@@ -8,6 +8,7 @@ mod programs;
 #[cfg(unix)]
 mod real_processes;
 mod recordings;
+mod scripts;
 mod search_limits;
 mod searches;
 #[cfg(unix)]

@@ -1,6 +1,7 @@
 //! Runs a whole exploration on one or more threads, and reports what it proves.
 
 use super::{Bounds, Find, Space, Standing, Worker, tolerated};
+use crate::hunt::Covered;
 use netsplit_scenario::{Scenario, Tree, Unplayable, locals, names};
 use netsplit_sim::Planned;
 use netsplit_text::grouped;
@@ -46,6 +47,20 @@ pub fn explore(
     threads: usize,
     enough: &mut dyn FnMut(&Space) -> bool,
 ) -> Result<Option<Explored>, Unplayable> {
+    Ok(explore_with_coverage(base, asks, bounds, threads, enough)?.map(|(explored, _)| explored))
+}
+
+/// Like [`explore`], and also returns the lines and branches that ran.
+///
+/// # Errors
+/// The scenario cannot be played.
+pub fn explore_with_coverage(
+    base: &Scenario,
+    asks: &[Planned<Tree>],
+    bounds: Bounds,
+    threads: usize,
+    enough: &mut dyn FnMut(&Space) -> bool,
+) -> Result<Option<(Explored, Covered)>, Unplayable> {
     let Some(first) = locals(base, asks)? else { return Ok(None) };
     let invariants = first.invariants().to_vec();
     let nodes = names::size(base);
@@ -68,7 +83,8 @@ pub fn explore(
     };
     let (clock, gambled) = (*space.clock.get_mut(), *space.gambled.get_mut());
     let (states, depth, (memory, _)) = (space.len(), space.depth(), space.bytes());
-    Ok(Some(Explored { bounds, standing, states, depth, memory, invariants, clock, gambled, scenario }))
+    let explored = Explored { bounds, standing, states, depth, memory, invariants, clock, gambled, scenario };
+    Ok(Some((explored, space.registry.covered())))
 }
 
 fn alone(space: &mut Space, worker: &mut Worker, enough: &mut dyn FnMut(&Space) -> bool) -> Standing {

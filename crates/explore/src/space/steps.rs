@@ -5,9 +5,11 @@
 
 use super::Event;
 use super::numbers::{MOST, Memo, Numbers, spread};
+use crate::hunt::Covered;
 use netsplit_protocols::any::AnyLocals;
 use netsplit_sim::NodeId;
 use netsplit_sim::locals::Act;
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard};
 
@@ -41,6 +43,8 @@ struct Known {
     /// All that a node has ever sent, in order of the messages' numbers.
     letters: Numbers,
     sets: Vec<Arc<[u32]>>,
+    /// The lines and branches that any process has run.
+    ran: BTreeSet<u16>,
 }
 
 /// Where it comes from that a monitor remembers something.
@@ -65,6 +69,10 @@ impl Registry {
             known.sets.push(letters.clone());
         }
         number
+    }
+    /// The lines and branches that any process has run.
+    pub fn covered(&self) -> Covered {
+        Covered::of_path(self.lock().ran.iter().copied())
     }
     /// The set of messages of that number.
     pub fn letters(&self, number: u32) -> Arc<[u32]> {
@@ -351,6 +359,7 @@ impl Steps {
         self.clock |= came.clock;
         let origin = || Origin { at, state, act, choices: choices.into() };
         let mut known = self.registry.lock();
+        known.ran.extend(self.locals.path());
         let (left, new) = known.states.number(came.state);
         if new {
             known.made.push(origin());
