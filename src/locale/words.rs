@@ -594,6 +594,8 @@ catalogue! {
     ToleratesNoFaults = "No faults", "没有故障";
     ToleratesDown = "Nodes down or paused at once: at most {count}", "同时宕机或暂停的节点：最多 {count} 个";
     ToleratesReliable = "Nodes that never fail: {names}", "从不发生故障的节点：{names}";
+    ToleratesClocks = "Clocks drift by at most {drift} ppm, and jump by at most {time}", "时钟漂移最多 {drift} ppm，跳变最多 {time}";
+    ToleratesRequests = "Least time between two {name} requests: {time}", "两次 {name} 请求的最短间隔：{time}";
     ToleratesDelay = "Longest delay of a message: {time}", "消息的最长延迟：{time}";
     HuntNoLimit = "no limit", "不限";
     HuntNothing = "Nothing found so far. Other runs may still break a promise.", "目前没有发现。其他运行仍可能违背承诺。";

@@ -3,8 +3,8 @@
 use netsplit_explore::hunt::{Hunter, Wanted};
 use netsplit_scenario::{Progress, Scenario, file, open_to_judge};
 use netsplit_sim::trace::{Fate, Trace};
-use netsplit_sim::{NodeId, Span};
-use netsplit_study::sweep::generate;
+use netsplit_sim::{Intervention, NodeId, Span};
+use netsplit_study::sweep::{generate, smallest};
 use std::collections::BTreeSet;
 
 /// A table, and the question whether a run goes beyond it.
@@ -85,12 +85,16 @@ fn keeps_to_every_table(runs: impl Fn(Scenario) -> Vec<Scenario>) {
 
 /// The runs of a hunt. It gives them away if it looks for something that most of them have.
 fn hunted(base: Scenario, how: fn(Hunter) -> Hunter) -> Vec<Scenario> {
+    hunted_for(["time > 1s", "event restart"], 80, base, how)
+}
+
+fn hunted_for(conditions: [&str; 2], turns: u32, base: Scenario, how: fn(Hunter) -> Hunter) -> Vec<Scenario> {
     let runs = |condition| {
         let wanted = Wanted::read(condition, &base).unwrap().unwrap();
         let mut hunter = how(Hunter::new(base.clone(), Some(wanted), 0, 1).unwrap());
-        (0..80).filter_map(move |_| hunter.turn().unwrap()).map(|catch| catch.scenario)
+        (0..turns).filter_map(move |_| hunter.turn().unwrap()).map(|catch| catch.scenario)
     };
-    ["time > 1s", "event restart"].into_iter().flat_map(runs).collect()
+    conditions.into_iter().flat_map(runs).collect()
 }
 
 #[test]
@@ -106,4 +110,72 @@ fn hunts_keep_to_what_is_tolerated() {
 #[test]
 fn hunts_among_branches_keep_to_what_is_tolerated() {
     keeps_to_every_table(|base| hunted(base, Hunter::among_branches));
+}
+
+/// A script with two requests, one of which the scenario makes itself.
+fn bounded(tolerates: &str) -> Scenario {
+    let script = "memory ticks = 0
+        on start { start timer tick in 50ms }
+        on timer tick { ticks += 1; start timer tick in 50ms }
+        on request evict() { reply }
+        on request look() { reply }";
+    let own = "[[timeline]]\nat = '900ms'\ninvoke = 'n1'\nop = { evict = {} }";
+    let head = "until = '2s'\nnodes = { node = 2 }";
+    file::parse(&format!("{head}\n[protocol]\nscript = '''{script}'''\n{own}\n[tolerates]\n{tolerates}")).unwrap()
+}
+
+/// The shortest time between two `evict` requests of a run.
+fn closest_evictions(scenario: &Scenario) -> Option<Span> {
+    let mut session = open_to_judge(scenario.clone()).unwrap();
+    session.advance(scenario.until, u32::MAX);
+    let history = session.history();
+    let times: Vec<_> = history.iter().filter(|it| it.op.get("evict").is_some()).map(|it| it.invoked.1).collect();
+    times.windows(2).map(|pair| pair[1].since(pair[0])).min()
+}
+
+/// The greatest drift of a run, and the furthest that jumps take a clock, in nanoseconds.
+fn clock_errors(scenario: &Scenario) -> (i32, i64) {
+    let (mut offsets, mut most) = (std::collections::BTreeMap::new(), (0, 0));
+    for planned in &scenario.timeline {
+        let Intervention::Clock(target, jump, drift) = &planned.what else { continue };
+        let offset: &mut i64 = offsets.entry(format!("{target:?}")).or_default();
+        *offset += jump;
+        most = (drift.abs().max(most.0), offset.abs().max(most.1));
+    }
+    most
+}
+
+#[test]
+fn searches_keep_to_bounds_on_clocks_and_requests() {
+    let searches: [fn(Scenario) -> Vec<Scenario>; 3] = [
+        |base| (0..60).map(|seed| generate(&base, seed)).collect(),
+        |base| hunted_for(["time > 1s", "event clock"], 300, base, |hunter| hunter),
+        |base| hunted_for(["time > 1s", "event clock"], 300, base, Hunter::among_branches),
+    ];
+    for search in searches {
+        let extremes = |table: &str| {
+            let runs = search(bounded(&format!("faults = 'clock'\n{table}")));
+            let clocks = runs.iter().map(clock_errors).fold((0, 0), |a, b| (a.0.max(b.0), a.1.max(b.1)));
+            (clocks, runs.iter().filter_map(closest_evictions).min().expect("some run has two"))
+        };
+        let ((drift, offset), closest) = extremes("");
+        assert!(drift > 500 && offset > 7_000_000 && closest < Span::millis(300), "{drift} {offset} {closest}");
+        let (clocks, closest) = extremes("drift = '500ppm'\nrequests = { evict = '300ms' }");
+        assert!(clocks == (500, 0) && closest >= Span::millis(300), "{clocks:?} {closest}");
+        assert_eq!(extremes("offset = '7ms'").0, (0, 7_000_000));
+    }
+}
+
+#[test]
+fn shrinking_keeps_requests_apart() {
+    let shrunk = |table: &str| {
+        let mut scenario = bounded(table);
+        let mut second = scenario.timeline[0].clone();
+        second.when.at += Span::secs(1);
+        scenario.timeline.push(second);
+        let mut second_request = |it: &Scenario| it.timeline.get(1).map(|planned| planned.when.at);
+        closest_evictions(&smallest(scenario, true, &mut second_request)).expect("both are needed")
+    };
+    assert!(shrunk("") < Span::millis(300));
+    assert!(shrunk("requests = { evict = '300ms' }") >= Span::millis(300));
 }

@@ -3,11 +3,12 @@
 
 use crate::fault_budget::FaultBudget;
 use crate::model::Scenario;
+use crate::names::name_of;
 use crate::problem::Problem;
 use crate::tree::Tree;
 use netsplit_protocols::{Impossible, Words, words};
 use netsplit_sim::{Latency, Link, Localise, NodeId, Ratio, Span};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The table's name in a file, and its key in [`Scenario::config`].
 pub const TOLERATES: &str = crate::reserved::TOLERATES;
@@ -24,6 +25,12 @@ pub struct Tolerance {
     pub reliable: BTreeSet<NodeId>,
     /// No message that arrives takes longer.
     pub delay: Option<Span>,
+    /// A clock runs fast or slow by so many parts per million at most.
+    pub drift: Option<u32>,
+    /// A clock is set forward by so much at most, all jumps together, and back by as much.
+    pub offset: Option<Span>,
+    /// The least time between two requests of a name, at whichever nodes.
+    pub requests: BTreeMap<String, Span>,
 }
 
 impl Tolerance {
@@ -42,6 +49,15 @@ impl Tolerance {
     /// Whether a message may take so long.
     pub fn allows_delay(&self, span: Span) -> bool {
         self.delay.is_none_or(|most| span <= most)
+    }
+    /// The bounds on [`drift`](Self::drift) and [`offset`](Self::offset). If only one is stated, the other is zero.
+    pub fn clock_bounds(&self) -> Option<(u32, Span)> {
+        (self.drift.is_some() || self.offset.is_some())
+            .then(|| (self.drift.unwrap_or(0), self.offset.unwrap_or(Span::ZERO)))
+    }
+    /// The name of a request and the least time between two of them, if that is stated.
+    pub fn interval(&self, op: &Tree) -> Option<(&str, Span)> {
+        self.requests.get_key_value(name_of(op)).map(|(name, interval)| (name.as_str(), *interval))
     }
     /// Whether even the slowest message of such a link arrives in time.
     pub fn allows_link(&self, link: &Link) -> bool {
@@ -87,12 +103,16 @@ impl Scenario {
 
 /// The keys and values of the table, in the order in which a file has them.
 pub(crate) fn table(tolerance: &Tolerance, scenario: &Scenario) -> Vec<(&'static str, Tree)> {
-    let Tolerance { faults, down, reliable, delay } = tolerance;
+    let Tolerance { faults, down, reliable, delay, drift, offset, requests } = tolerance;
+    let intervals = requests.iter().map(|(name, interval)| (name.clone(), Tree::Text(interval.exact())));
     let entries = [
         ("faults", faults.map(|faults| Tree::Text(faults.to_string()))),
         ("down", down.map(|down| Tree::Int(down.into()))),
         ("reliable", (!reliable.is_empty()).then(|| scenario.named(reliable))),
         ("delay", delay.map(|delay| Tree::Text(delay.exact()))),
+        ("drift", drift.map(|drift| Tree::Text(format!("{drift}ppm")))),
+        ("offset", offset.map(|offset| Tree::Text(offset.exact()))),
+        ("requests", (!requests.is_empty()).then(|| Tree::Map(intervals.collect()))),
     ];
     entries.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
 }
@@ -117,6 +137,16 @@ fn read_entry(tolerance: &mut Tolerance, key: &str, value: &Tree, scenario: &Sce
         ("down", Tree::Int(count)) => tolerance.down = Some(u16::try_from(*count).map_err(|_| malformed())?),
         ("reliable", nodes) => tolerance.reliable.extend(scenario.nodes_in(nodes).ok_or_else(malformed)?),
         ("delay", Tree::Text(text)) => tolerance.delay = Some(text.parse().map_err(|_| malformed())?),
+        ("drift", Tree::Text(text)) => {
+            tolerance.drift = Some(text.strip_suffix("ppm").and_then(|ppm| ppm.parse().ok()).ok_or_else(malformed)?);
+        }
+        ("offset", Tree::Text(text)) => tolerance.offset = Some(text.parse().map_err(|_| malformed())?),
+        ("requests", Tree::Map(intervals)) => {
+            for (name, interval) in intervals {
+                let Tree::Text(text) = interval else { return Err(malformed()) };
+                tolerance.requests.insert(name.clone(), text.parse().map_err(|_| malformed())?);
+            }
+        }
         _ => return Err(malformed()),
     }
     Ok(())

@@ -42,6 +42,15 @@ fn the_table_survives_a_link_and_leaves_the_run_as_it_is() {
 }
 
 #[test]
+fn bounds_on_clocks_and_requests_survive_a_link() {
+    let table = "[tolerates]\ndrift = \"500ppm\"\noffset = \"7ms\"\nrequests = { work = \"2s\" }\n";
+    let scenario = decode(&link(parse(&format!("{}\n{table}", PROTOCOLS[1])).unwrap())).unwrap().scenario;
+    assert_eq!(scenario.tolerates().clock_bounds(), Some((500, Span::millis(7))));
+    assert_eq!(scenario.tolerates().requests["work"], Span::secs(2));
+    assert!(print(&scenario).contains(table), "{}", print(&scenario));
+}
+
+#[test]
 fn no_faults_at_all_is_not_the_same_as_no_statement() {
     let none = parse("protocol = 'raft'\ntolerates = { faults = '' }").unwrap();
     assert_eq!(parse(&print(&none)).unwrap().tolerates().faults, Some("".parse().unwrap()));
@@ -51,11 +60,13 @@ fn no_faults_at_all_is_not_the_same_as_no_statement() {
 #[test]
 fn a_mistake_is_refused_in_its_place_and_in_both_languages() {
     for (entry, column, english, chinese) in [
-        ("crashes = 1", 1, "faults, down, reliable and delay", "未知的键"),
+        ("crashes = 1", 1, "faults, down, reliable, delay, drift, offset and requests", "未知的键"),
         ("faults = 'crashes=1'", 10, "no kind of fault is called", "没有名为"),
         ("faults = 'crash=many'", 10, "write it like crash=2", "不是故障的个数"),
         ("down = -1", 8, "between 0 and 2000", "须是"),
         ("reliable = ['n1', 'n9']", 19, "n1 to n5", "n9"),
+        ("drift = '1%'", 9, "200ppm", "百万分率"),
+        ("requests = { wrte = '1s' }", 14, "wrte", "未知的键"),
         ("delay = 50", 9, "ms", "须是"),
         ("delay = '0s'", 9, "longer than 0s", "必须大于"),
     ] {

@@ -77,12 +77,18 @@ fn tolerated(tolerance: &Tolerance, names: &[String], language: Language) -> Htm
         tolerance.down.map(|count| language.fill(Word::ToleratesDown, &[("count", &count.to_string())])),
         (!reliable.is_empty()).then(|| language.fill(Word::ToleratesReliable, &[("names", &reliable.join(comma))])),
         tolerance.delay.map(|delay| language.fill(Word::ToleratesDelay, &[("time", &span(delay))])),
+        tolerance.clock_bounds().map(|(drift, offset)| {
+            language.fill(Word::ToleratesClocks, &[("drift", &drift.to_string()), ("time", &span(offset))])
+        }),
     ];
+    let requests = tolerance.requests.iter().map(|(name, interval)| {
+        language.fill(Word::ToleratesRequests, &[("name", name.as_str()), ("time", &span(*interval))])
+    });
     html! {
         <>
             <p class="faint">{ language.say(Word::Tolerates) }</p>
             <ul class="hunt-notes" data-tolerates="">
-                { for lines.into_iter().flatten().map(|line| html! { <li>{ line }</li> }) }
+                { for lines.into_iter().flatten().chain(requests).map(|line| html! { <li>{ line }</li> }) }
             </ul>
         </>
     }

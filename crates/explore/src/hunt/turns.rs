@@ -76,6 +76,11 @@ impl Hunter {
         if self.branches && self.base.timeline.iter().any(lies) {
             scenario.timeline.retain(|planned| !lies(planned));
         }
+        if self.branches {
+            // It keeps the scenario's requests, too.
+            let mut allowance = self.allowance.clone();
+            scenario.timeline.retain(|planned| allowance.admit_request(&planned.what, planned.when.at, &self.base));
+        }
         let mut attack = self.begin(&scenario, 0, &mut draw)?;
         attack.play_until(Phase::default(), scenario.until, MOST_EVENTS);
         Ok(self.judge(number, attack, &mut draw))

@@ -17,7 +17,7 @@ pub struct Scope {
     pub unchecked: Vec<&'static str>,
     /// The consistency models and isolation levels that the store promises or the scenario expects. None is checked: a state has no history.
     pub models: Vec<&'static str>,
-    /// What is tried although the scenario does not tolerate it, or not so often: kinds of faults, and `delay`.
+    /// What is tried although the scenario does not tolerate it, or not so often: kinds of faults, `delay` and `requests`.
     pub untolerated: Vec<&'static str>,
 }
 
@@ -57,7 +57,8 @@ fn untolerated(tolerance: &Tolerance, bounds: Bounds) -> Vec<&'static str> {
     };
     let is_limited = |kind| tolerance.faults.is_some_and(|faults| faults.most(kind).is_some());
     let kinds = FaultKind::NAMED.into_iter().filter(|(_, kind)| is_tried(*kind) && is_limited(*kind));
-    kinds.map(|(name, _)| name).chain(tolerance.delay.map(|_| "delay")).collect()
+    let requests = (bounds.requests > 1 && !tolerance.requests.is_empty()).then_some("requests");
+    kinds.map(|(name, _)| name).chain(tolerance.delay.map(|_| "delay")).chain(requests).collect()
 }
 
 /// The bounds with no more crashes than the scenario tolerates. A node restarts at once, so only one is down at a time.

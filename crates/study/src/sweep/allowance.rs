@@ -1,6 +1,7 @@
 //! Decides which faults a search may still add to a run. Sweeps and hunts both ask here, so both keep to what a scenario
 //! tolerates.
 
+use super::request_rate::is_too_close;
 use netsplit_protocols::About;
 use netsplit_run::fault_budget::{FaultBudget, FaultKind};
 use netsplit_run::model::Scenario;
@@ -8,7 +9,8 @@ use netsplit_run::names;
 use netsplit_run::program::{self, PROGRAM};
 use netsplit_run::tolerance::Tolerance;
 use netsplit_run::tree::Tree;
-use netsplit_sim::{Intervention, Link, NodeId, Span, Target};
+use netsplit_sim::{Intervention, Link, Moment, NodeId, Planned, Span, Target, Time};
+use std::collections::BTreeMap;
 
 /// The faults that may still be added to one run.
 #[derive(Clone, Debug)]
@@ -22,6 +24,10 @@ pub struct Allowance {
     liars: Vec<NodeId>,
     /// If only the links and messages between the first nodes may fail: their number.
     networked: Option<u16>,
+    /// How far each clock was set forward (true) and back. Both are bounded, so leaving out a jump keeps to the bound.
+    jumped: BTreeMap<(NodeId, bool), u64>,
+    /// The admitted requests whose rate is bounded.
+    requests: Vec<Planned<Tree>>,
 }
 
 impl Allowance {
@@ -38,7 +44,8 @@ impl Allowance {
         }
         let budget = tolerance.budget(only).unwrap_or_else(|| FaultBudget::usual(names::liars(about, scenario)));
         let of_links = tolerance.across(scenario.sites().build().farthest());
-        Allowance { tolerance, of_links, budget, link: scenario.link, liars: Vec::new(), networked }
+        let (jumped, requests) = Default::default();
+        Allowance { tolerance, of_links, budget, link: scenario.link, liars: Vec::new(), networked, jumped, requests }
     }
 
     /// What the scenario states.
@@ -80,6 +87,29 @@ impl Allowance {
         what.targets().into_iter().all(is_node) && what.message().is_none_or(|it| it.from.0.max(it.to.0) < nodes)
     }
 
+    /// Reduces the jump and the drift of a named node's clock to what is tolerated. Call it before [`admit`](Self::admit).
+    pub fn bound_clock(&self, what: &mut Intervention<Tree>) {
+        if let (Intervention::Clock(Target::Node(node), offset, drift), Some((most_drift, most_offset))) =
+            (what, self.tolerance.clock_bounds())
+        {
+            let left = most_offset.0.saturating_sub(self.jumped.get(&(*node, *offset > 0)).copied().unwrap_or(0));
+            *offset = offset.signum() * offset.unsigned_abs().min(left) as i64;
+            *drift = drift.signum() * drift.unsigned_abs().min(most_drift) as i32;
+        }
+    }
+
+    /// Counts a request that a search adds to a scenario at a time; false if it must not. Anything else is admitted.
+    pub fn admit_request(&mut self, what: &Intervention<Tree>, at: Time, scenario: &Scenario) -> bool {
+        let Intervention::Invoke(_, op) = what else { return true };
+        if self.tolerance.interval(op).is_none() {
+            return true;
+        }
+        let admitted = !is_too_close(&self.tolerance, (op, at), &scenario.timeline, &scenario.workload)
+            && !is_too_close(&self.tolerance, (op, at), &self.requests, &[]);
+        self.requests.extend(admitted.then(|| Planned { when: Moment { at, after: 0 }, what: what.clone() }));
+        admitted
+    }
+
     /// Pays for an intervention that is about to happen; false if it must not. `down` are the nodes that are crashed or
     /// paused, and `reserved` more will be by the scenario's own timeline. A liar counts once, however often it changes its
     /// manner.
@@ -106,6 +136,10 @@ impl Allowance {
         }
         let admitted = tolerated && self.budget.spend(kind);
         self.liars.extend(liar.filter(|_| admitted));
+        if let (Intervention::Clock(_, offset, _), Some(node), true) = (what, node, admitted) {
+            let jumped = self.jumped.entry((node, *offset > 0)).or_default();
+            *jumped = jumped.saturating_add(offset.unsigned_abs());
+        }
         admitted
     }
 }

@@ -6,6 +6,7 @@ mod anything;
 mod bug_rates;
 mod draw;
 mod replay;
+mod request_rate;
 mod shrink;
 mod storm;
 

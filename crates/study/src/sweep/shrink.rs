@@ -7,6 +7,7 @@
 
 use super::cut_short;
 use super::replay::{Replay, fails_at};
+use super::request_rate::count_too_close;
 use crate::flaws::Flaw;
 use netsplit_run::model::{Prose, Scenario};
 use netsplit_run::open::open_to_judge;
@@ -289,7 +290,10 @@ impl Smaller<'_> {
         }
         let mut other = self.scenario.clone();
         change(&mut other);
-        let found = (other != self.scenario).then(|| self.happens(&other)).flatten();
+        // Shorter pauses bring requests closer together.
+        let tolerance = other.tolerates();
+        let keeps_rate = count_too_close(&tolerance, &other) <= count_too_close(&tolerance, &self.scenario);
+        let found = (other != self.scenario && keeps_rate).then(|| self.happens(&other)).flatten();
         found.map(|(end, events)| self.accept(other, end, events)).is_some()
     }
 

@@ -40,6 +40,10 @@ impl Attack {
             }
             *target = names::receiver(self.about, self.session.scenario(), target.clone(), op);
         }
+        if !self.allowance.admit_request(&what, self.session.cursor().time, self.session.scenario()) {
+            return;
+        }
+        self.allowance.bound_clock(&mut what);
         let mut late = None;
         if let Intervention::Delay(name, by) = what {
             let Some(mail) = self.in_flight().into_iter().find(|mail| mail.name == name) else { return };

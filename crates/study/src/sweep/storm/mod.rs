@@ -57,6 +57,7 @@ pub fn generate(base: &Scenario, seed: u64) -> Scenario {
         let workload = draw.workload(about, &scenario, quiet_from);
         scenario.workload.extend(workload);
     }
+    super::request_rate::slow_down(allowance.tolerance(), &mut scenario.workload);
     let (chiefs, mut in_charge) = in_charge(base);
     // Nobody can be named by a role that the protocol does not list.
     in_charge.retain(|name| about.roles.iter().any(|role| role.name == *name));

@@ -8,13 +8,16 @@ use netsplit_sim::{Intervention, NodeId, Planned, Target, Time, in_order};
 impl Storm<'_> {
     /// Keeps the faults that are admitted in the order of time. Repairs begin at `ends`.
     pub(super) fn keep_to(&mut self, mut allowance: Allowance, ends: Time) {
-        let counts_nodes = allowance.tolerance().down.is_some() || !allowance.tolerance().reliable.is_empty();
+        let stated = allowance.tolerance();
+        let counts_nodes = stated.down.is_some() || !stated.reliable.is_empty() || stated.clock_bounds().is_some();
         let (mut crashed, mut paused) = (Vec::new(), Vec::new());
         for Planned { when, mut what } in in_order(std::mem::take(&mut self.timeline)) {
             if counts_nodes {
                 self.name_victim(&mut what, &crashed);
             }
+            allowance.bound_clock(&mut what);
             let keep = match &what {
+                Intervention::Invoke(..) => allowance.admit_request(&what, when.at, self.scenario),
                 Intervention::Network(link) if when.at >= ends && *link != self.scenario.link => true,
                 Intervention::Network(link) if *link == self.scenario.link => self.has_fault_like(&what),
                 Intervention::Clock(..) | Intervention::Disk(..) if when.at >= ends => {
