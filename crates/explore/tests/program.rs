@@ -234,13 +234,22 @@ fn the_nemesis_strikes_and_repairs_within_the_time_limit() {
     (options.test.time_limit, options.test.recovery, options.nemesis_interval) = (2_000_000, 6_000_000, 400_000);
     options.nemesis = Nemesis::ALL.into();
     let scenario = program::scenario("node.wasm", add("broadcast file", "any"), &options).expect("a scenario");
-    assert_eq!(program::test_of(&scenario).as_ref(), Some(&options.test));
-    for kind in ["partition", "crash", "pause"] {
+    let test = program::test_of(&scenario).expect("a test");
+    assert!(test == options.test_with_repairs() && test.repairs.len() > 3);
+    for kind in ["heal", "crash", "pause"] {
         assert!(scenario.timeline.iter().any(|planned| planned.what.name() == kind), "{kind}");
     }
     assert_eq!(wrong(scenario), []);
     options.test.period = Some(1);
     assert!(program::scenario("node.wasm", Digest::of(b""), &options).is_err());
+}
+
+#[test]
+fn a_store_whose_file_or_link_ends_one_timeout_after_its_limit_gets_time_for_the_final_reads() {
+    let whole = written("lin-kv", "");
+    let short = Scenario { until: Time::ZERO + Span::secs(3), ..whole.clone() };
+    assert_eq!(file::parse(&file::print(&short)).expect("a file").until, whole.until);
+    assert_eq!(link::decode(&link_to(short).expect("a link")).expect("a link").scenario.until, whole.until);
 }
 
 #[test]

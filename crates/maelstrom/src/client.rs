@@ -9,15 +9,16 @@ use crate::request::{Offsets, Request};
 use crate::settings::Test;
 use crate::{answer, json};
 use serde::Serialize;
-use std::collections::BTreeMap;
-
-/// A final poll asks for no more logs. Its number may come from a file.
-const MOST_LOGS: u32 = 1 << 20;
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{Hash, Hasher};
 
 /// A schedule sends about half as many messages as it has requests. A short one may have more by chance.
 const SPARE_MESSAGES: u64 = 100;
 
-/// A client of one node, with one operation at a time. It never sends a request twice.
+/// A final read is tried so many times more. One error must not leave a whole test without a verdict.
+const RETRIES: u8 = 8;
+
+/// A client of one node, with one operation at a time. It sends no request twice, except a final read that got an error.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub struct Client {
     number: u32,
@@ -27,6 +28,20 @@ pub struct Client {
     pending: Option<Pending>,
     /// For each log that it polls, the next offset.
     offsets: Offsets,
+    /// The logs that have acknowledged one of its messages, or returned one. A node may refuse to poll any other.
+    #[serde(skip)]
+    known: Unhashed<BTreeSet<u32>>,
+    /// How many of its latest answers in a row were errors of a final read.
+    #[serde(skip)]
+    errors: Unhashed<u8>,
+}
+
+/// State that follows from the answers, which a run's hash has already.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+struct Unhashed<T>(T);
+
+impl<T> Hash for Unhashed<T> {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 /// An operation in progress.
@@ -57,7 +72,15 @@ pub enum Step {
 impl Client {
     /// The client with this number, which talks to that node.
     pub fn new(number: u32, node: u32) -> Client {
-        Client { number, node, sent: 0, pending: None, offsets: Offsets::new() }
+        Client {
+            number,
+            node,
+            sent: 0,
+            pending: None,
+            offsets: Offsets::new(),
+            known: Unhashed::default(),
+            errors: Unhashed(0),
+        }
     }
 
     /// The node that it talks to.
@@ -83,7 +106,7 @@ impl Client {
         let offsets = match &op {
             // A new log is read from its beginning, not from its committed offset: the judge must see every message.
             Op::Assign(keys) => keys.iter().map(|key| (*key, self.offsets.get(key).copied().unwrap_or(0))).collect(),
-            Op::FinalPoll(logs) => (0..MOST_LOGS.min(*logs)).map(|key| (key, 0)).collect(),
+            Op::FinalPoll(logs) => self.known.0.range(..logs).map(|key| (*key, 0)).collect(),
             _ => self.offsets.clone(),
         };
         let request = Request::of(test, self.node, &op, &offsets);
@@ -101,7 +124,12 @@ impl Client {
             pending.unaddressed = Some(body.clone());
         }
         let pending = self.pending.take_if(|_| answers == Some(self.sent))?;
+        let errors = std::mem::take(&mut self.errors.0);
         let checked = match kind.as_deref() {
+            Some("error") if pending.op.is_final() && errors < RETRIES => {
+                self.errors.0 = errors + 1;
+                return Some(self.send(&Request::of(test, self.node, &pending.op, &pending.offsets), pending));
+            }
             Some("error") => return Some(Step::Done(Outcome::of_error(body.clone()))),
             _ if confirms => answer::check(test.workload, &pending.op, pending.request, body),
             _ => Err(Flaw::Kind(pending.request)),
@@ -127,6 +155,9 @@ impl Client {
     }
 
     fn succeed(&mut self, pending: Pending, answer: &Body) -> Step {
+        if let Op::Send { key, .. } = pending.op {
+            self.known.0.insert(key);
+        }
         if !pending.op.is_final() {
             self.offsets = pending.offsets;
         }
@@ -148,6 +179,7 @@ impl Client {
             if let Some(next) = pending.offsets.get_mut(&key).filter(|next| **next <= last) {
                 *next = last.saturating_add(1);
                 latest.insert(key, last);
+                self.known.0.insert(key);
                 pending.progress += 1;
             }
         }

@@ -31,6 +31,7 @@ mod answer;
 mod body;
 mod choices;
 mod client;
+mod flood;
 mod json;
 mod judge;
 mod message;
@@ -59,3 +60,9 @@ pub use schedule::Planned;
 pub use service::Service;
 pub use settings::Test;
 pub use statistics::{Quantiles, Statistics, Traffic};
+
+/// For Netsplit's own crates. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::flood::Repeats;
+}

@@ -59,7 +59,7 @@ pub enum Op {
     Assign(Arc<[u32]>),
     /// Polls the client's logs from where it left off, and commits the offsets that it got.
     Poll,
-    /// Polls all logs below this number from their beginning, until nothing more comes.
+    /// Polls from their beginning, until nothing more comes, the logs below this number that the client knows to have messages.
     FinalPoll(u32),
     /// Runs a transaction.
     Txn(Arc<[Micro]>),

@@ -41,7 +41,7 @@ pub enum Outcome {
     Timeout,
     /// The answer has the wrong shape.
     Malformed(Body, Flaw),
-    /// It was never begun, because its client was still waiting for another operation.
+    /// It was never begun, because no client was free to take it.
     Skipped,
 }
 
@@ -151,7 +151,7 @@ impl Outcome {
                 let (flaw, answer) = (flaw.localise(), json::excerpt(answer.text()));
                 told!([flaw], "malformed answer, {flaw}: {answer}", "应答格式有误，{flaw}：{answer}")
             }
-            Outcome::Skipped => told!("skipped: the client was busy", "已跳过：客户端正忙"),
+            Outcome::Skipped => told!("skipped: no client was free", "已跳过：没有空闲的客户端"),
         }
     }
 }

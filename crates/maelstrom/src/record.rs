@@ -58,6 +58,11 @@ impl Record {
         !self.op.is_set_up() && self.outcome() != Some(&Outcome::Skipped)
     }
 
+    /// Whether it is one of the operations after the recovery.
+    pub(crate) fn is_final(&self, test: &Test) -> bool {
+        self.op.is_final() || test.has_final_reads() && self.invoked.at >= *test.final_reads().start()
+    }
+
     pub(crate) fn is_served(&self) -> bool {
         self.outcome().is_some_and(|outcome| outcome.serves(&self.op))
     }

@@ -5,11 +5,15 @@ use crate::choices::{Consistency, Topology, Workload};
 use crate::op::Op;
 use netsplit_text::{Bilingual, told};
 use serde::{Deserialize, Serialize};
+use std::ops::RangeInclusive;
 
 const SECOND: u64 = 1_000_000;
 
 /// An availability of 100%.
 pub(crate) const TOTAL: u32 = 1_000_000;
+
+/// The longest time over which the final reads of keys are spread.
+const LONGEST_FINAL_READS: u64 = 60 * SECOND;
 
 /// A schedule is held in memory, and so is its history.
 const MOST_REQUESTS: u64 = 1_000_000;
@@ -44,6 +48,9 @@ pub struct Test {
     pub max_txn_length: u32,
     /// After so many writes, a fresh key replaces the key.
     pub max_writes_per_key: u32,
+    /// The times at which faults end. After each, the clients read again what was written before.
+    #[serde(default)]
+    pub repairs: Vec<u64>,
 }
 
 impl Test {
@@ -63,6 +70,7 @@ impl Test {
             key_count: None,
             max_txn_length: 4,
             max_writes_per_key: 16,
+            repairs: Vec::new(),
         }
     }
 
@@ -126,19 +134,39 @@ impl Test {
         if self.workload == Workload::Broadcast { &[Op::Init, Op::Topology] } else { &[Op::Init] }
     }
 
-    /// Whether the clients read once more after the recovery. If so, all faults must end at the time limit.
+    /// Whether the clients ask once more after the recovery. If so, all faults must end at the time limit.
+    ///
+    /// `echo` and `unique-ids` have nothing to read. They ask once more only after faults, to try the restarted nodes.
     pub fn has_final_reads(&self) -> bool {
-        self.final_read(0).is_some()
+        !matches!(self.workload, Workload::Echo | Workload::UniqueIds) || !self.repairs.is_empty()
     }
 
-    /// Each client's last operation, once so many keys were used.
-    pub(crate) fn final_read(&self, keys: u32) -> Option<Op> {
-        match self.workload {
-            Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter => Some(Op::FinalRead),
-            Workload::Kafka => Some(Op::FinalPoll(keys)),
-            Workload::Echo | Workload::UniqueIds | Workload::LinKv => None,
-            Workload::TxnRwRegister | Workload::TxnListAppend => None,
-        }
+    /// Whether its final reads are ordinary reads of keys, one after the other.
+    pub(crate) fn is_store(&self) -> bool {
+        matches!(self.workload, Workload::LinKv | Workload::TxnRwRegister | Workload::TxnListAppend)
+    }
+
+    /// From when to when the final reads are due.
+    pub(crate) fn final_reads(&self) -> RangeInclusive<u64> {
+        let first = self.time_limit.saturating_add(self.recovery);
+        first..=first.saturating_add(if self.is_store() { LONGEST_FINAL_READS.min(self.time_limit / 4) } else { 0 })
+    }
+
+    /// The time after which no request is due.
+    pub fn last_request(&self) -> u64 {
+        if self.has_final_reads() { *self.final_reads().end() } else { self.time_limit }
+    }
+
+    /// The client that takes an operation: the planned one, or else the next that is free. A final read of a whole set,
+    /// counter or log is about one node, and stays with its client. Nothing if all are busy.
+    pub fn free_client(&self, planned: u32, op: &Op, is_free: impl Fn(u32) -> bool) -> Option<u32> {
+        let mut in_turn = (planned..self.concurrency).chain(0..planned);
+        if op.is_final() { Some(planned) } else { in_turn.find(|client| is_free(*client)) }
+    }
+
+    /// How long a client waits for an operation other than a final poll.
+    pub(crate) fn usual_timeout(&self) -> u64 {
+        self.timeout(&if self.workload == Workload::LinKv { Op::Get { key: 0 } } else { Op::Read })
     }
 
     /// How long a client waits for a whole operation.
@@ -158,9 +186,9 @@ impl Test {
 
     /// The time from the end of the set-up until the last operation has timed out.
     pub fn duration(&self) -> u64 {
-        let usual = self.timeout(&if self.workload == Workload::LinKv { Op::Get { key: 0 } } else { Op::Read });
-        let last = self.final_read(0).map_or(usual, |op| self.recovery.saturating_add(self.timeout(&op)));
-        self.time_limit.saturating_add(last)
+        let timeout =
+            if self.workload == Workload::Kafka { self.timeout(&Op::FinalPoll(0)) } else { self.usual_timeout() };
+        self.last_request().saturating_add(timeout)
     }
 
     pub(crate) fn has(&self, address: Address) -> bool {

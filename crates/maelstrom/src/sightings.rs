@@ -21,8 +21,17 @@ pub struct Sighting {
     pub last_absent: Option<Moment>,
 }
 
-/// The sightings of all added elements, by element. The records are in the order of invocation.
-pub fn sightings(workload: Workload, records: &[Record]) -> BTreeMap<u32, Sighting> {
+/// What the clients saw of a set.
+pub struct Sightings {
+    /// By element, for all that were added.
+    pub elements: BTreeMap<u32, Sighting>,
+    /// The index of the first read that has a number which nobody added, and that number.
+    pub invented: Option<(usize, u32)>,
+}
+
+/// Follows all elements. The records are in the order of invocation.
+pub fn sightings(workload: Workload, records: &[Record]) -> Sightings {
+    let mut invented = None;
     let mut all: BTreeMap<u32, Sighting> = BTreeMap::new();
     for record in records.iter().filter(|record| record.counts()) {
         if let Op::Broadcast(element) | Op::Insert(element) = record.op {
@@ -36,16 +45,20 @@ pub fn sightings(workload: Workload, records: &[Record]) -> BTreeMap<u32, Sighti
         };
         let mut found: Vec<u32> = found.filter_map(|element| element.parse().ok()).collect();
         found.sort_unstable();
+        found.dedup();
         let mut found = found.into_iter().peekable();
         for (element, sighting) in &mut all {
-            while found.next_if(|other| other < element).is_some() {}
-            if found.peek() == Some(element) {
+            while let Some(other) = found.next_if(|other| other < element) {
+                invented.get_or_insert((place, other));
+            }
+            if found.next_if_eq(element).is_some() {
                 sighting.last_present = Some(read.invoked);
                 sighting.first_seen = sighting.first_seen.into_iter().chain([(answered, place)]).min();
             } else {
                 sighting.last_absent = Some(read.invoked);
             }
         }
+        invented = invented.or(found.next().map(|other| (place, other)));
     }
-    all
+    Sightings { elements: all, invented }
 }

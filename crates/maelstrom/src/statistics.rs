@@ -76,7 +76,7 @@ pub struct Statistics {
     pub failed: u64,
     /// All others.
     pub indefinite: u64,
-    /// The operations that were not begun, because their client was busy.
+    /// The operations that were not begun, because all clients were busy.
     pub skipped: u64,
     /// The messages.
     pub traffic: Traffic,
@@ -94,7 +94,7 @@ impl Statistics {
         let operations = begun().count() as u64;
         let ok = begun().filter_map(Record::succeeded).count() as u64;
         let failed = begun().filter(|record| matches!(record.outcome(), Some(Outcome::Failed(_)))).count() as u64;
-        let elements = sightings(test.workload, records);
+        let elements = sightings(test.workload, records).elements;
         Statistics {
             operations,
             ok,
@@ -121,7 +121,7 @@ impl Statistics {
             "操作：{operations}（成功 {ok}，失败 {failed}，结果不确定 {indefinite}）"
         )];
         if *skipped > 0 {
-            lines.push(told!("skipped because the client was busy: {skipped}", "因客户端正忙而跳过：{skipped}"));
+            lines.push(told!("skipped because all clients were busy: {skipped}", "因所有客户端正忙而跳过：{skipped}"));
         }
         if let Some(both) = self.messages_per_operation() {
             let [all, servers] = <[u64; 2]>::from(both).map(|each| format!("{}.{:02}", each / 100, each % 100));

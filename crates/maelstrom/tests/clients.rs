@@ -35,7 +35,7 @@ fn requests_have_maelstroms_fields() {
         (Op::Cas { key: 1, from: 2, to: 3 }, "cas", r#","key":1,"from":2,"to":3"#),
         (Op::Send { key: 1, message: 2 }, "send", r#","key":"1","msg":2"#),
         (Op::Assign([1, 2].into()), "list_committed_offsets", r#","keys":["1","2"]"#),
-        (Op::FinalPoll(2), "poll", r#","offsets":{"0":0,"1":0}"#),
+        (Op::FinalPoll(2), "poll", r#","offsets":{}"#),
         (Op::Txn([Micro::Read(1), Micro::Append(1, 2)].into()), "txn", r#","txn":[["r",1,null],["append",1,2]]"#),
     ] {
         assert_eq!(
@@ -110,12 +110,25 @@ fn a_poll_commits_its_offsets_and_goes_on_only_if_that_succeeds() {
 #[test]
 fn a_final_poll_ends_although_the_node_invents_messages() {
     let (test, mut client) = (Test::new(Workload::Kafka), Client::new(0, 0));
-    client.start(&test, Op::FinalPoll(1));
-    let mut steps = (1..1_000).map(|id| {
+    client.start(&test, Op::Send { key: 0, message: 0 });
+    client.receive(&test, &body(r#"{"type":"send_ok","in_reply_to":1,"offset":2}"#));
+    assert!(sent(Some(client.start(&test, Op::FinalPoll(5)))).ends_with(r#"{"0":0}}"#));
+    let mut steps = (2..1_000).map(|id| {
         client.receive(&test, &body(&format!(r#"{{"type":"poll_ok","in_reply_to":{id},"msgs":{{"0":[[{id},0]]}}}}"#)))
     });
     let Some(Some(Step::Done(Outcome::Ok(all)))) = steps.find(|step| !matches!(step, Some(Step::Send(_)))) else {
         panic!("it goes on")
     };
-    assert!(all.field("msgs").unwrap().starts_with(r#"{"0":[[1,0],[2,0],"#));
+    assert!(all.field("msgs").unwrap().starts_with(r#"{"0":[[2,0],[3,0],"#));
+}
+
+#[test]
+fn only_a_final_read_is_tried_again_after_an_error_and_not_for_ever() {
+    for (op, requests) in [(Op::Read, 1), (Op::FinalRead, 9)] {
+        let (test, mut client) = (Test::new(Workload::GSet), Client::new(0, 0));
+        client.start(&test, op);
+        let error = |id| body(&format!(r#"{{"type":"error","code":11,"in_reply_to":{id}}}"#));
+        let last = (1..100).find(|id| matches!(client.receive(&test, &error(*id)), Some(Step::Done(_))));
+        assert_eq!(last, Some(requests));
+    }
 }

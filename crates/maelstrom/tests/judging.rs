@@ -77,7 +77,8 @@ fn only_final_reads_of_a_set_must_have_what_was_acknowledged_or_seen() {
         (Op::Broadcast(2), Outcome::Timeout),
         (Op::Read, ok(r#""messages":[1]"#)),
     ];
-    assert_eq!(verdict(&test, beginning.clone()), "no final read was made");
+    let early = (Op::Read, ok(r#""messages":[]"#));
+    assert_eq!(verdict(&test, beginning.clone().into_iter().chain([early])), "no final read was made");
     for (last, expected) in [
         ("[1,0]", "holds"),
         ("[0,1,2]", "holds"),
@@ -97,12 +98,45 @@ fn an_indefinite_write_may_happen_and_a_failed_one_may_not() {
     let test = Test::new(Workload::LinKv);
     let (write, get) = (|value| Op::Write { key: 0, value }, || Op::Get { key: 0 });
     let after = |outcome, read| {
-        verdict(&test, [(write(1), ok("")), (write(2), outcome), (get(), ok(r#""value":1"#)), (get(), read)])
+        let first = [(write(1), ok("")), (write(2), outcome), (get(), ok(r#""value":1"#))];
+        verdict(&test, first.into_iter().chain([(get(), read), (write(3), ok(""))]))
     };
     assert_eq!(after(Outcome::Timeout, ok(r#""value":2"#)), "holds");
     assert_eq!(after(error(14), ok(r#""value":2"#)), "thin-air [3]");
     assert_eq!(after(error(14), error(11)), "holds");
     assert!(after(error(14), error(20)).starts_with("stale-read"));
+}
+
+#[test]
+fn a_cas_may_say_that_the_value_is_another_only_if_it_is() {
+    let with = |from, code| {
+        let cas = |from| Op::Cas { key: 0, from, to: 1 };
+        let beginning =
+            [(Op::Write { key: 0, value: 1 }, ok("")), (cas(1), ok("")), (Op::Get { key: 0 }, ok(r#""value":1"#))];
+        verdict(&Test::new(Workload::LinKv), beginning.into_iter().chain([(cas(from), error(code))]))
+    };
+    assert_eq!([with(2, 22), with(1, 11), with(1, 30)], ["holds"; 3]);
+    assert!(with(1, 22).starts_with("not-linearizable") && with(1, 20).starts_with("not-linearizable"));
+}
+
+#[test]
+fn no_read_of_a_set_may_have_what_nobody_added() {
+    let read = |op, value: &str| (op, ok(&format!(r#""value":{value}"#)));
+    for (early, expected) in [("[]", "holds"), ("[5,5]", "holds"), ("[4,5]", "thin-air [1]"), ("[6]", "thin-air [1]")] {
+        let history = [(Op::Insert(5), ok("")), read(Op::Read, early), read(Op::FinalRead, "[5]")];
+        assert_eq!(verdict(&Test::new(Workload::GSet), history), expected);
+    }
+}
+
+#[test]
+fn a_verdict_needs_more_than_a_few_lucky_operations() {
+    let with = |served: usize, of: usize| {
+        let outcome = |nth: usize| if nth >= of - served { ok(&format!(r#""id":{nth}"#)) } else { error(11) };
+        verdict(&Test::new(Workload::UniqueIds), (0..of).map(|nth| (Op::Generate, outcome(nth))))
+    };
+    assert_eq!([with(3, 3), with(3, 30), with(10, 1_000)], ["holds"; 3]);
+    assert_eq!(with(9, 100), "generate succeeded only 9 of 100 times");
+    assert!(with(2, 2).starts_with("too few operations"));
 }
 
 #[test]
@@ -113,14 +147,15 @@ fn the_final_polls_must_return_every_acknowledged_message() {
     let with = |last| verdict(&test, [send(1), send(2), (Op::Poll, first()), (Op::FinalPoll(1), last)]);
     assert_eq!(with(ok(r#""msgs":{"0":[[1,1],[2,2]]}"#)), "holds");
     assert_eq!(with(first()), "unseen [1, 3]");
+    assert_eq!(with(ok(r#""msgs":{}"#)), "unseen [0, 3]");
     assert_eq!(with(Outcome::Timeout), "no final read succeeded at n0");
 }
 
 #[test]
 fn availability_is_a_share_of_the_operations_that_were_begun() {
     let mut test = Test::new(Workload::UniqueIds);
-    let outcomes = [ok(r#""id":1"#), Outcome::Timeout, Outcome::Skipped, ok(r#""id":"1""#), error(11)];
-    for (least, expected) in [(None, "holds"), (Some(500_000), "holds"), (Some(500_001), "unavailable [1, 4]")] {
+    let outcomes = [ok(r#""id":1"#), Outcome::Timeout, Outcome::Skipped, ok(r#""id":"1""#), error(11), ok(r#""id":2"#)];
+    for (least, expected) in [(None, "holds"), (Some(600_000), "holds"), (Some(600_001), "unavailable [1, 4]")] {
         test.availability = least;
         assert_eq!(verdict(&test, outcomes.clone().map(|outcome| (Op::Generate, outcome))), expected);
     }

@@ -45,14 +45,70 @@ fn a_schedule_keeps_the_rate_and_ends_with_the_final_reads() {
         let mut test = Test::new(workload);
         test.period = Some(10_000);
         let schedule = test.schedule(&mut random(1));
+        let ordinary = schedule.iter().filter(|planned| planned.at < test.time_limit).count();
+        assert_eq!(ordinary < schedule.len(), test.has_final_reads());
+        assert!((5_800..6_200).contains(&ordinary), "{ordinary}");
         let finals = schedule.iter().filter(|planned| planned.op.is_final()).count();
-        assert_eq!(finals, if test.has_final_reads() { 5 } else { 0 });
-        assert!((5_800..6_200).contains(&schedule.len()), "{}", schedule.len());
+        assert!(finals == 0 || finals == 5);
         assert!(schedule.is_sorted_by_key(|planned| planned.at));
         assert!(schedule.iter().all(|planned| planned.at + test.timeout(&planned.op) <= test.duration()));
         assert_eq!(schedule.iter().map(|planned| planned.client).collect::<BTreeSet<u32>>(), (0..5).collect());
         test.period = None;
         assert_eq!(test.schedule(&mut random(1)).len(), finals);
+    }
+}
+
+#[test]
+fn the_mix_of_operations_is_maelstroms() {
+    let shares = [
+        (Workload::GCounter, "add", 333),
+        (Workload::PnCounter, "add", 500),
+        (Workload::LinKv, "read", 500),
+        (Workload::LinKv, "cas", 333),
+        (Workload::Kafka, "assign", 16),
+        (Workload::Kafka, "send", 492),
+    ];
+    for (workload, name, thousandths) in shares {
+        let mut test = Test::new(workload);
+        test.period = Some(1_000);
+        let schedule = test.schedule(&mut random(1));
+        let count = schedule.iter().filter(|planned| planned.at < test.time_limit && planned.op.name() == name).count();
+        assert!(count.abs_diff(60 * thousandths) < 6 * thousandths, "{workload:?} {name}: {count}");
+    }
+}
+
+/// The keys that an operation reads, and those that it writes.
+fn keys(op: &Op) -> (Vec<u32>, Vec<u32>) {
+    let key = |part: &Micro| {
+        let (Micro::Read(key) | Micro::Write(key, _) | Micro::Append(key, _)) = *part;
+        key
+    };
+    match op {
+        Op::Get { key } => (vec![*key], vec![]),
+        Op::Assign(keys) => (keys.to_vec(), vec![]),
+        Op::Write { key, .. } | Op::Cas { key, .. } | Op::Send { key, .. } => (vec![], vec![*key]),
+        Op::Txn(parts) => {
+            let (reads, writes): (Vec<&Micro>, _) = parts.iter().partition(|part| matches!(part, Micro::Read(_)));
+            (reads.into_iter().map(key).collect(), writes.into_iter().map(key).collect())
+        }
+        _ => (vec![], vec![]),
+    }
+}
+
+#[test]
+fn every_written_key_is_read_again_after_each_repair_and_at_the_end() {
+    for workload in [Workload::LinKv, Workload::Kafka, Workload::TxnRwRegister, Workload::TxnListAppend] {
+        let mut test = Test::new(workload);
+        (test.period, test.repairs) = (Some(20_000), vec![20_000_000, 40_000_000]);
+        let schedule = test.schedule(&mut random(1));
+        let within = |from, to| schedule.iter().filter(move |it| (from..to).contains(&it.at)).map(|it| keys(&it.op));
+        // The final polls of `kafka` name their logs only when they begin.
+        let end = (workload != Workload::Kafka).then_some((test.time_limit, u64::MAX));
+        for (from, to) in [(20_000_000, 40_000_000), (40_000_000, test.time_limit)].into_iter().chain(end) {
+            let written: BTreeSet<u32> = within(0, from).flat_map(|(_, written)| written).collect();
+            let read: BTreeSet<u32> = within(from, to).flat_map(|(read, _)| read).collect();
+            assert!(written.len() > 20 && written.is_subset(&read), "{workload:?} after {from}");
+        }
     }
 }
 

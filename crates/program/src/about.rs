@@ -1,6 +1,7 @@
 //! The description of the protocol. Requests and invariants depend on the workload.
 
 use crate::request::forms;
+use netsplit_common::shared::flood::BOUNDED;
 use netsplit_common::{About, Invariant, Part, Role, Words, lines, words};
 use netsplit_maelstrom::{Test, Workload};
 use std::collections::BTreeMap;
@@ -51,8 +52,8 @@ const PAGE: &str = "# Your own program
 Every node runs your program. It reads messages from its standard input and writes messages to its standard output, one \
 JSON object on each line. Its clock, its random numbers and its files are simulated, so the same seed gives the same run.
 
-Clients make requests until the time limit. Then the nodes get time to recover, clients read once more if the workload \
-has final reads, and the history is judged. After a fault during the recovery, those reads do not count.
+Clients make requests until the time limit. Then the nodes get time to recover, clients read again what was \
+written, and the history is judged. After a fault during the recovery, the final reads of a set, a counter or a log do not count.
 
 Partitions and loss affect only messages between nodes. A crash leaves a node its files, and it gets `init` again.
 ";
@@ -105,7 +106,7 @@ pub(crate) fn of(test: &Test) -> &'static About {
         let judged = properties.iter().filter(|name| **name != "set-up");
         let judged =
             judged.map(|name| Invariant { name, statement: statement(name, *workload), source: "docs/workloads.md" });
-        let invariants = std::iter::once(RUNNING).chain(judged).collect::<Vec<_>>().leak();
+        let invariants = [RUNNING].into_iter().chain(judged).chain([BOUNDED]).collect::<Vec<_>>().leak();
         Box::leak(Box::new(About { invariants, ops: forms(*workload), ..ABOUT }))
     })
 }

@@ -40,6 +40,9 @@ pub struct Config {
     mean_latency: Span,
     /// The most instructions that a node may run without waiting.
     pub instruction_limit: u64,
+    /// When faults end. A setting, and not read from the timeline, so that a fault which is added moves no request.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    repairs: Vec<Span>,
 }
 
 impl Default for Config {
@@ -70,6 +73,7 @@ impl Config {
             max_writes_per_key: test.max_writes_per_key,
             mean_latency: span(if has_timeouts { test.latency } else { 0 }),
             instruction_limit: Limits::default().fuel,
+            repairs: test.repairs.iter().copied().map(span).collect(),
         }
     }
 
@@ -97,6 +101,7 @@ impl Config {
         test.max_txn_length = self.max_txn_length;
         test.max_writes_per_key = self.max_writes_per_key;
         test.latency = micros(self.mean_latency);
+        test.repairs = self.repairs.iter().copied().map(micros).collect();
         if test.period.is_some_and(|period| test.time_limit > period.saturating_mul(MOST_REQUESTS)) {
             let words = words(
                 "rate times time-limit is more than {most} requests; lower one of them",
@@ -127,6 +132,7 @@ mod tests {
         {
             let mut test = Test::new(Workload::LinKv);
             (test.period, test.availability, test.latency) = (period, availability, 200_000);
+            test.repairs.extend(period);
             let written = serde_json::to_value(Config::of(&test)).expect("JSON");
             assert_eq!(Config::deserialize(written).expect("settings").test(5, 5), Ok(test));
         }

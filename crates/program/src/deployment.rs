@@ -36,7 +36,6 @@ impl Deployment {
 
     /// From then on, no request is scheduled. The test ends as soon as no client waits.
     pub fn last_request(&self) -> Time {
-        let recovery = if self.test.has_final_reads() { self.test.recovery } else { 0 };
-        Time::ZERO + Span::micros(self.test.time_limit + recovery)
+        Time::ZERO + Span::micros(self.test.last_request())
     }
 }

@@ -1,13 +1,17 @@
-//! The monitor. It reports a stopped node at once, and judges the clients' history when the test is over.
+//! The monitor. It reports a stopped node or a flood at once, and judges the clients' history when the test is over.
 //!
 //! People and searches can move faults and requests anywhere. So final reads count only if the recovery before them
 //! was undisturbed. Otherwise a right program would fail, for a partition that the shrinker left open.
 
 use crate::about::KEEPS_RUNNING;
+use crate::activity::Activity;
 use crate::deployment::Deployment;
+use crate::flood::FloodWatch;
 use crate::list::List;
 use crate::protocol::{Program, View};
+use crate::reasons;
 use netsplit_common::any::AnyRecording;
+use netsplit_common::shared::flood::BOUNDED;
 use netsplit_maelstrom::{self as maelstrom, Address, Finding, Moment, Outcome, Record, Report, Statistics, Traffic};
 use netsplit_sim::trace::What;
 use netsplit_sim::{
@@ -66,6 +70,9 @@ impl Summary {
 pub(crate) struct Judge {
     deployment: Option<Arc<Deployment>>,
     traffic: Traffic,
+    /// What happened in the latest event.
+    activity: Activity,
+    flood: FloodWatch,
     /// Each invocation and each answer. Checkpoints share them.
     history: List<Record>,
     /// The time of the latest fault, repair, ordinary request or very late message.
@@ -98,9 +105,16 @@ pub fn history(recording: &dyn AnyRecording) -> Vec<Record> {
     judge.result.as_ref().map_or_else(so_far, |result| result.2.clone())
 }
 
+/// What happened in the latest event of a recording. Nothing if it is of another protocol.
+pub fn activity(recording: &dyn AnyRecording) -> Option<&Activity> {
+    Some(&recording.monitor()?.downcast_ref::<Judge>()?.activity)
+}
+
 impl Monitor<Program> for Judge {
     fn after(&mut self, scene: &Scene<Program>) -> Result<(), Violation> {
         let here = scene.node.and_then(|node| Some((node, scene.world.view(node)?)));
+        self.activity =
+            here.filter(|_| runs_a_handler(scene)).map(|(_, view)| view.activity.clone()).unwrap_or_default();
         if let Some((node, view)) = here {
             self.deployment.get_or_insert_with(|| view.deployment.clone());
             self.count_work(scene, view);
@@ -108,6 +122,7 @@ impl Monitor<Program> for Judge {
         }
         if let Some(deployment) = self.deployment.clone().filter(|_| self.result.is_none()) {
             self.watch(&deployment, scene);
+            self.note_flood(&deployment, scene);
             self.note_operations(&deployment, scene);
             if is_over(&deployment, scene.world) {
                 self.conclude(&deployment, scene);
@@ -149,6 +164,21 @@ impl Judge {
         }
         let reason = told!([why], "{name} {why}", "{name} {why}");
         Rc::make_mut(&mut self.stopped).push(Stopped { node, reason, stderr: stop.stderr.clone() });
+    }
+
+    /// A flood ends the run, because it would never end by itself.
+    fn note_flood(&mut self, deployment: &Deployment, scene: &Scene<Program>) {
+        let flood = self.limit.is_none().then(|| self.flood.after(deployment, scene, &self.activity));
+        let Some((node, why)) = flood.flatten() else { return };
+        let (name, event) = (deployment.address(node), scene.event);
+        let reason = told!([why], "{name} {why}", "{name} {why}");
+        self.unreported.push(Violation {
+            invariant: BOUNDED.name,
+            event,
+            evidence: vec![Evidence::new(node, event, why)],
+        });
+        Rc::make_mut(&mut self.stopped).push(Stopped { node, reason, stderr: Vec::new() });
+        self.limit = Some(Rc::new(told!("the nodes flood the network", "各节点淹没了网络")));
     }
 
     /// Counts the event's messages, and notes whether it disturbs the recovery.
@@ -194,9 +224,10 @@ impl Judge {
         let has_recovered = self.disturbed <= Time::ZERO + Span::micros(deployment.test.time_limit)
             && is_whole(world)
             && !world.in_flight().any(|(_, mail)| is_late(deployment, world.now().since(mail.sent)));
-        let ignores_reads = deployment.test.has_final_reads() && !has_recovered;
+        let ignores_reads = records.iter().any(|record| record.op.is_final()) && !has_recovered;
         records.retain(|record| !(ignores_reads && record.op.is_final()));
         let (mut report, statistics) = self.results(deployment, &records);
+        doubt_set_up(&mut report, deployment, world);
         if ignores_reads {
             let limit = Span::micros(deployment.test.time_limit);
             report.remarks.insert(0, told!(
@@ -216,6 +247,21 @@ impl Judge {
             report.remarks.push(crate::reasons::same_process_id());
         }
         (report, Statistics::of(test, records, self.traffic))
+    }
+}
+
+fn runs_a_handler(scene: &Scene<Program>) -> bool {
+    let is_input =
+        scene.trace.event(scene.event).is_some_and(|row| matches!(row.what, What::Deliver(_) | What::Timer(_)));
+    is_input || scene.history.invoked_in(scene.event).is_some()
+}
+
+/// A short test may end before a node's time for its set-up has run out. That explains why the node served nobody.
+fn doubt_set_up(report: &mut Report, deployment: &Deployment, world: &World<Program>) {
+    let waiting = world.ids().find_map(|id| Some((deployment.address(id), world.view(id)?.setting_up?)));
+    if let Some((name, op)) = waiting.filter(|_| report.holds().is_none()) {
+        let why = reasons::not_set_up(op.name(), None);
+        (report.findings[0].holds, report.findings[0].sentence) = (None, told!([why], "{name} {why}", "{name} {why}"));
     }
 }
 

@@ -8,10 +8,12 @@
 #![cfg_attr(not(test), deny(clippy::float_arithmetic))]
 
 mod about;
+mod activity;
 mod config;
 mod deployment;
 mod entry;
 mod execution;
+mod flood;
 mod judge;
 mod letter;
 mod list;
@@ -30,3 +32,10 @@ pub use judge::{Stopped, Summary, history, summary};
 pub use processes::node::PRINTED;
 pub use reasons::refused;
 pub use request::request;
+
+/// For Netsplit's own crates. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::activity::Activity;
+    pub use crate::judge::activity;
+}

@@ -1,12 +1,14 @@
 //! The types that nodes, clients and services share.
 
 use crate::about::Line;
+use crate::activity::Activity;
 use crate::deployment::Deployment;
 use crate::execution::reaction::Stop;
 use crate::letter::Letter;
 use crate::request::{Answer, Request};
+use netsplit_maelstrom::{Address, Op};
 use netsplit_sim::card::{Content, Item, Row};
-use netsplit_sim::{Protocol, Route, Tag};
+use netsplit_sim::{NodeId, Protocol, Route, Tag};
 use std::sync::Arc;
 
 /// The protocol `program`.
@@ -31,14 +33,17 @@ pub(crate) struct View<'a> {
     pub deployment: &'a Arc<Deployment>,
     /// Whether it is a client that waits for an answer.
     pub is_waiting: bool,
+    /// The request of its set-up that a node has yet to answer.
+    pub setting_up: Option<&'a Op>,
     pub stop: Option<&'a Stop>,
+    pub activity: &'a Activity,
     /// The bytes of a program's output in its latest event.
     pub output: u64,
 }
 
 impl<'a> View<'a> {
-    pub fn idle(deployment: &'a Arc<Deployment>) -> View<'a> {
-        View { deployment, is_waiting: false, stop: None, output: 0 }
+    pub fn idle(deployment: &'a Arc<Deployment>, activity: &'a Activity) -> View<'a> {
+        View { deployment, is_waiting: false, setting_up: None, stop: None, activity, output: 0 }
     }
 }
 
@@ -64,6 +69,17 @@ impl Protocol for Program {
     }
     fn answer(_: &Request, answer: &Answer) -> Option<Vec<Item>> {
         Some(answer.items())
+    }
+    /// As in Maelstrom, any free client takes a request.
+    fn taker<'a>(Request(op): &Request, node: NodeId, view: &dyn Fn(NodeId) -> Option<Self::View<'a>>) -> NodeId {
+        let other = || {
+            let deployment = view(node).filter(|planned| planned.is_waiting)?.deployment;
+            let Address::Client(planned) = deployment.address(node) else { return None };
+            let id = |client| deployment.id(Address::Client(client));
+            let is_free = |client| id(client).and_then(view).is_some_and(|it| !it.is_waiting);
+            id(deployment.test.free_client(planned, op, is_free)?)
+        };
+        other().unwrap_or(node)
     }
     /// All are among the labels that protocols share, which have their Chinese.
     fn timer_name(timer: Timer) -> &'static str {

@@ -108,12 +108,19 @@ pub(crate) fn no_service(name: &str) -> Bilingual {
     )
 }
 
-pub(crate) fn not_set_up(request: &str, outcome: &Bilingual) -> Bilingual {
-    told!(
-        [outcome],
-        "did not answer {request} with {request}_ok: {outcome}",
-        "没有用 {request}_ok 应答 {request}：{outcome}"
-    )
+/// `answer` is what it said instead, if anything.
+pub(crate) fn not_set_up(request: &str, answer: Option<Bilingual>) -> Bilingual {
+    match answer {
+        Some(answer) => told!(
+            [answer],
+            "did not answer {request} with {request}_ok: {answer}",
+            "没有用 {request}_ok 应答 {request}：{answer}"
+        ),
+        None => told!(
+            "did not answer {request}. An answer counts only if a line break ends it, and standard output is flushed",
+            "没有应答 {request}。应答必须以换行符结尾，并且刷新标准输出后才算数"
+        ),
+    }
 }
 
 #[cfg(test)]

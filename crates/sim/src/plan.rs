@@ -4,7 +4,7 @@
 use crate::closed_loop::{ClosedLoop, Ears, Turn, WriteBack};
 use crate::draw::Seed;
 use crate::ids::EventId;
-use crate::intervention::{Intervention, Moment, Planned, in_order};
+use crate::intervention::{Intervention, Moment, Planned, Target, in_order};
 use crate::process::Protocol;
 use crate::recorder::Recorder;
 use crate::time::Time;
@@ -160,7 +160,7 @@ fn perform<P: Protocol>(
     match (planned, next) {
         (Some((when, what)), _) => {
             world.wait_until(when);
-            world.apply(what, &mut record);
+            world.apply(handed_on(world, what).as_ref().unwrap_or(what), &mut record);
         }
         (None, Next::Boot) => {
             world.boot_next(&mut record);
@@ -170,6 +170,13 @@ fn perform<P: Protocol>(
             debug_assert_ne!(step, Step::Idle);
         }
     }
+}
+
+/// The same request at another node, if [`Protocol::taker`] names one.
+fn handed_on<P: Protocol>(world: &World<P>, what: &Intervention<P::Op>) -> Option<Intervention<P::Op>> {
+    let Intervention::Invoke(Target::Node(planned), op) = what else { return None };
+    let taker = P::taker(op, *planned, &|node| world.has(node).then(|| world.view(node))?);
+    (taker != *planned).then(|| Intervention::Invoke(taker.into(), op.clone()))
 }
 
 /// Whether the queued event at `due` comes before the intervention at `planned`, seen from `now`.

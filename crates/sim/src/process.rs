@@ -69,6 +69,12 @@ pub trait Protocol: Copy + Debug + 'static {
         false
     }
 
+    /// The node that takes a request which is planned for `node`. `view` shows the nodes that are not down.
+    #[doc(hidden)]
+    fn taker<'a>(_op: &Self::Op, node: NodeId, _view: &dyn Fn(NodeId) -> Option<Self::View<'a>>) -> NodeId {
+        node
+    }
+
     /// Alters a message for a liar. It must change only the sender's own claims, not what other nodes have signed. If
     /// it changes nothing, the liar sends an earlier message of the same type instead.
     fn forge(_msg: &mut Self::Msg, _forger: &mut Forger) {}

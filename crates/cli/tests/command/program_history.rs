@@ -8,7 +8,7 @@ fn an_exported_history_gets_the_verdict_of_its_run() {
         for (flaw, expected) in [("", 0), ("wrong", 1)] {
             let name = format!("exported-{workload}-{flaw}");
             file(&format!("{name}.wasm"), &switches::wasm(format!("{workload} {flaw}").trim()));
-            let settings = format!("workload = '{workload}'\ntime-limit = '1s'\nrecovery = '1s'\nrate = 60");
+            let settings = format!("workload = '{workload}'\ntime-limit = '1s'\nrecovery = '1s'\nrate = 120");
             let text = format!("[protocol]\nprogram = '{name}.wasm'\n{settings}\n[nodes]\nnode = 2");
             let scenario = file(&format!("{name}.toml"), text.as_bytes());
             assert_eq!(code(&run(&["run", &scenario, "--quiet"])), expected, "{name}");

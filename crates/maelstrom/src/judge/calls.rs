@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 pub fn history(workload: Workload, records: &[Record]) -> (History, Vec<usize>) {
     let places: Vec<usize> = (0..records.len()).filter(|place| records[*place].counts()).collect();
     let mut first_seen: BTreeMap<usize, Vec<Value>> = BTreeMap::new();
-    for (element, sighting) in sightings(workload, records) {
+    for (element, sighting) in sightings(workload, records).elements {
         if let Some((_, place)) = sighting.first_seen {
             first_seen.entry(place).or_default().push(int(element));
         }
@@ -50,6 +50,8 @@ fn call(workload: Workload, record: &Record, place: usize, process: i64, first_s
         Some(Outcome::Failed(_)) if matches!(record.op, Op::Get { .. }) && record.is_served() => {
             (Some(Value::Nil), false)
         }
+        // The error says that the register has another value than the expected one.
+        Some(Outcome::Failed(_)) if record.is_served() => (Some(Value::Bool(false)), false),
         Some(Outcome::Failed(_)) => (Some(Value::Nil), true),
         _ => (None, false),
     };

@@ -1,7 +1,9 @@
 //! Judges a history: the set-up, the shape of the answers, the workload's promise, and availability.
 
+mod basis;
 mod calls;
 mod finding;
+mod keys;
 mod promise;
 
 pub use finding::{Finding, Report};
@@ -9,9 +11,9 @@ pub use finding::{Finding, Report};
 use crate::outcome::Outcome;
 use crate::record::Record;
 use crate::settings::{TOTAL, Test};
+use keys::Keys;
 use netsplit_check::verdict::Budget;
-use netsplit_text::{Bilingual, told};
-use std::collections::BTreeSet;
+use netsplit_text::told;
 
 const SET_UP: &str = "set-up";
 const WELL_FORMED: &str = "well-formed";
@@ -34,12 +36,16 @@ pub fn judge(test: &Test, records: &[Record]) -> Report {
 
 /// The same with another budget for the checker's searches.
 pub fn judge_within(test: &Test, records: &[Record], budget: Budget) -> Report {
-    let (mut promised, remarks) = promise::judge(test, records, budget);
-    // A node that does nothing, or has stopped answering, breaks no promise, but must not pass.
-    if let Some(why) =
-        never_served(records).or_else(|| unread_nodes(test, records)).filter(|_| promised.holds != Some(false))
-    {
+    let (mut promised, mut remarks) = promise::judge(test, records, budget);
+    let keys = Keys::of(test, records);
+    // A node that does next to nothing, or has stopped answering, breaks no promise, but must not pass.
+    if let Some(why) = basis::lacking(test, records, &keys).filter(|_| promised.holds != Some(false)) {
         promised = Finding::unknown(promised.property, why);
+    }
+    if promised.holds == Some(true) {
+        let (sentence, basis) = (promised.sentence, basis::describe(test, records, &keys));
+        promised.sentence = told!([sentence, basis], "{sentence}; this rests on {basis}", "{sentence}；依据：{basis}");
+        remarks.extend(keys.remark(test));
     }
     let mut findings = vec![judge_set_up(records), judge_shapes(test, records), promised];
     findings.extend(test.availability.map(|least| judge_availability(least, records)));
@@ -93,33 +99,4 @@ fn judge_availability(least: u32, records: &[Record]) -> Finding {
     } else {
         Finding::broken(AVAILABLE, "unavailable", sentence, unserved().take(SHOWN).collect())
     }
-}
-
-/// Says so if no operation succeeded, or none of some kind.
-fn never_served(records: &[Record]) -> Option<Bilingual> {
-    let begun = || records.iter().filter(|record| record.counts());
-    let served: BTreeSet<&str> = begun().filter(|record| record.is_served()).map(|record| record.op.name()).collect();
-    let what = match begun().find(|record| !served.contains(record.op.name())) {
-        Some(record) if !served.is_empty() => told!("no {} succeeded", "没有任何 {} 成功", record.op.name()),
-        _ if begun().any(|record| record.succeeded().is_some()) => return None,
-        _ => told!("no operation succeeded", "没有任何操作成功"),
-    };
-    let first = ended(records).find(|(_, record, _)| record.counts() && !served.contains(record.op.name()));
-    Some(match first.map(|(_, record, outcome)| outcome.describe(&record.op)) {
-        Some(outcome) => {
-            told!([what, outcome], "{what}; the first ended with {outcome}", "{what}；第一个的结果是{outcome}")
-        }
-        None => what,
-    })
-}
-
-/// Names the nodes at which final reads were due, but none succeeded. Nobody knows whether they converged.
-fn unread_nodes(test: &Test, records: &[Record]) -> Option<Bilingual> {
-    let nodes = |ok: bool| -> BTreeSet<u32> {
-        let finals = records.iter().filter(|record| record.op.is_final() && record.succeeded().is_some() == ok);
-        finals.map(|record| test.node_of(record.client)).collect()
-    };
-    let names: Vec<String> = nodes(false).difference(&nodes(true)).map(|node| format!("n{node}")).collect();
-    let list = Bilingual::list(&names);
-    (!names.is_empty()).then(|| told!([list], "no final read succeeded at {list}", "{list} 上没有任何最终读取成功"))
 }

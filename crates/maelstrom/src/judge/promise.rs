@@ -7,6 +7,7 @@ use crate::json;
 use crate::op::{self, Op};
 use crate::record::Record;
 use crate::settings::Test;
+use crate::sightings::sightings;
 use netsplit_check::object::{Object, Standard};
 use netsplit_check::verdict::{Budget, Contradiction, Refutation, Verdict};
 use netsplit_check::workload::{self as check, Options, Promise};
@@ -44,7 +45,8 @@ pub fn judge(test: &Test, records: &[Record], budget: Budget) -> (Finding, Vec<B
     options.explain = true;
     let finding = match workload.judge(promise, &history, &options) {
         Ok(check::Finding::Verdict(Verdict::Holds { .. }, _)) => {
-            unseen(property, records).unwrap_or_else(|| Finding::kept(property, kept(test)))
+            let wrong = unseen(property, records).or_else(|| invented(property, test, records));
+            wrong.unwrap_or_else(|| Finding::kept(property, kept(test)))
         }
         Ok(check::Finding::Verdict(Verdict::Fails(refutation), anomaly)) => {
             let refutation = refutation.in_places(&places);
@@ -103,7 +105,14 @@ fn contradiction(refutation: &Refutation) -> (&'static str, Bilingual) {
         Some(Contradiction::ReplacedTwice { .. }) => {
             ("lost-update", told!("two compare-and-sets replaced the same value", "两次比较并交换替换了同一个值"))
         }
-        Some(Contradiction::RefusedWrongly { .. }) | None => (
+        Some(Contradiction::RefusedWrongly { .. }) => (
+            "not-linearizable",
+            told!(
+                "a compare-and-set was refused, although the key had the expected value",
+                "某次比较并交换被拒绝，但该键当时正是预期的值"
+            ),
+        ),
+        None => (
             "not-linearizable",
             told!(
                 "no order of the operations on one key explains their answers",
@@ -113,10 +122,17 @@ fn contradiction(refutation: &Refutation) -> (&'static str, Bilingual) {
     }
 }
 
-/// Finds a message of `kafka` that was acknowledged and never polled. The checker lets the end of a log stay unseen for
-/// any time, but here the final polls have asked for it.
+/// Finds a read of a set with an element that nobody added. The checker looks for those only in the final reads.
+fn invented(property: &'static str, test: &Test, records: &[Record]) -> Option<Finding> {
+    let (read, element) = sightings(test.workload, records).invented?;
+    let sentence = told!("a read has {element}, which nobody added", "某次读取含有从未添加的 {element}");
+    Some(Finding::broken(property, "thin-air", sentence, vec![read]))
+}
+
+/// Finds a message of `kafka` that was acknowledged, and that no final poll returned. The checker lets the end of a log
+/// stay unseen for any time, but here the message's own client has asked for it.
 fn unseen(property: &'static str, records: &[Record]) -> Option<Finding> {
-    let polls = records.iter().filter(|record| matches!(record.op, Op::Poll | Op::FinalPoll(_)));
+    let polls = records.iter().filter(|record| record.op.is_final());
     let logs = polls.filter_map(|poll| json::fields(poll.result(Workload::Kafka)?)).flatten();
     let mut polled = BTreeSet::new();
     for (key, log) in logs {
@@ -130,13 +146,16 @@ fn unseen(property: &'static str, records: &[Record]) -> Option<Finding> {
             }
             _ => None,
         })?;
-    let asks = |poll: &Record| poll.invoked > acknowledged && matches!(poll.op, Op::FinalPoll(logs) if key < logs);
+    let asks = |poll: &Record| {
+        let is_later = poll.client == records[send].client && poll.invoked > acknowledged;
+        is_later && matches!(poll.op, Op::FinalPoll(logs) if key < logs)
+    };
     let is_over = records.iter().all(|record| record.completed.is_some() || !asks(record));
     Some(match records.iter().position(|record| asks(record) && record.succeeded().is_some()).filter(|_| is_over) {
         Some(poll) => {
             let sentence = told!(
-                "message {message} of key {key} was acknowledged, but not even the final polls returned it",
-                "键 {key} 的消息 {message} 已确认，但连最终拉取也没有返回它"
+                "message {message} of key {key} was acknowledged, but no final poll returned it",
+                "键 {key} 的消息 {message} 已确认，但没有任何最终拉取返回它"
             );
             Finding::broken(property, "unseen", sentence, vec![send, poll])
         }

@@ -45,11 +45,11 @@ impl<'a> Access<'a> {
             (Action::Write(value), _) => written("write_ok", *value),
             (Action::Cas { to, creates: true, .. }, None) => written("cas_ok", *to),
             (Action::Cas { from, to, .. }, Some(held)) if are_equal(from, held) => written("cas_ok", *to),
+            // Programs read the texts of errors, so both are Maelstrom's.
             (Action::Cas { from, .. }, Some(held)) => {
-                let text = format!("expected {}, found {}", json::excerpt(from), json::excerpt(held));
+                let text = format!("current value {} is not {}", json::value(held), json::value(from));
                 (Err((PRECONDITION_FAILED, text)), None)
             }
-            // Programs compare the text, so it is Maelstrom's.
             (Action::Read | Action::Cas { .. }, None) => (Err((KEY_DOES_NOT_EXIST, "key does not exist".into())), None),
         }
     }

@@ -10,8 +10,10 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
-const SOURCES: [(&str, &str); 5] = [
+const SOURCES: [(&str, &str); 7] = [
     ("main.rs", include_str!("switches/main.rs")),
+    ("forwarding.rs", include_str!("switches/forwarding.rs")),
+    ("lazy.rs", include_str!("switches/lazy.rs")),
     ("json.rs", include_str!("switches/json.rs")),
     ("node.rs", include_str!("switches/node.rs")),
     ("replica.rs", include_str!("switches/replica.rs")),

@@ -2,6 +2,7 @@
 
 use super::{Settings, arm, send, skip};
 use crate::about::{CLIENT, Line};
+use crate::activity::Activity;
 use crate::deployment::Deployment;
 use crate::letter::{Envelope, Letter};
 use crate::protocol::{Program, Timer, View};
@@ -24,6 +25,8 @@ pub(crate) struct Client {
     waiting: Option<(OpId, Request)>,
     #[serde(skip)]
     client: maelstrom::Client,
+    #[serde(skip)]
+    activity: Activity,
 }
 
 fn in_words<S: Serializer>(waiting: &Option<(OpId, Request)>, serializer: S) -> Result<S::Ok, S::Error> {
@@ -35,7 +38,7 @@ impl Client {
         match step {
             Step::Send(message) => {
                 cx.line(Line::Ask);
-                send(&self.deployment, Envelope::new(message), cx);
+                send(&self.deployment, Envelope::new(message), &mut self.activity, cx);
             }
             Step::Done(outcome) => {
                 cx.line(if outcome == Outcome::Timeout { Line::GiveUp } else { Line::Answered });
@@ -64,10 +67,12 @@ impl Process<Program> for Client {
         let node = deployment.test.node_of(number);
         let client = maelstrom::Client::new(number, node);
         Client::arm_check(deployment, cx);
-        Client { deployment: Fixed::new(deployment), node: NodeId(node as u16), waiting: None, client }
+        let (deployment, activity) = (Fixed::new(deployment), Activity::default());
+        Client { deployment, node: NodeId(node as u16), waiting: None, client, activity }
     }
 
     fn on_op(&mut self, id: OpId, request: Request, cx: &mut Cx<Program>) {
+        self.activity = Activity::default();
         if self.client.is_busy() {
             return skip(id, request, cx);
         }
@@ -79,6 +84,7 @@ impl Process<Program> for Client {
     }
 
     fn on_msg(&mut self, _from: NodeId, letter: Letter, cx: &mut Cx<Program>) {
+        self.activity = Activity::receiving(&letter.envelope.message);
         let (test, body) = (&self.deployment.test, &letter.envelope.message.body);
         if let Some(step) = self.client.receive(test, body) {
             self.go_on(step, cx);
@@ -86,6 +92,7 @@ impl Process<Program> for Client {
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<Program>) {
+        self.activity = Activity::default();
         if timer == Timer::Check {
             Client::arm_check(&self.deployment, cx);
         } else if let Some(outcome) = self.client.time_out() {
@@ -97,7 +104,7 @@ impl Process<Program> for Client {
         &()
     }
     fn view(&self) -> View<'_> {
-        View { is_waiting: self.waiting.is_some(), ..View::idle(&self.deployment) }
+        View { is_waiting: self.waiting.is_some(), ..View::idle(&self.deployment, &self.activity) }
     }
     fn face(&self) -> Face {
         Face { role: CLIENT, prominence: Prominence::Outside, ..Face::default() }

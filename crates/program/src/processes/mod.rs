@@ -4,6 +4,7 @@ pub(crate) mod client;
 pub(crate) mod node;
 pub(crate) mod service;
 
+use crate::activity::Activity;
 use crate::deployment::Deployment;
 use crate::letter::{Envelope, Letter};
 use crate::protocol::{Program, Timer};
@@ -16,8 +17,9 @@ use std::sync::Arc;
 type Settings = Fixed<Arc<Deployment>>;
 
 /// Sends a message, if its receiver is a process.
-fn send(deployment: &Deployment, envelope: Envelope, cx: &mut Cx<Program>) {
+fn send(deployment: &Deployment, envelope: Envelope, activity: &mut Activity, cx: &mut Cx<Program>) {
     if let Some(to) = deployment.id(envelope.message.dest) {
+        activity.sent.push(envelope.message.clone());
         cx.send(to, Letter::new(deployment.address(cx.me), envelope));
     }
 }

@@ -3,6 +3,7 @@
 
 use super::{Settings, arm, send, skip};
 use crate::about::{Line, NODE, STOPPED};
+use crate::activity::Activity;
 use crate::deployment::Deployment;
 use crate::execution::Execution;
 use crate::execution::files::Files;
@@ -42,6 +43,7 @@ pub(crate) struct Node {
     wake_at: Option<u64>,
     /// What the program did in the latest event.
     latest: Vec<Arc<Reaction>>,
+    activity: Activity,
     last_lines: VecDeque<Arc<str>>,
     last_read: Option<Body>,
 }
@@ -101,7 +103,11 @@ impl Node {
             return self.set_up(client.clone(), nth + 1, cx);
         }
         let op = &self.deployment.test.set_up()[usize::from(*nth)];
-        self.stop(reasons::not_set_up(op.name(), &outcome.describe(op)), &[], cx);
+        self.stop(
+            reasons::not_set_up(op.name(), Some(outcome.describe(op)).filter(|_| *outcome != Outcome::Timeout)),
+            &[],
+            cx,
+        );
         None
     }
 
@@ -109,6 +115,7 @@ impl Node {
         self.files.change(&reaction.changes);
         if !reaction.stderr.is_empty() {
             cx.line(Line::Print);
+            self.activity.stderr.extend(reaction.stderr.iter().cloned());
             self.last_lines.extend(reaction.stderr.iter().rev().take(KEPT_LINES).rev().cloned());
             self.last_lines.drain(..self.last_lines.len().saturating_sub(KEPT_LINES));
         }
@@ -122,7 +129,7 @@ impl Node {
                         self.last_read = Some(body.clone());
                     }
                     has_sent = true;
-                    send(&self.deployment, envelope.clone(), cx);
+                    send(&self.deployment, envelope.clone(), &mut self.activity, cx);
                 }
                 (None, Address::Service(kind), _) => self.stop(reasons::no_service(kind.name()), &[], cx),
                 (None, _, Stage::SettingUp(client, _)) => {
@@ -186,6 +193,7 @@ impl Process<Program> for Node {
             held: VecDeque::new(),
             wake_at: None,
             latest: Vec::new(),
+            activity: Activity::default(),
             last_lines: VecDeque::new(),
             last_read: None,
         }
@@ -194,6 +202,7 @@ impl Process<Program> for Node {
     /// Other nodes and services are heard at once, because a program may need them to answer `init`.
     fn on_msg(&mut self, _from: NodeId, letter: Letter, cx: &mut Cx<Program>) {
         let message = letter.envelope.message;
+        self.activity = Activity::receiving(&message);
         match self.stage {
             Stage::Stopped(_) => self.handle(None, cx),
             Stage::Booted | Stage::SettingUp(..) if matches!(message.src, Address::Client(_)) => {
@@ -208,6 +217,7 @@ impl Process<Program> for Node {
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<Program>) {
+        self.activity = Activity::default();
         if timer == Timer::Wake {
             cx.line(Line::Wake);
             self.wake_at = None;
@@ -222,6 +232,7 @@ impl Process<Program> for Node {
 
     fn on_op(&mut self, id: OpId, request: Request, cx: &mut Cx<Program>) {
         self.latest.clear();
+        self.activity = Activity::default();
         skip(id, request, cx);
     }
 
@@ -231,7 +242,8 @@ impl Process<Program> for Node {
 
     fn view(&self) -> View<'_> {
         let output = self.latest.iter().map(|reaction| reaction.bytes).sum();
-        View { stop: self.stopped(), output, ..View::idle(&self.deployment) }
+        let setting_up = if let Stage::SettingUp(client, _) = &self.stage { client.op() } else { None };
+        View { setting_up, stop: self.stopped(), output, ..View::idle(&self.deployment, &self.activity) }
     }
 
     fn face(&self) -> Face {
@@ -278,7 +290,7 @@ impl Hash for Node {
 
 impl Serialize for Node {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let printed: Vec<&Arc<str>> = self.latest.iter().flat_map(|reaction| &reaction.stderr).collect();
+        let printed = &self.activity.stderr;
         let lines = self.stopped().map_or_else(|| self.lines().collect(), |stop| stop.stderr.clone());
         let read = self.last_read.as_ref().map(letter::fields);
         let mut all = serializer.serialize_map(Some(3 + usize::from(!printed.is_empty())))?;
@@ -286,7 +298,7 @@ impl Serialize for Node {
         all.serialize_entry("read", &read)?;
         all.serialize_entry("log", &lines)?;
         if !printed.is_empty() {
-            all.serialize_entry(PRINTED, &printed)?;
+            all.serialize_entry(PRINTED, printed)?;
         }
         all.end()
     }

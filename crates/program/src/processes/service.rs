@@ -2,6 +2,7 @@
 
 use super::{Settings, send, skip};
 use crate::about::{Line, SERVICE};
+use crate::activity::Activity;
 use crate::deployment::Deployment;
 use crate::letter::{Envelope, Letter, short};
 use crate::protocol::{Program, View};
@@ -18,6 +19,8 @@ pub(crate) struct Service {
     deployment: Settings,
     #[serde(skip)]
     data: Data,
+    #[serde(skip)]
+    activity: Activity,
 }
 
 /// A service keeps everything through a crash. It is empty until its first request.
@@ -45,19 +48,21 @@ impl Process<Program> for Service {
     type Disk = Data;
 
     fn boot(deployment: &Arc<Arc<Deployment>>, data: Data, _: &mut Cx<Program>) -> Service {
-        Service { deployment: Fixed::new(deployment), data }
+        Service { deployment: Fixed::new(deployment), data, activity: Activity::default() }
     }
 
     fn on_msg(&mut self, _from: NodeId, letter: Letter, cx: &mut Cx<Program>) {
         let request = &letter.envelope.message;
+        self.activity = Activity::receiving(request);
         let kind = if let Address::Service(kind) = request.dest { kind } else { ServiceKind::LinKv };
         let service = self.data.0.get_or_insert_with(|| maelstrom::Service::new(kind));
         let answer = service.handle(request, &mut |bound| cx.choose(bound));
         cx.line(Line::Serve);
-        send(&self.deployment, Envelope::new(answer), cx);
+        send(&self.deployment, Envelope::new(answer), &mut self.activity, cx);
     }
 
     fn on_op(&mut self, id: OpId, request: Request, cx: &mut Cx<Program>) {
+        self.activity = Activity::default();
         skip(id, request, cx);
     }
 
@@ -65,7 +70,7 @@ impl Process<Program> for Service {
         &self.data
     }
     fn view(&self) -> View<'_> {
-        View::idle(&self.deployment)
+        View::idle(&self.deployment, &self.activity)
     }
     fn face(&self) -> Face {
         Face { role: SERVICE, ..Face::default() }

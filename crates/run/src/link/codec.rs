@@ -155,7 +155,8 @@ fn read<W: DeserializeOwned>(text: &str, unpack: fn(W) -> Result<Link, Unplayabl
     let content = self::unpack(text)?;
     let wire: W = postcard::from_bytes(&content).map_err(|_| LinkError::Damaged(Damage::Content))?;
     drop(content);
-    let link = unpack(wire).map_err(LinkError::Impossible)?;
+    let mut link = unpack(wire).map_err(LinkError::Impossible)?;
+    link.scenario = crate::program::with_final_reads(link.scenario);
     check_link(&link).map_err(LinkError::Impossible)?;
     Ok(link)
 }

@@ -1,5 +1,6 @@
 //! Turns Maelstrom's options into a scenario. The command and the page both do it here, so their runs are the same.
 
+use super::nemesis::{self, Nemesis};
 use super::requests::{end, test_of, usual_faults};
 use crate::check::check;
 use crate::fault_budget::FaultKind;
@@ -8,18 +9,11 @@ use crate::tolerance::Tolerance;
 use crate::tree::Tree;
 use netsplit_maelstrom::{ServiceKind, Test, Workload};
 use netsplit_program::{CLIENT, Config, Digest, NODE, PROGRAM, program_bytes};
-use netsplit_sim::{
-    Bilingual, Dice, Intervention, Latency, Link, Localise, Moment, NodeId, Planned, Seed, Span, Target, Time,
-    in_order, told,
-};
+use netsplit_sim::{Bilingual, Intervention, Latency, Link, Localise, NodeId, Planned, Span, Target, told};
 use serde_json::Value;
 
-/// What sets the nemesis's draws apart from others of a seed.
-const NEMESIS: u64 = 0x4e3e_5150_0000_0000;
 /// A test is watched at this pace: it is long, and little happens in a moment of it.
 pub(crate) const PACE: Span = Span::millis(300);
-/// A shorter interval of the nemesis counts as this, in microseconds.
-const SHORTEST_INTERVAL: u64 = 10_000;
 
 /// The options of a test.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -50,17 +44,6 @@ pub enum LatencyDist {
     Exponential,
 }
 
-/// A kind of faults.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Nemesis {
-    /// One node or a minority is cut off from the others.
-    Partition,
-    /// One node or a minority crashes, and restarts with its files.
-    Kill,
-    /// One node or a minority pauses.
-    Pause,
-}
-
 impl LatencyDist {
     /// All of them.
     pub const ALL: [LatencyDist; 3] = [LatencyDist::Constant, LatencyDist::Uniform, LatencyDist::Exponential];
@@ -75,25 +58,20 @@ impl LatencyDist {
     }
 }
 
-impl Nemesis {
-    /// All of them.
-    pub const ALL: [Nemesis; 3] = [Nemesis::Partition, Nemesis::Kill, Nemesis::Pause];
-
-    /// Its name as an option.
-    pub fn name(self) -> &'static str {
-        ["partition", "kill", "pause"][self as usize]
-    }
-    /// The one with that name.
-    pub fn named(name: &str) -> Option<Nemesis> {
-        Nemesis::ALL.into_iter().find(|it| it.name() == name)
-    }
-}
-
 impl Options {
     /// A test without faults, with Maelstrom's defaults and seed 1.
     pub fn new(test: Test) -> Options {
         let (latency_dist, instruction_limit) = (LatencyDist::Constant, Config::default().instruction_limit);
         Options { test, latency_dist, nemesis: Vec::new(), nemesis_interval: 10_000_000, seed: 1, instruction_limit }
+    }
+
+    /// The test, with the times at which the nemesis repairs its faults.
+    pub fn test_with_repairs(&self) -> Test {
+        let mut test = self.test.clone();
+        test.repairs
+            .extend(faults(self).iter().filter(|it| nemesis::is_repair(&it.what)).map(|it| it.when.at.0 / 1_000));
+        test.repairs.dedup();
+        test
     }
 
     /// The network's latency. A mean of zero stands for that of one machine: if no time passed at all, requests would
@@ -114,8 +92,8 @@ impl Options {
 /// # Errors
 /// An option is out of bounds.
 pub fn scenario(name: &str, digest: Digest, options: &Options) -> Result<Scenario, Bilingual> {
-    let test = &options.test;
-    test.check()?;
+    options.test.check()?;
+    let test = &options.test_with_repairs();
     let (nodes, clients) = (test.nodes as u16, test.concurrency as u16);
     let (file, workload): (String, _) = (name.chars().take(60).collect(), test.workload.name());
     let watch = told!(
@@ -190,37 +168,5 @@ pub fn with_clients_beside_nodes(mut scenario: Scenario) -> Scenario {
 
 /// The faults of the nemesis, in the order of time. The first comes early, and all are repaired by the time limit.
 pub fn faults(options: &Options) -> Vec<Planned<Tree>> {
-    let (limit, interval) = (options.test.time_limit, options.nemesis_interval.clamp(SHORTEST_INTERVAL, u64::MAX / 4));
-    let mut timeline = Vec::new();
-    for nemesis in Nemesis::ALL.into_iter().filter(|nemesis| options.nemesis.contains(nemesis)) {
-        let mut dice = Dice::new(Seed(options.seed ^ NEMESIS ^ (nemesis as u64) << 32));
-        // In whole milliseconds, which keep a file readable.
-        let after = |from: u64, most: u64, dice: &mut Dice| (from + dice.below(most.max(1))) / 1_000 * 1_000;
-        let mut begins = after(1_000, interval.min(limit) / 2, &mut dice);
-        while begins < limit && timeline.len() <= crate::check::MOST_PLANNED {
-            let ends = after(begins + interval / 2, interval, &mut dice).min(limit);
-            let (faults, repairs) = strike(nemesis, options.test.nodes as u16, &mut dice);
-            for (at, all) in [(begins, faults), (ends, repairs)] {
-                let when = Moment { at: Time::ZERO + Span::micros(at), after: 0 };
-                timeline.extend(all.into_iter().map(|what| Planned { when, what }));
-            }
-            begins = after(ends + interval / 2, interval, &mut dice);
-        }
-    }
-    in_order(timeline)
-}
-
-/// One fault, and its repair.
-fn strike(nemesis: Nemesis, nodes: u16, dice: &mut Dice) -> (Vec<Intervention<Tree>>, Vec<Intervention<Tree>>) {
-    let mut others: Vec<Target> = (0..nodes).map(|node| NodeId(node).into()).collect();
-    let count = if dice.below(2) == 0 { 1 } else { (nodes.saturating_sub(1) / 2).max(1) };
-    let victims: Vec<Target> =
-        (0..count.min(nodes)).map(|_| others.remove(dice.below(others.len() as u64) as usize)).collect();
-    let each = |what: fn(Target) -> Intervention<Tree>| victims.iter().cloned().map(what).collect();
-    match nemesis {
-        Nemesis::Partition if others.is_empty() => Default::default(),
-        Nemesis::Partition => (vec![Intervention::Partition(vec![victims, others])], vec![Intervention::Heal]),
-        Nemesis::Kill => (each(Intervention::Crash), each(Intervention::Restart)),
-        Nemesis::Pause => (each(Intervention::Pause), each(Intervention::Resume)),
-    }
+    nemesis::plan(&options.nemesis, &options.test, options.nemesis_interval, options.seed)
 }

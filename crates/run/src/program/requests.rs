@@ -1,12 +1,13 @@
 //! The requests of a program's test. They follow from the settings and the seed, so a link need not hold them. Searches
 //! change them here.
 
+use super::nemesis::is_repair;
 use crate::check::LONGEST;
 use crate::fault_budget::{FaultBudget, FaultKind};
 use crate::model::Scenario;
 use crate::names;
 use crate::tree::Tree;
-use netsplit_maelstrom::{self as maelstrom, Test};
+use netsplit_maelstrom::{self as maelstrom, Op, Test, Workload};
 use netsplit_program::{ABOUT, Config, PROGRAM, request};
 use netsplit_sim::{Dice, Intervention, Moment, NodeId, Planned, Seed, Span, Time, in_order};
 use serde::Deserialize;
@@ -26,8 +27,23 @@ pub fn test_of(scenario: &Scenario) -> Option<Test> {
 pub(crate) fn end(scenario: &Scenario) -> Option<Time> {
     let test = test_of(scenario)?;
     // A generous timeout at the end is no reason to refuse a test as too long.
-    let most = LONGEST.max(Span::micros(test.time_limit + test.recovery) + Span::secs(5));
+    let most = LONGEST.max(Span::micros(test.last_request()) + Span::secs(5));
     Some(Time::ZERO + Span::micros(test.duration()).min(most))
+}
+
+/// The same scenario, with time for the final reads of a store. Links and files of a release without them end one timeout
+/// after the time limit, and would get no verdict.
+pub(crate) fn with_final_reads(scenario: Scenario) -> Scenario {
+    let lacks_time = test_of(&scenario).is_some_and(|test| {
+        let op = match test.workload {
+            Workload::LinKv => Op::Get { key: 0 },
+            Workload::TxnRwRegister | Workload::TxnListAppend => Op::Txn([].into()),
+            _ => return false,
+        };
+        scenario.until == Time::ZERO + Span::micros(test.time_limit + test.timeout(&op))
+    });
+    let until = end(&scenario).filter(|end| lacks_time && *end <= Time::ZERO + LONGEST).unwrap_or(scenario.until);
+    Scenario { until, ..scenario }
 }
 
 /// The faults of Maelstrom's network, which is what programs are written for. Its nodes never crash or pause.
@@ -64,11 +80,7 @@ pub fn with_time_limit(mut scenario: Scenario, limit: Span) -> Scenario {
     let (mut timeline, later): (Vec<_>, Vec<_>) = scenario.timeline.into_iter().partition(|it| it.when.at <= at);
     let kept = timeline.len();
     for Planned { what, .. } in in_order(later) {
-        let repairs = matches!(
-            what,
-            Intervention::Heal | Intervention::Mend(..) | Intervention::Restart(_) | Intervention::Resume(_)
-        );
-        if repairs && timeline[kept..].iter().all(|other| other.what != what) {
+        if is_repair(&what) && timeline[kept..].iter().all(|other| other.what != what) {
             timeline.push(Planned { when: Moment { at, after: 0 }, what });
         }
     }
@@ -85,12 +97,16 @@ pub fn with_requests(mut scenario: Scenario, rate: u32) -> Scenario {
 }
 
 /// The same test with its requests on the timeline, where they can be left out one by one. Nothing if they are more than
-/// `most`, or none. The final reads stay in the schedule.
+/// `most`, or none. The final reads of sets, counters and logs stay in the schedule; the time limit moves behind all others.
 pub fn with_listed_requests(scenario: &Scenario, most: usize) -> Option<Scenario> {
     let ordinary = schedule(scenario).into_iter().filter(|(_, planned)| !planned.op.is_final());
     let listed: Vec<_> = ordinary.filter_map(planned).filter(|planned| planned.when.at <= scenario.until).collect();
-    (1..=most).contains(&listed.len()).then(|| {
+    let last = listed.last()?.when.at.since(Time::ZERO);
+    (listed.len() <= most).then(|| {
         let timeline = in_order([scenario.timeline.clone(), listed].concat());
-        with_requests(Scenario { timeline, ..scenario.clone() }, 0)
+        let mut listed = with_requests(Scenario { timeline, ..scenario.clone() }, 0);
+        listed.config.remove("repairs");
+        let is_late = |test: Test| last > Span::micros(test.time_limit);
+        if test_of(scenario).is_some_and(is_late) { with_time_limit(listed, last) } else { listed }
     })
 }

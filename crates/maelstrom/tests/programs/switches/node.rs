@@ -1,7 +1,13 @@
 //! The node's input and output. It has one thread and no timers.
 
 use crate::json::Json;
+use std::cell::RefCell;
 use std::collections::VecDeque;
+use std::fs;
+use std::time::Duration;
+
+/// The file of the flaw `rollback` lacks so many updates.
+const LAG: usize = 6;
 
 #[derive(Default)]
 pub struct Node {
@@ -14,6 +20,10 @@ pub struct Node {
     sent: i64,
     /// Messages that came while it waited for a service.
     waiting: VecDeque<Json>,
+    /// The answers of a batch, each with its client.
+    batch: RefCell<Vec<(String, String)>>,
+    /// The states that its file does not have yet.
+    unsaved: VecDeque<Json>,
 }
 
 fn read() -> Option<Json> {
@@ -36,7 +46,53 @@ impl Node {
     }
 
     pub fn reply(&self, request: &Json, fields: &str) {
-        self.send(request["src"].text(), &format!(r#"{fields},"in_reply_to":{}"#, request["body"]["msg_id"]));
+        let is_request = !["init", "topology"].contains(&request["body"]["type"].text());
+        let fields = match self.flaw.as_str() {
+            "errors" if is_request && self.requests % 4 == 2 => r#""type":"error","code":13"#.to_owned(),
+            "extra" => format!(r#""trace": {{"value": [1.5, "]"], "type": null}}, "msg_id": 7, {fields}"#),
+            _ => fields.to_owned(),
+        };
+        let (client, fields) =
+            (request["src"].text(), format!(r#"{fields},"in_reply_to":{}"#, request["body"]["msg_id"]));
+        if self.flaw == "slow" {
+            std::thread::sleep(Duration::from_millis(20));
+        }
+        if self.flaw != "batch" {
+            return self.send(client, &fields);
+        }
+        // A message to itself takes the place of a timer.
+        self.send(&self.name, r#""type":"flush""#);
+        self.batch.borrow_mut().push((client.to_owned(), fields));
+    }
+
+    pub fn flush(&self) {
+        self.batch.take().iter().rev().for_each(|(client, fields)| self.send(client, fields));
+    }
+
+    pub fn refuse(&self, request: &Json, code: u32) {
+        self.reply(request, &format!(r#""type":"error","code":{code}"#));
+    }
+
+    /// What its file has.
+    pub fn load(&self) -> Json {
+        let has_file = self.flaw == "file" || self.flaw == "rollback";
+        let text = has_file.then(|| fs::read_to_string(format!("{}.json", self.name)).ok()).flatten();
+        text.map(|text| Json::parse(&text)).unwrap_or_default()
+    }
+
+    /// Writes a state to its file, if it has one.
+    pub fn save(&mut self, state: impl FnOnce() -> Json) {
+        let lag = match self.flaw.as_str() {
+            "file" => 0,
+            "rollback" => LAG,
+            _ => return,
+        };
+        self.unsaved.push_back(state());
+        let Some(state) = (self.unsaved.len() > lag).then(|| self.unsaved.pop_front()).flatten() else { return };
+        let (path, new) = (format!("{}.json", self.name), format!("{}.new", self.name));
+        fs::write(&new, state.to_string()).expect("a file");
+        fs::File::open(&new).and_then(|file| file.sync_all()).expect("a disk");
+        fs::rename(new, path).expect("a new name");
     }
 
     /// Answers that a request succeeded. Further fields begin with a comma.

@@ -6,7 +6,6 @@
 use crate::json::Json;
 use crate::node::Node;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 
 #[derive(Default)]
 pub struct Replica {
@@ -16,25 +15,22 @@ pub struct Replica {
     reads: BTreeMap<i64, (Json, BTreeSet<String>)>,
 }
 
+fn is_alone(node: &Node) -> bool {
+    ["wrong", "alone", "rollback"].contains(&node.flaw.as_str())
+}
+
 impl Replica {
     fn all(&self) -> Json {
         Json::List(self.entries.iter().cloned().collect())
     }
 
     pub fn load(&mut self, node: &Node) {
-        if let Some(Ok(text)) = (node.flaw == "file").then(|| fs::read_to_string(format!("{}.json", node.name))) {
-            self.entries.extend(Json::parse(&text).list().iter().cloned());
-        }
+        self.entries.extend(node.load().list().iter().cloned());
     }
 
-    fn insert(&mut self, node: &Node, entries: &[Json]) {
+    fn insert(&mut self, node: &mut Node, entries: &[Json]) {
         self.entries.extend(entries.iter().cloned());
-        if node.flaw == "file" {
-            let (path, new) = (format!("{}.json", node.name), format!("{}.new", node.name));
-            fs::write(&new, self.all().to_string()).expect("a file");
-            fs::File::open(&new).and_then(|file| file.sync_all()).expect("a disk");
-            fs::rename(new, path).expect("a new name");
-        }
+        node.save(|| self.all());
     }
 
     pub fn generate(&mut self, node: &mut Node, request: &Json) {
@@ -55,7 +51,7 @@ impl Replica {
             "g-set" => body["element"].clone(),
             _ => Json::List(vec![request["src"].clone(), body["msg_id"].clone(), body["delta"].clone()]),
         };
-        for peer in node.peers.iter().filter(|_| node.flaw != "wrong") {
+        for peer in node.peers.iter().filter(|_| !is_alone(node)) {
             node.send(peer, &format!(r#""type":"gossip","entries":[{entry}]"#));
         }
         self.insert(node, &[entry]);
@@ -63,7 +59,7 @@ impl Replica {
     }
 
     fn begin_read(&mut self, node: &Node, request: &Json) {
-        if node.peers.is_empty() || node.flaw == "wrong" || node.flaw == "no-pull" {
+        if node.peers.is_empty() || is_alone(node) || node.flaw == "no-pull" {
             return self.end_read(node, request);
         }
         self.reads.insert(node.requests as i64, (request.clone(), BTreeSet::new()));

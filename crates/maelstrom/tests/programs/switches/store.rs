@@ -19,13 +19,21 @@ pub fn forward(node: &mut Node, request: &Json) {
     node.reply(request, &without(&answer, "in_reply_to"));
 }
 
-/// Values by key: in `lin-kv`, or, if the node is wrong, in its own memory.
+/// Values by key: in `lin-kv`, or in the node's own memory.
 #[derive(Default)]
 pub struct Store(BTreeMap<String, Json>);
 
+fn is_alone(node: &Node) -> bool {
+    ["wrong", "alone", "file", "rollback", "amnesic"].contains(&node.flaw.as_str())
+}
+
 impl Store {
+    pub fn load(&mut self, node: &Node) {
+        self.0 = node.load().map();
+    }
+
     fn read(&self, node: &mut Node, key: &str) -> Json {
-        if node.flaw == "wrong" {
+        if is_alone(node) {
             return self.0.get(key).cloned().unwrap_or_default();
         }
         node.call("lin-kv", &format!(r#""type":"read","key":"{key}""#))["value"].clone()
@@ -36,8 +44,11 @@ impl Store {
         loop {
             let old = self.read(node, key);
             let (new, result) = change(&old);
-            if node.flaw == "wrong" {
-                self.0.insert(key.to_owned(), new);
+            if is_alone(node) {
+                if new != old && node.flaw != "amnesic" {
+                    self.0.insert(key.to_owned(), new);
+                    node.save(|| Json::Map(self.0.clone()));
+                }
                 return result;
             }
             let cas = format!(r#""type":"cas","key":"{key}","from":{old},"to":{new},"create_if_not_exists":true"#);
@@ -45,6 +56,19 @@ impl Store {
                 return result;
             }
         }
+    }
+
+    /// Serves `lin-kv`.
+    pub fn access(&mut self, node: &mut Node, request: &Json) {
+        let body = &request["body"];
+        let result = self.update(node, &body["key"].to_string(), |held| match body["type"].text() {
+            "write" => (body["value"].clone(), Ok(String::new())),
+            _ if *held == Json::Null => (Json::Null, Err(20)),
+            "read" => (held.clone(), Ok(format!(r#","value":{held}"#))),
+            _ if *held == body["from"] => (body["to"].clone(), Ok(String::new())),
+            _ => (held.clone(), Err(22)),
+        });
+        result.map_or_else(|code| node.refuse(request, code), |fields| node.confirm(request, &fields));
     }
 
     /// Serves `kafka`. A poll returns up to three messages of each log.
@@ -56,6 +80,12 @@ impl Store {
                 format!(r#","offset":{offset}"#)
             }
             "poll" if node.flaw == "blind" => r#","msgs":{}"#.to_owned(),
+            "poll"
+                if node.flaw == "strict"
+                    && body["offsets"].map().keys().any(|key| self.read(node, key) == Json::Null) =>
+            {
+                return node.refuse(request, 20);
+            }
             "poll" => {
                 let logs = body["offsets"].map().into_iter().map(|(key, from)| {
                     let log = self.read(node, &key);
@@ -94,7 +124,7 @@ impl Store {
             (Json::Map(database), Json::List(done))
         });
         if node.flaw == "dirty" && node.requests % 3 == 0 {
-            return node.reply(request, r#""type":"error","code":30"#);
+            return node.refuse(request, 30);
         }
         node.confirm(request, &format!(r#","txn":{done}"#));
     }

@@ -80,6 +80,7 @@ pub(super) fn scenario(mut top: Fields<'_, '_>) -> Read<Reading> {
     if let Some(end) = program::end(&scenario) {
         scenario.until = top.inner().get("until").map_or(end, |_| scenario.until);
         scenario.pace = top.inner().get("pace").map_or(program::PACE, |_| scenario.pace);
+        scenario = program::with_final_reads(scenario);
     }
     top.read("disk", |value| disk(value, &mut scenario))?;
     let doubts = RefCell::default();

@@ -1,0 +1,85 @@
+//! Notices nodes that pass the same messages to each other without end.
+//!
+//! A node *repeats* itself if it sends a peer the same content again, after it was sent a message of that type.
+//! Retransmissions and periodic gossip do that a few times a second. A flood does it as fast as the network allows.
+//! This needs no causes of messages, so it works for real processes, too.
+
+use crate::address::Address;
+use crate::json;
+use crate::message::Message;
+use crate::settings::Test;
+use netsplit_text::{Bilingual, told};
+
+const SECOND: u64 = 1_000_000;
+/// A flood has more repeats in a second than this, and than so many more for each link.
+const MOST_REPEATS: u64 = 5_000;
+const MOST_FOR_A_LINK: u64 = 20;
+/// The sizes of the two tables. An entry replaces any other in its place, so they never grow.
+const SENT: usize = 4_096;
+const HEARD: usize = 1_024;
+
+/// Counts the repeats of the current second.
+#[derive(Clone, Debug)]
+pub struct Repeats {
+    /// By a digest of link and content: that digest, and the sender's entry of `heard` when it sent it last.
+    sent: Vec<(u32, u32)>,
+    /// By a digest of node and type: the number of such messages that the node was sent.
+    heard: Vec<u32>,
+    since: u64,
+    count: u64,
+}
+
+impl Default for Repeats {
+    fn default() -> Repeats {
+        Repeats { sent: vec![(0, 0); SENT], heard: vec![0; HEARD], since: 0, count: 0 }
+    }
+}
+
+/// FNV-1a, which is the same on every machine.
+fn digest<'a>(nodes: [u32; 2], texts: impl Iterator<Item = &'a str>) -> u64 {
+    let bytes = nodes.into_iter().flat_map(u32::to_le_bytes).chain(texts.flat_map(str::bytes));
+    let hash = bytes.fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3));
+    hash ^ hash >> 32
+}
+
+/// The place of a node's count in the table `heard`.
+fn heard(node: u32, message: &Message) -> usize {
+    (digest([node, 0], message.body.field("type").into_iter()) % HEARD as u64) as usize
+}
+
+impl Repeats {
+    /// Notes a message that has arrived.
+    pub fn received(&mut self, message: &Message) {
+        if let Address::Node(node) = message.dest {
+            let count = &mut self.heard[heard(node, message)];
+            *count = count.wrapping_add(1);
+        }
+    }
+
+    /// Notes a message that a node sends, at a time in microseconds. If it is one repeat too many, returns a clause that
+    /// follows the node's name.
+    pub fn sent(&mut self, test: &Test, now: u64, node: u32, message: &Message) -> Option<Bilingual> {
+        let Address::Node(peer) = message.dest else { return None };
+        let content: Vec<_> = message.body.fields().filter(|(name, _)| name != "msg_id").collect();
+        // Replies and bare acknowledgements are alike by nature, and set off nothing by themselves.
+        if content.iter().all(|(name, _)| name == "type") || content.iter().any(|(name, _)| name == "in_reply_to") {
+            return None;
+        }
+        let digest = digest([node, peer], content.iter().map(|(_, value)| *value));
+        let entry = ((digest >> 32) as u32, self.heard[heard(node, message)]);
+        let earlier = std::mem::replace(&mut self.sent[(digest % SENT as u64) as usize], entry);
+        if now.saturating_sub(self.since) >= SECOND {
+            (self.since, self.count) = (now, 0);
+        }
+        self.count += u64::from(earlier.0 == entry.0 && earlier.1 != entry.1);
+        let (most, text) = (MOST_REPEATS + MOST_FOR_A_LINK * u64::from(test.nodes).pow(2), message.body.text());
+        (self.count > most).then(|| {
+            let text = json::excerpt(text);
+            told!(
+                "floods the network: it sends n{peer} {text} again and again, and the nodes repeated themselves more than \
+                 {most} times in a second. Pass on only what is new to a node",
+                "淹没了网络：它反复向 n{peer} 发送 {text}，各节点在一秒内重复发送了 {most} 次以上。请只转发节点此前不知道的内容"
+            )
+        })
+    }
+}

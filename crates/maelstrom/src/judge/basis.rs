@@ -1,0 +1,133 @@
+//! Says how much a verdict rests on, and whether that is too little.
+
+use super::keys::Keys;
+use crate::outcome::Outcome;
+use crate::record::Record;
+use crate::settings::Test;
+use netsplit_text::{Bilingual, told};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// No verdict rests on fewer operations.
+const FEWEST: usize = 3;
+/// An operation was tried too little if it succeeded fewer times than this, and in less than one case out of so many.
+const FEW: usize = 10;
+/// Nodes that serve none of so many last requests have stopped serving.
+const LAST_REQUESTS: usize = 30;
+
+/// For each kind of operation: how many were begun, and how many of them were served.
+fn counts<'a>(records: impl Iterator<Item = &'a Record>) -> BTreeMap<&'static str, (usize, usize)> {
+    let mut counts: BTreeMap<_, (usize, usize)> = BTreeMap::new();
+    for record in records.filter(|record| record.counts()) {
+        let (begun, served) = counts.entry(record.op.name()).or_default();
+        (*begun, *served) = (*begun + 1, *served + usize::from(record.is_served()));
+    }
+    counts
+}
+
+/// The operations that a verdict rests on, such as "105 operations that succeeded (48 add, 57 read), 5 of them after
+/// the recovery".
+pub fn describe(test: &Test, records: &[Record], keys: &Keys) -> Bilingual {
+    let counts = counts(records.iter());
+    let all: usize = counts.values().map(|(_, served)| served).sum();
+    let kinds: Vec<String> = counts.iter().map(|(name, (_, served))| format!("{served} {name}")).collect();
+    let kinds = if kinds.len() > 1 { format!(" ({})", kinds.join(", ")) } else { String::new() };
+    let served = told!("{all} operations that succeeded{kinds}", "{all} 个成功的操作{kinds}");
+    match records.iter().filter(|record| record.is_final(test) && record.is_served()).count() {
+        0 => served,
+        _ if keys.acknowledged > 0 => {
+            let Keys { acknowledged, read_again, .. } = keys;
+            told!(
+                [served],
+                "{served}; {read_again} of the {acknowledged} written keys were read again at the end",
+                "{served}；写入过的 {acknowledged} 个键中有 {read_again} 个在最后被再次读取"
+            )
+        }
+        finals => {
+            told!([served], "{served}, {finals} of them after the recovery", "{served}，其中 {finals} 个在恢复期之后")
+        }
+    }
+}
+
+/// Why the history is too little for a verdict, if it is.
+pub fn lacking(test: &Test, records: &[Record], keys: &Keys) -> Option<Bilingual> {
+    never_served(records)
+        .or_else(|| unread(test, records))
+        .or_else(|| seldom_served(records))
+        .or_else(|| stopped_serving(test, records))
+        .or_else(|| keys.unshared())
+}
+
+/// Adds how the first of some operations ended.
+fn with_example<'a>(what: Bilingual, mut unserved: impl Iterator<Item = &'a Record>) -> Bilingual {
+    match unserved.find_map(|record| Some(record.outcome()?.describe(&record.op))) {
+        Some(outcome) => {
+            told!([what, outcome], "{what}; the first ended with {outcome}", "{what}；第一个的结果是{outcome}")
+        }
+        None => what,
+    }
+}
+
+/// Says so if no operation succeeded, or none of some kind.
+fn never_served(records: &[Record]) -> Option<Bilingual> {
+    let begun = || records.iter().filter(|record| record.counts());
+    let served: BTreeSet<&str> = begun().filter(|record| record.is_served()).map(|record| record.op.name()).collect();
+    let unserved = || begun().filter(|record| !served.contains(record.op.name()));
+    let what = match unserved().next() {
+        Some(record) if !served.is_empty() => told!("no {} succeeded", "没有任何 {} 成功", record.op.name()),
+        _ if begun().any(|record| record.succeeded().is_some()) => return None,
+        _ => told!("no operation succeeded", "没有任何操作成功"),
+    };
+    Some(with_example(what, unserved()))
+}
+
+/// Says so if hardly any operation succeeded, or hardly any of some kind.
+fn seldom_served(records: &[Record]) -> Option<Bilingual> {
+    let counts = counts(records.iter());
+    if let Some((name, (begun, served))) =
+        counts.iter().find(|(_, (begun, served))| *served < FEW && served * FEW < *begun)
+    {
+        let what = told!("{name} succeeded only {served} of {begun} times", "{begun} 次 {name} 中只有 {served} 次成功");
+        return Some(what);
+    }
+    let all: usize = counts.values().map(|(_, served)| served).sum();
+    (all < FEWEST).then(|| {
+        told!(
+            "too few operations succeeded for a verdict: {all}. Raise the rate or the time limit",
+            "成功的操作太少，无法得出结论：只有 {all} 个。请调高速率或时限"
+        )
+    })
+}
+
+/// Says so if final reads were due, but none succeeded. Where each node must converge, each must answer one.
+fn unread(test: &Test, records: &[Record]) -> Option<Bilingual> {
+    let finals = || records.iter().filter(|record| record.is_final(test));
+    if finals().any(|record| !record.op.is_final()) {
+        let what = told!("no operation succeeded after the recovery", "恢复期之后没有任何操作成功");
+        return (!finals().any(Record::is_served)).then(|| with_example(what, finals()));
+    }
+    let nodes = |ok: bool| -> BTreeSet<u32> {
+        finals().filter(|record| record.is_served() == ok).map(|record| test.node_of(record.client)).collect()
+    };
+    let names: Vec<String> = nodes(false).difference(&nodes(true)).map(|node| format!("n{node}")).collect();
+    let list = Bilingual::list(&names);
+    (!names.is_empty()).then(|| told!([list], "no final read succeeded at {list}", "{list} 上没有任何最终读取成功"))
+}
+
+/// For a test without final reads: says so if a node fell silent for good, or all nodes serve no more.
+fn stopped_serving(test: &Test, records: &[Record]) -> Option<Bilingual> {
+    if test.has_final_reads() {
+        return None;
+    }
+    let latest = || records.iter().rev().filter(|record| record.counts() && record.completed.is_some());
+    let is_silent = |node: &u32| {
+        let own = latest().filter(|record| test.node_of(record.client) == *node);
+        own.take_while(|record| record.outcome() == Some(&Outcome::Timeout)).nth(1).is_some()
+    };
+    if let Some(node) = (0..test.nodes).find(is_silent) {
+        return Some(told!("n{node} answered none of its last requests", "n{node} 没有应答最后的几个请求"));
+    }
+    let unserved: Vec<&Record> = latest().take_while(|record| !record.is_served()).collect();
+    let count = unserved.len();
+    let what = told!("none of the last {count} operations succeeded", "最后 {count} 个操作都没有成功");
+    (count >= LAST_REQUESTS).then(|| with_example(what, unserved.into_iter().rev()))
+}
