@@ -1,11 +1,12 @@
 //! Exports a run's client history, in the format of `netsplit check` or of Jepsen. The run itself is checked on the
 //! same history, so the verdicts agree.
 
-use crate::program_history::{self, Event};
+use crate::program_history::{self, Dialect, Event};
 use crate::story::Export;
 use netsplit_check::causal::StoreOperation;
 use netsplit_check::kv::{Input, Output};
 use netsplit_scenario::Session;
+use netsplit_scenario::program::maelstrom::{Record, Workload};
 use netsplit_scenario::verdicts::asked;
 use netsplit_sim::EventId;
 use netsplit_text::line;
@@ -16,17 +17,25 @@ const KEYWORD: &str = "\0:";
 /// The functions of a transaction's steps.
 const STEPS: [&str; 5] = ["r", "w", "append", "send", "poll"];
 
+const JSON: Dialect = Dialect { name: str::to_owned, has_refusals: true };
+const EDN: Dialect = Dialect { name: |name| format!("{KEYWORD}{name}"), has_refusals: false };
+
+/// The history of a program's test, simulated or real, with an object for each invocation and each completion.
+pub fn records_as_json_lines(workload: Workload, records: &[Record]) -> String {
+    program_history::of_records(workload, records, u64::MAX, JSON).into_iter().map(json_line).collect()
+}
+
+fn json_line(Event { process, kind, function, value, is_final, time }: Event) -> String {
+    let object =
+        json!({ "process": process, "type": kind, "f": function, "value": value, "time": time, "final?": is_final });
+    format!("{object}\n")
+}
+
 /// An object for each operation, up to the cursor. Times are moments in the order of events, of which each event has two.
 /// A program's test has an object for each invocation and each completion.
 pub fn json_lines(session: &dyn Session) -> Export {
-    if let Some(events) = program_history::events(session, str::to_owned) {
-        let object = |Event { process, kind, function, value, is_final, time }| {
-            let object = json!({
-                "process": process, "type": kind, "f": function, "value": value, "time": time, "final?": is_final,
-            });
-            format!("{object}\n")
-        };
-        return Export { text: events.into_iter().map(object).collect(), events: 0..session.cursor().events };
+    if let Some(events) = program_history::events(session, JSON) {
+        return Export { text: events.into_iter().map(json_line).collect(), events: 0..session.cursor().events };
     }
     let object = |operation: &StoreOperation| {
         let (f, value) = question(operation, "get", "put");
@@ -46,7 +55,7 @@ pub fn json_lines(session: &dyn Session) -> Export {
 
 /// A map for each event, up to the cursor. Values are pairs of key and value, as in Jepsen's independent tests.
 pub fn edn(session: &dyn Session) -> Export {
-    if let Some(events) = program_history::events(session, |name| format!("{KEYWORD}{name}")) {
+    if let Some(events) = program_history::events(session, EDN) {
         let map = |(index, Event { process, kind, function, value, is_final, time })| {
             let (value, mark) = (written(&value), if is_final { ", :final? true" } else { "" });
             format!(

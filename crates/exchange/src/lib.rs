@@ -27,5 +27,6 @@ pub use replay::Replay;
 /// For Netsplit's own crates. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::history::records_as_json_lines;
     pub use crate::recorded_test::{NETWORK, OPERATION, RecordedTest, STDERR, VERDICT};
 }

@@ -19,13 +19,27 @@ pub struct Event {
     pub time: u64,
 }
 
-/// The events up to the cursor, in order; nothing for another protocol. `name` writes the function of a step.
-pub fn events(session: &dyn Session, name: fn(&str) -> String) -> Option<Vec<Event>> {
+/// How the formats differ.
+#[derive(Clone, Copy)]
+pub struct Dialect {
+    /// Writes the function of a step.
+    pub name: fn(&str) -> String,
+    /// Whether a `cas` that found another value can be answered with false. Jepsen knows only that it failed.
+    pub has_refusals: bool,
+}
+
+/// The events up to the cursor, in order; nothing for another protocol.
+pub fn events(session: &dyn Session, dialect: Dialect) -> Option<Vec<Event>> {
     let (workload, Recorded::Run(recording)) = (test_of(session.scenario())?.workload, session.recorded()) else {
         return None;
     };
-    let (mut events, mut processes) = (BTreeMap::new(), BTreeMap::new());
-    for (place, Record { client, op, invoked, completed }) in history(recording).into_iter().enumerate() {
+    Some(of_records(workload, &history(recording), session.cursor().events.into(), dialect))
+}
+
+/// The events that come before the moment with the order `end`.
+pub fn of_records(workload: Workload, records: &[Record], end: u64, dialect: Dialect) -> Vec<Event> {
+    let (name, mut events, mut processes) = (dialect.name, BTreeMap::new(), BTreeMap::new());
+    for (place, Record { client, op, invoked, completed }) in records.iter().cloned().enumerate() {
         if matches!(completed, Some((_, Outcome::Skipped))) {
             continue;
         }
@@ -40,14 +54,15 @@ pub fn events(session: &dyn Session, name: fn(&str) -> String) -> Option<Vec<Eve
             Outcome::Ok(body) => ("ok", value(workload, &op, serde_json::from_str(body.text()).ok().as_ref(), name)),
             // The error says that the register has no value.
             Outcome::Failed(_) if matches!(op, Op::Get { .. }) && outcome.serves(&op) => ("ok", asked),
+            Outcome::Failed(_) if dialect.has_refusals && outcome.serves(&op) => ("ok", json!([asked[0], false])),
             Outcome::Failed(_) => ("fail", asked),
             _ => ("info", asked),
         };
         events.insert((when.order, 1), event(kind, said, when.at));
         processes.extend((kind != "info").then_some((client, process)));
     }
-    events.retain(|(order, _), _| *order < session.cursor().events.into());
-    Some(events.into_values().collect())
+    events.retain(|(order, _), _| *order < end);
+    events.into_values().collect()
 }
 
 /// The value of an invocation, or with the body of its answer that of its completion.

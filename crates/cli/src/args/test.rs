@@ -22,9 +22,12 @@ pub struct TestArgs {
     #[arg(short, long, value_name = "NAME", value_parser = workload, default_value = "lin-kv",
         help = format!("What the clients ask for: {}", Workload::ALL.map(Workload::name).join(", ")))]
     workload: Workload,
-    /// The number of nodes
-    #[arg(long, value_name = "N", value_parser = count, default_value = "5")]
-    node_count: u32,
+    /// The number of nodes [default: 5]
+    #[arg(long, value_name = "N", value_parser = count)]
+    node_count: Option<u32>,
+    /// A name for each node, in place of --node-count. They are only counted: nodes are called n0, n1 and so on
+    #[arg(short, long, alias = "node", value_name = "NAME,...", value_delimiter = ',')]
+    nodes: Vec<String>,
     /// How long the clients send requests
     #[arg(long, value_name = "SECONDS", value_parser = seconds, default_value = "60")]
     time_limit: u64,
@@ -100,10 +103,11 @@ impl TestArgs {
     /// The options of the first test. Their bounds are not checked yet.
     pub fn options(&self) -> Options {
         let mut test = Test::new(self.workload);
-        test.nodes = self.node_count;
+        let named = self.nodes.iter().filter(|name| !name.trim().is_empty()).count() as u32;
+        test.nodes = self.node_count.unwrap_or(if self.nodes.is_empty() { test.nodes } else { named });
         test.concurrency = match self.concurrency {
             Concurrency::InAll(clients) => clients,
-            Concurrency::PerNode(clients) => clients.saturating_mul(self.node_count),
+            Concurrency::PerNode(clients) => clients.saturating_mul(test.nodes),
         };
         test.period = (self.rate > 0.0).then(|| (SECOND / self.rate).round() as u64);
         (test.time_limit, test.latency, test.recovery) = (self.time_limit, self.latency, self.recovery);

@@ -1,6 +1,8 @@
 //! `netsplit test`: tests a node that speaks Maelstrom's protocol (docs/your-own-program.md).
 
+mod folder;
 mod log;
+mod next;
 mod outcome;
 mod real;
 mod save;
@@ -9,7 +11,10 @@ mod simulated;
 
 use crate::args::TestArgs;
 use crate::input::InputError;
-use crate::{CommandError, ExitStatus, programs};
+use crate::{CommandError, ExitStatus, programs, remark};
+use folder::Folder;
+use netsplit_scenario::program::Options;
+use outcome::Outcome;
 use std::io::{ErrorKind, Read, Write};
 use std::path::Path;
 use std::time::Instant;
@@ -23,13 +28,12 @@ pub fn test(how: &TestArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
             InputError::Unknown("`netsplit test` takes its program from --bin, not --program".to_owned()).into()
         );
     }
-    let is_simulated = is_webassembly(&how.bin);
     for left in (0..how.test_count.get()).rev() {
         let (begun, interpreted) = (Instant::now(), programs::interpreted());
-        let mut outcome = if is_simulated { simulated::run(how, &options)? } else { real::run(how, &options)? };
+        let mut outcome = run(how, &options)?;
         let status = if outcome.holds() == Some(true) { ExitStatus::Well } else { ExitStatus::Violated };
-        if left > 0 && outcome.holds() == Some(true) {
-            outcome.next.clear();
+        if left == 0 || outcome.holds() != Some(true) {
+            outcome.next = next::commands(how, &outcome);
         }
         let printed = if how.json {
             writeln!(out, "{}", outcome.json(begun.elapsed(), programs::interpreted() - interpreted))
@@ -44,6 +48,27 @@ pub fn test(how: &TestArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
         }
     }
     Ok(ExitStatus::Well)
+}
+
+/// Runs one test. If it passes, nothing is left of it but what the options ask for.
+fn run(how: &TestArgs, options: &Options) -> Result<Outcome, CommandError> {
+    let mut folder = Folder::new(&options.test);
+    let run = if is_webassembly(&how.bin) { simulated::run } else { real::run };
+    let mut outcome = match run(how, options, &mut folder) {
+        Ok(outcome) => outcome,
+        Err(error) => {
+            folder.discard();
+            return Err(error);
+        }
+    };
+    if outcome.holds() != Some(true) {
+        // A full disk must not hide the verdict.
+        outcome.folder = folder.complete(&outcome).inspect_err(|error| remark(&error.to_string())).ok();
+    } else if !how.json {
+        folder.discard();
+        outcome.saved = outcome.saved.filter(|_| how.save.is_some());
+    }
+    Ok(outcome)
 }
 
 /// By its name or its first bytes. So a file that is called `.wasm` is never started as a process, whatever it holds.

@@ -41,7 +41,7 @@ fn a_test_prints_hash_figures_and_verdict_and_follows_from_its_seed() {
 #[test]
 fn maelstroms_options_work_as_they_are() {
     for (workload, options) in [
-        ("echo", "--node-count 1 --log-stderr --log-net-send --log-net-recv"),
+        ("echo", "--nodes n1 --log-stderr --log-net-send --log-net-recv"),
         ("unique-ids", "--rate 20 --node-count 3 --availability total --nemesis partition"),
         ("broadcast", "--node-count 4 --topology tree4 --latency 100 --latency-dist exponential"),
         ("g-counter", "--node-count 3 –-nemesis partition --nemesis-interval 0.5"),
@@ -51,7 +51,7 @@ fn maelstroms_options_work_as_they_are() {
     ] {
         let output = test(&node("options.wasm", workload), &format!("-w {workload} --time-limit 2 {options}"));
         assert_eq!(code(&output), 0, "{workload}: {}{}", out(&output), err(&output));
-        for logged in ["sends to n0", "receives from n0", "echo_ok"] {
+        for logged in ["sends to n0", "receives from n0", r#": {"type":"echo_ok","echo":"#] {
             assert_eq!(err(&output).contains(logged), workload == "echo", "{workload}: {}", err(&output));
         }
     }
@@ -75,6 +75,44 @@ fn a_failure_is_saved_with_its_program_and_can_be_tried_with_a_mended_one() {
     let cut = file("cut.netsplit", &std::fs::read(saved).unwrap()[..1_000]);
     refused(&["run", &cut], &["cut.netsplit: "]);
     std::fs::remove_file(saved).unwrap();
+}
+
+#[test]
+fn a_failure_names_its_operations_and_leaves_a_folder_and_a_pass_leaves_nothing() {
+    let temporary = format!("{}/left-by-tests", env!("CARGO_TARGET_TMPDIR"));
+    let _ = std::fs::remove_dir_all(&temporary);
+    std::fs::create_dir(&temporary).unwrap();
+    let simulated = |switch: &str| node(&format!("left-{switch}.wasm"), switch);
+    let native = |switch: &str| switches::native(switch).display().to_string();
+    let kinds = [
+        ([simulated("lin-kv"), simulated("lin-kv alone")], "run.netsplit"),
+        ([native("lin-kv"), native("lin-kv alone")], "run.log"),
+    ];
+    for ([right, wrong], saved) in kinds {
+        let options = "test -w lin-kv --node-count 2 --time-limit 1 --rate 100 --recovery 0.1 --bin".split(' ');
+        let test =
+            |more: &[&str]| netsplit().args(options.clone()).args(more).env("TMPDIR", &temporary).output().unwrap();
+        assert_eq!(code(&test(&[&right])), 0);
+        assert_eq!(std::fs::read_dir(&temporary).unwrap().count(), 0);
+        let text = out(&test(&[&wrong]));
+        assert!(text.contains(" s, c0 at n0: ") || text.contains(" s, c1 at n1: "), "{text}");
+        assert!(text.contains(" key ") && !text.contains("netsplit hunt"), "{text}");
+        let result: Value = serde_json::from_slice(&test(&[&wrong, "--json"]).stdout).unwrap();
+        let (guilty, folder) = (&result["properties"][2]["operations"][0], result["folder"].as_str().unwrap());
+        assert!(guilty["key"].is_u64() && guilty["client"].is_string() && guilty["invoked"].is_u64(), "{result}");
+        assert!(
+            std::fs::read_to_string(format!("{folder}/n1.stderr")).unwrap().starts_with("n1 plays lin-kv\nrequest 1")
+        );
+        assert_eq!(result["saved"].as_str(), Some(&*format!("{folder}/{saved}")));
+        assert!(out(&run(&["check", "--model", "lin-kv", folder])).contains("\tfalse\t"));
+        std::fs::read_dir(&temporary).unwrap().for_each(|left| std::fs::remove_dir_all(left.unwrap().path()).unwrap());
+    }
+}
+
+#[test]
+fn many_stopped_nodes_are_not_all_printed() {
+    let output = test(&node("all-panic.wasm", "echo panic"), "-w echo --node-count 17 --time-limit 3 --rate 100");
+    assert!(out(&output).contains("stopped: 15 more") && out(&output).len() < 4_000, "{}", out(&output));
 }
 
 #[test]

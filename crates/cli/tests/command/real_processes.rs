@@ -16,7 +16,7 @@ echo "{\"src\":\"$me\",\"dest\":\"$(field src)\",\"body\":{\"type\":\"init_ok\",
 fn command(name: &str, options: &str, program: &[&str]) -> (Command, String) {
     let (mut command, recording) = (netsplit(), file(&format!("{name}.log"), b""));
     command.arg("test").args(options.split(' ')).args(["--save", &recording, "--bin", program[0], "--"]);
-    command.args(&program[1..]).stdin(Stdio::null());
+    command.args(&program[1..]).stdin(Stdio::null()).env("TMPDIR", env!("CARGO_TARGET_TMPDIR"));
     (command, recording)
 }
 
@@ -87,7 +87,7 @@ fn a_partition_loses_messages_between_nodes_and_the_judge_sees_it() {
 fn services_answer_real_processes() {
     let node = switches::native("lin-kv");
     in_three_attempts(|| {
-        let options = "-w lin-kv --node-count 2 --concurrency 2n --time-limit 0.5 --rate 100";
+        let options = "-w lin-kv --node-count 2 --concurrency 2n --time-limit 0.5 --rate 100 --recovery 0.1";
         let (output, recording) = test("service", options, &[node.to_str().unwrap()]);
         let is_well = code(&output) == 0 && recording.contains("receives from lin-kv");
         is_well.then_some(()).ok_or(out(&output) + &err(&output))
@@ -98,12 +98,39 @@ fn services_answer_real_processes() {
 fn a_killed_node_starts_again_and_is_set_up_again() {
     let node = switches::native("echo");
     in_three_attempts(|| {
-        let options = "-w echo --node-count 1 --time-limit 1 --rate 0 --nemesis kill --nemesis-interval 0.15";
+        let options =
+            "-w echo --node-count 1 --time-limit 1 --rate 0 --nemesis kill --nemesis-interval 0.15 --recovery 0.2";
         let (output, recording) = test("kill", options, &[node.to_str().unwrap()]);
         let after = recording.split_once("is killed").map_or("", |(_, after)| after);
         let is_well = after.contains("starts") && after.contains("init_ok") && !out(&output).contains("stopped");
         is_well.then_some(()).ok_or(out(&output) + &recording)
     });
+}
+
+#[test]
+fn requests_wait_until_a_restarted_node_is_set_up() {
+    // It answers `init` late, and then tells what it is sent next.
+    let script = format!(
+        "sleep 0.1; {INIT} read line; field type | grep -q topology || echo overtaken >&2; \
+         echo \"{{\\\"src\\\":\\\"$me\\\",\\\"dest\\\":\\\"$(field src)\\\",\\\"body\\\":{{\\\"type\\\":\\\"topology_ok\\\",\\\"in_reply_to\\\":2}}}}\"; \
+         read line; echo \"then $(field type)\" >&2; cat > /dev/null"
+    );
+    let options = "-w broadcast --node-count 1 --concurrency 500 --time-limit 1.5 --rate 200 --recovery 0 --nemesis kill \
+                   --nemesis-interval 0.6";
+    let (_, recording) = test("set-up-first", options, &["sh", "-c", &script]);
+    let after = recording.split_once("starts again").unwrap().1;
+    assert!(after.contains("stderr: then ") && !recording.contains("overtaken"), "{recording}");
+}
+
+#[test]
+fn a_flood_of_real_processes_is_shown_its_message() {
+    let node = switches::native("broadcast storm");
+    let (output, _) = test("storm", "-w broadcast --time-limit 20 --rate 10", &[node.to_str().unwrap()]);
+    assert!(
+        last_line(&output).contains("floods the network") && last_line(&output).contains("broadcast"),
+        "{}",
+        out(&output)
+    );
 }
 
 #[test]

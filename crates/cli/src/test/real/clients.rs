@@ -33,12 +33,10 @@ impl<'a> Clients<'a> {
         self.clients.iter().all(|it| it.record.is_none() && it.waiting.is_empty())
     }
 
-    /// Finds a client for an operation: the planned one, or the next that is idle. A final read waits for its own client,
-    /// because it must reach that client's node. Any other operation is skipped if all are busy.
+    /// Finds a client for an operation, which is skipped if all are busy. A final read waits for its own client.
     pub fn assign(&mut self, now: u64, planned: u32, op: Op) -> Option<u32> {
-        let mut in_turn = (planned..self.test.concurrency).chain(0..planned);
-        let is_idle = |number: &u32| self.clients[*number as usize].record.is_none();
-        let Some(number) = (if op.is_final() { Some(planned) } else { in_turn.find(is_idle) }) else {
+        let is_free = |number: u32| self.clients[number as usize].record.is_none();
+        let Some(number) = self.test.free_client(planned, &op, is_free) else {
             let invoked = self.moment(now);
             self.records.push(Record { client: planned, op, invoked, completed: Some((invoked, Outcome::Skipped)) });
             return None;

@@ -1,8 +1,9 @@
 //! The nodes of a real run: starts, sets up, stops and watches their processes.
 
 use super::executable;
-use super::node::{Node, Output, Stop};
+use super::node::{self, Node, Output, Stop};
 use crate::args::TestArgs;
+use crate::test::folder::StandardErrors;
 use crate::test::outcome::Stopped;
 use netsplit_scenario::program::maelstrom::{Address, Body, Client, Message, Op, Outcome, Step, Test};
 use std::fmt::Display;
@@ -29,6 +30,8 @@ pub struct Cluster<'a> {
     /// For each process that was ever started, its node. A restart makes another process.
     started: Vec<u32>,
     outputs: (SyncSender<Heard>, Receiver<Heard>),
+    /// What the nodes have logged, in all their lives.
+    pub errors: StandardErrors,
 }
 
 struct Member {
@@ -39,6 +42,8 @@ struct Member {
     set_up: (Client, &'static [Op]),
     /// Since when the checks have seen it run without answering the first of these.
     asked: Option<u64>,
+    /// The requests of clients that wait for the end of its set-up.
+    held: Vec<String>,
 }
 
 impl Member {
@@ -56,7 +61,8 @@ impl<'a> Cluster<'a> {
     /// All nodes are down at first.
     pub fn new(how: &'a TestArgs, test: &'a Test) -> Self {
         let members = (0..test.nodes).map(|_| None).collect();
-        Cluster { how, test, members, started: Vec::new(), outputs: sync_channel(WAITING_LINES) }
+        let (outputs, errors) = (sync_channel(WAITING_LINES), StandardErrors::new(test));
+        Cluster { how, test, members, started: Vec::new(), outputs, errors }
     }
 
     fn member(&mut self, node: u32) -> Option<&mut Member> {
@@ -74,7 +80,8 @@ impl<'a> Cluster<'a> {
         self.started.push(node);
         let running = Node::start(executable::command(self.how), process, &self.outputs.0)?;
         let set_up = (Client::new(self.test.set_up_client(), node), self.test.set_up());
-        self.members[node as usize] = Some(Member { process, node: running, is_paused: false, set_up, asked: None });
+        self.members[node as usize] =
+            Some(Member { process, node: running, is_paused: false, set_up, asked: None, held: Vec::new() });
         Ok(self.next_of_set_up(node))
     }
 
@@ -88,15 +95,20 @@ impl<'a> Cluster<'a> {
     }
 
     /// Takes a node's answer to its set-up, and returns the next request.
-    pub fn set_up_answered(&mut self, node: u32, body: &Body) -> Result<Option<Message>, Stopped> {
+    pub fn set_up_answered(&mut self, now: u64, node: u32, body: &Body) -> Result<Option<Message>, Stopped> {
         let test = self.test;
-        let Some(Member { set_up: (client, left), asked, .. }) = self.member(node) else { return Ok(None) };
+        let Some(Member { set_up: (client, left), asked, held, node: running, .. }) = self.member(node) else {
+            return Ok(None);
+        };
         let Some((op, rest)) = left.split_first() else { return Ok(None) };
         match client.receive(test, body) {
             None => Ok(None),
             Some(Step::Send(request)) => Ok(Some(request)),
             Some(Step::Done(Outcome::Ok(_))) => {
                 (*left, *asked) = (rest, None);
+                if rest.is_empty() {
+                    held.drain(..).for_each(|line| running.send(Duration::from_micros(now), line));
+                }
                 Ok(self.next_of_set_up(node))
             }
             Some(Step::Done(outcome)) => {
@@ -123,23 +135,36 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Writes a line to a node's standard input.
-    pub fn send(&mut self, now: u64, node: u32, line: String) {
-        if let Some(member) = self.member(node) {
-            member.node.send(Duration::from_micros(now), line);
+    /// Writes a message to a node's standard input. Other nodes and services are heard at once, because a node may need
+    /// them to answer `init`.
+    pub fn send(&mut self, now: u64, node: u32, message: &Message, id: u64) {
+        let is_request = matches!(message.src, Address::Client(client) if client != self.test.set_up_client());
+        match self.member(node) {
+            Some(member) if is_request && !member.set_up.1.is_empty() => member.held.push(message.line(id)),
+            Some(member) => member.node.send(Duration::from_micros(now), message.line(id)),
+            None => {}
         }
     }
 
     /// The next output of any process, as soon as there is one.
     pub fn listen(&mut self, patience: Duration) -> Result<Option<(u32, Output)>, Stopped> {
         let Ok((process, output)) = self.outputs.1.recv_timeout(patience) else { return Ok(None) };
-        let node = self.started[process];
+        let node = self.keep_error(process, &output);
         // What a process wrote before it was killed is lost with it.
         let Some(member) = self.member(node).filter(|member| member.process == process) else { return Ok(None) };
         match member.node.wrote(&output) {
             Ok(()) => Ok(Some((node, output))),
             Err(stop) => Err(self.stop(node, stop)),
         }
+    }
+
+    /// Keeps a line of standard error, and returns the node of the process.
+    fn keep_error(&mut self, process: usize, output: &Output) -> u32 {
+        let node = self.started[process];
+        if let Output::Error(line) = output {
+            self.errors.add(node as usize, &node::text(line));
+        }
+        node
     }
 
     /// Whether all nodes that should run, read and answer their set-up do so.
@@ -155,7 +180,7 @@ impl<'a> Cluster<'a> {
                 let (name, seconds) = (op.name(), test.timeout(op) / 1_000_000);
                 let why = format!(
                     "did not answer {name} within {seconds} s. A node reads lines from standard input, answers with \
-                     {name}_ok and in_reply_to, and flushes standard output after each line"
+                     {name}_ok and in_reply_to, ends each message with a line break, and flushes standard output"
                 );
                 return Err(self.stop(node, why));
             }
@@ -192,6 +217,7 @@ impl<'a> Cluster<'a> {
         let since = Instant::now();
         while let Some(left) = LAST_WORDS.checked_sub(since.elapsed()).filter(|_| !stopped.is_drained()) {
             if let Some((_, output)) = self.outputs.1.recv_timeout(left).ok().filter(|(from, _)| *from == process) {
+                self.keep_error(process, &output);
                 let _has_stopped_already = stopped.wrote(&output);
             }
         }

@@ -7,6 +7,7 @@ use super::node::{self, Output};
 use crate::args::TestArgs;
 use crate::test::outcome::Stopped;
 use netsplit_scenario::Tree;
+use netsplit_scenario::program::maelstrom::internal::Repeats;
 use netsplit_scenario::program::maelstrom::{Address, Message, Op, Service, ServiceKind, Step, Test};
 use netsplit_scenario::program::{self, Options};
 use netsplit_sim::{Dice, Intervention, Seed, Target};
@@ -46,12 +47,14 @@ enum Due {
 pub struct Driver<'a> {
     options: &'a Options,
     test: &'a Test,
-    cluster: Cluster<'a>,
+    /// With the nodes' logs.
+    pub cluster: Cluster<'a>,
     /// With the history.
     pub clients: Clients<'a>,
     /// With the recording.
     pub network: Network<'a>,
     services: BTreeMap<Address, Service>,
+    repeats: Repeats,
     dice: Dice,
     /// By time, and then in the order of planning.
     agenda: BTreeMap<(u64, u64), Due>,
@@ -64,14 +67,15 @@ pub struct Driver<'a> {
 
 impl<'a> Driver<'a> {
     /// A run that is recorded in a file. It starts no process yet.
-    pub fn new(how: &'a TestArgs, options: &'a Options, file: File) -> Self {
+    pub fn new(how: &'a TestArgs, options: &'a Options, test: &'a Test, file: File) -> Self {
         Driver {
             options,
-            test: &options.test,
-            cluster: Cluster::new(how, &options.test),
-            clients: Clients::new(&options.test),
+            test,
+            cluster: Cluster::new(how, test),
+            clients: Clients::new(test),
             network: Network::new(how, options, file),
             services: ServiceKind::ALL.map(|kind| (Address::Service(kind), Service::new(kind))).into(),
+            repeats: Repeats::default(),
             dice: Dice::new(Seed(options.seed)),
             agenda: BTreeMap::new(),
             planned: 0,
@@ -145,7 +149,10 @@ impl<'a> Driver<'a> {
         match output {
             Output::Message(line) => match Message::parse(line, self.test) {
                 Ok(None) => {}
-                Ok(Some(message)) => self.send(Address::Node(node), message),
+                Ok(Some(message)) => match self.repeats.sent(self.test, self.now(), node, &message) {
+                    Some(flood) => return Err(self.cluster.stop(node, flood.en)),
+                    None => self.send(Address::Node(node), message),
+                },
                 Err(why) => return Err(self.cluster.stop(node, format!("wrote a line that is no message: {why}"))),
             },
             Output::Error(line) => self.network.error_line(self.now(), Address::Node(node), &node::text(line)),
@@ -191,9 +198,12 @@ impl<'a> Driver<'a> {
         let is_down = matches!(packet.message.dest, Address::Node(node) if self.cluster.is_down(node));
         let Some((from, message)) = self.network.deliver(self.now(), packet, is_down) else { return Ok(()) };
         match (from, message.dest) {
-            (_, Address::Node(node)) => self.cluster.send(self.now(), node, message.line(self.planned)),
+            (_, Address::Node(node)) => {
+                self.repeats.received(&message);
+                self.cluster.send(self.now(), node, &message, self.planned);
+            }
             (Address::Node(node), Address::Client(client)) if client == self.test.set_up_client() => {
-                let request = self.cluster.set_up_answered(node, &message.body)?;
+                let request = self.cluster.set_up_answered(self.now(), node, &message.body)?;
                 self.send_set_up(request);
             }
             (_, Address::Client(client)) => {
@@ -250,8 +260,14 @@ impl<'a> Driver<'a> {
                 self.network.sides = (0..self.test.nodes).map(|node| side(node).unwrap_or(groups.len())).collect();
                 self.at_every_node(&format!("partition: {}", self.network.partition()));
             }
+            Intervention::Cut(Target::Node(from), Target::Node(to)) => {
+                let [from, to] = [from, to].map(|node| Address::Node(node.0.into()));
+                self.network.cuts.insert((from, to));
+                self.network.event(now, to, &format!("partition: does not hear {from}"));
+            }
             Intervention::Heal => {
                 self.network.sides.clear();
+                self.network.cuts.clear();
                 self.at_every_node("the partition ends");
             }
             Intervention::Restart(Target::Node(node)) if self.cluster.is_down(node.0.into()) => {

@@ -7,7 +7,7 @@ use netsplit_exchange::internal::NETWORK;
 use netsplit_scenario::program::Options;
 use netsplit_scenario::program::maelstrom::{Address, Message, Traffic};
 use netsplit_sim::{Dice, Latency, Span};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::BufWriter;
 use std::time::Duration;
@@ -37,6 +37,8 @@ pub struct Network<'a> {
     latency: Latency,
     /// By node: its side of the partition. Empty if there is none.
     pub sides: Vec<usize>,
+    /// The links that a ring has cut, as sender and receiver.
+    pub cuts: BTreeSet<(Address, Address)>,
     /// The messages that were sent so far.
     pub traffic: Traffic,
     /// All events so far.
@@ -50,7 +52,7 @@ impl<'a> Network<'a> {
         let (recording, traffic) = (Recording::new(BufWriter::new(file)), Traffic::default());
         // The simulation has a stand-in for the latency of one machine. Pipes have that by themselves.
         let latency = if options.test.latency == 0 { Latency::Constant(Span::ZERO) } else { options.latency() };
-        Network { how, latency, sides: Vec::new(), traffic, recording, bytes_in_flight: 0 }
+        Network { how, latency, sides: Vec::new(), cuts: BTreeSet::new(), traffic, recording, bytes_in_flight: 0 }
     }
 
     /// Takes a message, and returns it with the time of its arrival. As in Maelstrom, clients have no latency.
@@ -71,7 +73,8 @@ impl<'a> Network<'a> {
         let Packet { from, message, clock } = packet;
         let (to, body) = (message.dest, message.body.text());
         let side = |address| if let Address::Node(node) = address { self.sides.get(node as usize) } else { None };
-        if is_down || side(from).zip(side(to)).is_some_and(|(here, there)| here != there) {
+        let is_apart = side(from).zip(side(to)).is_some_and(|(here, there)| here != there);
+        if is_down || is_apart || self.cuts.contains(&(from, to)) {
             let why = if is_down { "it is down" } else { "partition" };
             let text = format!("a message from {from} to {to} is lost ({why}): {body}");
             self.recording.add(Duration::from_micros(now), NETWORK, &text, &clock);

@@ -1,0 +1,89 @@
+//! The folder that a test leaves if it does not pass: its history, each node's standard error, and the run.
+
+use super::outcome::Outcome;
+use crate::CommandError;
+use netsplit_exchange::internal::records_as_json_lines;
+use netsplit_scenario::program::maelstrom::Test;
+use std::collections::VecDeque;
+use std::fs::{self, File};
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::time::SystemTime;
+
+/// So many bytes of standard error are kept, of all nodes together.
+const MOST_ERROR_BYTES: usize = 64 << 20;
+
+/// A folder among the temporary files. It is made when its first file is.
+pub struct Folder {
+    path: PathBuf,
+    exists: bool,
+}
+
+impl Folder {
+    /// A name that no other test has.
+    pub fn new(test: &Test) -> Folder {
+        let moment = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis();
+        let name = format!("netsplit-{}-{moment}-{}", test.workload.name(), std::process::id());
+        Folder { path: std::env::temp_dir().join(name), exists: false }
+    }
+
+    /// Creates a file in it.
+    pub fn create(&mut self, name: &str) -> Result<(PathBuf, File), CommandError> {
+        if !self.exists {
+            fs::create_dir(&self.path).map_err(failed(&self.path))?;
+            self.exists = true;
+        }
+        let path = self.path.join(name);
+        Ok((path.clone(), File::create_new(&path).map_err(failed(&path))?))
+    }
+
+    /// Writes a file in it.
+    pub fn write(&mut self, name: &str, bytes: &[u8]) -> Result<PathBuf, CommandError> {
+        let (path, mut file) = self.create(name)?;
+        file.write_all(bytes).map_err(failed(&path))?;
+        Ok(path)
+    }
+
+    /// Adds the history, the standard errors, and a copy of a run that was saved elsewhere. Returns its path.
+    pub fn complete(mut self, outcome: &Outcome) -> Result<PathBuf, CommandError> {
+        self.write("history.jsonl", records_as_json_lines(outcome.test.workload, &outcome.records).as_bytes())?;
+        for (node, text) in outcome.errors.0.iter().enumerate() {
+            self.write(&format!("n{node}.stderr"), &Vec::from(text.clone()))?;
+        }
+        if let Some(saved) = outcome.saved.as_ref().filter(|saved| !saved.starts_with(&self.path)) {
+            let copy = self.path.join("run").with_extension(saved.extension().unwrap_or_default());
+            fs::copy(saved, &copy).map_err(failed(&copy))?;
+        }
+        Ok(self.path)
+    }
+
+    /// Removes it, if it was made.
+    pub fn discard(self) {
+        if self.exists {
+            let _is_only_untidy = fs::remove_dir_all(&self.path);
+        }
+    }
+}
+
+/// The error for a file that cannot be written.
+pub fn failed(path: &Path) -> impl FnOnce(std::io::Error) -> CommandError {
+    move |error| CommandError::File(path.display().to_string(), error)
+}
+
+/// For each node, the end of its standard error.
+pub struct StandardErrors(Vec<VecDeque<u8>>);
+
+impl StandardErrors {
+    /// Empty ones for the nodes of a test.
+    pub fn new(test: &Test) -> StandardErrors {
+        StandardErrors(vec![VecDeque::new(); test.nodes as usize])
+    }
+
+    /// Adds a line, which has no line break. The oldest bytes give way if the node has written its share.
+    pub fn add(&mut self, node: usize, line: &str) {
+        let share = MOST_ERROR_BYTES / self.0.len();
+        let Some(text) = self.0.get_mut(node) else { return };
+        text.extend(line.bytes().chain([b'\n']));
+        text.drain(..text.len().saturating_sub(share));
+    }
+}
