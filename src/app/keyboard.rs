@@ -3,6 +3,7 @@
 use super::browser;
 use super::command::Command;
 use super::handle::App;
+use super::ui::Dialog;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -18,6 +19,15 @@ pub(crate) fn listen(app: &App) {
         if event.key() == "Tab" {
             by_pointer.set(false);
         }
+        // The browser's own history spans all fields of the form, and knows nothing of the file.
+        let is_building = app.state().ui.dialog == Some(Dialog::Builder) && !event.default_prevented();
+        if let Some(key) = undo_key(&event).filter(|_| is_building) {
+            event.prevent_default();
+            return app.change(|state| match key {
+                UndoKey::Undo => state.builder.undo(),
+                UndoKey::Redo => state.builder.redo(),
+            });
+        }
         if let Some(command) = heard(&app, &event, by_pointer.get()) {
             event.prevent_default();
             // Whoever holds a key down goes on and on, but does not turn something on and off.
@@ -26,6 +36,22 @@ pub(crate) fn listen(app: &App) {
             }
         }
     });
+}
+
+/// A key that moves through the history of changes.
+pub(crate) enum UndoKey {
+    Undo,
+    Redo,
+}
+
+/// Whether a key is `Ctrl+Z`, or `Ctrl+Shift+Z` or `Ctrl+Y`.
+pub(crate) fn undo_key(event: &KeyboardEvent) -> Option<UndoKey> {
+    let is_command = (event.ctrl_key() || event.meta_key()) && !event.alt_key() && !event.is_composing();
+    match is_command.then(|| event.key().to_ascii_lowercase())?.as_str() {
+        "z" if !event.shift_key() => Some(UndoKey::Undo),
+        "z" | "y" => Some(UndoKey::Redo),
+        _ => None,
+    }
 }
 
 fn heard(app: &App, event: &KeyboardEvent, by_pointer: bool) -> Option<Command> {

@@ -151,6 +151,75 @@ test("the form comes from the protocol, has workloads, and is accessible on a la
   assert.deepEqual(errors, []);
 });
 
+test("arrow keys go through every list of the form, and protocols that they pass remove nothing", async () => {
+  const { page, errors } = await open("", CALM);
+  await newScenario(page);
+  const mine = `protocol = "raft"
+until = "2s"
+config.pre-vote = true
+network.sites = [["n2", "n4"], ["n1", "n3", "n5"]]
+[[timeline]]
+at = "3s"
+crash = "n1"
+`;
+  await file(page).fill(mine);
+  const press = async (path, key) => {
+    const before = await file(page).inputValue();
+    await page.keyboard.press(key);
+    await fileBecomes(page, (text) => text !== before);
+    await becomes(() => focused(page), `form-${path.join("-")}`);
+  };
+  await fieldBecomes(page, ["timeline", 0, "at"], "3s");
+  await field(page, "protocol").focus();
+  for (const key of ["ArrowDown", "ArrowUp"]) {
+    for (let step = 0; step < 4; step++) await press(["protocol"], key);
+  }
+  await fileBecomes(page, (text) => text.includes('"raft"') && ["pre-vote", '["n2", "n4"]', '"3s"'].every((it) => text.includes(it)));
+
+  await page.getByRole("button", { name: "Add a workload" }).click();
+  await becomes(() => focused(page), "form-workload-0-at");
+  for (const path of [["workload", 0, "ops", 0], ["workload", 0, "loop"], ["timeline", 0, "kind"]]) {
+    await field(page, ...path).focus();
+    await press(path, "ArrowDown");
+    await press(path, "ArrowUp");
+  }
+  assert.deepEqual(errors, []);
+});
+
+test("Ctrl+Z takes back the latest change of the file, wherever the focus is", async () => {
+  const { page, errors } = await open("", CALM);
+  await newScenario(page);
+  await field(page, "title").pressSequentially("Mine");
+  const titled = await fileBecomes(page, /title = "Mine"/);
+  await page.locator('[data-add="crash"]').click();
+  await becomes(() => focused(page), "form-timeline-0-at");
+  await page.keyboard.press("Control+z");
+  await fileBecomes(page, titled);
+  await field(page, "network", "loss").pressSequentially("12");
+  await fileBecomes(page, /loss = "12%"/);
+  await page.keyboard.press("Control+z");
+  await fileBecomes(page, titled);
+  await fieldBecomes(page, ["network", "loss"], "");
+  await page.keyboard.press("Control+Shift+z");
+  await fieldBecomes(page, ["network", "loss"], "12%");
+  await fieldBecomes(page, ["title"], "Mine");
+  assert.deepEqual(errors, []);
+});
+
+test("times get their units, and no site stays empty", async () => {
+  const { page, errors } = await open("", CALM);
+  await newScenario(page);
+  await page.locator('[data-fold="settings"] summary').click();
+  await field(page, "config", "election-timeout").fill("200, 400");
+  await field(page, "network", "latency").fill("1 to 2s");
+  await field(page, "network", "sites").fill("9");
+  await field(page, "title").focus();
+  await fieldBecomes(page, ["network", "sites"], "5");
+  await fileBecomes(page, (text) => text.includes('["200ms", "400ms"]') && text.includes('["1s", "2s"]'));
+  assert.equal(await page.locator("[data-builder-error]").count(), 0);
+  assert.deepEqual(errors, []);
+});
+
 test("the palette finds partition, loss and latency", async () => {
   const { page, errors } = await open("", CALM);
   await buildScenario(page, { protocol: "ping", nodes: { node: 4 }, sites: 2 });

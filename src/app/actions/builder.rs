@@ -81,11 +81,16 @@ pub(crate) fn change(app: &App, typed_in: Option<String>, how: impl FnOnce(&mut 
     }
 }
 
-/// Changes the protocol, and says what had to go.
+/// Changes the protocol, and says what had to go. Each of several choices in a row begins with the same file, so a protocol
+/// that the arrow keys only pass removes nothing.
 pub(crate) fn set_protocol(app: &App, name: &str) {
-    let mut dropped = Vec::new();
-    change(app, None, |document| changes::set_protocol(document, name).map(|places| dropped = places));
-    app.change(|state| state.builder.dropped = dropped);
+    let (field, mut adapted) = (field_id(&path!["protocol"]), changes::Adapted::default());
+    let before = app.state().builder.before_changes_in(&field);
+    change(app, Some(field), |document| {
+        before.into_iter().for_each(|before| *document = before);
+        changes::set_protocol(document, name).map(|changed| adapted = changed)
+    });
+    app.change(|state| state.builder.adapted = adapted);
 }
 
 /// Adds an entry to the timeline, and asks for its time.

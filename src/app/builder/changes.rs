@@ -4,11 +4,12 @@ use super::outline::Outline;
 use super::path;
 use netsplit_protocols::{FieldKind, OpForm};
 use netsplit_scenario::check::{Step, prefix};
-use netsplit_scenario::file::document::{Document, value};
+use netsplit_scenario::file::document::{Document, value, written};
 use netsplit_scenario::file::{self, FileError};
-use netsplit_scenario::sites::MOST_SITES;
 use netsplit_scenario::{Scenario, Tree};
 use netsplit_sim::{Planned, Span};
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 /// A change fails only if the file would be too long, or has a table where a list belongs.
 pub(crate) type Changed = Result<(), FileError>;
@@ -35,18 +36,69 @@ pub(crate) fn length(document: &Document) -> Span {
     span_at(document, &path!["until"]).filter(|span| *span > Span::ZERO).unwrap_or(Span(Scenario::new("").until.0))
 }
 
-/// Changes the protocol, and removes what the other one has no place for. Returns those places.
-pub(crate) fn set_protocol(document: &mut Document, name: &str) -> Result<Vec<String>, FileError> {
+/// What another protocol has changed in a file.
+#[derive(Default)]
+pub(crate) struct Adapted {
+    /// The places that were removed, named as they were in the file before.
+    pub dropped: Vec<String>,
+    /// Whether a node has left its site.
+    pub moved_sites: bool,
+}
+
+/// Changes the protocol, and removes what the other one has no place for. What was a mistake before stays, to be mended.
+pub(crate) fn set_protocol(document: &mut Document, name: &str) -> Result<Adapted, FileError> {
+    let (mistakes, sites, is_even) = (misfits(document)?, members(document), has_even_sites(document));
     document.set(&path!["protocol"], Some(text(name)))?;
-    let outline = Outline::of(document);
-    keep_sites(document, &outline, true)?;
-    let mut dropped = Vec::new();
-    while let Some(place) = misfit(document).filter(|_| dropped.len() < MOST_DROPPED) {
-        document.set(&place, None)?;
-        dropped.push(prefix(&place).trim_end_matches(": ").to_owned());
+    keep_sites(document, is_even)?;
+    let moved_sites = !sites.is_subset(&members(document));
+    let mut dropped = keep_known_bugs(document)?;
+    let mut places = misfits(document)?;
+    places.retain(|place| !mistakes.contains(place));
+    dropped.extend(places.iter().map(|place| prefix(place).trim_end_matches(": ").to_owned()));
+    // Later items of a list go first, so that earlier ones keep their numbers.
+    places.sort_by_key(|place| Reverse(index(place)));
+    places.iter().try_for_each(|place| document.set(place, None))?;
+    Ok(Adapted { dropped, moved_sites })
+}
+
+/// Removes the bugs that the protocol does not have, and returns their names.
+fn keep_known_bugs(document: &mut Document) -> Result<Vec<String>, FileError> {
+    let about = Outline::of(document).about;
+    let is_known = |name: &Tree| about.bugs.iter().any(|bug| *name == text(bug.name));
+    let (known, others): (Vec<_>, Vec<_>) = document.list(&path!["bugs"]).iter().cloned().partition(is_known);
+    if !others.is_empty() {
+        document.set(&path!["bugs"], (!known.is_empty()).then_some(Tree::List(known)))?;
     }
-    dropped.dedup();
-    Ok(dropped)
+    Ok(others.iter().map(|name| format!("bugs: {}", written(name))).collect())
+}
+
+/// Removes the expectations that the run fails. A run without its bug would fail for not meeting them.
+pub(crate) fn expect_no_failure(document: &mut Document) -> Changed {
+    for entry in (0..document.list(&path!["expect"]).len()).rev() {
+        let Some(Tree::Map(fields)) = document.get(&path!["expect", entry]) else { continue };
+        if fields.iter().any(|(key, value)| key == "violated" || *value == Tree::Bool(false)) {
+            document.set(&path!["expect", entry], None)?;
+        }
+    }
+    Ok(())
+}
+
+fn index(place: &[Step]) -> Option<usize> {
+    if let Some(Step::Index(index)) = place.last() { Some(*index) } else { None }
+}
+
+/// All entries that keep the file from being played. The reader names one at a time, so they are taken out of a copy.
+fn misfits(document: &Document) -> Result<Vec<Vec<Step>>, FileError> {
+    let (mut rest, mut found) = (document.clone(), Vec::<Vec<Step>>::new());
+    while let Some(mut place) = misfit(&rest).filter(|_| found.len() < MOST_DROPPED) {
+        rest.set(&place, None)?;
+        if let Some((Step::Index(now), list)) = place.split_last_mut() {
+            let is_left = |nth: &usize| !found.contains(&[list, &path![*nth][..]].concat());
+            *now = (0..).filter(is_left).nth(*now).unwrap_or(*now);
+        }
+        found.push(place);
+    }
+    Ok(found)
 }
 
 /// The first entry that keeps the file from being played, if it is one that depends on the protocol.
@@ -64,18 +116,28 @@ fn misfit(document: &Document) -> Option<Vec<Step>> {
 
 /// Changes how many nodes play a part.
 pub(crate) fn set_count(document: &mut Document, part: &str, count: Option<Tree>) -> Changed {
-    let sites = document.list(&path!["network", "sites"]);
-    let is_even = Outline::of(document).spread(sites.len()) == Tree::List(sites.to_vec());
+    let is_even = has_even_sites(document);
     document.set(&path!["nodes", part], count)?;
-    let outline = Outline::of(document);
-    keep_sites(document, &outline, is_even)
+    keep_sites(document, is_even)
+}
+
+/// Whether the sites are as the form spreads them, and so not chosen by anybody.
+fn has_even_sites(document: &Document) -> bool {
+    let sites = document.list(&path!["network", "sites"]);
+    Outline::of(document).spread(sites.len()) == Tree::List(sites.to_vec())
+}
+
+/// Each node that is at a site, after the number of that site.
+fn members(document: &Document) -> BTreeSet<(usize, String)> {
+    let nodes = |site: usize| document.list(&path!["network", "sites", site]).iter().map(move |it| (site, written(it)));
+    (0..document.list(&path!["network", "sites"]).len()).flat_map(nodes).collect()
 }
 
 /// Fits the sites to other nodes: spreads those evenly, or only takes out the nodes that are gone.
-fn keep_sites(document: &mut Document, outline: &Outline, evenly: bool) -> Changed {
-    let place = path!["network", "sites"];
+fn keep_sites(document: &mut Document, evenly: bool) -> Changed {
+    let (place, outline) = (path!["network", "sites"], Outline::of(document));
     let mut sites = document.list(&place).to_vec();
-    if sites.is_empty() {
+    if sites.is_empty() || outline.names().next().is_none() {
         return Ok(());
     }
     for site in &mut sites {
@@ -83,17 +145,20 @@ fn keep_sites(document: &mut Document, outline: &Outline, evenly: bool) -> Chang
             nodes.retain(|node| outline.names().any(|name| matches!(node, Tree::Text(it) if it == name)));
         }
     }
-    document.set(&place, Some(if evenly { outline.spread(sites.len()) } else { Tree::List(sites) }))
+    if evenly || sites.iter().all(|site| *site == Tree::List(Vec::new())) {
+        return set_sites(document, sites.len());
+    }
+    document.set(&place, Some(Tree::List(sites)))
 }
 
-/// Spreads the nodes over so many sites. With fewer than two, there are none.
+/// Spreads the nodes over so many sites, or as many as they fill. With fewer than two, there are none.
 pub(crate) fn set_sites(document: &mut Document, count: usize) -> Changed {
+    let count = count.min(Outline::of(document).most_sites());
     if count < 2 {
         return ["site-pairs", "site-latency", "sites"]
             .iter()
             .try_for_each(|key| document.set(&path!["network", *key], None));
     }
-    let count = count.min(MOST_SITES);
     let pairs: Vec<String> = match document.get(&path!["network", "site-pairs"]) {
         Some(Tree::Map(pairs)) => pairs.keys().cloned().collect(),
         _ => Vec::new(),
@@ -168,7 +233,6 @@ mod tests {
     use super::*;
     use crate::app::builder::faults;
     use netsplit_scenario::catalogue::{self, SCRIPT};
-    use netsplit_scenario::file::document::written;
 
     fn sites(document: &Document) -> String {
         document.get(&path!["network", "sites"]).map(written).unwrap_or_default().replace(['"', ' '], "")
@@ -190,11 +254,40 @@ mod tests {
         let text = "protocol = \"raft\" # mine\n[nodes]\nserver = 7\n[config]\npre-vote = true\n[network]\nloss = \"5%\"\n\
                     [[timeline]]\nat = \"1s\"\ncrash = \"leader\"\n[[timeline]]\nat = \"2s\"\ncrash = \"n1\"\n";
         let mut document = Document::read(text).unwrap();
-        let mut dropped = set_protocol(&mut document, "ping").unwrap();
+        let mut dropped = set_protocol(&mut document, "ping").unwrap().dropped;
         dropped.sort();
         assert_eq!(dropped, ["config.pre-vote", "nodes.server", "timeline[1]"]);
         assert_eq!(file::parse(document.text()).unwrap().timeline.len(), 1);
         assert!(document.text().contains("# mine") && document.text().contains("5%"));
+    }
+
+    #[test]
+    fn another_protocol_keeps_chosen_sites_or_says_that_they_changed() {
+        let text = "protocol = 'raft'\nnetwork.sites = [['n2', 'n4'], ['n1', 'n3', 'n5']]\n";
+        let mut document = Document::read(text).unwrap();
+        assert!(!set_protocol(&mut document, "raft-kv").unwrap().moved_sites);
+        assert_eq!(sites(&document), "[[n2,n4],[n1,n3,n5]]");
+        assert!(set_protocol(&mut document, "ping").unwrap().moved_sites);
+        assert!(file::open(document.text()).is_ok(), "{}", document.text());
+    }
+
+    #[test]
+    fn another_protocol_leaves_a_mistake_that_was_there_before() {
+        let entry = |at, node| format!("[[timeline]]\nat = '{at}'\ncrash = '{node}'\n");
+        let timeline = [entry("1s", "leader"), entry("9s", "n1"), entry("1s", "leader"), entry("2s", "n2")].concat();
+        let mut document = Document::read(&format!("protocol = 'raft'\nuntil = '3s'\n{timeline}")).unwrap();
+        assert_eq!(set_protocol(&mut document, "ping").unwrap().dropped, ["timeline[1]", "timeline[3]"]);
+        let times = [0usize, 1, 2].map(|entry| span_at(&document, &path!["timeline", entry, "at"]));
+        assert_eq!(times, [Some(Span::secs(9)), Some(Span::secs(2)), None]);
+    }
+
+    #[test]
+    fn no_site_is_made_empty() {
+        let mut document = Document::read("protocol = 'raft'\nnodes = { server = 3, client = 0 }\n").unwrap();
+        set_sites(&mut document, 9).unwrap();
+        assert_eq!(sites(&document), "[[n1],[n2],[n3]]");
+        set_count(&mut document, "server", Some(Tree::Int(2))).unwrap();
+        assert_eq!(sites(&document), "[[n1],[n2]]");
     }
 
     #[test]

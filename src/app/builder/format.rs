@@ -20,7 +20,9 @@ pub(crate) enum Format {
     Names,
     /// `n1 n2 | n3`.
     Groups,
-    /// `150ms, 300ms`.
+    /// `150ms, 300ms`, or `150 to 300`. A bare number is milliseconds.
+    Times,
+    /// `1, 2, 3`.
     List,
 }
 
@@ -31,7 +33,9 @@ impl Format {
             Some(Tree::Text(text)) if text.parse::<Span>().is_ok() => Format::Time,
             Some(Tree::Text(text)) if text.ends_with('%') => Format::Share,
             Some(Tree::Text(_)) => Format::Text,
+            Some(Tree::List(items)) if Format::like(items.first()) == Format::Time => Format::Times,
             Some(Tree::List(_)) => Format::List,
+            Some(Tree::Map(fields)) if fields.contains_key("uniform") => Format::Latency,
             _ => Format::Value,
         }
     }
@@ -48,13 +52,11 @@ impl Format {
             Format::Value => any(plain),
             Format::Time => with_unit(plain, "ms"),
             Format::Share => with_unit(&plain.replace('％', "%"), "%"),
-            Format::Latency => match ["to", "-", "–", "到"].iter().find_map(|word| plain.split_once(word)) {
-                Some((least, most)) => {
-                    let ends = Tree::List(vec![with_unit(least, "ms"), with_unit(most, "ms")]);
-                    Tree::Map([("uniform".to_owned(), ends)].into())
-                }
-                None => with_unit(plain, "ms"),
+            Format::Latency => match times(plain) {
+                ends if ends.len() == 2 => Tree::Map([("uniform".to_owned(), Tree::List(ends))].into()),
+                _ => with_unit(plain, "ms"),
             },
+            Format::Times => Tree::List(times(plain)),
             Format::List => {
                 Tree::List(plain.split([',', '，']).map(str::trim).filter(|it| !it.is_empty()).map(any).collect())
             }
@@ -71,7 +73,7 @@ impl Format {
             (_, Tree::Text(text)) => text.clone(),
             (Format::Names, Tree::List(items)) => join(items, Format::Value, " "),
             (Format::Groups, Tree::List(items)) => join(items, Format::Names, " | "),
-            (Format::List, Tree::List(items)) if is_flat(items) => join(items, Format::Value, ", "),
+            (Format::List | Format::Times, Tree::List(items)) if is_flat(items) => join(items, Format::Value, ", "),
             (Format::Latency, Tree::Map(fields)) => match fields.get("uniform") {
                 Some(Tree::List(ends)) if fields.len() == 1 => join(ends, Format::Value, " – "),
                 _ => written(tree),
@@ -90,10 +92,43 @@ fn names(typed: &str) -> Tree {
     Tree::List(names.map(|name| Tree::Text(name.to_owned())).collect())
 }
 
-fn with_unit(typed: &str, unit: &str) -> Tree {
-    let text = typed.replace(' ', "");
-    let is_bare = text.chars().all(|letter| letter.is_ascii_digit() || letter == '.');
-    Tree::Text(if is_bare { text + unit } else { text })
+/// A number and the unit after it, which may be empty; nothing if the text is not like that.
+fn quantity(typed: &str) -> Option<(&str, &str)> {
+    let unit = typed.trim_start_matches(|letter: char| letter.is_ascii_digit() || letter == '.');
+    let number = &typed[..typed.len() - unit.len()];
+    (!number.is_empty() && !unit.contains(|letter: char| letter.is_ascii_digit())).then_some((number, unit.trim()))
+}
+
+/// Gives a bare number its unit. Only the space before a unit is taken out: `1 2` is a mistake, and not 12.
+fn with_unit(typed: &str, usual: &str) -> Tree {
+    let sign = if typed.starts_with('-') { "-" } else { "" };
+    Tree::Text(match quantity(typed.trim_start_matches(['-', '+']).trim_start()) {
+        Some((number, unit)) => [sign, number, if unit.is_empty() { usual } else { unit }].concat(),
+        None => typed.to_owned(),
+    })
+}
+
+/// The times of a list or a range. In `1 to 2s` the unit is that of both ends, unless the range would then run backwards, as
+/// in `500 to 2s`.
+fn times(typed: &str) -> Vec<Tree> {
+    let listed = ["to", "..", "-", "–", "—", "~", "～", "到", "至", "，"]
+        .iter()
+        .fold(typed.to_owned(), |text, word| text.replace(word, ","));
+    let items: Vec<&str> = listed.split(',').map(str::trim).collect();
+    let rises = |least: &Tree, most: &Tree| match (least, most) {
+        (Tree::Text(least), Tree::Text(most)) => {
+            least.parse::<Span>().ok().zip(most.parse::<Span>().ok()).is_some_and(|(least, most)| least <= most)
+        }
+        _ => false,
+    };
+    if let [least, most] = items[..] {
+        let shared = [most, least].into_iter().filter_map(quantity).map(|(_, unit)| unit).find(|unit| !unit.is_empty());
+        let ends = [least, most].map(|end| with_unit(end, shared.unwrap_or("ms")));
+        if rises(&ends[0], &ends[1]) {
+            return ends.into();
+        }
+    }
+    items.into_iter().map(|item| with_unit(item, "ms")).collect()
 }
 
 #[cfg(test)]
@@ -109,6 +144,13 @@ mod tests {
             (Format::Time, "soon", r#""soon""#),
             (Format::Latency, "5 to 15 ms", r#"{ uniform = ["5ms", "15ms"] }"#),
             (Format::Latency, "{ normal = ['9ms', '2ms'] }", r#"{ normal = ["9ms", "2ms"] }"#),
+            (Format::Latency, "1 to 2s", r#"{ uniform = ["1s", "2s"] }"#),
+            (Format::Latency, "1s-2", r#"{ uniform = ["1s", "2s"] }"#),
+            (Format::Latency, "500 to 2s", r#"{ uniform = ["500ms", "2s"] }"#),
+            (Format::Latency, "5 15", r#""5 15""#),
+            (Format::Time, "-20", r#""-20ms""#),
+            (Format::Times, "200, 400", r#"["200ms", "400ms"]"#),
+            (Format::Times, "0.5 到 1 s", r#"["0.5s", "1s"]"#),
             (Format::Groups, "n1, n2|leader", r#"[["n1", "n2"], ["leader"]]"#),
             (Format::List, "150ms, 3", r#"["150ms", 3]"#),
             (Format::Value, "7", "7"),
@@ -120,5 +162,6 @@ mod tests {
             assert_eq!(format.read(&format.show(&tree)), Some(tree));
         }
         assert_eq!(Format::Time.read(" "), None);
+        assert_eq!(Format::like(value("['150ms', '300ms']").as_ref()), Format::Times);
     }
 }

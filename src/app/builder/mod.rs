@@ -37,11 +37,12 @@ pub(crate) struct BuilderState {
     pub form: Option<Rc<(Document, Outline)>>,
     /// Why the file cannot be played.
     pub error: Option<FileError>,
-    /// The places that the latest change had to remove.
-    pub dropped: Vec<String>,
+    /// What the latest change had to adapt to another protocol.
+    pub adapted: changes::Adapted,
     /// The id of the element that gets the focus once it is rendered.
     pub focus: Option<String>,
     earlier: Vec<String>,
+    undone: Vec<String>,
     /// Where the latest change was typed. Keystrokes in one field are undone together.
     typed_in: Option<String>,
 }
@@ -61,15 +62,28 @@ impl BuilderState {
             self.earlier.drain(..self.earlier.len().saturating_sub(REMEMBERED));
         }
         (self.typed_in, self.is_changed) = (typed_in, true);
+        self.undone.clear();
         self.read(text);
     }
 
     /// Takes the latest change back.
     pub fn undo(&mut self) {
         if let Some(text) = self.earlier.pop() {
+            self.undone.push(self.text.clone());
             self.typed_in = None;
             self.read(text);
         }
+    }
+    /// Makes the latest change again that was taken back.
+    pub fn redo(&mut self) {
+        if let Some(text) = self.undone.pop() {
+            self.earlier.push(self.text.clone());
+            self.read(text);
+        }
+    }
+    /// The file before the changes in a field began, if the latest change was made there.
+    pub fn before_changes_in(&self, field: &str) -> Option<Document> {
+        Document::read(self.earlier.last().filter(|_| self.typed_in.as_deref() == Some(field))?).ok()
     }
     pub fn can_undo(&self) -> bool {
         !self.earlier.is_empty()
@@ -90,7 +104,7 @@ impl BuilderState {
             self.form = Some(Rc::new((document, outline)));
         }
         (self.error, self.text) = (mistake(&text), text);
-        self.dropped.clear();
+        self.adapted = changes::Adapted::default();
     }
 }
 

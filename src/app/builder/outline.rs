@@ -6,6 +6,7 @@ use netsplit_scenario::catalogue::{self, SCRIPT};
 use netsplit_scenario::check::{self, MOST_NODES};
 use netsplit_scenario::file::document::Document;
 use netsplit_scenario::program::PROGRAM;
+use netsplit_scenario::sites::MOST_SITES;
 use netsplit_scenario::{Scenario, Tree, names};
 
 /// A file's protocol, with its nodes and settings.
@@ -46,6 +47,11 @@ impl Outline {
     /// The names of all nodes.
     pub fn names(&self) -> impl Iterator<Item = &String> {
         self.parts.iter().flatten()
+    }
+
+    /// The most sites over which the nodes can be spread without leaving one empty.
+    pub fn most_sites(&self) -> usize {
+        self.parts.iter().map(Vec::len).max().unwrap_or(0).min(MOST_SITES)
     }
 
     /// So many sites, each with its share of every part: of seven servers, the first of three sites gets n1 to n3.

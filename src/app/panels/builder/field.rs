@@ -7,6 +7,7 @@ use crate::app::builder::format::Format;
 use crate::app::builder::outline::Outline;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
+use crate::app::keyboard::undo_key;
 use crate::locale::{Language, Localise};
 use netsplit_protocols::{Words, words};
 use netsplit_scenario::Tree;
@@ -82,8 +83,15 @@ impl Form<'_> {
 
     /// A number on which other places depend. A smaller one changes the file only when it is complete: it would
     /// remove things, and may be the first digit of a larger one.
-    pub fn count(&self, path: &[Step], label: &str, value: String, least: u16, commit: Callback<String>) -> Html {
-        let (id, control, is_wrong) = (field_id(path), Control::Count { least }, self.is_wrong(path));
+    pub fn count(
+        &self,
+        path: &[Step],
+        label: &str,
+        value: String,
+        (least, most): (u16, Option<usize>),
+        commit: Callback<String>,
+    ) -> Html {
+        let (id, control, is_wrong) = (field_id(path), Control::Count { least, most }, self.is_wrong(path));
         labelled(&id, label, html! { <Input id={id.clone()} {value} usual="" {control} {is_wrong} {commit} /> })
     }
 
@@ -169,7 +177,7 @@ fn labelled(id: &str, label: &str, control: Html) -> Html {
 enum Control {
     Line,
     Area,
-    Count { least: u16 },
+    Count { least: u16, most: Option<usize> },
 }
 
 #[derive(Properties, PartialEq)]
@@ -198,19 +206,34 @@ fn Input(InputProps { id, value, usual, control, is_wrong, commit }: &InputProps
             }
         })
     };
+    let onkeydown = {
+        let typed = typed.clone();
+        let is_count = matches!(control, Control::Count { .. });
+        let is_uncommitted = is_count && shown != *value;
+        Callback::from(move |event: KeyboardEvent| {
+            if undo_key(&event).is_some() {
+                typed.set(None);
+                // The file has not changed, so only the field goes back.
+                if is_uncommitted {
+                    event.prevent_default();
+                }
+            }
+        })
+    };
     let onfocusout = Callback::from(move |_: FocusEvent| typed.set(None));
     let (id, invalid) = (id.clone(), is_wrong.to_string());
     match control {
         Control::Line => html! {
-            <input {id} class="field" value={shown} placeholder={usual} aria-invalid={invalid} {oninput} {onfocusout}
+            <input {id} class="field" value={shown} placeholder={usual} aria-invalid={invalid} {oninput} {onkeydown} {onfocusout}
                 autocomplete="off" autocapitalize="off" spellcheck="false" />
         },
         Control::Area => html! {
-            <textarea {id} class="field" rows="2" value={shown} placeholder={usual} aria-invalid={invalid} {oninput} {onfocusout} />
+            <textarea {id} class="field" rows="2" value={shown} placeholder={usual} aria-invalid={invalid} {oninput} {onkeydown} {onfocusout} />
         },
-        Control::Count { least } => html! {
-            <input {id} class="field" type="number" min={least.to_string()} value={shown} aria-invalid={invalid} {oninput}
-                {onfocusout} onchange={commit.reform(move |event| text(&event))} />
+        Control::Count { least, most } => html! {
+            <input {id} class="field" type="number" min={least.to_string()} max={most.map(|it| it.to_string())}
+                value={shown} aria-invalid={invalid} {oninput}
+                {onkeydown} {onfocusout} onchange={commit.reform(move |event| text(&event))} />
         },
     }
 }

@@ -12,6 +12,7 @@ use super::dialog::{Frame, head};
 use super::{drafts, use_app};
 use crate::app::actions::builder::{self, MISTAKE};
 use crate::app::browser;
+use crate::app::builder::changes::Adapted;
 use crate::app::builder::format::Format;
 use crate::app::builder::{BuilderState, path};
 use crate::app::drafts::SCENARIO_FILES;
@@ -35,6 +36,8 @@ const NOT_TOML: Words = words(
 );
 const DROPPED: Words =
     words("Removed, because this protocol has no place for it: {places}", "此协议用不上，已移除：{places}");
+const MOVED_SITES: Words =
+    words("The sites have changed, because this protocol has other nodes.", "此协议的节点不同，因此站点已改变。");
 const SAVE: Words = words("Save the file", "保存文件");
 
 #[component]
@@ -160,13 +163,17 @@ fn foot(app: &App, state: &BuilderState, show: Callback<bool>) -> Html {
                 </p>
             }
         }
-        None if state.dropped.is_empty() => Html::default(),
-        None => html! { <p>{ fill(language.of(DROPPED), &[("places", &state.dropped.join(", "))]) }</p> },
+        None => Html::default(),
     };
+    let Adapted { dropped, moved_sites } = &state.adapted;
     let save = click(|app| browser::save("scenario.toml", "application/toml", &app.state().builder.text));
     html! {
         <div class="builder-foot">
-            <div class="builder-said" role="status">{ said }</div>
+            <div class="builder-said" role="status">
+                { said }
+                if !dropped.is_empty() { <p>{ fill(language.of(DROPPED), &[("places", &dropped.join(", "))]) }</p> }
+                if *moved_sites { <p>{ language.of(MOVED_SITES) }</p> }
+            </div>
             <button type="button" class="button" disabled={!state.can_undo()} onclick={click(|app| app.change(|state| state.builder.undo()))}>
                 { icon(Icon::Undo) }<span>{ language.say(Word::UndoTyping) }</span>
             </button>

@@ -50,6 +50,7 @@ pub(super) fn link(form: &Form, table: &[Step]) -> Html {
 pub(super) fn sites(form: &Form) -> Html {
     let (place, latency) = (path!["network", "sites"], path!["network", "site-latency"]);
     let count = form.document.list(&place).len().min(MOST_SITES);
+    let most = form.outline.most_sites().max(1);
     let commit = form.change(|document, typed: String| changes::set_sites(document, typed.parse().unwrap_or(0)));
     let usual = form.document.get(&latency).map_or(USUAL_LATENCY.exact(), |value| Format::Time.show(value));
     let site = |site: usize| {
@@ -67,7 +68,7 @@ pub(super) fn sites(form: &Form) -> Html {
     let content = html! {
         <>
             <div class="builder-fields">
-                { form.count(&place, form.say("Number of sites", "站点数"), count.max(1).to_string(), 1, commit) }
+                { form.count(&place, form.say("Number of sites", "站点数"), count.max(1).to_string(), (1, Some(most)), commit) }
                 if count > 0 {
                     { form.input(&latency, form.say("Added between sites", "站点间附加延迟"), Format::Time, &usual) }
                 } else {
@@ -76,6 +77,9 @@ pub(super) fn sites(form: &Form) -> Html {
                     </p>
                 }
             </div>
+            if count >= most && most < MOST_SITES {
+                <p class="builder-hint">{ form.say("More sites need more nodes.", "要增加站点，请先增加节点。") }</p>
+            }
             if count > 0 { <div class="builder-fields">{ for (0..count).map(site) }</div> }
             if !pairs.is_empty() {
                 <details class="builder-fold" data-fold="pairs">

@@ -36,7 +36,8 @@ pub(super) fn section(form: &Form) -> Html {
         <>
             <div class="builder-fields">
                 <div class="double">{ choice(form) }</div>
-                { for about.parts.iter().map(|part| count(form, part)) }
+                // A list of its own: as siblings, another number of them would make Yew build the choice anew.
+                <>{ for about.parts.iter().map(|part| count(form, part)) }</>
             </div>
             <p class="faint">{ form.language.of(about.summary) }</p>
             { fold("settings", form.say("Settings", "设置"), set, settings.len(), fields) }
@@ -69,7 +70,7 @@ fn count(form: &Form, part: &'static Part) -> Html {
     let commit =
         form.change(|document, typed: String| changes::set_count(document, part.name, Format::Value.read(&typed)));
     let label = format!("{} {}", part.name, form.say("nodes", "节点数"));
-    form.count(&place, &label, value, part.least, commit)
+    form.count(&place, &label, value, (part.least, None), commit)
 }
 
 fn setting(form: &Form, setting: &SettingForm) -> Html {
@@ -91,6 +92,9 @@ fn bug(form: &Form, bug: &'static Bug) -> Html {
     let onchange = form.change(move |document, _: Event| {
         let others = document.list(&path!["bugs"]).iter().filter(|it| **it != text(bug.name)).cloned();
         let all: Vec<Tree> = others.chain((!checked).then(|| text(bug.name))).collect();
+        if checked {
+            changes::expect_no_failure(document)?;
+        }
         document.set(&path!["bugs"], (!all.is_empty()).then_some(Tree::List(all)))
     });
     html! {

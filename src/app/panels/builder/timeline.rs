@@ -46,7 +46,7 @@ pub(super) fn section(form: &Form) -> Html {
             <div class="builder-buttons" role="group" aria-label={form.say("Add a fault", "添加故障")}>
                 { for faults::offered(form.outline.about).take(COMMON).enumerate().map(adder) }
             </div>
-            { for shown.map(|entry| row(form, entry)) }
+            <>{ for shown.map(|entry| row(form, entry)) }</>
             if count > MOST_SHOWN { <p class="faint">{ form.say("The file has more entries.", "文件中还有更多条目。") }</p> }
         </>
     };

@@ -136,6 +136,6 @@ pub(super) fn request_fields(form: &Form, place: &[Step], is_drawn: bool) -> Htm
     };
     let names = ops.iter().map(|op| (op.name.to_owned(), op.name.to_owned())).collect();
     html! {
-        <>{ form.select(place, form.say("Request", "请求"), option_list(names, op.name), choose) }{ for op.fields.iter().map(field) }</>
+        <>{ form.select(place, form.say("Request", "请求"), option_list(names, op.name), choose) }<>{ for op.fields.iter().map(field) }</></>
     }
 }
