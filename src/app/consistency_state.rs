@@ -6,7 +6,6 @@ use super::worker_client::{WorkerClient, WorkerMessage};
 use crate::draw::{Asked, Shown};
 use crate::worker::Task;
 use netsplit_check::verdict::{Level, Verdict};
-use netsplit_scenario::Session;
 use netsplit_scenario::verdicts::Judged;
 use netsplit_study::flaws::binding_promise;
 
@@ -23,6 +22,8 @@ pub(crate) struct ConsistencyState {
     /// Whether more was asked than is being judged.
     behind: bool,
     client: Option<WorkerClient>,
+    /// Whether the worker has not finished with the latest history that it was given.
+    unanswered: bool,
     /// The browser has no workers.
     alone: bool,
     /// Of the history that is being judged: up to how many events it goes, and what it comes to so far.
@@ -30,6 +31,9 @@ pub(crate) struct ConsistencyState {
     /// The same of the latest one that is judged.
     judged: (u32, Vec<Judged>),
     chosen: Option<Level>,
+    /// The model that the store promises, and the same if a run can break it.
+    promise: Option<Level>,
+    binding: Option<Level>,
 }
 
 impl ConsistencyState {
@@ -41,19 +45,24 @@ impl ConsistencyState {
     pub fn judged(&self) -> &[Judged] {
         &self.judged.1
     }
-    /// The model that the store promises, if the history breaks it and the scenario is not there to show that.
-    pub fn broken_promise(&self, session: &dyn Session) -> Option<Level> {
-        let promise = binding_promise(session)?;
-        self.judged().iter().any(|it| it.level == promise && it.holds() == Some(false)).then_some(promise)
+    /// The latest verdict on the model that the run must keep.
+    pub fn promised(&self) -> Option<&Judged> {
+        self.at(self.binding)
+    }
+    /// Whether the verdicts are about the history at the cursor.
+    pub fn is_up_to_date(&self) -> bool {
+        !self.behind && !self.unanswered
+    }
+    fn at(&self, level: Option<Level>) -> Option<&Judged> {
+        self.judged().iter().find(|judged| Some(judged.level) == level)
     }
     /// Whether there is more to judge than has been.
     pub fn is_checking(&self) -> bool {
-        self.behind || self.client.as_ref().is_some_and(WorkerClient::is_busy)
+        (self.behind && !self.alone) || self.client.as_ref().is_some_and(WorkerClient::is_busy)
     }
-    /// The level whose verdict is shown: the one that somebody chose, or else the strongest.
+    /// The level whose verdict is shown: the one that somebody chose, or else the promised one.
     pub fn chosen(&self) -> Option<&Judged> {
-        let chosen = self.judged().iter().find(|judged| Some(judged.level) == self.chosen);
-        chosen.or(self.judged().first())
+        self.at(self.chosen).or_else(|| self.at(self.promise))
     }
     /// Shows the verdict of another level.
     pub fn choose(&mut self, level: Level) {
@@ -65,7 +74,7 @@ impl ConsistencyState {
     pub fn dismiss(&mut self) {
         // A worker that is still checking the previous run would delay this one.
         let client = self.client.take().filter(|client| !client.is_busy());
-        *self = ConsistencyState { chosen: self.chosen, client, alone: self.alone, ..ConsistencyState::default() };
+        *self = ConsistencyState { client, alone: self.alone, ..ConsistencyState::default() };
     }
 
     /// Goes on. True if there is something new to see.
@@ -86,6 +95,7 @@ impl ConsistencyState {
         }
         let before = self.read.replace(here);
         self.read_at = now;
+        (self.promise, self.binding) = (session.promise(), binding_promise(session));
         let history = session.history();
         let another_past = before.is_none_or(|before| here.0 < before.0 || here.1 < before.1);
         if history == self.asked.history {
@@ -116,6 +126,7 @@ impl ConsistencyState {
         if lab.session().promise().is_some() && !self.asked.history.is_empty() {
             let (protocol, history) = (lab.about().name.to_owned(), self.asked.history.clone());
             client.give(&Task::Judge { protocol, history });
+            self.unanswered = true;
         }
     }
 
@@ -126,6 +137,7 @@ impl ConsistencyState {
             match message {
                 WorkerMessage::Part(text) => self.judging.1.extend(serde_json::from_str::<Judged>(&text)),
                 WorkerMessage::Done => {
+                    self.unanswered = false;
                     news |= self.judging.1 != self.judged.1;
                     self.judged = std::mem::take(&mut self.judging);
                 }
@@ -147,9 +159,14 @@ impl ConsistencyState {
                 culprits: refutation.culprits(),
                 stuck: refutation.stuck,
                 arrows: refutation.cycle.iter().map(|edge| (edge.from, edge.to)).collect(),
+                blamed: None,
             },
             Some(Verdict::Unknown(_)) | None => Shown::default(),
         };
-        self.asked.shown = shown;
+        let blamed = self.promised().and_then(|judged| match &judged.verdict {
+            Verdict::Fails(refutation) => refutation.stuck.or(refutation.culprits().into_iter().max()),
+            Verdict::Holds { .. } | Verdict::Unknown(_) => None,
+        });
+        self.asked.shown = Shown { blamed, ..shown };
     }
 }

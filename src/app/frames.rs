@@ -66,7 +66,7 @@ impl Frames {
         let moved = moved || state.lab.breakpoints.underway().is_some();
         let pursued = state.lab.pursue(|| browser::now() - begun > BUDGET);
         state.tell_break(begun);
-        let State { lab, consistency, why_state, hunt, exercise_runner, editor, ui, .. } = &mut *state;
+        let State { lab, consistency, verdict, why_state, hunt, exercise_runner, editor, ui, .. } = &mut *state;
         let hunted = hunt.listen(begun) | exercise_runner.listen();
         let due_script = editor.is_due(begun);
         let learned = why_state.frame(lab, || browser::now() - begun > BUDGET);
@@ -77,7 +77,7 @@ impl Frames {
         if let Some(lit) = why_state.found().filter(|_| learned) {
             stage.bring(lit, lab.session());
         }
-        let news = consistency.frame(lab, begun) | learned | executed;
+        let news = consistency.frame(lab, begun) | verdict.frame(lab, consistency) | learned | executed;
         if news || moved {
             stage.stale();
         }

@@ -41,6 +41,7 @@ mod theory;
 mod theory_views;
 mod thumbnails;
 mod ui;
+mod verdict_state;
 mod why;
 mod worker_client;
 mod worker_pool;

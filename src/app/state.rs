@@ -14,8 +14,10 @@ use super::lesson_state::LessonState;
 use super::programs::ProgramState;
 use super::theory::Theory;
 use super::ui::{Diagram, Middle, Ui};
+use super::verdict_state::VerdictState;
 use super::why::WhyState;
 use crate::locale::Word;
+use netsplit_study::internal::Conclusion;
 use netsplit_study::lesson::{Lesson, Picking};
 use netsplit_study::picture::has_replicas;
 
@@ -23,6 +25,7 @@ use netsplit_study::picture::has_replicas;
 pub(crate) struct State {
     pub lab: Lab,
     pub consistency: ConsistencyState,
+    pub verdict: VerdictState,
     /// The open "why" question.
     pub why_state: WhyState,
     pub finder: Finder,
@@ -54,6 +57,7 @@ impl State {
         let mut state = State {
             lab,
             consistency: ConsistencyState::default(),
+            verdict: VerdictState::default(),
             why_state: WhyState::default(),
             finder: Finder::default(),
             hunt: HuntState::default(),
@@ -70,6 +74,10 @@ impl State {
         };
         state.editor.open(&state.lab, &state.drafts);
         state
+    }
+    /// The verdict on the run.
+    pub fn conclusion(&self) -> Conclusion {
+        self.verdict.conclusion(&self.lab, &self.consistency)
     }
     /// What fills the middle. For a room or in another page that is the cluster, with the diagram only if a lesson shows
     /// it, and with the table only if somebody has opened it.

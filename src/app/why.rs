@@ -73,11 +73,7 @@ impl WhyState {
     pub fn found(&self) -> Option<&Lit> {
         self.why.as_ref().filter(|why| !why.works()).map(|why| &why.lit)
     }
-    /// At the end of a script's run: the name of its deadlock or broken isolation, which no invariant reports.
-    pub fn unreported(&self, lab: &Lab) -> Option<&'static str> {
-        self.unreported.filter(|_| lab.at_end() && self.checked == Some(version(lab)))
-    }
-    /// Whether it is looking into such a failure. No callout says so, so the panel must come forward.
+    /// Whether it is looking into a script's deadlock or broken isolation. No callout says so, so the panel must come forward.
     pub fn has_just_met_unreported(&self) -> bool {
         let subject = self.unreported.map(Subject::Violation);
         self.why.as_ref().is_some_and(|why| Some(&why.subject) == subject.as_ref() && why.works())

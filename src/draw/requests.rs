@@ -1,4 +1,4 @@
-//! A client's last request as rows of a card, with the checker's verdict on the answer.
+//! A client's current request as rows of a card, with the checker's verdict on the answer.
 
 use super::Asked;
 use super::phrase::first_value;
@@ -50,9 +50,9 @@ pub(crate) fn request_row(request: &Request, time: Time, asked: &Asked) -> Row {
     row
 }
 
-/// What is wrong with an answer, if the checker blames it: the operation that fits nowhere, or the last of a cycle.
+/// What is wrong with an answer, if it breaks the store's promise.
 fn verdict(request: &Request, asked: &Asked) -> Option<Item> {
-    let blamed = asked.shown.stuck.or(asked.shown.culprits.iter().copied().max())?;
+    let blamed = asked.shown.blamed?;
     let (answer, _) =
         request.answer.as_ref().filter(|_| asked.history.get(blamed).is_some_and(|op| op.id == request.id))?;
     let was_written = |value: &Value| {

@@ -74,6 +74,12 @@ catalogue! {
     NoRandomness = "The browser gives no random number. Write a seed of your own.", "浏览器未提供随机数。请自行输入种子。";
     BadSeed = "\"{seed}\" is not a seed: write a whole number from 0 to 18446744073709551615.", "“{seed}”不是种子：请输入 0 到 18446744073709551615 的整数。";
     AllHold = "{holding} of {all} invariants hold", "{all} 条不变式中 {holding} 条成立";
+    NoVerdict = "Verdict unknown", "结论未知";
+    NoVerdictWhy = "The run or a check ended before it had a result.", "运行或检查在得出结果之前就结束了。";
+    NotAsExpected = "An expectation is not met", "有预期未达成";
+    TestPassed = "The test has passed", "测试通过";
+    TestFailed = "The test has failed", "测试失败";
+    ClocksAgree = "The log's clocks agree", "日志的时钟互不矛盾";
     Deadlock = "Deadlock", "死锁";
     OneBroken = "{name} is violated", "违反 {name}";
     SomeBroken = "{name} and {more} more are violated", "违反 {name} 及另外 {more} 条";
@@ -630,7 +636,7 @@ catalogue! {
     NoWorker = "This browser cannot search: it did not start a worker.", "此浏览器无法搜索：没有启动工作线程。";
     FoundInvariant = "{subject} is violated", "{subject} 被违反";
     FoundConsistency = "What clients saw is not {subject}", "客户端所见不满足 {subject}";
-    FoundExpectation = "Not as expected: {subject}", "与预期不符：{subject}";
+    FoundExpectation = "This does not hold: {subject}", "这一点不成立：{subject}";
     FoundCondition = "{subject}", "{subject}";
 
     // Finding.

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { becomes, faster, lab, settled, pointAt, stands } from "./lab.mjs";
+import { newScenario, runBuilt } from "./builder.mjs";
+import { becomes, faster, lab, run, settled, pointAt, stands, stop } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -79,5 +80,96 @@ test("a broken consistency model turns the verdict red, although all invariants 
     "1HYo6LFWPQWpCQQyGMw9LaXfWA5QGuouL7ooHKF31DmGa1sHge8xkauUx0F3BnTfwWIInEDyEo7gxi5Afvo_wgwOAoZ9ymI-jdBo8W2jnbn3zDO7OWpXIJumtxy_Oagkn6COnKXWck9QdLZwE8tkoabsgrTxpm4xsEbyQcNQlfYY0w-Luz2lsHBQcDOEyg78G4BYGjz122XDS40yW9dUvEv6wZqn3C5bycIKbXYUdNJunszPq8VuunFIq9V8rHF5H29XH-77GIw";
   const { page, errors } = await open(`#${link}`);
   await becomes(() => page.locator('.bad[data-chip="verdict"]').innerText(), /linearizable/);
+  assert.deepEqual(errors, []);
+});
+
+const badge = (page) => page.locator('[data-chip="verdict"]');
+const badgeBecomes = async (page, tone, text) => {
+  await becomes(() => badge(page).getAttribute("class"), `chip ${tone}`);
+  await becomes(() => badge(page).getAttribute("aria-label"), text);
+};
+
+test("a bug that only the history shows ends red, and green once it is switched off", async () => {
+  const { page, errors } = await open("#chain-replication/removed-tail");
+  await playOut(page);
+  await badgeBecomes(page, "bad", /linearizable is violated/);
+  await page.keyboard.press("Home");
+  await stands(page, { verdict: "violated", time: "0" });
+  await page.getByRole("tab", { name: "Rules" }).click();
+  await page.locator('[data-bug="no-lease"]').click();
+  await stands(page, { verdict: "holds", playing: "false" });
+  await badgeBecomes(page, "ok", /invariants hold/);
+  assert.deepEqual(errors, []);
+});
+
+/** Runs a scenario file to its end. */
+async function playFile(text) {
+  const opened = await open();
+  await newScenario(opened.page);
+  await opened.page.locator("#builder-file").fill(text);
+  await runBuilt(opened.page);
+  await playOut(opened.page);
+  return opened;
+}
+
+test("an expectation that is not met turns the badge red, as it fails the command", async () => {
+  const { page, errors } = await playFile('protocol = "raft"\nuntil = "400ms"\n[[expect]]\nanswered = 3\n');
+  await badgeBecomes(page, "bad", "An expectation is not met");
+  await badge(page).click();
+  await becomes(() => page.locator(".verdicts .bad").innerText(), /at least 3 operations/);
+  assert.deepEqual(errors, []);
+});
+
+test("no answer is marked under a model that the store does not promise", async () => {
+  const { page, errors } = await open("#raft-kv/cut-off-stale");
+  await playOut(page);
+  await page.keyboard.press("3");
+  await level(page, "linearizable", "bad").waitFor();
+  await page.locator('[data-shown="convergent"]').waitFor();
+  await badgeBecomes(page, "ok", /invariants hold/);
+
+  const causal = await open("#causal-kv/photo-first");
+  await stop(causal.page);
+  await causal.page.keyboard.press("f");
+  await causal.page.locator("#find-condition").fill("time >= 430ms");
+  await causal.page.locator("#find-condition").press("Enter");
+  await becomes(() => run(causal.page), (now) => now.playing === "false" && Number(now.time) >= 430e6);
+  await causal.page.getByRole("tab", { name: "Clients" }).click();
+  await level(causal.page, "linearizable", "bad").click();
+  await causal.page.getByRole("tab", { name: "Nodes" }).click();
+  await becomes(() => causal.page.locator('.node-row:has([data-node="c3"])').innerText(), /no value/);
+  assert.equal(await causal.page.locator(".node-row .item-no").count(), 0);
+  assert.deepEqual([...errors, ...causal.errors], []);
+});
+
+test("a client's card shows the request that it retries, not the one behind it", async () => {
+  const put = (at, value) => `{ at = "${at}", invoke = "c1", op = { put = { key = "x", value = "${value}" } } }`;
+  const timeline = ['{ at = "10ms", crash = "n2" }', '{ at = "10ms", crash = "n3" }', put("100ms", "early"), put("450ms", "late")];
+  const { page, errors } = await playFile(`protocol = "raft"\nuntil = "600ms"\nnodes = { server = 3, client = 1 }\ntimeline = [${timeline}]\n`);
+  await page.keyboard.press("1");
+  await becomes(() => page.locator('.node-row:has([data-node="c1"])').innerText(), /early[^]*waiting\s*500/);
+  assert.deepEqual(errors, []);
+});
+
+test("the badge of a recording is the verdict of its test", async () => {
+  const recording = (ending) =>
+    String.raw`(?<time>\S*) (?<event>.*)\n(?<host>\S*) (?<clock>{.*})` +
+    '\n\n0.1s sends to n0: {"type":"init","msg_id":1}\nc1 {"c1":1}\n' +
+    ending.map((text, nth) => `3s ${text}\nnetwork {"c1":1,"network":${nth + 1}}\n`).join("");
+  const { page, errors } = await open();
+  const cases = [
+    [["verdict: all holds"], "ok", "The test has passed"],
+    [["verdict: unknown: no operation succeeded"], "warn", "Verdict unknown"],
+    [["verdict: fails: a read was stale"], "bad", "The test has failed"],
+    [["partition: n0 | n1"], "warn", "Verdict unknown"],
+    [["guilty operation: c1 reads 2", "verdict: fails: a read was stale"], "bad", "The test has failed"],
+  ];
+  for (const [ending, tone, text] of cases) {
+    await page.keyboard.press("i");
+    await page.locator("[data-log-file]").setInputFiles({ name: "test.log", mimeType: "text/plain", buffer: Buffer.from(recording(ending)) });
+    await page.locator("#log").waitFor({ state: "hidden" });
+    await badgeBecomes(page, tone, text);
+  }
+  await becomes(() => page.locator("[data-alarm]").innerText(), /a read was stale[^]*c1 reads 2/);
   assert.deepEqual(errors, []);
 });

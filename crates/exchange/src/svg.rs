@@ -73,7 +73,7 @@ impl<'a> Picture<'a> {
     }
 
     fn head(&self) -> String {
-        let (width, height) = (LEFT + self.width + RIGHT, self.bottom() + 64);
+        let (width, height) = (LEFT + self.width + RIGHT, self.bottom() + 80);
         let title = markup(&self.story.title());
         let events = self.story.events();
         let described = format!("events {} to {}, {} to {}", events.start, events.end, self.from, self.to);
@@ -90,7 +90,7 @@ impl<'a> Picture<'a> {
     fn verdict(&self, text: &mut String) {
         let (Some(conclusion), Some(verdict)) = (self.story.conclusion(), self.story.short_verdict()) else { return };
         let colour = conclusion.holds().map_or("#4b5563", |holds| if holds { "#047857" } else { "#b91c1c" });
-        let y = self.bottom() + 58;
+        let y = self.bottom() + 70;
         text.push_str(&format!("<text x=\"16\" y=\"{y}\" fill=\"{colour}\">{}</text>\n", markup(&verdict)));
     }
 

@@ -35,6 +35,7 @@ pub(crate) fn replace(app: &App, lab: Lab, playing: bool) {
         state.editor.follow(&state.lab, &mut state.drafts);
         state.lab.showing = settings::showing(state.lab.session());
         state.consistency.dismiss();
+        state.verdict = Default::default();
         state.why_state.forget();
         state.programs.drop_pending();
         state.lab.speed = speed;

@@ -24,6 +24,7 @@ use crate::draw::Axis;
 use crate::locale::{Language, Word};
 use netsplit_scenario::Selection;
 use netsplit_sim::NodeId;
+use netsplit_study::internal::TEST_PASSES;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{AddEventListenerOptions, HtmlElement, WheelEvent};
@@ -242,6 +243,10 @@ pub(super) fn alarm(app: &App, lab: &Lab, language: Language) -> Html {
     let statement = lab.about().invariants.iter().find(|it| it.name == invariant).map(|it| language.of(it.statement));
     let nodes = violation.nodes().into_iter().map(|node| lab.name(node)).collect::<Vec<_>>().join(", ");
     let gaps = [("name", invariant), ("nodes", nodes.as_str()), ("event", &violation.event.to_string())];
+    let (title, statement) = match invariant {
+        TEST_PASSES => (language.say(Word::TestFailed).to_owned(), None),
+        _ => (language.fill(Word::Violated, &gaps), statement),
+    };
     let close = {
         let app = app.clone();
         Callback::from(move |_: MouseEvent| app.change(|state| state.lab.dismiss(invariant)))
@@ -251,7 +256,7 @@ pub(super) fn alarm(app: &App, lab: &Lab, language: Language) -> Html {
             { icon(Icon::Alert) }
             <div class="alarm-text">
                 <div class="alarm-head">
-                    <p class="alarm-title">{ language.fill(Word::Violated, &gaps) }</p>{ " " }
+                    <p class="alarm-title">{ title }</p>{ " " }
                     if let Some(statement) = statement { <p class="alarm-statement">{ statement }</p> }
                 </div>
                 { evidence(app, lab, violation, language) }

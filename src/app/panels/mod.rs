@@ -1,5 +1,6 @@
 //! The page's root component, and the panels around the drawings.
 
+mod badge;
 mod bands;
 mod branches;
 mod builder;
@@ -145,8 +146,7 @@ fn frame(app: &App, onpointerdown: Callback<PointerEvent>) -> Html {
         Standing::Verified => "verified",
         Standing::Differs => "differs",
     };
-    let holds = lab.session().violations().is_empty() && state.why_state.unreported(lab).is_none();
-    let verdict = if holds { "holds" } else { "violated" };
+    let verdict = state.conclusion().holds().map_or("unknown", |holds| if holds { "holds" } else { "violated" });
     // For a room or in another page, there is the picture, and the lesson if it belongs to one.
     let bare = ui.presenting || ui.embedded;
     let quiet = bare || ui.welcome;

@@ -21,6 +21,7 @@ use crate::app::lab::Lab;
 use crate::app::ui::Text;
 use crate::locale::{Language, Word};
 use netsplit_protocols::{Bug, Invariant, Line, Words};
+use netsplit_scenario::Expectation;
 use netsplit_scenario::Outcome;
 use netsplit_scenario::program::named;
 use netsplit_scenario::script::design;
@@ -273,6 +274,11 @@ fn bug(app: &App, lab: &Lab, bug: &'static Bug, language: Language) -> Html {
                 scenario.bugs.retain(|name| name != bug.name);
                 if !on {
                     scenario.bugs.push(bug.name.to_owned());
+                } else {
+                    // Or the mended run would fail for not showing the bug.
+                    scenario
+                        .expect
+                        .retain(|it| !matches!(it, Expectation::Violated(_) | Expectation::Consistent(_, false)));
                 }
             });
         })

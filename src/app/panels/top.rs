@@ -1,18 +1,17 @@
 //! The top bar: the run's title and status, and the controls for the whole page.
 
+use super::badge::badge;
 use super::controls::{icon_button, run};
 use super::more::More;
 use super::trouble;
-use super::why::open_why;
-use crate::app::actions::{interventions, run, view};
+use crate::app::actions::{interventions, view};
 use crate::app::command::Command;
 use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::{Lab, Standing};
-use crate::app::ui::{Place, Small, Text, Theme};
+use crate::app::ui::{Place, Theme};
 use crate::locale::{ErrorMessage, Language, Word};
-use netsplit_study::why::DEADLOCK;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -23,9 +22,6 @@ pub(crate) fn top_bar(app: &App) -> Html {
         Some(lesson) => (language.either(&lesson.lesson().title).to_owned(), Command::Lessons),
         None => (describe::title(state.lab.session().scenario(), language).to_owned(), Command::Gallery),
     };
-    let broken = || state.consistency.broken_promise(state.lab.session()).map(|level| level.name());
-    let failed = state.why_state.unreported(&state.lab).or_else(broken);
-    let failed = failed.filter(|_| state.lab.session().violations().is_empty());
     html! {
         <header class="top">
             <h1 class="brand" aria-label="Netsplit">{ brand() }<span>{ "Netsplit" }</span></h1>
@@ -35,12 +31,7 @@ pub(crate) fn top_bar(app: &App) -> Html {
             </button>
             if !state.ui.welcome && state.lesson.is_none() {
                 { seed(app) }
-                if let Some(name) = failed {
-                    { unreported(app, name, language) }
-                } else {
-                    { verdict(app, &state.lab, language) }
-                    { search(app, &state.lab, language) }
-                }
+                { badge(app) }
                 { standing(&state.lab, language) }
             }
             <span class="spacer" />
@@ -118,67 +109,6 @@ fn seed(app: &App) -> Html {
                 title={Command::NewSeed.title(language)} aria-label={language.say(Word::NewSeed)}>{ icon(Icon::Die) }</button>
             { trouble(app, Place::Seed) }
         </div>
-    }
-}
-
-fn verdict(app: &App, lab: &Lab, language: Language) -> Html {
-    let (all, broken) = (lab.about().invariants.len(), lab.session().violations());
-    let onclick = {
-        let app = app.clone();
-        Callback::from(move |_: MouseEvent| {
-            let first = app.state().lab.session().violations().first().map(|violation| violation.event);
-            app.change_ui(|ui| {
-                ui.text = Text::Rules;
-                ui.left_open = true;
-                ui.small = Small::Text;
-            });
-            if let Some(event) = first {
-                app.change(|state| state.lab.raise_alarms());
-                run::go_to(&app, event);
-            }
-        })
-    };
-    let (class, sign, text) = match broken.first() {
-        None if all == 0 => return Html::default(),
-        None => {
-            let count = all.to_string();
-            ("chip ok", Icon::Check, language.fill(Word::AllHold, &[("holding", &count), ("all", &count)]))
-        }
-        Some(first) if broken.len() == 1 => {
-            ("chip bad", Icon::Alert, language.fill(Word::OneBroken, &[("name", first.invariant)]))
-        }
-        Some(first) => {
-            let more = (broken.len() - 1).to_string();
-            ("chip bad", Icon::Alert, language.fill(Word::SomeBroken, &[("name", first.invariant), ("more", &more)]))
-        }
-    };
-    html! { <button type="button" {class} {onclick} data-chip="verdict" aria-label={text.clone()}>{ icon(sign) }<span>{ text }</span></button> }
-}
-
-/// The verdict on a run that has failed although its invariants hold. It leads to the explanation.
-fn unreported(app: &App, name: &'static str, language: Language) -> Html {
-    let text = match name {
-        DEADLOCK => language.say(Word::Deadlock).to_owned(),
-        _ => language.fill(Word::OneBroken, &[("name", name)]),
-    };
-    html! {
-        <>
-            <button type="button" class="chip bad" onclick={open_why(app, name)} data-chip="verdict" aria-label={text.clone()}>
-                { icon(Icon::Alert) }<span>{ text }</span>
-            </button>
-            <button type="button" class="link large-only" onclick={open_why(app, name)}>{ language.say(Word::WhyShow) }</button>
-        </>
-    }
-}
-
-/// Beside the good news: somebody may want to see it disproved.
-fn search(app: &App, lab: &Lab, language: Language) -> Html {
-    if lab.session().is_log() || lab.about().invariants.is_empty() || !lab.session().violations().is_empty() {
-        return Html::default();
-    }
-    html! {
-        <button type="button" class="link large-only" onclick={run(app, Command::Hunt)} data-action="hunt"
-            title={Command::Hunt.title(language)}>{ language.say(Word::TryToBreak) }</button>
     }
 }
 

@@ -14,6 +14,7 @@ use crate::app::ui::{Detail, Diagram, Small};
 use crate::app::why::{Subject, Why};
 use crate::locale::{Language, Word};
 use netsplit_sim::{EventId, Evidence, NodeId, Violation};
+use netsplit_study::internal::TEST_PASSES;
 use netsplit_study::why::{Answer, ChainLink, DEADLOCK, Reason, StateField, Unanswered};
 use netsplit_text::grouped;
 use web_sys::HtmlElement;
@@ -104,7 +105,9 @@ pub(super) fn evidence(app: &App, lab: &Lab, violation: &Violation, language: La
         let go = Callback::from(move |_: MouseEvent| run::go_to(&app, event));
         html! {
             <li>
-                <strong>{ lab.name(piece.node) }</strong>{ " " }{ language.told(&piece.text, &piece.zh) }{ " " }
+                // A test's evidence names its own clients and nodes.
+                if violation.invariant != TEST_PASSES { <strong>{ lab.name(piece.node) }</strong>{ " " } }
+                { language.told(&piece.text, &piece.zh) }{ " " }
                 <button type="button" class="link" onclick={go}>
                     { language.fill(Word::GoToEvent, &[("event", &event.to_string())]) }
                 </button>

@@ -1,0 +1,81 @@
+//! The verdict in the top bar: green if the run holds, red if it fails, and amber if that is unknown.
+
+use super::controls::run;
+use super::why::open_why;
+use crate::app::actions::run::go_to;
+use crate::app::command::Command;
+use crate::app::handle::App;
+use crate::app::icons::{Icon, icon};
+use crate::app::lab::Lab;
+use crate::app::ui::{Small, Text};
+use crate::locale::{Language, Word};
+use netsplit_study::internal::{Conclusion, TEST_PASSES};
+use netsplit_study::why::DEADLOCK;
+use yew::prelude::*;
+
+/// The badge, and the link beside it.
+pub(super) fn badge(app: &App) -> Html {
+    let state = app.state();
+    let (lab, language, conclusion) = (&state.lab, state.ui.language, state.conclusion());
+    let (class, sign, text) = match conclusion.holds() {
+        Some(true) if lab.about().invariants.is_empty() => return Html::default(),
+        Some(true) => ("chip ok", Icon::Check, holding(lab, language)),
+        Some(false) => ("chip bad", Icon::Alert, failing(lab, &conclusion, language)),
+        None => ("chip warn", Icon::Help, language.say(Word::NoVerdict).to_owned()),
+    };
+    // A violation has its callout. For other failures the badge is the way to the explanation.
+    let has_violation = !lab.session().violations().is_empty();
+    let explain = conclusion.failure_name().filter(|_| !has_violation).map(|name| open_why(app, name));
+    let onclick = explain.clone().unwrap_or_else(|| open_rules(app));
+    let title = match language {
+        _ if conclusion.holds() == Some(true) => None,
+        Language::En => Some(conclusion.to_string()),
+        Language::Zh => conclusion.holds().is_none().then(|| language.say(Word::NoVerdictWhy).to_owned()),
+    };
+    html! {
+        <>
+            <button type="button" {class} {onclick} {title} data-chip="verdict" aria-label={text.clone()}>
+                { icon(sign) }<span>{ text }</span>
+            </button>
+            if let Some(onclick) = explain {
+                <button type="button" class="link large-only" {onclick}>{ language.say(Word::WhyShow) }</button>
+            } else if !has_violation && !lab.session().is_log() {
+                <button type="button" class="link large-only" onclick={run(app, Command::Hunt)} data-action="hunt"
+                    title={Command::Hunt.title(language)}>{ language.say(Word::TryToBreak) }</button>
+            }
+        </>
+    }
+}
+
+fn holding(lab: &Lab, language: Language) -> String {
+    let invariants = lab.about().invariants;
+    if lab.session().is_log() {
+        let is_test = invariants.iter().any(|invariant| invariant.name == TEST_PASSES);
+        return language.say(if is_test { Word::TestPassed } else { Word::ClocksAgree }).to_owned();
+    }
+    let count = invariants.len().to_string();
+    language.fill(Word::AllHold, &[("holding", &count), ("all", &count)])
+}
+
+fn failing(lab: &Lab, conclusion: &Conclusion, language: Language) -> String {
+    match (conclusion.failure_name(), lab.session().violations().len()) {
+        (None, _) => language.say(Word::NotAsExpected).to_owned(),
+        (Some(TEST_PASSES), _) => language.say(Word::TestFailed).to_owned(),
+        (Some(DEADLOCK), 0) => language.say(Word::Deadlock).to_owned(),
+        (Some(name), 0 | 1) => language.fill(Word::OneBroken, &[("name", name)]),
+        (Some(name), count) => language.fill(Word::SomeBroken, &[("name", name), ("more", &(count - 1).to_string())]),
+    }
+}
+
+/// Shows the invariants and expectations, and goes to the first violation.
+fn open_rules(app: &App) -> Callback<MouseEvent> {
+    let app = app.clone();
+    Callback::from(move |_: MouseEvent| {
+        let first = app.state().lab.session().violations().first().map(|violation| violation.event);
+        app.change_ui(|ui| (ui.text, ui.left_open, ui.small) = (Text::Rules, true, Small::Text));
+        if let Some(event) = first {
+            app.change(|state| state.lab.raise_alarms());
+            go_to(&app, event);
+        }
+    })
+}
