@@ -106,10 +106,10 @@ const BUGS: &[Bug] = &[
 /// The labels at nodes that only this protocol uses.
 pub(super) const LABELS: &[netsplit_common::Words] = &[
     words("context", "上下文"),
-    words("SITE A", "站点 A"),
-    words("SITE B", "站点 B"),
-    words("SITE C", "站点 C"),
-    words("SITE D", "站点 D"),
-    words("SITE E", "站点 E"),
-    words("SITE F", "站点 F"),
+    words("SITE 1", "站点 1"),
+    words("SITE 2", "站点 2"),
+    words("SITE 3", "站点 3"),
+    words("SITE 4", "站点 4"),
+    words("SITE 5", "站点 5"),
+    words("SITE 6", "站点 6"),
 ];

@@ -125,7 +125,7 @@ impl Process<CausalKv> for SiteNode {
     }
 
     fn face(&self) -> Face {
-        const SITES: [&str; 6] = ["SITE A", "SITE B", "SITE C", "SITE D", "SITE E", "SITE F"];
+        const SITES: [&str; 6] = ["SITE 1", "SITE 2", "SITE 3", "SITE 4", "SITE 5", "SITE 6"];
         let cell = |(key, stored): (&Text, &Stored)| Cell {
             tone: stored.version.number,
             solid: true,
