@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use crate::project::Project;
 use crate::wasm_tests::{self, Place};
-use crate::{Failure, bugs, histories, process, program_speed, raft_core, report, search, wasm_speed};
+use crate::{Failure, bugs, histories, process, program_speed, promises, raft_core, report, search, wasm_speed};
 
 struct Bench {
     name: &'static str,
@@ -103,8 +103,9 @@ const BENCHES: &[Bench] = &[
 /// A benchmark that does more than to run a command: its name, what is measured, and what measures it.
 type Own = (&'static str, &'static str, fn(&Project) -> Result<bool, Failure>);
 
-const OWN: [Own; 6] = [
+const OWN: [Own; 7] = [
     (search::NAME, search::ABOUT, search::bench),
+    (promises::NAME, promises::ABOUT, promises::bench),
     (bugs::NAME, bugs::ABOUT, bugs::bench),
     (wasm_speed::NAME, wasm_speed::ABOUT, wasm_speed::bench),
     (histories::NAME, histories::ABOUT, histories::bench),

@@ -22,6 +22,7 @@ mod process;
 mod program_speed;
 mod programs;
 mod project;
+mod promises;
 mod publish;
 mod raft_core;
 mod release;

@@ -116,7 +116,8 @@ fn write_mutants(project: &Project, protocols: &[(&str, &str)]) -> Result<Vec<(S
     Ok(all)
 }
 
-fn read(path: &Path) -> Result<String, Failure> {
+/// The text of a file.
+pub fn read(path: &Path) -> Result<String, Failure> {
     fs::read_to_string(path).map_err(|error| format!("cannot read {}: {error}", path.display()))
 }
 
