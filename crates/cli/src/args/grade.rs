@@ -17,6 +17,12 @@ pub struct GradeArgs {
     /// As JSON, one object on each line
     #[arg(long)]
     pub json: bool,
+    /// Print the input's table again, with all its rows and columns, and the grades in new columns
+    #[arg(long, conflicts_with_all = ["csv", "json", "part"])]
+    pub table: bool,
+    /// With --table, put the number of passed levels into this column instead: its heading, or its number from 1
+    #[arg(long, value_name = "COLUMN", requires = "table")]
+    pub grade_column: Option<String>,
     /// Begin the links to failing runs with this address of the page
     #[arg(long, value_name = "ADDRESS")]
     pub site: Option<String>,

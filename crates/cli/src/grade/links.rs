@@ -7,11 +7,16 @@ const SHORTEST: usize = 70;
 
 /// What may be links in a text: the runs of a link's letters that begin with a digit, at its start or after a `#`.
 fn candidates(text: &str) -> Vec<String> {
-    // Mail programs wrap addresses in their own, and break long words over lines.
-    let text = text.replace("%23", "#");
+    // Mail programs break long words over lines.
     let joined: String = text.split_whitespace().collect();
+    [unbroken(text), unbroken(&joined)].concat()
+}
+
+fn unbroken(text: &str) -> Vec<String> {
+    // Mail programs wrap addresses in their own.
+    let text = text.replace("%23", "#");
     let is_letter = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
-    let starts = [&text, &joined].into_iter().flat_map(|it| it.trim_start_matches([' ', '\'', '"', '<']).split('#'));
+    let starts = text.trim_start_matches([' ', '\'', '"', '<']).split('#');
     let runs = starts.filter(|it| it.starts_with(|c: char| c.is_ascii_digit()));
     runs.filter_map(|it| it.split(|c| !is_letter(c)).next())
         .filter(|it| it.len() >= SHORTEST)
@@ -22,6 +27,12 @@ fn candidates(text: &str) -> Vec<String> {
 /// Whether a text seems to have a link in it.
 pub fn has_link(text: &str) -> bool {
     !candidates(text).is_empty()
+}
+
+/// How many different links a text has. HTML has each one twice: as an address, and as a text.
+pub fn count(text: &str) -> usize {
+    // `netsplit link` prints links without a `#`.
+    text.split([' ', '\n', '\t', ',', ';']).flat_map(unbroken).collect::<std::collections::BTreeSet<_>>().len()
 }
 
 /// The script of the first link in a text that opens, or why there is none.

@@ -5,6 +5,7 @@ mod report;
 mod roster;
 mod schedule;
 mod solutions;
+mod table;
 
 use crate::args::{GradeArgs, Part};
 use crate::input::{self, InputError};
@@ -21,12 +22,17 @@ use std::io::{ErrorKind, Write};
 /// Grades all solutions, and prints each grade as soon as those before it are known.
 pub fn grade(how: &GradeArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
     let exercise = exercise(&how.exercise)?;
-    let Part { part, of } = how.part;
-    let all = (0..).zip(how.solutions.iter().flat_map(|given| solutions::read(given, how)));
-    let submissions: Vec<Submission> = all.filter(|(nth, _)| nth % of == part - 1).map(|(_, it)| it).collect();
+    let (table, submissions) = if how.table {
+        let (table, submissions) = solutions::read_table(how).map_err(InputError::Unknown)?;
+        (Some(table), submissions)
+    } else {
+        let Part { part, of } = how.part;
+        let all = (0..).zip(how.solutions.iter().flat_map(|given| solutions::read(given, how)));
+        (None, all.filter(|(nth, _)| nth % of == part - 1).map(|(_, it)| it).collect())
+    };
     let (scripts, places) = distinct(&submissions);
 
-    let mut report = Report::begin(how, &exercise, &submissions, out)?;
+    let mut report = Report::begin(how, &exercise, &submissions, table, out)?;
     let mut bar = Bar::new((scripts.len() * exercise.batches()) as u64);
     let mut printed = 0;
     let written = schedule::grade_all(&exercise, &scripts, threads(how.threads), |grades, batches| {
@@ -83,6 +89,10 @@ fn exercise(given: &str) -> Result<Exercise, InputError> {
              `name` and change its title, or the page takes it for the gallery's",
             original.scenario().name
         ));
+    }
+    if let Some(newer) = exercise.newer_version() {
+        let name = &newer.scenario().name;
+        remark(&format!("warning: this is {name} of an earlier release, and its own exam counts. Today's is stricter"));
     }
     Ok(exercise)
 }

@@ -2,6 +2,7 @@
 
 use super::schedule::Grade;
 use super::solutions::Submission;
+use super::table::Table;
 use crate::args::GradeArgs;
 use netsplit_explore::grade::Exercise;
 use netsplit_text::{cell, line};
@@ -15,6 +16,8 @@ const WIDEST_NAME: usize = 40;
 pub struct Report<'a> {
     how: &'a GradeArgs,
     levels: &'a [&'static [&'static str]],
+    /// The input, if that is printed again.
+    table: Option<Table>,
     width: usize,
     rows: usize,
     complete: usize,
@@ -22,12 +25,21 @@ pub struct Report<'a> {
 
 impl<'a> Report<'a> {
     /// Prints what stands above the grades.
-    pub fn begin(how: &'a GradeArgs, exercise: &'a Exercise, all: &[Submission], out: &mut impl Write) -> Result<Self> {
+    pub fn begin(
+        how: &'a GradeArgs,
+        exercise: &'a Exercise,
+        all: &[Submission],
+        table: Option<Table>,
+        out: &mut impl Write,
+    ) -> Result<Self> {
         if how.csv {
             writeln!(out, "name,passed,levels,reason,link,source")?;
         }
+        if let Some(table) = &table {
+            table.begin(out)?;
+        }
         let width = all.iter().map(|it| it.name.chars().count()).max().unwrap_or(0).min(WIDEST_NAME);
-        Ok(Report { how, levels: exercise.levels(), width, rows: 0, complete: 0 })
+        Ok(Report { how, levels: exercise.levels(), table, width, rows: 0, complete: 0 })
     }
 
     /// Prints a grade.
@@ -39,6 +51,9 @@ impl<'a> Report<'a> {
     ) -> Result<()> {
         let (passed, levels, reason) = (grade.passed, self.levels.len(), grade.reason.as_deref());
         (self.rows, self.complete) = (self.rows + 1, self.complete + usize::from(passed == levels));
+        if let Some(table) = &self.table {
+            return table.row(self.rows - 1, passed, levels, reason.unwrap_or(""), out);
+        }
         let link = grade.run.as_ref().map(|run| match &self.how.site {
             Some(site) => format!("{}#{}", site.split('#').next().unwrap_or(site), run.link),
             None => run.link.clone(),
@@ -67,7 +82,7 @@ impl<'a> Report<'a> {
 
     /// Prints what stands below the grades.
     pub fn end(&self, out: &mut impl Write) -> Result<()> {
-        if self.how.csv || self.how.json {
+        if self.how.csv || self.how.json || self.how.table {
             return Ok(());
         }
         writeln!(out, "passed every level: {} of {}", self.complete, self.rows)

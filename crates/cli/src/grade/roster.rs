@@ -3,6 +3,8 @@
 
 use super::links::has_link;
 use netsplit_text::words::{listed, quoted};
+use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// What may stand between cells.
 pub const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
@@ -36,6 +38,12 @@ pub struct Roster {
     pub rows: Vec<Row>,
     /// Which columns were taken, in words.
     pub reading: String,
+    /// The columns of names and links.
+    pub columns_read: Vec<usize>,
+    /// What is ambiguous, each with its line.
+    pub warnings: Vec<(usize, String)>,
+    /// The table as it was written, with a record for each row.
+    pub layout: Layout,
 }
 
 /// Somebody's row.
@@ -48,15 +56,22 @@ pub struct Row {
     pub link: String,
 }
 
-struct Record {
+/// A line of a table, or several if a cell has line breaks.
+pub struct Record {
     line: usize,
+    /// Where it stands in the text, with its line break.
+    pub span: Range<usize>,
+    /// Its cells with the spaces around them...
+    pub written: Vec<String>,
+    /// ...and without.
     cells: Vec<String>,
     /// The columns in which it has a link.
     links: Vec<usize>,
 }
 
 impl Record {
-    fn cell(&self, column: usize) -> &str {
+    /// Empty beyond the last one.
+    pub fn cell(&self, column: usize) -> &str {
         self.cells.get(column).map_or("", String::as_str)
     }
     fn columns_about(&self, words: &[&str]) -> Vec<usize> {
@@ -72,17 +87,20 @@ fn mentions(heading: &str, words: &[&str]) -> bool {
 }
 
 /// Reads a table. The columns that are asked for are headings, or numbers from 1.
-pub fn read(text: &str, names: &[String], link: Option<&str>) -> Result<Roster, String> {
+pub fn read(text: &str, names: &[String], link: Option<&str>, grade: Option<&str>) -> Result<Roster, String> {
+    let line_end = ["\r\n", "\n", "\r"].into_iter().find(|end| text.contains(end)).unwrap_or("\n");
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
     if text.trim_end().lines().count() > MOST_LINES {
         return Err(format!("the table has more than {MOST_LINES} lines"));
     }
-    let mut records = best_records(&text);
+    let (separator, mut records) = best_records(&text);
     // Excel writes this line to name the separator.
     records.retain(|record| !record.cell(0).starts_with("sep="));
-    let header = header(&records).and_then(|at| records.drain(..=at).next_back());
-    let table =
-        Table { width: records.iter().chain(&header).map(|it| it.cells.len()).max().unwrap_or(0), header, records };
+    let asked_for: Vec<&str> = names.iter().map(String::as_str).chain(link).chain(grade).collect();
+    let mut warnings = Vec::new();
+    let header = header(&records, &asked_for, &mut warnings).and_then(|at| records.drain(..=at).next_back());
+    let width = records.iter().chain(&header).map(|it| it.cells.len()).max().unwrap_or(0);
+    let table = Layout { text, separator, line_end, header, records, width };
     if table.width > MOST_COLUMNS {
         return Err(format!("the table has {} columns, and at most {MOST_COLUMNS} are read", table.width));
     }
@@ -107,38 +125,112 @@ pub fn read(text: &str, names: &[String], link: Option<&str>) -> Result<Roster, 
     let headings = table.header.as_ref().map_or("no headings".to_owned(), |it| format!("headings in line {}", it.line));
     let named = if names.is_empty() { "no names".to_owned() } else { format!("names in {}", table.titles(&names)) };
     let reading = format!("{headings}, {named}, links in {}", table.titles(&[link]));
-    Ok(Roster { rows: table.records.iter().map(row).collect(), reading })
+    let rows: Vec<Row> = table.records.iter().map(row).collect();
+    warnings.extend(table.records.iter().filter_map(|record| Some((record.line, table.doubt(record, link, asked)?))));
+    warnings.extend(same_names(&rows));
+    warnings.sort();
+    Ok(Roster { rows, reading, columns_read: [names, vec![link]].concat(), warnings, layout: table })
 }
 
-/// Which record has the headings. Titles may stand above it, and rows without a link below.
-fn header(records: &[Record]) -> Option<usize> {
+/// A warning for each row whose name an earlier one has.
+fn same_names(rows: &[Row]) -> impl Iterator<Item = (usize, String)> {
+    let mut lines = BTreeMap::new();
+    rows.iter().filter(|row| !row.name.is_empty()).filter_map(move |row| {
+        let first = *lines.entry(row.name.to_lowercase()).or_insert(row.line);
+        (first != row.line)
+            .then(|| (row.line, format!("{} is also in line {first}. Both rows are graded", quoted(&row.name))))
+    })
+}
+
+/// Which record has the headings. Titles may stand above it, and rows without a link below. A student's row that is taken
+/// for headings would get no grade, so in doubt there are none. `asked_for` are the columns that somebody has named.
+fn header(records: &[Record], asked_for: &[&str], warnings: &mut Vec<(usize, String)>) -> Option<usize> {
     let top = &records[..records.iter().take_while(|record| record.links.is_empty()).count()];
+    let student = records.get(top.len());
     let filled = |record: &Record| record.cells.iter().filter(|cell| !cell.is_empty()).count();
-    let width = records.get(top.len()).map_or(2, |first| filled(first).min(2));
+    let width = student.map_or(2, |first| filled(first).min(2));
+    // For each time, number or address in the student's row, whether a record has one above it.
+    let data_above = |record: &Record| -> Vec<bool> {
+        let is_data = |cell: &str| cell.contains(|c: char| c.is_ascii_digit() || c == '@') && !has_link(cell);
+        let cells = student.into_iter().flat_map(|it| it.cells.iter().zip(&record.cells));
+        cells.filter(|(own, above)| is_data(own) && !above.is_empty()).map(|(_, above)| is_data(above)).collect()
+    };
+    let is_heading = |cell: &String| {
+        let cell = cell.to_lowercase();
+        let is_asked_for = |given: &&str| given.parse::<usize>().is_err() && given.trim().to_lowercase() == cell;
+        [NAMES, MAILS, LINKS].concat().contains(&cell.as_str()) || asked_for.iter().any(is_asked_for)
+    };
     let known =
         |record: &Record| [NAMES, MAILS, LINKS].iter().filter(|it| !record.columns_about(it).is_empty()).count();
-    let over_links = |record: &Record| records.get(top.len()).is_none_or(|it| !record.cell(it.links[0]).is_empty());
-    let mut candidates = top.iter().enumerate().filter(|(_, record)| filled(record) >= width);
-    // Without a word that we know, a row with a cell above the first link may as well be that of a student.
-    let is_unknown_heading = |record: &Record| over_links(record) && !record.cells.iter().any(|it| it.contains('#'));
-    let by_words = candidates.clone().filter(|(_, it)| known(it) > 0).min_by_key(|(_, it)| known(it) < 2);
-    by_words.or_else(|| candidates.find(|(_, record)| is_unknown_heading(record))).map(|(at, _)| at)
+    let candidates = || top.iter().enumerate().filter(|(_, record)| filled(record) >= width);
+    let is_sure = |record: &Record| {
+        let is_like_student = data_above(record).first() == Some(&true);
+        record.cells.iter().any(is_heading) || known(record) >= 2 && !is_like_student
+    };
+    if let Some((at, _)) = candidates().filter(|(_, it)| is_sure(it)).min_by_key(|(_, it)| known(it) < 2) {
+        return Some(at);
+    }
+    let is_likely = |record: &Record| {
+        let data = data_above(record);
+        let has_names = !record.columns_about(NAMES).is_empty() || !record.columns_about(MAILS).is_empty();
+        let is_full = student.is_none_or(|it| !record.cell(it.links[0]).is_empty());
+        is_full && data.first().map_or(has_names, |is_data| !is_data)
+    };
+    let likely = candidates().find(|(_, record)| is_likely(record));
+    let (_, record) = likely.or_else(|| candidates().next())?;
+    let warning = match likely {
+        Some(_) => {
+            "this row is taken for the headings. If it is a student's, add headings such as Name and Link above it"
+        }
+        None => {
+            "this row has no link, and is graded as a student's. It may be headings: then name one with --link-column"
+        }
+    };
+    warnings.push((record.line, warning.to_owned()));
+    likely.map(|(at, _)| at)
 }
 
-struct Table {
-    header: Option<Record>,
-    records: Vec<Record>,
-    width: usize,
+/// A table as it was written.
+pub struct Layout {
+    /// All of it, with line feeds...
+    pub text: String,
+    /// ...in the place of these.
+    pub line_end: &'static str,
+    pub separator: char,
+    pub header: Option<Record>,
+    /// Those below the headings that are not empty.
+    pub records: Vec<Record>,
+    /// The most cells in a row.
+    pub width: usize,
 }
 
-impl Table {
+impl Layout {
+    /// What is ambiguous in a row. `is_chosen` says whether somebody has named the column of links.
+    fn doubt(&self, record: &Record, link: usize, is_chosen: bool) -> Option<String> {
+        let headed = self.header.as_ref().map_or(self.width, |header| header.cells.len());
+        let found = || self.titles(&record.links);
+        match record.links.as_slice() {
+            _ if record.cells.iter().skip(headed).any(|cell| !cell.is_empty()) => {
+                Some("this row has more cells than there are headings, so some may be in the wrong column".to_owned())
+            }
+            _ if is_chosen => None,
+            [] => None,
+            [only] if *only == link => None,
+            [first, ..] => {
+                let graded = self.titles(&[if record.links.contains(&link) { link } else { *first }]);
+                Some(format!("this row has links in {}, and the one in {graded} is graded", found()))
+            }
+        }
+    }
+
     fn heading(&self, column: usize) -> &str {
         self.header.as_ref().map_or("", |header| header.cell(column))
     }
     fn columns_about(&self, words: &[&str]) -> Vec<usize> {
         self.header.as_ref().map(|header| header.columns_about(words)).unwrap_or_default()
     }
-    fn titles(&self, columns: &[usize]) -> String {
+    /// Some columns in words.
+    pub fn titles(&self, columns: &[usize]) -> String {
         let title = |column: &usize| match self.heading(*column) {
             "" => format!("column {}", column + 1),
             heading => quoted(heading),
@@ -146,7 +238,8 @@ impl Table {
         listed(columns.iter().map(title).collect::<Vec<_>>().iter().map(String::as_str))
     }
 
-    fn column(&self, given: &str) -> Result<usize, String> {
+    /// The column with this heading, or with this number from 1.
+    pub fn column(&self, given: &str) -> Result<usize, String> {
         let by_heading = (0..self.width).find(|it| self.heading(*it).to_lowercase() == given.trim().to_lowercase());
         let by_number = given.parse::<usize>().ok().filter(|it| (1..=self.width).contains(it)).map(|it| it - 1);
         let all: Vec<usize> = (0..self.width).collect();
@@ -190,15 +283,16 @@ impl Table {
     }
 }
 
-/// The records by the separator that leaves the most links in cells of their own, and then cuts the most rows.
-fn best_records(text: &str) -> Vec<Record> {
-    let score = |records: &Vec<Record>| {
+/// The separator, with its records, that leaves the most links in cells of their own, and then cuts the most rows.
+fn best_records(text: &str) -> (char, Vec<Record>) {
+    let score = |(_, records): &(char, Vec<Record>)| {
         let is_alone = |cell: &str| !cell.contains(SEPARATORS) && !cell.contains('"');
         let alone = records.iter().filter(|it| it.links.iter().any(|column| is_alone(it.cell(*column)))).count();
         (alone, records.iter().filter(|it| it.cells.len() > 1).count())
     };
     // Of equals, the last one counts.
-    SEPARATORS.into_iter().rev().map(|separator| records(text, separator)).max_by_key(score).unwrap_or_default()
+    let all = SEPARATORS.into_iter().rev().map(|separator| (separator, records(text, separator)));
+    all.max_by_key(score).unwrap_or_default()
 }
 
 /// The records that are not empty. The text's lines end in line feeds.
@@ -211,17 +305,18 @@ fn records(text: &str, separator: char) -> Vec<Record> {
     while let Some(Ok(record)) = reader.records().next() {
         let begin = text.len() - text[at..].trim_start_matches('\n').len();
         let mut end = start + reader.position().byte() as usize;
-        let mut cells: Vec<String> = record.iter().map(bare).collect();
+        let mut written: Vec<String> = record.iter().map(str::to_owned).collect();
         // A quote that is never closed would swallow the rows below it.
         let is_row = |line: &str| line.contains(separator) && line.split(separator).any(has_link);
-        if cells.iter().any(|cell| cell.lines().skip(1).any(is_row)) {
+        if written.iter().any(|cell| cell.lines().skip(1).any(is_row)) {
             let own = text[begin..].lines().next().unwrap_or_default();
-            (cells, end) = (own.split(separator).map(bare).collect(), begin + own.len());
+            (written, end) = (own.split(separator).map(str::to_owned).collect(), text.len().min(begin + own.len() + 1));
             (reader, start) = (builder.from_reader(&text.as_bytes()[end..]), end);
         }
+        let cells: Vec<String> = written.iter().map(|cell| bare(cell)).collect();
         if cells.iter().any(|cell| !cell.is_empty()) {
             let links = (0..cells.len()).filter(|column| has_link(&cells[*column])).collect();
-            records.push(Record { line: line + begin - at, cells, links });
+            records.push(Record { line: line + begin - at, span: begin..end, written, cells, links });
         }
         line += text[at..end].matches('\n').count();
         at = end;
@@ -244,7 +339,7 @@ mod tests {
         let table = table.replace('@', &format!("https://a.b/#1{}", "Ab-".repeat(30)));
         let names: Vec<String> = names.iter().map(|name| (*name).to_owned()).collect();
         let row = |row: Row| format!("{}:{}{}", row.line, row.name, if has_link(&row.link) { "+" } else { "-" });
-        Ok(read(&table, &names, link)?.rows.into_iter().map(row).collect::<Vec<_>>().join(" "))
+        Ok(read(&table, &names, link, None)?.rows.into_iter().map(row).collect::<Vec<_>>().join(" "))
     }
 
     #[test]
@@ -261,6 +356,9 @@ mod tests {
             ("提交时间,您的姓名,作业\n2026/1/5,李波,@", "2:李波+"),
             ("Aika,Nimi,Vastaus\n5.1.2026,Aino,@", "2:Aino+"),
             ("Ada,https://a.b/#raft/calm\nBo,@", "1:Ada- 2:Bo+"),
+            ("Ada,tomorrow\nBo,@", "1:Ada- 2:Bo+"),
+            ("Ada,I lost the link\nBo,@", "1:Ada- 2:Bo+"),
+            ("Student 1,no link yet\nStudent 2,@", "1:Student 1- 2:Student 2+"),
             ("Name,Link\nAda,\nBo,", "2:Ada- 3:Bo-"),
         ] {
             assert_eq!(rows(table, &[], None).as_deref(), Ok(expected), "{table}");
@@ -271,6 +369,26 @@ mod tests {
     fn a_broken_row_leaves_the_others_alone() {
         assert_eq!(rows("Name,Link\n\"Ada,@\nBo,@\nCy,@", &[], None).as_deref(), Ok("2:\"Ada+ 3:Bo+ 4:Cy+"));
         assert_eq!(rows("Name,Link\nLi, Bo,@\nCy\nAda,@", &[], None).as_deref(), Ok("2:Li+ 3:Cy- 4:Ada+"));
+    }
+
+    #[test]
+    fn what_is_ambiguous_gets_a_warning_with_its_line() {
+        for (table, expected) in [
+            ("Ada,tomorrow\nBo,@", Some((1, "may be headings"))),
+            ("Aika,Nimi,Vastaus\n5.1.2026,Aino,@", Some((1, "taken for the headings"))),
+            ("Name,Link\nAda,@\nBo,@\nada,@", Some((4, "also in line 2"))),
+            ("Name,Link\nAda,@\nLi, Bo,@", Some((3, "more cells"))),
+            ("Name,Link,Note\nAda,@,@\nBo,@,\nCy,@,", Some((2, "the one in \"Link\" is graded"))),
+            ("Name,Link,Note\nAda,,@\nBo,@,\nCy,@,", Some((2, "the one in \"Note\" is graded"))),
+            ("Week 3\nName,Link\nAda,@\n,\nBo,", None),
+        ] {
+            let text = table.replace('@', &format!("#1{}", "Ab-".repeat(30)));
+            let warnings = read(&text, &[], None, None).expect("a table").warnings;
+            assert_eq!(warnings.len(), expected.iter().len(), "{table}: {warnings:?}");
+            for ((line, warning), (expected_line, words)) in warnings.iter().zip(expected) {
+                assert!(*line == expected_line && warning.contains(words), "{table}: {warnings:?}");
+            }
+        }
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! Reads what was handed in. Only the script is taken from it.
 
+use super::table::{Encoding, Table};
 use super::{links, roster};
 use crate::args::GradeArgs;
 use crate::remark;
@@ -10,6 +11,10 @@ use std::path::{Component, Path};
 
 /// The largest file that is read, in bytes: a table with thousands of links.
 const LARGEST: u64 = 64 << 20;
+
+/// What a compiled program is told.
+const NO_SCRIPT: &str = "this is a compiled program, and an exercise takes a script (docs/protocols/script.md). \
+                         `netsplit test` tests programs";
 
 /// What somebody has handed in.
 pub struct Submission {
@@ -52,15 +57,16 @@ pub fn read(given: &str, how: &GradeArgs) -> Vec<Submission> {
     let one = |script| vec![Submission { name: source.clone(), source: source.clone(), script }];
     let read = if is_file {
         text(given).and_then(|text| match form(given, &text) {
-            Form::Table => rows(&source, &text, how),
-            Form::Link => Ok(one(links::script(&text).into())),
+            Form::Table => roster(&source, &text, how).map(|it| rows(&source, &it)),
+            Form::Link => Ok(one(script_of_link(&source, &text).into())),
+            Form::Program => Ok(one(Script::Missing(NO_SCRIPT.to_owned()))),
             Form::Scenario => Ok(vec![of_scenario(given, &source, &text)]),
             Form::Script => Ok(one(Ok(text).into())),
         })
     } else if let Some(scenario) = gallery::find(given) {
         scenario.script().map(|text| one(Script::Text(text.to_owned()))).ok_or("it has no script".to_owned())
     } else if is_link {
-        links::script(given).map(|text| one(Ok(text).into()))
+        script_of_link(&source, given).map(|text| one(Ok(text).into()))
     } else {
         Err("no such file or link".to_owned())
     };
@@ -70,6 +76,7 @@ pub fn read(given: &str, how: &GradeArgs) -> Vec<Submission> {
 enum Form {
     Table,
     Link,
+    Program,
     Scenario,
     Script,
 }
@@ -78,6 +85,7 @@ enum Form {
 fn form(path: &str, text: &str) -> Form {
     let ending = |ending: &str| path.to_lowercase().ends_with(ending);
     match () {
+        () if ending(".wasm") || is_program(text) => Form::Program,
         () if ending(".csv") || ending(".tsv") => Form::Table,
         () if ending(".script") => Form::Script,
         () if ending(".toml") || file::script_text(text).is_some() => Form::Scenario,
@@ -89,7 +97,12 @@ fn form(path: &str, text: &str) -> Form {
     }
 }
 
-fn text(path: &str) -> Result<String, String> {
+/// Whether a file begins like WebAssembly, or like a program for Linux.
+fn is_program(text: &str) -> bool {
+    text.starts_with("\0asm") || text.starts_with("\x7fELF")
+}
+
+fn bytes(path: &str) -> Result<Vec<u8>, String> {
     let from: Box<dyn Read> = match path {
         "-" => Box::new(std::io::stdin().lock()),
         _ => Box::new(std::fs::File::open(path).map_err(|error| error.to_string())?),
@@ -102,21 +115,63 @@ fn text(path: &str) -> Result<String, String> {
     if bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"\xd0\xcf\x11\xe0") {
         return Err("this is a workbook or an archive: save it as CSV, or unpack it".to_owned());
     }
-    Ok(String::from_utf8(netsplit_text::decode(bytes)).unwrap_or_else(|error| {
-        remark(&format!("warning: {path} is not UTF-8, so some letters are printed as \u{fffd}. Save it as UTF-8"));
-        String::from_utf8_lossy(error.as_bytes()).into_owned()
+    Ok(bytes)
+}
+
+fn text(path: &str) -> Result<String, String> {
+    Ok(String::from_utf8(netsplit_text::decode(bytes(path)?)).unwrap_or_else(|error| {
+        let text = String::from_utf8_lossy(error.as_bytes()).into_owned();
+        if !is_program(&text) {
+            remark(&format!("warning: {path} is not UTF-8, so some letters are printed as \u{fffd}. Save it as UTF-8"));
+        }
+        text
     }))
 }
 
-fn rows(source: &str, text: &str, how: &GradeArgs) -> Result<Vec<Submission>, String> {
-    let roster = roster::read(text, &how.name_column, how.link_column.as_deref())?;
-    remark(&format!("{source}: {}", roster.reading));
-    let submission = |row: roster::Row| {
-        let source = format!("{source}:{}", row.line);
-        let name = if row.name.is_empty() { source.clone() } else { row.name };
-        Submission { name, source, script: links::script(&row.link).into() }
+/// The only argument as a table to print again, and its submissions.
+pub fn read_table(how: &GradeArgs) -> Result<(Table, Vec<Submission>), String> {
+    let [given] = how.solutions.as_slice() else {
+        return Err("--table prints one table again: give exactly one CSV file".to_owned());
     };
-    Ok(roster.rows.into_iter().map(submission).collect())
+    let source = if given == "-" { "standard input" } else { given };
+    let read = bytes(given).and_then(|bytes| {
+        let (text, encoding) = Encoding::read(bytes);
+        if !matches!(form(given, &text), Form::Table) {
+            return Err(
+                "--table needs a table with a name and a link in each row. For other files, use --csv".to_owned()
+            );
+        }
+        let roster = roster(source, &text, how)?;
+        let submissions = rows(source, &roster);
+        Ok((Table::new(roster, encoding, how.grade_column.as_deref())?, submissions))
+    });
+    read.map_err(|reason| format!("{source}: {reason}"))
+}
+
+fn roster(source: &str, text: &str, how: &GradeArgs) -> Result<roster::Roster, String> {
+    let roster = roster::read(text, &how.name_column, how.link_column.as_deref(), how.grade_column.as_deref())?;
+    remark(&format!("{source}: {}", roster.reading));
+    for (line, warning) in &roster.warnings {
+        remark(&format!("warning: {source}:{line}: {warning}"));
+    }
+    Ok(roster)
+}
+
+fn rows(source: &str, roster: &roster::Roster) -> Vec<Submission> {
+    let submission = |row: &roster::Row| {
+        let source = format!("{source}:{}", row.line);
+        let name = if row.name.is_empty() { source.clone() } else { row.name.clone() };
+        let script = script_of_link(&source, &row.link).into();
+        Submission { name, source, script }
+    };
+    roster.rows.iter().map(submission).collect()
+}
+
+fn script_of_link(source: &str, text: &str) -> Result<String, String> {
+    if let count @ 2.. = links::count(text) {
+        remark(&format!("warning: {source}: there are {count} links, and the first one that opens is graded"));
+    }
+    links::script(text)
 }
 
 fn of_scenario(path: &str, source: &str, scenario: &str) -> Submission {

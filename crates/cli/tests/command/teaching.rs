@@ -92,6 +92,48 @@ fn the_exit_code_tells_failed_solutions_from_wrong_input() {
 }
 
 #[test]
+fn the_table_comes_back_whole_with_the_grades() {
+    let exercise = file("table-exercise.toml", EXERCISE.replace("level lost\n", "").as_bytes());
+    let (good, bad) =
+        (link(&file("table-good.script", GOOD.as_bytes())), link(&file("table-bad.script", BAD.as_bytes())));
+    let table = |rows: [&str; 5]| {
+        let [headings, first, second, third, fourth] = rows;
+        format!(
+            "\u{feff}Week 3\r\nId;Name;Link;Grade{headings}\r\n007; Sam ;#{good};{first}\r\n\r\n;;;\r\n\
+             8;Sam;\"#{good}; or\n#{bad}\";{second}\r\n9;\"Zoë \"\"Z\"\"\";;{third}\r\n10;Di{fourth}\r\n"
+        )
+    };
+    let given = file("table.csv", table([""; 5]).as_bytes());
+    let output = run(&["grade", &exercise, &given, "--table"]);
+    let missing = ";0;1;no link was handed in";
+    let expected = table([";passed;levels;reason", ";1;1;", ";1;1;", missing, &format!(";;{missing}")]);
+    assert_eq!((code(&output), out(&output)), (1, expected), "{}", err(&output));
+    for warning in ["table.csv:6: \"Sam\" is also in line 3", "table.csv:6: there are 2 links"] {
+        assert!(err(&output).contains(warning), "{}", err(&output));
+    }
+    let output = run(&["grade", &exercise, &given, "--table", "--grade-column", "grade"]);
+    assert_eq!(out(&output), table(["", "1", "1", "0", ";;0"]));
+
+    // Without headings, and in a code page.
+    let rows = |first: &str, second: &str| {
+        [b"Zo\xeb,soon", first.as_bytes(), format!("\nBo,#{good}{second}").as_bytes()].concat()
+    };
+    let output = run(&["grade", &exercise, &file("table-bare.csv", &rows(",", ",")), "--table", "--grade-column", "3"]);
+    assert_eq!(output.stdout, rows(",0", ",1\n"), "{}", err(&output));
+
+    refused(&["grade", &exercise, &given, "--table", "--grade-column", "Link"], &["names or the links"]);
+    refused(&["grade", &exercise, &given, &given, "--table"], &["exactly one"]);
+    refused(&["grade", &exercise, &exercise, "--table"], &["needs a table"]);
+}
+
+#[test]
+fn a_compiled_program_is_told_that_exercises_take_scripts() {
+    let output = run(&["grade", "script/counter", &file("handed-in.bin", b"\0asm\x01\0\0\0\xff")]);
+    assert!(code(&output) == 1 && out(&output).contains("an exercise takes a script"), "{}", out(&output));
+    assert!(!err(&output).contains("UTF-8"), "{}", err(&output));
+}
+
+#[test]
 fn a_lesson_is_a_link_that_the_command_opens_again() {
     let text = "title = 'Mine'\nabout = 'x'\nminutes = 1\nscenario = 'raft/calm'\n[[step]]\ntext = 'The end'\n";
     let path = file("own-lesson.toml", text.as_bytes());
