@@ -22,6 +22,8 @@ pub(crate) enum Origin {
     Original,
     /// It has the original's name and exam in another run, such as one that a check has found. The original is checked.
     OtherRun,
+    /// It is the original of an earlier release, and is checked by its own exam. This one has replaced it.
+    Earlier(Box<Exercise>),
     /// It differs so from this original, and is checked as it is.
     Changed(Difference, Box<Exercise>),
     /// There is no original to compare it with.
@@ -77,6 +79,8 @@ impl ExerciseRunner {
             }
             Some((Some(difference), original)) => (open, Origin::Changed(difference, original.into())),
         };
+        let newer = exercise.newer_version().filter(|_| matches!(origin, Origin::Original | Origin::OtherRun));
+        let origin = newer.map_or(origin, |newer| Origin::Earlier(newer.into()));
         let key = progress_key(exercise.scenario(), &origin);
         let is_same = self.key == key && self.exercise.as_ref().is_some_and(|it| it.difference(&exercise).is_none());
         if !is_same {
@@ -173,7 +177,7 @@ impl ExerciseRunner {
 /// Under which the passed levels are kept. They count for an original only if the exercise is known to be that.
 fn progress_key(scenario: &Scenario, origin: &Origin) -> String {
     let may_differ = match origin {
-        Origin::Changed(..) => true,
+        Origin::Changed(..) | Origin::Earlier(_) => true,
         Origin::Unknown => scenario.name.starts_with(site_files::PREFIX),
         _ => false,
     };

@@ -4,8 +4,11 @@
 //! its runs depend on how it is shared out. Every level is therefore cut into the same batches, each a hunt of its own.
 //! The first batch that fails decides. So neither the grade nor the failing run depends on the number of threads.
 
-use crate::hunt::{Catch, FaultBudget, Hunter};
+use crate::hunt::{Catch, Covered, FaultBudget, Hunter};
+use netsplit_scenario::internal::exam;
 use netsplit_scenario::{Prose, Scenario, Unplayable, check::check, gallery, link, names, open_link, script};
+use netsplit_sim::NodeId;
+use netsplit_sim::digest::digest;
 use netsplit_text::{Bilingual, Localise, told};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -16,6 +19,17 @@ pub const RUNS: u64 = 200;
 pub const BATCHES: usize = 8;
 /// The seed of a level's first run, for an exercise that has no namesake in the gallery.
 const SEED: u64 = 1;
+/// The digests of the exams that the gallery's exercises had in earlier releases. Links to those keep their own exam.
+/// Whoever changes an exam adds its old digest here, and leaves the scenario around it as it is.
+const EARLIER_EXAMS: [(&str, &[u64]); 7] = [
+    ("script/unique-ids", &[0x8845_0774_748f_44f0, 0xe22f_323c_1dd4_03e4]),
+    ("script/broadcast", &[0x58c8_0f17_8441_3366, 0xe763_2f89_7910_b173]),
+    ("script/counter", &[0xacd5_efc2_70ab_28ab, 0xc109_0ced_02e4_e715]),
+    ("script/mutual-exclusion", &[0x6dbe_8778_e93f_da7b, 0x64ba_3b95_cf6e_dd54]),
+    ("script/leader-election", &[0x0935_b96f_854b_e734, 0xa806_5e4e_df32_1a6a]),
+    ("script/register", &[0xf874_c0ad_7ea3_29f0, 0x6fbd_59ed_9666_8117]),
+    ("script/replicated-log", &[0x4799_5eec_b13a_3ac2, 0x1d1b_5e9c_b188_28a0]),
+];
 
 /// A scenario with an exam that has levels.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -55,8 +69,22 @@ impl Exercise {
         self.levels.len() * BATCHES
     }
 
-    /// The gallery's exercise with the same name, or with the same title if this one has no name.
+    /// The gallery's exercise with the same name, or with the same title if this one has no name. If this one has
+    /// the exam of an earlier release, so has the result.
     pub fn namesake(&self) -> Option<Exercise> {
+        match self.newer_version() {
+            Some(newer) => Exercise::new(exam::with_exam(newer.scenario, exam::as_written(&self.scenario))),
+            None => self.in_gallery(),
+        }
+    }
+
+    /// The gallery's exercise, if this one has the exam that an earlier release had for it.
+    pub fn newer_version(&self) -> Option<Exercise> {
+        let (current, own) = (self.in_gallery()?, digest(exam::as_written(&self.scenario).as_str()));
+        EARLIER_EXAMS.iter().any(|(name, all)| *name == current.scenario.name && all.contains(&own)).then_some(current)
+    }
+
+    fn in_gallery(&self) -> Option<Exercise> {
         let Scenario { name, prose, protocol, .. } = &self.scenario;
         if !name.is_empty() {
             return Exercise::new(gallery::find(name)?);
@@ -67,7 +95,6 @@ impl Exercise {
 
     /// How it differs from another. The script, the seed, the pace and what people read do not count.
     pub fn difference(&self, other: &Exercise) -> Option<Difference> {
-        let exam = |it: &Exercise| it.scenario.exam().unwrap_or_default().replace("\r\n", "\n");
         let around = |it: &Exercise| {
             let mut scenario = it.scenario.clone().with_script("");
             scenario.config.remove("exam");
@@ -76,7 +103,7 @@ impl Exercise {
         };
         if self.levels != other.levels {
             Some(Difference::Levels)
-        } else if exam(self) != exam(other) {
+        } else if exam::as_written(&self.scenario) != exam::as_written(&other.scenario) {
             Some(Difference::Exam)
         } else {
             (around(self) != around(other)).then_some(Difference::Scenario)
@@ -86,12 +113,11 @@ impl Exercise {
     /// The exercise with somebody's script.
     ///
     /// # Errors
-    /// The script has a mistake, lacks something that the exercise uses, or has fewer nodes.
+    /// The script has a mistake, lacks something that the exercise uses, or has too few or too many nodes.
     pub fn solution(&self, text: &str) -> Result<Solution, Failure> {
         // The link to a failing run has that run's seed, and whoever goes on from it must get the same grade.
         let seed = self.namesake().map_or(SEED, |original| original.scenario.seed);
-        let scenario = Scenario { seed, ..self.scenario.clone().with_script(text) };
-        check(&scenario)?;
+        let scenario = Scenario { seed, ..script::with_other_script(&self.scenario, text)? };
         // A script can declare its own kinds of nodes, and with few nodes most problems are none.
         let (nodes, least) = (names::size(&scenario), names::size(&self.scenario));
         if nodes < least {
@@ -100,8 +126,38 @@ impl Exercise {
                 "脚本声明了 {nodes} 个节点，而练习至少需要 {least} 个"
             )));
         }
+        // Among many nodes, faults would seldom strike the one that matters.
+        if nodes > 2 * least {
+            let most = 2 * least;
+            return Err(Failure::without_run(told!(
+                "the script declares {nodes} nodes, and the exercise allows at most {most}",
+                "脚本声明了 {nodes} 个节点，而练习最多允许 {most} 个"
+            )));
+        }
+        self.check_handlers(&scenario)?;
         let in_gallery = gallery::find(&scenario.name).as_ref() == Some(&self.scenario);
         Ok(Solution { exercise: Exercise { scenario, levels: self.levels.clone() }, in_gallery })
+    }
+
+    /// Checks that a solution takes each request of the exam, at every node at which the first version takes it.
+    fn check_handlers(&self, solved: &Scenario) -> Result<(), Failure> {
+        let (Some(exam), Some(design)) = (exam::design(solved), script::design(solved)) else { return Ok(()) };
+        let (about, first) = (check(solved)?, check(&self.scenario)?);
+        for request in exam::requests(&exam) {
+            let (name, head) = (request.name, format!("on request {}({})", request.name, request.fields.join(", ")));
+            let fits =
+                design.program.requests.iter().any(|it| it.name == name && it.fields.len() == request.fields.len());
+            let able = if fits { names::handlers(about, solved, name) } else { Vec::new() };
+            let lacking = names::handlers(first, &self.scenario, name).into_iter().find(|node| !able.contains(node));
+            if let Some(node) = lacking.or((!fits).then_some(NodeId(0))) {
+                let node = names::names(about, solved).swap_remove(node.index());
+                return Err(Failure::without_run(told!(
+                    "the script does not fit the exercise: {node} needs a handler `{head}`",
+                    "脚本与练习不匹配：{node} 需要处理程序 `{head}`"
+                )));
+            }
+        }
+        Ok(())
     }
 }
 
@@ -144,6 +200,15 @@ impl Failure {
     fn without_run(Bilingual { en, zh }: Bilingual) -> Failure {
         Failure { reason: en, reason_zh: zh, run: None }
     }
+
+    /// A run that broke off has not passed, and neither has one whose check gave up.
+    fn of_missing_verdict(covered: Covered) -> Option<Failure> {
+        let why = covered.first_without_verdict?;
+        Some(Failure::without_run(match covered.at_limit {
+            0 => told!("a run has no verdict: {why}", "一次运行没有结论：{why}"),
+            _ => told!("a run reached a limit: {why}", "一次运行达到了上限：{why}"),
+        }))
+    }
 }
 
 impl From<Unplayable> for Failure {
@@ -171,20 +236,15 @@ impl Solution {
         let Exercise { scenario, levels } = &self.exercise;
         let budget = levels[batch / BATCHES].join(",").parse::<FaultBudget>();
         let budget = budget.map_err(|error| Failure::without_run(told!("the exam: {error}", "考题：{error}")))?;
+        let exam = exam::design(scenario).unwrap_or_default();
         let mut hunter =
-            Hunter::new(scenario.clone(), None, (batch % BATCHES) as u64, BATCHES as u64)?.with_only(budget);
+            Hunter::new(scenario.clone(), None, (batch % BATCHES) as u64, BATCHES as u64)?.grading(exam, budget);
         while hunter.done.runs < RUNS / BATCHES as u64 {
             if let Some(catch) = hunter.turn()? {
                 return Ok(Some(Box::new(catch)));
             }
-            // A run that broke off has not passed.
-            let covered = hunter.covered();
-            if covered.at_limit > 0 {
-                let limit = covered.first_without_verdict.unwrap_or_default();
-                return Err(Failure::without_run(told!(
-                    "a run reached a limit: {limit}",
-                    "一次运行达到了上限：{limit}"
-                )));
+            if let Some(failure) = Failure::of_missing_verdict(hunter.covered()) {
+                return Err(failure);
             }
         }
         Ok(None)

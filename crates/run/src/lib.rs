@@ -39,6 +39,12 @@ mod workload;
 
 use netsplit_check::verdict::Budget;
 
+/// What the grader needs. It can change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub mod exam;
+}
+
 pub use check::Unplayable;
 pub use link::{Link, Selection, View};
 pub use model::{Expectation, Prose, Scenario, Workload};

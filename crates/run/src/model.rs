@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The setting that holds the script of an exam.
-const EXAM: &str = "exam";
+pub(crate) const EXAM: &str = "exam";
 
 /// A run before it runs.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

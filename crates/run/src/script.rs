@@ -3,6 +3,7 @@
 
 use crate::catalogue::{self, SCRIPT};
 use crate::check::{Unplayable, check, check_interventions};
+use crate::internal::exam;
 use crate::model::{Scenario, Workload};
 use crate::problem::Problem;
 use crate::reserved;
@@ -85,11 +86,15 @@ fn output(session: &dyn Session, world: &dyn AnyWorld, event: EventId) -> Vec<St
 }
 
 /// The scenario with another script, without what that has no place for: the first one's requests, roles,
-/// invariants, kinds of nodes, settings and bugs.
+/// invariants, kinds of nodes, settings and bugs. An exercise stays whole, since its grade depends on all of that.
 ///
 /// # Errors
-/// The script has a mistake.
+/// The script has a mistake, or does not fit the exercise.
 pub fn with_other_script(scenario: &Scenario, script: &str) -> Result<Scenario, Unplayable> {
+    if !levels(scenario).is_empty() {
+        let whole = exam::with_requests(scenario).with_script(script);
+        return check(&whole).map(|_| whole);
+    }
     let mut whole = scenario.clone().with_script(script);
     if let Some(design) = design(&whole) {
         whole.nodes.retain(|part, _| design.kinds().any(|kind| kind == part));

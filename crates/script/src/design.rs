@@ -1,6 +1,7 @@
 //! A script with all that it declares around its [`Program`]: kinds of nodes, settings, bugs, promises about time, and
 //! the conditions whose outcomes a run records.
 
+use crate::exam::ExamRequest;
 use crate::program::{Handler, Message, Program, Shown};
 use crate::value::Value;
 use netsplit_sim::{Span, Trace};
@@ -31,6 +32,10 @@ pub struct Design {
     pub(crate) eventually: Vec<(&'static str, Span)>,
     /// The variable that holds a node's position on a ring, and the number of positions.
     pub(crate) ring: Option<(&'static str, i64)>,
+    /// The requests that it declares, as an exam.
+    pub(crate) exam_requests: Vec<ExamRequest>,
+    /// The roles that it asks for, as an exam. A solution may compute them, and then does not list them itself.
+    pub(crate) compared_roles: Vec<&'static str>,
     /// Sorted by their places in the text.
     pub(crate) conditions: Vec<Condition>,
     /// For each of the program's lines, whether a node can run a step on it.

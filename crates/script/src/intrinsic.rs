@@ -30,6 +30,8 @@ pub(crate) enum Intrinsic {
     StopTimer,
     /// A value, and another that is computed only if the first is `none`.
     Default,
+    /// No arguments.
+    Steady,
 }
 
 /// The number of the first one. A script is too short for so many functions.
@@ -39,8 +41,20 @@ impl Intrinsic {
     /// The operation that a call's number stands for.
     pub fn of(number: u16) -> Option<Intrinsic> {
         use Intrinsic::*;
-        const ALL: [Intrinsic; 11] =
-            [Bug, Members, First, Print, Assert, Hash, SortByField, SortByFunction, StartTimer, StopTimer, Default];
+        const ALL: [Intrinsic; 12] = [
+            Bug,
+            Members,
+            First,
+            Print,
+            Assert,
+            Hash,
+            SortByField,
+            SortByFunction,
+            StartTimer,
+            StopTimer,
+            Default,
+            Steady,
+        ];
         ALL.get(usize::from(number.checked_sub(FIRST)?)).copied()
     }
     pub fn call(self, given: impl IntoIterator<Item = Expr>) -> Term {

@@ -7,6 +7,7 @@
 
 mod cost;
 mod design;
+mod exam;
 mod intern;
 mod intrinsic;
 pub mod machine;

@@ -16,6 +16,7 @@ use crate::design::{NodeKind, handler};
 use crate::machine::{Machine, State};
 use crate::mistake::{Mistake, Wrong};
 use crate::program::{Expr, Handler, Message, Program, Variable};
+use crate::value::sealed::seal;
 use crate::value::{HEAVIEST, Size, Value};
 use host::Here;
 use netsplit_sim::card::Card;
@@ -67,6 +68,8 @@ pub struct ScriptNode {
     cost: Cost,
     timers: Timers,
     printed: Printed,
+    /// What hides the numbers of its requests, from its first one on.
+    seal: Fixed<Option<u32>>,
 }
 
 /// What the latest handler printed. It is no part of the node's state, so a `print` leaves the run's hash as it is.
@@ -110,9 +113,18 @@ impl Process<Script> for ScriptNode {
 
     fn on_op(&mut self, id: OpId, request: Request, cx: &mut Cx<Script>) {
         let program = self.program().clone();
-        let asked =
-            handler(&self.kind().requests, request.name, &program.requests).filter(|known| known.fits(&request));
-        let Some(Message { name, fields, handler }) = asked else { return cx.reply(id, Answer::Unsupported) };
+        let declared = self.deployment.exam_requests().iter().find(|it| it.name == request.name).map(|it| it.fields);
+        let asked = handler(&self.kind().requests, request.name, &program.requests).and_then(|known| {
+            // A solution may rename the parameters of the exam's requests: then their positions count.
+            let names = [Some(known.fields), declared.filter(|fields| fields.len() == known.fields.len())];
+            Some((known, names.into_iter().flatten().find(|fields| request.carries(fields))?))
+        });
+        let Some((Message { name, handler, .. }, fields)) = asked else { return cx.reply(id, Answer::Unsupported) };
+        // Stored runs keep their hashes: none of them has an exam that declares requests.
+        if self.seal.is_none() && !self.deployment.exam_requests().is_empty() {
+            self.seal = Fixed::new(&Arc::new(Some(seal(id))));
+        }
+        let id = OpId(id.0 | self.seal.unwrap_or(0));
         let value = |field: &&str| {
             let given = request.given.iter().find(|(name, _)| name == field);
             given.map_or(Value::None, |(_, value)| value.clone())
@@ -156,10 +168,10 @@ impl Disk {
     }
 }
 
-impl Message {
-    /// Whether a request carries what the script takes, and nothing else.
-    fn fits(&self, request: &Request) -> bool {
-        self.fields.len() == request.given.len() && request.given.iter().all(|(name, _)| self.fields.contains(name))
+impl Request {
+    /// Whether it has values of these names, and no others.
+    fn carries(&self, fields: &[&str]) -> bool {
+        fields.len() == self.given.len() && self.given.iter().all(|(name, _)| fields.contains(name))
     }
 }
 
@@ -179,6 +191,7 @@ impl ScriptNode {
             failure: Fixed::new(&Arc::new(None)),
             timers: Timers::default(),
             printed: Printed::default(),
+            seal: Fixed::new(&Arc::new(None)),
         };
         let mut first = Vec::new();
         node.run(cx, None, |machine| {

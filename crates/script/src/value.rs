@@ -3,6 +3,7 @@
 
 mod copies;
 mod form;
+pub(crate) mod sealed;
 mod size;
 
 pub(crate) use copies::Copies;
@@ -197,7 +198,7 @@ impl Value {
     /// Whether a request is anywhere in it.
     pub(crate) fn holds_request(&self, id: OpId) -> bool {
         match self {
-            Value::Request(held, ..) => *held == id,
+            Value::Request(held, ..) => sealed::unsealed(*held) == id,
             Value::List(list) => list.items.iter().any(|item| item.holds_request(id)),
             Value::Map(map) => map.pairs.keys().chain(map.pairs.values()).any(|part| part.holds_request(id)),
             _ => false,

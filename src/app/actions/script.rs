@@ -136,9 +136,11 @@ pub(crate) fn show_failure(app: &App) {
     }
 }
 
-/// Opens the original of a changed exercise, with what stands in the editor.
+/// Opens the original of a changed exercise, or the current version of an earlier one, with what stands in the editor.
 pub(crate) fn open_original(app: &App) {
-    let Origin::Changed(_, original) = app.state().exercise_runner.origin.clone() else { return };
+    let (Origin::Changed(_, original) | Origin::Earlier(original)) = app.state().exercise_runner.origin.clone() else {
+        return;
+    };
     let text = app.state().editor.text.clone();
     link::save(app); // The way back.
     match run::start(app, original.scenario().clone()) {

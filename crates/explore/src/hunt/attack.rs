@@ -1,11 +1,14 @@
 //! Plays a run and injects faults: checks every event against the fault rules, and schedules the actions of those that fire.
 
 mod client_load;
+mod exam_load;
+mod exam_steps;
 mod interventions;
 mod phase;
 mod rounds;
 mod triggers;
 
+pub use exam_load::ExamLoad;
 pub use phase::{Phase, Tactic};
 
 use super::checkpoints::Checkpoint;
@@ -45,6 +48,10 @@ pub struct Attack {
     pub changes: bool,
     /// After so many more requests, no phase goes on with its faults.
     pub requests_left: u32,
+    /// What clients ask, if the run is graded.
+    pub exam_load: Option<ExamLoad>,
+    /// Whether a graded run had too many events to come to its end.
+    pub is_too_busy: bool,
     /// What goes wrong at the moment.
     pub phase: Phase,
     /// What may still go wrong.
@@ -125,6 +132,8 @@ impl Attack {
             slow: false,
             changes: false,
             requests_left: u32::MAX,
+            exam_load: None,
+            is_too_busy: false,
             phase: Phase::default(),
             allowance,
             watch,
@@ -149,6 +158,7 @@ impl Attack {
             session: self.session.fork(Fork::default())?,
             coverage: Coverage::default(),
             kept: Vec::new(),
+            exam_load: self.exam_load.clone(),
             phase: self.phase.clone(),
             allowance: self.allowance.clone(),
             watch: self.watch.clone(),

@@ -32,11 +32,13 @@ use checkpoints::Checkpoints;
 use coverage::Coverage;
 use netsplit_protocols::About;
 use netsplit_scenario::program::PROGRAM;
+use netsplit_scenario::script::Design;
 use netsplit_scenario::{Scenario, Session, Tree, Unplayable, check::check, locals, names, open_to_judge};
 use netsplit_sim::{EventId, Planned, Span, Time};
 use netsplit_study::flaws::{Flaw, flaws};
 use netsplit_study::sweep::{Allowance, Draw};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use strategy::{Shares, Strategy};
 
 /// A hunt, to be gone on with turn by turn.
@@ -50,6 +52,8 @@ pub struct Hunter {
     allowance: Allowance,
     /// Whether somebody has said what may go wrong. Runs then keep the scenario's own network.
     only: bool,
+    /// The exam, if the hunt is a part of a grade.
+    exam: Option<Arc<Design>>,
     /// Whether runs differ from the scenario by interventions alone.
     branches: bool,
     coverage: Coverage,
@@ -107,6 +111,7 @@ impl Hunter {
             base,
             wanted,
             only: false,
+            exam: None,
             branches: false,
             coverage: Coverage::default(),
             checkpoints: Checkpoints::default(),
@@ -147,6 +152,11 @@ impl Hunter {
         Hunter { allowance: Allowance::new(self.about, &self.base, Some(budget)), only: true, ..self }
     }
 
+    /// The same as a part of a grade: clients send only the exam's requests, and every run ends by asking every node.
+    pub(crate) fn grading(self, exam: Arc<Design>, budget: FaultBudget) -> Hunter {
+        Hunter { exam: Some(exam), ..self.with_only(budget) }
+    }
+
     /// The same among the branches of the scenario: runs keep its seed, timeline and workloads, and add interventions.
     #[must_use]
     pub fn among_branches(mut self) -> Hunter {
@@ -172,6 +182,9 @@ impl Hunter {
         }
         if self.only && number == 0 && self.wanted.is_none() {
             return self.as_written(draw);
+        }
+        if let Some(exam) = self.exam.clone() {
+            return self.graded(&exam, draw, number);
         }
         let ((strategy, nth), work, news) = (self.shares.next(self.done.events), self.work, self.coverage.news);
         let caught = match strategy {

@@ -1,11 +1,13 @@
 //! Plays the turns of each strategy.
 
-use super::attack::{Attack, Phase, Tactic};
+use super::attack::{Attack, ExamLoad, Phase, Tactic};
 use super::strategy::Theme;
 use super::walk_room::WALKED;
 use super::{Catch, FaultKind, Hunter, MOST_EVENTS, Shrinking, network_profile};
 use crate::space::Walker;
 use netsplit_query::Watch;
+use netsplit_scenario::internal::exam::recovery;
+use netsplit_scenario::script::Design;
 use netsplit_scenario::{Scenario, Tree, Unplayable, locals, names, open_to_judge};
 use netsplit_sim::{Planned, Span, Time};
 use netsplit_study::sweep::{Draw, generate};
@@ -114,6 +116,41 @@ impl Hunter {
     /// A long run in which only some kinds of faults happen.
     pub(super) fn trial(&mut self, mut draw: Draw, number: u64) -> Turn {
         let mut attack = self.begin(&network_profile::endless(&self.base, number), 0, &mut draw)?;
+        self.random_faults(&mut attack, &mut draw);
+        self.heal(&mut attack);
+        Ok(self.judge(number, attack, &mut draw))
+    }
+
+    /// A run of a grade: random faults, a long outage, or restarts. Then every node is asked.
+    pub(super) fn graded(&mut self, exam: &Design, mut draw: Draw, number: u64) -> Turn {
+        let mut attack = self.begin(&network_profile::endless(&self.base, number), 0, &mut draw)?;
+        attack.changes = false;
+        let outage = draw.0.pick(&attack.outages()).copied();
+        match (draw.0.below(8), outage) {
+            (0..2, Some(kind)) => {
+                attack.warm_up(&self.base);
+                attack.long_outage(kind);
+            }
+            (2, _) if self.allowance.allows(FaultKind::Crash) => {
+                attack.warm_up(&self.base);
+                attack.restarts();
+            }
+            _ => self.random_faults(&mut attack, &mut draw),
+        }
+        attack.final_requests(&self.base, recovery(exam));
+        let is_too_busy = attack.is_too_busy;
+        let caught = self.judge(number, attack, &mut draw);
+        if is_too_busy {
+            let covered = &mut self.coverage.covered;
+            (covered.without_verdict, covered.at_limit) = (covered.without_verdict + 1, covered.at_limit + 1);
+            let reason = format!("{MOST_EVENTS} events within seconds. Send fewer messages, or use longer timers");
+            covered.first_without_verdict.get_or_insert(reason);
+        }
+        Ok(caught)
+    }
+
+    /// One phase of the faults that are allowed.
+    fn random_faults(&self, attack: &mut Attack, draw: &mut Draw) {
         if self.base.exam().is_some() {
             attack.requests_left = EXAM_REQUESTS;
         }
@@ -125,10 +162,8 @@ impl Hunter {
             attack.inject_faults();
         }
         let theme = if draw.one_in(8) { Theme::Crashes } else { Theme::ManyFaults };
-        let phase = attack.phase(if draw.one_in(2) { Tactic::RandomRules } else { theme.tactic(1, &mut draw) });
+        let phase = attack.phase(if draw.one_in(2) { Tactic::RandomRules } else { theme.tactic(1, draw) });
         attack.play(phase, 500 << draw.0.below(4));
-        self.heal(&mut attack);
-        Ok(self.judge(number, attack, &mut draw))
     }
 
     /// Random orders of events outside time.
@@ -211,6 +246,7 @@ impl Hunter {
         let own = Draw::new(draw.0.below(u64::MAX));
         let mut attack = Attack::new(open_to_judge(scenario)?, watch, self.allowance.clone(), own);
         attack.coverage = std::mem::take(&mut self.coverage);
+        attack.exam_load = self.exam.clone().map(ExamLoad::new);
         Ok(attack)
     }
 

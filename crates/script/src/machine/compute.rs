@@ -4,6 +4,7 @@ use super::{Machine, Run, unseen};
 use crate::intrinsic::Intrinsic;
 use crate::mistake::{Mistake, Wrong};
 use crate::program::{Built, Expr, Known, Operator, Term};
+use crate::value::sealed::unsealed;
 use crate::value::{Value, cannot, light_enough, too_large_a_number};
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{NodeId, OpId, told};
@@ -239,7 +240,9 @@ impl Machine<'_> {
     }
     pub(super) fn request(&mut self, expr: &Expr) -> Run<(OpId, &'static str)> {
         match self.value(expr)? {
-            Value::Request(id, name, node) if Value::Node(node) == self.host.known(Known::Me) => Ok((id, name)),
+            Value::Request(id, name, node) if Value::Node(node) == self.host.known(Known::Me) => {
+                Ok((unsealed(id), name))
+            }
             Value::Request(_, _, node) => {
                 let node = Value::Node(node).named(self.names);
                 let what = told!(

@@ -25,6 +25,10 @@ pub trait Host {
     fn clock(&self) -> i64 {
         0
     }
+    /// For how many milliseconds the network and the running nodes have worked. Only invariants know.
+    fn steady(&self) -> Value {
+        Value::None
+    }
     /// The condition that is written here has an outcome.
     fn condition(&mut self, _span: &Range<u32>, _is_true: bool) {}
     /// Whether a bug is switched on, by its number.

@@ -29,6 +29,7 @@ impl Machine<'_> {
                 let kind = self.number(kind)? as u16;
                 return Ok(self.host.first(kind).map_or(Value::None, Value::Node));
             }
+            (Intrinsic::Steady, _) => return Ok(self.host.steady()),
             (Intrinsic::Hash, [value]) => {
                 let hash = digest(&self.words(std::slice::from_ref(value))?);
                 return Ok(Value::Number(((hash >> 32) % HASHES) as i64));

@@ -2,6 +2,7 @@
 
 use super::{Disk, Letter, Request, Script, ScriptNode, Settings, Timer, card, list_of};
 use crate::design::{Design, NodeKind};
+use crate::exam::ExamRequest;
 use crate::program::Program;
 use crate::read::design;
 use crate::value::Value;
@@ -52,6 +53,10 @@ impl Deployment {
         Deployment::new(design, settings.exam.as_ref().map(whole), Bugs::NONE, &counts)
     }
 
+    /// The requests that the exam declares.
+    pub fn exam_requests(&self) -> &[ExamRequest] {
+        self.exam.as_ref().map_or(&[], |exam| &exam.exam_requests)
+    }
     /// How many nodes there are.
     pub fn size(&self) -> u16 {
         self.ends.last().copied().unwrap_or(0)

@@ -8,7 +8,10 @@ use netsplit_sim::{Cell, Face, Prominence, told};
 pub(super) fn of(node: &ScriptNode) -> Face {
     let (program, kind) = (node.program(), node.kind());
     let role = match node.value("role") {
-        Some(Value::Text(role)) => program.roles.iter().copied().find(|known| **known == **role),
+        Some(Value::Text(role)) => {
+            let asked_for = node.deployment.exam.iter().flat_map(|exam| &exam.compared_roles);
+            program.roles.iter().chain(asked_for).copied().find(|known| **known == **role)
+        }
         _ => None,
     };
     let role = role.unwrap_or(kind.name);

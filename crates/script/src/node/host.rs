@@ -134,6 +134,12 @@ impl Host for Here<'_, '_> {
                 self.cx.set_timer(Timer(name), Span::millis(from)..Span::millis(to));
             }
             Act::Stop(timer) => self.cx.cancel_timer(Timer(program.timers[usize::from(timer)].0)),
+            Act::Reply(_, value) if value.holds_sealed() => {
+                return Err(Wrong(told!(
+                    "an answer cannot hold a request: only `reply` and `refuse` can use one, after `to`",
+                    "答复中不能包含请求：请求只能用在 `reply` 和 `refuse` 的 `to` 之后"
+                )));
+            }
             Act::Reply((id, name), value) => self.cx.reply(id, answer(name, value)),
             Act::Refuse(id, why) => self.cx.reply(id, Answer::Refused { reason: why.to_string().into() }),
             Act::Fail(..) => return Err(Wrong(told!("only an invariant can fail", "只有不变式可以使用 `fail`"))),

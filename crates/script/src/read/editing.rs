@@ -21,6 +21,7 @@ pub const CONTEXTUAL: &[&str] = &[
     "promise",
     "ring",
     "setting",
+    "steady",
     "within",
 ];
 

@@ -67,6 +67,7 @@ impl Reader<'_> {
             "show" => self.show(),
             "promise" => self.promise(),
             "level" => self.level(),
+            "request" => self.exam_request(),
             "on" => self.handler(from),
             "function" => self.function(from),
             "invariant" | "eventually" => self.invariant(from),
@@ -274,8 +275,13 @@ impl Reader<'_> {
     fn request(&mut self, from: u32) -> Read<()> {
         let span = self.span();
         let name = self.name(("the request's name", "请求名"))?;
-        let fields = self.parameters()?;
-        if let Some((_, usual)) = STORE.iter().find(|(known, usual)| *known == name && *usual != fields) {
+        let mut fields = self.parameters()?;
+        let usual = STORE.iter().find(|(known, _)| *known == name).map_or(fields, |(_, usual)| *usual);
+        // Inside the handler, the parameters can have other names.
+        let is_in_place = |(own, known): (&&str, &&str)| own == known || !usual.contains(own);
+        if fields.len() == usual.len() && fields.iter().zip(usual).all(is_in_place) {
+            fields = usual;
+        } else {
             let usual = usual.join(", ");
             let what = told!(
                 "write {name}({usual}): by these names Netsplit judges what a store answers",

@@ -133,6 +133,7 @@ impl Reader<'_> {
             kind.timers = numbers(&outline.timers);
             kind.requests = numbers(&outline.requests);
         }
+        design.compared_roles = crate::exam::compared_roles(&program.text);
         design.program = Arc::new(program);
         if !design.declares_kinds {
             design.kinds = Design::plain(design.program.clone()).kinds;

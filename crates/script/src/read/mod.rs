@@ -4,6 +4,7 @@
 mod coverage;
 mod declared;
 mod editing;
+mod exam_requests;
 mod expressions;
 mod habits;
 mod items;

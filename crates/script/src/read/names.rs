@@ -39,6 +39,10 @@ impl<'a> Reader<'a> {
             if name == "bug" {
                 return self.is_on();
             }
+            if name == "steady" && matches!(self.scope, Scope::Invariant | Scope::Function) {
+                self.needs.time = true;
+                return Ok(Intrinsic::Steady.call([]));
+            }
         }
         self.at -= 1;
         self.variable_of(name).map(Term::Variable)

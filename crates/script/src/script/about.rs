@@ -84,15 +84,18 @@ fn described(design: &Design, exam: Option<&Design>) -> About {
     };
     let measure = |name| Measure { name, word: words(name, name), unit: words("", "") };
     let kinds = design.kinds.iter().map(|kind| if kind.name == NODE { ROLE } else { role(&kind.name) });
-    let roles = program.roles.iter().filter(|name| design.kinds().all(|kind| kind != **name));
+    let asked_for = exam.iter().flat_map(|exam| &exam.compared_roles).filter(|name| !program.roles.contains(name));
+    let roles = program.roles.iter().chain(asked_for).filter(|name| design.kinds().all(|kind| kind != **name));
     let parts = design.kinds.iter().map(|it| Part {
         name: it.name,
         prefix: it.prefix,
         usual: it.usual,
         least: it.usual.min(1),
     });
-    let requests = program.requests.iter().enumerate();
-    let requests = requests.filter(|(at, it)| program.requests[..*at].iter().all(|earlier| earlier.name != it.name));
+    // Clients know a request by the exam's names, even while the script has no handler for it.
+    let declared = exam.iter().flat_map(|exam| &exam.exam_requests).map(|it| (it.name, it.fields));
+    let all: Vec<_> = declared.chain(program.requests.iter().map(|it| (it.name, it.fields))).collect();
+    let requests = all.iter().enumerate().filter(|(at, it)| all[..*at].iter().all(|earlier| earlier.0 != it.0));
     let deadlines =
         design.eventually.iter().chain(exam.iter().flat_map(|exam| &exam.eventually)).map(|(_, within)| *within);
     let deadline = deadlines.chain(design.answers_within).max().unwrap_or_default();
@@ -103,7 +106,7 @@ fn described(design: &Design, exam: Option<&Design>) -> About {
         roles: lasting_slice(kinds.chain(roles.map(role))),
         invariants: lasting_slice(invariants),
         lines: lasting_slice(program.lines.iter().map(line)),
-        ops: lasting_slice(requests.map(|(_, request)| op(request.name, request.fields))),
+        ops: lasting_slice(requests.map(|(_, (name, fields))| op(name, fields))),
         measures: lasting_slice(measured(design).into_iter().map(measure)),
         scenarios: &[],
         ..ABOUT

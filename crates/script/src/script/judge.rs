@@ -5,6 +5,7 @@ use super::inputs::Held;
 use super::limits::{Usage, size_of_world};
 use super::liveness::{Deadline, is_at_rest};
 use super::observer::{Observer, Outcome};
+use super::steady::Steady;
 use crate::cost::Cost;
 use crate::design::{Design, PATIENCE};
 use crate::machine::{Machine, State};
@@ -39,6 +40,7 @@ pub struct Judge {
     flood: Flood,
     answers: Answers,
     healed: Healed,
+    steady: Steady,
     disks: Disks,
     usage: Usage,
     /// Whether it judges for the model checker, which has neither time nor requests.
@@ -156,6 +158,7 @@ impl Judge {
         found: &mut Vec<Result<(), Violation>>,
     ) -> Cost {
         let (now, mut total) = (scene.world.now(), Cost::default());
+        let steady = self.steady.after(scene);
         let Some(deployment) = &self.deployment else { return total };
         let calm = works_since.map_or(Span::ZERO, |since| now.since(since));
         for Observed { design, ghosts, checks } in &mut self.observers {
@@ -172,7 +175,7 @@ impl Judge {
                 check.held = None;
                 let is_small = ghosts.iter().all(|ghost| ghost.weight() <= SMALL_GHOST);
                 let (before, mut cost) = (is_small.then(|| ghosts.clone()), Cost::default());
-                let observer = Observer::new(scene, deployment, &self.disks, calm);
+                let observer = Observer::new(scene, deployment, &self.disks, calm).with_steady(steady);
                 match observer.check(program, invariant, ghosts, &mut cost) {
                     Outcome::Holds(inputs) => {
                         check.fails_since = None;

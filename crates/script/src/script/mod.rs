@@ -10,6 +10,7 @@ mod liveness;
 mod observer;
 mod settings;
 mod starts;
+mod steady;
 #[cfg(test)]
 mod tests;
 
@@ -17,6 +18,13 @@ pub use crate::{Design, PRINTED, Script, Setting, SourceLine, design, systems};
 pub use about::ABOUT;
 pub use judge::{Judge, line_of_mistake};
 pub use settings::{PROTOCOL, answers_within};
+
+/// What the grader needs. It can change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::Value;
+    pub use crate::exam::{Domain, ExamRequest, computes_with, mentions, recovery, requests};
+}
 
 use crate::node::{Deployed, Deployment};
 use crate::{Mistake, Value};
@@ -71,6 +79,13 @@ impl Config {
         if exam.as_ref().is_some_and(|exam| exam.declares_kinds || !exam.bugs.is_empty()) {
             let words = words("only the script can declare kinds of nodes and bugs", "只有脚本才能声明节点种类和缺陷");
             return Err(Impossible::new("exam", words));
+        }
+        if let Some(request) = script.exam_requests.first() {
+            let words = words(
+                "only an exam declares requests: write `on request {name}`, and a block",
+                "只有考题才能声明请求：请写 `on request {name}` 及其代码块",
+            );
+            return Err(Impossible::new("script", words).with("name", request.name));
         }
         for (setting, design) in std::iter::once(("script", &script)).chain(exam.iter().map(|exam| ("exam", exam))) {
             let known = Level::ALL.iter().map(|level| level.name()).chain(ISOLATIONS);

@@ -18,6 +18,7 @@ pub(super) struct Observer<'a, 's> {
     disks: &'a Disks,
     deployment: &'a Deployment,
     calm: Span,
+    steady: Span,
     inputs: RefCell<Inputs>,
     /// The list `nodes`, once the invariant has asked for it.
     running: OnceCell<Value>,
@@ -40,11 +41,16 @@ impl<'a, 's> Observer<'a, 's> {
             deployment,
             disks,
             calm,
+            steady: Span::ZERO,
             inputs: RefCell::default(),
             running: OnceCell::new(),
             losses: RefCell::default(),
             failed: None,
         }
+    }
+
+    pub fn with_steady(self, steady: Span) -> Self {
+        Observer { steady, ..self }
     }
 
     pub fn check(mut self, program: &Program, invariant: &Invariant, ghosts: &mut [Value], cost: &mut Cost) -> Outcome {
@@ -148,6 +154,10 @@ impl Host for Observer<'_, '_> {
     }
     fn first(&self, kind: u16) -> Option<NodeId> {
         self.deployment.members(kind).next()
+    }
+    fn steady(&self) -> Value {
+        self.inputs.borrow_mut().is_incomplete = true;
+        Value::Number((self.steady.0 / 1_000_000) as i64)
     }
     /// The time of the run.
     fn clock(&self) -> i64 {

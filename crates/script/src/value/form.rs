@@ -1,6 +1,7 @@
 //! Formatting and serialisation of values, and how a Byzantine node alters them.
 
 use super::Value;
+use super::sealed::{is_sealed, unsealed};
 use netsplit_sim::{Alter, Forger};
 use serde::ser::{SerializeMap, SerializeSeq};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
@@ -15,6 +16,7 @@ impl fmt::Display for Value {
             Value::Number(number) => number.fmt(f),
             Value::Text(text) => f.write_str(text),
             Value::Node(node) => write!(f, "n{}", node.0 + 1),
+            Value::Request(id, name, _) if is_sealed(*id) => f.write_str(name),
             Value::Request(id, name, _) => write!(f, "{name} {}", id.0),
             Value::List(list) => f.debug_list().entries(list.items.iter().map(Shown)).finish(),
             Value::Map(map) => {
@@ -55,7 +57,7 @@ impl Serialize for Value {
             Value::Number(number) => to.serialize_i64(*number),
             Value::Text(text) => to.serialize_str(text),
             Value::Node(node) => node.serialize(to),
-            Value::Request(id, name, _) => (name, id).serialize(to),
+            Value::Request(id, name, _) => (name, unsealed(*id)).serialize(to),
             Value::List(list) => {
                 let mut items = to.serialize_seq(Some(list.items.len()))?;
                 for item in &list.items {

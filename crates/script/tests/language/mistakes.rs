@@ -34,7 +34,7 @@ fn names_that_nothing_has_are_found_before_the_run() {
         ("on start { let x = lenn(nodes) }", "lenn", "there is no function `lenn`: did you mean `len`?"),
         ("disk a = 0 memory a = 0", "a", "`a` is there twice"),
         ("disk from = 0", "from", "`from` is a word of the language: choose another name"),
-        ("on request get(k) { reply 1 }", "get", "write get(key): by these names Netsplit judges what a store answers"),
+        ("on request get() { reply 1 }", "get", "write get(key): by these names Netsplit judges what a store answers"),
         ("on start { reply 5 }", "}", "say whom: `reply ... to REQUEST`, with a request that was kept"),
         ("on start { let x = request }", "request", "`request` is known only in the handler of a request"),
         ("on start { break }", "break", "there is no loop around this `break`"),

@@ -27,6 +27,11 @@ const OTHER_RUN: Words = words(
     "This run differs from the exercise. The check uses the original.",
     "这次运行与练习不同。检验使用原来的练习。",
 );
+const EARLIER: Words = words(
+    "This exercise is from an earlier release, and keeps its own exam. The current exam is stricter.",
+    "这份练习来自较早的版本，仍使用它自己的考题。当前版本的考题更严格。",
+);
+const OPEN_CURRENT: Words = words("Open the current exercise with my script", "用我的脚本打开当前版本的练习");
 const NO_ORIGINAL: Words = words(
     "This exam comes from a link or a file. The page has no original to compare it with.",
     "这份考题来自链接或文件。本页没有可供比对的原题。",
@@ -115,16 +120,19 @@ fn origin(origin: &Origin, onclick: Callback<MouseEvent>, language: Language) ->
     let words = match origin {
         Origin::Original | Origin::Loading => return Html::default(),
         Origin::OtherRun => OTHER_RUN,
+        Origin::Earlier(_) => EARLIER,
         Origin::Unknown => NO_ORIGINAL,
         Origin::Changed(Difference::Levels, _) => OTHER_LEVELS,
         Origin::Changed(Difference::Exam, _) => OTHER_EXAM,
         Origin::Changed(..) => OTHER_SCENARIO,
     };
     let is_changed = matches!(origin, Origin::Changed(..));
+    let offer =
+        if is_changed { Some(OPEN_ORIGINAL) } else { matches!(origin, Origin::Earlier(_)).then_some(OPEN_CURRENT) };
     html! {
         <p class={classes!("exercise-origin", if is_changed { "changed" } else { "faint" })}>
             { language.of(words) }
-            if is_changed { { " " }<button type="button" class="link" {onclick}>{ language.of(OPEN_ORIGINAL) }</button> }
+            if let Some(offer) = offer { { " " }<button type="button" class="link" {onclick}>{ language.of(offer) }</button> }
         </p>
     }
 }

@@ -34,10 +34,10 @@ const KEYS: [&str; 4] = ["k0", sweep::ANOTHER_KEY, "k1", "k2"];
 const MANY_KEYS: u64 = 32;
 
 impl ClientLoad {
-    /// A load, with or without changes of the cluster.
-    pub fn draw(draw: &mut Draw, about: &About, changes: bool) -> ClientLoad {
+    /// A load of some requests, with or without changes of the cluster.
+    pub fn draw(draw: &mut Draw, about: &About, requests: Vec<Tree>, changes: bool) -> ClientLoad {
         let mut ops = Vec::new();
-        for op in sweep::requests(about) {
+        for op in requests {
             ops.extend(std::iter::repeat_n(op, [1, 1, 2, 8][draw.0.below(4) as usize]));
         }
         if changes || ops.is_empty() {
@@ -80,12 +80,15 @@ impl Attack {
     pub(super) fn ask(&mut self, node: NodeId) -> Option<Intervention<Tree>> {
         let op = self.operation()?;
         self.requests_left = self.requests_left.saturating_sub(1);
-        Some(Intervention::Invoke(node.into(), self.filled_in(op)))
+        Some(Intervention::Invoke(node.into(), self.completed(op)))
     }
 
     /// An operation of the load, with its gaps.
     pub(super) fn operation(&mut self) -> Option<Tree> {
-        self.draw.0.pick(&self.phase.client_load.ops).cloned().or_else(|| self.draw.op(self.about))
+        self.draw.0.pick(&self.phase.client_load.ops).cloned().or_else(|| match &self.exam_load {
+            Some(load) => self.draw.0.pick(&load.names()).cloned(),
+            None => self.draw.op(self.about),
+        })
     }
 
     /// An operation with each of its gaps filled in by itself: a compare-and-set expects another value than it writes.

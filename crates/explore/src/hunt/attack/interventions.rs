@@ -73,7 +73,7 @@ impl Attack {
         self.allowance.admit(what, &down, reserved)
     }
 
-    fn in_flight(&self) -> Vec<MailNow> {
+    pub(super) fn in_flight(&self) -> Vec<MailNow> {
         self.world().map(|world| world.in_flight()).unwrap_or_default()
     }
 
@@ -133,7 +133,7 @@ impl Attack {
                 let (one, other) = (node(one), node(other));
                 let op = if self.changes { self.draw.change(self.about) } else { self.operation() };
                 let Some(op) = op else { return Vec::new() };
-                let requests = [one, other].map(|node| once(Do::Invoke(node.into(), self.filled_in(op.clone()))));
+                let requests = [one, other].map(|node| once(Do::Invoke(node.into(), self.completed(op.clone()))));
                 cut(one, other, deaf).into_iter().chain(cut(other, one, deaf)).chain(requests).collect()
             }
             Action::Lie(manners) => vec![once(self.lie(manners))],

@@ -7,6 +7,7 @@ use super::rounds::{Outage, Rounds};
 use crate::hunt::fault_rule::Selector::{self, Here};
 use crate::hunt::fault_rule::{Action, FaultRule, Share, Trigger, some_kinds};
 use netsplit_sim::{Manner, Span, Time};
+use netsplit_study::sweep;
 use std::ops::Range;
 
 /// The faults and the load of a stretch of a run.
@@ -64,8 +65,9 @@ const TIMEOUT_UNIT: Span = Span::millis(8);
 impl Attack {
     /// A phase of a tactic.
     pub fn phase(&mut self, tactic: Tactic) -> Phase {
-        let plain =
-            Phase { client_load: ClientLoad::draw(&mut self.draw, self.about, self.changes), ..Phase::default() };
+        let requests = self.exam_load.as_ref().map_or_else(|| sweep::requests(self.about), |load| load.names());
+        let client_load = ClientLoad::draw(&mut self.draw, self.about, requests, self.changes);
+        let plain = Phase { client_load, ..Phase::default() };
         match tactic {
             Tactic::Race => self.race(plain),
             Tactic::PartialBroadcast => self.partial_broadcast(plain),
