@@ -280,7 +280,7 @@ fn a_weakened_exercise_is_told_from_its_original() {
 #[test]
 fn a_script_that_does_not_fit_passes_nothing() {
     let exercise = broadcast();
-    let few = format!("kind peer = 4 {{\n{}\n}}", exercise.scenario().script().expect("a script"));
+    let few = format!("kind server = 4 {{\n{}\n}}", exercise.scenario().script().expect("a script"));
     let (many, idle) = (few.replace("= 4", "= 11"), format!("{few}\nkind idle = 1 {{ }}"));
     for (script, words) in [
         ("\non start {", "line 2"),

@@ -308,7 +308,11 @@ fn records(text: &str, separator: char) -> Vec<Record> {
         let mut written: Vec<String> = record.iter().map(str::to_owned).collect();
         // A quote that is never closed would swallow the rows below it.
         let is_row = |line: &str| line.contains(separator) && line.split(separator).any(has_link);
-        if written.iter().any(|cell| cell.lines().skip(1).any(is_row)) {
+        let is_closed = |cell: &str| {
+            let after = text[begin..end].split_once(&format!("\"{}\"", cell.replace('"', "\"\"")));
+            after.is_some_and(|(_, rest)| rest.is_empty() || rest.starts_with([separator, '\n']))
+        };
+        if written.iter().any(|cell| cell.lines().skip(1).any(is_row) && !is_closed(cell)) {
             let own = text[begin..].lines().next().unwrap_or_default();
             (written, end) = (own.split(separator).map(str::to_owned).collect(), text.len().min(begin + own.len() + 1));
             (reader, start) = (builder.from_reader(&text.as_bytes()[end..]), end);
@@ -356,6 +360,7 @@ mod tests {
             ("提交时间,您的姓名,作业\n2026/1/5,李波,@", "2:李波+"),
             ("Aika,Nimi,Vastaus\n5.1.2026,Aino,@", "2:Aino+"),
             ("Ada,https://a.b/#raft/calm\nBo,@", "1:Ada- 2:Bo+"),
+            ("Name,Link\nAda,\"Hello,\nsee @, thanks\"\nBo,@", "2:Ada+ 4:Bo+"),
             ("Ada,tomorrow\nBo,@", "1:Ada- 2:Bo+"),
             ("Ada,I lost the link\nBo,@", "1:Ada- 2:Bo+"),
             ("Student 1,no link yet\nStudent 2,@", "1:Student 1- 2:Student 2+"),
