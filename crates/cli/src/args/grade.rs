@@ -17,9 +17,9 @@ pub struct GradeArgs {
     /// As JSON, one object on each line
     #[arg(long)]
     pub json: bool,
-    /// Print the input's table again, with all its rows and columns, and the grades in new columns
-    #[arg(long, conflicts_with_all = ["csv", "json", "part"])]
-    pub table: bool,
+    /// Write the input's table to this file, with all its rows and columns, and the grades in new columns
+    #[arg(long, value_name = "FILE", conflicts_with = "part")]
+    pub table: Option<String>,
     /// With --table, put the number of passed levels into this column instead: its heading, or its number from 1
     #[arg(long, value_name = "COLUMN", requires = "table")]
     pub grade_column: Option<String>,

@@ -22,8 +22,8 @@ use std::io::{ErrorKind, Write};
 /// Grades all solutions, and prints each grade as soon as those before it are known.
 pub fn grade(how: &GradeArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
     let exercise = exercise(&how.exercise)?;
-    let (table, submissions) = if how.table {
-        let (table, submissions) = solutions::read_table(how).map_err(InputError::Unknown)?;
+    let (table, submissions) = if let Some(path) = &how.table {
+        let (table, submissions) = solutions::read_table(path, how).map_err(InputError::Unknown)?;
         (Some(table), submissions)
     } else {
         let Part { part, of } = how.part;

@@ -16,7 +16,7 @@ const WIDEST_NAME: usize = 40;
 pub struct Report<'a> {
     how: &'a GradeArgs,
     levels: &'a [&'static [&'static str]],
-    /// The input, if that is printed again.
+    /// The input, if that is written again.
     table: Option<Table>,
     width: usize,
     rows: usize,
@@ -36,7 +36,7 @@ impl<'a> Report<'a> {
             writeln!(out, "name,passed,levels,reason,link,source")?;
         }
         if let Some(table) = &table {
-            table.begin(out)?;
+            table.begin()?;
         }
         let width = all.iter().map(|it| it.name.chars().count()).max().unwrap_or(0).min(WIDEST_NAME);
         Ok(Report { how, levels: exercise.levels(), table, width, rows: 0, complete: 0 })
@@ -52,7 +52,7 @@ impl<'a> Report<'a> {
         let (passed, levels, reason) = (grade.passed, self.levels.len(), grade.reason.as_deref());
         (self.rows, self.complete) = (self.rows + 1, self.complete + usize::from(passed == levels));
         if let Some(table) = &self.table {
-            return table.row(self.rows - 1, passed, levels, reason.unwrap_or(""), out);
+            table.row(self.rows - 1, passed, levels, reason.unwrap_or(""))?;
         }
         let link = grade.run.as_ref().map(|run| match &self.how.site {
             Some(site) => format!("{}#{}", site.split('#').next().unwrap_or(site), run.link),
@@ -82,7 +82,7 @@ impl<'a> Report<'a> {
 
     /// Prints what stands below the grades.
     pub fn end(&self, out: &mut impl Write) -> Result<()> {
-        if self.how.csv || self.how.json || self.how.table {
+        if self.how.csv || self.how.json {
             return Ok(());
         }
         writeln!(out, "passed every level: {} of {}", self.complete, self.rows)

@@ -128,12 +128,15 @@ fn text(path: &str) -> Result<String, String> {
     }))
 }
 
-/// The only argument as a table to print again, and its submissions.
-pub fn read_table(how: &GradeArgs) -> Result<(Table, Vec<Submission>), String> {
+/// The only argument as a table to write again at `path`, and its submissions.
+pub fn read_table(path: &str, how: &GradeArgs) -> Result<(Table, Vec<Submission>), String> {
     let [given] = how.solutions.as_slice() else {
-        return Err("--table prints one table again: give exactly one CSV file".to_owned());
+        return Err("--table writes one table again: give exactly one CSV file".to_owned());
     };
     let source = if given == "-" { "standard input" } else { given };
+    if Path::new(path).canonicalize().is_ok_and(|path| Path::new(given).canonicalize().is_ok_and(|it| it == path)) {
+        return Err(format!("--table would overwrite {given}: name another file"));
+    }
     let read = bytes(given).and_then(|bytes| {
         let (text, encoding) = Encoding::read(bytes);
         if !matches!(form(given, &text), Form::Table) {
@@ -143,7 +146,7 @@ pub fn read_table(how: &GradeArgs) -> Result<(Table, Vec<Submission>), String> {
         }
         let roster = roster(source, &text, how)?;
         let submissions = rows(source, &roster);
-        Ok((Table::new(roster, encoding, how.grade_column.as_deref())?, submissions))
+        Ok((Table::create(path, roster, encoding, how.grade_column.as_deref())?, submissions))
     });
     read.map_err(|reason| format!("{source}: {reason}"))
 }

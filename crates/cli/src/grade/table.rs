@@ -1,8 +1,9 @@
-//! Prints the teacher's table again with the grades, so that it can go back to where it came from. It keeps the table's
+//! Writes the teacher's table again with the grades, so that it can go back to where it came from. It keeps the table's
 //! separator, line ends, encoding, titles and empty rows.
 
 use super::roster::{Layout, Roster};
 use crate::remark;
+use std::fs::File;
 use std::io::{Result, Write};
 
 /// The headings of the columns that are added.
@@ -29,8 +30,9 @@ impl Encoding {
     }
 }
 
-/// A table that is being printed.
+/// A table that is being written.
 pub struct Table {
+    file: File,
     layout: Layout,
     encoding: Encoding,
     /// The column that gets the grades, if none are added.
@@ -38,8 +40,13 @@ pub struct Table {
 }
 
 impl Table {
-    /// `grade_column` is a heading, or a number from 1.
-    pub fn new(roster: Roster, encoding: Encoding, grade_column: Option<&str>) -> std::result::Result<Table, String> {
+    /// Creates the file at `path`. `grade_column` is a heading, or a number from 1.
+    pub fn create(
+        path: &str,
+        roster: Roster,
+        encoding: Encoding,
+        grade_column: Option<&str>,
+    ) -> std::result::Result<Table, String> {
         let layout = roster.layout;
         let column = grade_column.map(|given| layout.column(given)).transpose()?;
         if let Some(column) = column {
@@ -57,26 +64,27 @@ impl Table {
                 ));
             }
         }
-        Ok(Table { layout, encoding, column })
+        let file = File::create(path).map_err(|error| format!("cannot write {path}: {error}"))?;
+        Ok(Table { file, layout, encoding, column })
     }
 
-    /// Prints all that stands above the first student.
-    pub fn begin(&self, out: &mut impl Write) -> Result<()> {
+    /// Writes all that stands above the first student.
+    pub fn begin(&self) -> Result<()> {
         if self.encoding == Encoding::MarkedUtf8 {
-            out.write_all("\u{feff}".as_bytes())?;
+            (&self.file).write_all("\u{feff}".as_bytes())?;
         }
-        let mut printed = 0;
+        let mut written = 0;
         if let Some(header) = &self.layout.header {
-            self.between(0, header.span.start, out)?;
+            self.between(0, header.span.start)?;
             let added = if self.column.is_none() { &HEADINGS[..] } else { &[] };
-            self.record(self.padded(&header.written).into_iter().chain(added.iter().copied()), out)?;
-            printed = header.span.end;
+            self.record(self.padded(&header.written).into_iter().chain(added.iter().copied()))?;
+            written = header.span.end;
         }
-        self.between(printed, self.start_of(0), out)
+        self.between(written, self.start_of(0))
     }
 
-    /// Prints a student's row, counted from 0, and the empty ones below it.
-    pub fn row(&self, nth: usize, passed: usize, levels: usize, reason: &str, out: &mut impl Write) -> Result<()> {
+    /// Writes a student's row, counted from 0, and the empty ones below it.
+    pub fn row(&self, nth: usize, passed: usize, levels: usize, reason: &str) -> Result<()> {
         let record = &self.layout.records[nth];
         let (passed, levels) = (passed.to_string(), levels.to_string());
         // A reason begins with our words, so no spreadsheet takes it for a formula.
@@ -89,8 +97,8 @@ impl Table {
             Some(column) => cells[column] = &passed,
             None => cells.extend([passed.as_str(), &levels, &reason]),
         }
-        self.record(cells.into_iter(), out)?;
-        self.between(record.span.end, self.start_of(nth + 1), out)
+        self.record(cells.into_iter())?;
+        self.between(record.span.end, self.start_of(nth + 1))
     }
 
     fn start_of(&self, nth: usize) -> usize {
@@ -102,24 +110,24 @@ impl Table {
         cells.iter().map(String::as_str).chain(std::iter::repeat("")).take(self.layout.width).collect()
     }
 
-    fn record<'a>(&self, cells: impl Iterator<Item = &'a str>, out: &mut impl Write) -> Result<()> {
+    fn record<'a>(&self, cells: impl Iterator<Item = &'a str>) -> Result<()> {
         let Layout { separator, line_end, .. } = self.layout;
         let quoted = |cell: &str| match cell.contains([separator, '"', '\n']) {
             true => format!("\"{}\"", cell.replace('"', "\"\"")),
             false => cell.to_owned(),
         };
-        self.write(&(cells.map(quoted).collect::<Vec<_>>().join(&separator.to_string()) + line_end), out)
+        self.write(&(cells.map(quoted).collect::<Vec<_>>().join(&separator.to_string()) + line_end))
     }
 
-    /// Prints a part of the input as it is.
-    fn between(&self, from: usize, to: usize, out: &mut impl Write) -> Result<()> {
-        self.write(&self.layout.text[from..to].replace('\n', self.layout.line_end), out)
+    /// Writes a part of the input as it is.
+    fn between(&self, from: usize, to: usize) -> Result<()> {
+        self.write(&self.layout.text[from..to].replace('\n', self.layout.line_end))
     }
 
-    fn write(&self, text: &str, out: &mut impl Write) -> Result<()> {
+    fn write(&self, text: &str) -> Result<()> {
         match self.encoding {
-            Encoding::Unknown => out.write_all(&text.chars().map(|c| c as u8).collect::<Vec<_>>()),
-            Encoding::Utf8 | Encoding::MarkedUtf8 => out.write_all(text.as_bytes()),
+            Encoding::Unknown => (&self.file).write_all(&text.chars().map(|c| c as u8).collect::<Vec<_>>()),
+            Encoding::Utf8 | Encoding::MarkedUtf8 => (&self.file).write_all(text.as_bytes()),
         }
     }
 }

@@ -104,26 +104,30 @@ fn the_table_comes_back_whole_with_the_grades() {
         )
     };
     let given = file("table.csv", table([""; 5]).as_bytes());
-    let output = run(&["grade", &exercise, &given, "--table"]);
+    let graded = file("table-graded.csv", b"");
+    let written = || std::fs::read(&graded).unwrap();
+    let output = run(&["grade", &exercise, &given, "--table", &graded]);
     let missing = ";0;1;no link was handed in";
     let expected = table([";passed;levels;reason", ";1;1;", ";1;1;", missing, &format!(";;{missing}")]);
-    assert_eq!((code(&output), out(&output)), (1, expected), "{}", err(&output));
+    assert_eq!((code(&output), String::from_utf8(written()).unwrap()), (1, expected), "{}", err(&output));
     for warning in ["table.csv:6: \"Sam\" is also in line 3", "table.csv:6: there are 2 links"] {
         assert!(err(&output).contains(warning), "{}", err(&output));
     }
-    let output = run(&["grade", &exercise, &given, "--table", "--grade-column", "grade"]);
-    assert_eq!(out(&output), table(["", "1", "1", "0", ";;0"]));
+    run(&["grade", &exercise, &given, "--table", &graded, "--grade-column", "grade"]);
+    assert_eq!(written(), table(["", "1", "1", "0", ";;0"]).as_bytes());
 
     // Without headings, and in a code page.
     let rows = |first: &str, second: &str| {
         [b"Zo\xeb,soon", first.as_bytes(), format!("\nBo,#{good}{second}").as_bytes()].concat()
     };
-    let output = run(&["grade", &exercise, &file("table-bare.csv", &rows(",", ",")), "--table", "--grade-column", "3"]);
-    assert_eq!(output.stdout, rows(",0", ",1\n"), "{}", err(&output));
+    let output =
+        run(&["grade", &exercise, &file("table-bare.csv", &rows(",", ",")), "--table", &graded, "--grade-column", "3"]);
+    assert_eq!(written(), rows(",0", ",1\n"), "{}", err(&output));
 
-    refused(&["grade", &exercise, &given, "--table", "--grade-column", "Link"], &["names or the links"]);
-    refused(&["grade", &exercise, &given, &given, "--table"], &["exactly one"]);
-    refused(&["grade", &exercise, &exercise, "--table"], &["needs a table"]);
+    refused(&["grade", &exercise, &given, "--table", &graded, "--grade-column", "Link"], &["names or the links"]);
+    refused(&["grade", &exercise, &given, &given, "--table", &graded], &["exactly one"]);
+    refused(&["grade", &exercise, &given, "--table", &given], &["overwrite"]);
+    refused(&["grade", &exercise, &exercise, "--table", &graded], &["needs a table"]);
 }
 
 #[test]
