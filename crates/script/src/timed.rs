@@ -101,7 +101,10 @@ impl<'a> Uses<'a> {
                     (Some(Intrinsic::SortByFunction), [_, Expr { term: Term::Value(Value::Number(by)), .. }]) => {
                         *by as usize
                     }
-                    (Some(_), _) => return,
+                    (Some(intrinsic), _) => {
+                        self.time |= intrinsic == Intrinsic::Steady;
+                        return;
+                    }
                 };
                 if self.functions.insert(function) {
                     self.steps.extend(program.functions.get(function).into_iter().flat_map(|it| &it.body));

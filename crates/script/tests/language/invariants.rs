@@ -100,6 +100,7 @@ fn an_invariant_needs_time_only_if_what_it_reads_does() {
         ("invariant i { a += 1 } invariant t { b[a] = calm }", "i"),
         ("invariant i { let x = a } eventually e { a = 1 }", ""),
         ("invariant j { let x = b.k } invariant i { b.k = a } invariant t { for r in asked { a += 1 } }", ""),
+        ("function since() { return steady } invariant i { let x = since() }", ""),
         ("function now() { return clock() } invariant i { let x = pure(1) }", "i"),
         ("function f(x) { return g(x) } function g(x) { return f(calm) } invariant i { let x = [pure(f(1))] }", ""),
         (
