@@ -176,8 +176,10 @@ fn final_reads_count_only_after_an_undisturbed_recovery() {
         let flaws = wrong(written("broadcast", &[SPLIT, &late].concat()));
         assert!(matches!(&flaws[..], [Flaw::Undecided(why)] if why.contains("final reads do not count")), "{flaws:?}");
     }
-    let cut_short = Scenario { until: Time::ZERO + Span::secs(1), ..written("broadcast", "") };
-    assert!(matches!(&wrong(cut_short)[..], [Flaw::Undecided(why)] if why.contains("ends before the test")));
+    for switch in ["broadcast", "lin-kv alone"] {
+        let cut_short = Scenario { until: Time::ZERO + Span::secs(2), ..written(switch, "") };
+        assert!(matches!(&wrong(cut_short)[..], [Flaw::Undecided(why)] if why.contains("ends before the test")));
+    }
 }
 
 #[test]

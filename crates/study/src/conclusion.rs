@@ -13,9 +13,6 @@ use netsplit_text::line;
 use serde_json::{Value, json};
 use std::fmt::{Display, Formatter, Result};
 
-/// The invariant of a recording of real processes that stands for its test.
-pub const TEST_PASSES: &str = "test-passes";
-
 /// The verdict on a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Conclusion {

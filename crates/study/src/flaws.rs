@@ -1,6 +1,5 @@
 //! Lists the failures of a run. Single runs, sweeps and hunts are all judged by this list, so their verdicts agree.
 
-use crate::conclusion::TEST_PASSES;
 use netsplit_check::verdict::Level;
 use netsplit_run::JUDGED_WITHIN;
 use netsplit_run::model::Expectation;
@@ -13,6 +12,10 @@ use netsplit_sim::{Condition, EventId, InterventionKind, Ratio, Time};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fmt::{Display, Formatter, Result};
+
+/// The invariant of a recording of real processes that stands for its test.
+#[doc(hidden)]
+pub const TEST_PASSES: &str = "test-passes";
 
 /// Something that keeps people from saying that all is well.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -104,7 +107,10 @@ pub(crate) fn flaws_with(session: &dyn Session, promise: Option<&Judged>) -> Vec
     flaws.extend(deadlock(session));
     flaws.extend(no_verdict(session));
     let outcomes = session.expectations();
-    flaws.extend(session.scenario().expect.iter().zip(&outcomes).filter_map(|(it, how)| missed(session, it, how)));
+    // Whoever crashes a node must not be told that the protocol is wrong, because the scenario expected answers from it.
+    let binds = |it: &Expectation| session.interventions().is_empty() || matches!(it, Expectation::Consistent(_, true));
+    let binding = session.scenario().expect.iter().zip(&outcomes).filter(|(it, _)| binds(it));
+    flaws.extend(binding.filter_map(|(it, how)| missed(session, it, how)));
     flaws
 }
 
@@ -168,7 +174,10 @@ pub(crate) fn no_verdict(session: &dyn Session) -> Option<(EventId, Flaw)> {
         return log.undecided().map(|why| (latest(session), Flaw::Undecided(format!("{NO_VERDICT}: {why}"))));
     }
     let is_over = session.recorded_until() >= session.scenario().until;
-    let summary = is_over.then(|| program::report(session))?.filter(|summary| summary.holds().is_none())?;
+    // A history is reported as a violation only when its test is over. Until then, a failing one must not pass.
+    let is_open =
+        |summary: &program::Summary| summary.holds().is_none() || !summary.is_complete && summary.stopped.is_empty();
+    let summary = is_over.then(|| program::report(session))?.filter(is_open)?;
     let why = match summary.report.findings.iter().find(|finding| finding.holds.is_none()) {
         Some(finding) if summary.is_complete => {
             let all = std::iter::once(&finding.sentence).chain(&summary.report.remarks);

@@ -27,5 +27,6 @@ pub use synonyms as search;
 /// For Netsplit's own crates. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::conclusion::{Conclusion, TEST_PASSES};
+    pub use crate::conclusion::Conclusion;
+    pub use crate::flaws::TEST_PASSES;
 }

@@ -1,7 +1,7 @@
 //! The one verdict on a run.
 
 use netsplit_run::{Progress, Scenario, Session, file, gallery, open};
-use netsplit_sim::EventId;
+use netsplit_sim::{EventId, Intervention, NodeId, Span, Time};
 use netsplit_study::flaws::{DEADLOCK, Flaw, binding_promise};
 use netsplit_study::internal::Conclusion;
 use netsplit_study::why::Failure;
@@ -64,4 +64,15 @@ fn what_is_undecided_neither_holds_nor_fails_and_hides_no_failure() {
     assert_eq!((unknown.holds(), unknown.word(), unknown.is_well()), (None, "unknown", false));
     let failed = Conclusion::of_flaws(&*session, vec![undecided, (EventId(0), Flaw::Isolation)]);
     assert_eq!((failed.holds(), failed.failure_name()), (Some(false), Some("snapshot-isolation")));
+}
+
+#[test]
+fn a_fault_that_somebody_adds_does_not_fail_the_run_for_what_the_scenario_expected() {
+    let scenario = gallery::find("raft/calm").expect("a scenario");
+    let (until, mut session) = (scenario.until, open(scenario).expect("it can be played"));
+    session.advance(Time::ZERO + Span::millis(1), u32::MAX);
+    (0..3).for_each(|node| drop(session.intervene(Intervention::Crash(NodeId(node).into()))));
+    session.advance(until, u32::MAX);
+    assert!(session.expectations().iter().any(|outcome| outcome.met == Some(false)));
+    assert_eq!(Conclusion::of(&*session).holds(), Some(true));
 }
