@@ -2,7 +2,7 @@
 
 use crate::args::{CheckArgs, Levels};
 use crate::explain::explain;
-use crate::{CommandError, ExitStatus, hints, recorded, remark};
+use crate::{CommandError, ExitStatus, hints, log_file, remark};
 use netsplit_check::object::Unfit;
 use netsplit_check::verdict::Budget;
 use netsplit_check::workload::{Finding, History, Options, Promise, Refusal, Unread};
@@ -119,7 +119,7 @@ fn print(
 fn open(file: &str) -> Result<BufReader<Box<dyn Read>>, String> {
     let from: Box<dyn Read> = match file {
         "-" => Box::new(std::io::stdin().lock()),
-        _ if recorded::is_log(file) => return Err(recorded::NO_HISTORY.to_owned()),
+        _ if log_file::is_log(file) => return Err(log_file::NO_HISTORY.to_owned()),
         _ => Box::new(std::fs::File::open(history_file(Path::new(file))?).map_err(|error| error.to_string())?),
     };
     Ok(BufReader::with_capacity(1 << 16, from))

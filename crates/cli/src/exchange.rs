@@ -1,14 +1,17 @@
 //! `netsplit export` and `import-shiviz`: writes runs in other formats, and reads logs of real systems.
 
 use crate::args::{ExportArgs, ImportShivizArgs};
-use crate::{CommandError, ExitStatus, input, play, recorded, remark};
-use netsplit_exchange::ExportFormat;
+use crate::input::InputError;
+use crate::{CommandError, ExitStatus, input, log_file, play, remark};
+use netsplit_exchange::internal::RecordedTest;
 use netsplit_exchange::shiviz::{self, Event, Execution, Log, LogError};
+use netsplit_exchange::{ExportFormat, Replay};
 use netsplit_scenario::Session;
 use netsplit_sim::EventId;
 use netsplit_text::Localise;
 use serde_json::{Map, Value, json};
 use std::io::{Read, Write};
+use std::path::Path;
 
 /// Why a log cannot be imported.
 #[derive(Debug, thiserror::Error)]
@@ -59,12 +62,12 @@ pub fn export(how: &ExportArgs, out: &mut impl Write) -> Result<ExitStatus, Comm
 
 /// The run or the log to export, at its end.
 fn played(how: &ExportArgs) -> Result<Box<dyn Session>, CommandError> {
-    if recorded::is_log(&how.run) {
+    if log_file::is_log(&how.run) {
         if matches!(how.to, ExportFormat::History | ExportFormat::Edn) {
-            return Err(recorded::refusal(&how.run, recorded::NO_HISTORY));
+            return Err(refusal(&how.run, log_file::NO_HISTORY));
         }
         let options = [("--seed", how.seed.is_some()), ("--until", how.until.is_some())];
-        return Ok(Box::new(recorded::open(&how.run, &options)?.0));
+        return Ok(Box::new(open_log(&how.run, &options)?.0));
     }
     let mut input = input::read_until(&how.run, how.until)?;
     input.reseed(how.seed);
@@ -142,4 +145,24 @@ fn event(execution: &Execution, id: EventId, row: &Event) -> Value {
         object["marks"] = marks.into();
     }
     object
+}
+
+/// Reads a log, with the cursor at its end, and the test that it records. `options` are those that need a simulated run,
+/// each with whether it was given.
+pub fn open_log(path: &str, options: &[(&str, bool)]) -> Result<(Replay, Option<RecordedTest>), CommandError> {
+    if let Some((option, _)) = options.iter().find(|(_, is_given)| *is_given) {
+        return Err(refusal(path, &format!("this is a log, which cannot be played again, so it takes no {option}")));
+    }
+    let Ok([execution]) = <[_; 1]>::try_from(read_log(path, None, None)?.executions) else {
+        return Err(refusal(path, "this log has several executions. `netsplit open` and `import-shiviz` take it"));
+    };
+    let test = RecordedTest::of(&execution);
+    let mut replay = Replay::new(execution, &Path::new(path).file_name().unwrap_or_default().to_string_lossy());
+    replay.seek(u32::MAX);
+    Ok((replay, test))
+}
+
+/// The error for a log that a command cannot use.
+pub fn refusal(path: &str, why: &str) -> CommandError {
+    InputError::Unknown(format!("{path}: {why}")).into()
 }

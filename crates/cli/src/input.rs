@@ -1,7 +1,7 @@
 //! Resolves the RUN argument: a scenario's name, a file or a link. A lesson stands for its run.
 
 use crate::programs::{self, ProgramError};
-use crate::{recorded, remark};
+use crate::{log_file, remark};
 use netsplit_scenario::check::check;
 use netsplit_scenario::link::{self, LONGEST_LINK, LinkError, decode};
 use netsplit_scenario::{Cursor, Problem, Scenario, Session, Tree, Unplayable, file, gallery, open, program, script};
@@ -149,8 +149,8 @@ fn run_text(name: &str, mut from: impl Read) -> Result<String, InputError> {
         let why = format!("{name} is a program, not a run. Test it with `netsplit test -w WORKLOAD --bin FILE`");
         return Err(InputError::Unknown(why));
     }
-    if recorded::begins_log(&bytes) {
-        return Err(InputError::Unknown(format!("{name}: {}", recorded::IS_LOG)));
+    if log_file::begins_log(&bytes) {
+        return Err(InputError::Unknown(format!("{name}: {}", log_file::IS_LOG)));
     }
     if !program::is_saved(&bytes) {
         // A terminal would wait for a second end of input.

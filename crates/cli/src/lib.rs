@@ -15,6 +15,7 @@ mod hunt_summary;
 mod input;
 mod lesson;
 mod list;
+mod log_file;
 mod merge;
 mod never_ran;
 mod only;
@@ -129,7 +130,7 @@ fn carry_out(command: Command, out: &mut impl Write) -> Result<ExitStatus, Comma
     match command {
         Command::List { json } => list::list(json, out),
         Command::Run(how) if how.watch => watch::watch(&how, out),
-        Command::Run(how) if recorded::is_log(&how.run) => recorded::run(&how, out),
+        Command::Run(how) if log_file::is_log(&how.run) => recorded::run(&how, out),
         Command::Run(how) => play::run(&how, out),
         Command::Link { run, seed } => play::link(&run, seed, out),
         Command::Open(how) => serve::open(&how, out),
@@ -144,7 +145,7 @@ fn carry_out(command: Command, out: &mut impl Write) -> Result<ExitStatus, Comma
         Command::Explore(how) => explore::explore(&how, out),
         Command::Test(how) => test::test(&how, out),
         Command::Vary(how) => vary::vary(&how, out),
-        Command::Why(how) if recorded::is_log(&how.run) => recorded::why(&how, out),
+        Command::Why(how) if log_file::is_log(&how.run) => recorded::why(&how, out),
         Command::Why(how) => why::why(&how, out),
         Command::Lesson(how) => lesson::lesson(&how, out),
         Command::Grade(how) => grade::grade(&how, out),

@@ -22,6 +22,7 @@ mod now;
 pub mod open;
 pub mod problem;
 pub mod program;
+mod program_test;
 mod reserved;
 pub mod rules;
 mod run;

@@ -82,7 +82,7 @@ impl<'a> Report<'a> {
 
     /// Prints what stands below the grades.
     pub fn end(&self, out: &mut impl Write) -> Result<()> {
-        if self.how.csv || self.how.json {
+        if self.how.csv || self.how.json || self.how.table.is_some() {
             return Ok(());
         }
         writeln!(out, "passed every level: {} of {}", self.complete, self.rows)

@@ -4,14 +4,10 @@ use super::outcome::Outcome;
 use crate::CommandError;
 use netsplit_exchange::internal::records_as_json_lines;
 use netsplit_scenario::program::maelstrom::Test;
-use std::collections::VecDeque;
 use std::fs::{self, File};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
-
-/// So many bytes of standard error are kept, of all nodes together.
-const MOST_ERROR_BYTES: usize = 64 << 20;
 
 /// A folder among the temporary files. It is made when its first file is.
 pub struct Folder {
@@ -47,8 +43,8 @@ impl Folder {
     /// Adds the history, the standard errors, and a copy of a run that was saved elsewhere. Returns its path.
     pub fn complete(mut self, outcome: &Outcome) -> Result<PathBuf, CommandError> {
         self.write("history.jsonl", records_as_json_lines(outcome.test.workload, &outcome.records).as_bytes())?;
-        for (node, text) in outcome.errors.0.iter().enumerate() {
-            self.write(&format!("n{node}.stderr"), &Vec::from(text.clone()))?;
+        for (node, text) in outcome.errors.texts().enumerate() {
+            self.write(&format!("n{node}.stderr"), &text)?;
         }
         if let Some(saved) = outcome.saved.as_ref().filter(|saved| !saved.starts_with(&self.path)) {
             let copy = self.path.join("run").with_extension(saved.extension().unwrap_or_default());
@@ -68,22 +64,4 @@ impl Folder {
 /// The error for a file that cannot be written.
 pub fn failed(path: &Path) -> impl FnOnce(std::io::Error) -> CommandError {
     move |error| CommandError::File(path.display().to_string(), error)
-}
-
-/// For each node, the end of its standard error.
-pub struct StandardErrors(Vec<VecDeque<u8>>);
-
-impl StandardErrors {
-    /// Empty ones for the nodes of a test.
-    pub fn new(test: &Test) -> StandardErrors {
-        StandardErrors(vec![VecDeque::new(); test.nodes as usize])
-    }
-
-    /// Adds a line, which has no line break. The oldest bytes give way if the node has written its share.
-    pub fn add(&mut self, node: usize, line: &str) {
-        let share = MOST_ERROR_BYTES / self.0.len();
-        let Some(text) = self.0.get_mut(node) else { return };
-        text.extend(line.bytes().chain([b'\n']));
-        text.drain(..text.len().saturating_sub(share));
-    }
 }

@@ -8,6 +8,7 @@ mod real;
 mod save;
 mod shell;
 mod simulated;
+mod stderr;
 
 use crate::args::TestArgs;
 use crate::input::InputError;

@@ -1,6 +1,6 @@
 //! What came of a test, as text and as JSON. Simulated runs and real ones are told alike.
 
-use super::folder::StandardErrors;
+use super::stderr::StandardErrors;
 use netsplit_scenario::program::maelstrom::{self, Finding, Op, Quantiles, Record, Report, Statistics, Test};
 use netsplit_sim::Span;
 use netsplit_text::line;

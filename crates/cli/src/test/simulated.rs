@@ -1,9 +1,10 @@
 //! Tests a WebAssembly program on the simulated network.
 
-use super::folder::{Folder, StandardErrors, failed};
+use super::folder::{Folder, failed};
 use super::log::log;
 use super::outcome::{Outcome, Stopped};
 use super::save;
+use super::stderr::StandardErrors;
 use crate::args::TestArgs;
 use crate::input::{Input, InputError};
 use crate::progress::{self, Bar};

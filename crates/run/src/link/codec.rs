@@ -156,7 +156,7 @@ fn read<W: DeserializeOwned>(text: &str, unpack: fn(W) -> Result<Link, Unplayabl
     let wire: W = postcard::from_bytes(&content).map_err(|_| LinkError::Damaged(Damage::Content))?;
     drop(content);
     let mut link = unpack(wire).map_err(LinkError::Impossible)?;
-    link.scenario = crate::program::with_final_reads(link.scenario);
+    link.scenario = crate::program_test::with_final_reads(link.scenario);
     check_link(&link).map_err(LinkError::Impossible)?;
     Ok(link)
 }

@@ -6,14 +6,15 @@ mod options;
 mod requests;
 mod saved;
 
+pub use crate::program_test::test_of;
 pub use nemesis::Nemesis;
 pub use netsplit_maelstrom as maelstrom;
 pub use netsplit_program::*;
 pub use netsplit_wasi_types as wasi;
 pub(crate) use options::PACE;
 pub use options::{LatencyDist, Options, faults, scenario, with_clients_beside_nodes};
-pub(crate) use requests::{end, scheduled, with_final_reads};
-pub use requests::{test_of, usual_faults, with_listed_requests, with_requests, with_time_limit};
+pub(crate) use requests::scheduled;
+pub use requests::{usual_faults, with_listed_requests, with_requests, with_time_limit};
 pub use saved::{SAVED_ENDING, Saved, is_saved, pack, unpack};
 
 use crate::check::Unplayable;

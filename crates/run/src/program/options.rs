@@ -1,10 +1,11 @@
 //! Turns Maelstrom's options into a scenario. The command and the page both do it here, so their runs are the same.
 
 use super::nemesis::{self, Nemesis};
-use super::requests::{end, test_of, usual_faults};
+use super::requests::usual_faults;
 use crate::check::check;
 use crate::fault_budget::FaultKind;
 use crate::model::{Prose, Scenario};
+use crate::program_test::{end, test_of};
 use crate::tolerance::Tolerance;
 use crate::tree::Tree;
 use netsplit_maelstrom::{ServiceKind, Test, Workload};

@@ -2,49 +2,16 @@
 //! change them here.
 
 use super::nemesis::is_repair;
-use crate::check::LONGEST;
 use crate::fault_budget::{FaultBudget, FaultKind};
 use crate::model::Scenario;
-use crate::names;
+use crate::program_test::{end, test_of};
 use crate::tree::Tree;
-use netsplit_maelstrom::{self as maelstrom, Op, Test, Workload};
-use netsplit_program::{ABOUT, Config, PROGRAM, request};
+use netsplit_maelstrom::{self as maelstrom, Test};
+use netsplit_program::request;
 use netsplit_sim::{Dice, Intervention, Moment, NodeId, Planned, Seed, Span, Time, in_order};
-use serde::Deserialize;
-use serde_json::Value;
 
 /// What sets the schedule's draws apart from others of a seed.
 const SCHEDULE: u64 = 0x5c4e_d01e_0000_0000;
-
-/// The test of a scenario; nothing if it has another protocol, or impossible settings.
-pub fn test_of(scenario: &Scenario) -> Option<Test> {
-    let settings = (scenario.protocol == PROGRAM).then(|| Value::from(Tree::Map(scenario.settings())))?;
-    let count = |part: usize| names::count(scenario, &ABOUT.parts[part]);
-    Config::deserialize(settings).ok()?.test(count(0), count(1)).ok()
-}
-
-/// By then a scenario's test is over.
-pub(crate) fn end(scenario: &Scenario) -> Option<Time> {
-    let test = test_of(scenario)?;
-    // A generous timeout at the end is no reason to refuse a test as too long.
-    let most = LONGEST.max(Span::micros(test.last_request()) + Span::secs(5));
-    Some(Time::ZERO + Span::micros(test.duration()).min(most))
-}
-
-/// The same scenario, with time for the final reads of a store. Links and files of a release without them end one timeout
-/// after the time limit, and would get no verdict.
-pub(crate) fn with_final_reads(scenario: Scenario) -> Scenario {
-    let lacks_time = test_of(&scenario).is_some_and(|test| {
-        let op = match test.workload {
-            Workload::LinKv => Op::Get { key: 0 },
-            Workload::TxnRwRegister | Workload::TxnListAppend => Op::Txn([].into()),
-            _ => return false,
-        };
-        scenario.until == Time::ZERO + Span::micros(test.time_limit + test.timeout(&op))
-    });
-    let until = end(&scenario).filter(|end| lacks_time && *end <= Time::ZERO + LONGEST).unwrap_or(scenario.until);
-    Scenario { until, ..scenario }
-}
 
 /// The faults of Maelstrom's network, which is what programs are written for. Its nodes never crash or pause.
 pub fn usual_faults() -> FaultBudget {

@@ -3,8 +3,8 @@
 use super::executable;
 use super::node::{self, Node, Output, Stop};
 use crate::args::TestArgs;
-use crate::test::folder::StandardErrors;
 use crate::test::outcome::Stopped;
+use crate::test::stderr::StandardErrors;
 use netsplit_scenario::program::maelstrom::{Address, Body, Client, Message, Op, Outcome, Step, Test};
 use std::fmt::Display;
 use std::io;

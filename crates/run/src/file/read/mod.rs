@@ -15,6 +15,7 @@ use super::value::{Bad, Fields, Read, Value};
 use crate::check::{MOST_NODES, check, target_roles};
 use crate::model::{Expectation, Prose, Scenario};
 use crate::program::{self, PROGRAM};
+use crate::program_test;
 use crate::tolerance::TOLERATES;
 use crate::tree::Tree;
 use crate::{catalogue, names};
@@ -77,10 +78,10 @@ pub(super) fn scenario(mut top: Fields<'_, '_>) -> Read<Reading> {
         let span = find(top.inner(), &error.place, &[]).unwrap_or(0..0);
         Bad { span, misread: Box::new(Misread::Problem(*error.problem)) }
     })?;
-    if let Some(end) = program::end(&scenario) {
+    if let Some(end) = program_test::end(&scenario) {
         scenario.until = top.inner().get("until").map_or(end, |_| scenario.until);
         scenario.pace = top.inner().get("pace").map_or(program::PACE, |_| scenario.pace);
-        scenario = program::with_final_reads(scenario);
+        scenario = program_test::with_final_reads(scenario);
     }
     top.read("disk", |value| disk(value, &mut scenario))?;
     let doubts = RefCell::default();
