@@ -63,6 +63,11 @@ impl Record {
         self.op.is_final() || test.has_final_reads() && self.invoked.at >= *test.final_reads().start()
     }
 
+    /// Whether it got a definite error.
+    pub(crate) fn is_refused(&self) -> bool {
+        matches!(self.outcome(), Some(Outcome::Failed(_)))
+    }
+
     pub(crate) fn is_served(&self) -> bool {
         self.outcome().is_some_and(|outcome| outcome.serves(&self.op))
     }

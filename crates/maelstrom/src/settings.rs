@@ -141,6 +141,11 @@ impl Test {
         !matches!(self.workload, Workload::Echo | Workload::UniqueIds) || !self.repairs.is_empty()
     }
 
+    /// From then on, nothing excuses a node that does not serve: the last fault has ended, and the recovery is over.
+    pub(crate) fn calm_from(&self) -> u64 {
+        self.repairs.iter().max().map_or(0, |last| last.saturating_add(self.recovery))
+    }
+
     /// Whether its final reads are ordinary reads of keys, one after the other.
     pub(crate) fn is_store(&self) -> bool {
         matches!(self.workload, Workload::LinKv | Workload::TxnRwRegister | Workload::TxnListAppend)
@@ -148,7 +153,10 @@ impl Test {
 
     /// From when to when the final reads are due.
     pub(crate) fn final_reads(&self) -> RangeInclusive<u64> {
-        let first = self.time_limit.saturating_add(self.recovery);
+        // An ordinary request would go to another node, if its client still waited for one from before the time limit.
+        let are_ordinary = self.is_store() || matches!(self.workload, Workload::Echo | Workload::UniqueIds);
+        let first =
+            self.time_limit.saturating_add(self.recovery.max(if are_ordinary { self.usual_timeout() } else { 0 }));
         first..=first.saturating_add(if self.is_store() { LONGEST_FINAL_READS.min(self.time_limit / 4) } else { 0 })
     }
 
@@ -174,8 +182,10 @@ impl Test {
         match op {
             Op::Init => 10 * SECOND,
             // It reads every log in several rounds, and the node may ask a service about one log after the other.
+            // A long log counts as one for every 16 messages.
             Op::FinalPoll(_) => {
-                let logs = u64::from(self.keys()) + self.requests() / 2 / u64::from(self.max_writes_per_key.max(1));
+                let logs =
+                    u64::from(self.keys()) + self.requests() / 2 / u64::from(self.max_writes_per_key.clamp(1, 16));
                 let each = self.latency.saturating_mul(50).saturating_add(SECOND / 40);
                 logs.saturating_mul(each).min(3_600 * SECOND) + 10 * SECOND
             }

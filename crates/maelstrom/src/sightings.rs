@@ -11,6 +11,8 @@ use std::collections::BTreeMap;
 /// What the clients saw of an element that one of them added.
 #[derive(Default)]
 pub struct Sighting {
+    /// The index of its first add that was not refused, or else of a refused one.
+    pub add: usize,
     /// When the first add of it was acknowledged.
     pub acknowledged: Option<Moment>,
     /// The first answer to a read that has it: when, and the read's index.
@@ -25,7 +27,7 @@ pub struct Sighting {
 pub struct Sightings {
     /// By element, for all that were added.
     pub elements: BTreeMap<u32, Sighting>,
-    /// The index of the first read that has a number which nobody added, and that number.
+    /// The index of the first read with a number that cannot have been added by then, and that number.
     pub invented: Option<(usize, u32)>,
 }
 
@@ -33,9 +35,12 @@ pub struct Sightings {
 pub fn sightings(workload: Workload, records: &[Record]) -> Sightings {
     let mut invented = None;
     let mut all: BTreeMap<u32, Sighting> = BTreeMap::new();
-    for record in records.iter().filter(|record| record.counts()) {
+    for (place, record) in records.iter().enumerate().filter(|(_, record)| record.counts()) {
         if let Op::Broadcast(element) | Op::Insert(element) = record.op {
-            let sighting = all.entry(element).or_default();
+            let sighting = all.entry(element).or_insert_with(|| Sighting { add: place, ..Sighting::default() });
+            if records[sighting.add].is_refused() {
+                sighting.add = place;
+            }
             sighting.acknowledged = sighting.acknowledged.or(record.succeeded());
         }
     }
@@ -52,6 +57,9 @@ pub fn sightings(workload: Workload, records: &[Record]) -> Sightings {
                 invented.get_or_insert((place, other));
             }
             if found.next_if_eq(element).is_some() {
+                if records[sighting.add].invoked > answered || records[sighting.add].is_refused() {
+                    invented.get_or_insert((place, *element));
+                }
                 sighting.last_present = Some(read.invoked);
                 sighting.first_seen = sighting.first_seen.into_iter().chain([(answered, place)]).min();
             } else {

@@ -93,7 +93,7 @@ impl Statistics {
         let begun = || records.iter().filter(|record| record.counts());
         let operations = begun().count() as u64;
         let ok = begun().filter_map(Record::succeeded).count() as u64;
-        let failed = begun().filter(|record| matches!(record.outcome(), Some(Outcome::Failed(_)))).count() as u64;
+        let failed = begun().filter(|record| record.is_refused()).count() as u64;
         let elements = sightings(test.workload, records).elements;
         Statistics {
             operations,

@@ -129,6 +129,33 @@ fn no_read_of_a_set_may_have_what_nobody_added() {
 }
 
 #[test]
+fn no_read_of_a_set_may_have_what_was_refused_or_is_added_later() {
+    let (test, read) = (Test::new(Workload::GSet), || (Op::Read, ok(r#""value":[5]"#)));
+    assert_eq!(verdict(&test, [read(), (Op::Insert(5), ok(""))]), "future-read [0, 1]");
+    assert_eq!(verdict(&test, [(Op::Insert(5), error(11)), read()]), "thin-air [0, 1]");
+}
+
+#[test]
+fn only_a_fault_excuses_updates_that_have_stopped_working() {
+    let mut test = Test::new(Workload::GCounter);
+    let read = |op| (op, ok(r#""value":1"#));
+    let hanging = std::iter::repeat_n([(Op::Add(1), Outcome::Timeout), read(Op::Read)], 5).flatten();
+    let history: Vec<_> = [(Op::Add(1), ok(""))].into_iter().chain(hanging).chain([read(Op::FinalRead)]).collect();
+    assert_eq!(verdict(&test, history.clone()), "add did not succeed the last 5 times; the first ended with timeout");
+    test.repairs = vec![100_000];
+    assert_eq!(verdict(&test, history), "holds");
+}
+
+#[test]
+fn one_node_does_not_answer_for_a_silent_one() {
+    let write = |outcome| (Op::Write { key: 0, value: 1 }, outcome);
+    let mut records = history([ok(""), Outcome::Timeout, ok(""), Outcome::Timeout, ok("")].map(write));
+    (records[1].client, records[3].client) = (1, 1);
+    let report = judge(&Test::new(Workload::LinKv), &records);
+    assert_eq!((report.holds(), &*report.findings[2].sentence.en), (None, "n1 answered none of its last requests"));
+}
+
+#[test]
 fn a_verdict_needs_more_than_a_few_lucky_operations() {
     let with = |served: usize, of: usize| {
         let outcome = |nth: usize| if nth >= of - served { ok(&format!(r#""id":{nth}"#)) } else { error(11) };

@@ -77,6 +77,8 @@ pub(crate) struct Judge {
     history: List<Record>,
     /// The time of the latest fault, repair, ordinary request or very late message.
     disturbed: Time,
+    /// The time of the latest fault or repair; of the end, if a fault lasts until then.
+    last_fault: Option<Time>,
     stopped: Rc<Vec<Stopped>>,
     /// Once the test is over: its results, and the history that they are about.
     result: Option<Rc<(Report, Statistics, Vec<Record>)>>,
@@ -192,6 +194,9 @@ impl Judge {
             What::Deliver(id) => scene.trace.message(id).is_some_and(|it| is_late(deployment, row.at.since(it.sent))),
             What::Boot | What::Timer(_) | What::Durable => false,
         };
+        if matches!(row.what, What::Fault(_)) && scene.history.invoked_in(scene.event).is_none() {
+            self.last_fault = Some(row.at);
+        }
         if disturbs {
             self.disturbed = row.at;
         }
@@ -224,6 +229,9 @@ impl Judge {
         let has_recovered = self.disturbed <= Time::ZERO + Span::micros(deployment.test.time_limit)
             && is_whole(world)
             && !world.in_flight().any(|(_, mail)| is_late(deployment, world.now().since(mail.sent)));
+        if !is_whole(world) {
+            self.last_fault = Some(world.now());
+        }
         let ignores_reads = records.iter().any(|record| record.op.is_final()) && !has_recovered;
         records.retain(|record| !(ignores_reads && record.op.is_final()));
         let (mut report, statistics) = self.results(deployment, &records);
@@ -241,7 +249,10 @@ impl Judge {
     }
 
     fn results(&self, Deployment { module, test, .. }: &Deployment, records: &[Record]) -> (Report, Statistics) {
-        let mut report = maelstrom::judge(test, records);
+        // The settings know only the nemesis's faults. Those of people and searches excuse a silent node, too.
+        let mut as_played = test.clone();
+        as_played.repairs.extend(self.last_fault.map(|at| at.0 / 1_000));
+        let mut report = maelstrom::judge(&as_played, records);
         let has_duplicates = report.findings.iter().any(|it| it.property == "unique" && it.holds == Some(false));
         if has_duplicates && module.mentions("runtime.goexit") {
             report.remarks.push(crate::reasons::same_process_id());

@@ -169,6 +169,8 @@ fn a_node_that_does_nothing_does_not_pass() {
 fn unique_ids() {
     passes("unique-ids", &format!("{PARTITIONS} --availability total"));
     fails("unique-ids wrong", "", "duplicate");
+    // The clients of the killed nodes wait beyond the recovery.
+    fails("unique-ids", "--nemesis kill --nemesis-interval 1 --time-limit 3 --recovery 1", "duplicate");
 }
 
 #[test]

@@ -11,8 +11,9 @@ use std::collections::{BTreeMap, BTreeSet};
 const FEWEST: usize = 3;
 /// An operation was tried too little if it succeeded fewer times than this, and in less than one case out of so many.
 const FEW: usize = 10;
-/// Nodes that serve none of so many last requests have stopped serving.
+/// An operation has stopped working if so many of its last requests failed. Timeouts keep clients busy, so fewer of them do.
 const LAST_REQUESTS: usize = 30;
+const LAST_TIMEOUTS: usize = 5;
 
 /// For each kind of operation: how many were begun, and how many of them were served.
 fn counts<'a>(records: impl Iterator<Item = &'a Record>) -> BTreeMap<&'static str, (usize, usize)> {
@@ -113,21 +114,25 @@ fn unread(test: &Test, records: &[Record]) -> Option<Bilingual> {
     (!names.is_empty()).then(|| told!([list], "no final read succeeded at {list}", "{list} 上没有任何最终读取成功"))
 }
 
-/// For a test without final reads: says so if a node fell silent for good, or all nodes serve no more.
+/// Says so if a node has fallen silent for good, or a kind of operation has stopped succeeding, and no fault explains it.
 fn stopped_serving(test: &Test, records: &[Record]) -> Option<Bilingual> {
-    if test.has_final_reads() {
-        return None;
-    }
     let latest = || records.iter().rev().filter(|record| record.counts() && record.completed.is_some());
+    let calm_from = test.calm_from();
+    let is_calm = |record: &&Record| record.invoked.at >= calm_from;
+    let timed_out = |record: &&Record| record.outcome() == Some(&Outcome::Timeout);
     let is_silent = |node: &u32| {
-        let own = latest().filter(|record| test.node_of(record.client) == *node);
-        own.take_while(|record| record.outcome() == Some(&Outcome::Timeout)).nth(1).is_some()
+        let mut unanswered = latest().filter(|record| test.node_of(record.client) == *node).take_while(timed_out);
+        unanswered.next().filter(is_calm).is_some() && unanswered.next().is_some()
     };
     if let Some(node) = (0..test.nodes).find(is_silent) {
         return Some(told!("n{node} answered none of its last requests", "n{node} 没有应答最后的几个请求"));
     }
-    let unserved: Vec<&Record> = latest().take_while(|record| !record.is_served()).collect();
-    let count = unserved.len();
-    let what = told!("none of the last {count} operations succeeded", "最后 {count} 个操作都没有成功");
-    (count >= LAST_REQUESTS).then(|| with_example(what, unserved.into_iter().rev()))
+    counts(records.iter()).into_keys().find_map(|name| {
+        let of_kind = latest().take_while(is_calm).filter(|record| record.op.name() == name);
+        let unserved: Vec<&Record> = of_kind.take_while(|record| !record.is_served()).collect();
+        let count = unserved.len();
+        let what = told!("{name} did not succeed the last {count} times", "最后 {count} 次 {name} 都没有成功");
+        let has_stopped = count >= LAST_REQUESTS || unserved.iter().copied().filter(timed_out).count() >= LAST_TIMEOUTS;
+        has_stopped.then(|| with_example(what, unserved.into_iter().rev()))
+    })
 }

@@ -7,7 +7,7 @@ use crate::json;
 use crate::op::{self, Op};
 use crate::record::Record;
 use crate::settings::Test;
-use crate::sightings::sightings;
+use crate::sightings::{Sightings, sightings};
 use netsplit_check::object::{Object, Standard};
 use netsplit_check::verdict::{Budget, Contradiction, Refutation, Verdict};
 use netsplit_check::workload::{self as check, Options, Promise};
@@ -36,6 +36,9 @@ pub fn name(test: &Test) -> &'static str {
 pub fn judge(test: &Test, records: &[Record], budget: Budget) -> (Finding, Vec<Bilingual>) {
     let Some((workload, promise)) = checker(test) else { return (judge_echoes(records), Vec::new()) };
     let property = promise.name();
+    if let Some(finding) = invented(property, test, records) {
+        return (finding, Vec::new());
+    }
     // Without marked final reads, the checker would take each client's latest read for one.
     if promise == Promise::CONVERGENT && !records.iter().any(|record| record.op == Op::FinalRead && record.counts()) {
         return (Finding::unknown(property, told!("no final read was made", "没有进行最终读取")), Vec::new());
@@ -45,8 +48,7 @@ pub fn judge(test: &Test, records: &[Record], budget: Budget) -> (Finding, Vec<B
     options.explain = true;
     let finding = match workload.judge(promise, &history, &options) {
         Ok(check::Finding::Verdict(Verdict::Holds { .. }, _)) => {
-            let wrong = unseen(property, records).or_else(|| invented(property, test, records));
-            wrong.unwrap_or_else(|| Finding::kept(property, kept(test)))
+            unseen(property, records).unwrap_or_else(|| Finding::kept(property, kept(test)))
         }
         Ok(check::Finding::Verdict(Verdict::Fails(refutation), anomaly)) => {
             let refutation = refutation.in_places(&places);
@@ -122,11 +124,27 @@ fn contradiction(refutation: &Refutation) -> (&'static str, Bilingual) {
     }
 }
 
-/// Finds a read of a set with an element that nobody added. The checker looks for those only in the final reads.
+/// Finds a read of a set with an element that it cannot have. The checker looks for those only in the final reads.
 fn invented(property: &'static str, test: &Test, records: &[Record]) -> Option<Finding> {
-    let (read, element) = sightings(test.workload, records).invented?;
-    let sentence = told!("a read has {element}, which nobody added", "某次读取含有从未添加的 {element}");
-    Some(Finding::broken(property, "thin-air", sentence, vec![read]))
+    let Sightings { elements, invented } = sightings(test.workload, records);
+    let (read, element) = invented?;
+    let add = elements.get(&element).map(|sighting| sighting.add);
+    let (anomaly, sentence) = match add.map(|add| records[add].is_refused()) {
+        None => ("thin-air", told!("a read has {element}, which nobody added", "某次读取含有从未添加的 {element}")),
+        Some(true) => (
+            "thin-air",
+            told!(
+                "a read has {element}, although its addition was refused",
+                "某次读取含有 {element}，但它的添加已被拒绝"
+            ),
+        ),
+        Some(false) => (
+            "future-read",
+            told!("a read has {element} before anybody added it", "某次读取在 {element} 被添加之前就含有它"),
+        ),
+    };
+    let operations = add.into_iter().chain([read]).collect::<BTreeSet<usize>>();
+    Some(Finding::broken(property, anomaly, sentence, operations.into_iter().collect()))
 }
 
 /// Finds a message of `kafka` that was acknowledged, and that no final poll returned. The checker lets the end of a log
