@@ -58,7 +58,8 @@ pub struct Row {
 
 /// A line of a table, or several if a cell has line breaks.
 pub struct Record {
-    line: usize,
+    /// The number of its first line.
+    pub line: usize,
     /// Where it stands in the text, with its line break.
     pub span: Range<usize>,
     /// Its cells with the spaces around them...
@@ -70,6 +71,11 @@ pub struct Record {
 }
 
 impl Record {
+    /// Whether any of its cells has a link.
+    pub fn has_link(&self) -> bool {
+        !self.links.is_empty()
+    }
+
     /// Empty beyond the last one.
     pub fn cell(&self, column: usize) -> &str {
         self.cells.get(column).map_or("", String::as_str)

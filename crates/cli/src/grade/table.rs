@@ -56,12 +56,11 @@ impl Table {
                     layout.titles(&[column])
                 ));
             }
-            let filled = layout.records.iter().filter(|record| !record.cell(column).is_empty()).count();
-            if filled > 0 {
-                remark(&format!(
-                    "warning: the grades replace what {} has in {filled} of its rows",
-                    layout.titles(&[column])
-                ));
+            for record in layout.records.iter().filter(|record| !record.cell(column).is_empty()) {
+                let (line, title, cell) = (record.line, layout.titles(&[column]), record.cell(column));
+                let fate =
+                    if record.has_link() { "the grade replaces it" } else { "it stays, since the row has no link" };
+                remark(&format!("warning: line {line} has {cell:?} in {title}; {fate}"));
             }
         }
         let file = File::create(path).map_err(|error| format!("cannot write {path}: {error}"))?;
@@ -94,6 +93,8 @@ impl Table {
         }
         let mut cells = self.padded(&record.written);
         match self.column {
+            // The teacher has graded or excused this student in another way.
+            Some(column) if !record.has_link() && !record.cell(column).is_empty() => {}
             Some(column) => cells[column] = &passed,
             None => cells.extend([passed.as_str(), &levels, &reason]),
         }

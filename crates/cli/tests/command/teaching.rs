@@ -115,6 +115,10 @@ fn the_table_comes_back_whole_with_the_grades() {
     }
     run(&["grade", &exercise, &given, "--table", &graded, "--grade-column", "grade"]);
     assert_eq!(written(), table(["", "1", "1", "0", ";;0"]).as_bytes());
+    let marked = file("table-marked.csv", table(["", "5", "", "excused", ""]).as_bytes());
+    let output = run(&["grade", &exercise, &marked, "--table", &graded, "--grade-column", "grade"]);
+    assert_eq!(written(), table(["", "1", "1", "excused", ";;0"]).as_bytes());
+    assert!(err(&output).contains("line 3 has \"5\"") && err(&output).contains("it stays"), "{}", err(&output));
 
     // Without headings, and in a code page.
     let rows = |first: &str, second: &str| {
