@@ -14,8 +14,8 @@ use std::time::Instant;
 /// The memory of a search if nobody says, in MiB.
 const USUAL_MEMORY: usize = 1_024;
 
-/// The files in which `netsplit test`, Jepsen or Maelstrom keeps a history, the most exact first.
-const HISTORIES: [&str; 4] = ["history.jsonl", "history.edn", "history.txt", "jepsen.log"];
+/// The files in which Jepsen or Maelstrom keeps a history, the most exact first, and that of `netsplit test`.
+const HISTORIES: [&str; 4] = ["history.edn", "history.txt", "jepsen.log", "history.jsonl"];
 
 /// Judges files, a line for each and each consistency model. A file that cannot be judged does not keep others from it.
 pub fn check(how: &CheckArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
