@@ -8,7 +8,6 @@ use crate::hunt::{Catch, Covered, FaultBudget, Hunter};
 use netsplit_scenario::internal::exam;
 use netsplit_scenario::{Prose, Scenario, Unplayable, check::check, gallery, link, names, open_link, script};
 use netsplit_sim::NodeId;
-use netsplit_sim::digest::digest;
 use netsplit_text::{Bilingual, Localise, told};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -19,17 +18,6 @@ pub const RUNS: u64 = 200;
 pub const BATCHES: usize = 8;
 /// The seed of a level's first run, for an exercise that has no namesake in the gallery.
 const SEED: u64 = 1;
-/// The digests of the exams that the gallery's exercises had in earlier releases. Links to those keep their own exam.
-/// Whoever changes an exam adds its old digest here, and leaves the scenario around it as it is.
-const EARLIER_EXAMS: [(&str, &[u64]); 7] = [
-    ("script/unique-ids", &[0x8845_0774_748f_44f0, 0xe22f_323c_1dd4_03e4]),
-    ("script/broadcast", &[0x58c8_0f17_8441_3366, 0xe763_2f89_7910_b173]),
-    ("script/counter", &[0xacd5_efc2_70ab_28ab, 0xc109_0ced_02e4_e715]),
-    ("script/mutual-exclusion", &[0x6dbe_8778_e93f_da7b, 0x64ba_3b95_cf6e_dd54]),
-    ("script/leader-election", &[0x0935_b96f_854b_e734, 0xa806_5e4e_df32_1a6a]),
-    ("script/register", &[0xf874_c0ad_7ea3_29f0, 0x6fbd_59ed_9666_8117]),
-    ("script/replicated-log", &[0x4799_5eec_b13a_3ac2, 0x1d1b_5e9c_b188_28a0]),
-];
 
 /// A scenario with an exam that has levels.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -80,8 +68,7 @@ impl Exercise {
 
     /// The gallery's exercise, if this one has the exam that an earlier release had for it.
     pub fn newer_version(&self) -> Option<Exercise> {
-        let (current, own) = (self.in_gallery()?, digest(exam::as_written(&self.scenario).as_str()));
-        EARLIER_EXAMS.iter().any(|(name, all)| *name == current.scenario.name && all.contains(&own)).then_some(current)
+        self.in_gallery().filter(|current| exam::is_earlier(&current.scenario.name, &self.scenario))
     }
 
     fn in_gallery(&self) -> Option<Exercise> {

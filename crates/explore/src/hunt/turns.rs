@@ -121,7 +121,7 @@ impl Hunter {
         Ok(self.judge(number, attack, &mut draw))
     }
 
-    /// A run of a grade: random faults, a long outage, or restarts. Then every node is asked.
+    /// A run of a grade: random faults, a long outage, restarts, or a slow network. Then every node is asked.
     pub(super) fn graded(&mut self, exam: &Design, mut draw: Draw, number: u64) -> Turn {
         let mut attack = self.begin(&network_profile::endless(&self.base, number), 0, &mut draw)?;
         attack.changes = false;
@@ -135,6 +135,7 @@ impl Hunter {
                 attack.warm_up(&self.base);
                 attack.restarts();
             }
+            (3, _) if self.allowance.allows(FaultKind::Hold) => attack.slow_network(),
             _ => self.random_faults(&mut attack, &mut draw),
         }
         attack.final_requests(&self.base, recovery(exam));

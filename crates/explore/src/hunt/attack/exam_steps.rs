@@ -2,14 +2,14 @@
 //! which a busy solution can use up. These steps are counted in time, and choose their victims by role or at random.
 
 use super::{Attack, Phase};
-use crate::hunt::fault_rule::Action;
+use crate::hunt::fault_rule::{Action, FaultRule, Share, Trigger};
 use crate::hunt::{FaultKind, MOST_EVENTS};
 use netsplit_scenario::Scenario;
 use netsplit_sim::{Intervention, NodeId, Span, Target, Time};
 
 /// An outage lasts so long before every node is asked: a little more than exams allow for an election.
 const OUTAGE: Span = Span::millis(2_200);
-/// Now and then it lasts so much longer, to outlast generous leases.
+/// Now and then it goes on for so long without requests, to outlast generous leases and a limited number of retries.
 const LONG_OUTAGE: Span = Span::secs(10);
 /// Most answers take no longer than this...
 const USUAL_ANSWER: Span = Span::millis(200);
@@ -59,10 +59,25 @@ impl Attack {
             self.carry_out((fault, None), true);
         }
         self.wait(OUTAGE, Some(Span::millis(200)));
-        if self.draw.one_in(16) {
-            self.wait(LONG_OUTAGE, Some(Span::secs(1)));
-        }
         self.ask_everybody();
+        if self.draw.one_in(4) {
+            self.wait(LONG_OUTAGE, None);
+            if self.draw.one_in(4) {
+                self.ask_everybody();
+            }
+        }
+    }
+
+    /// For some seconds from the start, most messages are late by more than a usual timeout. So answers arrive in a later
+    /// round than their question.
+    pub fn slow_network(&mut self) {
+        for _ in 0..12 {
+            let (by, until) = (self.draw.millis(1, 1_500), self.now() + self.draw.millis(100, 400));
+            let actions = vec![(Span::ZERO, Action::Hold(Share::Most, by))];
+            let (left, rest, ready) = (u32::MAX, Span::ZERO, Time::ZERO);
+            let rules = vec![FaultRule { trigger: Trigger::Anything, at: None, odds: 1, left, rest, ready, actions }];
+            self.play_until(Phase { rules, pace: Some(Span::millis(300)), ..Phase::default() }, until, MOST_EVENTS);
+        }
     }
 
     /// One node or all of them restart three times, and one is asked the same each time. If clocks may be wrong, theirs
