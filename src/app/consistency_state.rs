@@ -16,6 +16,7 @@ const READ: f64 = 150.0;
 #[derive(Default)]
 pub(crate) struct ConsistencyState {
     asked: Asked,
+    as_promised: Asked,
     /// The run at which `asked` was read: how many events, how many interventions, the hash.
     read: Option<(u32, usize, u64)>,
     read_at: f64,
@@ -40,6 +41,10 @@ impl ConsistencyState {
     /// What clients asked.
     pub fn asked(&self) -> &Asked {
         &self.asked
+    }
+    /// The same with the verdict on the promised model, whichever is chosen. Cards mark an answer only if it breaks that.
+    pub fn as_promised(&self) -> &Asked {
+        &self.as_promised
     }
     /// What it comes to, level by level.
     pub fn judged(&self) -> &[Judged] {
@@ -106,10 +111,11 @@ impl ConsistencyState {
             self.judged = (0, Vec::new());
             self.client = self.client.take().filter(|client| !client.is_busy());
         }
-        let shown = std::mem::take(&mut self.asked.shown);
+        let shown = (std::mem::take(&mut self.asked.shown), std::mem::take(&mut self.as_promised.shown));
         self.asked = Asked::of(history);
+        self.as_promised = self.asked.clone();
         if !self.judged.1.is_empty() {
-            self.asked.shown = shown;
+            (self.asked.shown, self.as_promised.shown) = shown;
         }
         self.behind = true;
         true
@@ -152,21 +158,20 @@ impl ConsistencyState {
     }
 
     fn show(&mut self) {
-        let shown = match self.chosen().map(|judged| &judged.verdict) {
-            Some(Verdict::Holds { order }) => Shown { order: order.clone().unwrap_or_default(), ..Shown::default() },
-            Some(Verdict::Fails(refutation)) => Shown {
-                order: refutation.longest.clone(),
-                culprits: refutation.culprits(),
-                stuck: refutation.stuck,
-                arrows: refutation.cycle.iter().map(|edge| (edge.from, edge.to)).collect(),
-                blamed: None,
-            },
-            Some(Verdict::Unknown(_)) | None => Shown::default(),
-        };
-        let blamed = self.promised().and_then(|judged| match &judged.verdict {
-            Verdict::Fails(refutation) => refutation.stuck.or(refutation.culprits().into_iter().max()),
-            Verdict::Holds { .. } | Verdict::Unknown(_) => None,
-        });
-        self.asked.shown = Shown { blamed, ..shown };
+        (self.asked.shown, self.as_promised.shown) = (shown(self.chosen()), shown(self.promised()));
+    }
+}
+
+/// What the pictures show of a verdict.
+fn shown(judged: Option<&Judged>) -> Shown {
+    match judged.map(|judged| &judged.verdict) {
+        Some(Verdict::Holds { order }) => Shown { order: order.clone().unwrap_or_default(), ..Shown::default() },
+        Some(Verdict::Fails(refutation)) => Shown {
+            order: refutation.longest.clone(),
+            culprits: refutation.culprits(),
+            stuck: refutation.stuck,
+            arrows: refutation.cycle.iter().map(|edge| (edge.from, edge.to)).collect(),
+        },
+        Some(Verdict::Unknown(_)) | None => Shown::default(),
     }
 }

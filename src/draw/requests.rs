@@ -50,9 +50,9 @@ pub(crate) fn request_row(request: &Request, time: Time, asked: &Asked) -> Row {
     row
 }
 
-/// What is wrong with an answer, if it breaks the store's promise.
+/// What is wrong with an answer, if the checker blames it: the operation that fits nowhere, or the last of a cycle.
 fn verdict(request: &Request, asked: &Asked) -> Option<Item> {
-    let blamed = asked.shown.blamed?;
+    let blamed = asked.shown.stuck.or(asked.shown.culprits.iter().copied().max())?;
     let (answer, _) =
         request.answer.as_ref().filter(|_| asked.history.get(blamed).is_some_and(|op| op.id == request.id))?;
     let was_written = |value: &Value| {

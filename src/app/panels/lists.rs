@@ -34,7 +34,7 @@ pub(crate) fn nodes(app: &App) -> Html {
     let nodes = lab.session().nodes();
     let count = nodes.len().min(MOST);
     let bands = Bands::of(lab, &nodes);
-    let (contents, asked) = (Contents::of(lab, language), state.consistency.asked());
+    let (contents, asked) = (Contents::of(lab, language), state.consistency.as_promised());
     let requests = (count <= MOST_CARDS).then(|| picture::requests(lab.session()));
     let rows = nodes.iter().take(MOST).enumerate().map(|(at, node)| {
         let band = bands.as_ref().map(|bands| bands.row(node)).unwrap_or_default();

@@ -114,7 +114,7 @@ impl Look<'_> {
         match thing {
             Selection::Node(node) if node.index() < self.lab.session().names().len() => {
                 let state = self.app.state();
-                contents.node(node, &picture::requests(self.lab.session()), state.consistency.asked(), usize::MAX)
+                contents.node(node, &picture::requests(self.lab.session()), state.consistency.as_promised(), usize::MAX)
             }
             Selection::Message(name) => contents.message(name),
             _ => Html::default(),

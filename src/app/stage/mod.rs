@@ -295,7 +295,7 @@ impl Stage {
         let glance = Glance {
             session: lab.session(),
             now: &self.now,
-            asked: state.consistency.asked(),
+            asked: if board == Board::Cluster { state.consistency.as_promised() } else { state.consistency.asked() },
             selection: lab.selection,
             pinned: lab.pinned,
             lit: (state.why_state.why().map(|why| &why.lit).or(state.finder.lit())).filter(|_| !lab.moving()),

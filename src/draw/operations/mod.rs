@@ -45,9 +45,6 @@ pub struct Shown {
     pub stuck: Option<usize>,
     /// Which must come before which.
     pub arrows: Vec<(usize, usize)>,
-    /// The answer that breaks the store's promise, whichever model the rest is about: the one that fits nowhere, or the last
-    /// of a cycle.
-    pub blamed: Option<usize>,
 }
 
 /// The drawing of what clients asked.
