@@ -65,6 +65,9 @@ test("a link shows its own script, two tabs keep both edits, and every version c
 
 test("a browser that cannot store says so, keeps the text while the page is open, and asks before leaving", async () => {
   const { page } = await open("#script/echo");
+  // Not by closing the page: headless Chromium crashes now and then when it shows the question.
+  const asksBeforeLeaving = () => page.evaluate(() => !window.dispatchEvent(new Event("beforeunload", { cancelable: true })));
+  assert.equal(await asksBeforeLeaving(), false);
   await page.evaluate(() => {
     Storage.prototype.setItem = () => {
       throw new DOMException("full", "QuotaExceededError");
@@ -77,9 +80,7 @@ test("a browser that cannot store says so, keeps the text while the page is open
   await stands(page, { scenario: "raft/calm" });
   await go(page, "#script/echo");
   await holds(page, /mine\(\) \{$/);
-  const asked = page.waitForEvent("dialog");
-  await page.close({ runBeforeUnload: true });
-  assert.equal((await asked).type(), "beforeunload");
+  assert.equal(await asksBeforeLeaving(), true);
 });
 
 test("the failing run of an exercise keeps the edit and the task, in Chinese too, and passed levels are remembered", async () => {

@@ -74,7 +74,6 @@ export function lab() {
   before(async () => {
     if (!existsSync(join(DIST, "index.html"))) throw new Error("no dist/: run `trunk build --release` first");
     server = await serve(DIST);
-    browser = await launch();
   });
   afterEach(async () => {
     await Promise.all(contexts.splice(0).map((context) => context.close()));
@@ -86,6 +85,8 @@ export function lab() {
 
   /** Opens the page at `fragment` ("" or "#…"), and by default waits until the app is there. */
   async function open(fragment = "", { waitForStart = true, ...options } = {}) {
+    // A browser that has crashed fails one test, and not all that follow.
+    if (!browser?.isConnected()) browser = await launch();
     const opened = await openPage(browser, server.url + fragment, options);
     contexts.push(opened.context);
     if (waitForStart) await started(opened.page);
