@@ -83,7 +83,7 @@ impl ContextActions<'_> {
 /// What can be done with a thing as it is now.
 pub(crate) fn actions(lab: &Lab, thing: Selection, language: Language) -> Vec<ContextAction> {
     let mut actions = ContextActions { lab, language, list: Vec::new() };
-    if lab.session().is_log() {
+    if !lab.capabilities().can_branch {
         if let Selection::Node(node) = thing {
             turn(&mut actions, node);
         }
@@ -223,7 +223,7 @@ fn of_message(actions: &mut ContextActions, name: MsgName) {
 
 /// Things to try, made from what the protocol is and how the run stands.
 pub(crate) fn to_try(lab: &Lab, language: Language) -> Vec<ContextAction> {
-    if lab.session().is_log() {
+    if !lab.capabilities().can_branch {
         return Vec::new();
     }
     if lab.at_end() {

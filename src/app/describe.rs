@@ -46,7 +46,7 @@ pub(crate) fn narration(lab: &Lab, plainly: bool, language: Language) -> Option<
 }
 
 fn weight(lab: &Lab, id: EventId, row: &EventRow, plainly: bool) -> Option<u8> {
-    if lab.session().is_log() {
+    if !lab.capabilities().has_full_state {
         return Some(0);
     }
     if let What::Fault(index) = row.what {
@@ -224,7 +224,7 @@ pub(crate) fn span(span: Span) -> String {
 
 /// A moment of the run: in a log, which knows no times, how many steps of Lamport's there were.
 pub(crate) fn when(lab: &Lab, time: Time) -> String {
-    if lab.session().is_log() { format!("L {}", time.0 / TICK.0) } else { moment(time) }
+    if lab.capabilities().has_physical_time { moment(time) } else { format!("L {}", time.0 / TICK.0) }
 }
 
 /// A time of the run; from a second on with milliseconds, so that one can be read against the next.

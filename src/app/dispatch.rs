@@ -47,7 +47,9 @@ impl Command {
             },
             Command::Again if app.state().lesson.is_some() => lesson::again(app),
             Command::Again => interventions::restart_with(app, |_| ()),
-            Command::EditNetwork | Command::Gather if app.state().lab.session().is_log() => app.remark(Word::IsLog),
+            Command::EditNetwork | Command::Gather if !app.state().lab.capabilities().can_branch => {
+                app.remark(Word::IsLog)
+            }
             Command::Gather => app.change(|state| {
                 state.lab.gathering ^= true;
                 if !state.lab.gathering {
@@ -195,7 +197,7 @@ impl Command {
             }
             Command::Help => dialog::open(app, Dialog::Help),
             Command::Palette => dialog::open(app, Dialog::Palette),
-            Command::Performance if app.state().lab.session().is_log() => app.remark(Word::IsLog),
+            Command::Performance if !app.state().lab.capabilities().has_full_state => app.remark(Word::IsLog),
             Command::Performance => dialog::open(app, Dialog::Performance),
             Command::OpenLog => dialog::open(app, Dialog::Log),
             _ => dialog::open(app, Dialog::Save),

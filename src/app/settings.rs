@@ -4,10 +4,12 @@ use super::browser;
 use super::ui::Theme;
 use crate::draw::{Axis, Showing};
 use netsplit_scenario::Session;
+use netsplit_scenario::internal::Capabilities;
 
 /// How a diagram of a run is shown at first: as the last one was, but that the times of a log are made up.
 pub(crate) fn showing(session: &dyn Session) -> Showing {
-    let logical = session.is_log() || browser::recall("axis").as_deref() == Some("logical");
+    let has_physical_time = Capabilities::of(session.scenario()).has_physical_time;
+    let logical = !has_physical_time || browser::recall("axis").as_deref() == Some("logical");
     Showing {
         axis: if logical { Axis::Logical } else { Axis::Physical },
         vertical: browser::recall("time").as_deref() == Some("down"),

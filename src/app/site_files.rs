@@ -6,6 +6,7 @@ use crate::locale::ErrorMessage;
 use js_sys::{Function, Object, Promise, Reflect};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::file::{self, FileError, LONGEST_FILE};
+use netsplit_scenario::internal::Capabilities;
 use netsplit_text::words::quoted;
 use netsplit_text::{Localise, told};
 use wasm_bindgen::{JsCast, JsValue};
@@ -139,7 +140,7 @@ pub(crate) async fn scenario(path: &SitePath, written: &str) -> Result<Scenario,
     }
     let placed = |error: FileError| if error.is_in_script() { script_in.error(error) } else { path.error(error) };
     // That of a program cannot be opened before somebody has chosen its file.
-    let of_program = file::parse(&whole).ok().filter(|scenario| netsplit_scenario::program::named(scenario).is_some());
+    let of_program = file::parse(&whole).ok().filter(|scenario| Capabilities::of(scenario).needs_runtime);
     let mut scenario =
         of_program.map_or_else(|| file::open(&whole).map(|it| it.scenario().clone()), Ok).map_err(placed)?;
     let name = path.0.strip_suffix(TOML).map(|path| format!("{PREFIX}{path}"));

@@ -93,7 +93,7 @@ impl State {
     /// Whether the editor has the whole window.
     pub fn editor_fills(&self) -> bool {
         let ui = &self.ui;
-        let has_editor = self.lab.session().scenario().script().is_some() && self.lesson.is_none();
+        let has_editor = self.lab.capabilities().can_edit_source && self.lesson.is_none();
         ui.editor_fills && has_editor && ui.left_open && !ui.embedded && !ui.presenting
     }
     /// Whether a page of theory is open.

@@ -5,7 +5,7 @@ use super::lab::Lab;
 use super::worker_client::{WorkerClient, WorkerMessage};
 use crate::draw::Lit;
 use crate::worker::{ExplainTask, explain_link};
-use netsplit_scenario::program::named;
+use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::{Cursor, Link, Session, View};
 use netsplit_sim::{EventId, NodeId};
 use netsplit_study::why::{
@@ -136,7 +136,7 @@ impl WhyState {
             self.why = None;
         }
         // What a log says of itself has no other reasons.
-        let alarm = lab.alarm().filter(|_| self.why.is_none() && !lab.moving() && !lab.session().is_log());
+        let alarm = lab.alarm().filter(|_| self.why.is_none() && !lab.moving() && lab.capabilities().can_replay);
         if let Some(violation) = alarm.filter(|violation| !self.put_away.contains(&violation.invariant)) {
             self.ask_of(lab, violation.invariant);
             return true;
@@ -177,7 +177,7 @@ impl WhyState {
         };
         if let (None, Subject::Violation(name)) = (&self.worker, &why.subject)
             && link.cursor.events <= MOST_WITHOUT_WORKER
-            && named(&link.scenario).is_none()
+            && !Capabilities::of(&link.scenario).needs_runtime
         {
             why.explanation = explain_link(&link, name);
         }
@@ -228,7 +228,7 @@ impl Why {
 
     fn look_into(&mut self, session: &dyn Session, asked: Asked) {
         // Leaving events out would give a program new inputs, and only a worker can execute it.
-        if named(session.scenario()).is_some() {
+        if Capabilities::of(session.scenario()).needs_runtime {
             return self.light(session);
         }
         match Needs::new(session, asked) {

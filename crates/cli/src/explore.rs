@@ -5,6 +5,7 @@ use crate::input::{self, InputError};
 use crate::threads::threads;
 use crate::{CommandError, ExitStatus, never_ran, patience, remark};
 use netsplit_explore::space::{Bounds, Explored, MOST_NODES, Scope, Standing, requests, shared, tolerated};
+use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::{check::check, names};
 use netsplit_study::sweep::link_to;
 use serde_json::json;
@@ -16,7 +17,7 @@ pub fn explore(how: &ExploreArgs, out: &mut impl Write) -> Result<ExitStatus, Co
     input.add_bugs(&how.bug);
     let base = input.scenario.with_deeds(&input.interventions);
     let about = check(&base).map_err(InputError::Unplayable)?;
-    if about.name == netsplit_scenario::program::PROGRAM {
+    if !Capabilities::of(&base).can_explore {
         let opaque = "explore cannot run a program, because it cannot copy or compare its states: use `netsplit hunt`";
         return Err(InputError::Unknown(opaque.to_owned()).into());
     }

@@ -3,6 +3,7 @@
 use crate::programs::{self, ProgramError};
 use crate::{log_file, remark};
 use netsplit_scenario::check::check;
+use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::link::{self, LONGEST_LINK, LinkError, decode};
 use netsplit_scenario::{Cursor, Problem, Scenario, Session, Tree, Unplayable, file, gallery, open, program, script};
 use netsplit_sim::{Planned, Time};
@@ -206,7 +207,7 @@ fn understand(name: &str, text: &str, until: Time) -> Result<Input, InputError> 
 
 /// Whether a scenario names a program, and has no mistake. It cannot be opened before that program is loaded.
 fn needs_only_its_program(scenario: &Scenario) -> bool {
-    program::named(scenario).is_some()
+    Capabilities::of(scenario).needs_runtime
         && check(scenario).is_ok()
         && open(scenario.clone()).err().is_none_or(|error| program::missing(&error))
 }

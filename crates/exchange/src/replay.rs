@@ -23,7 +23,7 @@ pub static LOG: About = ANY_LOG;
 static RECORDING: About = About { invariants: &[TEST, CLOCKS, COMPLETE], ..ANY_LOG };
 
 const ANY_LOG: About = About {
-    name: "log",
+    name: netsplit_scenario::internal::LOG,
     title: words("Log of a real system", "真实系统的日志"),
     summary: words(
         "Events of a real system, ordered by the vector clocks in its log.",

@@ -3,7 +3,8 @@
 use netsplit_exchange::export::{ExportFormat, export};
 use netsplit_exchange::shiviz::{Execution, read_file, read_marked};
 use netsplit_exchange::{Replay, export::Export};
-use netsplit_scenario::{Cursor, Progress, Session, catalogue, open};
+use netsplit_scenario::internal::Capabilities;
+use netsplit_scenario::{Cursor, Progress, Session, catalogue, gallery, open};
 use netsplit_sim::draw::Seed;
 use netsplit_sim::trace::Fate;
 use netsplit_sim::{EventId, Intervention, NodeId, Time};
@@ -79,6 +80,20 @@ fn it_stands_still_at_its_end_and_refuses_what_people_do() {
         let refused = replay.intervene(Intervention::Heal).expect_err("it is over");
         assert!(refused.to_string().contains("log of a real system"), "{refused}");
         assert!(!replay.undo() && replay.interventions().is_empty());
+    }
+}
+
+#[test]
+fn runs_and_logs_do_what_their_capabilities_say() {
+    let run = |name: &str| open(gallery::find(name).expect("it is in the gallery")).expect("it can be played");
+    let log = Box::new(Replay::new(logs().next().expect("there are protocols"), ""));
+    let sessions: [Box<dyn Session>; 3] = [run("raft/leader-crash"), run("script/echo"), log];
+    for mut session in sessions {
+        let scenario = session.scenario().clone();
+        let (name, capabilities) = (&scenario.protocol, Capabilities::of(&scenario));
+        assert_eq!(capabilities.can_branch, session.intervene(Intervention::Heal).is_ok(), "{name}");
+        assert_eq!(capabilities.can_replay, open(scenario.clone()).is_ok(), "{name}");
+        assert_eq!(capabilities.can_edit_source, scenario.script().is_some(), "{name}");
     }
 }
 

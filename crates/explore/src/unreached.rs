@@ -2,7 +2,8 @@
 
 use crate::hunt::Covered;
 use netsplit_protocols::{Line, Words};
-use netsplit_scenario::{Scenario, check, program, script};
+use netsplit_scenario::internal::Capabilities;
+use netsplit_scenario::{Scenario, check, script};
 use netsplit_sim::trace::Trace;
 use netsplit_sim::{Bilingual, EventId, Localise, told};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -57,8 +58,7 @@ impl Unreached {
     /// What a search of a scenario has not covered.
     pub fn of(scenario: &Scenario, covered: &Covered) -> Unreached {
         let Ok(about) = check::protocol(scenario) else { return Unreached::default() };
-        // The lines of a program's protocol are ours, and say nothing about the program.
-        if about.name == program::PROGRAM {
+        if !Capabilities::of(scenario).has_coverage {
             return Unreached::default();
         }
         let places: Vec<Place> = match script::design(scenario) {

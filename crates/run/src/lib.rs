@@ -40,10 +40,13 @@ mod workload;
 
 use netsplit_check::verdict::Budget;
 
-/// What the grader needs. It can change in any release.
+/// For Netsplit's own crates. It can change in any release.
 #[doc(hidden)]
 pub mod internal {
+    mod capabilities;
     pub mod exam;
+
+    pub use capabilities::{Capabilities, LOG};
 }
 
 pub use check::Unplayable;

@@ -1,9 +1,10 @@
 //! Node names: the prefix of the node's part and a number, in the order of the parts.
 
 use crate::catalogue;
+use crate::internal::Capabilities;
 use crate::model::Scenario;
 use crate::tree::Tree;
-use netsplit_program::{CLIENT, NODE, PROGRAM};
+use netsplit_program::{CLIENT, NODE};
 use netsplit_protocols::script::Design;
 use netsplit_protocols::{About, Part};
 use netsplit_sim::{NodeId, Target};
@@ -12,7 +13,8 @@ use std::sync::Arc;
 /// How many nodes of a scenario play a part.
 pub fn count(scenario: &Scenario, part: &Part) -> u16 {
     // As in Maelstrom, each node of a program has a client.
-    let of_nodes = || scenario.nodes.get(NODE).filter(|_| scenario.protocol == PROGRAM && part.name == CLIENT);
+    let of_nodes =
+        || scenario.nodes.get(NODE).filter(|_| part.name == CLIENT && Capabilities::of(scenario).is_maelstrom_test);
     scenario.nodes.get(part.name).or_else(of_nodes).copied().unwrap_or(part.usual)
 }
 
@@ -97,10 +99,10 @@ pub fn liars(about: &About, scenario: &Scenario) -> u16 {
 
 /// The name of a part's nth node, counted from 0. A program's messages have Maelstrom's names: n0, c0 and lin-kv.
 pub fn nth(about: &About, part: &Part, nth: u32) -> String {
-    match about.name {
-        PROGRAM if part.prefix == part.name => part.name.to_owned(),
-        PROGRAM => format!("{}{nth}", part.prefix),
-        _ => format!("{}{}", part.prefix, nth + 1),
+    match Capabilities::of_protocol(about.name).is_maelstrom_test {
+        true if part.prefix == part.name => part.name.to_owned(),
+        true => format!("{}{nth}", part.prefix),
+        false => format!("{}{}", part.prefix, nth + 1),
     }
 }
 

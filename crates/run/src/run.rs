@@ -4,6 +4,7 @@ mod awaited;
 
 use crate::check::{MOST_PLANNED, Unplayable, check_interventions};
 use crate::expectation::{self, Known};
+use crate::internal::Capabilities;
 use crate::model::{Scenario, Workload};
 use crate::problem::Problem;
 use crate::session::{
@@ -44,7 +45,7 @@ pub(crate) struct Run {
     judged: RefCell<BTreeMap<Level, (u32, Option<Judged>)>>,
     /// So much each of those searches may take.
     budget: Budget,
-    is_program: bool,
+    needs_runtime: bool,
     /// Where the cursor was going when an output of the program was missing.
     awaited: Option<Cursor>,
 }
@@ -73,7 +74,7 @@ impl Run {
             known: RefCell::new(Known::nothing(&scenario)),
             judged: RefCell::default(),
             budget: if hashing { JUDGED_WITHIN } else { ONE_OF_MANY },
-            is_program: about.name == netsplit_program::PROGRAM,
+            needs_runtime: Capabilities::of(&scenario).needs_runtime,
             awaited: None,
             scenario,
             names,
@@ -327,7 +328,7 @@ impl Session for Run {
         let room = LONGEST_RUN.saturating_sub(self.world().events());
         let mut left = budget.min(room);
         while !self.is_flooded() {
-            let stretch = left.min(if self.is_program { 1 } else { STRETCH });
+            let stretch = left.min(if self.needs_runtime { 1 } else { STRETCH });
             left -= stretch;
             let Some(played) = self.if_known(self.cursor(), |recording| recording.advance(until, stretch)) else {
                 break;
@@ -357,7 +358,7 @@ impl Session for Run {
         self.awaited
     }
     fn fast_forward(&mut self, to: Cursor) {
-        if self.is_program {
+        if self.needs_runtime {
             return self.fast_forward_known(to);
         }
         self.recording.fast_forward(to.events, to.time, LONGEST_RUN);

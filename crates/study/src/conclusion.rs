@@ -51,7 +51,7 @@ impl Conclusion {
     /// verdict on the promised model.
     pub fn provisional(session: &dyn Session, promise: Option<&Judged>) -> Conclusion {
         let broken = promise.and_then(|judged| flaws::broken_promise(session, judged));
-        let undecided = session.is_log().then(|| flaws::no_verdict(session)).flatten();
+        let undecided = flaws::no_logged_verdict(session);
         Conclusion::new(session, flaws::violations(session).chain(broken).chain(undecided).collect())
     }
 

@@ -168,10 +168,16 @@ fn broken_isolation(session: &dyn Session) -> Option<(EventId, Flaw)> {
 /// How a [`Flaw::Undecided`] begins that is about a program's test.
 const NO_VERDICT: &str = "the test has no verdict";
 
+/// Why the test that a log has recorded has neither passed nor failed.
+pub(crate) fn no_logged_verdict(session: &dyn Session) -> Option<(EventId, Flaw)> {
+    let Recorded::Log(log) = session.recorded() else { return None };
+    log.undecided().map(|why| (latest(session), Flaw::Undecided(format!("{NO_VERDICT}: {why}"))))
+}
+
 /// Why a program has neither passed its test nor failed it, by the end of its scenario.
 pub(crate) fn no_verdict(session: &dyn Session) -> Option<(EventId, Flaw)> {
-    if let Recorded::Log(log) = session.recorded() {
-        return log.undecided().map(|why| (latest(session), Flaw::Undecided(format!("{NO_VERDICT}: {why}"))));
+    if let Some(logged) = no_logged_verdict(session) {
+        return Some(logged);
     }
     let is_over = session.recorded_until() >= session.scenario().until;
     // A history is reported as a violation only when its test is over. Until then, a failing one must not pass.

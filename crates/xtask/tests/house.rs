@@ -188,6 +188,24 @@ fn engine_page_and_command_line_name_no_protocol() {
     }
 }
 
+/// They ask what a run can do (`Capabilities`), so that another kind of run is one more row of that table.
+#[test]
+fn page_command_line_and_searches_do_not_test_the_kind_of_a_run() {
+    let tests_kind = |line: &str| {
+        let compared = ["name == ", "name != ", "protocol == ", "protocol != "];
+        let compared = compared.iter().filter_map(|sign| line.split_once(sign)).map(|(_, rest)| rest);
+        let mut names = compared.filter_map(|rest| rest.split([' ', ')', ',', ';']).next()?.rsplit("::").next());
+        names.any(|name| ["SCRIPT", "PROGRAM", "LOG", "\"script\"", "\"program\""].contains(&name))
+            || [".is_log()", ".script().is_some()", ".script().is_none()"].iter().any(|call| line.contains(call))
+    };
+    assert!(tests_kind("if about.name == program::PROGRAM {") && !tests_kind("if about.name == current {"));
+    for folder in ["crates/study/src", "crates/explore/src", "crates/exchange/src", "crates/cli/src", "src"] {
+        for (file, text) in sources(folder) {
+            assert_eq!(code(&text).lines().find(|line| tests_kind(line)), None, "{file} must ask `Capabilities`");
+        }
+    }
+}
+
 /// What runs in a page also runs natively, and is tested there.
 #[test]
 fn only_the_page_touches_the_browser() {

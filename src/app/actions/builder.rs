@@ -20,7 +20,7 @@ pub(crate) fn begin_new(app: &App) {
 
 /// Opens the current scenario, with what was done to its run, and puts the focus on the field for these keys.
 pub(crate) fn edit_at(app: &App, keys: &[&str]) {
-    if app.state().lab.session().is_log() {
+    if !app.state().lab.capabilities().can_replay {
         return app.remark(Word::IsLog);
     }
     let text = {

@@ -12,7 +12,7 @@ use netsplit_scenario::link::{Link, decode};
 
 /// Opens the panel, and searches for any broken promise if nobody has hunted yet.
 pub(crate) fn open(app: &App) {
-    if app.state().lab.session().is_log() {
+    if !app.state().lab.capabilities().can_search {
         return app.remark(Word::IsLog);
     }
     app.change(|State { lab, hunt, ui, .. }| {
@@ -37,7 +37,7 @@ pub(crate) fn start(app: &App) {
 
 /// Opens the panel, and goes through every order of events.
 pub(crate) fn explore(app: &App) {
-    if app.state().lab.session().is_log() {
+    if !app.state().lab.capabilities().can_search {
         return app.remark(Word::IsLog);
     }
     app.change(|State { lab, hunt, ui, .. }| {
@@ -78,7 +78,7 @@ fn link_of(app: &App, found: &Found) -> Result<Link, ErrorMessage> {
     let mut find = decode(&found.link)?;
     let state = app.state();
     let searched = state.lab.session().scenario();
-    if searched.script().is_some() {
+    if state.lab.capabilities().can_edit_source {
         find.scenario.name.clone_from(&searched.name);
         (find.scenario.prose, find.scenario.prose_zh) = (searched.prose.clone(), searched.prose_zh.clone());
     }

@@ -28,7 +28,7 @@ pub(crate) fn switch_branch(app: &App, to: u32) {
 
 /// The same run anew, with something about its scenario changed.
 pub(crate) fn restart_with(app: &App, change: impl FnOnce(&mut Scenario)) {
-    if app.state().lab.session().is_log() {
+    if !app.state().lab.capabilities().can_replay {
         return app.remark(Word::IsLog);
     }
     let mut scenario = app.state().lab.session().scenario().clone();

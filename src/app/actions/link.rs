@@ -30,7 +30,7 @@ pub(crate) fn push_fragment(app: &App, fragment: &str) {
 /// Whether what is open is no run that a link could hold, or belongs to a lesson, which has an address of its own.
 fn is_missing(app: &App) -> bool {
     let state = app.state();
-    state.has_theory() || state.lesson.is_some() || state.lab.session().is_log()
+    state.has_theory() || state.lesson.is_some() || !state.lab.capabilities().can_replay
 }
 
 /// Writes the run as it stands into the address; what no link holds stays at its own, and so does a request that
@@ -66,7 +66,7 @@ pub(crate) fn copy(app: &App) {
 
 /// Brings the address up to date, copies a text made of it, and says what that lacks, or else `copied`.
 fn copy_with(app: &App, copied: Word, text: impl FnOnce(&str) -> String) {
-    if app.state().lab.session().is_log() {
+    if !app.state().lab.capabilities().can_replay {
         return app.remark(Word::LogHasNoLink);
     }
     let unanswered = app.address().borrow().is_unanswered();

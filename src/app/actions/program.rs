@@ -8,6 +8,7 @@ use crate::app::programs::{Form, Pending, ProgramFile, WantedRun, digest, store}
 use crate::app::ui::{Detail, Dialog, Place, Text};
 use crate::app::{address, browser};
 use crate::locale::ErrorMessage;
+use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::program::{self, Digest, SAVED_ENDING};
 use netsplit_scenario::{Link, Scenario, file};
 use netsplit_text::{Words, told, words};
@@ -138,7 +139,7 @@ fn open_saved(app: &App, bytes: &[u8]) -> Result<(), ErrorMessage> {
 
 /// Opens a scenario file if it names a program; false if it names none, or has a mistake.
 pub(crate) fn open_scenario_file(app: &App, text: &str) -> bool {
-    let scenario = file::parse(text).ok().filter(|scenario| program::named(scenario).is_some());
+    let scenario = file::parse(text).ok().filter(|scenario| Capabilities::of(scenario).needs_runtime);
     scenario.map(|scenario| open_run(app, WantedRun::Scenario(Box::new(scenario)))).is_some()
 }
 

@@ -16,7 +16,7 @@ pub(crate) fn put(app: &App, lab: Lab, playing: bool) {
     app.change(|state| state.hunt = HuntState::default());
     // Before the run changes, so that the draft of the old one is not taken for an edit of the new one.
     app.change(|state| state.editor.open(&lab, &state.drafts));
-    app.change_ui(|ui| ui.editor_fills &= lab.session().scenario().script().is_some());
+    app.change_ui(|ui| ui.editor_fills &= lab.capabilities().can_edit_source);
     replace(app, lab, playing);
     app.stage().borrow_mut().forget();
 }

@@ -9,9 +9,10 @@ use crate::app::lab::Lab;
 use crate::app::state::State;
 use crate::app::ui::{Place, Small, Text};
 use crate::locale::{ErrorMessage, Word};
+use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::link::decode;
 use netsplit_scenario::script::editable;
-use netsplit_scenario::{Scenario, Selection, Tree, Unplayable, catalogue, gallery};
+use netsplit_scenario::{Scenario, Selection, Tree, Unplayable, gallery};
 use wasm_bindgen_futures::spawn_local;
 
 /// So many events are played at once to come to the moment that was shown.
@@ -19,8 +20,8 @@ const MOST: u32 = 200_000;
 
 /// Opens the editor, with the first of the protocols to begin with if the run is of no script.
 pub(crate) fn open(app: &App) {
-    if app.state().lab.session().scenario().script().is_none() {
-        let first = gallery::entries().find(|entry| entry.about.name == catalogue::SCRIPT);
+    if !app.state().lab.capabilities().can_edit_source {
+        let first = gallery::entries().find(|entry| Capabilities::of_protocol(entry.about.name).can_edit_source);
         let Some(scenario) = first.and_then(|entry| entry.scenario().ok()) else { return };
         if let Err(reason) = run::start(app, scenario) {
             return app.show_error(Place::Intervention, reason);

@@ -10,7 +10,7 @@ use crate::app::{address, progress};
 use crate::locale::ErrorMessage;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::file::{self, Kind};
-use netsplit_scenario::program::named;
+use netsplit_scenario::internal::Capabilities;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 
@@ -52,7 +52,7 @@ async fn load(path: &SitePath) -> Result<Loaded, ErrorMessage> {
 
 fn show(app: &App, path: SitePath, loaded: Loaded, step: usize) -> Result<(), ErrorMessage> {
     match loaded {
-        Loaded::Scenario(scenario) if named(&scenario).is_some() => {
+        Loaded::Scenario(scenario) if Capabilities::of(&scenario).needs_runtime => {
             program::open_run(app, WantedRun::Scenario(scenario))
         }
         Loaded::Scenario(scenario) => {

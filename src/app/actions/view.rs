@@ -17,7 +17,7 @@ pub(crate) fn show(app: &App, change: impl FnOnce(&mut Showing)) {
     });
     browser::remember("time", if showing.vertical { "down" } else { "onward" });
     browser::remember("local", if showing.collapsed { "collapsed" } else { "each" });
-    if !app.state().lab.session().is_log() {
+    if app.state().lab.capabilities().has_physical_time {
         browser::remember("axis", if showing.axis == Axis::Logical { "logical" } else { "physical" });
     }
 }

@@ -8,7 +8,7 @@ use crate::app::ui::{Dialog, Middle, Place, Shelf, Ui};
 use crate::app::{address, browser};
 use crate::locale::{ErrorMessage, Word};
 use netsplit_protocols::About;
-use netsplit_scenario::program::named;
+use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::{catalogue, file, gallery};
 
 /// Whether somebody comes for the first time, and with no link.
@@ -54,12 +54,13 @@ pub(crate) fn open_address(app: &App) {
         dialog::close(app, Dialog::Gallery);
     }
     let route = address::read(&fragment);
-    let is_of_program = matches!(&route, Ok(address::Route::Link(link)) if named(&link.scenario).is_some());
-    if !is_of_program && !matches!(route, Ok(address::Route::Program)) {
+    let needs_runtime =
+        matches!(&route, Ok(address::Route::Link(link)) if Capabilities::of(&link.scenario).needs_runtime);
+    if !needs_runtime && !matches!(route, Ok(address::Route::Program)) {
         dialog::close(app, Dialog::Program);
     }
     let opened = match route {
-        Ok(address::Route::Link(link)) if is_of_program => {
+        Ok(address::Route::Link(link)) if needs_runtime => {
             app.address().borrow_mut().adopt(&fragment, false);
             return program::open_run(app, WantedRun::Link(link));
         }

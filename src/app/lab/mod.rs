@@ -7,6 +7,7 @@ use crate::draw::{CutLine, Showing};
 use netsplit_exchange::{Export, ExportFormat};
 use netsplit_protocols::{About, Role};
 use netsplit_scenario::branches::{self, Branches};
+use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::link::{Link, Selection, View};
 use netsplit_scenario::open::{self, Verdict};
 use netsplit_scenario::session::{Cursor, NodeNow, Session};
@@ -161,6 +162,10 @@ impl Lab {
     /// What the protocol says about itself.
     pub fn about(&self) -> &'static About {
         self.session.about()
+    }
+    /// What can be done with the run.
+    pub fn capabilities(&self) -> Capabilities {
+        Capabilities::of(self.session.scenario())
     }
     /// A node's name.
     pub fn name(&self, node: NodeId) -> &str {

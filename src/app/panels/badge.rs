@@ -39,7 +39,7 @@ pub(super) fn badge(app: &App) -> Html {
             </button>
             if let Some(onclick) = explain {
                 <button type="button" class="link large-only" {onclick}>{ language.say(Word::WhyShow) }</button>
-            } else if !has_violation && !lab.session().is_log() {
+            } else if !has_violation && lab.capabilities().can_search {
                 <button type="button" class="link large-only" onclick={run(app, Command::Hunt)} data-action="hunt"
                     title={Command::Hunt.title(language)}>{ language.say(Word::TryToBreak) }</button>
             }
@@ -49,7 +49,7 @@ pub(super) fn badge(app: &App) -> Html {
 
 fn holding(lab: &Lab, language: Language) -> String {
     let invariants = lab.about().invariants;
-    if lab.session().is_log() {
+    if !lab.capabilities().has_full_state {
         let is_test = invariants.iter().any(|invariant| invariant.name == TEST_PASSES);
         return language.say(if is_test { Word::TestPassed } else { Word::ClocksAgree }).to_owned();
     }

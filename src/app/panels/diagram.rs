@@ -160,7 +160,7 @@ pub(crate) fn sieve(app: &App) -> Html {
                 if kinds.is_empty() { <span class="faint">{ language.say(Word::NoTypes) }</span> }
                 { for types }
             </fieldset>
-            if !lab.session().is_log() { { saying(app, lab, language) } }
+            if lab.capabilities().has_full_state { { saying(app, lab, language) } }
             if !parts.is_empty() {
                 <fieldset>
                     <legend>{ language.say(Word::GroupsShown) }</legend>

@@ -21,7 +21,7 @@ pub(super) const OTHER_RUNS: &str = "other-runs";
 pub(super) fn other_runs(app: &App) -> Html {
     let state = app.state();
     let (hunt, language) = (&state.hunt, state.ui.language);
-    if state.lab.session().is_log() {
+    if !state.lab.capabilities().can_search {
         return Html::default();
     }
     let act = |act: fn(&App)| {

@@ -28,7 +28,7 @@ pub(crate) fn inspector(app: &App) -> Html {
     let mut choices =
         vec![tab(Detail::Thing, Word::Selection), tab(Detail::Nodes, Word::Nodes), tab(Detail::Events, Word::Events)];
     // A log knows nothing of clients, and of time no more than an order.
-    if !state.lab.session().is_log() {
+    if state.lab.capabilities().has_full_state {
         choices.extend([tab(Detail::Clients, Word::Clients), tab(Detail::Performance, Word::Figures)]);
     }
     if state.compared.is_some() {

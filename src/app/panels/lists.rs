@@ -111,7 +111,7 @@ fn tone(prominence: Prominence) -> &'static str {
 
 /// The sides of a partition, the links that are cut, and those that behave otherwise.
 fn network(app: &App, lab: &Lab, language: Language) -> Html {
-    if lab.session().is_log() {
+    if !lab.capabilities().has_full_state {
         return Html::default();
     }
     let network = lab.session().network();

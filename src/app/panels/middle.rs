@@ -107,7 +107,7 @@ fn cluster_tools(app: &App, lab: &Lab, language: Language) -> Html {
     let fill = if fills { (Icon::Shrink, Word::ShowBoth) } else { (Icon::Grow, Word::FillCluster) };
     html! {
         <div class="tools" role="toolbar" aria-label={language.say(Word::Cluster)}>
-            if !lab.session().is_log() {
+            if lab.capabilities().can_branch {
             <button type="button" class="button bare" aria-pressed={lab.editing.to_string()} data-action="edit"
                 onclick={run(app, Command::EditNetwork)} title={Command::EditNetwork.title(language)}
                 aria-label={language.say(Word::EditNetwork)}>{ icon(Icon::Network) }</button>
@@ -260,10 +260,10 @@ pub(super) fn alarm(app: &App, lab: &Lab, language: Language) -> Html {
                     if let Some(statement) = statement { <p class="alarm-statement">{ statement }</p> }
                 </div>
                 { evidence(app, lab, violation, language) }
-                if !lab.session().is_log() { { in_short(app, lab, invariant, language) } }
+                if lab.capabilities().can_replay { { in_short(app, lab, invariant, language) } }
             </div>
             <div class="alarm-actions">
-                if !lab.session().is_log() {
+                if lab.capabilities().can_replay {
                     { button(Some(Icon::Link), language.say(Word::CopyLink), run(app, Command::CopyLink)) }
                 }
                 { icon_button(Icon::Close, language.say(Word::Close), close) }

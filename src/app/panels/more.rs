@@ -51,7 +51,7 @@ pub(super) fn More() -> Html {
         let word = if command == Command::Language { "English / 中文" } else { language.say(command.word()) };
         html! { <button type="button" class="menu-item" {onclick}>{ icon(which) }<span>{ word }</span></button> }
     };
-    let has_seed = state.lesson.is_none() && !state.lab.session().is_log();
+    let has_seed = state.lesson.is_none() && state.lab.capabilities().can_replay;
     let commands = COMMANDS.into_iter().filter(|(command, _)| has_seed || *command != Command::NewSeed);
     let (opens, name) = (!*is_open, language.say(Word::MoreControls));
     html! {

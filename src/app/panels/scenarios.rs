@@ -155,7 +155,7 @@ fn actions(app: &App, is_index: bool, show: &Callback<Showing>) -> Html {
             <button type="button" class="button primary" data-action="new-scenario" onclick={give(app, Command::NewScenario)}>
                 { icon(Icon::Add) }<span>{ language.say(Word::NewScenario) }</span>
             </button>
-            if !app.state().lab.session().is_log() && !app.state().has_theory() {
+            if app.state().lab.capabilities().can_replay && !app.state().has_theory() {
                 { button(Some(Icon::Edit), language.say(Word::EditScenario), give(app, Command::EditScenario)) }
             }
             { button(Some(Icon::File), language.say(Word::RunProgram), run_program) }

@@ -203,7 +203,7 @@ impl Look<'_> {
     }
 
     fn state(&self, node: NodeId, now: &StateNow, before: Option<&StateNow>) -> Html {
-        if self.lab.session().is_log() {
+        if !self.lab.capabilities().has_full_state {
             let logged =
                 now.volatile.as_ref().map(|state| tree(state, before.and_then(|it| it.volatile.as_ref()), None));
             return section(self.say(Word::Logged), "", html! { <>{ for logged }</> });
@@ -234,7 +234,7 @@ impl Look<'_> {
                 <dl class="tree">
                     { fact(self.say(Word::Lamport), html! { lamport }) }
                     { fact(self.say(Word::Vector), self.vector(&now.vector, before.map(|it| &*it.vector))) }
-                    if !self.lab.session().is_log() {
+                    if self.lab.capabilities().has_physical_time {
                         { fact(self.say(Word::OwnClock), html! { format!("{}{drift}", self.at(now.clock)) }) }
                     }
                 </dl>
@@ -250,7 +250,7 @@ impl Look<'_> {
     }
 
     fn disk(&self, node: NodeId, state: &StateNow) -> Html {
-        if self.lab.session().is_log() {
+        if !self.lab.capabilities().has_full_state {
             return Html::default();
         }
         let unsynced = self.lab.session().nodes().get(node.index()).map_or(0, |now| now.unsynced);
@@ -415,7 +415,7 @@ impl Look<'_> {
                 <dl class="tree">
                     { fact(self.say(Word::SentAt), html! { <>{ self.at(row.sent) }{ " " }{ for row.cause.some().map(|it| self.to_event(it)) }</> }) }
                     if let Some(event) = arrived { { fact(self.say(Word::ArrivedAt), html! { <>{ self.at(row.ends) }{ " " }{ self.to_event(event) }</> }) } }
-                    if !self.lab.session().is_log() {
+                    if self.lab.capabilities().has_physical_time {
                         { fact(self.say(Word::Travels), html! { describe::span(row.ends.since(row.sent)) }) }
                     }
                     { fact(self.say(Word::LinkName), self.to_thing(link, format!("{} → {}", self.lab.name(name.from), self.lab.name(name.to)))) }
@@ -427,7 +427,7 @@ impl Look<'_> {
     }
 
     fn link(&self, from: NodeId, to: NodeId) -> Html {
-        if self.lab.session().is_log() {
+        if !self.lab.capabilities().has_full_state {
             return Html::default();
         }
         html! { <>{ self.one_way(from, to) }{ self.one_way(to, from) }</> }

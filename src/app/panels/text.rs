@@ -23,7 +23,6 @@ use crate::locale::{Language, Word};
 use netsplit_protocols::{Bug, Invariant, Line, Words};
 use netsplit_scenario::Expectation;
 use netsplit_scenario::Outcome;
-use netsplit_scenario::program::named;
 use netsplit_scenario::script::design;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -37,7 +36,7 @@ pub(crate) fn text_panel(app: &App) -> Html {
         return html! { <aside class="text-panel folded" aria-label={language.say(Word::Text)}>{ fold }</aside> };
     }
     let writes = design(lab.session().scenario()).is_some();
-    let is_program = named(lab.session().scenario()).is_some();
+    let has_result = lab.capabilities().is_maelstrom_test;
     let tab = |id: Text, word: Word| Tab { id, label: language.say(word).into(), panel: "text-page" };
     let mut choices = vec![
         tab(Text::Code, if writes { Word::Script } else { Word::Code }),
@@ -45,10 +44,10 @@ pub(crate) fn text_panel(app: &App) -> Html {
         tab(Text::Page, Word::Page),
     ];
     // A program has its result first, and no page of its own.
-    if is_program {
+    if has_result {
         choices = vec![tab(Text::Code, Word::ProgramTab), tab(Text::Rules, Word::Rules), tab(Text::Page, Word::Code)];
     }
-    if lab.session().is_log() {
+    if !lab.capabilities().has_full_state {
         choices = vec![tab(Text::Page, Word::AboutLogs)];
     }
     let current = if choices.iter().any(|tab| tab.id == current) { current } else { Text::Page };
@@ -69,7 +68,7 @@ pub(crate) fn text_panel(app: &App) -> Html {
             <div class="story">
                 <div class="story-head">
                     <h2>{ describe::title(scenario, language) }</h2>
-                    if !lab.session().is_log() { { icon_button(Icon::Edit, language.say(Word::EditScenario), run(app, Command::EditScenario)) } }
+                    if lab.capabilities().can_replay { { icon_button(Icon::Edit, language.say(Word::EditScenario), run(app, Command::EditScenario)) } }
                     { fold }
                 </div>
                 <p>{ describe::watch(scenario, language) }</p>
@@ -77,10 +76,10 @@ pub(crate) fn text_panel(app: &App) -> Html {
             <div class="panel-head">{ tabs(language.say(Word::Text), &choices, current, choose) }</div>
             <div class="panel-body" id="text-page" role="tabpanel" tabindex="0" aria-label={language.say(Word::Text)}>
                 { match current {
-                    Text::Code if is_program => html! { <ProgramResult /> },
+                    Text::Code if has_result => html! { <ProgramResult /> },
                     Text::Code => code(app),
                     Text::Rules => rules(app, lab, language),
-                    Text::Page if is_program => code(app),
+                    Text::Page if has_result => code(app),
                     Text::Page => html! { <ProtocolPage /> },
                 } }
             </div>
@@ -140,7 +139,7 @@ fn code(app: &App) -> Html {
     let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     let lit = lit(lab);
-    if lab.session().scenario().script().is_some() {
+    if lab.capabilities().can_edit_source {
         return html! { <><Editor {lit} /><FollowLit /></> };
     }
     let lines = lab.about().lines;

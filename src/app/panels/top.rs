@@ -85,7 +85,7 @@ pub(crate) fn brand() -> Html {
 
 fn seed(app: &App) -> Html {
     let language = app.language();
-    if app.state().lab.session().is_log() {
+    if !app.state().lab.capabilities().can_replay {
         return Html::default();
     }
     let seed = app.state().lab.session().scenario().seed;

@@ -74,7 +74,7 @@ pub(super) fn speed(app: &App, lab: &Lab, language: Language) -> Html {
         Callback::from(move |speed| app.change(|state| state.lab.speed = speed))
     };
     let told = match lab.pace() {
-        Some(pace) if lab.session().is_log() => {
+        Some(pace) if !lab.capabilities().has_physical_time => {
             let steps = language.fill(Word::Steps, &[("count", &(pace.0 / TICK.0).to_string())]);
             language.fill(Word::PerSecond, &[("span", &steps)])
         }

@@ -7,6 +7,7 @@ use crate::draw::Glance;
 use crate::draw::geometry::{Point, point};
 use crate::draw::phrase::{HEIGHT, Look, Phrase, name_beside};
 use netsplit_scenario::Selection;
+use netsplit_scenario::internal::Capabilities;
 use netsplit_sim::{EventId, MsgId};
 
 /// With more events or messages than this in view, nothing is labelled.
@@ -113,7 +114,8 @@ impl SpaceTimeView {
         let selected = if let Some(Selection::Event(event)) = glance.selection { Some(event) } else { None };
         let chosen: Vec<EventId> =
             selected.into_iter().chain(glance.pinned.filter(|it| Some(*it) != selected)).collect();
-        let shows_all = glance.session.is_log() && dots.len() <= STAMPED && trace.len() <= SWEPT && !self.playing;
+        let is_logical = !Capabilities::of(glance.session.scenario()).has_physical_time;
+        let shows_all = is_logical && dots.len() <= STAMPED && trace.len() <= SWEPT && !self.playing;
         let in_view = dots.iter().map(|dot| dot.id).filter(|_| shows_all);
         let unstamped = in_view.chain(chosen.iter().copied()).filter(|event| self.readings.stamp(*event).is_none());
         self.readings.read_vectors(glance, &unstamped.collect::<Vec<_>>());

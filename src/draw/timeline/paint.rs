@@ -7,6 +7,7 @@ use crate::draw::palette::Ink;
 use crate::draw::scale::Scale;
 use crate::draw::surface::Align;
 use crate::draw::{Glance, Palette, Surface, Thing, signs, wording};
+use netsplit_scenario::internal::Capabilities;
 
 /// The height kept free above it for marks, in pixels.
 const HEAD: f64 = 11.0;
@@ -40,7 +41,7 @@ struct Painter<'a> {
 impl Painter<'_> {
     /// A log's times are Lamport's.
     fn axis(&self) -> Axis {
-        if self.glance.session.is_log() { Axis::Logical } else { Axis::Physical }
+        if Capabilities::of(self.glance.session.scenario()).has_physical_time { Axis::Physical } else { Axis::Logical }
     }
     /// Where the line itself is: under the histogram, over the times if there is room for them.
     fn base(&self) -> f64 {

@@ -31,7 +31,7 @@ use attack::{Attack, Phase};
 use checkpoints::Checkpoints;
 use coverage::Coverage;
 use netsplit_protocols::About;
-use netsplit_scenario::program::PROGRAM;
+use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::script::Design;
 use netsplit_scenario::{Scenario, Session, Tree, Unplayable, check::check, locals, names, open_to_judge};
 use netsplit_sim::{EventId, Planned, Span, Time};
@@ -165,7 +165,7 @@ impl Hunter {
             self.shares.remove(Strategy::Sweep);
         }
         // A find in a program is a shorter test, which no intervention can make of this one.
-        Hunter { branches: self.about.name != PROGRAM, ..self }
+        Hunter { branches: !Capabilities::of(&self.base).is_maelstrom_test, ..self }
     }
 
     /// One more run, or some walks.
@@ -177,7 +177,7 @@ impl Hunter {
         self.next += self.step;
         self.latest = None;
         let draw = Draw::new(number ^ HUNTING);
-        if self.about.name == PROGRAM {
+        if Capabilities::of(&self.base).is_maelstrom_test {
             return self.test(draw, number);
         }
         if self.only && number == 0 && self.wanted.is_none() {

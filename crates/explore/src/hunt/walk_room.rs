@@ -1,6 +1,7 @@
 //! Decides how many local states and messages a [`Walker`](crate::space::Walker) may keep. It keeps all that it meets,
 //! and those of a script can be large.
 
+use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::{Scenario, Unplayable, open_to_judge};
 use netsplit_sim::{MsgId, NodeId};
 
@@ -16,7 +17,8 @@ const MESSAGES: u32 = 16;
 /// How many local states and messages fit, judging by the beginning of the scenario's run. Nothing if not even those of
 /// one turn fit.
 pub(super) fn room(scenario: &Scenario) -> Result<Option<usize>, Unplayable> {
-    if scenario.script().is_none() {
+    // Only a source that people write can have states of any size.
+    if !Capabilities::of(scenario).can_edit_source {
         return Ok(Some(usize::MAX));
     }
     let mut session = open_to_judge(scenario.clone())?;

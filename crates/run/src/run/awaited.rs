@@ -14,7 +14,7 @@ impl Run {
         let (before, missed) = (self.cursor().time, misses());
         self.awaited = None;
         let played = play(&mut *self.recording);
-        if !self.is_program || misses() == missed {
+        if !self.needs_runtime || misses() == missed {
             return Some(played);
         }
         let unknown = self.cursor();
@@ -57,7 +57,7 @@ impl Run {
         let (time, missed) = (self.cursor().time, misses());
         self.awaited = None;
         let undone = self.recording.undo();
-        if self.is_program && misses() != missed {
+        if self.needs_runtime && misses() != missed {
             self.take_back(events, Cursor { events, time });
         }
         undone

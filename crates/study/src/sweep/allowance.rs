@@ -4,9 +4,10 @@
 use super::request_rate::is_too_close;
 use netsplit_protocols::About;
 use netsplit_run::fault_budget::{FaultBudget, FaultKind};
+use netsplit_run::internal::Capabilities;
 use netsplit_run::model::Scenario;
 use netsplit_run::names;
-use netsplit_run::program::{self, PROGRAM};
+use netsplit_run::program;
 use netsplit_run::tolerance::Tolerance;
 use netsplit_run::tree::Tree;
 use netsplit_sim::{Intervention, Link, Moment, NodeId, Planned, Span, Target, Time};
@@ -35,7 +36,7 @@ impl Allowance {
     pub fn new(about: &'static About, scenario: &Scenario, only: Option<FaultBudget>) -> Allowance {
         let mut tolerance = scenario.tolerates();
         let mut networked = None;
-        if about.name == PROGRAM {
+        if Capabilities::of(scenario).is_maelstrom_test {
             // As in Maelstrom, clients and services never fail, and neither do their links.
             let nodes = names::count(scenario, &about.parts[0]);
             tolerance.reliable.extend((nodes..names::total(about, scenario) as u16).map(NodeId));

@@ -8,7 +8,7 @@ use crate::app::builder::path;
 use netsplit_protocols::subjects::subjects;
 use netsplit_protocols::{About, Bug, Part, Words, words};
 use netsplit_scenario::Tree;
-use netsplit_scenario::catalogue::SCRIPT;
+use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::settings::{self, SettingForm};
 use yew::prelude::*;
 
@@ -50,7 +50,9 @@ pub(super) fn section(form: &Form) -> Html {
 fn choice(form: &Form) -> Html {
     let current = form.outline.about.name;
     // A script or a program is chosen by bringing one.
-    let is_offered = |about: &&About| about.name == current || (about.name != SCRIPT && !about.scenarios.is_empty());
+    let is_brought =
+        |about: &About| Capabilities::of_protocol(about.name).can_edit_source || about.scenarios.is_empty();
+    let is_offered = |about: &&About| about.name == current || !is_brought(about);
     let group = |(subject, all): (Words, Vec<&'static About>)| {
         let named = |about: &About| (about.name.to_owned(), form.language.of(about.title).to_owned());
         let all: Vec<_> = all.into_iter().filter(is_offered).map(named).collect();

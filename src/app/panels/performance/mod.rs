@@ -119,7 +119,7 @@ pub(crate) fn Performance() -> Html {
     let language = app.language();
     let page = use_state(|| Page::Run);
     let open = app.state().ui.dialog == Some(Dialog::Performance);
-    let is_program = netsplit_scenario::program::named(app.state().lab.session().scenario()).is_some();
+    let needs_runtime = app.state().lab.capabilities().needs_runtime;
     let choices = [
         Tab { id: Page::Run, label: language.say(Word::ThisRun).into(), panel: "performance-body" },
         Tab { id: Page::Vary, label: language.say(Word::VarySetting).into(), panel: "performance-body" },
@@ -135,7 +135,7 @@ pub(crate) fn Performance() -> Html {
                 if open {
                     { match *page {
                         Page::Run => this_run(&app),
-                        Page::Vary if is_program => html! { <p class="empty">{ language.of(NOT_FOR_PROGRAMS) }</p> },
+                        Page::Vary if needs_runtime => html! { <p class="empty">{ language.of(NOT_FOR_PROGRAMS) }</p> },
                         Page::Vary => html! { <vary::Varying /> },
                     } }
                 }

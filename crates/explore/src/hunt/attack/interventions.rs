@@ -3,7 +3,7 @@
 use super::Attack;
 use crate::hunt::FaultKind;
 use crate::hunt::fault_rule::{Action, Selector, Share};
-use netsplit_scenario::program::PROGRAM;
+use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::session::MailNow;
 use netsplit_scenario::{Tree, names};
 use netsplit_sim::ordered::Set;
@@ -35,7 +35,7 @@ impl Attack {
     pub(super) fn carry_out(&mut self, (mut what, then): Steps, is_fault: bool) {
         if let Intervention::Invoke(target, op) = &mut what {
             // A program's test has its own requests, whose values must be unique.
-            if self.about.name == PROGRAM {
+            if Capabilities::of(self.session.scenario()).is_maelstrom_test {
                 return;
             }
             *target = names::receiver(self.about, self.session.scenario(), target.clone(), op);

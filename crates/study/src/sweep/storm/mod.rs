@@ -14,10 +14,11 @@ use super::allowance::Allowance;
 use super::draw::Draw;
 use netsplit_protocols::About;
 use netsplit_run::check;
+use netsplit_run::internal::Capabilities;
 use netsplit_run::model::{Expectation, Prose, Scenario};
 use netsplit_run::names;
 use netsplit_run::open::open_to_judge;
-use netsplit_run::program::{self, PROGRAM};
+use netsplit_run::program;
 use netsplit_run::tree::Tree;
 use netsplit_sim::{Intervention, Link, Manner, Moment, NodeId, Planned, Prominence, Span, Target, Time};
 
@@ -63,7 +64,8 @@ pub fn generate(base: &Scenario, seed: u64) -> Scenario {
     in_charge.retain(|name| about.roles.iter().any(|role| role.name == *name));
     let any = draw.0.pick(about.roles).map_or("down", |role| role.name);
     let favourite = draw.0.pick(&in_charge).copied().filter(|_| draw.one_in(2)).unwrap_or(any);
-    let exposed = (about.name == PROGRAM).then(|| only_nodes(about, &scenario));
+    let is_test = Capabilities::of(base).is_maelstrom_test;
+    let exposed = is_test.then(|| only_nodes(about, &scenario));
     let mut storm = Storm {
         draw,
         about,
@@ -94,7 +96,7 @@ pub fn generate(base: &Scenario, seed: u64) -> Scenario {
         storm.keep_to(allowance, storm_ends);
     }
     let mut timeline = storm.timeline;
-    if about.name == PROGRAM {
+    if is_test {
         // The test has its own requests, and makes them until the storm ends.
         timeline.retain(|planned| !matches!(planned.what, Intervention::Invoke(..)));
         let rate = Draw::new(seed).between(16, 32) as u32;
@@ -132,7 +134,7 @@ const CROSSWISE: u64 = 0x0c60_55e1_0000_0000;
 
 /// Who is in charge when all is calm, and the roles they play: what befalls those matters most.
 fn in_charge(base: &Scenario) -> (Vec<NodeId>, Vec<&'static str>) {
-    if base.protocol == PROGRAM {
+    if Capabilities::of(base).is_maelstrom_test {
         return Default::default(); // its nodes show no roles
     }
     let calm = Scenario {
