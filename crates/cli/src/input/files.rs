@@ -1,0 +1,51 @@
+//! Reads a file or standard input as text, up to a bounded length.
+
+use super::InputError;
+use crate::{log_file, programs};
+use netsplit_scenario::link::LONGEST_LINK;
+use netsplit_scenario::{file, program};
+use std::io::Read;
+use std::path::Path;
+
+/// What stands in a file; nothing if there is none of that name.
+pub fn file_text(path: &str) -> Option<Result<String, InputError>> {
+    opened(path).map(|file| text(path, file?))
+}
+
+pub(super) fn opened(path: &str) -> Option<Result<std::fs::File, InputError>> {
+    let there = path.len() < 4_096 && Path::new(path).exists();
+    there.then(|| std::fs::File::open(path).map_err(|error| InputError::Unreadable(path.to_owned(), error)))
+}
+
+/// The text that describes a run. Of a run that was saved with its program, that is the link, and the program is loaded.
+pub(super) fn run_text(name: &str, mut from: impl Read) -> Result<String, InputError> {
+    let unreadable = |error| InputError::Unreadable(name.to_owned(), error);
+    let mut bytes = Vec::new();
+    from.by_ref().take(1_024).read_to_end(&mut bytes).map_err(unreadable)?;
+    if bytes.starts_with(programs::MAGIC) && !program::is_saved(&bytes) {
+        let why = format!("{name} is a program, not a run. Test it with `netsplit test -w WORKLOAD --bin FILE`");
+        return Err(InputError::Unknown(why));
+    }
+    if log_file::begins_log(&bytes) {
+        return Err(InputError::Unknown(format!("{name}: {}", log_file::IS_LOG)));
+    }
+    if !program::is_saved(&bytes) {
+        // A terminal would wait for a second end of input.
+        let rest = if bytes.len() < 1_024 { 0 } else { u64::MAX };
+        return text(name, bytes.as_slice().chain(from.take(rest)));
+    }
+    from.take(programs::MOST_BYTES).read_to_end(&mut bytes).map_err(unreadable)?;
+    Ok(programs::unpack(name, &bytes)?)
+}
+
+fn text(name: &str, from: impl Read) -> Result<String, InputError> {
+    let mut bytes = Vec::new();
+    let most = LONGEST_LINK.max(file::LONGEST_FILE);
+    let read = from.take(most as u64 + 1).read_to_end(&mut bytes);
+    read.map_err(|error| InputError::Unreadable(name.to_owned(), error))?;
+    if bytes.len() > most {
+        return Err(InputError::TooLong(name.to_owned(), most));
+    }
+    String::from_utf8(netsplit_text::decode(bytes))
+        .map_err(|error| InputError::Binary(name.to_owned(), error.utf8_error().valid_up_to()))
+}

@@ -1,0 +1,183 @@
+//! Resolves the RUN argument: a scenario's name, a file or a link. A lesson stands for its run.
+
+mod error;
+mod files;
+mod links;
+mod script_file;
+
+pub use error::InputError;
+pub use files::file_text;
+pub use links::lesson_link;
+pub use script_file::script_path;
+
+use crate::programs::{self, ProgramError};
+use crate::remark;
+use files::{opened, run_text};
+use links::as_link;
+use netsplit_scenario::check::check;
+use netsplit_scenario::internal::Capabilities;
+use netsplit_scenario::{Cursor, Scenario, Session, Tree, file, gallery, open, program};
+use netsplit_sim::{Planned, Time};
+use netsplit_study::lesson;
+use script_file::{scenario_of_script, with_script};
+
+/// The ending of a log, which the page reads itself. `netsplit test` records real processes in one.
+pub const LOG_ENDING: &str = ".log";
+
+/// A run that is to be played.
+pub struct Input {
+    /// The scenario.
+    pub scenario: Scenario,
+    /// What people did in it.
+    pub interventions: Vec<Planned<Tree>>,
+    /// How far a link says it was played, and the hash it had there.
+    pub claim: Option<(Cursor, u64)>,
+    /// The file of the lesson that was given, and the step that its link names, from 0. The run is then the lesson's.
+    pub lesson: Option<(String, usize)>,
+    /// The file that the script stands in, and the number of lines above it there.
+    script_in: Option<(String, u32)>,
+    /// The scenario file, if it names a program.
+    names_program: Option<String>,
+}
+
+/// Finds out what a RUN is, and reads it.
+pub fn read(run: &str) -> Result<Input, InputError> {
+    read_until(run, None)
+}
+
+/// The same, to be played until another time. The scenario itself only becomes longer: what it expects of its end stays open
+/// in a run that stops before.
+pub fn read_until(run: &str, until: Option<Time>) -> Result<Input, InputError> {
+    let until = until.unwrap_or_default();
+    let mut input = find(run, until)?;
+    input.scenario.until = input.scenario.until.max(until);
+    input.load_program()?;
+    Ok(input)
+}
+
+/// The same for a run that is not played, so that a link needs no program.
+pub fn read_to_print(run: &str) -> Result<Input, InputError> {
+    let mut input = find(run, Time::ZERO)?;
+    match input.load_program() {
+        Ok(()) | Err(ProgramError::Missing(_)) => Ok(input),
+        Err(error) => Err(error.into()),
+    }
+}
+
+fn find(run: &str, until: Time) -> Result<Input, InputError> {
+    if run == "-" {
+        return understand("standard input", &run_text("standard input", std::io::stdin().lock())?, until);
+    }
+    if let Some(scenario) = gallery::find(run) {
+        return Ok(Input::from(scenario));
+    }
+    if let Some(text) = opened(run).map(|file| run_text(run, file?)) {
+        return understand(run, &scenario_of_script(run).map_or(text, Ok)?, until);
+    }
+    if let Some(lesson) = lesson_link(run) {
+        return of_lesson("the lesson of this link", lesson?);
+    }
+    if let Some(link) = as_link(run) {
+        return link;
+    }
+    Err(InputError::Unknown(unknown(run)))
+}
+
+/// A text from a file or from standard input.
+fn understand(name: &str, text: &str, until: Time) -> Result<Input, InputError> {
+    if let Some(lesson) = lesson_link(text) {
+        return of_lesson(name, lesson?);
+    }
+    if let Some(link) = as_link(text) {
+        return link;
+    }
+    match file::kind(text) {
+        file::Kind::Lesson => return of_lesson(name, (text.to_owned(), 0)),
+        file::Kind::Course => {
+            return Err(InputError::Unknown(format!(
+                "{name} is a course. The page opens it as #file/PATH: docs/teaching.md"
+            )));
+        }
+        _ => {}
+    }
+    if let Some(scenario) = file::parse(text).ok().filter(needs_only_its_program) {
+        return Ok(Input { names_program: Some(name.to_owned()), ..Input::from(scenario) });
+    }
+    let (text, script) = &with_script(name, text)?;
+    let file_of = |error: &file::FileError| script.as_deref().filter(|_| error.is_in_script()).unwrap_or(name);
+    let session = file::open_until(text, until).map_err(|error| InputError::File(file_of(&error).to_owned(), error))?;
+    file::doubts(text).into_iter().for_each(|doubt| remark(&format!("warning: {}: {doubt}", file_of(&doubt))));
+    let script_in = match script {
+        Some(own_file) => Some((own_file.clone(), 0)),
+        None => file::lines_above_script(text).map(|above| (name.to_owned(), above)),
+    };
+    Ok(Input { script_in, ..Input::from(session.scenario().clone()) })
+}
+
+/// Whether a scenario names a program, and has no mistake. It cannot be opened before that program is loaded.
+fn needs_only_its_program(scenario: &Scenario) -> bool {
+    Capabilities::of(scenario).needs_runtime
+        && check(scenario).is_ok()
+        && open(scenario.clone()).err().is_none_or(|error| program::missing(&error))
+}
+
+/// The run of a lesson, played as it is meant.
+fn of_lesson(name: &str, (text, step): (String, usize)) -> Result<Input, InputError> {
+    let read = lesson::read(&text).map_err(|error| InputError::File(name.to_owned(), error))?;
+    let (_, session) = lesson::Attempt::begin(read.into(), usize::MAX)
+        .map_err(|refusal| InputError::Unknown(format!("{name}: the `do` action of a step failed: {refusal}")))?;
+    let scenario =
+        Scenario { until: session.scenario().until.max(session.cursor().time), ..session.scenario().clone() };
+    Ok(Input { interventions: session.interventions().to_vec(), lesson: Some((text, step)), ..Input::from(scenario) })
+}
+
+fn unknown(run: &str) -> String {
+    let shown: String = run.chars().take(60).collect();
+    let meant = gallery::nearest(run).map(|name| format!(" (did you mean {name}?)"));
+    format!(
+        "no such scenario, file or link: {shown:?}{}. `netsplit list` shows the scenarios",
+        meant.unwrap_or_default()
+    )
+}
+
+impl From<Scenario> for Input {
+    fn from(scenario: Scenario) -> Input {
+        Input { scenario, interventions: Vec::new(), claim: None, lesson: None, script_in: None, names_program: None }
+    }
+}
+
+impl Input {
+    /// Loads the program, if the run has one. With another program than its own, what a link claims is void.
+    fn load_program(&mut self) -> Result<(), ProgramError> {
+        if programs::provide(&mut self.scenario, self.names_program.as_deref())? {
+            self.claim = None;
+        }
+        Ok(())
+    }
+
+    /// The same with another seed; what a link claims is then void.
+    pub fn reseed(&mut self, seed: Option<u64>) {
+        if let Some(seed) = seed.filter(|seed| *seed != self.scenario.seed) {
+            self.scenario.seed = seed;
+            self.claim = None;
+        }
+    }
+
+    /// The same with more rules broken.
+    pub fn add_bugs(&mut self, bugs: &[String]) {
+        for bug in bugs {
+            if !self.scenario.bugs.contains(bug) {
+                self.scenario.bugs.push(bug.clone());
+                self.claim = None;
+            }
+        }
+    }
+
+    /// Starts the run, with all that people did in it planned.
+    pub fn start(&self) -> Result<Box<dyn Session>, InputError> {
+        check(&self.scenario)?;
+        let mut session = open(self.scenario.clone())?;
+        session.plan(&self.interventions)?;
+        Ok(session)
+    }
+}
