@@ -6,7 +6,7 @@ use super::failure;
 use super::lab::Lab;
 use super::releases;
 use super::site_files::{self, SitePath};
-use crate::locale::{ErrorMessage, Word};
+use crate::locale::{ErrorMessage, word};
 use netsplit_scenario::link::lesson::PREFIX as LESSON;
 use netsplit_scenario::link::{self, Excess, Link, LinkError, View};
 use netsplit_scenario::program::PROGRAM;
@@ -90,7 +90,7 @@ fn lesson_at(path: &str) -> Result<Route, ErrorMessage> {
     let (name, step) = path.split_once('/').unwrap_or((path, "1"));
     let found = lesson::NAMES.iter().find(|known| **known == name);
     let step = step.parse::<usize>().unwrap_or(1).saturating_sub(1);
-    let unknown = || ErrorMessage::new(Word::NoLesson, &[("name", name), ("known", &lesson::NAMES.join(", "))]);
+    let unknown = || ErrorMessage::from(word::no_lesson(name, lesson::NAMES.join(", ")));
     found.map(|name| Route::Lesson(name, step)).ok_or_else(unknown)
 }
 
@@ -133,7 +133,7 @@ pub(crate) fn read(fragment: &str) -> Result<Route, ErrorMessage> {
     if let Some(name) = fragment.strip_prefix(THEORY) {
         return theory::find(name).map(Route::Theory).ok_or_else(|| {
             let known: Vec<_> = theory::PAGES.iter().map(of_theory).collect();
-            ErrorMessage::new(Word::NoTheory, &[("name", name), ("known", &known.join(", "))])
+            ErrorMessage::from(word::no_theory(name, known.join(", ")))
         });
     }
     if let Some(path) = fragment.strip_prefix(site_files::PREFIX) {
@@ -157,9 +157,10 @@ pub(crate) fn read(fragment: &str) -> Result<Route, ErrorMessage> {
     }
     // Links have no such sign.
     if fragment.contains('/') {
-        let meant = gallery::nearest(fragment);
-        let word = if meant.is_some() { Word::MisspeltScenario } else { Word::NoScenario };
-        return Err(ErrorMessage::new(word, &[("name", fragment), ("meant", &meant.unwrap_or_default())]));
+        return Err(ErrorMessage::from(match gallery::nearest(fragment) {
+            Some(meant) => word::misspelt_scenario(fragment, meant),
+            None => word::no_scenario(fragment),
+        }));
     }
     Ok(Route::Link(Box::new(link::decode(fragment)?)))
 }

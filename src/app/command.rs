@@ -1,6 +1,6 @@
 //! The table of commands, with their names and keys. Keys, buttons and the command palette all use it.
 
-use crate::locale::{Language, Word};
+use crate::locale::{Language, Words, word};
 
 macro_rules! commands {
     ($($name:ident = $word:ident, [$($key:literal),*];)*) => {
@@ -13,8 +13,8 @@ macro_rules! commands {
             pub const ALL: &[Command] = &[$(Command::$name),*];
 
             /// What it is called.
-            pub fn word(self) -> Word {
-                match self { $(Command::$name => Word::$word),* }
+            pub fn word(self) -> Words {
+                match self { $(Command::$name => word::$word),* }
             }
             /// The keys that give it, as [`KeyboardEvent::key`] names them; `^` before a key stands for Ctrl or Cmd.
             pub fn keys(self) -> &'static [&'static str] {
@@ -25,79 +25,79 @@ macro_rules! commands {
 }
 
 commands! {
-    PlayPause = PlayPause, [" "];
-    StepBack = StepBack, ["ArrowLeft"];
-    StepOn = StepOn, ["ArrowRight"];
-    Start = ToStart, ["Home"];
-    End = ToEnd, ["End"];
-    Slower = Slower, ["-"];
-    Faster = Faster, ["+", "="];
-    Undo = Undo, ["^z"];
-    CopyLink = CopyLink, ["l"];
-    Gallery = OpenGallery, ["g"];
-    Lessons = OpenLessons, ["5"];
-    NewScenario = NewScenario, [];
-    EditScenario = EditScenario, [];
-    PlanPartition = PlanPartition, [];
-    SetLoss = SetLoss, [];
-    SetLatency = SetLatency, [];
-    SetSites = SetSites, [];
-    NewSeed = NewSeed, ["n"];
-    OpenLog = OpenLog, ["i"];
-    RunProgram = RunProgram, [];
-    SaveRun = SaveRun, ["s"];
-    Again = Again, ["r"];
-    Gather = GatherNodes, ["p"];
-    CutOff = CutOffGathered, ["c"];
-    Heal = HealNetwork, ["h"];
-    EditNetwork = EditNetwork, ["e"];
-    Nodes = ListNodes, ["1"];
-    Events = ListEvents, ["2"];
-    Clients = ListClients, ["3"];
-    Find = OpenFinder, ["f"];
-    RunUntil = RunUntil, [];
-    BackTo = BackTo, [];
-    Hunt = OpenHunt, ["4"];
-    Explore = ExploreStart, [];
-    Write = WriteProtocol, ["7"];
-    FillEditor = FillEditor, ["F2", "9"];
-    Performance = ShowPerformance, ["v"];
-    FoldLeft = FoldLeft, ["["];
-    FoldRight = FoldRight, ["]"];
-    FoldMeasures = FoldMeasures, ["m"];
-    FillCluster = FillCluster, ["q"];
-    FillSpaceTime = FillSpaceTime, ["d"];
-    Operations = TurnDiagram, ["o"];
-    Replicas = ShowReplicas, ["8"];
-    Cut = CutThrough, ["x"];
-    Logical = AxisLogical, ["a"];
-    Downward = TimeDownward, ["u"];
-    Collapse = CollapseLocal, ["z"];
-    Sift = SiftDiagram, ["w"];
-    PanBack = PanBack, ["<"];
-    PanOn = PanOn, [">"];
-    Compare = CompareBranches, ["b"];
-    NextDifference = NextDifference, ["j"];
-    PreviousDifference = PreviousDifference, ["k"];
-    ZoomIn = ZoomIn, ["."];
-    ZoomOut = ZoomOut, [","];
-    ShowAll = ShowAll, ["0"];
-    Palette = OpenPalette, ["^k"];
-    Theory = OpenTheory, ["y"];
-    Present = Present, ["6"];
-    Onward = Onward, ["PageDown"];
-    Backward = Backward, ["PageUp"];
-    CopyEmbed = CopyEmbed, [];
-    Theme = NextTheme, ["t"];
-    Language = NextLanguage, [];
-    Help = OpenHelp, ["?"];
-    Clear = Clear, ["Escape"];
+    PlayPause = PLAY_PAUSE, [" "];
+    StepBack = STEP_BACK, ["ArrowLeft"];
+    StepOn = STEP_ON, ["ArrowRight"];
+    Start = TO_START, ["Home"];
+    End = TO_END, ["End"];
+    Slower = SLOWER, ["-"];
+    Faster = FASTER, ["+", "="];
+    Undo = UNDO, ["^z"];
+    CopyLink = COPY_LINK, ["l"];
+    Gallery = OPEN_GALLERY, ["g"];
+    Lessons = OPEN_LESSONS, ["5"];
+    NewScenario = NEW_SCENARIO, [];
+    EditScenario = EDIT_SCENARIO, [];
+    PlanPartition = PLAN_PARTITION, [];
+    SetLoss = SET_LOSS, [];
+    SetLatency = SET_LATENCY, [];
+    SetSites = SET_SITES, [];
+    NewSeed = NEW_SEED, ["n"];
+    OpenLog = OPEN_LOG, ["i"];
+    RunProgram = RUN_PROGRAM, [];
+    SaveRun = SAVE_RUN, ["s"];
+    Again = AGAIN, ["r"];
+    Gather = GATHER_NODES, ["p"];
+    CutOff = CUT_OFF_GATHERED, ["c"];
+    Heal = HEAL_NETWORK, ["h"];
+    EditNetwork = EDIT_NETWORK, ["e"];
+    Nodes = LIST_NODES, ["1"];
+    Events = LIST_EVENTS, ["2"];
+    Clients = LIST_CLIENTS, ["3"];
+    Find = OPEN_FINDER, ["f"];
+    RunUntil = RUN_UNTIL, [];
+    BackTo = BACK_TO, [];
+    Hunt = OPEN_HUNT, ["4"];
+    Explore = EXPLORE_START, [];
+    Write = WRITE_PROTOCOL, ["7"];
+    FillEditor = FILL_EDITOR, ["F2", "9"];
+    Performance = SHOW_PERFORMANCE, ["v"];
+    FoldLeft = FOLD_LEFT, ["["];
+    FoldRight = FOLD_RIGHT, ["]"];
+    FoldMeasures = FOLD_MEASURES, ["m"];
+    FillCluster = FILL_CLUSTER, ["q"];
+    FillSpaceTime = FILL_SPACE_TIME, ["d"];
+    Operations = TURN_DIAGRAM, ["o"];
+    Replicas = SHOW_REPLICAS, ["8"];
+    Cut = CUT_THROUGH, ["x"];
+    Logical = AXIS_LOGICAL, ["a"];
+    Downward = TIME_DOWNWARD, ["u"];
+    Collapse = COLLAPSE_LOCAL, ["z"];
+    Sift = SIFT_DIAGRAM, ["w"];
+    PanBack = PAN_BACK, ["<"];
+    PanOn = PAN_ON, [">"];
+    Compare = COMPARE_BRANCHES, ["b"];
+    NextDifference = NEXT_DIFFERENCE, ["j"];
+    PreviousDifference = PREVIOUS_DIFFERENCE, ["k"];
+    ZoomIn = ZOOM_IN, ["."];
+    ZoomOut = ZOOM_OUT, [","];
+    ShowAll = SHOW_ALL, ["0"];
+    Palette = OPEN_PALETTE, ["^k"];
+    Theory = OPEN_THEORY, ["y"];
+    Present = PRESENT, ["6"];
+    Onward = ONWARD, ["PageDown"];
+    Backward = BACKWARD, ["PageUp"];
+    CopyEmbed = COPY_EMBED, [];
+    Theme = NEXT_THEME, ["t"];
+    Language = NEXT_LANGUAGE, [];
+    Help = OPEN_HELP, ["?"];
+    Clear = CLEAR, ["Escape"];
 }
 
 /// A key as people know it.
 pub(crate) fn key_name(key: &str, language: Language) -> String {
     match key {
-        " " => language.say(Word::SpaceKey).to_owned(),
+        " " => language.of(word::SPACE_KEY).to_owned(),
         "ArrowLeft" => "←".to_owned(),
         "ArrowRight" => "→".to_owned(),
         "PageDown" => "Page ↓".to_owned(),
@@ -114,7 +114,7 @@ pub(crate) fn key_name(key: &str, language: Language) -> String {
 impl Command {
     /// The command's name with its first key, for tooltips.
     pub fn title(self, language: Language) -> String {
-        let name = language.say(self.word());
+        let name = language.of(self.word());
         match self.keys().first() {
             Some(key) => format!("{name} ({})", key_name(key, language)),
             None => name.to_owned(),

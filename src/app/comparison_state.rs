@@ -3,7 +3,7 @@
 
 use super::lab::Lab;
 use crate::draw::Contrast;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_scenario::branches::Branch;
 use netsplit_scenario::{Cursor, Problem, Selection, Session, Unplayable};
 use netsplit_sim::{EventId, NodeId, Trace};
@@ -190,8 +190,8 @@ pub(crate) fn name_of(branch: &Branch, language: Language) -> String {
 /// What a branch is called that nobody has given a name.
 pub(crate) fn usual_name(branch: &Branch, language: Language) -> String {
     match branch.parent {
-        None => language.say(Word::FirstBranch).to_owned(),
-        Some(_) => language.fill(Word::BranchNumber, &[("number", &branch.number.to_string())]),
+        None => language.of(word::FIRST_BRANCH).to_owned(),
+        Some(_) => language.pick(word::branch_number(branch.number)),
     }
 }
 

@@ -5,7 +5,7 @@ use super::command::Command;
 use super::describe;
 use super::icons::Icon;
 use super::lab::Lab;
-use crate::locale::{ErrorMessage, Language, Word};
+use crate::locale::{ErrorMessage, Language, Words, word};
 use netsplit_protocols::OpForm;
 use netsplit_query::words::Misspelt;
 use netsplit_scenario::edit::Change;
@@ -14,6 +14,7 @@ use netsplit_scenario::{Problem, Selection, Tree, form, gallery};
 use netsplit_sim::time::NotASpan;
 use netsplit_sim::{Condition, Intervention, Manner, MsgName, NodeId, Prominence, Ratio, Span, Target};
 use netsplit_study::lesson;
+use netsplit_text::Bilingual;
 
 /// An action on a node, a message or a link.
 #[derive(Clone, PartialEq, Debug)]
@@ -71,11 +72,11 @@ struct ContextActions<'a> {
 }
 
 impl ContextActions<'_> {
-    fn put(&mut self, word: Word, icon: Icon, act: Act) {
-        self.list.push(ContextAction { label: self.language.say(word).to_owned(), icon, act });
+    fn put(&mut self, word: Words, icon: Icon, act: Act) {
+        self.list.push(ContextAction { label: self.language.of(word).to_owned(), icon, act });
     }
-    fn put_for(&mut self, word: Word, icon: Icon, to: NodeId, act: Act) {
-        let label = self.language.fill(word, &[("to", self.lab.name(to))]);
+    fn put_for(&mut self, text: fn(String) -> Bilingual, icon: Icon, to: NodeId, act: Act) {
+        let label = self.language.pick(text(self.lab.name(to).to_owned()));
         self.list.push(ContextAction { label, icon, act });
     }
 }
@@ -91,7 +92,7 @@ pub(crate) fn actions(lab: &Lab, thing: Selection, language: Language) -> Vec<Co
     }
     match thing {
         Selection::Node(node) if lab.editing => {
-            let label = language.fill(Word::RemoveNode, &[("node", lab.name(node))]);
+            let label = language.pick(word::remove_node(lab.name(node)));
             actions.list.push(ContextAction { label, icon: Icon::Remove, act: Act::Edit(Change::Remove(node)) });
         }
         Selection::Link(from, to) if lab.editing => actions.list.push(wire(lab, from, to, language)),
@@ -105,13 +106,13 @@ pub(crate) fn actions(lab: &Lab, thing: Selection, language: Language) -> Vec<Co
 
 /// A link to be drawn between two nodes or, if there is one, to be taken out.
 pub(crate) fn wire(lab: &Lab, from: NodeId, to: NodeId, language: Language) -> ContextAction {
-    let gaps = [("node", lab.name(from)), ("to", lab.name(to))];
+    let (one, other) = (lab.name(from), lab.name(to));
     if lab.session().neighbours(from).binary_search(&to).is_ok() {
-        let label = language.fill(Word::TakeLinkOut, &gaps);
+        let label = language.pick(word::take_link_out(one, other));
         return ContextAction { label, icon: Icon::Cut, act: Act::Edit(Change::Unlink(from, to)) };
     }
     ContextAction {
-        label: language.fill(Word::DrawLink, &gaps),
+        label: language.pick(word::draw_link(one, other)),
         icon: Icon::Mend,
         act: Act::Edit(Change::Link(from, to)),
     }
@@ -122,35 +123,35 @@ fn of_node(actions: &mut ContextActions, node: NodeId) {
     let Some(now) = nodes.get(node.index()) else { return };
     let target = || Target::Node(node);
     match now.condition {
-        Condition::Down => actions.put(Word::Restart, Icon::Restart, Act::Do(Intervention::Restart(target()))),
+        Condition::Down => actions.put(word::RESTART, Icon::Restart, Act::Do(Intervention::Restart(target()))),
         Condition::Paused => {
-            actions.put(Word::Resume, Icon::Play, Act::Do(Intervention::Resume(target())));
-            actions.put(Word::Crash, Icon::Crash, Act::Do(Intervention::Crash(target())));
+            actions.put(word::RESUME, Icon::Play, Act::Do(Intervention::Resume(target())));
+            actions.put(word::CRASH, Icon::Crash, Act::Do(Intervention::Crash(target())));
         }
         Condition::Up => {
-            actions.put(Word::Crash, Icon::Crash, Act::Do(Intervention::Crash(target())));
-            actions.put(Word::PauseNode, Icon::Pause, Act::Do(Intervention::Pause(target())));
+            actions.put(word::CRASH, Icon::Crash, Act::Do(Intervention::Crash(target())));
+            actions.put(word::PAUSE_NODE, Icon::Pause, Act::Do(Intervention::Pause(target())));
             if !now.timers.is_empty() {
                 let ring = now.face.as_ref().and_then(|face| face.ring).map(str::to_owned);
                 let armed = ring.filter(|name| now.timers.iter().any(|timer| timer.name == name));
-                actions.put(Word::TimeOut, Icon::Clock, Act::Do(Intervention::Fire(target(), armed)));
+                actions.put(word::TIME_OUT, Icon::Clock, Act::Do(Intervention::Fire(target(), armed)));
             }
             if !requests_at(actions.lab, node).is_empty() {
-                actions.put(Word::SendRequest, Icon::Send, Act::Ask(Form::Invoke(node)));
+                actions.put(word::SEND_REQUEST, Icon::Send, Act::Ask(Form::Invoke(node)));
             }
         }
     }
-    actions.put(Word::CutOff, Icon::Cut, Act::Do(Intervention::Partition(vec![vec![target()]])));
-    actions.put(Word::SkewClock, Icon::Skew, Act::Ask(Form::Clock(node)));
-    actions.put(Word::SlowDisk, Icon::Disk, Act::Ask(Form::Disk(node)));
-    actions.put(Word::LoseDisk, Icon::LoseDisk, Act::Do(Intervention::Wipe(target())));
+    actions.put(word::CUT_OFF, Icon::Cut, Act::Do(Intervention::Partition(vec![vec![target()]])));
+    actions.put(word::SKEW_CLOCK, Icon::Skew, Act::Ask(Form::Clock(node)));
+    actions.put(word::SLOW_DISK, Icon::Disk, Act::Ask(Form::Disk(node)));
+    actions.put(word::LOSE_DISK, Icon::LoseDisk, Act::Do(Intervention::Wipe(target())));
     let turns = [
-        (Word::TurnHonest, Manner::Honest),
-        (Word::TurnSilent, Manner::Silent),
-        (Word::TurnEquivocating, Manner::Equivocating),
-        (Word::TurnReplaying, Manner::Replaying),
-        (Word::TurnCorrupting, Manner::Corrupting),
-        (Word::TurnDeceiving, Manner::Deceiving),
+        (word::TURN_HONEST, Manner::Honest),
+        (word::TURN_SILENT, Manner::Silent),
+        (word::TURN_EQUIVOCATING, Manner::Equivocating),
+        (word::TURN_REPLAYING, Manner::Replaying),
+        (word::TURN_CORRUPTING, Manner::Corrupting),
+        (word::TURN_DECEIVING, Manner::Deceiving),
     ];
     for (word, manner) in turns.into_iter().filter(|(_, manner)| *manner != now.manner) {
         actions.put(word, Icon::Mask, Act::Do(Intervention::Turn(target(), manner)));
@@ -170,8 +171,8 @@ pub(crate) fn requests_at(lab: &Lab, node: NodeId) -> Vec<&'static OpForm> {
 /// What concerns the diagram and not the run.
 fn turn(actions: &mut ContextActions, node: NodeId) {
     match actions.lab.showing.hides(node) {
-        true => actions.put(Word::UnhideNode, Icon::Eye, Act::Turn(node)),
-        false => actions.put(Word::HideNode, Icon::EyeOff, Act::Turn(node)),
+        true => actions.put(word::UNHIDE_NODE, Icon::Eye, Act::Turn(node)),
+        false => actions.put(word::HIDE_NODE, Icon::EyeOff, Act::Turn(node)),
     }
 }
 
@@ -184,27 +185,27 @@ fn of_link(actions: &mut ContextActions, from: NodeId, to: NodeId) {
     let one = |make: fn(Target, Target) -> Intervention<Tree>| Act::Do(make(ends().0, ends().1));
     let other = |make: fn(Target, Target) -> Intervention<Tree>| Act::Do(make(ends().1, ends().0));
     if there {
-        actions.put_for(Word::MendTowards, Icon::Mend, to, one(Intervention::Mend));
+        actions.put_for(word::mend_towards, Icon::Mend, to, one(Intervention::Mend));
     } else {
-        actions.put_for(Word::CutTowards, Icon::Cut, to, one(Intervention::Cut));
+        actions.put_for(word::cut_towards, Icon::Cut, to, one(Intervention::Cut));
     }
     if back {
-        actions.put_for(Word::MendTowards, Icon::Mend, from, other(Intervention::Mend));
+        actions.put_for(word::mend_towards, Icon::Mend, from, other(Intervention::Mend));
     } else {
-        actions.put_for(Word::CutTowards, Icon::Cut, from, other(Intervention::Cut));
+        actions.put_for(word::cut_towards, Icon::Cut, from, other(Intervention::Cut));
     }
     let both =
         |make: fn(Target, Target) -> Intervention<Tree>| Act::Both(make(ends().0, ends().1), make(ends().1, ends().0));
     if there && back {
-        actions.put(Word::MendBoth, Icon::Mend, both(Intervention::Mend));
+        actions.put(word::MEND_BOTH, Icon::Mend, both(Intervention::Mend));
     } else if !there && !back {
-        actions.put(Word::CutBoth, Icon::Cut, both(Intervention::Cut));
+        actions.put(word::CUT_BOTH, Icon::Cut, both(Intervention::Cut));
     }
-    actions.put_for(Word::SlowTowards, Icon::Slow, to, Act::Ask(Form::Slow(from, to)));
-    actions.put_for(Word::LoseTowards, Icon::Lose, to, Act::Ask(Form::Lose(from, to)));
+    actions.put_for(word::slow_towards, Icon::Slow, to, Act::Ask(Form::Slow(from, to)));
+    actions.put_for(word::lose_towards, Icon::Lose, to, Act::Ask(Form::Lose(from, to)));
     if special {
         let usual = Intervention::Relink(ends().0, ends().1, plain);
-        actions.put_for(Word::UsualTowards, Icon::Mend, to, Act::Do(usual));
+        actions.put_for(word::usual_towards, Icon::Mend, to, Act::Do(usual));
     }
 }
 
@@ -212,12 +213,12 @@ fn of_message(actions: &mut ContextActions, name: MsgName) {
     if !actions.lab.session().in_flight().iter().any(|mail| mail.name == name) {
         return;
     }
-    actions.put(Word::DropIt, Icon::Crash, Act::Do(Intervention::Drop(name)));
-    actions.put(Word::DuplicateIt, Icon::Duplicate, Act::Do(Intervention::Duplicate(name)));
-    actions.put(Word::DeliverIt, Icon::Send, Act::Do(Intervention::Deliver(name)));
-    actions.put(Word::DelayIt, Icon::Slow, Act::Ask(Form::Delay(name)));
+    actions.put(word::DROP_IT, Icon::Crash, Act::Do(Intervention::Drop(name)));
+    actions.put(word::DUPLICATE_IT, Icon::Duplicate, Act::Do(Intervention::Duplicate(name)));
+    actions.put(word::DELIVER_IT, Icon::Send, Act::Do(Intervention::Deliver(name)));
+    actions.put(word::DELAY_IT, Icon::Slow, Act::Ask(Form::Delay(name)));
     if actions.lab.session().can_be_damaged(name) {
-        actions.put(Word::DamageIt, Icon::Damage, Act::Do(Intervention::Damage(name)));
+        actions.put(word::DAMAGE_IT, Icon::Damage, Act::Do(Intervention::Damage(name)));
     }
 }
 
@@ -240,7 +241,7 @@ pub(crate) fn to_try(lab: &Lab, language: Language) -> Vec<ContextAction> {
         _ => {}
     }
     if let Some(node) = down {
-        let label = language.fill(Word::TryRestart, &[("node", lab.name(node.id))]);
+        let label = language.pick(word::try_restart(lab.name(node.id)));
         let act = match node.condition {
             Condition::Paused => Intervention::Resume(node.id.into()),
             _ => Intervention::Restart(node.id.into()),
@@ -252,7 +253,7 @@ pub(crate) fn to_try(lab: &Lab, language: Language) -> Vec<ContextAction> {
     if let Some(leader) = lab.leader().filter(|leader| has_role(lab, *leader)) {
         let role = nodes.get(leader.index()).and_then(|now| lab.role(now.face.as_ref()?.role));
         let role = role.map_or("", |role| language.of(role.word));
-        let label = language.fill(Word::WhyLeads, &[("node", lab.name(leader)), ("role", role)]);
+        let label = language.pick(word::why_leads(lab.name(leader), role));
         list.push(ContextAction { label, icon: Icon::Help, act: Act::WhyRole(leader) });
     }
     list
@@ -264,19 +265,19 @@ pub(crate) fn asked(lab: &Lab, what: &Intervention<Tree>, language: Language) ->
         let nodes = targets.iter().filter_map(|target| lesson::hit(target, lab.session()));
         nodes.map(|node| lab.name(node).to_owned()).collect::<Vec<_>>().join(", ")
     };
-    let one = |word: Word, target: &Target| language.fill(word, &[("node", &names(std::slice::from_ref(target)))]);
+    let one = |target: &Target| names(std::slice::from_ref(target));
     match what {
-        Intervention::Crash(target) => one(Word::TryCrashNode, target),
-        Intervention::Restart(target) => one(Word::TryRestart, target),
-        Intervention::Partition(groups) => language.fill(Word::TryCutOff, &[("nodes", &names(&groups.concat()))]),
-        Intervention::Heal => language.say(Word::TryHeal).to_owned(),
-        Intervention::Drop(_) => language.say(Word::DropIt).to_owned(),
+        Intervention::Crash(target) => language.pick(word::try_crash_node(one(target))),
+        Intervention::Restart(target) => language.pick(word::try_restart(one(target))),
+        Intervention::Partition(groups) => language.pick(word::try_cut_off(names(&groups.concat()))),
+        Intervention::Heal => language.of(word::TRY_HEAL).to_owned(),
+        Intervention::Drop(_) => language.of(word::DROP_IT).to_owned(),
         Intervention::Invoke(target, Tree::Map(op)) => {
             let form = op
                 .iter()
                 .next()
                 .and_then(|(name, fields)| Some((lab.about().ops.iter().find(|form| form.name == name)?, fields)));
-            let Some((form, Tree::Map(fields))) = form else { return language.say(Word::ShowMe).to_owned() };
+            let Some((form, Tree::Map(fields))) = form else { return language.of(word::SHOW_ME).to_owned() };
             let given = form.fields.iter().filter_map(|field| match fields.get(field.name)? {
                 Tree::Text(text) => Some(text.as_str()),
                 _ => None,
@@ -284,14 +285,14 @@ pub(crate) fn asked(lab: &Lab, what: &Intervention<Tree>, language: Language) ->
             let (who, given) = (names(std::slice::from_ref(target)), given.collect::<Vec<_>>().join(" = "));
             format!("{who}: {} {given}", language.of(form.word))
         }
-        _ => language.say(Word::ShowMe).to_owned(),
+        _ => language.of(word::SHOW_ME).to_owned(),
     }
 }
 
 /// Where the run is over: the same with other luck, a search for trouble, and the scenario that comes next.
 fn what_next(lab: &Lab, language: Language) -> Vec<ContextAction> {
     let command = |command: Command, icon: Icon| ContextAction {
-        label: language.say(command.word()).to_owned(),
+        label: language.of(command.word()).to_owned(),
         icon,
         act: Act::Give(command),
     };
@@ -299,7 +300,7 @@ fn what_next(lab: &Lab, language: Language) -> Vec<ContextAction> {
     let here = &lab.session().scenario().name;
     let next = gallery::entries().skip_while(|entry| entry.full_name() != *here).nth(1);
     if let Some((name, scenario)) = next.and_then(|entry| Some((entry.full_name(), entry.scenario().ok()?))) {
-        let label = language.fill(Word::NextScenario, &[("title", describe::title(&scenario, language))]);
+        let label = language.pick(word::next_scenario(describe::title(&scenario, language)));
         list.push(ContextAction { label, icon: Icon::StepOn, act: Act::Open(name) });
     }
     list
@@ -318,11 +319,8 @@ fn crash(lab: &Lab, leader: Option<NodeId>, language: Language) -> Option<Contex
     let node = leader.or_else(|| Some(nodes.iter().find(inside)?.id))?;
     let role = nodes.get(node.index()).and_then(|now| lab.role(now.face.as_ref()?.role)).filter(|_| leader.is_some());
     let label = match role {
-        Some(role) => {
-            let gaps = [("node", lab.name(node)), ("role", language.of(role.word))];
-            language.fill(Word::TryCrashRole, &gaps)
-        }
-        None => language.fill(Word::TryCrashNode, &[("node", lab.name(node))]),
+        Some(role) => language.pick(word::try_crash_role(lab.name(node), language.of(role.word))),
+        None => language.pick(word::try_crash_node(lab.name(node))),
     };
     Some(ContextAction { label, icon: Icon::Crash, act: Act::Do(Intervention::Crash(node.into())) })
 }
@@ -331,14 +329,14 @@ fn crash(lab: &Lab, leader: Option<NodeId>, language: Language) -> Option<Contex
 fn cut_in_two(lab: &Lab, language: Language) -> ContextAction {
     let network = lab.session().network();
     if !network.sides.is_empty() || !network.cut.is_empty() {
-        let label = language.say(Word::TryHeal).to_owned();
+        let label = language.of(word::TRY_HEAL).to_owned();
         return ContextAction { label, icon: Icon::Mend, act: Act::Do(Intervention::Heal) };
     }
     let count = lab.session().names().len();
     let first = lab.leader().map_or(0, NodeId::index);
     let fewer = count.saturating_sub(1).max(2) / 2;
     let group = (0..fewer).map(|step| Target::Node(NodeId(((first + step) % count.max(1)) as u16))).collect();
-    let label = language.say(Word::TryCut).to_owned();
+    let label = language.of(word::TRY_CUT).to_owned();
     ContextAction { label, icon: Icon::Cut, act: Act::Do(Intervention::Partition(vec![group])) }
 }
 
@@ -365,21 +363,21 @@ fn send(lab: &Lab, op: &OpForm, language: Language) -> ContextAction {
 }
 
 /// A form's fields as they are first shown: the word for each, and what stands in it.
-pub(crate) fn fields(lab: &Lab, form: Form) -> Vec<(Word, String)> {
+pub(crate) fn fields(lab: &Lab, form: Form) -> Vec<(Words, String)> {
     let network = lab.session().network();
     match form {
         Form::Clock(node) => {
             let drift = lab.session().state(node).map_or(0, |state| state.drift);
-            vec![(Word::FieldOffset, "+50ms".to_owned()), (Word::FieldDrift, percent(drift))]
+            vec![(word::FIELD_OFFSET, "+50ms".to_owned()), (word::FIELD_DRIFT, percent(drift))]
         }
-        Form::Disk(_) => vec![(Word::FieldDisk, "100ms".to_owned())],
+        Form::Disk(_) => vec![(word::FIELD_DISK, "100ms".to_owned())],
         Form::Invoke(_) => Vec::new(),
-        Form::Slow(..) => vec![(Word::FieldLatency, "100ms".to_owned())],
+        Form::Slow(..) => vec![(word::FIELD_LATENCY, "100ms".to_owned())],
         Form::Lose(from, to) => {
             let now = network.link(from, to).loss;
-            vec![(Word::FieldLoss, if now == Ratio::ZERO { "30%".to_owned() } else { now.to_string() })]
+            vec![(word::FIELD_LOSS, if now == Ratio::ZERO { "30%".to_owned() } else { now.to_string() })]
         }
-        Form::Delay(_) => vec![(Word::FieldDelay, "50ms".to_owned())],
+        Form::Delay(_) => vec![(word::FIELD_DELAY, "50ms".to_owned())],
     }
 }
 
@@ -437,7 +435,7 @@ fn offset(text: &str) -> Result<i64, NotASpan> {
 
 /// `-2.5%` as parts per million.
 fn drift(text: &str) -> Result<i32, ErrorMessage> {
-    let wrong = || ErrorMessage::new(Word::BadDrift, &[("given", text)]);
+    let wrong = || ErrorMessage::from(word::bad_drift(text));
     let body = text.trim().trim_end_matches('%').trim();
     let (sign, body) = match body.strip_prefix(['-', '−']) {
         Some(rest) => (-1, rest),

@@ -1,7 +1,7 @@
 //! Describes events, messages and times in the user's language.
 
 use super::lab::Lab;
-use crate::locale::{Language, Word, fill};
+use crate::locale::{Language, word};
 use netsplit_exchange::replay::TICK;
 use netsplit_explore::hunt::FaultKind;
 use netsplit_protocols::{Line, Words, label};
@@ -111,6 +111,27 @@ fn in_words(lab: &Lab, row: &EventRow, say: Words, figure: &str, language: Langu
     Some(fill(language.of(say), &gaps))
 }
 
+/// A protocol's sentence, which is data, with each `{name}` replaced by its value; unknown names stay as they are.
+fn fill(template: &str, gaps: &[(&str, &str)]) -> String {
+    let mut text = String::with_capacity(template.len() + 16);
+    let mut rest = template;
+    while let Some(open) = rest.find('{') {
+        text.push_str(&rest[..open]);
+        let inner = &rest[open + 1..];
+        let Some(close) = inner.find('}') else {
+            rest = &rest[open..];
+            break;
+        };
+        match gaps.iter().find(|(name, _)| *name == &inner[..close]) {
+            Some((_, value)) => text.push_str(value),
+            None => text.push_str(&rest[open..open + close + 2]),
+        }
+        rest = &inner[close + 1..];
+    }
+    text.push_str(rest);
+    text
+}
+
 fn fault_weight(lab: &Lab, index: u32) -> Option<u8> {
     let fault = lab.session().trace().faults().get(index as usize)?;
     Some(if fault.kind == InterventionKind::Invoke { REQUEST_WEIGHT } else { FAULT_WEIGHT })
@@ -129,15 +150,15 @@ fn request(lab: &Lab, id: EventId, language: Language) -> Option<String> {
     let (name, fields) = op.op.as_object()?.iter().next()?;
     let field = |name: &str| fields.get(name).map(form::short);
     if let (Some(key), true) = (field("key"), is_client(lab, op.node)) {
-        let gaps = [("node", lab.name(op.node)), ("key", &key), ("value", &field("value").unwrap_or_default())];
+        let node = lab.name(op.node);
         match name.as_str() {
-            "put" => return Some(language.fill(Word::Writes, &gaps)),
-            "get" => return Some(language.fill(Word::Reads, &gaps)),
-            "delete" => return Some(language.fill(Word::Deletes, &gaps)),
+            "put" => return Some(language.pick(word::writes(node, key, field("value").unwrap_or_default()))),
+            "get" => return Some(language.pick(word::reads(node, key))),
+            "delete" => return Some(language.pick(word::deletes(node, key))),
             _ => {}
         }
     }
-    Some(language.fill(Word::Asked, &[("node", lab.name(op.node)), ("op", &form::asked(lab.about(), &op.op))]))
+    Some(language.pick(word::asked(lab.name(op.node), form::asked(lab.about(), &op.op))))
 }
 
 /// A value in a few words, with the names of its fields: `put key x, value 1`.
@@ -177,18 +198,15 @@ pub(crate) fn event(lab: &Lab, id: EventId, language: Language) -> String {
     }
     let node = row.somewhere().map_or("", |node| lab.name(node));
     match row.what {
-        What::Boot => language.fill(Word::EventBoot, &[("node", node)]),
-        What::Durable => language.fill(Word::EventDurable, &[("node", node)]),
-        What::Timer(timer) => language.fill(Word::EventTimer, &[("node", node), ("timer", language.of(label(timer)))]),
+        What::Boot => language.pick(word::event_boot(node)),
+        What::Durable => language.pick(word::event_durable(node)),
+        What::Timer(timer) => language.pick(word::event_timer(node, language.of(label(timer)))),
         What::Deliver(msg) => match lab.session().trace().message(msg) {
-            Some(msg) => {
-                let gaps = [("node", node), ("message", msg.tag.name), ("from", lab.name(msg.name.from))];
-                language.fill(Word::EventDeliver, &gaps)
-            }
+            Some(msg) => language.pick(word::event_deliver(node, msg.tag.name, lab.name(msg.name.from))),
             None => String::new(),
         },
         What::Fault(index) => match lab.session().trace().faults().get(index as usize) {
-            Some(done) => language.either(&fault_in_words(lab.session(), done)).to_owned(),
+            Some(done) => language.pick(fault_in_words(lab.session(), done)),
             None => String::new(),
         },
     }
@@ -198,13 +216,13 @@ pub(crate) fn event(lab: &Lab, id: EventId, language: Language) -> String {
 pub(crate) fn liar(manner: Manner, language: Language) -> Option<&'static str> {
     let word = match manner {
         Manner::Honest => return None,
-        Manner::Silent => Word::IsSilent,
-        Manner::Equivocating => Word::IsEquivocating,
-        Manner::Replaying => Word::IsReplaying,
-        Manner::Corrupting => Word::IsCorrupting,
-        Manner::Deceiving => Word::IsDeceiving,
+        Manner::Silent => word::IS_SILENT,
+        Manner::Equivocating => word::IS_EQUIVOCATING,
+        Manner::Replaying => word::IS_REPLAYING,
+        Manner::Corrupting => word::IS_CORRUPTING,
+        Manner::Deceiving => word::IS_DECEIVING,
     };
-    Some(language.say(word))
+    Some(language.of(word))
 }
 
 /// A message's name for people: `RequestVote n1 → n3`.
@@ -267,20 +285,33 @@ pub(crate) fn watch(scenario: &Scenario, language: Language) -> &str {
 }
 
 /// What faults of a kind are called.
-pub(crate) fn kind_of_fault(kind: FaultKind) -> Word {
+pub(crate) fn kind_of_fault(kind: FaultKind) -> Words {
     match kind {
-        FaultKind::Crash => Word::KindCrash,
-        FaultKind::Wipe => Word::KindWipe,
-        FaultKind::Pause => Word::KindPause,
-        FaultKind::Part => Word::KindPartition,
-        FaultKind::Cut => Word::KindCut,
-        FaultKind::Slow => Word::KindSlow,
-        FaultKind::Hold => Word::KindLate,
-        FaultKind::Lose => Word::KindLost,
-        FaultKind::Again => Word::KindTwice,
-        FaultKind::Fire => Word::KindEarly,
-        FaultKind::Clock => Word::KindClock,
-        FaultKind::Disk => Word::KindDisk,
-        FaultKind::Lie => Word::KindLiar,
+        FaultKind::Crash => word::KIND_CRASH,
+        FaultKind::Wipe => word::KIND_WIPE,
+        FaultKind::Pause => word::KIND_PAUSE,
+        FaultKind::Part => word::KIND_PARTITION,
+        FaultKind::Cut => word::KIND_CUT,
+        FaultKind::Slow => word::KIND_SLOW,
+        FaultKind::Hold => word::KIND_LATE,
+        FaultKind::Lose => word::KIND_LOST,
+        FaultKind::Again => word::KIND_TWICE,
+        FaultKind::Fire => word::KIND_EARLY,
+        FaultKind::Clock => word::KIND_CLOCK,
+        FaultKind::Disk => word::KIND_DISK,
+        FaultKind::Lie => word::KIND_LIAR,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn gaps_are_filled_and_the_rest_is_kept() {
+        let gaps = [("node", "n3"), ("term", "2")];
+        assert_eq!(fill("{node} asks in term {term}", &gaps), "n3 asks in term 2");
+        assert_eq!(fill("{who} and {", &gaps), "{who} and {");
+        assert_eq!(fill("", &gaps), "");
     }
 }

@@ -9,7 +9,7 @@ use super::handle::App;
 use super::lab::SPEEDS;
 use super::ui::{Detail, Diagram, Dialog, Middle, Place, Shelf, Theme, Ui};
 use crate::draw::Axis;
-use crate::locale::{ErrorMessage, Language, Word};
+use crate::locale::{ErrorMessage, Language, word};
 use netsplit_scenario::Selection;
 use netsplit_sim::{EventId, Intervention};
 use netsplit_study::picture::has_replicas;
@@ -43,12 +43,12 @@ impl Command {
             Command::Onward | Command::Backward => show::click(app, self == Command::Onward),
             Command::NewSeed => match getrandom::u32() {
                 Ok(seed) => interventions::restart_with(app, |scenario| scenario.seed = u64::from(seed)),
-                Err(_) => app.show_error(Place::Seed, ErrorMessage::new(Word::NoRandomness, &[])),
+                Err(_) => app.show_error(Place::Seed, ErrorMessage::from(word::NO_RANDOMNESS)),
             },
             Command::Again if app.state().lesson.is_some() => lesson::again(app),
             Command::Again => interventions::restart_with(app, |_| ()),
             Command::EditNetwork | Command::Gather if !app.state().lab.capabilities().can_branch => {
-                app.remark(Word::IsLog)
+                app.remark(word::IS_LOG)
             }
             Command::Gather => app.change(|state| {
                 state.lab.gathering ^= true;
@@ -59,7 +59,7 @@ impl Command {
             Command::CutOff => {
                 let gathered = app.state().lab.gathered.clone();
                 if gathered.is_empty() {
-                    app.remark(Word::NothingGathered)
+                    app.remark(word::NOTHING_GATHERED)
                 } else {
                     interventions::cut_off(app, &gathered)
                 }
@@ -117,7 +117,7 @@ impl Command {
             Command::FillCluster => arrange(app, |ui| ui.fill(Middle::Cluster)),
             Command::FillSpaceTime => arrange(app, |ui| ui.fill(Middle::SpaceTime)),
             Command::Operations => arrange(app, |ui| ui.turn_diagram(Diagram::Operations)),
-            Command::Replicas if !has_replicas(app.state().lab.session()) => app.remark(Word::NoReplicas),
+            Command::Replicas if !has_replicas(app.state().lab.session()) => app.remark(word::NO_REPLICAS),
             Command::Replicas => arrange(app, |ui| ui.turn_diagram(Diagram::Replicas)),
             Command::Cut => {
                 app.change(|state| state.lab.turn_cut());
@@ -197,7 +197,7 @@ impl Command {
             }
             Command::Help => dialog::open(app, Dialog::Help),
             Command::Palette => dialog::open(app, Dialog::Palette),
-            Command::Performance if !app.state().lab.capabilities().has_full_state => app.remark(Word::IsLog),
+            Command::Performance if !app.state().lab.capabilities().has_full_state => app.remark(word::IS_LOG),
             Command::Performance => dialog::open(app, Dialog::Performance),
             Command::OpenLog => dialog::open(app, Dialog::Log),
             _ => dialog::open(app, Dialog::Save),

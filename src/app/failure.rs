@@ -1,6 +1,8 @@
 //! Handles a panic: replaces the page with an error report, a link that reproduces it, and a way to continue.
 
 use super::browser;
+use crate::locale::Language;
+use netsplit_text::words;
 use std::cell::RefCell;
 use std::panic::PanicHookInfo;
 use wasm_bindgen::JsCast;
@@ -12,7 +14,7 @@ struct CrashContext {
     now: String,
     /// The run before the latest thing that was done to it.
     before: Option<String>,
-    zh: bool,
+    language: Language,
 }
 
 thread_local! {
@@ -30,8 +32,8 @@ pub(crate) fn remember(now: &str, before: Option<&str>) {
 }
 
 /// In which language to say it.
-pub(crate) fn speak(zh: bool) {
-    LAST.with_borrow_mut(|last| last.zh = zh);
+pub(crate) fn speak(language: Language) {
+    LAST.with_borrow_mut(|last| last.language = language);
 }
 
 /// From now on a failure is shown and not just logged.
@@ -73,11 +75,10 @@ impl Page {
 
 /// Builds the page by hand: nothing of the program may be called any more.
 fn show(reason: &str) -> Option<()> {
-    let (now, before, zh) = LAST.with(|last| {
+    let (now, before, language) = LAST.with(|last| {
         let last = last.try_borrow().ok();
-        last.map(|last| (last.now.clone(), last.before.clone(), last.zh)).unwrap_or_default()
+        last.map(|last| (last.now.clone(), last.before.clone(), last.language)).unwrap_or_default()
     });
-    let say = |en: &'static str, other: &'static str| if zh { other } else { en };
     let window = web_sys::window()?;
     let document = window.document()?;
     let body = document.body()?;
@@ -85,18 +86,18 @@ fn show(reason: &str) -> Option<()> {
     main.set_class_name("failure");
     main.set_attribute("data-failed", "").ok()?;
     let page = Page { document, main };
-    page.put("h1", "", say("Netsplit has failed", "Netsplit 出错了"));
+    page.put("h1", "", language.of(words("Netsplit has failed", "Netsplit 出错了")));
     page.put(
         "p",
         "",
-        say(
+        language.of(words(
             "This is a mistake in the program, not in what you did. Nothing is lost: this link shows how it happened.",
             "这是程序的错误，不是你的操作造成的。什么都没有丢失：下面的链接可以重现它。",
-        ),
+        )),
     );
     let field = page.put("input", "failure-link", "")?;
     field.set_attribute("readonly", "").ok()?;
-    field.set_attribute("aria-label", say("Link to this run", "本次运行的链接")).ok()?;
+    field.set_attribute("aria-label", language.of(words("Link to this run", "本次运行的链接"))).ok()?;
     let base = window.location().href().ok()?.split('#').next().unwrap_or_default().to_owned();
     field.set_attribute("value", &format!("{base}#{now}")).ok()?;
     page.put("pre", "failure-reason", reason);
@@ -105,9 +106,9 @@ fn show(reason: &str) -> Option<()> {
     let reload = reload.dyn_into::<js_sys::Function>().ok()?.bind0(&window.location());
     window.add_event_listener_with_callback("hashchange", &reload).ok()?;
     if let Some(before) = before.filter(|before| *before != now && *before != bare_hash(&window)) {
-        page.link("failure-go", say("Go on without the last step", "撤销最后一步并继续"), &before);
+        page.link("failure-go", language.of(words("Go on without the last step", "撤销最后一步并继续")), &before);
     }
-    page.link("failure-go", say("Start afresh", "重新开始"), "");
+    page.link("failure-go", language.of(words("Start afresh", "重新开始")), "");
     while let Some(child) = body.first_child() {
         body.remove_child(&child).ok()?;
     }

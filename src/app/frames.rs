@@ -6,7 +6,7 @@ use super::handle::App;
 use super::state::State;
 use super::ui::{Detail, Dialog};
 use super::{browser, describe};
-use crate::locale::Word;
+use crate::locale::word;
 
 /// A frame that comes after so many milliseconds is late.
 const LATE: f64 = 25.0;
@@ -57,7 +57,7 @@ impl Frames {
         }
         let faded = state.ui.fade(begun);
         if stopped && state.lab.at_end() && state.lesson.is_none() {
-            let text = state.ui.language.say(Word::EndReached).to_owned();
+            let text = state.ui.language.of(word::END_REACHED).to_owned();
             state.ui.remark(text, begun);
         }
         if stopped && let Some(text) = state.lab.limit_here(state.ui.language) {

@@ -8,7 +8,7 @@ use super::replaced_run::ReplacedRun;
 use super::stage::Stage;
 use super::state::State;
 use super::ui::{Place, Ui};
-use crate::locale::{ErrorMessage, Language, Word};
+use crate::locale::{ErrorMessage, Language, Words};
 use std::cell::{Cell, Ref, RefCell, RefMut};
 use std::rc::Rc;
 use yew::Callback;
@@ -76,8 +76,8 @@ impl App {
         self.state().ui.language
     }
     /// A word in the page's language.
-    pub fn say(&self, word: Word) -> &'static str {
-        self.language().say(word)
+    pub fn say(&self, word: Words) -> &'static str {
+        self.language().of(word)
     }
     /// The drawings.
     pub fn stage(&self) -> &RefCell<Stage> {
@@ -138,7 +138,7 @@ impl App {
         self.change_ui(|ui| ui.trouble = Some((place, error.into())));
     }
     /// Shows a short notice.
-    pub fn remark(&self, word: Word) {
+    pub fn remark(&self, word: Words) {
         let text = self.say(word).to_owned();
         self.change_ui(|ui| ui.remark(text, browser::now()));
     }

@@ -46,7 +46,6 @@ mod why;
 mod worker_client;
 mod worker_pool;
 
-use crate::locale::Language;
 use actions::{link, view, visit};
 use frames::Frames;
 use handle::App;
@@ -68,7 +67,7 @@ fn open() {
     let ui = Ui::recalled();
     settings::apply_theme(ui.theme);
     settings::restore_split();
-    failure::speak(ui.language == Language::Zh);
+    failure::speak(ui.language);
     let new = visit::is_first();
     let lab = visit::first_run().expect("the gallery holds a scenario that plays");
     let app = App::new(lab, ui);

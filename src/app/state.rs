@@ -16,7 +16,7 @@ use super::theory::Theory;
 use super::ui::{Diagram, Middle, Ui};
 use super::verdict_state::VerdictState;
 use super::why::WhyState;
-use crate::locale::Word;
+use crate::locale::word;
 use netsplit_study::internal::Conclusion;
 use netsplit_study::lesson::{Lesson, Picking};
 use netsplit_study::picture::has_replicas;
@@ -139,7 +139,7 @@ impl State {
     /// A break point has stopped the run: says which.
     pub fn tell_break(&mut self, now: f64) {
         let Some(of) = self.lab.breakpoints.take_stopped() else { return };
-        let text = self.ui.language.fill(Word::StoppedBy, &[("condition", &of.text)]);
+        let text = self.ui.language.pick(word::stopped_by(&of.text));
         self.ui.remark(text, now);
     }
 }

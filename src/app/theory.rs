@@ -3,7 +3,7 @@
 use super::browser;
 use super::command::Command;
 use super::lab::{LONGEST_FRAME, NORMAL, SPEEDS};
-use crate::locale::Word;
+use crate::locale::{Words, word};
 use netsplit_scenario::{Session, Unplayable};
 use netsplit_sim::{NodeId, Span, Time};
 use netsplit_study::theory::{Act, Game, Page};
@@ -152,17 +152,17 @@ impl Theory {
 }
 
 /// What an act is called.
-pub(crate) fn act_word(act: Act) -> Word {
+pub(crate) fn act_word(act: Act) -> Words {
     use netsplit_sim::Manner;
     match act {
-        Act::Crash => Word::Crash,
-        Act::Restart => Word::Restart,
-        Act::CutOff => Word::CutOff,
-        Act::Turn(Manner::Honest) => Word::TurnHonest,
-        Act::Turn(Manner::Silent) => Word::TurnSilent,
-        Act::Turn(Manner::Equivocating) => Word::TurnEquivocating,
-        Act::Turn(Manner::Replaying) => Word::TurnReplaying,
-        Act::Turn(Manner::Corrupting) => Word::TurnCorrupting,
-        Act::Turn(Manner::Deceiving) => Word::TurnDeceiving,
+        Act::Crash => word::CRASH,
+        Act::Restart => word::RESTART,
+        Act::CutOff => word::CUT_OFF,
+        Act::Turn(Manner::Honest) => word::TURN_HONEST,
+        Act::Turn(Manner::Silent) => word::TURN_SILENT,
+        Act::Turn(Manner::Equivocating) => word::TURN_EQUIVOCATING,
+        Act::Turn(Manner::Replaying) => word::TURN_REPLAYING,
+        Act::Turn(Manner::Corrupting) => word::TURN_CORRUPTING,
+        Act::Turn(Manner::Deceiving) => word::TURN_DECEIVING,
     }
 }

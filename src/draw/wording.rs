@@ -1,8 +1,7 @@
 //! The texts in the drawings, in English and Chinese.
 
-use netsplit_protocols::Words;
 use netsplit_sim::InterventionKind;
-use netsplit_text::Bilingual;
+use netsplit_text::{Bilingual, Words, words};
 
 /// The languages of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -19,6 +18,11 @@ impl Language {
     pub(crate) fn either<'a>(self, text: impl Into<Bilingual<&'a str>>) -> &'a str {
         let Bilingual { en, zh } = text.into();
         if self == Language::Zh && !zh.is_empty() { zh } else { en }
+    }
+
+    /// The same for a text that was just formatted, without a copy.
+    pub(crate) fn pick(self, text: Bilingual) -> String {
+        if self == Language::Zh && !text.zh.is_empty() { text.zh } else { text.en }
     }
 
     /// A constant text in this language.
@@ -66,19 +70,19 @@ pub enum Term {
 /// A word in a language.
 pub fn say(lang: Language, term: Term) -> &'static str {
     lang.of(match term {
-        Term::Down => Words { en: "down", zh: "已崩溃" },
-        Term::NotStarted => Words { en: "not started", zh: "未启动" },
-        Term::Paused => Words { en: "paused", zh: "已暂停" },
-        Term::Liar => Words { en: "liar", zh: "说谎者" },
-        Term::Starts => Words { en: "starts", zh: "启动" },
-        Term::Durable => Words { en: "write durable", zh: "写入已持久化" },
-        Term::Timer => Words { en: "timer", zh: "定时器" },
-        Term::Lost => Words { en: "lost", zh: "丢失" },
-        Term::OnItsWay => Words { en: "on its way", zh: "传输中" },
-        Term::Duplicate => Words { en: "duplicate", zh: "重复" },
-        Term::LocalEvents => Words { en: "{count} local events", zh: "{count} 个本地事件" },
-        Term::EventsInView => Words { en: "{count} events in view", zh: "视野中有 {count} 个事件" },
-        Term::OneOf => Words { en: "one of {count} messages drawn", zh: "每 {count} 条消息画一条" },
+        Term::Down => words("down", "已崩溃"),
+        Term::NotStarted => words("not started", "未启动"),
+        Term::Paused => words("paused", "已暂停"),
+        Term::Liar => words("liar", "说谎者"),
+        Term::Starts => words("starts", "启动"),
+        Term::Durable => words("write durable", "写入已持久化"),
+        Term::Timer => words("timer", "定时器"),
+        Term::Lost => words("lost", "丢失"),
+        Term::OnItsWay => words("on its way", "传输中"),
+        Term::Duplicate => words("duplicate", "重复"),
+        Term::LocalEvents => words("{count} local events", "{count} 个本地事件"),
+        Term::EventsInView => words("{count} events in view", "视野中有 {count} 个事件"),
+        Term::OneOf => words("one of {count} messages drawn", "每 {count} 条消息画一条"),
     })
 }
 
@@ -112,5 +116,5 @@ pub fn deed(lang: Language, kind: InterventionKind) -> &'static str {
         InterventionKind::Wipe => "丢失磁盘",
         InterventionKind::Damage => "损坏消息",
     };
-    lang.of(Words { en: kind.name(), zh })
+    lang.of(words(kind.name(), zh))
 }

@@ -1,6 +1,6 @@
 //! Errors as the page shows them.
 
-use super::{Language, Word};
+use super::Language;
 use netsplit_text::{Bilingual, Localise};
 
 /// The text of an error in both languages, so that it follows the page's language while it is shown.
@@ -8,11 +8,6 @@ use netsplit_text::{Bilingual, Localise};
 pub(crate) struct ErrorMessage(Bilingual);
 
 impl ErrorMessage {
-    /// An error of the page itself: a text of its catalogue, with the gaps filled.
-    pub(crate) fn new(word: Word, gaps: &[(&str, &str)]) -> ErrorMessage {
-        ErrorMessage(Bilingual { en: Language::En.fill(word, gaps), zh: Language::Zh.fill(word, gaps) })
-    }
-
     /// The text in a language.
     pub(crate) fn told(&self, language: Language) -> &str {
         language.either(&self.0)

@@ -206,6 +206,34 @@ fn page_command_line_and_searches_do_not_test_the_kind_of_a_run() {
     }
 }
 
+/// A text is written in one of two ways, so that its Chinese stands beside its English and the compiler checks its gaps.
+#[test]
+fn the_page_writes_its_texts_with_words_or_told() {
+    let is_chinese = |text: &str| text.chars().any(|letter| ('一'..='龥').contains(&letter));
+    // The names of the languages, what people type between two times, and the names of faults.
+    let exempt = [
+        "src/locale/mod.rs",
+        "src/app/panels/more.rs",
+        "src/app/builder/format.rs",
+        "src/app/builder/faults.rs",
+        "src/draw/wording.rs",
+    ];
+    let mut found = 0;
+    for (file, text) in sources("src").into_iter().filter(|(file, _)| !exempt.contains(&file.as_str())) {
+        let code = text.split("#[cfg(test)]").next().unwrap_or(&text).lines();
+        let code: String = code.filter(|line| !line.trim_start().starts_with("//")).collect();
+        // Even pieces are code, and odd pieces are the contents of strings.
+        let code = code.replace("\\\"", "").replace("'\"'", "");
+        let pieces: Vec<_> = code.split('"').collect();
+        for at in (3..pieces.len()).step_by(2).filter(|at| is_chinese(pieces[*at])) {
+            let call = pieces[at - 3].rsplit_once('(').map_or("", |(call, _)| call);
+            assert!(call.ends_with("words") || call.ends_with("told!"), "{file}: {}", pieces[at]);
+            found += 1;
+        }
+    }
+    assert!(found > 500, "only {found} texts are found");
+}
+
 /// What runs in a page also runs natively, and is tested there.
 #[test]
 fn only_the_page_touches_the_browser() {

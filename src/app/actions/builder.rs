@@ -7,7 +7,7 @@ use crate::app::builder::{BuilderState, field_id, mistake, path};
 use crate::app::drafts::SCENARIO_FILES;
 use crate::app::handle::App;
 use crate::app::ui::Dialog;
-use crate::locale::Word;
+use crate::locale::word;
 use netsplit_scenario::file::document::Document;
 use netsplit_scenario::{Scenario, catalogue, file};
 use netsplit_sim::Span;
@@ -21,7 +21,7 @@ pub(crate) fn begin_new(app: &App) {
 /// Opens the current scenario, with what was done to its run, and puts the focus on the field for these keys.
 pub(crate) fn edit_at(app: &App, keys: &[&str]) {
     if !app.state().lab.capabilities().can_replay {
-        return app.remark(Word::IsLog);
+        return app.remark(word::IS_LOG);
     }
     let text = {
         let state = app.state();

@@ -5,7 +5,7 @@ use crate::app::comparison_state::{ComparisonState, MOST};
 use crate::app::handle::App;
 use crate::app::state::State;
 use crate::app::ui::{Detail, Place};
-use crate::locale::Word;
+use crate::locale::word;
 use netsplit_scenario::{Selection, Unplayable};
 use netsplit_sim::{EventId, Time};
 use netsplit_study::compare::{Parting, Side};
@@ -51,7 +51,7 @@ pub(crate) fn turn(app: &App) {
     };
     match other {
         Some(number) => begin(app, number),
-        None => app.remark(Word::NoOtherBranch),
+        None => app.remark(word::NO_OTHER_BRANCH),
     }
 }
 
@@ -64,7 +64,7 @@ pub(crate) fn go_to_parting(app: &App) {
 /// Goes to the next event that differs, or to the one before.
 pub(crate) fn step_difference(app: &App, on: bool) {
     if !app.state().is_comparing() {
-        return app.remark(Word::NothingCompared);
+        return app.remark(word::NOTHING_COMPARED);
     }
     let next = {
         let state = app.state();
@@ -78,7 +78,7 @@ fn go_to_difference(app: &App, to: Option<Parting>) {
     match to {
         Some(Parting { side: Side::Here, event, .. }) => run::go_to(app, event),
         Some(Parting { side: Side::There, event, .. }) => choose(app, event),
-        None => app.remark(Word::NoFurtherDifference),
+        None => app.remark(word::NO_FURTHER_DIFFERENCE),
     }
 }
 

@@ -5,7 +5,7 @@ use crate::app::handle::App;
 use crate::app::lab::{Lab, Standing};
 use crate::app::replaced_run::{REMEMBERED, ReplacedRun};
 use crate::app::ui::Place;
-use crate::locale::Word;
+use crate::locale::word;
 use netsplit_scenario::Selection;
 use netsplit_scenario::edit::{Change, Edited, edit};
 use netsplit_sim::{NodeId, Topology};
@@ -63,20 +63,20 @@ pub(crate) fn change(app: &App, change: &Change) {
 /// What the change has led to, in words.
 fn consequences(app: &App, change: &Change, edited: &Edited, interventions: usize) -> String {
     let language = app.language();
-    let mut said = vec![language.say(Word::BegunAnew).to_owned()];
+    let mut said = vec![language.of(word::BEGUN_ANEW).to_owned()];
     if let Change::Remove(node) = change {
         said.extend(moved_up(app, *node));
     }
     if interventions > 0 {
-        said.push(language.fill(Word::DeedsGone, &[("count", &interventions.to_string())]));
+        said.push(language.pick(word::deeds_gone(interventions)));
     }
     if edited.dropped > 0 {
-        said.push(language.fill(Word::PlansGone, &[("count", &edited.dropped.to_string())]));
+        said.push(language.pick(word::plans_gone(edited.dropped)));
     }
     if let Ok(mut probe) = Lab::start(edited.scenario.clone())
         && let Some((from, to)) = probe.first_stray(PROBE)
     {
-        said.push(language.fill(Word::LinksIgnored, &[("node", probe.name(from)), ("to", probe.name(to))]));
+        said.push(language.pick(word::links_ignored(probe.name(from), probe.name(to))));
     }
     said.join(" ")
 }
@@ -87,8 +87,7 @@ fn moved_up(app: &App, gone: NodeId) -> Option<String> {
     let (lab, next) = (&state.lab, NodeId(gone.0.checked_add(1)?));
     let parts = lab.session().parts();
     let alike = parts.get(next.index())? == parts.get(gone.index())?;
-    let gaps = [("was", lab.name(next)), ("is", lab.name(gone))];
-    alike.then(|| app.language().fill(Word::MovedUp, &gaps))
+    alike.then(|| app.language().pick(word::moved_up(lab.name(next), lab.name(gone))))
 }
 
 /// Puts a run in the place of the current one that can be undone. `before` says who was who, if nodes have

@@ -6,14 +6,14 @@ use crate::app::lab::Lab;
 use crate::app::programs::{Pending, digest};
 use crate::app::state::State;
 use crate::app::ui::{Detail, Place};
-use crate::locale::{ErrorMessage, Word};
+use crate::locale::{ErrorMessage, word};
 use crate::worker::Found;
 use netsplit_scenario::link::{Link, decode};
 
 /// Opens the panel, and searches for any broken promise if nobody has hunted yet.
 pub(crate) fn open(app: &App) {
     if !app.state().lab.capabilities().can_search {
-        return app.remark(Word::IsLog);
+        return app.remark(word::IS_LOG);
     }
     app.change(|State { lab, hunt, ui, .. }| {
         ui.show(Detail::Find);
@@ -38,7 +38,7 @@ pub(crate) fn start(app: &App) {
 /// Opens the panel, and goes through every order of events.
 pub(crate) fn explore(app: &App) {
     if !app.state().lab.capabilities().can_search {
-        return app.remark(Word::IsLog);
+        return app.remark(word::IS_LOG);
     }
     app.change(|State { lab, hunt, ui, .. }| {
         ui.show(Detail::Find);

@@ -9,7 +9,7 @@ use crate::app::lab::Lab;
 use crate::app::lesson_state::Task;
 use crate::app::state::State;
 use crate::app::ui::{Detail, Middle, Place, Small};
-use crate::locale::Word;
+use crate::locale::word;
 use netsplit_scenario::state::TreeStep;
 use netsplit_scenario::{Scenario, Selection, Tree, Unplayable, gallery};
 use netsplit_sim::{Intervention, NodeId};
@@ -29,7 +29,7 @@ pub(crate) fn switch_branch(app: &App, to: u32) {
 /// The same run anew, with something about its scenario changed.
 pub(crate) fn restart_with(app: &App, change: impl FnOnce(&mut Scenario)) {
     if !app.state().lab.capabilities().can_replay {
-        return app.remark(Word::IsLog);
+        return app.remark(word::IS_LOG);
     }
     let mut scenario = app.state().lab.session().scenario().clone();
     change(&mut scenario);
@@ -128,10 +128,10 @@ pub(crate) fn undo(app: &App) {
         Ok(true) => {
             app.stage().borrow_mut().another_future();
             link::push(app);
-            app.remark(Word::Undone);
+            app.remark(word::UNDONE);
         }
         Ok(false) if edit::go_back(app) => {}
-        Ok(false) => app.remark(Word::NothingToUndo),
+        Ok(false) => app.remark(word::NOTHING_TO_UNDO),
         Err(reason) => app.show_error(Place::Intervention, reason),
     }
 }

@@ -7,7 +7,7 @@ use crate::app::lesson_state::{LessonFile, LessonState, Task};
 use crate::app::state::State;
 use crate::app::ui::{Diagram, Dialog, Middle, Place, Shelf, Small};
 use crate::app::{address, browser, progress};
-use crate::locale::{ErrorMessage, Word};
+use crate::locale::{ErrorMessage, word};
 use netsplit_scenario::Refusal;
 use netsplit_sim::NodeId;
 use netsplit_study::lesson::Picking;
@@ -21,7 +21,7 @@ pub(crate) async fn load(name: &str) -> Option<String> {
 
 /// A lesson that comes with Netsplit, ready to be played.
 async fn read(name: &str) -> Result<Rc<LessonFile>, ErrorMessage> {
-    let text = load(name).await.ok_or_else(|| ErrorMessage::new(Word::LessonUnreachable, &[]))?;
+    let text = load(name).await.ok_or_else(|| ErrorMessage::from(word::LESSON_UNREACHABLE))?;
     Ok(LessonFile::read(address::of_built_in(name), text)?)
 }
 

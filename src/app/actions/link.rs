@@ -4,7 +4,7 @@ use crate::app::address::{self, EMBED};
 use crate::app::browser;
 use crate::app::handle::App;
 use crate::app::releases;
-use crate::locale::Word;
+use crate::locale::{Words, word};
 use netsplit_scenario::View;
 
 /// The link to the run as it stands.
@@ -45,7 +45,7 @@ pub(crate) fn save(app: &App) {
 
 /// Copies what another page must contain to show the run.
 pub(crate) fn copy_embed(app: &App) {
-    copy_with(app, Word::EmbedCopied, |link| {
+    copy_with(app, word::EMBED_COPIED, |link| {
         let (page, run) = link.split_once('#').unwrap_or((link, ""));
         let page = page.split('?').next().unwrap_or(page);
         let title = browser::document().title().replace('&', "&amp;").replace('"', "&quot;");
@@ -57,17 +57,17 @@ pub(crate) fn copy_embed(app: &App) {
 /// Copies the link.
 pub(crate) fn copy(app: &App) {
     let copied = match is_missing(app) {
-        true if app.state().lesson.is_some() => Word::LinkToStepCopied,
-        true => Word::LinkToStartCopied,
-        false => Word::LinkCopied,
+        true if app.state().lesson.is_some() => word::LINK_TO_STEP_COPIED,
+        true => word::LINK_TO_START_COPIED,
+        false => word::LINK_COPIED,
     };
     copy_with(app, copied, str::to_owned);
 }
 
 /// Brings the address up to date, copies a text made of it, and says what that lacks, or else `copied`.
-fn copy_with(app: &App, copied: Word, text: impl FnOnce(&str) -> String) {
+fn copy_with(app: &App, copied: Words, text: impl FnOnce(&str) -> String) {
     if !app.state().lab.capabilities().can_replay {
-        return app.remark(Word::LogHasNoLink);
+        return app.remark(word::LOG_HAS_NO_LINK);
     }
     let unanswered = app.address().borrow().is_unanswered();
     if unanswered {
@@ -79,10 +79,10 @@ fn copy_with(app: &App, copied: Word, text: impl FnOnce(&str) -> String) {
     let app = app.clone();
     browser::copy(&text(&releases::lasting(&address::unembedded())), move |done| {
         app.remark(match done {
-            true if lacks_edit => Word::LinkLacksEdit,
+            true if lacks_edit => word::LINK_LACKS_EDIT,
             true => copied,
-            false if browser::is_framed() => Word::FrameCannotCopy,
-            false => Word::LinkNotCopied,
+            false if browser::is_framed() => word::FRAME_CANNOT_COPY,
+            false => word::LINK_NOT_COPIED,
         });
     });
 }

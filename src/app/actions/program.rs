@@ -273,7 +273,7 @@ pub(crate) fn save(app: &App) -> Option<String> {
     browser::save_bytes(&name, "application/octet-stream", &program::pack(&link::compose(app), &bytes));
     let said =
         told!("Saved {name}. Drop it on this page to open the run.", "已保存 {name}。把它拖到本页即可打开这次运行。");
-    Some(app.language().either(&said).to_owned())
+    Some(app.language().pick(said))
 }
 
 /// Deletes the programs that this browser has kept, and tells how that went.

@@ -6,7 +6,7 @@ use crate::app::hunt_state::HuntState;
 use crate::app::lab::{Lab, Standing};
 use crate::app::ui::{Detail, Diagram, Place, Text};
 use crate::app::{address, browser, settings};
-use crate::locale::{ErrorMessage, Word};
+use crate::locale::{ErrorMessage, word};
 use netsplit_scenario::{Link, Scenario, Selection, Session, Unplayable};
 use netsplit_sim::EventId;
 
@@ -93,7 +93,7 @@ pub(crate) fn follow(app: &App, link: &Link) -> Result<(), Unplayable> {
     }
     app.change_ui(|ui| {
         ui.set_folded(link.view.folded);
-        ui.trouble = differs.then(|| (Place::Link, ErrorMessage::new(Word::DiffersWhy, &[])));
+        ui.trouble = differs.then(|| (Place::Link, ErrorMessage::from(word::DIFFERS_WHY)));
     });
     Ok(())
 }

@@ -8,7 +8,7 @@ use crate::app::handle::App;
 use crate::app::lab::Lab;
 use crate::app::state::State;
 use crate::app::ui::{Place, Small, Text};
-use crate::locale::{ErrorMessage, Word};
+use crate::locale::{ErrorMessage, word};
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::link::decode;
 use netsplit_scenario::script::editable;
@@ -159,7 +159,7 @@ pub(crate) fn show_solution(app: &App) {
         match browser::fetch(&format!("solutions/{name}.script")).await {
             _ if app.state().exercise_runner.name() != Some(&exercise) => {}
             Some(text) => editor::put_text(&app, text),
-            None => app.show_error(Place::Intervention, ErrorMessage::new(Word::SolutionUnreachable, &[])),
+            None => app.show_error(Place::Intervention, ErrorMessage::from(word::SOLUTION_UNREACHABLE)),
         }
     });
 }

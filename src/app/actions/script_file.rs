@@ -9,7 +9,7 @@ use crate::app::file_errors::{not_text, too_large, unreadable};
 use crate::app::handle::App;
 use crate::app::lesson_state::LessonFile;
 use crate::app::ui::{Dialog, Place, Shelf};
-use crate::locale::{ErrorMessage, Word};
+use crate::locale::{ErrorMessage, word};
 use netsplit_scenario::Session;
 use netsplit_scenario::file::{self, Kind, LONGEST_FILE};
 use web_sys::File;
@@ -82,6 +82,6 @@ fn show_scenario(app: &App, session: Box<dyn Session>) {
     link::save(app); // The way back.
     run::show_session(app, session);
     if had_script {
-        app.remark(Word::ScenarioFileOpened);
+        app.remark(word::SCENARIO_FILE_OPENED);
     }
 }

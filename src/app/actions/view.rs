@@ -49,7 +49,7 @@ pub(crate) fn set_theme(app: &App, theme: Theme) {
 /// Chooses a language.
 pub(crate) fn set_language(app: &App, language: Language) {
     browser::remember("language", language.tag());
-    failure::speak(language == Language::Zh);
+    failure::speak(language);
     app.change_ui(|ui| ui.language = language);
     title(app);
 }

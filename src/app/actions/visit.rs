@@ -6,7 +6,7 @@ use crate::app::lab::Lab;
 use crate::app::programs::WantedRun;
 use crate::app::ui::{Dialog, Middle, Place, Shelf, Ui};
 use crate::app::{address, browser};
-use crate::locale::{ErrorMessage, Word};
+use crate::locale::{ErrorMessage, word};
 use netsplit_protocols::About;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::{catalogue, file, gallery};
@@ -85,7 +85,7 @@ pub(crate) fn open_address(app: &App) {
             app.address().borrow_mut().adopt(&fragment, false);
             return site_file::follow_address(app, path, step);
         }
-        Ok(address::Route::Log) => Err(ErrorMessage::new(Word::LogIsGone, &[])),
+        Ok(address::Route::Log) => Err(ErrorMessage::from(word::LOG_IS_GONE)),
         Err(reason) => Err(reason),
     };
     app.address().borrow_mut().adopt(&fragment, opened.is_ok());

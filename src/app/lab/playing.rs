@@ -2,7 +2,7 @@
 
 use super::{LONGEST_FRAME, Lab};
 use crate::app::breakpoints::Ending;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_scenario::Selection;
 use netsplit_scenario::session::{Cursor, Progress};
 use netsplit_sim::{Span, Time};
@@ -27,7 +27,7 @@ impl Lab {
     /// Why the run goes no further, if the cursor is at the end of a run that has reached a limit.
     pub fn limit_here(&self, language: Language) -> Option<String> {
         let limit = self.session.limit_reached().filter(|_| self.cursor().events >= self.session.trace().len())?;
-        Some(language.fill(Word::LimitReached, &[("limit", language.either(&limit))]))
+        Some(language.pick(word::limit_reached(language.either(&limit))))
     }
 
     /// Plays for a frame: what `wall` milliseconds of watching are worth, but no longer than `enough` says. True if

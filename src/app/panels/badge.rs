@@ -8,7 +8,7 @@ use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::ui::{Small, Text};
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_study::internal::{Conclusion, TEST_PASSES};
 use netsplit_study::why::DEADLOCK;
 use yew::prelude::*;
@@ -21,7 +21,7 @@ pub(super) fn badge(app: &App) -> Html {
         Some(true) if lab.about().invariants.is_empty() => return Html::default(),
         Some(true) => ("chip ok", Icon::Check, holding(lab, language)),
         Some(false) => ("chip bad", Icon::Alert, failing(lab, &conclusion, language)),
-        None => ("chip warn", Icon::Help, language.say(Word::NoVerdict).to_owned()),
+        None => ("chip warn", Icon::Help, language.of(word::NO_VERDICT).to_owned()),
     };
     // A violation has its callout. For other failures the badge is the way to the explanation.
     let has_violation = !lab.session().violations().is_empty();
@@ -30,7 +30,7 @@ pub(super) fn badge(app: &App) -> Html {
     let title = match language {
         _ if conclusion.holds() == Some(true) => None,
         Language::En => Some(conclusion.to_string()),
-        Language::Zh => conclusion.holds().is_none().then(|| language.say(Word::NoVerdictWhy).to_owned()),
+        Language::Zh => conclusion.holds().is_none().then(|| language.of(word::NO_VERDICT_WHY).to_owned()),
     };
     html! {
         <>
@@ -38,10 +38,10 @@ pub(super) fn badge(app: &App) -> Html {
                 { icon(sign) }<span>{ text }</span>
             </button>
             if let Some(onclick) = explain {
-                <button type="button" class="link large-only" {onclick}>{ language.say(Word::WhyShow) }</button>
+                <button type="button" class="link large-only" {onclick}>{ language.of(word::WHY_SHOW) }</button>
             } else if !has_violation && lab.capabilities().can_search {
                 <button type="button" class="link large-only" onclick={run(app, Command::Hunt)} data-action="hunt"
-                    title={Command::Hunt.title(language)}>{ language.say(Word::TryToBreak) }</button>
+                    title={Command::Hunt.title(language)}>{ language.of(word::TRY_TO_BREAK) }</button>
             }
         </>
     }
@@ -51,19 +51,19 @@ fn holding(lab: &Lab, language: Language) -> String {
     let invariants = lab.about().invariants;
     if !lab.capabilities().has_full_state {
         let is_test = invariants.iter().any(|invariant| invariant.name == TEST_PASSES);
-        return language.say(if is_test { Word::TestPassed } else { Word::ClocksAgree }).to_owned();
+        return language.of(if is_test { word::TEST_PASSED } else { word::CLOCKS_AGREE }).to_owned();
     }
     let count = invariants.len().to_string();
-    language.fill(Word::AllHold, &[("holding", &count), ("all", &count)])
+    language.pick(word::all_hold(&count, &count))
 }
 
 fn failing(lab: &Lab, conclusion: &Conclusion, language: Language) -> String {
     match (conclusion.failure_name(), lab.session().violations().len()) {
-        (None, _) => language.say(Word::NotAsExpected).to_owned(),
-        (Some(TEST_PASSES), _) => language.say(Word::TestFailed).to_owned(),
-        (Some(DEADLOCK), 0) => language.say(Word::Deadlock).to_owned(),
-        (Some(name), 0 | 1) => language.fill(Word::OneBroken, &[("name", name)]),
-        (Some(name), count) => language.fill(Word::SomeBroken, &[("name", name), ("more", &(count - 1).to_string())]),
+        (None, _) => language.of(word::NOT_AS_EXPECTED).to_owned(),
+        (Some(TEST_PASSES), _) => language.of(word::TEST_FAILED).to_owned(),
+        (Some(DEADLOCK), 0) => language.of(word::DEADLOCK).to_owned(),
+        (Some(name), 0 | 1) => language.pick(word::one_broken(name)),
+        (Some(name), count) => language.pick(word::some_broken(name, count - 1)),
     }
 }
 

@@ -7,7 +7,7 @@ use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::draw::timeline;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_scenario::branches::{Branch, LONGEST_NAME};
 use netsplit_sim::Time;
 use web_sys::HtmlInputElement;
@@ -31,7 +31,7 @@ pub(crate) fn branches(app: &App) -> Html {
         row(app, branch, on, (branch.forked.time, upto, span), language)
     });
     html! {
-        <section class="branches" aria-label={language.say(Word::Branches)} data-branches={all.len().to_string()}>
+        <section class="branches" aria-label={language.of(word::BRANCHES)} data-branches={all.len().to_string()}>
             <ul>{ for rows }</ul>
         </section>
     }
@@ -64,23 +64,21 @@ fn row(app: &App, branch: &Branch, on: bool, (from, to, span): (Time, Time, Time
     let share = |time: Time| 100.0 * time.0 as f64 / span.0.max(1) as f64;
     // Attributes: the page's policy refuses styles that stand in elements.
     let (left, width) = (format!("{:.2}%", share(from)), format!("{:.2}%", (share(to) - share(from)).max(0.3)));
-    let gaps = [("from", describe::moment(from)), ("to", describe::moment(to))];
-    let gaps = gaps.each_ref().map(|(name, value)| (*name, value.as_str()));
     html! {
         <li class="branch" key={number} data-branch={number.to_string()} aria-current={on.then_some("true")}>
             <span class="branch-words">
                 <input class="branch-name" type="text" value={branch.name.clone()} placeholder={usual.clone()}
-                    maxlength={LONGEST_NAME.to_string()} aria-label={language.fill(Word::NameOfBranch, &[("name", &usual)])}
+                    maxlength={LONGEST_NAME.to_string()} aria-label={language.pick(word::name_of_branch(&usual))}
                     onchange={rename} />
                 if !on {
                     <button type="button" class="button bare" aria-pressed={beside.to_string()} data-action="compare"
-                        title={language.fill(Word::CompareBranch, &[("name", &name)])} onclick={compare}
-                        aria-label={language.fill(Word::CompareBranch, &[("name", &name)])}>{ icon(Icon::Compare) }</button>
+                        title={language.pick(word::compare_branch(&name))} onclick={compare}
+                        aria-label={language.pick(word::compare_branch(&name))}>{ icon(Icon::Compare) }</button>
                 }
-                if !on { { icon_button(Icon::Close, language.say(Word::RemoveBranch), remove) } }
+                if !on { { icon_button(Icon::Close, language.of(word::REMOVE_BRANCH), remove) } }
             </span>
             <button type="button" class="branch-lane" onclick={switch} aria-pressed={on.to_string()}
-                title={language.fill(Word::BranchSpan, &gaps)}>
+                title={language.pick(word::branch_span(describe::moment(from), describe::moment(to)))}>
                 <span class="hidden">{ name }</span>
                 <svg class="branch-track" aria-hidden="true">
                     <rect class="branch-bar" x={left} {width} y="0" height="4" rx="2" />

@@ -1,6 +1,6 @@
 //! Describes the state changes of an event.
 
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_scenario::script::PRINTED;
 use netsplit_study::why::{FieldChange, TreeStep};
 
@@ -22,7 +22,7 @@ pub(super) fn changed(changes: &[FieldChange], language: Language) -> String {
     let words = |it: &&FieldChange| change(&it.field.name(), &brief(&it.was.to_string()), &brief(&it.is.to_string()));
     let mut parts: Vec<String> = told.iter().take(MOST_CHANGES).map(words).collect();
     if let Some(more) = told.len().checked_sub(MOST_CHANGES + 1) {
-        parts.push(language.fill(Word::ChangedMore, &[("count", &(more + 1).to_string())]));
+        parts.push(language.pick(word::changed_more(more + 1)));
     }
     parts.join(" · ")
 }

@@ -12,7 +12,7 @@ use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::ui::Diagram;
-use crate::locale::{Language, Localise, Word};
+use crate::locale::{Language, Localise, Words, word};
 use netsplit_check::verdict::{Level, Refutation, Verdict};
 use netsplit_scenario::OpNow;
 use netsplit_scenario::verdicts::Judged;
@@ -30,15 +30,15 @@ pub(crate) fn clients(app: &App) -> Html {
     let (lab, language) = (&state.lab, state.ui.language);
     let history = &state.consistency.asked().history;
     if history.is_empty() {
-        return html! { <p class="empty">{ language.say(Word::NoClients) }</p> };
+        return html! { <p class="empty">{ language.of(word::NO_CLIENTS) }</p> };
     }
     let count = history.len().min(MOST);
     let rows = history.iter().rev().take(MOST).enumerate().map(|(at, op)| op_row(app, lab, op, language, at, count));
     html! {
         <>
             { judgement(app, lab, &state.consistency, language) }
-            <h3 class="rows-head">{ language.say(Word::AllRequests) }</h3>
-            <ol class="rows" aria-label={language.say(Word::Clients)}>{ for rows }</ol>
+            <h3 class="rows-head">{ language.of(word::ALL_REQUESTS) }</h3>
+            <ol class="rows" aria-label={language.of(word::CLIENTS)}>{ for rows }</ol>
         </>
     }
 }
@@ -54,14 +54,14 @@ fn judgement(app: &App, lab: &Lab, consistency: &ConsistencyState, language: Lan
     let guarantees =
         [Level::ReadYourWrites, Level::MonotonicReads, Level::MonotonicWrites, Level::WritesFollowReads].map(one);
     html! {
-        <section class="judgement" aria-label={language.say(Word::Consistency)} data-deliberates={consistency.is_checking().to_string()}>
-            <div class="lattice" role="group" aria-label={language.say(Word::Consistency)}>
+        <section class="judgement" aria-label={language.of(word::CONSISTENCY)} data-deliberates={consistency.is_checking().to_string()}>
+            <div class="lattice" role="group" aria-label={language.of(word::CONSISTENCY)}>
                 { one(Level::Linearizable) }{ one(Level::Sequential) }{ one(Level::Causal) }
                 <div class="guarantees">{ for guarantees }</div>
                 { one(Level::Convergent) }
             </div>
             <div class="shown" data-shown={chosen.level.name()}>
-                <p class="meaning">{ language.say(meaning(chosen.level)) }</p>
+                <p class="meaning">{ language.of(meaning(chosen.level)) }</p>
                 { witness(app, lab, chosen, &consistency.asked().history, language) }
             </div>
         </section>
@@ -71,18 +71,18 @@ fn judgement(app: &App, lab: &Lab, consistency: &ConsistencyState, language: Lan
 /// A consistency model and whether it explains the history.
 fn model(app: &App, level: Level, judged: Option<&Judged>, (on, promised): (bool, bool), language: Language) -> Html {
     let (class, sign, word) = match judged.and_then(Judged::holds) {
-        Some(true) => ("ok", Icon::Check, Word::ModelHolds),
-        Some(false) => ("bad", Icon::Close, Word::ModelFails),
-        None => ("open", Icon::Help, Word::ModelUnknown),
+        Some(true) => ("ok", Icon::Check, word::MODEL_HOLDS),
+        Some(false) => ("bad", Icon::Close, word::MODEL_FAILS),
+        None => ("open", Icon::Help, word::MODEL_UNKNOWN),
     };
     let app = app.clone();
     let onclick = Callback::from(move |_: MouseEvent| app.change(|state| state.consistency.choose(level)));
     html! {
         <button type="button" class={classes!("model", class)} aria-pressed={on.to_string()} data-level={level.name()}
             data-holds={class} {onclick}>
-            { icon(sign) }<span>{ language.say(name(level)) }</span>
-            <span class="hidden">{ language.say(word) }</span>
-            if promised { <span class="promised">{ language.say(Word::Promised) }</span> }
+            { icon(sign) }<span>{ language.of(name(level)) }</span>
+            <span class="hidden">{ language.of(word) }</span>
+            if promised { <span class="promised">{ language.of(word::PROMISED) }</span> }
         </button>
     }
 }
@@ -90,15 +90,15 @@ fn model(app: &App, level: Level, judged: Option<&Judged>, (on, promised): (bool
 /// What shows the verdict.
 fn witness(app: &App, lab: &Lab, judged: &Judged, history: &[OpNow], language: Language) -> Html {
     match &judged.verdict {
-        Verdict::Holds { order: None } => html! { <p>{ language.say(Word::Explained) }</p> },
+        Verdict::Holds { order: None } => html! { <p>{ language.of(word::EXPLAINED) }</p> },
         Verdict::Holds { order: Some(_) } => html! {
             <>
-                <p>{ language.say(Word::ExplainedByOrder) }</p>
+                <p>{ language.of(word::EXPLAINED_BY_ORDER) }</p>
                 <div class="shown-actions">{ draw(app, history, &[], language) }</div>
             </>
         },
         Verdict::Unknown(why) => {
-            html! { <p>{ language.fill(Word::Undecided, &[("why", language.either(&why.localise()))]) }</p> }
+            html! { <p>{ language.pick(word::undecided(language.either(&why.localise()))) }</p> }
         }
         Verdict::Fails(refutation) => refuted(app, lab, judged, refutation, history, language),
     }
@@ -118,18 +118,18 @@ fn refuted(
     let go = judged.moment(history).map(|event| {
         let app = app.clone();
         let onclick = Callback::from(move |_: MouseEvent| run::go_to(&app, event));
-        button(Some(Icon::Target), language.say(Word::GoToMoment), onclick)
+        button(Some(Icon::Target), language.of(word::GO_TO_MOMENT), onclick)
     });
     let edges = refutation.cycle.iter().filter_map(|edge| edge_in_words(lab.session(), edge, history));
     let told = refutation.contradiction.and_then(|wrong| contradiction_in_words(lab.session(), &wrong, history));
     let told = told.map(|told| language.either(&told).to_owned());
-    let told = told.unwrap_or_else(|| language.fill(Word::CannotAllBe, &[("count", &culprits.len().to_string())]));
+    let told = told.unwrap_or_else(|| language.pick(word::cannot_all_be(culprits.len())));
     html! {
         <>
             <p>{ told }</p>
-            <ol class="rows" aria-label={language.say(Word::Culprits)}>{ for culprits.iter().take(MOST_CULPRITS).enumerate().map(row) }</ol>
+            <ol class="rows" aria-label={language.of(word::CULPRITS)}>{ for culprits.iter().take(MOST_CULPRITS).enumerate().map(row) }</ol>
             if !refutation.cycle.is_empty() {
-                <h3>{ language.say(Word::Why) }</h3>
+                <h3>{ language.of(word::WHY) }</h3>
                 <ol class="reasons">{ for edges.map(|edge| html! { <li>{ language.either(&edge) }</li> }) }</ol>
             }
             <div class="shown-actions">
@@ -152,7 +152,7 @@ fn draw(app: &App, history: &[OpNow], places: &[usize], language: Language) -> H
             app.stage().borrow_mut().show_operations(from, to);
         }
     });
-    button(Some(Icon::Fit), language.say(Word::ShowInDiagram), onclick)
+    button(Some(Icon::Fit), language.of(word::SHOW_IN_DIAGRAM), onclick)
 }
 
 fn op_row(app: &App, lab: &Lab, op: &OpNow, language: Language, at: usize, count: usize) -> Html {
@@ -164,7 +164,7 @@ fn op_row(app: &App, lab: &Lab, op: &OpNow, language: Language, at: usize, count
         Some((answer, (_, when, _))) => {
             html! { <>{ items.all(&answer) }{ "· " }{ describe::span(when.since(op.invoked.1)) }</> }
         }
-        None => html! { language.say(Word::Pending) },
+        None => html! { language.of(word::PENDING) },
     };
     html! {
         <li key={op.id.0}><button type="button" class="row two" {onclick} onkeydown={roving(at, count)}>
@@ -176,28 +176,28 @@ fn op_row(app: &App, lab: &Lab, op: &OpNow, language: Language, at: usize, count
 }
 
 /// What a consistency model is called.
-pub(crate) fn name(level: Level) -> Word {
+pub(crate) fn name(level: Level) -> Words {
     match level {
-        Level::Linearizable => Word::Linearizable,
-        Level::Sequential => Word::Sequential,
-        Level::Causal => Word::Causal,
-        Level::ReadYourWrites => Word::ReadYourWrites,
-        Level::MonotonicReads => Word::MonotonicReads,
-        Level::MonotonicWrites => Word::MonotonicWrites,
-        Level::WritesFollowReads => Word::WritesFollowReads,
-        Level::Convergent => Word::Convergent,
+        Level::Linearizable => word::LINEARIZABLE,
+        Level::Sequential => word::SEQUENTIAL,
+        Level::Causal => word::CAUSAL,
+        Level::ReadYourWrites => word::READ_YOUR_WRITES,
+        Level::MonotonicReads => word::MONOTONIC_READS,
+        Level::MonotonicWrites => word::MONOTONIC_WRITES,
+        Level::WritesFollowReads => word::WRITES_FOLLOW_READS,
+        Level::Convergent => word::CONVERGENT,
     }
 }
 
-fn meaning(level: Level) -> Word {
+fn meaning(level: Level) -> Words {
     match level {
-        Level::Linearizable => Word::LinearizableMeans,
-        Level::Sequential => Word::SequentialMeans,
-        Level::Causal => Word::CausalMeans,
-        Level::ReadYourWrites => Word::ReadYourWritesMeans,
-        Level::MonotonicReads => Word::MonotonicReadsMeans,
-        Level::MonotonicWrites => Word::MonotonicWritesMeans,
-        Level::WritesFollowReads => Word::WritesFollowReadsMeans,
-        Level::Convergent => Word::ConvergentMeans,
+        Level::Linearizable => word::LINEARIZABLE_MEANS,
+        Level::Sequential => word::SEQUENTIAL_MEANS,
+        Level::Causal => word::CAUSAL_MEANS,
+        Level::ReadYourWrites => word::READ_YOUR_WRITES_MEANS,
+        Level::MonotonicReads => word::MONOTONIC_READS_MEANS,
+        Level::MonotonicWrites => word::MONOTONIC_WRITES_MEANS,
+        Level::WritesFollowReads => word::WRITES_FOLLOW_READS_MEANS,
+        Level::Convergent => word::CONVERGENT_MEANS,
     }
 }

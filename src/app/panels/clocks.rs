@@ -2,7 +2,7 @@
 
 use super::items::entry_class;
 use crate::app::lab::Lab;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_sim::causality::{Relation, relation, vector};
 use netsplit_sim::{EventId, NodeId};
 use netsplit_study::picture;
@@ -47,7 +47,7 @@ fn table(lab: &Lab, events: [EventId; 2], clocks: &[Vec<u64>; 2], language: Lang
     columns.truncate(MOST_ENTRIES);
     columns.sort_unstable();
     let head = |at: &usize| {
-        html! { <th scope="col">{ if is_lamport { language.say(Word::Lamport) } else { lab.name(NodeId(*at as u16)) } }</th> }
+        html! { <th scope="col">{ if is_lamport { language.of(word::LAMPORT) } else { lab.name(NodeId(*at as u16)) } }</th> }
     };
     let row = |row: usize| {
         let cell = |at: &usize| html! { <td><span class={entry_class(count(row, *at) > count(1 - row, *at))}>{ count(row, *at) }</span></td> };
@@ -56,7 +56,7 @@ fn table(lab: &Lab, events: [EventId; 2], clocks: &[Vec<u64>; 2], language: Lang
     };
     let sign = |at: &usize| html! { <td class="faint">{ ["<", "=", ">"][(count(0, *at).cmp(&count(1, *at)) as i8 + 1) as usize] }</td> };
     html! {
-        <table class="compared-clocks" aria-label={language.say(Word::EntryByEntry)}>
+        <table class="compared-clocks" aria-label={language.of(word::ENTRY_BY_ENTRY)}>
             <thead><tr><td />{ for columns.iter().map(head) }</tr></thead>
             <tbody>{ row(0) }<tr><td />{ for columns.iter().map(sign) }</tr>{ row(1) }</tbody>
         </table>
@@ -66,10 +66,9 @@ fn table(lab: &Lab, events: [EventId; 2], clocks: &[Vec<u64>; 2], language: Lang
 /// Says that one of two concurrent events knows more of its own node than the other does.
 fn knows_more(lab: &Lab, events: [EventId; 2], times: &[Vec<u64>; 2], one: usize, language: Language) -> Option<Html> {
     let node = node_of(lab, events[one])?;
-    let (more, less) = (times[one].get(node.index())?.to_string(), times[1 - one].get(node.index())?.to_string());
-    let (event, other) = (events[one].to_string(), events[1 - one].to_string());
-    let gaps = [("node", lab.name(node)), ("event", &event), ("more", &more), ("other", &other), ("less", &less)];
-    Some(html! { <li>{ language.fill(Word::KnowsMore, &gaps) }</li> })
+    let (more, less) = (times[one].get(node.index())?, times[1 - one].get(node.index())?);
+    let text = word::knows_more(events[one], more, lab.name(node), events[1 - one], less);
+    Some(html! { <li>{ language.pick(text) }</li> })
 }
 
 fn node_of(lab: &Lab, event: EventId) -> Option<NodeId> {

@@ -13,7 +13,7 @@ use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::stage::Board;
 use crate::app::ui::Place;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, Words, word};
 use netsplit_scenario::{Selection, StateNow};
 use netsplit_sim::trace::EventRow;
 use netsplit_sim::{EventId, NodeId};
@@ -56,7 +56,7 @@ pub(super) fn comparison(app: &App) -> Html {
     html! {
         <main class="middle">
             { trouble(app, Place::Address) }
-            <section class="board comparison" aria-label={pair.say(Word::CompareBranches)} data-compare={compared.number().to_string()}
+            <section class="board comparison" aria-label={pair.say(word::COMPARE_BRANCHES)} data-compare={compared.number().to_string()}
                 data-differ-here={pair.count(Side::Here)} data-differ-there={pair.count(Side::There)}
                 data-parting={parting.map(|it| it.at.0.to_string())} data-beside-time={compared.session().cursor().time.0.to_string()}>
                 { pair.head(parting) }
@@ -76,7 +76,7 @@ pub(super) fn differences(app: &App) -> Html {
     let pair = Pair { app, lab: &state.lab, compared, language: state.ui.language };
     html! {
         <div class="thing differences" data-differences="">
-            <h2 class="hidden">{ pair.say(Word::Comparison) }</h2>
+            <h2 class="hidden">{ pair.say(word::COMPARISON) }</h2>
             <ul class="plain pair-names">
                 { for Side::BOTH.into_iter().map(|side| html! { <li>{ pair.badge(side) }{ pair.name(side) }</li> }) }
             </ul>
@@ -89,8 +89,8 @@ pub(super) fn differences(app: &App) -> Html {
 }
 
 impl Pair<'_> {
-    fn say(&self, word: Word) -> &'static str {
-        self.language.say(word)
+    fn say(&self, word: Words) -> &'static str {
+        self.language.of(word)
     }
     /// The run of a side.
     fn run(&self, side: Side) -> &Lab {
@@ -118,7 +118,7 @@ impl Pair<'_> {
     }
     fn node(&self, node: NodeId) -> String {
         if node == EventRow::NOWHERE {
-            self.say(Word::NetworkAsAWhole).to_owned()
+            self.say(word::NETWORK_AS_A_WHOLE).to_owned()
         } else {
             self.lab.name(node).to_owned()
         }
@@ -126,19 +126,23 @@ impl Pair<'_> {
     fn is_otherwise(&self, side: Side, event: EventId) -> bool {
         self.compared.comparison().counterpart(side, event).is_some()
     }
-    fn part_words(&self, parting: Parting, alone: Word, otherwise: Word) -> String {
+    /// Where the runs part: the runs as a whole, or the events of one node.
+    fn part_words(&self, parting: Parting, of_node: bool) -> String {
         let Parting { at, event, side } = parting;
-        let word = if self.is_otherwise(side, event) { otherwise } else { alone };
-        let (at, said) = (describe::moment(at), self.event(side, event));
-        let gaps = [("at", at.as_str()), ("event", &said), ("name", letter(side)), ("other", letter(side.other()))];
-        self.language.fill(word, &gaps)
+        let (at, said, name) = (describe::moment(at), self.event(side, event), letter(side));
+        self.language.pick(match (of_node, self.is_otherwise(side, event)) {
+            (false, false) => word::part_here(at, said, name),
+            (false, true) => word::part_otherwise(at, said, name, letter(side.other())),
+            (true, false) => word::differs_first(at, said, name),
+            (true, true) => word::differs_first_otherwise(at, said, name),
+        })
     }
     fn told(&self, parting: Option<Parting>) -> String {
         match parting {
-            Some(parting) => self.part_words(parting, Word::PartHere, Word::PartOtherwise),
+            Some(parting) => self.part_words(parting, false),
             None => {
                 let until = describe::moment(self.compared.comparison().until());
-                self.language.fill(Word::NothingDiffers, &[("at", &until)])
+                self.language.pick(word::nothing_differs(&until))
             }
         }
     }
@@ -156,11 +160,11 @@ impl Pair<'_> {
             let app = self.app.clone();
             Callback::from(move |_: MouseEvent| compare::end(&app))
         };
-        let name = self.say(Word::FirstDifference);
+        let name = self.say(word::FIRST_DIFFERENCE);
         html! {
             <div class="comparison-head">
                 <p role="status">{ self.told(parting) }</p>
-                <div class="comparison-tools" role="toolbar" aria-label={self.say(Word::Comparison)}>
+                <div class="comparison-tools" role="toolbar" aria-label={self.say(word::COMPARISON)}>
                     if parting.is_some() {
                         <button type="button" class="button" onclick={first} aria-label={name} title={name}>
                             { icon(Icon::Target) }<span class="large-only">{ name }</span>
@@ -169,22 +173,20 @@ impl Pair<'_> {
                         { step(Command::NextDifference, Icon::StepOn) }
                     }
                     { step(Command::ShowAll, Icon::Fit) }
-                    { icon_button(Icon::Close, &format!("{} (Esc)", self.say(Word::StopComparing)), stop) }
+                    { icon_button(Icon::Close, &format!("{} (Esc)", self.say(word::STOP_COMPARING)), stop) }
                 </div>
             </div>
         }
     }
 
     fn caption(&self, side: Side) -> Html {
-        let all = self.compared.comparison().compared(side).to_string();
-        let gaps = [("count", self.count(side)), ("all", all)];
-        let gaps = gaps.each_ref().map(|(name, value)| (*name, value.as_str()));
-        let mut told = self.language.fill(Word::EventsDiffer, &gaps);
+        let all = self.compared.comparison().compared(side);
+        let mut told = self.language.pick(word::events_differ(self.count(side), all));
         // What only one of them has come to is faded, but not because it is the same.
         let until = self.compared.comparison().until();
         if self.run(side).session().recorded_until() > until {
             let until = describe::moment(until);
-            told = format!("{told} · {}", self.language.fill(Word::ComparedUntil, &[("at", &until)]));
+            told = format!("{told} · {}", self.language.pick(word::compared_until(&until)));
         }
         html! {
             <p class="comparison-name">
@@ -216,7 +218,7 @@ impl Pair<'_> {
             .map(|node| self.state_of(node, &now, false))
             .collect();
         if differing.is_empty() {
-            return html! { <p class="faint" data-states="same">{ self.say(Word::StatesSame) }</p> };
+            return html! { <p class="faint" data-states="same">{ self.say(word::STATES_SAME) }</p> };
         }
         html! { <>{ for differing }</> }
     }
@@ -236,18 +238,18 @@ impl Pair<'_> {
         let states = (self.lab.session().state(node), self.compared.session().state(node));
         let (Some(here), Some(there)) = states else { return Html::default() };
         let first = match self.compared.comparison().parting_at(node) {
-            Some(parting) => self.part_words(parting, Word::DiffersFirst, Word::DiffersFirstOtherwise),
-            None => self.say(Word::NodeNeverDiffers).to_owned(),
+            Some(parting) => self.part_words(parting, true),
+            None => self.say(word::NODE_NEVER_DIFFERS).to_owned(),
         };
         let all = all_fields(&here, &there);
         let (apart, alike): (Vec<&ComparedField>, Vec<&ComparedField>) = all.iter().partition(|field| field.differs());
-        let agree = self.language.fill(Word::FieldsAgree, &[("count", &alike.len().to_string())]);
+        let agree = self.language.pick(word::fields_agree(alike.len()));
         html! {
             <section class="part" data-state-of={self.node(node)} data-fields={apart.len().to_string()}>
-                <h3>{ self.language.fill(Word::StateOf, &[("node", &self.node(node))]) }<span class="remark-inline">{ now }</span></h3>
+                <h3>{ self.language.pick(word::state_of(self.node(node))) }<span class="remark-inline">{ now }</span></h3>
                 if sole { <p class="said">{ first }</p> }
                 if apart.is_empty() {
-                    <p class="faint">{ self.say(Word::StateSame) }</p>
+                    <p class="faint">{ self.say(word::STATE_SAME) }</p>
                 } else {
                     { self.table(&apart) }
                 }
@@ -262,7 +264,7 @@ impl Pair<'_> {
         let row = |field: &&ComparedField| {
             html! {
                 <tr class={classes!(field.differs().then_some("apart"))}>
-                    <th scope="row">{ if field.path.is_empty() { self.say(Word::WholeState) } else { &field.path } }</th>
+                    <th scope="row">{ if field.path.is_empty() { self.say(word::WHOLE_STATE) } else { &field.path } }</th>
                     <td>{ short(field.here) }</td>
                     <td>{ short(field.there) }</td>
                 </tr>
@@ -271,7 +273,7 @@ impl Pair<'_> {
         html! {
             <table class="fields">
                 <thead><tr>
-                    <th scope="col">{ self.say(Word::FieldName) }</th>
+                    <th scope="col">{ self.say(word::FIELD_NAME) }</th>
                     { for Side::BOTH.into_iter().map(|side| html! { <th scope="col">{ self.badge(side) }</th> }) }
                 </tr></thead>
                 <tbody>{ for rows.iter().map(row) }</tbody>
@@ -310,12 +312,12 @@ impl Pair<'_> {
         }
         html! {
             <section class="part">
-                <h3>{ self.say(Word::DifferByNode) }</h3>
+                <h3>{ self.say(word::DIFFER_BY_NODE) }</h3>
                 <table class="fields counts">
                     <thead><tr>
-                        <th scope="col">{ self.say(Word::NodeName) }</th>
+                        <th scope="col">{ self.say(word::NODE_NAME) }</th>
                         { for Side::BOTH.into_iter().map(|side| html! { <th scope="col" class="number">{ self.badge(side) }</th> }) }
-                        <th scope="col" class="number">{ self.say(Word::FirstAt) }</th>
+                        <th scope="col" class="number">{ self.say(word::FIRST_AT) }</th>
                     </tr></thead>
                     <tbody>{ for rows }</tbody>
                 </table>
@@ -352,24 +354,24 @@ impl Pair<'_> {
             (list.len(), Side::BOTH.into_iter().map(|side| comparison.differing(side).len()).sum::<usize>());
         let row = |(at, parting): (usize, &Parting)| {
             let Parting { event, side, .. } = *parting;
-            let word = if self.is_otherwise(side, event) { Word::OtherwiseIn } else { Word::OnlyIn };
-            let gap = [("name", letter(side))];
+            let how = if self.is_otherwise(side, event) { word::otherwise_in } else { word::only_in };
+            let how = self.language.pick(how(letter(side)));
             html! {
                 <li><button type="button" class="row" onclick={self.go(side, event)} onkeydown={roving(at, shown)}
-                    data-difference={letter(side)} title={self.language.fill(word, &gap)}>
+                    data-difference={letter(side)} title={how.clone()}>
                     <span class="row-at">{ describe::moment(parting.at) }</span>
                     { self.badge(side) }
                     <span class="row-text">{ self.event(side, event) }</span>
-                    <span class="hidden">{ self.language.fill(word, &gap) }</span>
+                    <span class="hidden">{ how }</span>
                 </button></li>
             }
         };
         html! {
             <section class="part">
-                <h3>{ self.say(Word::FirstDifferences) }</h3>
-                <ol class="rows" aria-label={self.say(Word::FirstDifferences)}>{ for list.iter().enumerate().map(row) }</ol>
+                <h3>{ self.say(word::FIRST_DIFFERENCES) }</h3>
+                <ol class="rows" aria-label={self.say(word::FIRST_DIFFERENCES)}>{ for list.iter().enumerate().map(row) }</ol>
                 if all > shown {
-                    <p class="faint">{ self.language.fill(Word::MoreDifferences, &[("count", &(all - shown).to_string())]) }</p>
+                    <p class="faint">{ self.language.pick(word::more_differences(all - shown)) }</p>
                 }
             </section>
         }

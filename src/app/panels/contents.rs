@@ -4,7 +4,7 @@ use super::items::{Items, outcome};
 use crate::app::lab::Lab;
 use crate::draw::Asked;
 use crate::draw::requests::client_rows;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, Words, word};
 use netsplit_scenario::MailNow;
 use netsplit_sim::card::Content;
 use netsplit_sim::{MsgName, NodeId};
@@ -79,17 +79,17 @@ impl<'a> Contents<'a> {
         html! {
             <span class="carried">
                 { self.items.content(content) }
-                if let Some(word) = untruth { { outcome(false, language.say(word)) } }
+                if let Some(word) = untruth { { outcome(false, language.of(word)) } }
                 if let Some(truth) = truth {
-                    { " " }<span class="item-note">{ language.say(Word::InsteadOf) }</span>{ " " }{ self.items.content(&truth) }
+                    { " " }<span class="item-note">{ language.of(word::INSTEAD_OF) }</span>{ " " }{ self.items.content(&truth) }
                 }
             </span>
         }
     }
 
     /// Why a message does not say what its sender's process said, if it does not.
-    fn untruth(&self, mail: &MailNow) -> Option<Word> {
-        if self.is_damaged(mail.name) { Some(Word::DamageCalled) } else { mail.lie.then_some(Word::LieCalled) }
+    fn untruth(&self, mail: &MailNow) -> Option<Words> {
+        if self.is_damaged(mail.name) { Some(word::DAMAGE_CALLED) } else { mail.lie.then_some(word::LIE_CALLED) }
     }
 
     /// Whether a message was damaged before the cursor.

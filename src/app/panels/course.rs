@@ -10,7 +10,7 @@ use crate::app::icons::{Icon, icon};
 use crate::app::site_files::{self, SitePath};
 use crate::app::ui::Dialog;
 use crate::app::{describe, progress};
-use crate::locale::{ErrorMessage, Language, Word};
+use crate::locale::{ErrorMessage, Language, word};
 use netsplit_scenario::course::{Course, Section};
 use netsplit_scenario::file::{self, Kind};
 use netsplit_scenario::{Scenario, script};
@@ -62,7 +62,7 @@ pub(super) fn CourseList(props: &CourseProps) -> Html {
         });
     }
     let Loaded(course, items) = match &*loaded {
-        None => return html! { <p class="empty">{ language.say(Word::Loading) }</p> },
+        None => return html! { <p class="empty">{ language.of(word::LOADING) }</p> },
         Some(Err(reason)) => return html! { <p class="wrong" role="alert">{ reason.told(language) }</p> },
         Some(Ok(loaded)) => &**loaded,
     };
@@ -112,7 +112,7 @@ fn card(app: &App, item: &Item, is_next: bool, language: Language) -> Html {
             <span class="card-title">{ language.either(&item.title) }</span>
             <span class="card-watch brief">{ language.either(&item.about) }</span>
             <span class="card-note">
-                if item.is_done() { { icon(Icon::Check) }{ language.say(Word::Taken) }{ " · " } }
+                if item.is_done() { { icon(Icon::Check) }{ language.of(word::TAKEN) }{ " · " } }
                 { language.either(&note) }
             </span>
         </a></li>
@@ -152,21 +152,21 @@ async fn item(course: &SitePath, written: &str) -> Result<Item, ErrorMessage> {
             Ok(Item { address: path.address(), title, about: Bilingual::default(), goal: Goal::Open(RUN) })
         }
         Route::Lesson(name, _) => {
-            let text = lesson::load(name).await.ok_or_else(|| ErrorMessage::new(Word::LessonUnreachable, &[]))?;
+            let text = lesson::load(name).await.ok_or_else(|| ErrorMessage::from(word::LESSON_UNREACHABLE))?;
             Ok(Item::of_lesson(address::of_built_in(name), &text)?)
         }
         Route::OwnLesson(text, _) => Ok(Item::of_lesson(netsplit_scenario::link::lesson::encode(&text), &text)?),
         Route::Scenario(scenario) => Ok(Item::of_scenario(address.to_owned(), &scenario)),
         Route::Link(link) => Ok(Item::of_scenario(address.to_owned(), &link.scenario)),
         Route::Theory(page) => {
-            let (title, goal) = (page.title.localise(), Goal::Open(Word::Theory.both()));
+            let (title, goal) = (page.title.localise(), Goal::Open(word::THEORY));
             Ok(Item { address: address.to_owned(), title, about: Bilingual::default(), goal })
         }
         Route::Program => {
-            let title = Word::RunProgram.both().localise();
+            let title = word::RUN_PROGRAM.localise();
             Ok(Item { address: address.to_owned(), title, about: Bilingual::default(), goal: Goal::Open(RUN) })
         }
-        Route::Log => Err(ErrorMessage::new(Word::LogIsGone, &[])),
+        Route::Log => Err(ErrorMessage::from(word::LOG_IS_GONE)),
     }
 }
 

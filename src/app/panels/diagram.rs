@@ -8,7 +8,7 @@ use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::ui::{Diagram, Middle};
 use crate::draw::{Axis, Group, Kind, Showing};
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_sim::{NodeId, Shape};
 use netsplit_study::picture::has_replicas;
 use web_sys::HtmlInputElement;
@@ -29,7 +29,7 @@ pub(crate) fn bar(app: &App, offered: &[Diagram], diagram: Diagram) -> Html {
     let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     html! {
-        <div class="diagram-bar" role="toolbar" aria-label={language.say(Word::DiagramTools)}>
+        <div class="diagram-bar" role="toolbar" aria-label={language.of(word::DIAGRAM_TOOLS)}>
             if offered.len() > 1 { { for offered.iter().map(|it| tab(app, *it, *it == diagram)) } }
             <span class="diagram-bar-rest"></span>
             if diagram == Diagram::SpaceTime {
@@ -37,7 +37,7 @@ pub(crate) fn bar(app: &App, offered: &[Diagram], diagram: Diagram) -> Html {
                 { toggle(app, Command::Cut, Icon::Snapshot, lab.cut.is_some(), "cut") }
             }
             if diagram != Diagram::Replicas {
-                { icon_button(Icon::Target, language.say(Word::FollowCursor), follow(app)) }
+                { icon_button(Icon::Target, language.of(word::FOLLOW_CURSOR), follow(app)) }
                 { icon_button(Icon::Fit, &Command::ShowAll.title(language), run(app, Command::ShowAll)) }
             }
             { fill(app, language) }
@@ -54,12 +54,12 @@ fn ways(app: &App, lab: &Lab, language: Language) -> Html {
         <>
             <button type="button" class="button bare turn" aria-pressed={logical.to_string()} data-action="logical"
                 onclick={run(app, Command::Logical)} title={Command::Logical.title(language)}
-                aria-label={language.say(Word::AxisLogical)}>{ language.say(Word::LamportShort) }</button>
+                aria-label={language.of(word::AXIS_LOGICAL)}>{ language.of(word::LAMPORT_SHORT) }</button>
             { toggle(app, Command::Downward, Icon::Downward, showing.vertical, "downward") }
             { toggle(app, Command::Collapse, Icon::Collapse, showing.collapsed, "collapse") }
             <button type="button" class="button bare" aria-expanded={sifts.to_string()} aria-controls="sieve"
                 aria-pressed={sifts.to_string()} data-action="sift" onclick={run(app, Command::Sift)}
-                title={Command::Sift.title(language)} aria-label={language.say(Word::SiftDiagram)}>
+                title={Command::Sift.title(language)} aria-label={language.of(word::SIFT_DIAGRAM)}>
                 { icon(Icon::Sift) }
             </button>
             { left_out(app, showing, language) }
@@ -71,7 +71,7 @@ fn toggle(app: &App, command: Command, which: Icon, on: bool, action: &'static s
     let language = app.language();
     html! {
         <button type="button" class="button bare" aria-pressed={on.to_string()} data-action={action}
-            onclick={run(app, command)} title={command.title(language)} aria-label={language.say(command.word())}>
+            onclick={run(app, command)} title={command.title(language)} aria-label={language.of(command.word())}>
             { icon(which) }
         </button>
     }
@@ -87,39 +87,38 @@ fn follow(app: &App) -> Callback<MouseEvent> {
 
 fn fill(app: &App, language: Language) -> Html {
     let fills = app.state().ui.middle == Middle::SpaceTime;
-    let (which, word) = if fills { (Icon::Shrink, Word::ShowBoth) } else { (Icon::Grow, Word::FillSpaceTime) };
+    let (which, word) = if fills { (Icon::Shrink, word::SHOW_BOTH) } else { (Icon::Grow, word::FILL_SPACE_TIME) };
     html! {
-        <span class="large-only">{ icon_button(which, language.say(word), run(app, Command::FillSpaceTime)) }</span>
+        <span class="large-only">{ icon_button(which, language.of(word), run(app, Command::FillSpaceTime)) }</span>
     }
 }
 
 /// The button that shows a diagram.
 fn tab(app: &App, diagram: Diagram, is_shown: bool) -> Html {
     let (id, word, command) = match diagram {
-        Diagram::SpaceTime => ("space-time", Word::DrawMessages, Command::Operations),
-        Diagram::Operations => ("operations", Word::DrawRequests, Command::Operations),
-        Diagram::Replicas => ("replicas", Word::DrawReplicas, Command::Replicas),
+        Diagram::SpaceTime => ("space-time", word::DRAW_MESSAGES, Command::Operations),
+        Diagram::Operations => ("operations", word::DRAW_REQUESTS, Command::Operations),
+        Diagram::Replicas => ("replicas", word::DRAW_REPLICAS, Command::Replicas),
     };
     let (app, language) = (app.clone(), app.language());
     let onclick = Callback::from(move |_: MouseEvent| app.change(|state| state.ui.show_diagram(diagram)));
     html! {
         <button type="button" class="button bare turn" aria-pressed={is_shown.to_string()} data-diagram={id} {onclick}
-            title={command.title(language)}>{ language.say(word) }</button>
+            title={command.title(language)}>{ language.of(word) }</button>
     }
 }
 
 /// What is left out, and a way back.
 fn left_out(app: &App, showing: &Showing, language: Language) -> Html {
-    let count = |word: Word, count: usize| language.fill(word, &[("count", &count.to_string())]);
     let mut said = Vec::new();
     if !showing.hidden.is_empty() {
-        said.push(count(Word::HiddenNodes, showing.hidden.len()));
+        said.push(language.pick(word::hidden_nodes(showing.hidden.len())));
     }
     if !showing.silent.is_empty() {
-        said.push(count(Word::HiddenTypes, showing.silent.len()));
+        said.push(language.pick(word::hidden_types(showing.silent.len())));
     }
     if !showing.saying.trim().is_empty() {
-        said.push(language.fill(Word::OnlySaying, &[("words", showing.saying.trim())]));
+        said.push(language.pick(word::only_saying(showing.saying.trim())));
     }
     if said.is_empty() {
         return Html::default();
@@ -136,8 +135,8 @@ fn left_out(app: &App, showing: &Showing, language: Language) -> Html {
     };
     html! {
         <span class="left-out" data-left-out="">
-            <span title={language.say(Word::DashedMeans)}>{ said.join(", ") }</span>
-            { icon_button(Icon::Eye, language.say(Word::ShowEverything), back) }
+            <span title={language.of(word::DASHED_MEANS)}>{ said.join(", ") }</span>
+            { icon_button(Icon::Eye, language.of(word::SHOW_EVERYTHING), back) }
         </span>
     }
 }
@@ -153,21 +152,21 @@ pub(crate) fn sieve(app: &App) -> Html {
     let types = kinds.iter().map(|kind| type_box(app, lab, kind));
     let parts = groups(lab);
     html! {
-        <div class="sieve" id="sieve" role="group" aria-label={language.say(Word::SiftDiagram)}>
+        <div class="sieve" id="sieve" role="group" aria-label={language.of(word::SIFT_DIAGRAM)}>
             { nodes(app, lab, language) }
             <fieldset>
-                <legend>{ language.say(Word::TypesShown) }</legend>
-                if kinds.is_empty() { <span class="faint">{ language.say(Word::NoTypes) }</span> }
+                <legend>{ language.of(word::TYPES_SHOWN) }</legend>
+                if kinds.is_empty() { <span class="faint">{ language.of(word::NO_TYPES) }</span> }
                 { for types }
             </fieldset>
             if lab.capabilities().has_full_state { { saying(app, lab, language) } }
             if !parts.is_empty() {
                 <fieldset>
-                    <legend>{ language.say(Word::GroupsShown) }</legend>
+                    <legend>{ language.of(word::GROUPS_SHOWN) }</legend>
                     { for parts.into_iter().map(|group| group_box(app, lab, group)) }
                 </fieldset>
             }
-            <span class="sieve-close">{ icon_button(Icon::Close, language.say(Word::Close), run(app, Command::Sift)) }</span>
+            <span class="sieve-close">{ icon_button(Icon::Close, language.of(word::CLOSE), run(app, Command::Sift)) }</span>
         </div>
     }
 }
@@ -181,7 +180,7 @@ fn nodes(app: &App, lab: &Lab, language: Language) -> Html {
     };
     html! {
         <fieldset data-sieve="nodes">
-            <legend>{ language.say(Word::NodesShown) }</legend>
+            <legend>{ language.of(word::NODES_SHOWN) }</legend>
             { for lab.session().names().iter().take(MOST_NODES).enumerate().map(one) }
         </fieldset>
     }
@@ -206,7 +205,7 @@ fn saying(app: &App, lab: &Lab, language: Language) -> Html {
         })
     };
     html! {
-        <label class="saying"><span>{ language.say(Word::Saying) }</span>
+        <label class="saying"><span>{ language.of(word::SAYING) }</span>
             <input class="field mono" type="text" autocomplete="off" spellcheck="false" maxlength="200" data-saying=""
                 placeholder="term 3" value={lab.showing.saying.clone()} {oninput} /></label>
     }

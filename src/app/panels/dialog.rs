@@ -6,7 +6,7 @@ use crate::app::actions::dialog::{close, hide, id, show};
 use crate::app::handle::App;
 use crate::app::icons::Icon;
 use crate::app::ui::Dialog;
-use crate::locale::Word;
+use crate::locale::{Words, word};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -56,7 +56,7 @@ pub(crate) fn Frame(props: &FrameProps) -> Html {
 }
 
 /// A dialog's title, what stands beside it, and the cross in its corner.
-pub(crate) fn head(app: &App, dialog: Dialog, title: Word, beside: Html) -> Html {
+pub(crate) fn head(app: &App, dialog: Dialog, title: Words, beside: Html) -> Html {
     let cross = {
         let app = app.clone();
         Callback::from(move |_: MouseEvent| close(&app, dialog))
@@ -65,7 +65,7 @@ pub(crate) fn head(app: &App, dialog: Dialog, title: Word, beside: Html) -> Html
         <div class="dialog-head">
             <h2 id={format!("{}-title", id(dialog))}>{ app.say(title) }</h2>
             { beside }
-            { icon_button(Icon::Close, app.say(Word::Close), cross) }
+            { icon_button(Icon::Close, app.say(word::CLOSE), cross) }
         </div>
     }
 }

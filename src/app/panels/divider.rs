@@ -2,7 +2,7 @@
 
 use super::use_app;
 use crate::app::{browser, settings};
-use crate::locale::Word;
+use crate::locale::word;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -111,8 +111,8 @@ pub(super) fn Divider(&DividerProps { of }: &DividerProps) -> Html {
         set.emit(to);
     });
     let (orientation, label) = match of {
-        Split::Cluster => ("horizontal", Word::Divider),
-        Split::Editor => ("vertical", Word::EditorDivider),
+        Split::Cluster => ("horizontal", word::DIVIDER),
+        Split::Editor => ("vertical", word::EDITOR_DIVIDER),
     };
     html! {
         <div class="divider" role="separator" tabindex="0" aria-orientation={orientation} aria-valuemin="15"

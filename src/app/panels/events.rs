@@ -7,7 +7,7 @@ use crate::app::actions::run;
 use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::lab::Lab;
-use crate::locale::Word;
+use crate::locale::word;
 use netsplit_scenario::script::printed_in;
 use netsplit_sim::EventId;
 use netsplit_sim::trace::EventRow;
@@ -25,7 +25,7 @@ pub(crate) fn events(app: &App) -> Html {
     let first = events.saturating_sub(BEHIND);
     let all: Vec<_> = lab.session().trace().events_in(first..events.saturating_add(AHEAD)).collect();
     if all.is_empty() {
-        return html! { <p class="empty">{ language.say(Word::NothingYet) }</p> };
+        return html! { <p class="empty">{ language.of(word::NOTHING_YET) }</p> };
     }
     // While the run plays nobody can read what changed, and to find it is to compare whole states.
     let ids: Vec<EventId> = all.iter().map(|(id, _)| *id).collect();
@@ -38,7 +38,7 @@ pub(crate) fn events(app: &App) -> Html {
         let printed = printed.iter().find(|(event, _)| event == id).map(|(_, texts)| texts.join("\n"));
         row(app, lab, *id, event, passage, printed, roving(at, count))
     };
-    html! { <ol class="rows told" aria-label={language.say(Word::Events)}>{ for all.iter().rev().enumerate().map(row) }</ol> }
+    html! { <ol class="rows told" aria-label={language.of(word::EVENTS)}>{ for all.iter().rev().enumerate().map(row) }</ol> }
 }
 
 fn row(

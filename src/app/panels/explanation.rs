@@ -4,7 +4,7 @@ use crate::app::actions::run;
 use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::lab::Lab;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_sim::{EventId, Time};
 use netsplit_study::why::{Chance, Explanation, Sentence, Step};
 use yew::prelude::*;
@@ -25,15 +25,15 @@ pub(super) fn summary(app: &App, lab: &Lab, explanation: &Explanation, language:
                 { for story.iter().map(|sentence| html! { <p>{ prose(app, language.either(&sentence.text)) }</p> }) }
             </div>
             if let Some(decisive) = decisive {
-                <h3 class="why-needed">{ language.say(Word::WhyDecisive) }</h3>
+                <h3 class="why-needed">{ language.of(word::WHY_DECISIVE) }</h3>
                 <ol class="rows" data-why-list="decisive">{ step(app, lab, decisive, true, language) }</ol>
             }
             if !evidence.is_empty() {
-                <h3 class="why-needed">{ language.say(Word::WhyEvidence) }</h3>
+                <h3 class="why-needed">{ language.of(word::WHY_EVIDENCE) }</h3>
                 <ul class="why-evidence" data-why-list="evidence">{ for evidence.iter().map(fact) }</ul>
             }
             if !chances.iter().all(Chance::is_settled) {
-                <h3 class="why-needed">{ language.say(Word::WhyChance) }</h3>
+                <h3 class="why-needed">{ language.of(word::WHY_CHANCE) }</h3>
                 { chart(chances, turn, language) }
             }
         </>
@@ -47,10 +47,10 @@ pub(super) fn steps(app: &App, lab: &Lab, explanation: &Explanation, language: L
     html! {
         <>
             if let Some(first) = differing.first() {
-                <p class="said why-note">{ language.fill(Word::WhyDiffering, &[("event", &first.to_string())]) }</p>
+                <p class="said why-note">{ language.pick(word::why_differing(first)) }</p>
             }
             if *untold > 0 {
-                <p class="said why-note">{ language.fill(Word::WhyUntold, &[("count", &untold.to_string())]) }</p>
+                <p class="said why-note">{ language.pick(word::why_untold(untold)) }</p>
             }
             <ol class="rows" data-why-list="needed">
                 { for steps.iter().map(|it| step(app, lab, it, Some(it.event) == turn, language)) }
@@ -77,7 +77,7 @@ fn step(app: &App, lab: &Lab, step: &Step, is_decisive: bool, language: Language
                 aria-current={here} data-event={event.0.to_string()}>
                 <span class="row-at">{ event.to_string() }</span>
                 <span class="row-text">
-                    if is_decisive { <span class="why-ring" role="img" aria-label={language.say(Word::WhyDecisive)} /> }
+                    if is_decisive { <span class="why-ring" role="img" aria-label={language.of(word::WHY_DECISIVE)} /> }
                     { code(language.either(&step.text), |text| html! { text }) }
                 </span>
                 <span class="why-details">{ for details }</span>
@@ -131,7 +131,7 @@ fn chart(chances: &[Chance], decisive: Option<EventId>, language: Language) -> H
     };
     let told = |it: &Chance| format!("{}: {}/{}", it.event, it.failed, it.of);
     let label =
-        format!("{}: {}", language.say(Word::WhyChance), chances.iter().map(told).collect::<Vec<_>>().join(", "));
+        format!("{}: {}", language.of(word::WHY_CHANCE), chances.iter().map(told).collect::<Vec<_>>().join(", "));
     html! {
         <figure class="why-chance" data-why-chance="">
             <div class="why-scale" aria-hidden="true"><span>{ "100 %" }</span><span>{ "0 %" }</span></div>
@@ -141,7 +141,7 @@ fn chart(chances: &[Chance], decisive: Option<EventId>, language: Language) -> H
                 { for chances.iter().map(dot) }
             </svg>
             <div class="why-times"><span>{ describe::moment(first) }</span><span>{ describe::moment(last) }</span></div>
-            <figcaption>{ language.say(Word::WhyFutures) }</figcaption>
+            <figcaption>{ language.of(word::WHY_FUTURES) }</figcaption>
         </figure>
     }
 }

@@ -1,59 +1,53 @@
 //! Reports exactly what an exploration has covered, and what it has left out.
 
-use crate::locale::{Language, Word};
+use crate::locale::{Language, Localise, word};
 use crate::worker::{Exploration, Extent, Scope};
 use netsplit_explore::space::MOST_NODES;
-use netsplit_text::grouped;
+use netsplit_text::{Bilingual, grouped};
 use yew::prelude::*;
 
 /// How an exploration stands after so many milliseconds.
 pub(super) fn coverage(coverage: &Exploration, took: f64, language: Language) -> Html {
     let Exploration { extent, at_start, states, depth, limits, gambled, scope, .. } = coverage;
-    let (word, invariant) = match extent {
-        Extent::Underway => (Word::ExploredSome, ""),
-        Extent::Whole => (Word::ExploredAll, ""),
-        Extent::Full => (Word::ExploredFull, ""),
-        Extent::Violated(invariant) if *at_start => (Word::ExploredViolatedAtStart, invariant.as_str()),
-        Extent::Violated(invariant) => (Word::ExploredViolated, invariant.as_str()),
-        Extent::NoInvariants => (Word::ExploreNoInvariants, ""),
-        Extent::TooLarge => (Word::ExploreTooLarge, ""),
+    let (count, step) = (grouped(*states as u64), grouped(*depth as u64));
+    let rate = grouped((*states as f64 * 1_000.0 / took.max(1.0)) as u64);
+    let explored = match extent {
+        Extent::Underway => word::explored_some(count, rate, step),
+        Extent::Whole => word::explored_all(count),
+        Extent::Full => word::explored_full(count, step),
+        Extent::Violated(invariant) if *at_start => word::explored_violated_at_start(invariant),
+        Extent::Violated(invariant) => word::explored_violated(invariant, grouped(*depth as u64 + 1)),
+        Extent::NoInvariants => word::EXPLORE_NO_INVARIANTS.localise(),
+        Extent::TooLarge => word::explore_too_large(grouped(MOST_NODES as u64)),
     };
-    let gaps = [
-        ("states", *states as u64),
-        ("rate", (*states as f64 * 1_000.0 / took.max(1.0)) as u64),
-        ("depth", *depth as u64),
-        ("step", *depth as u64 + 1),
-        ("nodes", MOST_NODES as u64),
-        ("requests", limits.requests.into()),
-        ("timeouts", limits.timeouts.into()),
-        ("crashes", limits.crashes.into()),
-    ]
-    .map(|(name, number)| (name, grouped(number)));
-    let gaps: Vec<_> = gaps.iter().map(|(name, it)| (*name, it.as_str())).chain([("invariant", invariant)]).collect();
+    let within = word::explore_within(
+        grouped(limits.requests.into()),
+        grouped(limits.timeouts.into()),
+        grouped(limits.crashes.into()),
+    );
     html! {
         <>
             if *states > 0 && !scope.checks_a_promise {
-                <p class="hunt-wanted wrong" data-no-promise="">{ language.say(Word::ExploreNoPromise) }</p>
+                <p class="hunt-wanted wrong" data-no-promise="">{ language.of(word::EXPLORE_NO_PROMISE) }</p>
             }
-            <p class="hunt-wanted" data-explored="">{ language.fill(word, &gaps) }</p>
+            <p class="hunt-wanted" data-explored="">{ language.pick(explored) }</p>
             if *extent != Extent::TooLarge { { left_out(scope, language) } }
-            if *states > 0 { <p class="faint">{ language.fill(Word::ExploreWithin, &gaps) }</p> }
-            if *gambled { <p class="faint">{ language.say(Word::ExploreGambled) }</p> }
+            if *states > 0 { <p class="faint">{ language.pick(within) }</p> }
+            if *gambled { <p class="faint">{ language.of(word::EXPLORE_GAMBLED) }</p> }
         </>
     }
 }
 
 fn left_out(scope: &Scope, language: Language) -> Html {
-    let lists = [
-        (Word::ExploreChecked, &scope.checked),
-        (Word::ExploreUnchecked, &scope.unchecked),
-        (Word::ExploreModels, &scope.models),
-        (Word::ExploreUntolerated, &scope.untolerated),
-    ];
-    let line = |(word, names): (Word, &Vec<String>)| {
-        html! { <li>{ language.fill(word, &[("names", &names.join(language.say(Word::HuntComma)))]) }</li> }
+    let line = |text: fn(String) -> Bilingual, names: &[String]| {
+        let names = (!names.is_empty()).then(|| names.join(language.of(word::HUNT_COMMA)))?;
+        Some(html! { <li>{ language.pick(text(names)) }</li> })
     };
-    html! {
-        <ul class="hunt-notes" data-scope="">{ for lists.into_iter().filter(|(_, names)| !names.is_empty()).map(line) }</ul>
-    }
+    let lines = [
+        line(word::explore_checked, &scope.checked),
+        line(word::explore_unchecked, &scope.unchecked),
+        line(word::explore_models, &scope.models),
+        line(word::explore_untolerated, &scope.untolerated),
+    ];
+    html! { <ul class="hunt-notes" data-scope="">{ for lines.into_iter().flatten() }</ul> }
 }

@@ -10,7 +10,7 @@ use crate::app::describe;
 use crate::app::finder::{self, FIELD, Found};
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
-use crate::locale::{Language, Localise, Word};
+use crate::locale::{Language, Localise, Words, word};
 use netsplit_study::find::Pattern;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -38,7 +38,7 @@ pub(crate) fn Find() -> Html {
     }
     html! {
         <div class="find">
-            <h2 class="hidden">{ app.say(Word::Find) }</h2>
+            <h2 class="hidden">{ app.say(word::FIND) }</h2>
             { condition(&app) }
             { other_runs(&app) }
             { breaks(&app) }
@@ -70,27 +70,27 @@ fn condition(app: &App) -> Html {
     let wrong = state.finder.mistake.is_some();
     html! {
         <section class="part find-condition-part">
-            <label class="find-label" for={FIELD}>{ language.say(Word::Condition) }</label>
+            <label class="find-label" for={FIELD}>{ language.of(word::CONDITION) }</label>
             <input id={FIELD} class="field find-field" type="text" autocomplete="off" autocapitalize="off" spellcheck="false"
-                placeholder={language.say(Word::ConditionHint)} value={state.finder.text.clone()} {oninput} {onkeydown}
+                placeholder={language.of(word::CONDITION_HINT)} value={state.finder.text.clone()} {oninput} {onkeydown}
                 aria-invalid={wrong.to_string()} aria-describedby="find-outcome" />
             <div id="find-outcome" class="find-outcome" role="status">{ outcome(app) }</div>
             <div class="find-actions">
-                { until(app, Icon::StepOn, Word::RunUntil, false, "Enter") }
-                { until(app, Icon::StepBack, Word::BackTo, true, "Shift+Enter") }
+                { until(app, Icon::StepOn, word::RUN_UNTIL, false, "Enter") }
+                { until(app, Icon::StepBack, word::BACK_TO, true, "Shift+Enter") }
                 <button type="button" class="button" onclick={keep(app)} data-action="keep-break">
-                    { icon(Icon::Flag) }<span>{ language.say(Word::KeepBreak) }</span>
+                    { icon(Icon::Flag) }<span>{ language.of(word::KEEP_BREAK) }</span>
                 </button>
             </div>
             if state.finder.text.is_empty() {
                 { examples(app) }
-                <p class="faint">{ language.say(Word::ConditionHow) }</p>
+                <p class="faint">{ language.of(word::CONDITION_HOW) }</p>
             }
         </section>
     }
 }
 
-fn until(app: &App, sign: Icon, word: Word, back: bool, key: &'static str) -> Html {
+fn until(app: &App, sign: Icon, word: Words, back: bool, key: &'static str) -> Html {
     let onclick = {
         let app = app.clone();
         Callback::from(move |_: MouseEvent| find::run_until(&app, back))
@@ -112,8 +112,8 @@ fn outcome(app: &App) -> Html {
     let state = app.state();
     let (lab, finder, language) = (&state.lab, &state.finder, state.ui.language);
     if let Some(mistake) = &finder.mistake {
-        let what = language.either(&mistake.slip.localise()).to_owned();
-        let place = language.fill(Word::CaretAt, &[("place", &(mistake.at + 1).to_string())]);
+        let what = language.pick(mistake.slip.localise());
+        let place = language.pick(word::caret_at(mistake.at + 1));
         return html! {
             <div class="find-mistake">
                 <pre class="find-under" aria-hidden="true">{ mistake.under(&finder.text) }</pre>
@@ -126,17 +126,17 @@ fn outcome(app: &App) -> Html {
             let app = app.clone();
             Callback::from(move |_: MouseEvent| app.change(|state| state.lab.breakpoints.give_up()))
         };
-        let told = language.fill(Word::Pursuing, &[("event", &event.to_string())]);
-        return html! { <p class="find-told">{ told }{ button(None, language.say(Word::GiveUp), onclick) }</p> };
+        let told = language.pick(word::pursuing(event));
+        return html! { <p class="find-told">{ told }{ button(None, language.of(word::GIVE_UP), onclick) }</p> };
     }
     let told = match lab.breakpoints.ending() {
         None => return Html::default(),
         Some(Ending::Found(event)) => {
             let at = lab.session().trace().event(event).map(|row| describe::when(lab, row.at)).unwrap_or_default();
-            language.fill(Word::FoundAt, &[("event", &event.to_string()), ("time", &at)])
+            language.pick(word::found_at(event, &at))
         }
-        Some(Ending::NotUpTo(time)) => language.fill(Word::NotFoundUpTo, &[("time", &describe::when(lab, time))]),
-        Some(Ending::NotBefore) => language.say(Word::NotFoundBefore).to_owned(),
+        Some(Ending::NotUpTo(time)) => language.pick(word::not_found_up_to(describe::when(lab, time))),
+        Some(Ending::NotBefore) => language.of(word::NOT_FOUND_BEFORE).to_owned(),
     };
     html! { <p class="find-told">{ told }</p> }
 }
@@ -156,7 +156,7 @@ fn examples(app: &App) -> Html {
         html! { <li><button type="button" class="chip plain find-example" {onclick}><code>{ text }</code></button></li> }
     };
     html! {
-        <ul class="find-examples" aria-label={language.say(Word::TryCondition)}>{ for examples.iter().map(chip) }</ul>
+        <ul class="find-examples" aria-label={language.of(word::TRY_CONDITION)}>{ for examples.iter().map(chip) }</ul>
     }
 }
 
@@ -167,9 +167,9 @@ fn breaks(app: &App) -> Html {
     let language = state.ui.language;
     let all = state.lab.breakpoints.breaks();
     html! {
-        <section class="part"><h3>{ language.say(Word::BreakPoints) }</h3>
+        <section class="part"><h3>{ language.of(word::BREAK_POINTS) }</h3>
             if all.is_empty() {
-                <p class="faint">{ language.say(Word::NoBreaks) }</p>
+                <p class="faint">{ language.of(word::NO_BREAKS) }</p>
             } else {
                 <ul class="find-breaks">{ for all.iter().enumerate().map(|(place, of)| one_break(app, place, of, language)) }</ul>
             }
@@ -192,7 +192,7 @@ fn one_break(app: &App, place: usize, of: &Breakpoint, language: Language) -> Ht
                 <input type="checkbox" role="switch" checked={of.on} {onchange} />
                 { icon(Icon::Flag) }<code>{ &of.text }</code>
             </label>
-            { icon_button(Icon::Close, &language.fill(Word::RemoveBreak, &[("condition", &of.text)]), remove) }
+            { icon_button(Icon::Close, &language.pick(word::remove_break(&of.text)), remove) }
         </li>
     }
 }
@@ -204,7 +204,7 @@ pub(crate) fn breaks_on(app: &App) -> Html {
     if count == 0 {
         return Html::default();
     }
-    let label = state.ui.language.fill(Word::BreaksOn, &[("count", &count.to_string())]);
+    let label = state.ui.language.pick(word::breaks_on(count));
     let onclick = {
         let app = app.clone();
         Callback::from(move |_: MouseEvent| find::open(&app))
@@ -219,14 +219,14 @@ pub(crate) fn breaks_on(app: &App) -> Html {
 // --- patterns ---
 
 /// What a pattern is called, and what it is.
-fn words(pattern: Pattern) -> (Word, Word) {
+fn words(pattern: Pattern) -> (Words, Words) {
     match pattern {
-        Pattern::Broadcast(_) => (Word::PatternBroadcast, Word::PatternBroadcastHow),
-        Pattern::Exchange => (Word::PatternExchange, Word::PatternExchangeHow),
-        Pattern::Chain(_) => (Word::PatternChain, Word::PatternChainHow),
-        Pattern::Overtaking => (Word::PatternOvertaking, Word::PatternOvertakingHow),
-        Pattern::Gathering(_) => (Word::PatternGathering, Word::PatternGatheringHow),
-        Pattern::Again => (Word::PatternAgain, Word::PatternAgainHow),
+        Pattern::Broadcast(_) => (word::PATTERN_BROADCAST, word::PATTERN_BROADCAST_HOW),
+        Pattern::Exchange => (word::PATTERN_EXCHANGE, word::PATTERN_EXCHANGE_HOW),
+        Pattern::Chain(_) => (word::PATTERN_CHAIN, word::PATTERN_CHAIN_HOW),
+        Pattern::Overtaking => (word::PATTERN_OVERTAKING, word::PATTERN_OVERTAKING_HOW),
+        Pattern::Gathering(_) => (word::PATTERN_GATHERING, word::PATTERN_GATHERING_HOW),
+        Pattern::Again => (word::PATTERN_AGAIN, word::PATTERN_AGAIN_HOW),
     }
 }
 
@@ -235,15 +235,15 @@ fn patterns(app: &App) -> Html {
     let language = state.ui.language;
     let pattern = state.finder.pattern();
     html! {
-        <section class="part" onkeydown={step_by_key(app)}><h3>{ language.say(Word::Patterns) }</h3>
+        <section class="part" onkeydown={step_by_key(app)}><h3>{ language.of(word::PATTERNS) }</h3>
             <div class="find-choices">{ which(app) }{ size(app) }{ kinds(app) }</div>
-            <p class="faint">{ language.say(words(pattern).1) }</p>
+            <p class="faint">{ language.of(words(pattern).1) }</p>
             <div class="find-actions">
                 if let Some(found) = &state.finder.found {
                     { stepping(app, found, language) }
                 } else {
                     <button type="button" class="button primary" onclick={step(app, 0)} data-action="look">
-                        { icon(Icon::Search) }<span>{ language.say(Word::Look) }</span>
+                        { icon(Icon::Search) }<span>{ language.of(word::LOOK) }</span>
                     </button>
                 }
             </div>
@@ -257,14 +257,14 @@ fn which(app: &App) -> Html {
     let language = state.ui.language;
     let shown = state.finder.shape;
     let option = |(at, pattern): (usize, &Pattern)| {
-        html! { <option value={at.to_string()} selected={at == shown}>{ language.say(words(*pattern).0) }</option> }
+        html! { <option value={at.to_string()} selected={at == shown}>{ language.of(words(*pattern).0) }</option> }
     };
     let onchange = chosen(app, |finder, value| {
         finder.shape = value.parse().unwrap_or(0);
         finder.size = None;
     });
     html! {
-        <label>{ language.say(Word::Pattern) }
+        <label>{ language.of(word::PATTERN) }
             <select class="field" {onchange} data-field="pattern">{ for Pattern::ALL.iter().enumerate().map(option) }</select>
         </label>
     }
@@ -276,7 +276,7 @@ fn size(app: &App) -> Html {
     let option = |n: u32| html! { <option value={n.to_string()} selected={n == size}>{ n }</option> };
     let onchange = chosen(app, |finder, value| finder.size = value.parse().ok());
     html! {
-        <label>{ state.ui.language.say(Word::HowMany) }
+        <label>{ state.ui.language.of(word::HOW_MANY) }
             <select class="field" {onchange} data-field="size">{ for (2..=12).map(option) }</select>
         </label>
     }
@@ -291,9 +291,9 @@ fn kinds(app: &App) -> Html {
     };
     let onchange = chosen(app, |finder, value| finder.kind = (!value.is_empty()).then_some(value));
     html! {
-        <label>{ language.say(Word::OfType) }
+        <label>{ language.of(word::OF_TYPE) }
             <select class="field" {onchange} data-field="type">
-                <option value="" selected={chosen_kind.is_none()}>{ language.say(Word::AnyType) }</option>
+                <option value="" selected={chosen_kind.is_none()}>{ language.of(word::ANY_TYPE) }</option>
                 { for known.iter().map(option) }
             </select>
         </label>
@@ -334,22 +334,21 @@ fn stepping(app: &App, found: &Found, language: Language) -> Html {
     if found.matches.is_empty() {
         return html! {
             <>
-                <p class="find-told" role="status">{ language.say(Word::NoMatches) }</p>
+                <p class="find-told" role="status">{ language.of(word::NO_MATCHES) }</p>
                 <button type="button" class="button" onclick={step(app, 0)} data-action="look">
-                    { icon(Icon::Search) }<span>{ language.say(Word::Look) }</span>
+                    { icon(Icon::Search) }<span>{ language.of(word::LOOK) }</span>
                 </button>
             </>
         };
     }
-    let place =
-        language.fill(Word::MatchOf, &[("place", &(found.at + 1).to_string()), ("count", &found.all.to_string())]);
+    let place = language.pick(word::match_of(found.at + 1, found.all));
     html! {
         <>
             <button type="button" class="button" onclick={step(app, -1)} data-action="previous-match" title="N">
-                { icon(Icon::StepBack) }<span>{ language.say(Word::PreviousMatch) }</span>
+                { icon(Icon::StepBack) }<span>{ language.of(word::PREVIOUS_MATCH) }</span>
             </button>
             <button type="button" class="button" onclick={step(app, 1)} data-action="next-match" title="n">
-                { icon(Icon::StepOn) }<span>{ language.say(Word::NextMatch) }</span>
+                { icon(Icon::StepOn) }<span>{ language.of(word::NEXT_MATCH) }</span>
             </button>
             <span class="find-place" role="status">{ place }</span>
         </>
@@ -375,5 +374,5 @@ fn list(app: &App, found: &Found) -> Html {
         }
     };
     let rows = found.matches.iter().enumerate().skip(first).take(LISTED);
-    html! { <ol class="rows find-matches" aria-label={app.say(Word::Matches)}>{ for rows.map(row) }</ol> }
+    html! { <ol class="rows find-matches" aria-label={app.say(word::MATCHES)}>{ for rows.map(row) }</ol> }
 }

@@ -4,7 +4,7 @@ use super::use_app;
 use crate::app::actions::interventions;
 use crate::app::context_actions::{self, Form};
 use crate::app::describe;
-use crate::locale::{ErrorMessage, Language, Word};
+use crate::locale::{ErrorMessage, Language, Words, word};
 use netsplit_protocols::OpForm;
 use netsplit_scenario::Selection;
 use netsplit_sim::NodeId;
@@ -21,14 +21,14 @@ impl Form {
             Form::Delay(name) => Selection::Message(name),
         }
     }
-    fn title(self) -> Word {
+    fn title(self) -> Words {
         match self {
-            Form::Clock(_) => Word::SkewClock,
-            Form::Disk(_) => Word::SlowDisk,
-            Form::Invoke(_) => Word::SendRequest,
-            Form::Slow(..) => Word::SlowIt,
-            Form::Lose(..) => Word::LoseIt,
-            Form::Delay(_) => Word::DelayIt,
+            Form::Clock(_) => word::SKEW_CLOCK,
+            Form::Disk(_) => word::SLOW_DISK,
+            Form::Invoke(_) => word::SEND_REQUEST,
+            Form::Slow(..) => word::SLOW_IT,
+            Form::Lose(..) => word::LOSE_IT,
+            Form::Delay(_) => word::DELAY_IT,
         }
     }
 }
@@ -89,20 +89,20 @@ pub(crate) fn Asking(props: &AskingProps) -> Html {
     let field = |(at, label): (usize, String)| text_field(at, label, &values, wrong.is_some());
     html! {
         <form class="form" ref={body} {onsubmit} data-form="">
-            <h3>{ language.say(form.title()) }</h3>
+            <h3>{ language.of(form.title()) }</h3>
             if ops.len() > 1 {
-                <label class="form-row"><span>{ language.say(Word::FieldOp) }</span>
+                <label class="form-row"><span>{ language.of(word::FIELD_OP) }</span>
                     <select class="field" onchange={choose}>{ for ops.iter().copied().enumerate().map(option) }</select>
                 </label>
             }
             { for labels.into_iter().enumerate().map(field) }
             if matches!(form, Form::Disk(_)) {
-                <label class="check"><input type="checkbox" checked={*lies} onchange={toggle} /><span>{ language.say(Word::FieldLies) }</span></label>
+                <label class="check"><input type="checkbox" checked={*lies} onchange={toggle} /><span>{ language.of(word::FIELD_LIES) }</span></label>
             }
             if let Some(reason) = &*wrong { <p class="wrong" role="alert" id="form-wrong">{ reason.told(language) }</p> }
             <div class="form-actions">
-                <button type="submit" class="button primary">{ language.say(Word::DoIt) }</button>
-                <button type="button" class="button" onclick={cancel}>{ language.say(Word::Cancel) }</button>
+                <button type="submit" class="button primary">{ language.of(word::DO_IT) }</button>
+                <button type="button" class="button" onclick={cancel}>{ language.of(word::CANCEL) }</button>
             </div>
         </form>
     }
@@ -167,9 +167,9 @@ fn labels(lab: &crate::app::lab::Lab, form: Form, op: Option<&OpForm>, language:
         Form::Disk(node) => lab.session().state(node).map(|state| describe::span(state.disk)),
         _ => None,
     };
-    let label = |(word, _): (Word, String)| match &usual {
-        Some(now) => format!("{} ({now})", language.say(word)),
-        None => language.say(word).to_owned(),
+    let label = |(word, _): (Words, String)| match &usual {
+        Some(now) => format!("{} ({now})", language.of(word)),
+        None => language.of(word).to_owned(),
     };
     context_actions::fields(lab, form).into_iter().map(label).collect()
 }

@@ -8,7 +8,7 @@ use super::scenarios::Scenarios;
 use super::writing::Writing;
 use super::{theory_cards, use_app};
 use crate::app::ui::{Dialog, Shelf};
-use crate::locale::Word;
+use crate::locale::word;
 use yew::prelude::*;
 
 #[component]
@@ -20,18 +20,18 @@ pub(crate) fn Gallery() -> Html {
     let course = app.state().ui.course.clone();
     let choices = [
         Tab { id: Shelf::Course, label: language.of(COURSE).into(), panel: "gallery-page" },
-        Tab { id: Shelf::Lessons, label: language.say(Word::Lessons).into(), panel: "gallery-page" },
-        Tab { id: Shelf::Scenarios, label: language.say(Word::Scenarios).into(), panel: "gallery-page" },
-        Tab { id: Shelf::Theory, label: language.say(Word::Theory).into(), panel: "gallery-page" },
-        Tab { id: Shelf::File, label: language.say(Word::ScenarioFile).into(), panel: "gallery-page" },
+        Tab { id: Shelf::Lessons, label: language.of(word::LESSONS).into(), panel: "gallery-page" },
+        Tab { id: Shelf::Scenarios, label: language.of(word::SCENARIOS).into(), panel: "gallery-page" },
+        Tab { id: Shelf::Theory, label: language.of(word::THEORY).into(), panel: "gallery-page" },
+        Tab { id: Shelf::File, label: language.of(word::SCENARIO_FILE).into(), panel: "gallery-page" },
     ];
     let choose = {
         let app = app.clone();
         Callback::from(move |to| app.change_ui(|ui| ui.shelf = to))
     };
     html! {
-        <Frame of={Dialog::Gallery} label={language.say(Word::GalleryTitle)}>
-            { head(&app, Dialog::Gallery, Word::GalleryTitle, tabs(language.say(Word::GalleryTitle), &choices[usize::from(course.is_none())..], shelf, choose)) }
+        <Frame of={Dialog::Gallery} label={language.of(word::GALLERY_TITLE)}>
+            { head(&app, Dialog::Gallery, word::GALLERY_TITLE, tabs(language.of(word::GALLERY_TITLE), &choices[usize::from(course.is_none())..], shelf, choose)) }
             <div class="dialog-body" id="gallery-page" role="tabpanel" aria-labelledby="gallery-title">
                 { match shelf {
                     // Lessons are loaded when somebody looks.

@@ -5,7 +5,7 @@ use super::use_app;
 use crate::app::browser;
 use crate::app::command::{Command, key_name};
 use crate::app::ui::Dialog;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 
@@ -16,22 +16,22 @@ pub(crate) fn Help() -> Html {
     let key = |key: &&'static str| html! { <kbd>{ key_name(key, language) }</kbd> };
     let row = |command: &&Command| {
         html! {
-            <div class="key-row"><dt>{ language.say(command.word()) }</dt><dd>{ for command.keys().iter().map(key) }</dd></div>
+            <div class="key-row"><dt>{ language.of(command.word()) }</dt><dd>{ for command.keys().iter().map(key) }</dd></div>
         }
     };
     let with_keys = Command::ALL.iter().filter(|command| !command.keys().is_empty());
     html! {
-        <Frame of={Dialog::Help} label={language.say(Word::OpenHelp)}>
-            { head(&app, Dialog::Help, Word::OpenHelp, Html::default()) }
+        <Frame of={Dialog::Help} label={language.of(word::OPEN_HELP)}>
+            { head(&app, Dialog::Help, word::OPEN_HELP, Html::default()) }
             <div class="dialog-body" tabindex="0" role="group" aria-labelledby="help-title">
-                <p>{ language.say(Word::HelpWhat) }</p>
-                <p>{ language.say(Word::HelpHow) }</p>
+                <p>{ language.of(word::HELP_WHAT) }</p>
+                <p>{ language.of(word::HELP_HOW) }</p>
                 { plain_pages(language) }
-                <h3>{ language.say(Word::Keys) }</h3>
+                <h3>{ language.of(word::KEYS) }</h3>
                 <dl class="key-list">{ for with_keys.collect::<Vec<_>>().iter().map(row) }</dl>
-                <h3>{ language.say(Word::Pointer) }</h3>
-                <p>{ language.say(Word::HelpPointer) }</p>
-                <p class="help-version">{ language.fill(Word::HelpVersion, &[("version", env!("CARGO_PKG_VERSION"))]) }</p>
+                <h3>{ language.of(word::POINTER) }</h3>
+                <p>{ language.of(word::HELP_POINTER) }</p>
+                <p class="help-version">{ language.pick(word::help_version(env!("CARGO_PKG_VERSION"))) }</p>
             </div>
         </Frame>
     }

@@ -8,7 +8,7 @@ use crate::app::describe::span;
 use crate::app::handle::App;
 use crate::app::hunt_state::HuntState;
 use crate::app::icons::{Icon, icon};
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use crate::worker::Found;
 use netsplit_explore::unreached::{Place, Unreached};
 use netsplit_sim::{Localise, Span};
@@ -31,14 +31,14 @@ pub(super) fn other_runs(app: &App) -> Html {
     let out = hunt.is_running();
     html! {
         <section id={OTHER_RUNS} class="part hunt" data-hunt={if out { "running" } else { "over" }}>
-            <h3>{ language.say(Word::OtherRuns) }</h3>
-            <p class="faint">{ language.say(Word::HuntHow) }</p>
+            <h3>{ language.of(word::OTHER_RUNS) }</h3>
+            <p class="faint">{ language.of(word::HUNT_HOW) }</p>
             <div class="find-actions">
                 <button type="button" class="button" onclick={act(hunt::start)} data-action="hunt-start">
-                    { icon(Icon::Search) }<span>{ language.say(Word::HuntStart) }</span>
+                    { icon(Icon::Search) }<span>{ language.of(word::HUNT_START) }</span>
                 </button>
-                { button(None, language.say(Word::ExploreStart), act(hunt::explore)) }
-                if out { { button(Some(Icon::Close), language.say(Word::GiveUp), act(hunt::stop)) } }
+                { button(None, language.of(word::EXPLORE_START), act(hunt::explore)) }
+                if out { { button(Some(Icon::Close), language.of(word::GIVE_UP), act(hunt::stop)) } }
             </div>
             <div role="status">if hunt.is_about(state.lab.session().scenario()) { { outcome(hunt, language) } }</div>
             { finds(app, hunt, language) }
@@ -54,9 +54,9 @@ pub(super) fn other_runs(app: &App) -> Html {
 fn outcome(hunt: &HuntState, language: Language) -> Html {
     match hunt.failed() {
         None => {}
-        Some("") => return html! { <p class="wrong">{ language.say(Word::NoWorker) }</p> },
+        Some("") => return html! { <p class="wrong">{ language.of(word::NO_WORKER) }</p> },
         Some(reason) => {
-            return html! { <p class="wrong">{ language.fill(Word::HuntFailed, &[("reason", reason)]) }</p> };
+            return html! { <p class="wrong">{ language.pick(word::hunt_failed(reason)) }</p> };
         }
     }
     let ([runs, events, reached], took) = hunt.done();
@@ -65,23 +65,16 @@ fn outcome(hunt: &HuntState, language: Language) -> Html {
     }
     let wanted = match &hunt.condition {
         Some(condition) => html! { <code>{ condition }</code> },
-        None => html! { language.say(Word::AnyBrokenPromise) },
+        None => html! { language.of(word::ANY_BROKEN_PROMISE) },
     };
     let time = span(Span::secs((took / 1000.0) as u64));
     let rate = grouped((runs as f64 * 1_000.0 / took.max(1.0)).round() as u64);
-    let gaps = [
-        ("runs", grouped(runs)),
-        ("events", grouped(events)),
-        ("rate", rate),
-        ("time", time),
-        ("reached", grouped(reached)),
-    ];
-    let gaps = gaps.each_ref().map(|(name, value)| (*name, value.as_str()));
+    let done = word::hunt_done(grouped(runs), grouped(events), time, rate, grouped(reached));
     html! {
         <>
-            <p class="hunt-wanted">{ language.say(Word::LookingFor) }{ " " }{ wanted }</p>
-            <p class="find-told" data-hunt-done="">{ language.fill(Word::HuntDone, &gaps) }</p>
-            if hunt.finds.is_empty() && runs > 0 { <p class="faint">{ language.say(Word::HuntNothing) }</p> }
+            <p class="hunt-wanted">{ language.of(word::LOOKING_FOR) }{ " " }{ wanted }</p>
+            <p class="find-told" data-hunt-done="">{ language.pick(done) }</p>
+            if hunt.finds.is_empty() && runs > 0 { <p class="faint">{ language.of(word::HUNT_NOTHING) }</p> }
             { without_verdict(hunt, language) }
         </>
     }
@@ -91,8 +84,8 @@ fn without_verdict(hunt: &HuntState, language: Language) -> Html {
     let (count @ 1.., reason) = &hunt.without_verdict else { return Html::default() };
     html! {
         <p class="hunt-wanted wrong" data-without-verdict="">
-            { language.fill(Word::HuntWithoutVerdict, &[("count", &grouped(*count))]) }
-            if let Some(reason) = reason { { " " }{ language.say(Word::HuntFirstReason) }{ " " }<span lang="en">{ reason }</span> }
+            { language.pick(word::hunt_without_verdict(grouped(*count))) }
+            if let Some(reason) = reason { { " " }{ language.of(word::HUNT_FIRST_REASON) }{ " " }<span lang="en">{ reason }</span> }
         </p>
     }
 }
@@ -102,14 +95,16 @@ fn never_ran(unreached: &Unreached, language: Language) -> Html {
     let Unreached { lines, branches, .. } = unreached;
     if lines.is_empty() && branches.is_empty() {
         let is_known = unreached.has_lines;
-        return html! { if is_known { <p class="faint" data-never-ran="0">{ language.say(Word::HuntAllRan) }</p> } };
+        return html! { if is_known { <p class="faint" data-never-ran="0">{ language.of(word::HUNT_ALL_RAN) }</p> } };
     }
-    let word = if branches.is_empty() { Word::HuntNeverRan } else { Word::HuntNeverRanOrTaken };
-    let counts = [("lines", lines.len()), ("branches", branches.len())].map(|(name, count)| (name, count.to_string()));
-    let place = |place: &Place| html! { <li>{ language.either(&place.localise()).to_owned() }</li> };
+    let summary = match branches.len() {
+        0 => word::hunt_never_ran(lines.len()),
+        count => word::hunt_never_ran_or_taken(lines.len(), count),
+    };
+    let place = |place: &Place| html! { <li>{ language.pick(place.localise()) }</li> };
     html! {
         <details class="hunt-never-ran" data-never-ran={(lines.len() + branches.len()).to_string()}>
-            <summary>{ language.fill(word, &counts.each_ref().map(|(name, count)| (*name, count.as_str()))) }</summary>
+            <summary>{ language.pick(summary) }</summary>
             <ul class="hunt-notes">{ for lines.iter().chain(branches).map(place) }</ul>
         </details>
     }
@@ -123,8 +118,8 @@ fn finds(app: &App, hunt: &HuntState, language: Language) -> Html {
         let (app, chosen) = (app.clone(), found.clone());
         let onclick = Callback::from(move |_: MouseEvent| hunt::show_find(&app, &chosen, &what(&chosen, language)));
         let events = match hunt.shrinking(found) {
-            Some(events) => language.fill(Word::HuntShrinking, &[("count", &grouped(events))]),
-            None => language.fill(Word::HuntEvents, &[("count", &grouped(found.events.into()))]),
+            Some(events) => language.pick(word::hunt_shrinking(grouped(events))),
+            None => language.pick(word::hunt_events(grouped(found.events.into()))),
         };
         html! {
             <li><button type="button" class="row hunt-find" {onclick} onkeydown={roving(place, hunt.finds.len())} data-find={found.subject.clone()} data-shrinking={hunt.shrinking(found).map(|_| "")}>
@@ -133,16 +128,15 @@ fn finds(app: &App, hunt: &HuntState, language: Language) -> Html {
         }
     };
     html! {
-        <ul class="rows" aria-label={language.say(Word::HuntFinds)}>{ for hunt.finds.iter().enumerate().map(one) }</ul>
+        <ul class="rows" aria-label={language.of(word::HUNT_FINDS)}>{ for hunt.finds.iter().enumerate().map(one) }</ul>
     }
 }
 
 fn what(found: &Found, language: Language) -> String {
-    let word = match found.kind.as_deref() {
-        None => Word::FoundCondition,
-        Some("invariant") => Word::FoundInvariant,
-        Some("consistency") => Word::FoundConsistency,
-        Some(_) => Word::FoundExpectation,
-    };
-    language.fill(word, &[("subject", &found.subject)])
+    language.pick(match found.kind.as_deref() {
+        None => word::found_condition(&found.subject),
+        Some("invariant") => word::found_invariant(&found.subject),
+        Some("consistency") => word::found_consistency(&found.subject),
+        Some(_) => word::found_expectation(&found.subject),
+    })
 }

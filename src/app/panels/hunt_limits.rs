@@ -3,7 +3,7 @@
 use crate::app::describe::{kind_of_fault, span};
 use crate::app::handle::App;
 use crate::app::hunt_state::HuntState;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, Words, word};
 use crate::worker::Limits;
 use netsplit_explore::hunt::{FaultBudget, FaultKind};
 use netsplit_scenario::names;
@@ -22,7 +22,7 @@ pub(super) fn limits(app: &App, hunt: &HuntState, language: Language) -> Html {
     let (liars, tolerance) = (names::liars(lab.about(), scenario), scenario.tolerates());
     let usual = tolerance.faults.unwrap_or_else(|| FaultBudget::usual(liars));
     let budget = tolerance.budget(hunt.budget).unwrap_or(usual);
-    let unlimited = || [(None, language.say(Word::HuntNoLimit).to_owned())].into_iter();
+    let unlimited = || [(None, language.of(word::HUNT_NO_LIMIT).to_owned())].into_iter();
     let number = |count: u32| (Some(count), count.to_string());
     let bound = |name, label, field: fn(&mut Limits) -> &mut u8| {
         let set = move |hunt: &mut HuntState, most: Option<u32>| *field(&mut hunt.limits) = most.unwrap_or(0) as u8;
@@ -44,14 +44,14 @@ pub(super) fn limits(app: &App, hunt: &HuntState, language: Language) -> Html {
         unlimited().chain([10, 60, 600].map(|seconds| (Some(seconds), span(Span::secs(seconds.into()))))).collect();
     html! {
         <details class="hunt-limits">
-            <summary>{ language.say(Word::HuntLimits) }</summary>
-            { limit(app, ("time", Word::HuntTime), times, hunt.seconds, Box::new(|hunt, it| hunt.seconds = it)) }
+            <summary>{ language.of(word::HUNT_LIMITS) }</summary>
+            { limit(app, ("time", word::HUNT_TIME), times, hunt.seconds, Box::new(|hunt, it| hunt.seconds = it)) }
             if tolerance.is_stated() { { tolerated(&tolerance, &names::names(lab.about(), scenario), language) } }
-            <p class="faint">{ language.say(Word::ExploreLimits) }</p>
-            { bound("requests", Word::ExploreRequests, |limits| &mut limits.requests) }
-            { bound("timeouts", Word::ExploreTimeouts, |limits| &mut limits.timeouts) }
-            { bound("crashes", Word::ExploreCrashes, |limits| &mut limits.crashes) }
-            <p class="faint">{ language.say(Word::HuntBudget) }</p>
+            <p class="faint">{ language.of(word::EXPLORE_LIMITS) }</p>
+            { bound("requests", word::EXPLORE_REQUESTS, |limits| &mut limits.requests) }
+            { bound("timeouts", word::EXPLORE_TIMEOUTS, |limits| &mut limits.timeouts) }
+            { bound("crashes", word::EXPLORE_CRASHES, |limits| &mut limits.crashes) }
+            <p class="faint">{ language.of(word::HUNT_BUDGET) }</p>
             { for faults }
         </details>
     }
@@ -59,34 +59,33 @@ pub(super) fn limits(app: &App, hunt: &HuntState, language: Language) -> Html {
 
 /// What the scenario says that its protocol tolerates.
 fn tolerated(tolerance: &Tolerance, names: &[String], language: Language) -> Html {
-    let comma = language.say(Word::HuntComma);
+    let comma = language.of(word::HUNT_COMMA);
     let faults = tolerance.faults.map(|faults| {
-        let told = |kind| match (language.say(kind_of_fault(kind)), faults.most(kind)) {
-            (kind, Some(most)) => language.fill(Word::ToleratesAtMost, &[("kind", kind), ("count", &most.to_string())]),
+        let told = |kind| match (language.of(kind_of_fault(kind)), faults.most(kind)) {
+            (kind, Some(most)) => language.pick(word::tolerates_at_most(kind, most)),
             (kind, None) => kind.to_owned(),
         };
         let kinds = FaultKind::NAMED.into_iter().map(|(_, kind)| kind).filter(|kind| faults.allows(*kind));
         match kinds.map(told).collect::<Vec<_>>().join(comma) {
-            kinds if kinds.is_empty() => language.say(Word::ToleratesNoFaults).to_owned(),
-            kinds => language.fill(Word::ToleratesFaults, &[("kinds", &kinds)]),
+            kinds if kinds.is_empty() => language.of(word::TOLERATES_NO_FAULTS).to_owned(),
+            kinds => language.pick(word::tolerates_faults(&kinds)),
         }
     });
     let reliable: Vec<_> = tolerance.reliable.iter().filter_map(|node| names.get(node.index())).cloned().collect();
     let lines = [
         faults,
-        tolerance.down.map(|count| language.fill(Word::ToleratesDown, &[("count", &count.to_string())])),
-        (!reliable.is_empty()).then(|| language.fill(Word::ToleratesReliable, &[("names", &reliable.join(comma))])),
-        tolerance.delay.map(|delay| language.fill(Word::ToleratesDelay, &[("time", &span(delay))])),
-        tolerance.clock_bounds().map(|(drift, offset)| {
-            language.fill(Word::ToleratesClocks, &[("drift", &drift.to_string()), ("time", &span(offset))])
-        }),
+        tolerance.down.map(|count| language.pick(word::tolerates_down(count))),
+        (!reliable.is_empty()).then(|| language.pick(word::tolerates_reliable(reliable.join(comma)))),
+        tolerance.delay.map(|delay| language.pick(word::tolerates_delay(span(delay)))),
+        tolerance.clock_bounds().map(|(drift, offset)| language.pick(word::tolerates_clocks(drift, span(offset)))),
     ];
-    let requests = tolerance.requests.iter().map(|(name, interval)| {
-        language.fill(Word::ToleratesRequests, &[("name", name.as_str()), ("time", &span(*interval))])
-    });
+    let requests = tolerance
+        .requests
+        .iter()
+        .map(|(name, interval)| language.pick(word::tolerates_requests(name.as_str(), span(*interval))));
     html! {
         <>
-            <p class="faint">{ language.say(Word::Tolerates) }</p>
+            <p class="faint">{ language.of(word::TOLERATES) }</p>
             <ul class="hunt-notes" data-tolerates="">
                 { for lines.into_iter().flatten().chain(requests).map(|line| html! { <li>{ line }</li> }) }
             </ul>
@@ -100,7 +99,7 @@ type Setter = Box<dyn Fn(&mut HuntState, Option<u32>)>;
 /// A choice between some limits.
 fn limit(
     app: &App,
-    (name, label): (&'static str, Word),
+    (name, label): (&'static str, Words),
     choices: Vec<(Option<u32>, String)>,
     chosen: Option<u32>,
     set: Setter,
@@ -116,7 +115,7 @@ fn limit(
     };
     html! {
         <label>
-            <span>{ language.say(label) }</span>
+            <span>{ language.of(label) }</span>
             <select class="field" {onchange} disabled={choices.len() < 2} data-limit={name}>
                 { for choices.into_iter().map(option) }
             </select>

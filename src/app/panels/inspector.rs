@@ -14,7 +14,7 @@ use crate::app::command::Command;
 use crate::app::handle::App;
 use crate::app::icons::Icon;
 use crate::app::ui::{Detail, Place};
-use crate::locale::Word;
+use crate::locale::{Words, word};
 use yew::prelude::*;
 
 pub(crate) fn inspector(app: &App) -> Html {
@@ -22,29 +22,29 @@ pub(crate) fn inspector(app: &App) -> Html {
     let (language, current) = (state.ui.language, state.ui.detail);
     let fold = icon_button(Icon::PanelRight, &Command::FoldRight.title(language), run(app, Command::FoldRight));
     if !state.ui.right_open {
-        return html! { <aside class="inspector folded" aria-label={language.say(Word::Inspector)}>{ fold }</aside> };
+        return html! { <aside class="inspector folded" aria-label={language.of(word::INSPECTOR)}>{ fold }</aside> };
     }
-    let tab = |id: Detail, word: Word| Tab { id, label: language.say(word).into(), panel: "inspector-page" };
+    let tab = |id: Detail, word: Words| Tab { id, label: language.of(word).into(), panel: "inspector-page" };
     let mut choices =
-        vec![tab(Detail::Thing, Word::Selection), tab(Detail::Nodes, Word::Nodes), tab(Detail::Events, Word::Events)];
+        vec![tab(Detail::Thing, word::SELECTION), tab(Detail::Nodes, word::NODES), tab(Detail::Events, word::EVENTS)];
     // A log knows nothing of clients, and of time no more than an order.
     if state.lab.capabilities().has_full_state {
-        choices.extend([tab(Detail::Clients, Word::Clients), tab(Detail::Performance, Word::Figures)]);
+        choices.extend([tab(Detail::Clients, word::CLIENTS), tab(Detail::Performance, word::FIGURES)]);
     }
     if state.compared.is_some() {
-        choices.insert(0, tab(Detail::Comparison, Word::SideBySide));
+        choices.insert(0, tab(Detail::Comparison, word::SIDE_BY_SIDE));
     }
-    choices.push(tab(Detail::Find, Word::Find));
+    choices.push(tab(Detail::Find, word::FIND));
     let current = if choices.iter().any(|tab| tab.id == current) { current } else { Detail::Thing };
     let choose = {
         let app = app.clone();
         Callback::from(move |detail| app.change_ui(|ui| ui.detail = detail))
     };
     html! {
-        <aside class="inspector" id="panel-inspector" aria-label={language.say(Word::Inspector)}>
-            <div class="panel-head">{ tabs(language.say(Word::Inspector), &choices, current, choose) }{ fold }</div>
+        <aside class="inspector" id="panel-inspector" aria-label={language.of(word::INSPECTOR)}>
+            <div class="panel-head">{ tabs(language.of(word::INSPECTOR), &choices, current, choose) }{ fold }</div>
             { trouble(app, Place::Intervention) }
-            <div class="panel-body" id="inspector-page" role="tabpanel" tabindex="0" aria-label={language.say(Word::Inspector)}>
+            <div class="panel-body" id="inspector-page" role="tabpanel" tabindex="0" aria-label={language.of(word::INSPECTOR)}>
                 { match current {
                     Detail::Thing => html! { <>{ why(app) }{ selected(app) }</> },
                     Detail::Nodes => nodes(app),

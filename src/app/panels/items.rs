@@ -5,7 +5,7 @@ use crate::app::describe;
 use crate::app::icons::{Icon, icon};
 use crate::draw::phrase::dots;
 use crate::draw::phrase::tone;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_sim::card::{self, Content, Item, Row, RowKind, Value};
 use netsplit_sim::{NodeId, told};
 use netsplit_study::picture::value_text;
@@ -41,12 +41,12 @@ impl Items<'_> {
 
     /// A dash, which is read out as "none".
     pub fn none(&self) -> Html {
-        sign("–", self.language.say(Word::NoItems))
+        sign("–", self.language.of(word::NO_ITEMS))
     }
 
     /// What a message carries.
     pub fn content(&self, content: &Content) -> Html {
-        let answer = |yes| outcome(yes, self.language.say(if yes { Word::AnswerYes } else { Word::AnswerNo }));
+        let answer = |yes| outcome(yes, self.language.of(if yes { word::ANSWER_YES } else { word::ANSWER_NO }));
         html! { <>{ for content.agrees.map(answer) }{ " " }{ self.all(&content.items) }</> }
     }
 
@@ -90,7 +90,7 @@ impl Items<'_> {
                 title={detail.clone()}>
                 { self.language.either(&value_text(value)) }
                 if let Some(detail) = detail.filter(|_| detailed) { <span class="item-detail">{ " " }{ detail }</span> }
-                if !value.settled { <span class="hidden">{ self.language.say(Word::IsPending) }</span> }
+                if !value.settled { <span class="hidden">{ self.language.of(word::IS_PENDING) }</span> }
             </span>
         }
     }
@@ -119,7 +119,7 @@ impl Items<'_> {
     }
 
     fn words(&self, item: &Item) -> String {
-        self.language.either(&card::text(std::slice::from_ref(item), self.names)).to_owned()
+        self.language.pick(card::text(std::slice::from_ref(item), self.names))
     }
 }
 

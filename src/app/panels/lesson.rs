@@ -12,7 +12,7 @@ use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::lesson_state::{LessonState, Outcome, Task};
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_sim::NodeId;
 use netsplit_study::lesson::{Answer, Bilingual, NAMES, Picking, Piece, pieces, plain};
 use netsplit_text::{Words, words};
@@ -32,7 +32,7 @@ pub(super) fn LessonPanel() -> Html {
     let Some(lesson) = &state.lesson else { return Html::default() };
     let (lab, language) = (&state.lab, state.ui.language);
     let (title, task) = (language.either(&lesson.lesson().title).to_owned(), lesson.task(lab));
-    let place = [("place", &*(lesson.place() + 1).to_string()), ("count", &*lesson.lesson().steps.len().to_string())];
+    let place = word::step_of(lesson.place() + 1, lesson.lesson().steps.len());
     // Whoever goes through a lesson by keyboard finds the next thing to press under the same key.
     use_effect_with((lesson.place(), task), |_| {
         browser::focus(LEAD);
@@ -45,25 +45,25 @@ pub(super) fn LessonPanel() -> Html {
                 if lesson.file.name().is_none() && !state.ui.embedded && !state.ui.presenting {
                     { icon_button(Icon::Edit, language.of(EDIT), on(&app, lesson::edit)) }
                 }
-                { icon_button(Icon::Close, language.say(Word::LeaveLesson), on(&app, lesson::leave)) }
+                { icon_button(Icon::Close, language.of(word::LEAVE_LESSON), on(&app, lesson::leave)) }
             </div>
-            <p class="lesson-place">{ language.fill(Word::StepOf, &place) }</p>
+            <p class="lesson-place">{ language.pick(place) }</p>
             <div class="lesson-said" aria-live="polite">
                 { for lesson.outcome().map(|outcome| told(outcome, language)) }
                 <div class="lesson-text">{ prose(lesson.text(), language) }</div>
             </div>
             { for lesson.guess().map(|guess| html! {
-                <p class="faint">{ language.fill(Word::YourGuess, &[("answer", &plain(language.either(guess)))]) }</p>
+                <p class="faint">{ language.pick(word::your_guess(plain(language.either(guess)))) }</p>
             }) }
             { for lesson.picking.as_ref().map(|picking| picker(&app, picking, lab, language)) }
             { to_do(&app, lesson, lab, task, language) }
             { detour(&app, lesson, lab, language) }
             <div class="lesson-foot">
                 if lesson.place() > 0 {
-                    { button(Some(Icon::StepBack), language.say(Word::StepBefore), on(&app, lesson::back)) }
+                    { button(Some(Icon::StepBack), language.of(word::STEP_BEFORE), on(&app, lesson::back)) }
                 }
                 if matches!(task, Task::Act | Task::Watch) {
-                    { button(Some(Icon::Restart), language.say(Word::StepAgain), on(&app, lesson::again)) }
+                    { button(Some(Icon::Restart), language.of(word::STEP_AGAIN), on(&app, lesson::again)) }
                 }
             </div>
         </aside>
@@ -107,7 +107,7 @@ fn picker(app: &App, picking: &Picking, lab: &Lab, language: Language) -> Html {
     };
     html! {
         <div class="lesson-do lesson-pick" role="group" aria-labelledby="lesson-picked">
-            <p id="lesson-picked" role="status">{ language.either(&picking.status(lab.session())).to_owned() }</p>
+            <p id="lesson-picked" role="status">{ language.pick(picking.status(lab.session())) }</p>
             if !picking.is_complete() { { for picking.among().iter().map(one) } }
         </div>
     }
@@ -116,35 +116,35 @@ fn picker(app: &App, picking: &Picking, lab: &Lab, language: Language) -> Html {
 /// What came of a prediction.
 fn told(outcome: &Outcome, language: Language) -> Html {
     let answer = plain(language.either(&outcome.answer));
-    let (class, sign, word) = match outcome.right {
-        true => ("outcome good", Icon::Check, Word::GuessRight),
-        false => ("outcome other", Icon::Close, Word::GuessWrong),
+    let (class, sign, text) = match outcome.right {
+        true => ("outcome good", Icon::Check, word::guess_right(answer)),
+        false => ("outcome other", Icon::Close, word::guess_wrong(answer)),
     };
     html! {
         <>
-            <p {class}>{ icon(sign) }<span>{ language.fill(word, &[("answer", &answer)]) }</span></p>
+            <p {class}>{ icon(sign) }<span>{ language.pick(text) }</span></p>
             if let Some(why) = &outcome.explanation { <div class="lesson-why">{ prose(why, language) }</div> }
         </>
     }
 }
 
 fn to_do(app: &App, lesson: &LessonState, lab: &Lab, task: Task, language: Language) -> Html {
-    let lead = |sign: Icon, word: Word, act: fn(&App)| {
+    let lead = |sign: Icon, word: Words, act: fn(&App)| {
         html! {
             <button type="button" id={LEAD} class="button primary" onclick={on(app, act)} data-action="lesson-lead">
-                { icon(sign) }<span>{ language.say(word) }</span>
+                { icon(sign) }<span>{ language.of(word) }</span>
             </button>
         }
     };
     let inside = match task {
-        Task::Read => lead(Icon::StepOn, Word::NextStep, lesson::go_on),
-        Task::Watch if lab.playing() => lead(Icon::Pause, Word::PauseRun, lesson::go_on),
-        Task::Watch => lead(Icon::Play, Word::PlayRun, lesson::go_on),
-        Task::Pick => lead(Icon::Target, Word::ShowMe, lesson::pick_rest),
+        Task::Read => lead(Icon::StepOn, word::NEXT_STEP, lesson::go_on),
+        Task::Watch if lab.playing() => lead(Icon::Pause, word::PAUSE_RUN, lesson::go_on),
+        Task::Watch => lead(Icon::Play, word::PLAY_RUN, lesson::go_on),
+        Task::Pick => lead(Icon::Target, word::SHOW_ME, lesson::pick_rest),
         Task::Act => html! {
             <>
-                <p class="faint">{ language.say(Word::ActHow) }</p>
-                { lead(Icon::Target, Word::ShowMe, lesson::show_how) }
+                <p class="faint">{ language.of(word::ACT_HOW) }</p>
+                { lead(Icon::Target, word::SHOW_ME, lesson::show_how) }
             </>
         },
         Task::Predict => html! {
@@ -156,7 +156,7 @@ fn to_do(app: &App, lesson: &LessonState, lab: &Lab, task: Task, language: Langu
     html! {
         <div class="lesson-do">
             { inside }
-            if picked { { button(Some(Icon::Restart), language.say(Word::PickAgain), on(app, lesson::pick_again)) } }
+            if picked { { button(Some(Icon::Restart), language.of(word::PICK_AGAIN), on(app, lesson::pick_again)) } }
         </div>
     }
 }
@@ -183,12 +183,12 @@ fn detour(app: &App, lesson: &LessonState, lab: &Lab, language: Language) -> Htm
     html! {
         <div class="lesson-detour" role="status" data-detour={if overdue { "overdue" } else { "" }}>
             if let Some(event) = action {
-                <p>{ language.fill(Word::Detour, &[("what", &describe::event(lab, event, language))]) }</p>
+                <p>{ language.pick(word::detour(describe::event(lab, event, language))) }</p>
             }
-            if overdue { <p>{ language.say(Word::StepOverdue) }</p> }
+            if overdue { <p>{ language.of(word::STEP_OVERDUE) }</p> }
             <div class="lesson-do">
-                { button(Some(Icon::Undo), language.say(Word::StepAgain), on(app, lesson::again)) }
-                if overdue { { button(Some(Icon::StepOn), language.say(Word::SkipStep), on(app, lesson::skip)) } }
+                { button(Some(Icon::Undo), language.of(word::STEP_AGAIN), on(app, lesson::again)) }
+                if overdue { { button(Some(Icon::StepOn), language.of(word::SKIP_STEP), on(app, lesson::skip)) } }
             </div>
         </div>
     }
@@ -202,7 +202,7 @@ fn next(app: &App, lesson: &LessonState, language: Language) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| lesson::open(&app, name, 0));
         html! {
             <button type="button" id={LEAD} class="button primary" {onclick} data-action="next-lesson">
-                { icon(Icon::StepOn) }<span>{ language.say(Word::NextLesson) }</span>
+                { icon(Icon::StepOn) }<span>{ language.of(word::NEXT_LESSON) }</span>
             </button>
         }
     });
@@ -219,8 +219,8 @@ fn next(app: &App, lesson: &LessonState, language: Language) -> Html {
                     { language.of(TO_COURSE) }
                 </button>
             }
-            { button(None, language.say(Word::AllLessons), all) }
-            { button(None, language.say(Word::Explore), on(app, lesson::leave)) }
+            { button(None, language.of(word::ALL_LESSONS), all) }
+            { button(None, language.of(word::EXPLORE), on(app, lesson::leave)) }
         </>
     }
 }

@@ -7,7 +7,7 @@ use crate::app::actions::lesson;
 use crate::app::icons::{Icon, icon};
 use crate::app::ui::Dialog;
 use crate::app::{address, progress};
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_scenario::file;
 use netsplit_scenario::lesson::{Lesson, Written};
 use netsplit_study::lesson::NAMES;
@@ -44,9 +44,9 @@ pub(super) fn Lessons(props: &LessonsProps) -> Html {
         props.search.as_ref().is_none_or(|search| search.fits(&texts(of)))
     };
     if props.search.is_some() && !shelf.iter().any(|shelf| shelf.iter().enumerate().any(|it| found(&it))) {
-        return html! { if props.alone && shelf.is_some() { <p class="empty">{ language.say(Word::NothingFound) }</p> } };
+        return html! { if props.alone && shelf.is_some() { <p class="empty">{ language.of(word::NOTHING_FOUND) }</p> } };
     }
-    let Some(lessons) = &*shelf else { return html! { <p class="empty">{ language.say(Word::Loading) }</p> } };
+    let Some(lessons) = &*shelf else { return html! { <p class="empty">{ language.of(word::LOADING) }</p> } };
     if lessons.is_empty() {
         let again = {
             let tries = tries.clone();
@@ -54,8 +54,8 @@ pub(super) fn Lessons(props: &LessonsProps) -> Html {
         };
         return html! {
             <div class="empty">
-                <p>{ language.say(Word::LessonUnreachable) }</p>
-                { button(Some(Icon::Restart), language.say(Word::TryAgain), again) }
+                <p>{ language.of(word::LESSON_UNREACHABLE) }</p>
+                { button(Some(Icon::Restart), language.of(word::TRY_AGAIN), again) }
             </div>
         };
     }
@@ -79,7 +79,7 @@ pub(super) fn Lessons(props: &LessonsProps) -> Html {
     if props.search.is_none() {
         return cards;
     }
-    html! { <section class="gallery-group"><h3>{ language.say(Word::Lessons) }</h3>{ cards }</section> }
+    html! { <section class="gallery-group"><h3>{ language.of(word::LESSONS) }</h3>{ cards }</section> }
 }
 
 /// All that a search looks at, in both languages.
@@ -90,13 +90,13 @@ fn texts(lesson: &Lesson<Written>) -> String {
 
 /// How long a lesson takes, what should come before it, and whether somebody has taken it.
 fn note(of: &Lesson<Written>, all: &Shelf, taken: bool, language: Language) -> Html {
-    let minutes = language.fill(Word::Minutes, &[("count", &of.minutes.to_string())]);
+    let minutes = language.pick(word::minutes(of.minutes));
     let before = all.iter().enumerate().filter(|(_, (name, _))| of.after.iter().any(|it| it == name));
     let before: Vec<String> = before.map(|(place, _)| (place + 1).to_string()).collect();
-    let after = (!before.is_empty()).then(|| language.fill(Word::AfterLesson, &[("numbers", &before.join(", "))]));
+    let after = (!before.is_empty()).then(|| language.pick(word::after_lesson(before.join(", "))));
     html! {
         <span class="card-note">
-            if taken { { icon(Icon::Check) }{ language.say(Word::Taken) }{ " · " } }
+            if taken { { icon(Icon::Check) }{ language.of(word::TAKEN) }{ " · " } }
             { minutes }{ for after.map(|after| format!(" · {after}")) }
         </span>
     }

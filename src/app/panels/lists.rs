@@ -10,7 +10,7 @@ use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_protocols::label;
 use netsplit_scenario::{NodeNow, Selection};
 use netsplit_sim::{Condition, Intervention, Prominence};
@@ -43,9 +43,9 @@ pub(crate) fn nodes(app: &App) -> Html {
     });
     html! {
         <>
-            <h2 class="hidden">{ language.say(Word::Nodes) }</h2>
-            if bands.is_some() { <p class="faint bands-how">{ language.say(Word::BandsHow) }</p> }
-            <ul class="rows" aria-label={language.say(Word::Nodes)}>{ for rows }</ul>
+            <h2 class="hidden">{ language.of(word::NODES) }</h2>
+            if bands.is_some() { <p class="faint bands-how">{ language.of(word::BANDS_HOW) }</p> }
+            <ul class="rows" aria-label={language.of(word::NODES)}>{ for rows }</ul>
             { network(app, lab, language) }
             { mail(app, lab, language) }
         </>
@@ -57,9 +57,9 @@ fn node_row(app: &App, lab: &Lab, node: &NodeNow, language: Language, (at, count
     let id = node.id;
     let face = node.face.as_ref();
     let (tone, role) = match (node.condition, face) {
-        (Condition::Down, _) if node.latest.is_none() => ("down", language.say(Word::IsNotStarted).to_owned()),
-        (Condition::Down, _) => ("down", language.say(Word::IsDown).to_owned()),
-        (Condition::Paused, _) => ("paused", language.say(Word::IsPaused).to_owned()),
+        (Condition::Down, _) if node.latest.is_none() => ("down", language.of(word::IS_NOT_STARTED).to_owned()),
+        (Condition::Down, _) => ("down", language.of(word::IS_DOWN).to_owned()),
+        (Condition::Paused, _) => ("paused", language.of(word::IS_PAUSED).to_owned()),
         (Condition::Up, Some(face)) => (tone(face.prominence), role_word(lab, face.role, language)),
         (Condition::Up, None) => ("plain", String::new()),
     };
@@ -87,7 +87,7 @@ fn node_row(app: &App, lab: &Lab, node: &NodeNow, language: Language, (at, count
     html! {
         <>
             <input type="checkbox" {checked} onchange={gather}
-                aria-label={language.fill(Word::GatherNode, &[("node", lab.name(id))])} />
+                aria-label={language.pick(word::gather_node(lab.name(id)))} />
             <button type="button" class="row" onclick={select} onkeydown={roving(at, count)} data-node={lab.name(id).to_owned()}
                 data-role={face.map_or("", |face| face.role)} data-condition={tone} data-manner={node.manner.turning()}>
                 <span class={classes!("badge", tone)} aria-hidden="true">{ letter }</span>
@@ -123,23 +123,23 @@ fn network(app: &App, lab: &Lab, language: Language) -> Html {
     let links = network.cut.iter().chain(network.special.keys().filter(|way| !network.cut.contains(way)));
     let row = |(from, to): (netsplit_sim::NodeId, netsplit_sim::NodeId)| {
         let app = app.clone();
-        let word = if network.cut.contains(&(from, to)) { Word::Severed } else { Word::Special };
+        let word = if network.cut.contains(&(from, to)) { word::SEVERED } else { word::SPECIAL };
         let onclick = Callback::from(move |_: MouseEvent| run::select(&app, Some(Selection::Link(from, to))));
         html! {
             <li><button type="button" class="row" {onclick}>
                 <span>{ format!("{} → {}", lab.name(from), lab.name(to)) }</span>
-                <span class="row-figure">{ language.say(word) }</span>
+                <span class="row-figure">{ language.of(word) }</span>
             </button></li>
         }
     };
     html! {
         <section class="part">
-            <h3>{ language.say(Word::Network) }</h3>
+            <h3>{ language.of(word::NETWORK) }</h3>
             if broken {
                 <p class="said">{ sides(lab).unwrap_or_default() }</p>
-                <button type="button" class="button act" onclick={heal}>{ icon(Icon::Mend) }<span>{ language.say(Word::TryHeal) }</span></button>
+                <button type="button" class="button act" onclick={heal}>{ icon(Icon::Mend) }<span>{ language.of(word::TRY_HEAL) }</span></button>
             } else {
-                <p class="faint">{ language.say(Word::NetworkWhole) }</p>
+                <p class="faint">{ language.of(word::NETWORK_WHOLE) }</p>
             }
             <ul class="rows">{ for links.take(MOST).map(|way| row(*way)) }</ul>
         </section>
@@ -179,7 +179,7 @@ fn mail(app: &App, lab: &Lab, language: Language) -> Html {
     };
     html! {
         <section class="part">
-            <h3>{ language.say(Word::InFlight) }<span class="remark-inline">{ mail.len() }</span></h3>
+            <h3>{ language.of(word::IN_FLIGHT) }<span class="remark-inline">{ mail.len() }</span></h3>
             <ul class="rows">{ for mail.iter().zip(contents).enumerate().map(row) }</ul>
         </section>
     }

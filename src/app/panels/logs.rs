@@ -11,7 +11,7 @@ use crate::app::handle::App;
 use crate::app::icons::Icon;
 use crate::app::import::{Draft, Import, Reading};
 use crate::app::ui::Dialog;
-use crate::locale::Word;
+use crate::locale::{Words, word};
 use netsplit_exchange::Replay;
 use netsplit_exchange::shiviz::{self, CLOCK_FIRST, Execution, Remark, USUAL_PARSER};
 use netsplit_text::Localise;
@@ -32,8 +32,8 @@ const MOST: usize = 200;
 pub(crate) fn Logs() -> Html {
     let app = use_app();
     html! {
-        <Frame of={Dialog::Log} label={app.say(Word::OpenLog)}>
-            { head(&app, Dialog::Log, Word::OpenLog, Html::default()) }
+        <Frame of={Dialog::Log} label={app.say(word::OPEN_LOG)}>
+            { head(&app, Dialog::Log, word::OPEN_LOG, Html::default()) }
             <div class="dialog-body"><Choosing /></div>
         </Frame>
     }
@@ -76,36 +76,36 @@ fn Choosing() -> Html {
         let app = app.clone();
         Callback::from(move |_: MouseEvent| read(&app))
     };
-    let field = |id: &'static str, word: Word, value: String, hint: &'static str, oninput: Callback<InputEvent>| {
+    let field = |id: &'static str, word: Words, value: String, hint: &'static str, oninput: Callback<InputEvent>| {
         html! {
-            <label class="log-field" for={id}><span>{ language.say(word) }</span>
+            <label class="log-field" for={id}><span>{ language.of(word) }</span>
                 <input {id} class="field mono" type="text" autocomplete="off" spellcheck="false" {value} placeholder={hint} {oninput} /></label>
         }
     };
-    let parser = |parser: &'static str, word: Word| {
+    let parser = |parser: &'static str, word: Words| {
         let app = app.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             app.change_ui(|ui| ui.import.draft.parser = parser.to_owned());
             read(&app);
         });
-        button(None, language.say(word), onclick)
+        button(None, language.of(word), onclick)
     };
     let long = draft.text.len() > EDITABLE;
     html! {
         <div class="writing" data-log="">
-            <p id="log-how">{ language.say(Word::LogHow) }</p>
-            <label class="file-choice"><span>{ language.say(Word::ChooseFile) }</span>
+            <p id="log-how">{ language.of(word::LOG_HOW) }</p>
+            <label class="file-choice"><span>{ language.of(word::CHOOSE_FILE) }</span>
                 <input type="file" accept=".log,.txt,text/plain" {onchange} data-log-file="" /></label>
             if long {
-                <p class="faint" data-log-size="">{ language.fill(Word::LogTooLongToShow, &[("name", &draft.name), ("size", &size(draft.text.len()))]) }</p>
+                <p class="faint" data-log-size="">{ language.pick(word::log_too_long_to_show(&draft.name, size(draft.text.len()))) }</p>
             } else {
                 <textarea class="field writing-text" rows="12" spellcheck="false" aria-describedby="log-how"
-                    aria-label={language.say(Word::LogText)} value={draft.text.to_string()} {oninput} />
+                    aria-label={language.of(word::LOG_TEXT)} value={draft.text.to_string()} {oninput} />
             }
-            { field("log-parser", Word::LogParser, draft.parser.clone(), USUAL_PARSER, written(|draft, text| draft.parser = text)) }
-            <p class="log-parsers">{ parser(USUAL_PARSER, Word::EventFirst) }{ parser(CLOCK_FIRST, Word::ClockFirst) }</p>
-            { field("log-delimiter", Word::LogDelimiter, draft.delimiter.clone(), "", written(|draft, text| draft.delimiter = text)) }
-            <div class="form-actions">{ button(Some(Icon::File), language.say(Word::ReadLog), again) }</div>
+            { field("log-parser", word::LOG_PARSER, draft.parser.clone(), USUAL_PARSER, written(|draft, text| draft.parser = text)) }
+            <p class="log-parsers">{ parser(USUAL_PARSER, word::EVENT_FIRST) }{ parser(CLOCK_FIRST, word::CLOCK_FIRST) }</p>
+            { field("log-delimiter", word::LOG_DELIMITER, draft.delimiter.clone(), "", written(|draft, text| draft.delimiter = text)) }
+            <div class="form-actions">{ button(Some(Icon::File), language.of(word::READ_LOG), again) }</div>
             { outcome(&app, &reading) }
         </div>
     }
@@ -116,7 +116,7 @@ fn outcome(app: &App, reading: &Reading) -> Html {
     let language = app.language();
     let log = match reading {
         Reading::NotYet => return Html::default(),
-        Reading::UnderWay => return html! { <p role="status">{ language.say(Word::ReadingLog) }</p> },
+        Reading::UnderWay => return html! { <p role="status">{ language.of(word::READING_LOG) }</p> },
         Reading::Wrong(reason, line) => {
             return html! {
                 <div class="wrong" role="alert" data-log-error="">
@@ -129,7 +129,7 @@ fn outcome(app: &App, reading: &Reading) -> Html {
     };
     let all = &log.executions;
     let remark = |remark: &Remark| {
-        html! { <p role="status" data-log-remark="">{ language.either(&remark.localise()).to_owned() }</p> }
+        html! { <p role="status" data-log-remark="">{ language.pick(remark.localise()) }</p> }
     };
     let row = |(place, execution): (usize, &Execution)| {
         let onclick = {
@@ -137,26 +137,21 @@ fn outcome(app: &App, reading: &Reading) -> Html {
             Callback::from(move |_: MouseEvent| open(&app, place))
         };
         let name = if execution.name.is_empty() { format!("{}", place + 1) } else { execution.name.clone() };
-        let counts = [
-            ("events", execution.events.len().to_string()),
-            ("hosts", execution.hosts.len().to_string()),
-            ("edges", execution.edges().to_string()),
-        ];
-        let counts = counts.each_ref().map(|(name, value)| (*name, value.as_str()));
+        let counts = word::log_counts(execution.events.len(), execution.hosts.len(), execution.edges());
         html! {
             <li><button type="button" class="row" {onclick} data-execution={name.clone()}>
                 <span class="row-name">{ name }</span>
-                <span class="row-role">{ language.fill(Word::LogCounts, &counts) }</span>
+                <span class="row-role">{ language.pick(counts) }</span>
             </button></li>
         }
     };
     let beyond = all.len().saturating_sub(MOST);
     html! {
-        <section class="part" aria-label={language.say(Word::Executions)}>
-            <h3>{ language.say(Word::Executions) }<span class="remark-inline">{ all.len() }</span></h3>
+        <section class="part" aria-label={language.of(word::EXECUTIONS)}>
+            <h3>{ language.of(word::EXECUTIONS) }<span class="remark-inline">{ all.len() }</span></h3>
             { for log.remarks.iter().map(remark) }
             <ul class="rows">{ for all.iter().take(MOST).enumerate().map(row) }</ul>
-            if beyond > 0 { <p class="faint">{ language.fill(Word::AndMore, &[("count", &beyond.to_string())]) }</p> }
+            if beyond > 0 { <p class="faint">{ language.pick(word::and_more(beyond)) }</p> }
         </section>
     }
 }
@@ -230,8 +225,7 @@ fn open(app: &App, place: usize) {
     run::show_log(app, Box::new(replay));
     // The dialog keeps these for whoever opens it again.
     let language = app.language();
-    let remarks: Vec<String> =
-        log.remarks.iter().map(|remark| language.either(&remark.localise()).to_owned()).collect();
+    let remarks: Vec<String> = log.remarks.iter().map(|remark| language.pick(remark.localise())).collect();
     if !remarks.is_empty() {
         app.change_ui(|ui| ui.remark(remarks.join(" · "), browser::now()));
     }

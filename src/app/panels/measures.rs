@@ -5,7 +5,7 @@ use crate::app::actions::pointer;
 use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::stage::Board;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_protocols::Measure;
 use netsplit_sim::Time;
 use netsplit_study::curve::{Curve, curves};
@@ -27,7 +27,7 @@ pub(crate) fn measures(app: &App) -> Html {
     let cancel = pointer(app, pointer::lose);
     let leave = pointer(app, |app, _| pointer::leave(app));
     html! {
-        <section class="measures" id="panel-measures" aria-label={language.say(Word::Measures)} data-count={measures.len().to_string()}>
+        <section class="measures" id="panel-measures" aria-label={language.of(word::MEASURES)} data-count={measures.len().to_string()}>
             <ul class="measure-words">{ for rows }</ul>
             <div class="measure-curves">
                 <canvas id={Board::Measures.id()} aria-hidden="true" onpointerdown={press} onpointermove={point}
@@ -41,9 +41,7 @@ pub(crate) fn measures(app: &App) -> Html {
 fn row(measure: &Measure, curve: &Curve, now: Time, language: Language) -> Html {
     let (least, most) = curve.range();
     let unit = language.of(measure.unit);
-    let gaps = [("least", least.to_string()), ("most", most.to_string()), ("until", describe::moment(curve.until))];
-    let gaps = gaps.each_ref().map(|(name, value)| (*name, value.as_str()));
-    let went = language.fill(Word::MeasureWent, &gaps);
+    let went = language.pick(word::measure_went(least, most, describe::moment(curve.until)));
     html! {
         <li class="measure" title={went.clone()} data-measure={measure.name}>
             <span class="measure-name">{ language.of(measure.word) }</span>

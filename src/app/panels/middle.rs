@@ -21,7 +21,7 @@ use crate::app::lesson_state::Task;
 use crate::app::stage::Board;
 use crate::app::ui::{Diagram, Middle, Place};
 use crate::draw::Axis;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_scenario::Selection;
 use netsplit_sim::NodeId;
 use netsplit_study::internal::TEST_PASSES;
@@ -47,10 +47,10 @@ pub(crate) fn middle(app: &App) -> Html {
             { trouble(app, Place::Link) }
             { super::program::notice(app) }
             if filled != Middle::SpaceTime {
-                <section class="board cluster" aria-label={language.say(Word::Cluster)}>
+                <section class="board cluster" aria-label={language.of(word::CLUSTER)}>
                     if state.ui.welcome { { welcome(app, lab, language) } }
                     <p class="narration" data-narration="">
-                        { told.unwrap_or_else(|| language.say(Word::NothingYet).to_owned()) }
+                        { told.unwrap_or_else(|| language.of(word::NOTHING_YET).to_owned()) }
                     </p>
                     <Drawing board={Board::Cluster} />
                     if !state.ui.welcome && !bare { { cluster_tools(app, lab, language) } }
@@ -74,7 +74,7 @@ fn below(app: &App, lab: &Lab, language: Language) -> Html {
     let shown = Some(app.state().ui.diagram).filter(|it| offered.contains(it)).unwrap_or(Diagram::SpaceTime);
     let board = if shown == Diagram::Operations { Board::Operations } else { Board::SpaceTime };
     html! {
-        <section class="board space-time" id="panel-space-time" aria-label={language.say(Word::SpaceTime)}
+        <section class="board space-time" id="panel-space-time" aria-label={language.of(word::SPACE_TIME)}
             data-axis={if lab.showing.axis == Axis::Logical { "logical" } else { "physical" }}
             data-time={if lab.showing.vertical { "down" } else { "onward" }}>
             { diagram::bar(app, &offered, shown) }
@@ -104,22 +104,22 @@ fn chosen(lab: &Lab, language: Language) -> Html {
 
 fn cluster_tools(app: &App, lab: &Lab, language: Language) -> Html {
     let fills = app.state().ui.middle == Middle::Cluster;
-    let fill = if fills { (Icon::Shrink, Word::ShowBoth) } else { (Icon::Grow, Word::FillCluster) };
+    let fill = if fills { (Icon::Shrink, word::SHOW_BOTH) } else { (Icon::Grow, word::FILL_CLUSTER) };
     html! {
-        <div class="tools" role="toolbar" aria-label={language.say(Word::Cluster)}>
+        <div class="tools" role="toolbar" aria-label={language.of(word::CLUSTER)}>
             if lab.capabilities().can_branch {
             <button type="button" class="button bare" aria-pressed={lab.editing.to_string()} data-action="edit"
                 onclick={run(app, Command::EditNetwork)} title={Command::EditNetwork.title(language)}
-                aria-label={language.say(Word::EditNetwork)}>{ icon(Icon::Network) }</button>
+                aria-label={language.of(word::EDIT_NETWORK)}>{ icon(Icon::Network) }</button>
             <button type="button" class="button bare" aria-pressed={lab.gathering.to_string()} data-action="gather"
                 onclick={run(app, Command::Gather)} title={Command::Gather.title(language)}
-                aria-label={language.say(Word::GatherNodes)}>{ icon(Icon::Gather) }</button>
+                aria-label={language.of(word::GATHER_NODES)}>{ icon(Icon::Gather) }</button>
             <button type="button" class="button bare" onclick={run(app, Command::Undo)} data-action="undo"
                 disabled={!edit::can_undo(app)} title={Command::Undo.title(language)}
-                aria-label={language.say(Word::Undo)}>{ icon(Icon::Undo) }</button>
+                aria-label={language.of(word::UNDO)}>{ icon(Icon::Undo) }</button>
             }
             <span class="large-only">
-                { icon_button(fill.0, language.say(fill.1), run(app, Command::FillCluster)) }
+                { icon_button(fill.0, language.of(fill.1), run(app, Command::FillCluster)) }
             </span>
         </div>
     }
@@ -135,11 +135,11 @@ fn cut(app: &App, lab: &Lab, language: Language) -> Html {
     let (class, said) = match backwards.first().and_then(|id| trace.message(*id)) {
         None => {
             let count = cut.channels(trace).len().to_string();
-            ("ok", language.fill(Word::CutConsistent, &[("count", &count)]))
+            ("ok", language.pick(word::cut_consistent(&count)))
         }
         Some(row) => {
-            let gaps = [("name", row.tag.name), ("from", lab.name(row.name.from)), ("to", lab.name(row.name.to))];
-            ("bad", language.fill(Word::CutInconsistent, &gaps))
+            let (from, to) = (lab.name(row.name.from), lab.name(row.name.to));
+            ("bad", language.pick(word::cut_inconsistent(row.tag.name, from, to)))
         }
     };
     let step = |node: usize, on: bool| {
@@ -154,17 +154,16 @@ fn cut(app: &App, lab: &Lab, language: Language) -> Html {
         })
     };
     let row = |(node, name): (usize, &String)| {
-        let gap = [("node", name.as_str())];
         html! {
             <span class="cut-node">
-                { icon_button(Icon::StepBack, &language.fill(Word::CutBack, &gap), step(node, false)) }
+                { icon_button(Icon::StepBack, &language.pick(word::cut_back(name)), step(node, false)) }
                 { name }
-                { icon_button(Icon::StepOn, &language.fill(Word::CutOn, &gap), step(node, true)) }
+                { icon_button(Icon::StepOn, &language.pick(word::cut_on(name)), step(node, true)) }
             </span>
         }
     };
     html! {
-        <div class={classes!("cut", class)} role="group" aria-label={language.say(Word::CutThrough)} data-cut={class}>
+        <div class={classes!("cut", class)} role="group" aria-label={language.of(word::CUT_THROUGH)} data-cut={class}>
             <p role="status">{ said }</p>
             <div class="cut-nodes">{ for nodes.iter().take(MOST_CUT).enumerate().map(row) }</div>
         </div>
@@ -177,7 +176,7 @@ fn gathered(app: &App, lab: &Lab, language: Language) -> Html {
         return Html::default();
     }
     let names = lab.gathered.iter().map(|node| lab.name(*node)).collect::<Vec<_>>().join(", ");
-    let told = if names.is_empty() { language.say(Word::GatherHow).to_owned() } else { names };
+    let told = if names.is_empty() { language.of(word::GATHER_HOW).to_owned() } else { names };
     let stop = {
         let app = app.clone();
         Callback::from(move |_: MouseEvent| {
@@ -188,12 +187,12 @@ fn gathered(app: &App, lab: &Lab, language: Language) -> Html {
         })
     };
     html! {
-        <div class="gathered" role="group" aria-label={language.say(Word::GatherNodes)} data-gathered="">
+        <div class="gathered" role="group" aria-label={language.of(word::GATHER_NODES)} data-gathered="">
             <span>{ told }</span>
             if !lab.gathered.is_empty() {
-                { button(Some(Icon::Cut), language.say(Word::CutOffGathered), run(app, Command::CutOff)) }
+                { button(Some(Icon::Cut), language.of(word::CUT_OFF_GATHERED), run(app, Command::CutOff)) }
             }
-            { icon_button(Icon::Close, language.say(Word::Close), stop) }
+            { icon_button(Icon::Close, language.of(word::CLOSE), stop) }
         </div>
     }
 }
@@ -208,7 +207,7 @@ fn to_try(app: &App, lab: &Lab, language: Language) -> Html {
         };
         let one = |intervention| {
             html! {
-                <div class="to-try" role="group" aria-label={language.say(Word::Try)}>
+                <div class="to-try" role="group" aria-label={language.of(word::TRY)}>
                     <button type="button" class="button try" {onclick} data-try="">{ context_actions::asked(lab, intervention, language) }</button>
                 </div>
             }
@@ -229,8 +228,8 @@ fn to_try(app: &App, lab: &Lab, language: Language) -> Html {
         return Html::default();
     }
     html! {
-        <div class="to-try" role="group" aria-label={language.say(Word::Try)}>
-            <span class="to-try-label" aria-hidden="true">{ language.say(Word::Try) }</span>
+        <div class="to-try" role="group" aria-label={language.of(word::TRY)}>
+            <span class="to-try-label" aria-hidden="true">{ language.of(word::TRY) }</span>
             { for actions.into_iter().map(one) }
         </div>
     }
@@ -242,10 +241,9 @@ pub(super) fn alarm(app: &App, lab: &Lab, language: Language) -> Html {
     let invariant = violation.invariant;
     let statement = lab.about().invariants.iter().find(|it| it.name == invariant).map(|it| language.of(it.statement));
     let nodes = violation.nodes().into_iter().map(|node| lab.name(node)).collect::<Vec<_>>().join(", ");
-    let gaps = [("name", invariant), ("nodes", nodes.as_str()), ("event", &violation.event.to_string())];
     let (title, statement) = match invariant {
-        TEST_PASSES => (language.say(Word::TestFailed).to_owned(), None),
-        _ => (language.fill(Word::Violated, &gaps), statement),
+        TEST_PASSES => (language.of(word::TEST_FAILED).to_owned(), None),
+        _ => (language.pick(word::violated(invariant, violation.event, nodes)), statement),
     };
     let close = {
         let app = app.clone();
@@ -264,9 +262,9 @@ pub(super) fn alarm(app: &App, lab: &Lab, language: Language) -> Html {
             </div>
             <div class="alarm-actions">
                 if lab.capabilities().can_replay {
-                    { button(Some(Icon::Link), language.say(Word::CopyLink), run(app, Command::CopyLink)) }
+                    { button(Some(Icon::Link), language.of(word::COPY_LINK), run(app, Command::CopyLink)) }
                 }
-                { icon_button(Icon::Close, language.say(Word::Close), close) }
+                { icon_button(Icon::Close, language.of(word::CLOSE), close) }
             </div>
         </section>
     }
@@ -296,14 +294,14 @@ pub(super) fn Drawing(props: &DrawingProps) -> Html {
         Callback::from(move |event: MouseEvent| pointer::ask(&app, board, &event))
     };
     let label = match board {
-        Board::Cluster => app.say(Word::ClusterPicture).to_owned(),
-        Board::Operations => app.say(Word::OperationsPicture).to_owned(),
+        Board::Cluster => app.say(word::CLUSTER_PICTURE).to_owned(),
+        Board::Operations => app.say(word::OPERATIONS_PICTURE).to_owned(),
         Board::Compared => {
             let state = app.state();
             let name = state.compared.as_ref().map(|it| name_of_number(&state.lab, it.number(), state.ui.language));
-            state.ui.language.fill(Word::BesidePicture, &[("name", &name.unwrap_or_default())])
+            state.ui.language.pick(word::beside_picture(name.unwrap_or_default()))
         }
-        _ => app.say(Word::SpaceTimePicture).to_owned(),
+        _ => app.say(word::SPACE_TIME_PICTURE).to_owned(),
     };
     html! {
         <canvas ref={canvas} id={board.id()} role="img" aria-label={label}

@@ -66,7 +66,7 @@ use super::handle::App;
 use super::icons::{Icon, icon};
 use super::lab::Standing;
 use super::ui::{Middle, Place, Small};
-use crate::locale::Word;
+use crate::locale::word;
 use controls::{Tab, tabs};
 pub(crate) use logs::listen_for_drops;
 use wasm_bindgen::JsCast;
@@ -204,17 +204,15 @@ fn small_tabs(app: &App) -> Html {
     let current = app.state().ui.small;
     let comparing = app.state().is_comparing();
     let measured = !app.state().lab.about().measures.is_empty();
-    let text = if app.state().lesson.is_some() { Word::Lesson } else { Word::Text };
+    let text = if app.state().lesson.is_some() { word::LESSON } else { word::TEXT };
     let mut choices = vec![
-        Tab { id: Small::SpaceTime, label: language.say(Word::SpaceTime).into(), panel: "panel-space-time" },
-        Tab { id: Small::Inspector, label: language.say(Word::Inspector).into(), panel: "panel-inspector" },
-        Tab { id: Small::Text, label: language.say(text).into(), panel: "panel-text" },
+        Tab { id: Small::SpaceTime, label: language.of(word::SPACE_TIME).into(), panel: "panel-space-time" },
+        Tab { id: Small::Inspector, label: language.of(word::INSPECTOR).into(), panel: "panel-inspector" },
+        Tab { id: Small::Text, label: language.of(text).into(), panel: "panel-text" },
     ];
     if measured {
-        choices.insert(
-            1,
-            Tab { id: Small::Measures, label: language.say(Word::Measures).into(), panel: "panel-measures" },
-        );
+        choices
+            .insert(1, Tab { id: Small::Measures, label: language.of(word::MEASURES).into(), panel: "panel-measures" });
     }
     choices.retain(|tab| !(comparing && tab.id == Small::SpaceTime));
     let current = if comparing && current == Small::SpaceTime { Small::Inspector } else { current };
@@ -227,9 +225,9 @@ fn small_tabs(app: &App) -> Html {
             });
         })
     };
-    let name = language.say(Word::SmallTabs);
+    let name = language.of(word::SMALL_TABS);
     let fills = app.state().ui.small_fills;
-    let (fill, word) = (app.clone(), language.say(Word::GrowPanel));
+    let (fill, word) = (app.clone(), language.of(word::GROW_PANEL));
     let onclick = Callback::from(move |_: MouseEvent| fill.change_ui(|ui| ui.small_fills = !fills));
     html! {
         <nav class="small-tabs" aria-label={name}>
@@ -265,7 +263,7 @@ fn trouble(app: &App, place: Place) -> Html {
         let app = app.clone();
         Callback::from(move |_: MouseEvent| app.change_ui(|ui| ui.trouble = None))
     };
-    let opening = (place == Place::Address).then(|| app.say(Word::BadAddress));
+    let opening = (place == Place::Address).then(|| app.say(word::BAD_ADDRESS));
     html! {
         <div class="trouble" role="alert" data-trouble="">
             { icon(Icon::Alert) }
@@ -273,7 +271,7 @@ fn trouble(app: &App, place: Place) -> Html {
                 if let Some(opening) = opening { <strong>{ opening }</strong>{ " " } }{ complaint.told(state.ui.language) }
                 { other_release::offer(app, place) }
             </p>
-            { controls::icon_button(Icon::Close, app.say(Word::Close), close) }
+            { controls::icon_button(Icon::Close, app.say(word::CLOSE), close) }
         </div>
     }
 }

@@ -5,7 +5,7 @@ use super::use_app;
 use crate::app::browser;
 use crate::app::command::Command;
 use crate::app::icons::{Icon, icon};
-use crate::locale::Word;
+use crate::locale::word;
 use yew::prelude::*;
 
 /// The id of the button that opens it.
@@ -48,12 +48,12 @@ pub(super) fn More() -> Html {
             command.run(&app);
         });
         // Whoever looks for their language may not read this one.
-        let word = if command == Command::Language { "English / 中文" } else { language.say(command.word()) };
+        let word = if command == Command::Language { "English / 中文" } else { language.of(command.word()) };
         html! { <button type="button" class="menu-item" {onclick}>{ icon(which) }<span>{ word }</span></button> }
     };
     let has_seed = state.lesson.is_none() && state.lab.capabilities().can_replay;
     let commands = COMMANDS.into_iter().filter(|(command, _)| has_seed || *command != Command::NewSeed);
-    let (opens, name) = (!*is_open, language.say(Word::MoreControls));
+    let (opens, name) = (!*is_open, language.of(word::MORE_CONTROLS));
     html! {
         <div class="more small-only" {onkeydown}>
             <button type="button" id={OPENER} class="button bare" aria-expanded={is_open.to_string()} aria-label={name}

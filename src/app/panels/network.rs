@@ -9,7 +9,7 @@ use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::ui::Place;
-use crate::locale::{ErrorMessage, Language, Word};
+use crate::locale::{ErrorMessage, Language, Words, word};
 use netsplit_scenario::edit::Change;
 use netsplit_scenario::{Selection, names};
 use netsplit_sim::{NodeId, Topology};
@@ -17,14 +17,14 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// The shapes that can be chosen, by their names in scenario files.
-const SHAPES: [(&str, Word); 7] = [
-    ("mesh", Word::ShapeMesh),
-    ("ring", Word::ShapeRing),
-    ("star", Word::ShapeStar),
-    ("line", Word::ShapeLine),
-    ("tree", Word::ShapeTree),
-    ("grid", Word::ShapeGrid),
-    ("random", Word::ShapeRandom),
+const SHAPES: [(&str, Words); 7] = [
+    ("mesh", word::SHAPE_MESH),
+    ("ring", word::SHAPE_RING),
+    ("star", word::SHAPE_STAR),
+    ("line", word::SHAPE_LINE),
+    ("tree", word::SHAPE_TREE),
+    ("grid", word::SHAPE_GRID),
+    ("random", word::SHAPE_RANDOM),
 ];
 /// What a shape that was drawn by hand is called in scenario files.
 const DRAWN: &str = "edges";
@@ -61,9 +61,9 @@ fn shape_named(name: &str) -> Option<Topology> {
 pub(crate) fn network(app: &App) -> Html {
     let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
-    let said = state.ui.edited.clone().unwrap_or_else(|| language.say(Word::EditHow).to_owned());
+    let said = state.ui.edited.clone().unwrap_or_else(|| language.of(word::EDIT_HOW).to_owned());
     html! {
-        <div class="network" role="group" aria-label={language.say(Word::EditNetwork)} data-network="">
+        <div class="network" role="group" aria-label={language.of(word::EDIT_NETWORK)} data-network="">
             { trouble(app, Place::Network) }
             <p class="network-said" role="status" data-edited="">{ said }</p>
             <div class="network-tools">
@@ -71,7 +71,7 @@ pub(crate) fn network(app: &App) -> Html {
                 { for additions(lab, language).into_iter().map(|(label, why, change)| add(app, &label, &why, change)) }
                 { for chosen(lab, language).into_iter().map(|action| act(app, action)) }
                 <button type="button" class="button primary" onclick={run(app, Command::EditNetwork)} data-action="edit-done">
-                    { language.say(Word::EditDone) }
+                    { language.of(word::EDIT_DONE) }
                 </button>
             </div>
         </div>
@@ -88,13 +88,13 @@ fn shape(app: &App, lab: &Lab, language: Language) -> Html {
             shape_named(&name).into_iter().for_each(|topology| edit::change(&app, &Change::Shape(topology)));
         })
     };
-    let option = |(name, word): (&'static str, Word)| {
-        html! { <option value={name} selected={name == current}>{ language.say(word) }</option> }
+    let option = |(name, word): (&'static str, Words)| {
+        html! { <option value={name} selected={name == current}>{ language.of(word) }</option> }
     };
-    let drawn = (current == DRAWN).then(|| option((DRAWN, Word::ShapeDrawn)));
+    let drawn = (current == DRAWN).then(|| option((DRAWN, word::SHAPE_DRAWN)));
     html! {
         <>
-            <label class="network-field"><span>{ language.say(Word::Shape) }</span>
+            <label class="network-field"><span>{ language.of(word::SHAPE) }</span>
                 <select class="field" {onchange} data-shape="">{ for drawn }{ for SHAPES.into_iter().map(option) }</select>
             </label>
             if let Topology::Random(degree) = topology { { self::degree(app, *degree, language) } }
@@ -108,11 +108,11 @@ fn degree(app: &App, degree: u16, language: Language) -> Html {
         let given = event.target_unchecked_into::<HtmlInputElement>().value();
         match given.trim().parse() {
             Ok(degree) => edit::change(&app, &Change::Shape(Topology::Random(degree))),
-            Err(_) => app.show_error(Place::Network, ErrorMessage::new(Word::BadDegree, &[("given", &given)])),
+            Err(_) => app.show_error(Place::Network, ErrorMessage::from(word::bad_degree(&given))),
         }
     });
     html! {
-        <label class="network-field"><span>{ language.say(Word::RandomDegree) }</span>
+        <label class="network-field"><span>{ language.of(word::RANDOM_DEGREE) }</span>
             <input class="field" size="3" inputmode="numeric" autocomplete="off" maxlength="5"
                 value={degree.to_string()} {onchange} data-degree="" />
         </label>
@@ -128,8 +128,8 @@ fn additions(lab: &Lab, language: Language) -> Vec<(String, String, Change)> {
     };
     let addition = |(number, part): (usize, &netsplit_protocols::Part)| {
         let name = names::nth(lab.about(), part, names::count(scenario, part).into());
-        let label = language.fill(Word::AddNode, &[("node", &name)]);
-        let why = language.fill(Word::AddNodeWhy, &[("part", part.name)]);
+        let label = language.pick(word::add_node(&name));
+        let why = language.pick(word::add_node_why(part.name));
         (label, why, Change::Add { part: number, beside: Some(beside) })
     };
     lab.about().parts.iter().enumerate().map(addition).collect()
@@ -157,7 +157,7 @@ pub(crate) fn actions(lab: &Lab, language: Language) -> Vec<context_actions::Con
     };
     let added = additions(lab, language).into_iter().map(|(label, _, change)| action(Icon::Add, label, change));
     let shaped = SHAPES.iter().filter_map(|(name, word)| {
-        let label = format!("{}: {}", language.say(Word::Shape), language.say(*word));
+        let label = format!("{}: {}", language.of(word::SHAPE), language.of(*word));
         Some(action(Icon::Network, label, Change::Shape(shape_named(name)?)))
     });
     added.chain(shaped).collect()
@@ -198,7 +198,7 @@ pub(crate) fn linked(app: &App, node: NodeId) -> Html {
     let others = (0..lab.session().names().len() as u16).map(NodeId).filter(|other| *other != node).take(MOST);
     html! {
         <section class="part">
-            <h3>{ language.say(Word::LinkedWith) }</h3>
+            <h3>{ language.of(word::LINKED_WITH) }</h3>
             <ul class="linked">{ for others.map(one) }</ul>
         </section>
     }

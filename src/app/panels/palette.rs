@@ -14,7 +14,7 @@ use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::ui::Dialog;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_scenario::{Selection, gallery};
 use netsplit_sim::NodeId;
 use netsplit_study::theory::{PAGES, Page};
@@ -99,15 +99,15 @@ pub(crate) fn Palette() -> Html {
         }
     };
     html! {
-        <Frame of={Dialog::Palette} label={language.say(Word::OpenPalette)} {onclose}>
+        <Frame of={Dialog::Palette} label={language.of(word::OPEN_PALETTE)} {onclose}>
             <input class="palette-input" role="combobox" aria-expanded="true" aria-controls="palette-list" autofocus={!embedded}
                 aria-activedescendant={(!found.is_empty()).then(|| format!("palette-{current}"))} autocomplete="off"
-                aria-label={language.say(Word::OpenPalette)} placeholder={language.say(Word::PaletteHint)}
+                aria-label={language.of(word::OPEN_PALETTE)} placeholder={language.of(word::PALETTE_HINT)}
                 value={(*query).clone()} {oninput} {onkeydown} />
-            <ul class="palette-list" id="palette-list" role="listbox" aria-label={language.say(Word::OpenPalette)}>
+            <ul class="palette-list" id="palette-list" role="listbox" aria-label={language.of(word::OPEN_PALETTE)}>
                 { for found.iter().enumerate().map(option) }
             </ul>
-            if found.is_empty() { <p class="empty">{ language.say(Word::NothingFound) }</p> }
+            if found.is_empty() { <p class="empty">{ language.of(word::NOTHING_FOUND) }</p> }
         </Frame>
     }
 }
@@ -173,13 +173,13 @@ fn entries(app: &App) -> Vec<Entry> {
     }
     list.extend(commands(language, |command| !matches!(command, Command::Palette | Command::Clear)));
     for branch in lab.branches().all().iter().filter(|branch| branch.number != lab.branches().current()) {
-        let label = language.fill(Word::CompareBranch, &[("name", &name_of(branch, language))]);
+        let label = language.pick(word::compare_branch(name_of(branch, language)));
         list.push(Entry { label, hint: String::new(), icon: Icon::Compare, effect: Effect::Compare(branch.number) });
     }
     let nodes = (0..lab.session().names().len() as u16).take(usize::from(NODES)).map(NodeId);
     for node in nodes {
         let (name, thing) = (lab.name(node), Selection::Node(node));
-        let label = language.fill(Word::GoToNode, &[("node", name)]);
+        let label = language.pick(word::go_to_node(name));
         list.push(Entry { label, hint: String::new(), icon: Icon::Target, effect: Effect::Select(thing) });
         if lab.selection != Some(thing) {
             for action in context_actions::actions(lab, thing, language) {
@@ -195,14 +195,14 @@ fn entries(app: &App) -> Vec<Entry> {
 fn commands(language: Language, wanted: fn(Command) -> bool) -> impl Iterator<Item = Entry> {
     Command::ALL.iter().copied().filter(move |command| wanted(*command)).map(move |command| {
         let hint = command.keys().first().map(|key| key_name(key, language)).unwrap_or_default();
-        let label = language.say(command.word()).to_owned();
+        let label = language.of(command.word()).to_owned();
         Entry { label, hint, icon: Icon::Target, effect: Effect::Command(command) }
     })
 }
 
 /// The runs of the gallery and the pages of theory.
 fn places(language: Language) -> impl Iterator<Item = Entry> {
-    let open = move |what: &str| format!("{}: {what}", language.say(Word::OpenRun));
+    let open = move |what: &str| format!("{}: {what}", language.of(word::OPEN_RUN));
     let entry = |label, effect| Entry { label, hint: String::new(), icon: Icon::File, effect };
     let runs = gallery::entries().map(move |run| entry(open(&run.full_name()), Effect::Open(run.full_name())));
     runs.chain(PAGES.iter().map(move |page| {

@@ -5,7 +5,7 @@ use super::use_app;
 use crate::app::actions::dialog;
 use crate::app::handle::App;
 use crate::app::ui::{Dialog, Theme};
-use crate::locale::Word;
+use crate::locale::word;
 use yew::prelude::*;
 
 #[component]
@@ -13,8 +13,8 @@ pub(crate) fn Picture() -> Html {
     let app = use_app();
     let shown = app.state().ui.picture.clone();
     html! {
-        <Frame of={Dialog::Picture} label={app.say(Word::Picture)}>
-            { head(&app, Dialog::Picture, Word::Picture, Html::default()) }
+        <Frame of={Dialog::Picture} label={app.say(word::PICTURE)}>
+            { head(&app, Dialog::Picture, word::PICTURE, Html::default()) }
             <div class="dialog-body" tabindex="0" role="group" aria-labelledby="picture-title">
                 if let Some((file, alt)) = shown {
                     <img class="figure" src={address(&app, &file)} alt={alt.clone()} />

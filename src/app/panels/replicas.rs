@@ -3,7 +3,7 @@
 use super::items::{Items, sign};
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_scenario::NodeNow;
 use netsplit_sim::card::Item;
 use netsplit_sim::{Condition, NodeId};
@@ -35,7 +35,7 @@ impl View<'_> {
     fn html(&self) -> Html {
         let (table, language) = (self.table, self.items.language);
         let label = language.either(&table.label);
-        let name = language.fill(Word::ReplicasOf, &[("label", label)]);
+        let name = language.pick(word::replicas_of(label));
         let rows = table.replicas.iter().take(MOST_ROWS).enumerate().map(|(at, node)| self.row(at, *node));
         let more = table.replicas.len().saturating_sub(MOST_ROWS);
         html! {
@@ -44,13 +44,13 @@ impl View<'_> {
                     <thead>
                         <tr>
                             <th scope="col">{ label }</th>
-                            if table.columns.is_empty() { <td class="item-note">{ language.say(Word::ReplicasEmpty) }</td> }
+                            if table.columns.is_empty() { <td class="item-note">{ language.of(word::REPLICAS_EMPTY) }</td> }
                             { for self.ranges.iter().map(|range| self.head(&table.columns[range.clone()])) }
                         </tr>
                     </thead>
                     <tbody>
                         { for rows }
-                        if more > 0 { <tr><td class="item-note">{ language.fill(Word::ReplicasMore, &[("count", &more.to_string())]) }</td></tr> }
+                        if more > 0 { <tr><td class="item-note">{ language.pick(word::replicas_more(more)) }</td></tr> }
                     </tbody>
                 </table>
             </div>
@@ -60,12 +60,12 @@ impl View<'_> {
     /// A column's index or key, and how many hold its entry. If there are several, the counts are in the cells.
     fn head(&self, columns: &[Column]) -> Html {
         let (language, column) = (self.items.language, &columns[0]);
-        let word = language.say(if self.table.is_log { Word::ReplicaIndex } else { Word::ReplicaKey });
+        let word = language.of(if self.table.is_log { word::REPLICA_INDEX } else { word::REPLICA_KEY });
         let rest = match (&columns[1..], &column.entries[..]) {
             ([.., last], _) => html! { format!("–{}", last.name) },
             (_, []) => Html::default(),
             (_, [entry]) => html! { <>{ " " }{ self.count(column, entry, false) }</> },
-            _ => html! { <>{ " " }<span class="item-note">{ language.say(Word::EntriesDiffer) }</span></> },
+            _ => html! { <>{ " " }<span class="item-note">{ language.of(word::ENTRIES_DIFFER) }</span></> },
         };
         html! { <th scope="col" class={class(column)}><span class="hidden">{ word }{ " " }</span>{ &column.name }{ rest }</th> }
     }
@@ -77,9 +77,9 @@ impl View<'_> {
         let cell = |range: &Range<usize>| {
             let column = &self.table.columns[range.start];
             let inside = match &column.cells[at] {
-                None => sign("?", language.say(Word::ReplicaUnknown)),
+                None => sign("?", language.of(word::REPLICA_UNKNOWN)),
                 Some(held) if held.is_empty() => self.items.none(),
-                Some(_) if range.len() > 1 => sign("•••", language.say(Word::ReplicaFolded)),
+                Some(_) if range.len() > 1 => sign("•••", language.of(word::REPLICA_FOLDED)),
                 Some(held) => held.iter().map(|item| self.entry(range.start, at, item)).collect(),
             };
             html! { <td class={class(column)}>{ inside }</td> }
@@ -88,7 +88,7 @@ impl View<'_> {
             <tr data-replica={name.clone()}>
                 <th scope="row">
                     { name }
-                    if is_down { { " " }<span class="item-note">{ language.say(Word::ReplicaOnDisk) }</span> }
+                    if is_down { { " " }<span class="item-note">{ language.of(word::REPLICA_ON_DISK) }</span> }
                 </th>
                 { for self.ranges.iter().map(cell) }
             </tr>
@@ -118,10 +118,10 @@ impl View<'_> {
     fn count(&self, column: &Column, entry: &Entry, spelled: bool) -> Html {
         let (language, all) = (self.items.language, self.table.replicas.len());
         let count = format!("{}{}", if column.is_complete() { "" } else { "≥" }, entry.holders);
-        let held = language.fill(Word::HeldBy, &[("count", &count), ("all", &all.to_string())]);
+        let held = language.pick(word::held_by(&count, all));
         let word = match self.table.quorum {
-            Some(_) if entry.is_on_quorum => Some(language.say(Word::OnQuorum)),
-            Some(_) if column.is_complete() => Some(language.say(Word::NotOnQuorum)),
+            Some(_) if entry.is_on_quorum => Some(language.of(word::ON_QUORUM)),
+            Some(_) if column.is_complete() => Some(language.of(word::NOT_ON_QUORUM)),
             _ => None,
         };
         html! {

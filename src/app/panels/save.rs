@@ -8,7 +8,7 @@ use crate::app::browser;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::ui::Dialog;
-use crate::locale::Word;
+use crate::locale::word;
 use netsplit_exchange::ExportFormat;
 use netsplit_protocols::Words;
 use netsplit_scenario::program::named;
@@ -32,7 +32,7 @@ impl Kind {
     fn words(self) -> Words {
         match self {
             Kind::Text(format) => format.purpose(),
-            Kind::Png => Word::SavePng.both(),
+            Kind::Png => word::SAVE_PNG,
         }
     }
     fn format(self) -> ExportFormat {
@@ -49,14 +49,14 @@ pub(crate) fn Save() -> Html {
     let language = app.language();
     let in_view = use_state(|| false);
     let told = use_state(|| None::<String>);
-    let choice = |on: bool, word: Word| {
+    let choice = |on: bool, word: Words| {
         let (in_view, told) = (in_view.clone(), told.clone());
         let checked = *in_view == on;
         let onchange = Callback::from(move |_: Event| {
             in_view.set(on);
             told.set(None);
         });
-        html! { <label class="choice"><input type="radio" name="save-range" {checked} {onchange} />{ language.say(word) }</label> }
+        html! { <label class="choice"><input type="radio" name="save-range" {checked} {onchange} />{ language.of(word) }</label> }
     };
     let kinds = ExportFormat::ALL.map(Kind::Text).into_iter().chain([Kind::Png]);
     let one = |kind: Kind| {
@@ -82,13 +82,13 @@ pub(crate) fn Save() -> Html {
         Callback::from(move |()| told.set(None))
     };
     html! {
-        <Frame of={Dialog::Save} label={language.say(Word::SaveRun)} {onclose}>
-            { head(&app, Dialog::Save, Word::SaveRun, Html::default()) }
+        <Frame of={Dialog::Save} label={language.of(word::SAVE_RUN)} {onclose}>
+            { head(&app, Dialog::Save, word::SAVE_RUN, Html::default()) }
             <div class="dialog-body">
-                <fieldset class="choices"><legend>{ language.say(Word::SaveWhat) }</legend>
-                    { choice(false, Word::SaveAllSoFar) }{ choice(true, Word::SaveInView) }
+                <fieldset class="choices"><legend>{ language.of(word::SAVE_WHAT) }</legend>
+                    { choice(false, word::SAVE_ALL_SO_FAR) }{ choice(true, word::SAVE_IN_VIEW) }
                 </fieldset>
-                <ul class="rows" aria-label={language.say(Word::SaveAs)}>{ for with_program }{ for kinds.map(one) }</ul>
+                <ul class="rows" aria-label={language.of(word::SAVE_AS)}>{ for with_program }{ for kinds.map(one) }</ul>
                 <p role="status" data-saved="">{ (*told).clone().unwrap_or_default() }</p>
             </div>
         </Frame>
@@ -109,8 +109,6 @@ fn save(app: &App, kind: Kind, in_view: bool) -> String {
         Kind::Text(format) => browser::save(&format!("{name}.{}", format.ending()), format.media_type(), &export.text),
         Kind::Png => browser::save_png(format!("{name}.png"), &export.text),
     }
-    let gaps = [("from", export.events.start.to_string()), ("to", export.events.end.to_string())];
-    let gaps = gaps.each_ref().map(|(name, value)| (*name, value.as_str()));
-    let word = if export.events.end < whole { Word::SavedInPart } else { Word::Saved };
-    language.fill(word, &gaps)
+    let (from, to) = (export.events.start, export.events.end);
+    language.pick(if to < whole { word::saved_in_part(from, to) } else { word::saved(from, to) })
 }

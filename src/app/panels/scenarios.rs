@@ -13,7 +13,7 @@ use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::ui::{Dialog, Place};
-use crate::locale::{Language, Word, fill};
+use crate::locale::{Language, word};
 use netsplit_protocols::{About, Words, words};
 use netsplit_scenario::{Scenario, catalogue, gallery};
 use netsplit_study::search::Search;
@@ -43,7 +43,6 @@ enum Showing {
 const SWITCH: &str = "gallery-switch";
 
 const TO_INDEX: Words = words("All protocols", "所有协议");
-const TO_ALL: Words = words("Show all {count} scenarios", "显示全部 {count} 个场景");
 
 #[component]
 pub(super) fn Scenarios() -> Html {
@@ -111,15 +110,15 @@ pub(super) fn Scenarios() -> Html {
         <>
             { actions(&app, is_index, &show) }
             // From the field, the next stop is what it has found.
-            <div class="tags" role="group" aria-label={language.say(Word::OnlyWith)}>{ for Tag::ALL.into_iter().map(tag) }</div>
+            <div class="tags" role="group" aria-label={language.of(word::ONLY_WITH)}>{ for Tag::ALL.into_iter().map(tag) }</div>
             <input class="field gallery-search" type="search" {oninput} value={(*query).clone()} autofocus={!app.state().ui.embedded}
-                aria-label={language.say(Word::Search)} placeholder={language.say(Word::SearchHint)} />
+                aria-label={language.of(word::SEARCH)} placeholder={language.of(word::SEARCH_HINT)} />
             if asked { { elsewhere(&app, &search, found.is_empty(), language) } }
             if is_index {
                 { index(language, app.state().lab.about().name, &show.reform(Showing::Protocol)) }
             } else {
                 { for catalogue::protocols().iter().map(group) }
-                if found.is_empty() && !asked { <p class="empty">{ language.say(Word::NothingFound) }</p> }
+                if found.is_empty() && !asked { <p class="empty">{ language.of(word::NOTHING_FOUND) }</p> }
             }
         </>
     }
@@ -140,7 +139,7 @@ fn use_focus_on_turn(showing: Showing) {
 fn actions(app: &App, is_index: bool, show: &Callback<Showing>) -> Html {
     let language = app.language();
     let (to, label) = match is_index {
-        true => (Showing::All, fill(language.of(TO_ALL), &[("count", &gallery::entries().count().to_string())])),
+        true => (Showing::All, language.pick(word::to_all_scenarios(gallery::entries().count()))),
         false => (Showing::Index, format!("← {}", language.of(TO_INDEX))),
     };
     let run_program = {
@@ -153,12 +152,12 @@ fn actions(app: &App, is_index: bool, show: &Callback<Showing>) -> Html {
     html! {
         <div class="gallery-actions">
             <button type="button" class="button primary" data-action="new-scenario" onclick={give(app, Command::NewScenario)}>
-                { icon(Icon::Add) }<span>{ language.say(Word::NewScenario) }</span>
+                { icon(Icon::Add) }<span>{ language.of(word::NEW_SCENARIO) }</span>
             </button>
             if app.state().lab.capabilities().can_replay && !app.state().has_theory() {
-                { button(Some(Icon::Edit), language.say(Word::EditScenario), give(app, Command::EditScenario)) }
+                { button(Some(Icon::Edit), language.of(word::EDIT_SCENARIO), give(app, Command::EditScenario)) }
             }
-            { button(Some(Icon::File), language.say(Word::RunProgram), run_program) }
+            { button(Some(Icon::File), language.of(word::RUN_PROGRAM), run_program) }
             <button type="button" class="button" id={SWITCH} data-all-scenarios={is_index.then_some("")} onclick={show.reform(move |_| to)}>
                 { label }
             </button>
@@ -197,7 +196,7 @@ fn elsewhere(app: &App, search: &Search, alone: bool, language: Language) -> Htm
             <Lessons search={search.clone()} alone={alone && pages.is_empty()} />
             if !pages.is_empty() {
                 <section class="gallery-group">
-                    <h3>{ language.say(Word::Theory) }</h3><ul class="cards">{ for pages }</ul>
+                    <h3>{ language.of(word::THEORY) }</h3><ul class="cards">{ for pages }</ul>
                 </section>
             }
         </>
@@ -213,7 +212,7 @@ fn card(app: &App, entry: &Entry, current: bool, language: Language) -> Html {
             open_named(&app, &name);
         })
     };
-    let begin = first.then(|| language.say(Word::StartHere)).into_iter();
+    let begin = first.then(|| language.of(word::START_HERE)).into_iter();
     let notes: Vec<&str> = begin.chain(tags.iter().map(|tag| language.of(tag.word()))).collect();
     html! {
         <li key={scenario.name.clone()}><button type="button" class="card pictured" {onclick} aria-current={current.then_some("true")} data-scenario-card={scenario.name.clone()}>

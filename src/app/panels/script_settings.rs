@@ -3,7 +3,7 @@
 use super::use_app;
 use crate::app::actions::script;
 use crate::app::lab::Lab;
-use crate::locale::{ErrorMessage, Language, Word};
+use crate::locale::{ErrorMessage, Language, word};
 use netsplit_scenario::Tree;
 use netsplit_scenario::script::{Setting, design};
 use netsplit_script::Value;
@@ -39,8 +39,8 @@ pub(super) fn settings(lab: &Lab, language: Language) -> Html {
         html! { <Field key={setting.name} setting={setting.clone()} {value} /> }
     };
     html! {
-        <section class="part"><h3>{ language.say(Word::ScriptSettings) }</h3>
-            <p class="faint">{ language.say(Word::ScriptSettingsHow) }</p>
+        <section class="part"><h3>{ language.of(word::SCRIPT_SETTINGS) }</h3>
+            <p class="faint">{ language.of(word::SCRIPT_SETTINGS_HOW) }</p>
             <ul class="script-settings">{ for design.settings.iter().map(one) }</ul>
         </section>
     }
@@ -55,7 +55,7 @@ pub(super) fn overrides(lab: &Lab, language: Language) -> Html {
     if all.is_empty() {
         return Html::default();
     }
-    html! { <p class="faint overrides">{ language.fill(Word::Overridden, &[("list", &all.join(language.say(Word::Comma)))]) }</p> }
+    html! { <p class="faint overrides">{ language.pick(word::overridden(all.join(language.of(word::COMMA)))) }</p> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -101,7 +101,7 @@ fn Field(FieldProps { setting, value }: &FieldProps) -> Html {
         let option = |it: &String| html! { <option key={format!("{it} {}", it == value)} selected={it == value}>{ it }</option> };
         html! { <select id={id.clone()} class="field" {onchange}>{ for choices.iter().map(option) }</select> }
     };
-    let back = language.fill(Word::BackToDefault, &[("value", &default)]);
+    let back = language.pick(word::back_to_default(&default));
     let is_changed = *value != default;
     html! {
         <li>

@@ -4,7 +4,7 @@ use super::editor::copy::piece;
 use crate::app::actions::script;
 use crate::app::editing::highlight::{self, Piece};
 use crate::app::handle::App;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_scenario::script::Design;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -48,8 +48,8 @@ pub(super) fn source(app: &App, design: &Design, executable: &dyn Fn(usize, Html
     html! {
         <>
             <div class="source-head">
-                <button type="button" class="button" {onclick} data-action="edit-protocol">{ language.say(Word::EditProtocol) }</button>
-                <span class="faint">{ language.say(Word::EditProtocolHow) }</span>
+                <button type="button" class="button" {onclick} data-action="edit-protocol">{ language.of(word::EDIT_PROTOCOL) }</button>
+                <span class="faint">{ language.of(word::EDIT_PROTOCOL_HOW) }</span>
             </div>
             <ol class="code script-source">{ for wanted.map(item) }</ol>
         </>

@@ -14,7 +14,7 @@ use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::{context_actions, describe};
-use crate::locale::{Language, Word};
+use crate::locale::{Language, Localise, Words, word};
 use netsplit_protocols::label;
 use netsplit_scenario::{Selection, StateNow, script};
 use netsplit_sim::causality::{Relation, path, relation};
@@ -29,7 +29,7 @@ pub(crate) fn selected(app: &App) -> Html {
     let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     let Some(thing) = lab.selection else {
-        return html! { <p class="empty">{ language.say(Word::NothingSelected) }</p> };
+        return html! { <p class="empty">{ language.of(word::NOTHING_SELECTED) }</p> };
     };
     let look = Look { app, lab, language };
     let body = match thing {
@@ -85,8 +85,8 @@ fn fact(name: &str, value: Html) -> Html {
 }
 
 impl Look<'_> {
-    fn say(&self, word: Word) -> &'static str {
-        self.language.say(word)
+    fn say(&self, word: Words) -> &'static str {
+        self.language.of(word)
     }
 
     fn head(&self, thing: Selection) -> Html {
@@ -94,7 +94,7 @@ impl Look<'_> {
             Selection::Node(node) => (self.lab.name(node).to_owned(), self.node_remark(node)),
             Selection::Event(event) => {
                 let at = self.lab.session().trace().event(event).map(|row| self.at(row.at)).unwrap_or_default();
-                (self.language.fill(Word::EventTitle, &[("event", &event.to_string())]), at)
+                (self.language.pick(word::event_title(event)), at)
             }
             Selection::Message(name) => {
                 let id = self.lab.message(name).and_then(|id| self.lab.session().trace().message(id));
@@ -102,7 +102,7 @@ impl Look<'_> {
                 (kind, format!("{} → {}", self.lab.name(name.from), self.lab.name(name.to)))
             }
             Selection::Link(from, to) => {
-                (format!("{} → {}", self.lab.name(from), self.lab.name(to)), self.say(Word::LinkName).to_owned())
+                (format!("{} → {}", self.lab.name(from), self.lab.name(to)), self.say(word::LINK_NAME).to_owned())
             }
         };
         html! { <h2 class="thing-title">{ title }<span class="thing-remark">{ remark }</span></h2> }
@@ -125,9 +125,9 @@ impl Look<'_> {
         let nodes = self.lab.session().nodes();
         let Some(now) = nodes.get(node.index()) else { return String::new() };
         let stands = match now.condition {
-            Condition::Down if now.latest.is_none() => self.say(Word::IsNotStarted).to_owned(),
-            Condition::Down => self.say(Word::IsDown).to_owned(),
-            Condition::Paused => self.say(Word::IsPaused).to_owned(),
+            Condition::Down if now.latest.is_none() => self.say(word::IS_NOT_STARTED).to_owned(),
+            Condition::Down => self.say(word::IS_DOWN).to_owned(),
+            Condition::Paused => self.say(word::IS_PAUSED).to_owned(),
             Condition::Up => {
                 now.face.as_ref().map(|face| role_word(self.lab, face.role, self.language)).unwrap_or_default()
             }
@@ -148,7 +148,7 @@ impl Look<'_> {
             let onclick = Callback::from(move |_: MouseEvent| interventions::act(&app, &action.act));
             html! { <button type="button" class="button act" {onclick}>{ icon(action.icon) }<span>{ action.label }</span></button> }
         };
-        html! { <div class="actions" role="group" aria-label={self.say(Word::Actions)}>{ for actions.into_iter().map(one) }</div> }
+        html! { <div class="actions" role="group" aria-label={self.say(word::ACTIONS)}>{ for actions.into_iter().map(one) }</div> }
     }
 
     fn at(&self, time: Time) -> String {
@@ -197,16 +197,16 @@ impl Look<'_> {
         let now = self.lab.cursor().time;
         let one = |timer: &netsplit_scenario::TimerNow| {
             let left = describe::span(timer.due.since(now));
-            fact(self.language.of(label(timer.name)), html! { self.language.fill(Word::RunsOutIn, &[("span", &left)]) })
+            fact(self.language.of(label(timer.name)), html! { self.language.pick(word::runs_out_in(&left)) })
         };
-        section(self.say(Word::Timers), "", html! { <dl class="tree">{ for timers.iter().map(one) }</dl> })
+        section(self.say(word::TIMERS), "", html! { <dl class="tree">{ for timers.iter().map(one) }</dl> })
     }
 
     fn state(&self, node: NodeId, now: &StateNow, before: Option<&StateNow>) -> Html {
         if !self.lab.capabilities().has_full_state {
             let logged =
                 now.volatile.as_ref().map(|state| tree(state, before.and_then(|it| it.volatile.as_ref()), None));
-            return section(self.say(Word::Logged), "", html! { <>{ for logged }</> });
+            return section(self.say(word::LOGGED), "", html! { <>{ for logged }</> });
         }
         let asking = |durable| WhyButton::of(self.app, node, durable);
         let durable = tree(&now.durable, before.map(|it| &it.durable), Some(&asking(true)));
@@ -214,12 +214,12 @@ impl Look<'_> {
             Some(state) => {
                 tree(&without_output(state), before.and_then(|it| it.volatile.as_ref()), Some(&asking(false)))
             }
-            None => html! { <p class="faint">{ self.say(Word::LostInCrash) }</p> },
+            None => html! { <p class="faint">{ self.say(word::LOST_IN_CRASH) }</p> },
         };
         html! {
             <>
-                <div data-state="durable">{ section(self.say(Word::Durable), self.say(Word::DurableWhy), durable) }</div>
-                <div data-state="volatile">{ section(self.say(Word::Volatile), self.say(Word::VolatileWhy), volatile) }</div>
+                <div data-state="durable">{ section(self.say(word::DURABLE), self.say(word::DURABLE_WHY), durable) }</div>
+                <div data-state="volatile">{ section(self.say(word::VOLATILE), self.say(word::VOLATILE_WHY), volatile) }</div>
             </>
         }
     }
@@ -228,14 +228,14 @@ impl Look<'_> {
         let lamport = now.lamport.to_string();
         let drift = if now.drift == 0 { String::new() } else { format!(" ({:+} ppm)", now.drift) };
         section(
-            self.say(Word::Clocks),
+            self.say(word::CLOCKS),
             "",
             html! {
                 <dl class="tree">
-                    { fact(self.say(Word::Lamport), html! { lamport }) }
-                    { fact(self.say(Word::Vector), self.vector(&now.vector, before.map(|it| &*it.vector))) }
+                    { fact(self.say(word::LAMPORT), html! { lamport }) }
+                    { fact(self.say(word::VECTOR), self.vector(&now.vector, before.map(|it| &*it.vector))) }
                     if self.lab.capabilities().has_physical_time {
-                        { fact(self.say(Word::OwnClock), html! { format!("{}{drift}", self.at(now.clock)) }) }
+                        { fact(self.say(word::OWN_CLOCK), html! { format!("{}{drift}", self.at(now.clock)) }) }
                     }
                 </dl>
             },
@@ -254,14 +254,14 @@ impl Look<'_> {
             return Html::default();
         }
         let unsynced = self.lab.session().nodes().get(node.index()).map_or(0, |now| now.unsynced);
-        let lies = if state.disk_lies { self.say(Word::DiskLies) } else { "" };
+        let lies = if state.disk_lies { self.say(word::DISK_LIES) } else { "" };
         section(
-            self.say(Word::Disk),
+            self.say(word::DISK),
             "",
             html! {
                 <dl class="tree">
-                    { fact(self.say(Word::WriteTakes), html! { format!("{} {lies}", describe::span(state.disk)) }) }
-                    { fact(self.say(Word::Unsynced), html! { unsynced.to_string() }) }
+                    { fact(self.say(word::WRITE_TAKES), html! { format!("{} {lies}", describe::span(state.disk)) }) }
+                    { fact(self.say(word::UNSYNCED), html! { unsynced.to_string() }) }
                 </dl>
             },
         )
@@ -272,7 +272,7 @@ impl Look<'_> {
         let neighbours = self.lab.session().neighbours(node);
         let one = |to: &NodeId| self.to_thing(Selection::Link(node, *to), format!("→ {}", self.lab.name(*to)));
         let links = neighbours.iter().take(MOST_LINKS).map(one);
-        section(self.say(Word::Links), "", html! { <p class="links">{ for links }</p> })
+        section(self.say(word::LINKS), "", html! { <p class="links">{ for links }</p> })
     }
 
     // --- events ---
@@ -281,10 +281,10 @@ impl Look<'_> {
         let Some(row) = self.lab.session().trace().event(event) else { return Html::default() };
         let mut causes = Vec::new();
         if let Some(cause) = row.cause.some() {
-            causes.push(fact(self.say(Word::Cause), self.to_event(cause)));
+            causes.push(fact(self.say(word::CAUSE), self.to_event(cause)));
         }
         if let Some(before) = row.before.some() {
-            causes.push(fact(self.say(Word::Before), self.to_event(before)));
+            causes.push(fact(self.say(word::BEFORE), self.to_event(before)));
         }
         html! {
             <>
@@ -294,10 +294,10 @@ impl Look<'_> {
                 { self.lines(event) }
                 <dl class="tree">
                     if let Some(node) = row.somewhere() {
-                        { fact(self.say(Word::NodeName), self.to_thing(Selection::Node(node), self.lab.name(node).to_owned())) }
+                        { fact(self.say(word::NODE_NAME), self.to_thing(Selection::Node(node), self.lab.name(node).to_owned())) }
                     }
                     { for causes }
-                    { fact(self.say(Word::Lamport), html! { row.lamport.to_string() }) }
+                    { fact(self.say(word::LAMPORT), html! { row.lamport.to_string() }) }
                 </dl>
                 { self.mail_of(event, row.what) }
                 if let Some(node) = row.somewhere() { { self.node_after(node) } }
@@ -307,25 +307,27 @@ impl Look<'_> {
 
     /// How the event is ordered with the one that it is compared with, and what shows it; or the offer to compare it.
     fn order(&self, event: EventId) -> Html {
-        let pin = |to: Option<EventId>, word: Word, icon: Icon| {
+        let pin = |to: Option<EventId>, word: Words, icon: Icon| {
             let app = self.app.clone();
             button(Some(icon), self.say(word), Callback::from(move |_: MouseEvent| run::pin(&app, to)))
         };
         let Some(pinned) = self.lab.pinned.filter(|pinned| *pinned != event) else {
             let (to, word) = match self.lab.pinned {
-                Some(_) => (None, Word::Unpin),
-                None => (Some(event), Word::Pin),
+                Some(_) => (None, word::UNPIN),
+                None => (Some(event), word::PIN),
             };
-            let hint = self.lab.pinned.map(|_| html! { <p class="faint">{ self.say(Word::PinHint) }</p> });
+            let hint = self.lab.pinned.map(|_| html! { <p class="faint">{ self.say(word::PIN_HINT) }</p> });
             return html! { <div class="pin" data-pin="">{ pin(to, word, Icon::Target) }{ for hint }</div> };
         };
         let trace = self.lab.session().trace();
-        let (word, from, to) = match relation(trace, pinned, event) {
-            Relation::Before => (Word::IsAfter, pinned, event),
-            Relation::After => (Word::IsBefore, event, pinned),
-            Relation::Same | Relation::Concurrent => (Word::IsConcurrent, pinned, event),
+        let (order, told, from, to) = match relation(trace, pinned, event) {
+            Relation::Before => ("IsAfter", word::is_after(event, pinned), pinned, event),
+            Relation::After => ("IsBefore", word::is_before(event, pinned), event, pinned),
+            Relation::Same | Relation::Concurrent => {
+                ("IsConcurrent", word::is_concurrent(event, pinned), pinned, event)
+            }
         };
-        let told = self.language.fill(word, &[("event", &event.to_string()), ("other", &pinned.to_string())]);
+        let told = self.language.pick(told);
         let shown = match path(trace, from, to) {
             Some(path) => {
                 let step = |event: &EventId| html! { <li>{ self.to_event(*event) }{ " " }{ describe::event(self.lab, *event, self.language) }</li> };
@@ -333,8 +335,8 @@ impl Look<'_> {
             }
             None => Html::default(),
         };
-        let body = html! { <><p>{ told }</p>{ compared(self.lab, [pinned, event], self.language) }{ shown }{ pin(None, Word::Unpin, Icon::Close) }</> };
-        html! { <div data-order={format!("{word:?}")}>{ section(self.say(Word::Order), "", body) }</div> }
+        let body = html! { <><p>{ told }</p>{ compared(self.lab, [pinned, event], self.language) }{ shown }{ pin(None, word::UNPIN, Icon::Close) }</> };
+        html! { <div data-order={order}>{ section(self.say(word::ORDER), "", body) }</div> }
     }
 
     /// The node's state right after the event, which is where the cursor stands.
@@ -346,7 +348,7 @@ impl Look<'_> {
 
     fn printed(&self, event: EventId) -> Html {
         let one = |(_, texts): (EventId, Vec<String>)| {
-            section(self.say(Word::Printed), "", html! { <samp class="printed">{ texts.join("\n") }</samp> })
+            section(self.say(word::PRINTED), "", html! { <samp class="printed">{ texts.join("\n") }</samp> })
         };
         script::printed_in(self.lab.session(), &[event]).into_iter().map(one).collect()
     }
@@ -360,7 +362,7 @@ impl Look<'_> {
         let one = |line: &netsplit_protocols::Line| {
             html! { <li><span class="block-name">{ self.language.of(line.block) }</span>{ for inline(self.language.of(line.text)) }</li> }
         };
-        section(self.say(Word::LinesRan), "", html! { <ul class="lines">{ for lines.into_iter().map(one) }</ul> })
+        section(self.say(word::LINES_RAN), "", html! { <ul class="lines">{ for lines.into_iter().map(one) }</ul> })
     }
 
     fn mail_of(&self, event: EventId, what: What) -> Html {
@@ -376,9 +378,9 @@ impl Look<'_> {
         };
         html! {
             <>
-                if let Some(body) = came { { section(self.say(Word::Arrived), "", tree(&body, None, None)) } }
+                if let Some(body) = came { { section(self.say(word::ARRIVED), "", tree(&body, None, None)) } }
                 if !sent.is_empty() {
-                    { section(self.say(Word::Sent), "", html! { <ul class="plain">{ for sent.into_iter().map(one) }</ul> }) }
+                    { section(self.say(word::SENT), "", html! { <ul class="plain">{ for sent.into_iter().map(one) }</ul> }) }
                 }
             </>
         }
@@ -389,14 +391,13 @@ impl Look<'_> {
     fn fate(&self, row: &MessageRow) -> String {
         let now = self.lab.cursor().time;
         let over = row.ends <= now;
-        let word = match row.fate {
-            Fate::Delivered(_) if over => Word::FateDelivered,
-            Fate::Lost | Fate::Doomed if over => Word::FateLost,
-            Fate::NobodyThere if over => Word::FateNobody,
-            Fate::Lost | Fate::Doomed => Word::FateDoomed,
-            _ => Word::FateInFlight,
-        };
-        self.language.fill(word, &[("at", &self.at(row.ends)), ("span", &describe::span(row.ends.since(now)))])
+        self.language.pick(match row.fate {
+            Fate::Delivered(_) if over => word::fate_delivered(self.at(row.ends)),
+            Fate::Lost | Fate::Doomed if over => word::fate_lost(self.at(row.ends)),
+            Fate::NobodyThere if over => word::fate_nobody(self.at(row.ends)),
+            Fate::Lost | Fate::Doomed => word::FATE_DOOMED.localise(),
+            _ => word::fate_in_flight(describe::span(row.ends.since(now))),
+        })
     }
 
     fn message(&self, name: MsgName) -> Html {
@@ -410,18 +411,18 @@ impl Look<'_> {
         html! {
             <>
                 <p class="said">{ self.fate(row) }</p>
-                if Contents::of(self.lab, self.language).is_damaged(name) { <p class="said" data-lie="">{ self.say(Word::IsDamaged) }</p> }
-                if self.lab.session().trace().is_lie(id) { <p class="said" data-lie="">{ self.say(Word::IsALie) }</p> }
+                if Contents::of(self.lab, self.language).is_damaged(name) { <p class="said" data-lie="">{ self.say(word::IS_DAMAGED) }</p> }
+                if self.lab.session().trace().is_lie(id) { <p class="said" data-lie="">{ self.say(word::IS_A_LIE) }</p> }
                 <dl class="tree">
-                    { fact(self.say(Word::SentAt), html! { <>{ self.at(row.sent) }{ " " }{ for row.cause.some().map(|it| self.to_event(it)) }</> }) }
-                    if let Some(event) = arrived { { fact(self.say(Word::ArrivedAt), html! { <>{ self.at(row.ends) }{ " " }{ self.to_event(event) }</> }) } }
+                    { fact(self.say(word::SENT_AT), html! { <>{ self.at(row.sent) }{ " " }{ for row.cause.some().map(|it| self.to_event(it)) }</> }) }
+                    if let Some(event) = arrived { { fact(self.say(word::ARRIVED_AT), html! { <>{ self.at(row.ends) }{ " " }{ self.to_event(event) }</> }) } }
                     if self.lab.capabilities().has_physical_time {
-                        { fact(self.say(Word::Travels), html! { describe::span(row.ends.since(row.sent)) }) }
+                        { fact(self.say(word::TRAVELS), html! { describe::span(row.ends.since(row.sent)) }) }
                     }
-                    { fact(self.say(Word::LinkName), self.to_thing(link, format!("{} → {}", self.lab.name(name.from), self.lab.name(name.to)))) }
-                    { fact(self.say(Word::Number), html! { (name.nth + 1).to_string() }) }
+                    { fact(self.say(word::LINK_NAME), self.to_thing(link, format!("{} → {}", self.lab.name(name.from), self.lab.name(name.to)))) }
+                    { fact(self.say(word::NUMBER), html! { (name.nth + 1).to_string() }) }
                 </dl>
-                if let Some(body) = self.lab.session().message(id) { { section(self.say(Word::Body), "", tree(&body, None, None)) } }
+                if let Some(body) = self.lab.session().message(id) { { section(self.say(word::BODY), "", tree(&body, None, None)) } }
             </>
         }
     }
@@ -438,7 +439,7 @@ impl Look<'_> {
         let link = network.link(from, to);
         let title = format!("{} → {}", self.lab.name(from), self.lab.name(to));
         let severed = network.severed(from, to);
-        let carried = if severed { self.say(Word::Severed) } else { self.say(Word::Carries) };
+        let carried = if severed { self.say(word::SEVERED) } else { self.say(word::CARRIES) };
         let mail = self.lab.session().in_flight().iter().filter(|it| it.name.from == from && it.name.to == to).count();
         let behaviour = serde_json::to_value(link).unwrap_or_default();
         section(
@@ -447,7 +448,7 @@ impl Look<'_> {
             html! {
                 <>
                     { tree(&behaviour, None, None) }
-                    <dl class="tree">{ fact(self.say(Word::InFlight), html! { mail.to_string() }) }</dl>
+                    <dl class="tree">{ fact(self.say(word::IN_FLIGHT), html! { mail.to_string() }) }</dl>
                 </>
             },
         )

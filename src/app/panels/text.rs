@@ -19,7 +19,7 @@ use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::ui::Text;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_protocols::{Bug, Invariant, Line, Words};
 use netsplit_scenario::Expectation;
 use netsplit_scenario::Outcome;
@@ -33,22 +33,22 @@ pub(crate) fn text_panel(app: &App) -> Html {
     let (lab, language, current) = (&state.lab, state.ui.language, state.ui.text);
     let fold = icon_button(Icon::PanelLeft, &Command::FoldLeft.title(language), run(app, Command::FoldLeft));
     if !state.ui.left_open {
-        return html! { <aside class="text-panel folded" aria-label={language.say(Word::Text)}>{ fold }</aside> };
+        return html! { <aside class="text-panel folded" aria-label={language.of(word::TEXT)}>{ fold }</aside> };
     }
     let writes = design(lab.session().scenario()).is_some();
     let has_result = lab.capabilities().is_maelstrom_test;
-    let tab = |id: Text, word: Word| Tab { id, label: language.say(word).into(), panel: "text-page" };
+    let tab = |id: Text, word: Words| Tab { id, label: language.of(word).into(), panel: "text-page" };
     let mut choices = vec![
-        tab(Text::Code, if writes { Word::Script } else { Word::Code }),
-        tab(Text::Rules, Word::Rules),
-        tab(Text::Page, Word::Page),
+        tab(Text::Code, if writes { word::SCRIPT } else { word::CODE }),
+        tab(Text::Rules, word::RULES),
+        tab(Text::Page, word::PAGE),
     ];
     // A program has its result first, and no page of its own.
     if has_result {
-        choices = vec![tab(Text::Code, Word::ProgramTab), tab(Text::Rules, Word::Rules), tab(Text::Page, Word::Code)];
+        choices = vec![tab(Text::Code, word::PROGRAM_TAB), tab(Text::Rules, word::RULES), tab(Text::Page, word::CODE)];
     }
     if !lab.capabilities().has_full_state {
-        choices = vec![tab(Text::Page, Word::AboutLogs)];
+        choices = vec![tab(Text::Page, word::ABOUT_LOGS)];
     }
     let current = if choices.iter().any(|tab| tab.id == current) { current } else { Text::Page };
     let choose = {
@@ -64,17 +64,17 @@ pub(crate) fn text_panel(app: &App) -> Html {
     let scenario = lab.session().scenario();
     html! {
         <section class={classes!("text-panel", (writes && current == Text::Code).then_some("wide"))} id="panel-text"
-            role={if state.editor_fills() { "main" } else { "complementary" }} aria-label={language.say(Word::Text)}>
+            role={if state.editor_fills() { "main" } else { "complementary" }} aria-label={language.of(word::TEXT)}>
             <div class="story">
                 <div class="story-head">
                     <h2>{ describe::title(scenario, language) }</h2>
-                    if lab.capabilities().can_replay { { icon_button(Icon::Edit, language.say(Word::EditScenario), run(app, Command::EditScenario)) } }
+                    if lab.capabilities().can_replay { { icon_button(Icon::Edit, language.of(word::EDIT_SCENARIO), run(app, Command::EditScenario)) } }
                     { fold }
                 </div>
                 <p>{ describe::watch(scenario, language) }</p>
             </div>
-            <div class="panel-head">{ tabs(language.say(Word::Text), &choices, current, choose) }</div>
-            <div class="panel-body" id="text-page" role="tabpanel" tabindex="0" aria-label={language.say(Word::Text)}>
+            <div class="panel-head">{ tabs(language.of(word::TEXT), &choices, current, choose) }</div>
+            <div class="panel-body" id="text-page" role="tabpanel" tabindex="0" aria-label={language.of(word::TEXT)}>
                 { match current {
                     Text::Code if has_result => html! { <ProgramResult /> },
                     Text::Code => code(app),
@@ -120,7 +120,7 @@ fn ProtocolPage() -> Html {
 
 /// A picture, which is small here and can be shown large.
 fn figure(app: &App, file: &str, alt: &str) -> Html {
-    let label = app.language().fill(Word::EnlargePicture, &[("what", alt)]);
+    let label = app.language().pick(word::enlarge_picture(alt));
     let onclick = {
         let (app, file, alt) = (app.clone(), file.to_owned(), alt.to_owned());
         Callback::from(move |_: MouseEvent| picture::show(&app, &file, &alt))
@@ -185,15 +185,15 @@ fn choose_line(app: &App, number: usize) -> Callback<MouseEvent> {
 
 /// To run until a line of the pseudo-code runs, or to go back to where it did.
 fn line_actions(app: &App, number: usize) -> Html {
-    let one = |word: Word, sign: Icon, back: bool| {
+    let one = |word: Words, sign: Icon, back: bool| {
         let app_then = app.clone();
         let onclick =
             Callback::from(move |_: MouseEvent| find::run_until_this(&app_then, format!("line {}", number + 1), back));
         button(Some(sign), app.say(word), onclick)
     };
     html! {
-        <span class="code-actions" role="group" aria-label={app.say(Word::AtLine)}>
-            { one(Word::RunUntil, Icon::StepOn, false) }{ one(Word::BackTo, Icon::StepBack, true) }
+        <span class="code-actions" role="group" aria-label={app.say(word::AT_LINE)}>
+            { one(word::RUN_UNTIL, Icon::StepOn, false) }{ one(word::BACK_TO, Icon::StepBack, true) }
         </span>
     }
 }
@@ -217,19 +217,19 @@ fn rules(app: &App, lab: &Lab, language: Language) -> Html {
     html! {
         <>
             if !expectations.is_empty() {
-                <section class="part"><h3>{ language.say(Word::Expected) }</h3>
+                <section class="part"><h3>{ language.of(word::EXPECTED) }</h3>
                     <ul class="verdicts">{ for expectations.iter().map(|it| expectation(it, language)) }</ul>
                 </section>
             }
             if !about.invariants.is_empty() {
-                <section class="part"><h3>{ language.say(Word::MustHold) }</h3>
+                <section class="part"><h3>{ language.of(word::MUST_HOLD) }</h3>
                     <ul class="verdicts">{ for about.invariants.iter().map(|it| invariant(app, lab, it, language)) }</ul>
                 </section>
             }
             { settings(lab, language) }
             if !about.bugs.is_empty() {
-                <section class="part"><h3>{ language.say(Word::Bugs) }</h3>
-                    <p class="faint">{ language.say(Word::BugsHow) }</p>
+                <section class="part"><h3>{ language.of(word::BUGS) }</h3>
+                    <p class="faint">{ language.of(word::BUGS_HOW) }</p>
                     <ul class="bugs">{ for about.bugs.iter().map(|it| bug(app, lab, it, language)) }</ul>
                 </section>
             }
@@ -239,11 +239,11 @@ fn rules(app: &App, lab: &Lab, language: Language) -> Html {
 
 fn expectation(outcome: &Outcome, language: Language) -> Html {
     let (class, sign, word) = match outcome.met {
-        Some(true) => ("good", Icon::Check, Word::Met),
-        Some(false) => ("bad", Icon::Close, Word::NotMet),
-        None => ("open", Icon::Slow, Word::Open),
+        Some(true) => ("good", Icon::Check, word::MET),
+        Some(false) => ("bad", Icon::Close, word::NOT_MET),
+        None => ("open", Icon::Slow, word::OPEN),
     };
-    html! { <li class={class}>{ icon(sign) }<span>{ &outcome.text }<span class="hidden">{ language.say(word) }</span></span></li> }
+    html! { <li class={class}>{ icon(sign) }<span>{ &outcome.text }<span class="hidden">{ language.of(word) }</span></span></li> }
 }
 
 fn invariant(app: &App, lab: &Lab, invariant: &Invariant, language: Language) -> Html {
@@ -254,7 +254,7 @@ fn invariant(app: &App, lab: &Lab, invariant: &Invariant, language: Language) ->
             app.change(|state| state.lab.raise_alarms());
             run::go_to(&app, event);
         });
-        html! { <button type="button" class="link" {onclick}>{ language.fill(Word::BrokenAt, &[("event", &event.to_string())]) }</button> }
+        html! { <button type="button" class="link" {onclick}>{ language.pick(word::broken_at(event)) }</button> }
     });
     let (class, sign) = if broken.is_some() { ("bad", Icon::Close) } else { ("good", Icon::Check) };
     html! {
@@ -286,7 +286,7 @@ fn bug(app: &App, lab: &Lab, bug: &'static Bug, language: Language) -> Html {
         <li><label class="check">
             <input type="checkbox" role="switch" checked={on} {onchange} data-bug={bug.name} />
             <span><strong>{ bug.name }</strong>{ " " }{ language.of(bug.what) }
-                <span class="faint">{ " " }{ language.fill(Word::Breaks, &[("name", bug.breaks)]) }</span>
+                <span class="faint">{ " " }{ language.pick(word::breaks(bug.breaks)) }</span>
             </span>
         </label></li>
     }

@@ -13,7 +13,7 @@ use crate::app::icons::{Icon, icon};
 use crate::app::theory::{Theory, act_word, fastest};
 use crate::app::theory_views::canvas_id;
 use crate::app::ui::Place;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, Localise, word};
 use netsplit_scenario::Session;
 use netsplit_sim::{Manner, Span};
 use netsplit_study::theory::{
@@ -73,11 +73,11 @@ fn top(app: &App, current: &'static Page, language: Language) -> Html {
             <h1 class="brand" aria-label="Netsplit">{ brand() }<span>{ "Netsplit" }</span></h1>
             <button type="button" class="button title" onclick={run(app, Command::Gallery)} data-action="gallery"
                 title={Command::Gallery.title(language)} aria-haspopup="dialog">
-                <span>{ language.say(Word::Theory) }</span>{ icon(Icon::Down) }
+                <span>{ language.of(word::THEORY) }</span>{ icon(Icon::Down) }
             </button>
-            <nav class="theory-pages" aria-label={language.say(Word::Theory)}><ul>{ for PAGES.iter().map(link) }</ul></nav>
+            <nav class="theory-pages" aria-label={language.of(word::THEORY)}><ul>{ for PAGES.iter().map(link) }</ul></nav>
             <span class="spacer" />
-            <button type="button" class="button" onclick={leave} data-action="laboratory">{ language.say(Word::Laboratory) }</button>
+            <button type="button" class="button" onclick={leave} data-action="laboratory">{ language.of(word::LABORATORY) }</button>
             { setting(app) }
         </header>
     }
@@ -87,10 +87,10 @@ fn top(app: &App, current: &'static Page, language: Language) -> Html {
 fn opening(theory: &Theory, language: Language) -> Html {
     let (game, page) = (&theory.game, theory.game.page());
     let goal = |(goal, done): (&Goal, &bool)| {
-        let (sign, said) = if *done { (Icon::Check, Word::Done) } else { (Icon::Target, Word::NotDone) };
+        let (sign, said) = if *done { (Icon::Check, word::DONE) } else { (Icon::Target, word::NOT_DONE) };
         html! {
             <li class="goal" data-done={done.to_string()}>
-                { icon(sign) }<span>{ language.of(goal.what) }</span><span class="hidden">{ language.say(said) }</span>
+                { icon(sign) }<span>{ language.of(goal.what) }</span><span class="hidden">{ language.of(said) }</span>
             </li>
         }
     };
@@ -103,8 +103,8 @@ fn opening(theory: &Theory, language: Language) -> Html {
                 <p>{ language.of(page.invitation()) }</p>
             </div>
             <div>
-                <h3>{ language.say(Word::ToAchieve) }
-                    <span class="score" data-score="">{ format!("{}: {} {score}", language.say(Word::Score), language.of(count.title())) }</span>
+                <h3>{ language.of(word::TO_ACHIEVE) }
+                    <span class="score" data-score="">{ format!("{}: {} {score}", language.of(word::SCORE), language.of(count.title())) }</span>
                 </h3>
                 <ol class="goals">{ for page.goals.iter().zip(game.achieved()).map(goal) }</ol>
             </div>
@@ -123,11 +123,11 @@ fn one_run(app: &App, theory: &Theory, place: usize, run: &dyn Session, language
     html! {
         <section class="run" data-run={place.to_string()}>
             <div class="run-head"><h3>{ title.clone() }</h3>
-                <a class="run-open" {href} onclick={open} title={language.say(Word::OpenInLab)}
-                    aria-label={format!("{}: {title}", language.say(Word::OpenInLab))}>{ icon(Icon::Grow) }</a>
+                <a class="run-open" {href} onclick={open} title={language.of(word::OPEN_IN_LAB)}
+                    aria-label={format!("{}: {title}", language.of(word::OPEN_IN_LAB))}>{ icon(Icon::Grow) }</a>
             </div>
             <p class="faint">{ describe::watch(scenario, language) }</p>
-            <canvas id={canvas_id(place)} role="img" aria-label={language.fill(Word::RunPicture, &[("title", &title)])}
+            <canvas id={canvas_id(place)} role="img" aria-label={language.pick(word::run_picture(&title))}
                 onclick={click} onpointermove={point} onpointerleave={leave} />
             <dl class="figures">{ for counts }</dl>
             { histogram(game, place, language) }
@@ -139,13 +139,13 @@ fn one_count(game: &Game, place: usize, count: Count, language: Language) -> Htm
     let figure = game.figure(place, count);
     if let Count::Explained(level) = count {
         let (class, sign, said) = match figure {
-            Some(Counted(0)) => ("explained bad", Icon::Close, Word::ExplainsNot),
-            Some(_) => ("explained good", Icon::Check, Word::Explains),
-            None => ("explained", Icon::Help, Word::NobodyKnows),
+            Some(Counted(0)) => ("explained bad", Icon::Close, word::EXPLAINS_NOT),
+            Some(_) => ("explained good", Icon::Check, word::EXPLAINS),
+            None => ("explained", Icon::Help, word::NOBODY_KNOWS),
         };
         return html! {
-            <div {class}><dt>{ language.say(clients::name(level)) }</dt>
-                <dd data-count={level.name()} title={language.say(said)}>{ icon(sign) }<span class="hidden">{ language.say(said) }</span></dd></div>
+            <div {class}><dt>{ language.of(clients::name(level)) }</dt>
+                <dd data-count={level.name()} title={language.of(said)}>{ icon(sign) }<span class="hidden">{ language.of(said) }</span></dd></div>
         };
     }
     html! {
@@ -209,7 +209,7 @@ fn histogram(game: &Game, place: usize, language: Language) -> Html {
         let height = 40.0 * *count as f64 / highest as f64;
         html! { <rect x={(column * 4).to_string()} y={format!("{:.1}", 40.0 - height)} width="3" height={format!("{height:.1}")} /> }
     };
-    let said = language.fill(Word::DrawnSoFar, &[("drawn", &drawn.to_string()), ("all", &all.to_string())]);
+    let said = language.pick(word::drawn_so_far(drawn, all));
     html! {
         <figure class="histogram">
             <svg viewBox="0 0 160 40" preserveAspectRatio="none" role="img" aria-label={said.clone()}>
@@ -226,7 +226,7 @@ fn choices(app: &App, theory: &Theory, language: Language) -> Html {
         return Html::default();
     }
     let (Some(scheduler), Some(run)) = (theory.game.scheduler(), theory.game.runs().next()) else {
-        return html! { <section class="choices"><p>{ language.say(Word::StillUnknown) }</p></section> };
+        return html! { <section class="choices"><p>{ language.of(word::STILL_UNKNOWN) }</p></section> };
     };
     let (hint, mail) = (scheduler.hint(), run.in_flight());
     let useful = || scheduler.choices().iter().filter(|choice| !choice.idle);
@@ -249,7 +249,7 @@ fn choices(app: &App, theory: &Theory, language: Language) -> Html {
             <li><button type="button" class="choice" {onclick} data-choice={class} data-hint={hinted.to_string()}>
                 <span class="choice-way">{ format!("{} → {}", node(choice.name.from), node(choice.name.to)) }</span>
                 <span class="choice-says">{ says }</span>
-                if hinted { <span class="choice-hint">{ language.say(Word::Hinted) }</span> }
+                if hinted { <span class="choice-hint">{ language.of(word::HINTED) }</span> }
                 <span {class}>{ values }</span>
             </button></li>
         }
@@ -257,11 +257,11 @@ fn choices(app: &App, theory: &Theory, language: Language) -> Html {
     let rows: Vec<Html> = useful().filter(|_| scheduler.decision().is_none()).map(row).collect();
     html! {
         <section class="choices">
-            <h3>{ language.say(Word::Deliver) }{ valency(scheduler, language) }</h3>
+            <h3>{ language.of(word::DELIVER) }{ valency(scheduler, language) }</h3>
             <ul class="choice-list">{ for rows }</ul>
             <p class="faint">
-                if late > 0 { { language.fill(Word::TooLate, &[("count", &late.to_string())]) }{ " " } }
-                { language.fill(Word::LookedAt, &[("count", &scheduler.looked().to_string())]) }
+                if late > 0 { { language.pick(word::too_late(late)) }{ " " } }
+                { language.pick(word::looked_at(scheduler.looked())) }
             </p>
         </section>
     }
@@ -279,14 +279,14 @@ fn content(body: &Value) -> String {
 
 /// What can still be decided, as things stand.
 fn valency(scheduler: &Scheduler, language: Language) -> Html {
-    let (class, word, value) = match (scheduler.decision(), scheduler.present()) {
-        (Some(decision), _) => ("chip bad", Word::IsDecided, value_of(decision).to_owned()),
-        (None, None) => ("chip plain", Word::StillUnknown, String::new()),
-        (None, Some(reach)) if reach.is_bivalent() => ("chip ok", Word::Either, values(reach)),
-        (None, Some(reach)) if reach.open => ("chip warn", Word::OnlySoFar, values(reach)),
-        (None, Some(reach)) => ("chip warn", Word::OnlyOne, values(reach)),
+    let (class, text) = match (scheduler.decision(), scheduler.present()) {
+        (Some(decision), _) => ("chip bad", word::is_decided(value_of(decision))),
+        (None, None) => ("chip plain", word::STILL_UNKNOWN.localise()),
+        (None, Some(reach)) if reach.is_bivalent() => ("chip ok", word::either(values(reach))),
+        (None, Some(reach)) if reach.open => ("chip warn", word::only_so_far(values(reach))),
+        (None, Some(reach)) => ("chip warn", word::only_one(values(reach))),
     };
-    let said = language.fill(word, &[("values", &value), ("value", &value)]);
+    let said = language.pick(text);
     html! { <span {class} role="status" data-valency={class}>{ said }</span> }
 }
 
@@ -334,27 +334,27 @@ fn tools(app: &App, theory: &Theory, language: Language) -> Html {
     };
     let acts = acts(page).into_iter().map(|act| one_act(app, act, disabled, language));
     html! {
-        <section class="theory-tools" aria-label={language.say(Word::AllRuns)}>
+        <section class="theory-tools" aria-label={language.of(word::ALL_RUNS)}>
             { for set_up }
             if !page.deeds.is_empty() {
                 <div class="tool-row">
-                    <span class="tool-label">{ language.say(Word::AllRuns) }</span>
+                    <span class="tool-label">{ language.of(word::ALL_RUNS) }</span>
                     { for page.deeds.iter().map(deed) }
                 </div>
             }
-            <div class="tool-row" role="group" aria-label={language.say(Word::ChooseNodes)}>
-                <span class="tool-label">{ language.say(Word::NodesChosen) }</span>
+            <div class="tool-row" role="group" aria-label={language.of(word::CHOOSE_NODES)}>
+                <span class="tool-label">{ language.of(word::NODES_CHOSEN) }</span>
                 { for names }
-                <span class="faint">{ language.say(Word::ChooseNodes) }</span>
+                <span class="faint">{ language.of(word::CHOOSE_NODES) }</span>
             </div>
             if !page.asks.is_empty() {
                 <div class="tool-row">
-                    <span class="tool-label">{ language.say(Word::ClientsAsk) }</span>
+                    <span class="tool-label">{ language.of(word::CLIENTS_ASK) }</span>
                     { for page.asks.iter().map(ask) }
                 </div>
             }
             <div class="tool-row">
-                <span class="tool-label">{ language.say(Word::DoToChosen) }</span>
+                <span class="tool-label">{ language.of(word::DO_TO_CHOSEN) }</span>
                 { for acts }
             </div>
         </section>
@@ -382,7 +382,7 @@ fn one_act(app: &App, act: Act, disabled: bool, language: Language) -> Html {
     };
     html! {
         <button type="button" class="button" {onclick} {disabled} data-act={format!("{act:?}")}>
-            { icon(sign) }<span>{ language.say(act_word(act)) }</span>
+            { icon(sign) }<span>{ language.of(act_word(act)) }</span>
         </button>
     }
 }
@@ -400,7 +400,7 @@ fn variants(app: &App, game: &Game, language: Language) -> Html {
         html! { <option selected={place == game.variant()}>{ language.of(variant.title) }</option> }
     };
     html! {
-        <label class="tool-row"><span class="tool-label">{ language.say(Word::MessagesTake) }</span>
+        <label class="tool-row"><span class="tool-label">{ language.of(word::MESSAGES_TAKE) }</span>
             <select class="field" {onchange} data-action="variant">{ for game.page().variants.iter().enumerate().map(option) }</select>
         </label>
     }
@@ -410,7 +410,7 @@ fn variants(app: &App, game: &Game, language: Language) -> Html {
 fn reason(page: &Page, language: Language) -> Html {
     html! {
         <details class="theory-reason">
-            <summary>{ language.say(Word::WhyItIsSo) }</summary>
+            <summary>{ language.of(word::WHY_IT_IS_SO) }</summary>
             <p>{ language.of(page.reason()) }</p>
             <p class="source">{ page.source }</p>
         </details>
@@ -422,15 +422,15 @@ fn transport(app: &App, theory: &Theory, language: Language) -> Html {
         let app = app.clone();
         Callback::from(move |speed| theory::change(&app, |theory| theory.speed = speed).unwrap_or_default())
     };
-    let told = language.fill(Word::PerSecond, &[("span", &describe::span(theory.pace()))]);
+    let told = language.pick(word::per_second(describe::span(theory.pace())));
     html! {
-        <footer class="transport" aria-label={language.say(Word::Transport)}>
+        <footer class="transport" aria-label={language.of(word::TRANSPORT)}>
             <div class="controls">
                 { keys(app, theory.playing()) }
                 { speed_slider(language, theory.speed, fastest(), told, chosen) }
                 <div class="position"><span class="clock">{ describe::moment(theory.game.time()) }</span></div>
                 <button type="button" class="button" onclick={run(app, Command::Again)} data-action="again"
-                    title={Command::Again.title(language)}>{ icon(Icon::Undo) }<span>{ language.say(Word::StartAgain) }</span></button>
+                    title={Command::Again.title(language)}>{ icon(Icon::Undo) }<span>{ language.of(word::START_AGAIN) }</span></button>
             </div>
         </footer>
     }

@@ -11,7 +11,7 @@ use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::{Lab, Standing};
 use crate::app::ui::{Place, Theme};
-use crate::locale::{ErrorMessage, Language, Word};
+use crate::locale::{ErrorMessage, Language, word};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -36,11 +36,11 @@ pub(crate) fn top_bar(app: &App) -> Html {
             }
             <span class="spacer" />
             <button type="button" class="button" onclick={run(app, Command::CopyLink)} data-action="copy-link"
-                title={Command::CopyLink.title(language)} aria-label={language.say(Word::CopyLink)}>
-                { icon(Icon::Link) }<span class="wide">{ language.say(Word::CopyLink) }</span>
+                title={Command::CopyLink.title(language)} aria-label={language.of(word::COPY_LINK)}>
+                { icon(Icon::Link) }<span class="wide">{ language.of(word::COPY_LINK) }</span>
             </button>
             <button type="button" class="button bare large-only" onclick={run(app, Command::SaveRun)} data-action="save"
-                title={Command::SaveRun.title(language)} aria-label={language.say(Word::SaveRun)} aria-haspopup="dialog">
+                title={Command::SaveRun.title(language)} aria-label={language.of(word::SAVE_RUN)} aria-haspopup="dialog">
                 { icon(Icon::Save) }
             </button>
             <button type="button" class="button bare large-only" onclick={run(app, Command::Palette)}
@@ -57,16 +57,16 @@ pub(crate) fn top_bar(app: &App) -> Html {
 pub(crate) fn setting(app: &App) -> Html {
     let language = app.language();
     let theme = match app.state().ui.theme {
-        Theme::System => (Icon::System, Word::ThemeSystem),
-        Theme::Light => (Icon::Sun, Word::ThemeLight),
-        Theme::Dark => (Icon::Moon, Word::ThemeDark),
+        Theme::System => (Icon::System, word::THEME_SYSTEM),
+        Theme::Light => (Icon::Sun, word::THEME_LIGHT),
+        Theme::Dark => (Icon::Moon, word::THEME_DARK),
     };
     html! {
         <>
-            { icon_button(theme.0, language.say(theme.1), run(app, Command::Theme)) }
+            { icon_button(theme.0, language.of(theme.1), run(app, Command::Theme)) }
             { language_choice(app) }
             <button type="button" class="button bare" onclick={run(app, Command::Help)} data-action="help"
-                title={Command::Help.title(language)} aria-label={language.say(Word::OpenHelp)}>{ icon(Icon::Help) }</button>
+                title={Command::Help.title(language)} aria-label={language.of(word::OPEN_HELP)}>{ icon(Icon::Help) }</button>
         </>
     }
 }
@@ -96,17 +96,17 @@ fn seed(app: &App) -> Html {
             match field.value().trim().parse::<u64>() {
                 Ok(new) if new == seed => {}
                 Ok(new) => interventions::restart_with(&app, |scenario| scenario.seed = new),
-                Err(_) => app.show_error(Place::Seed, ErrorMessage::new(Word::BadSeed, &[("seed", &field.value())])),
+                Err(_) => app.show_error(Place::Seed, ErrorMessage::from(word::bad_seed(field.value()))),
             }
         })
     };
     html! {
         <div class="seed">
-            <label for="seed">{ language.say(Word::Seed) }</label>
+            <label for="seed">{ language.of(word::SEED) }</label>
             <input id="seed" class="field" inputmode="numeric" autocomplete="off" maxlength="20" size="10"
                 value={seed.to_string()} {onchange} />
             <button type="button" class="button bare large-only" onclick={run(app, Command::NewSeed)} data-action="new-seed"
-                title={Command::NewSeed.title(language)} aria-label={language.say(Word::NewSeed)}>{ icon(Icon::Die) }</button>
+                title={Command::NewSeed.title(language)} aria-label={language.of(word::NEW_SEED)}>{ icon(Icon::Die) }</button>
             { trouble(app, Place::Seed) }
         </div>
     }
@@ -116,13 +116,13 @@ fn standing(lab: &Lab, language: Language) -> Html {
     match lab.standing {
         Standing::Fresh => Html::default(),
         Standing::Verified => html! {
-            <span class="chip plain" data-chip="standing" title={language.say(Word::VerifiedWhy)}>
-                { icon(Icon::Check) }<span>{ language.say(Word::Verified) }</span>
+            <span class="chip plain" data-chip="standing" title={language.of(word::VERIFIED_WHY)}>
+                { icon(Icon::Check) }<span>{ language.of(word::VERIFIED) }</span>
             </span>
         },
         Standing::Differs => html! {
-            <span class="chip warn" data-chip="standing" title={language.say(Word::DiffersWhy)}>
-                { icon(Icon::Alert) }<span>{ language.say(Word::Differs) }</span>
+            <span class="chip warn" data-chip="standing" title={language.of(word::DIFFERS_WHY)}>
+                { icon(Icon::Alert) }<span>{ language.of(word::DIFFERS) }</span>
             </span>
         },
     }
@@ -143,9 +143,9 @@ fn language_choice(app: &App) -> Html {
         html! { <option value={language.tag()} selected={language == current} lang={language.tag()}>{ name }</option> }
     };
     html! {
-        <div class="language" title={current.say(Word::Language)}>
+        <div class="language" title={current.of(word::LANGUAGE)}>
             { icon(Icon::Language) }
-            <select aria-label={current.say(Word::Language)} {onchange} data-action="language">
+            <select aria-label={current.of(word::LANGUAGE)} {onchange} data-action="language">
                 { for Language::ALL.into_iter().map(option) }
             </select>
         </div>

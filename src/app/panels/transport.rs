@@ -10,7 +10,7 @@ use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::{Lab, SPEEDS};
 use crate::app::stage::Board;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_exchange::replay::TICK;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -20,7 +20,7 @@ pub(crate) fn transport(app: &App) -> Html {
     let (lab, language) = (&state.lab, state.ui.language);
     if state.ui.embedded {
         return html! {
-            <footer class="transport" aria-label={language.say(Word::Transport)}>
+            <footer class="transport" aria-label={language.of(word::TRANSPORT)}>
                 <div class="controls">{ keys(app, lab.playing()) }</div>
                 { timeline(app) }
                 <a class="embed-whole" href={address::unembedded()} target="_blank" rel="noopener">{ "Netsplit" }{ icon(Icon::Grow) }</a>
@@ -28,7 +28,7 @@ pub(crate) fn transport(app: &App) -> Html {
         };
     }
     html! {
-        <footer class="transport" aria-label={language.say(Word::Transport)}>
+        <footer class="transport" aria-label={language.of(word::TRANSPORT)}>
             <div class="controls">
             { keys(app, lab.playing()) }
             { speed(app, lab, language) }
@@ -36,7 +36,7 @@ pub(crate) fn transport(app: &App) -> Html {
             if !lab.about().measures.is_empty() {
                 <button type="button" class="button bare large-only" aria-pressed={state.ui.measures_open.to_string()}
                     onclick={run(app, Command::FoldMeasures)} title={Command::FoldMeasures.title(language)}
-                    aria-label={language.say(Word::Measures)} data-action="measures">{ icon(Icon::Curve) }</button>
+                    aria-label={language.of(word::MEASURES)} data-action="measures">{ icon(Icon::Curve) }</button>
             }
             </div>
             { timeline(app) }
@@ -47,20 +47,20 @@ pub(crate) fn transport(app: &App) -> Html {
 /// Playing and stepping.
 pub(crate) fn keys(app: &App, playing: bool) -> Html {
     let language = app.language();
-    let play = if playing { (Icon::Pause, Word::Pause) } else { (Icon::Play, Word::Play) };
+    let play = if playing { (Icon::Pause, word::PAUSE) } else { (Icon::Play, word::PLAY) };
     let key = |command: Command, which: Icon| {
         html! {
             <button type="button" class="button bare" onclick={run(app, command)} title={command.title(language)}
-                aria-label={language.say(command.word())} aria-keyshortcuts={command.aria_keys()}
+                aria-label={language.of(command.word())} aria-keyshortcuts={command.aria_keys()}
                 data-action={format!("{command:?}")}>{ icon(which) }</button>
         }
     };
     html! {
-        <div class="keys" role="group" aria-label={language.say(Word::Transport)}>
+        <div class="keys" role="group" aria-label={language.of(word::TRANSPORT)}>
                 { key(Command::Start, Icon::First) }
                 { key(Command::StepBack, Icon::StepBack) }
                 <button type="button" class="button play" onclick={run(app, Command::PlayPause)} data-action="play"
-                    title={Command::PlayPause.title(language)} aria-label={language.say(play.1)}
+                    title={Command::PlayPause.title(language)} aria-label={language.of(play.1)}
                     aria-keyshortcuts="Space">{ icon(play.0) }</button>
                 { key(Command::StepOn, Icon::StepOn) }
                 { key(Command::End, Icon::Last) }
@@ -75,11 +75,11 @@ pub(super) fn speed(app: &App, lab: &Lab, language: Language) -> Html {
     };
     let told = match lab.pace() {
         Some(pace) if !lab.capabilities().has_physical_time => {
-            let steps = language.fill(Word::Steps, &[("count", &(pace.0 / TICK.0).to_string())]);
-            language.fill(Word::PerSecond, &[("span", &steps)])
+            let steps = language.pick(word::steps(pace.0 / TICK.0));
+            language.pick(word::per_second(&steps))
         }
-        Some(pace) => language.fill(Word::PerSecond, &[("span", &describe::span(pace))]),
-        None => language.say(Word::AsFastAsItGoes).to_owned(),
+        Some(pace) => language.pick(word::per_second(describe::span(pace))),
+        None => language.of(word::AS_FAST_AS_IT_GOES).to_owned(),
     };
     speed_slider(language, lab.speed, SPEEDS.len() - 1, told, oninput)
 }
@@ -97,17 +97,17 @@ pub(crate) fn speed_slider(
         field.value().parse().unwrap_or(0).min(most)
     });
     html! {
-        <label class="speed" title={format!("{} ({} / {})", language.say(Word::Speed), "−", "+")}>
+        <label class="speed" title={format!("{} ({} / {})", language.of(word::SPEED), "−", "+")}>
             <span class="speed-told">{ told.clone() }</span>
             <input type="range" min="0" max={most.to_string()} step="1" value={speed.to_string()}
-                aria-label={language.say(Word::Speed)} aria-valuetext={told} {oninput} data-action="speed" />
+                aria-label={language.of(word::SPEED)} aria-valuetext={told} {oninput} data-action="speed" />
         </label>
     }
 }
 
 fn position(app: &App, lab: &Lab, language: Language) -> Html {
     let cursor = lab.cursor();
-    let events = language.fill(Word::EventCount, &[("count", &cursor.events.to_string())]);
+    let events = language.pick(word::event_count(cursor.events));
     html! {
         <div class="position">
             <span class="clock">{ describe::when(lab, cursor.time) }</span>
@@ -130,7 +130,7 @@ fn timeline(app: &App) -> Html {
     let cancel = pointer(app, pointer::lose);
     let leave = pointer(app, |app, _| pointer::leave(app));
     html! {
-        <div class="timeline" role="slider" tabindex="0" aria-label={language.say(Word::Timeline)} aria-valuemin="0"
+        <div class="timeline" role="slider" tabindex="0" aria-label={language.of(word::TIMELINE)} aria-valuemin="0"
             aria-valuemax={all.to_string()} aria-valuenow={now.to_string()} aria-valuetext={told}>
             <canvas id={Board::Timeline.id()} aria-hidden="true" onpointerdown={press} onpointermove={point}
                 onpointerup={release} onpointercancel={cancel} onpointerleave={leave} />

@@ -7,7 +7,7 @@ use crate::app::context_actions;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_study::lesson::NAMES;
 use yew::prelude::*;
 
@@ -28,7 +28,7 @@ pub(super) fn welcome(app: &App, lab: &Lab, language: Language) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| lesson::open(&app, name, 0));
         html! {
             <button type="button" class={classes!("button", acted.then_some("primary"))} {onclick} data-action="first-lesson">
-                { language.say(Word::FirstLesson) }
+                { language.of(word::FIRST_LESSON) }
             </button>
         }
     });
@@ -40,15 +40,15 @@ pub(super) fn welcome(app: &App, lab: &Lab, language: Language) -> Html {
         <section class="welcome" data-welcome={if acted { "acted" } else { "first" }}>
             <p>
                 if acted {
-                    { language.say(Word::WelcomeActed) }
+                    { language.of(word::WELCOME_ACTED) }
                 } else {
-                    <strong>{ language.say(Word::WelcomeWhat) }</strong>{ " " }{ language.say(Word::WelcomeRaft) }
+                    <strong>{ language.of(word::WELCOME_WHAT) }</strong>{ " " }{ language.of(word::WELCOME_RAFT) }
                 }
             </p>
             <div class="welcome-do">
                 { for first }
                 { for learn }
-                { button(Some(Icon::Grow), language.say(Word::WholeLaboratory), everything) }
+                { button(Some(Icon::Grow), language.of(word::WHOLE_LABORATORY), everything) }
             </div>
         </section>
     }

@@ -12,7 +12,7 @@ use crate::app::lab::Lab;
 use crate::app::state::State;
 use crate::app::ui::{Detail, Diagram, Small};
 use crate::app::why::{Subject, Why};
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_sim::{EventId, Evidence, NodeId, Violation};
 use netsplit_study::internal::TEST_PASSES;
 use netsplit_study::why::{Answer, ChainLink, DEADLOCK, Reason, StateField, Unanswered};
@@ -58,10 +58,10 @@ fn Answered(props: &AnsweredProps) -> Html {
         Subject::Field(node, field) => {
             let path = field.to_string();
             let name = path.split_once('.').map_or(&*path, |(_, name)| name); // without `volatile` or `durable`
-            language.fill(Word::WhyField, &[("node", lab.name(*node)), ("field", name)])
+            language.pick(word::why_field(lab.name(*node), name))
         }
-        Subject::Violation(DEADLOCK) => language.say(Word::WhyDeadlock).to_owned(),
-        Subject::Violation(invariant) => language.fill(Word::WhyViolated, &[("name", invariant)]),
+        Subject::Violation(DEADLOCK) => language.of(word::WHY_DEADLOCK).to_owned(),
+        Subject::Violation(invariant) => language.pick(word::why_violated(invariant)),
     };
     let close = {
         let app = app.clone();
@@ -77,7 +77,7 @@ fn Answered(props: &AnsweredProps) -> Html {
         <section class="part why" aria-label={title.clone()} data-why={subject} aria-busy={why.works().to_string()}>
             <div class="why-head">
                 <h2 ref={heading} tabindex="-1">{ title }</h2>
-                { icon_button(Icon::Close, language.say(Word::WhyPutAway), close) }
+                { icon_button(Icon::Close, language.of(word::WHY_PUT_AWAY), close) }
             </div>
             { match &why.subject {
                 Subject::Field(..) => writes(&app, lab, why, language),
@@ -109,7 +109,7 @@ pub(super) fn evidence(app: &App, lab: &Lab, violation: &Violation, language: La
                 if violation.invariant != TEST_PASSES { <strong>{ lab.name(piece.node) }</strong>{ " " } }
                 { language.told(&piece.text, &piece.zh) }{ " " }
                 <button type="button" class="link" onclick={go}>
-                    { language.fill(Word::GoToEvent, &[("event", &event.to_string())]) }
+                    { language.pick(word::go_to_event(event)) }
                 </button>
             </li>
         }
@@ -120,8 +120,8 @@ pub(super) fn evidence(app: &App, lab: &Lab, violation: &Violation, language: La
 /// The writes of a field and what triggered them.
 fn writes(app: &App, lab: &Lab, why: &Why, language: Language) -> Html {
     let Some(chain) = &why.chain else {
-        let word = if why.works() { Word::WhySearching } else { Word::WhyNeverWritten };
-        return html! { <p class="said" role="status">{ language.say(word) }</p> };
+        let word = if why.works() { word::WHY_SEARCHING } else { word::WHY_NEVER_WRITTEN };
+        return html! { <p class="said" role="status">{ language.of(word) }</p> };
     };
     let further = {
         let app = app.clone();
@@ -138,7 +138,7 @@ fn writes(app: &App, lab: &Lab, why: &Why, language: Language) -> Html {
         <>
             <ol class="rows" data-why-list="writes">{ for chain.links.iter().rev().take(MOST).rev().map(row) }</ol>
             if chain.goes_on(lab.session().trace()) {
-                <p class="why-more">{ button(Some(Icon::StepBack), language.say(Word::WhyFurther), further) }</p>
+                <p class="why-more">{ button(Some(Icon::StepBack), language.of(word::WHY_FURTHER), further) }</p>
             }
         </>
     }
@@ -154,10 +154,10 @@ fn reason(lab: &Lab, link: &ChainLink, field: &str, language: Language) -> Strin
                 _ => None,
             });
             let name = message.map_or("", |message| message.tag.name);
-            language.fill(Word::WhySent, &[("message", name), ("event", &by.to_string())])
+            language.pick(word::why_sent(name, by))
         }
-        Reason::Armed(by) => language.fill(Word::WhyArmed, &[("event", &by.to_string())]),
-        Reason::Stored(by) => language.fill(Word::WhyStored, &[("event", &by.to_string())]),
+        Reason::Armed(by) => language.pick(word::why_armed(by)),
+        Reason::Stored(by) => language.pick(word::why_stored(by)),
         Reason::Shows => String::new(),
     }
 }
@@ -168,10 +168,10 @@ fn needed(app: &App, lab: &Lab, why: &Why, language: Language) -> Html {
     let said = match (&why.answer, why.works()) {
         (Some(Ok(answer)), _) => counted(answer, language),
         (Some(Err(Unanswered::NoSuchEvents | Unanswered::NotInTheRun)), _) => {
-            language.say(Word::WhyNoEvents).to_owned()
+            language.of(word::WHY_NO_EVENTS).to_owned()
         }
-        (None, true) if why.chain.is_some() || is_failure => language.say(Word::WhyLooking).to_owned(),
-        (None, false) if is_failure => language.say(Word::WhyUnexplained).to_owned(),
+        (None, true) if why.chain.is_some() || is_failure => language.of(word::WHY_LOOKING).to_owned(),
+        (None, false) if is_failure => language.of(word::WHY_UNEXPLAINED).to_owned(),
         (None, _) => return Html::default(),
     };
     let found = matches!(why.answer, Some(Ok(_)));
@@ -183,7 +183,7 @@ fn needed(app: &App, lab: &Lab, why: &Why, language: Language) -> Html {
     let row = |event: &EventId| row(app, lab, why, *event, changes(event), language);
     html! {
         <>
-            <h3 class="why-needed">{ language.say(Word::WhyNeeded) }</h3>
+            <h3 class="why-needed">{ language.of(word::WHY_NEEDED) }</h3>
             <p class="said" role="status" data-why-count="">{ said }</p>
             if let Some(found) = &why.explanation {
                 { stepper(app, lab, &events, language) }
@@ -197,13 +197,12 @@ fn needed(app: &App, lab: &Lab, why: &Why, language: Language) -> Html {
 }
 
 fn counted(answer: &Answer, language: Language) -> String {
-    let (count, of) = (answer.events.len(), answer.of);
-    let word = match (count, answer.minimal) {
-        (0, _) => Word::WhyNothing,
-        (_, true) => Word::WhyCount,
-        (_, false) => Word::WhyCountMore,
-    };
-    language.fill(word, &[("count", &grouped(count as u64)), ("of", &grouped(of.into()))])
+    let (count, of) = (grouped(answer.events.len() as u64), grouped(answer.of.into()));
+    language.pick(match (answer.events.len(), answer.minimal) {
+        (0, _) => word::why_nothing(of, count),
+        (_, true) => word::why_count(count, of),
+        (_, false) => word::why_count_more(count, of),
+    })
 }
 
 /// From one of the events to the next, and how far one has come.
@@ -217,13 +216,11 @@ fn stepper(app: &App, lab: &Lab, events: &[EventId], language: Language) -> Html
     let on_one = here.is_some_and(|here| events.binary_search(&here).is_ok());
     let before = passed.checked_sub(if on_one { 2 } else { 1 }).and_then(|at| events.get(at)).copied();
     let after = events.get(passed).copied();
-    let gaps = [("count", passed.to_string()), ("of", events.len().to_string())];
-    let gaps = gaps.each_ref().map(|(name, value)| (*name, value.as_str()));
     html! {
-        <div class="why-steps" role="group" aria-label={language.say(Word::WhySteps)}>
-            { icon_button(Icon::StepBack, language.say(Word::WhyBefore), to(before)) }
-            <span>{ language.fill(Word::WhyPlace, &gaps) }</span>
-            { icon_button(Icon::StepOn, language.say(Word::WhyAfter), to(after)) }
+        <div class="why-steps" role="group" aria-label={language.of(word::WHY_STEPS)}>
+            { icon_button(Icon::StepBack, language.of(word::WHY_BEFORE), to(before)) }
+            <span>{ language.pick(word::why_place(passed, events.len())) }</span>
+            { icon_button(Icon::StepOn, language.of(word::WHY_AFTER), to(after)) }
         </div>
     }
 }
@@ -248,7 +245,7 @@ fn row(app: &App, lab: &Lab, why: &Why, event: EventId, remark: String, language
 
 /// The button that shows why an invariant or a consistency model is violated.
 pub(super) fn show_why(app: &App, name: &'static str, language: Language) -> Html {
-    button(None, language.say(Word::WhyShow), open_why(app, name))
+    button(None, language.of(word::WHY_SHOW), open_why(app, name))
 }
 
 /// Opens the explanation of a failure.
@@ -279,12 +276,11 @@ pub(super) fn in_short(app: &App, lab: &Lab, invariant: &'static str, language: 
     let said = match why.map(|why| (&why.answer, why.works())) {
         None => None,
         Some((Some(Ok(answer)), _)) => {
-            let gaps = [("count", grouped(answer.events.len() as u64)), ("of", grouped(answer.of.into()))];
-            Some(language.fill(Word::WhyShort, &gaps.each_ref().map(|(name, value)| (*name, value.as_str()))))
+            Some(language.pick(word::why_short(grouped(answer.events.len() as u64), grouped(answer.of.into()))))
         }
-        Some((None, true)) => Some(language.say(Word::WhyLooking).to_owned()),
+        Some((None, true)) => Some(language.of(word::WHY_LOOKING).to_owned()),
         Some((None, false)) => None,
-        Some((Some(Err(_)), _)) => Some(language.say(Word::WhyNoEvents).to_owned()),
+        Some((Some(Err(_)), _)) => Some(language.of(word::WHY_NO_EVENTS).to_owned()),
     };
     let events = why.map(Why::events).unwrap_or_default();
     html! {
@@ -325,11 +321,11 @@ impl WhyButton {
     /// The button that asks.
     pub fn button(&self) -> Html {
         let (ask, field) = (self.ask.clone(), self.field.clone());
-        let label = self.language.fill(Word::WhyAsk, &[("field", &field.to_string())]);
+        let label = self.language.pick(word::why_ask(&field));
         let onclick = Callback::from(move |_: MouseEvent| ask.emit(field.clone()));
         html! {
             <button type="button" class="link ask" {onclick} aria-label={label} data-ask={self.field.to_string()}>
-                { self.language.say(Word::WhyButton) }
+                { self.language.of(word::WHY_BUTTON) }
             </button>
         }
     }

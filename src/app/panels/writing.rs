@@ -12,7 +12,7 @@ use crate::app::handle::App;
 use crate::app::icons::Icon;
 use crate::app::lesson_state::LessonFile;
 use crate::app::ui::Dialog;
-use crate::locale::{ErrorMessage, Word};
+use crate::locale::{ErrorMessage, word};
 use netsplit_scenario::file::{self, FileError, Kind};
 use netsplit_text::{Words, words};
 use wasm_bindgen_futures::spawn_local;
@@ -125,30 +125,30 @@ pub(super) fn Writing() -> Html {
     };
     html! {
         <div class="writing">
-            <p id="writing-how">{ if is_lesson { language.of(LESSON_HOW) } else { language.say(Word::FileHow) } }</p>
-            <label class="file-choice"><span>{ language.say(Word::ChooseFile) }</span>
+            <p id="writing-how">{ if is_lesson { language.of(LESSON_HOW) } else { language.of(word::FILE_HOW) } }</p>
+            <label class="file-choice"><span>{ language.of(word::CHOOSE_FILE) }</span>
                 <input type="file" accept=".toml,text/plain" {onchange} /></label>
             { drafts::versions(&app, &text, &app.state().drafts.of(SCENARIO_FILES), &current, &put) }
             <textarea ref={field} class={classes!("field", "writing-text", is_lesson.then_some("prose"))} rows="18" spellcheck="false" aria-describedby="writing-how"
-                aria-label={language.say(Word::ScenarioFile)} aria-invalid={wrong.is_some().to_string()}
+                aria-label={language.of(word::SCENARIO_FILE)} aria-invalid={wrong.is_some().to_string()}
                 value={(*text).clone()} {oninput} {ondrop} {ondragover} />
             { drafts::warning(&app) }
             if let Some(OpenError { place, complaint }) = &*wrong {
                 <p class="wrong" role="alert" data-file-error="">
                     if let Some((line, column)) = place {
                         <button type="button" class="link" onclick={show}>
-                            { language.fill(Word::LineColumn, &[("line", &line.to_string()), ("column", &column.to_string())]) }
+                            { language.pick(word::line_column(line, column)) }
                         </button>{ " " }
                     }
                     { complaint.told(language) }
                 </p>
             }
             <div class="form-actions">
-                { button(Some(Icon::Play), language.say(Word::RunIt), open) }
+                { button(Some(Icon::Play), language.of(word::RUN_IT), open) }
                 if !is_lesson { { button(Some(Icon::Edit), language.of(TO_FORM), to_form) } }
                 if !is_lesson { { button(None, language.of(MAKE_LESSON), make_lesson) } }
                 { button(Some(Icon::Save), language.of(SAVE), save) }
-                { button(Some(Icon::File), language.say(Word::OpenLog), log) }
+                { button(Some(Icon::File), language.of(word::OPEN_LOG), log) }
             </div>
         </div>
     }

@@ -83,5 +83,5 @@ fn caption(members: &[NodeId], nodes: &[NodeNow], data: &[NodeData], lang: Langu
         (true, false) => told!("{count} of {of}: a quorum", "{of} 个中的 {count} 个：达到法定人数"),
         (false, false) => told!("{count} of {of}: no quorum", "{of} 个中的 {count} 个：不足法定人数"),
     };
-    Some((lang.either(&text).to_owned(), count >= needed))
+    Some((lang.pick(text), count >= needed))
 }

@@ -141,7 +141,7 @@ impl Fitter<'_> {
             (_, None) => say(&[words("on its disk", "磁盘上"), words("disk", "磁盘")]),
             // An old answer must not look like a fresh one.
             (Some((latency, age)), _) if age > latency => {
-                vec![lang.either(&told!("{} ago", "{}前", span_text(age))).to_owned()]
+                vec![lang.pick(told!("{} ago", "{}前", span_text(age)))]
             }
             (Some((latency, _)), _) => {
                 vec![format!("{} {}", lang.of(words("took", "用时")), span_text(latency)), span_text(latency)]

@@ -203,7 +203,7 @@ impl Typesetter<'_> {
                 phrase.append(if count >= *needed {
                     Phrase::of(String::new(), Look::Yes, false)
                 } else {
-                    Phrase::of(self.lang.either(&told!("need {needed}", "需 {needed}")).to_owned(), Look::Note, false)
+                    Phrase::of(self.lang.pick(told!("need {needed}", "需 {needed}")), Look::Note, false)
                 });
                 phrase
             }
@@ -217,7 +217,7 @@ impl Typesetter<'_> {
                 let [Item::Vector(entries), names @ ..] = &items[..] else { return self.phrase(items, before) };
                 // The names of a vector's entries only explain it.
                 let mut phrase = vector(entries, before);
-                phrase.append(Phrase::of(self.lang.either(&text(names, self.names)).to_owned(), Look::Note, false));
+                phrase.append(Phrase::of(self.lang.pick(text(names, self.names)), Look::Note, false));
                 phrase
             }
             _ => Phrase::default(),

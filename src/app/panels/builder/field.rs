@@ -9,7 +9,7 @@ use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::keyboard::undo_key;
 use crate::locale::{Language, Localise};
-use netsplit_protocols::{Words, words};
+use netsplit_protocols::Words;
 use netsplit_scenario::Tree;
 use netsplit_scenario::check::Step;
 use netsplit_scenario::file::FileError;
@@ -31,8 +31,8 @@ pub(super) struct Form<'a> {
 }
 
 impl Form<'_> {
-    pub fn say(&self, en: &'static str, zh: &'static str) -> &'static str {
-        self.language.of(words(en, zh))
+    pub fn say(&self, text: Words) -> &'static str {
+        self.language.of(text)
     }
 
     /// A callback that changes the file.

@@ -19,7 +19,7 @@ use crate::app::drafts::SCENARIO_FILES;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::ui::Dialog;
-use crate::locale::{Language, Localise, Word, fill};
+use crate::locale::{Language, Localise, word};
 use field::Form;
 use netsplit_protocols::{Words, words};
 use wasm_bindgen::JsCast;
@@ -34,8 +34,6 @@ const NOT_TOML: Words = words(
     "The form waits until the file is valid TOML again. Mend the file, or undo.",
     "文件恢复为有效的 TOML 之后才能使用表单。请修改文件，或撤销。",
 );
-const DROPPED: Words =
-    words("Removed, because this protocol has no place for it: {places}", "此协议用不上，已移除：{places}");
 const MOVED_SITES: Words =
     words("The sites have changed, because this protocol has other nodes.", "此协议的节点不同，因此站点已改变。");
 const SAVE: Words = words("Save the file", "保存文件");
@@ -44,13 +42,13 @@ const SAVE: Words = words("Save the file", "保存文件");
 pub(crate) fn Builder() -> Html {
     let app = use_app();
     let is_open = app.state().ui.dialog == Some(Dialog::Builder);
-    let title = if app.state().builder.is_new { Word::NewScenario } else { Word::EditScenario };
+    let title = if app.state().builder.is_new { word::NEW_SCENARIO } else { word::EDIT_SCENARIO };
     html! { <Frame of={Dialog::Builder} label={app.say(title)}>if is_open { <Views {title} /> }</Frame> }
 }
 
 #[derive(Properties, PartialEq)]
 struct ViewsProps {
-    title: Word,
+    title: Words,
 }
 
 /// Form and file: side by side, or as tabs on a small screen.
@@ -64,7 +62,7 @@ fn Views(ViewsProps { title }: &ViewsProps) -> Html {
     let language = state.ui.language;
     let choices = [
         Tab { id: false, label: language.of(FORM).into(), panel: "builder-form" },
-        Tab { id: true, label: language.say(Word::ScenarioFile).into(), panel: FILE },
+        Tab { id: true, label: language.of(word::SCENARIO_FILE).into(), panel: FILE },
     ];
     let show = {
         let shows_file = shows_file.clone();
@@ -72,7 +70,7 @@ fn Views(ViewsProps { title }: &ViewsProps) -> Html {
     };
     html! {
         <>
-            { head(&app, Dialog::Builder, *title, tabs(language.say(*title), &choices, *shows_file, show.clone())) }
+            { head(&app, Dialog::Builder, *title, tabs(language.of(*title), &choices, *shows_file, show.clone())) }
             <div class="builder-views" data-shows={if *shows_file { "file" } else { "form" }}>
                 <div class="dialog-body builder-form" id="builder-form">{ form(&app, &state.builder, language) }</div>
                 { file(&app, &state.builder) }
@@ -116,8 +114,8 @@ fn story(form: &Form) -> Html {
     let place = |key: &str| if is_chinese { path!["zh", key].to_vec() } else { path![key].to_vec() };
     let content = html! {
         <>
-            { form.input(&place("title"), form.say("Title", "标题"), Format::Text, "") }
-            { form.area(&place("watch"), form.say("Note", "说明"), form.say("What should readers watch for?", "读者应当注意什么？")) }
+            { form.input(&place("title"), form.say(words("Title", "标题")), Format::Text, "") }
+            { form.area(&place("watch"), form.say(words("Note", "说明")), form.say(words("What should readers watch for?", "读者应当注意什么？"))) }
         </>
     };
     form.section(words("For readers", "给读者"), &["title", "watch", "zh"], content)
@@ -131,8 +129,8 @@ fn file(app: &App, state: &BuilderState) -> Html {
     let restore = Callback::from(move |text| builder::put(&restoring, text, None));
     html! {
         <div class="builder-file">
-            <label for={FILE}>{ app.say(Word::ScenarioFile) }</label>
-            <textarea id={FILE} aria-label={app.say(Word::ScenarioFile)} class="field writing-text" spellcheck="false" autocapitalize="off"
+            <label for={FILE}>{ app.say(word::SCENARIO_FILE) }</label>
+            <textarea id={FILE} aria-label={app.say(word::SCENARIO_FILE)} class="field writing-text" spellcheck="false" autocapitalize="off"
                 aria-invalid={state.error.is_some().to_string()} value={state.text.clone()} {oninput} />
             { drafts::versions(app, &state.text, &app.state().drafts.of(SCENARIO_FILES), &state.original, &restore) }
             { drafts::warning(app) }
@@ -154,11 +152,9 @@ fn foot(app: &App, state: &BuilderState, show: Callback<bool>) -> Html {
                 show.emit(true);
                 builder::focus(&app, FILE.to_owned());
             });
-            let (line, column) = (error.line.to_string(), error.column.to_string());
-            let place = [("line", &*line), ("column", &*column)];
             html! {
                 <p class="wrong" data-builder-error="">
-                    <button type="button" class="link" id={MISTAKE} {onclick}>{ language.fill(Word::LineColumn, &place) }</button>
+                    <button type="button" class="link" id={MISTAKE} {onclick}>{ language.pick(word::line_column(error.line, error.column)) }</button>
                     { " " }{ language.either(&error.misread.localise()) }
                 </p>
             }
@@ -171,15 +167,15 @@ fn foot(app: &App, state: &BuilderState, show: Callback<bool>) -> Html {
         <div class="builder-foot">
             <div class="builder-said" role="status">
                 { said }
-                if !dropped.is_empty() { <p>{ fill(language.of(DROPPED), &[("places", &dropped.join(", "))]) }</p> }
+                if !dropped.is_empty() { <p>{ language.pick(word::dropped_places(dropped.join(", "))) }</p> }
                 if *moved_sites { <p>{ language.of(MOVED_SITES) }</p> }
             </div>
             <button type="button" class="button" disabled={!state.can_undo()} onclick={click(|app| app.change(|state| state.builder.undo()))}>
-                { icon(Icon::Undo) }<span>{ language.say(Word::UndoTyping) }</span>
+                { icon(Icon::Undo) }<span>{ language.of(word::UNDO_TYPING) }</span>
             </button>
             <button type="button" class="button" onclick={save}>{ icon(Icon::Save) }<span>{ language.of(SAVE) }</span></button>
             <button type="button" class="button primary" data-action="run-built" onclick={click(builder::run)}>
-                { icon(Icon::Play) }<span>{ language.say(Word::RunIt) }</span>
+                { icon(Icon::Play) }<span>{ language.of(word::RUN_IT) }</span>
             </button>
         </div>
     }

@@ -40,9 +40,9 @@ pub(super) fn link(form: &Form, table: &[Step]) -> Html {
     };
     html! {
         <>
-            { field("latency", form.say("Latency", "延迟"), Format::Latency, &latency) }
-            { field("loss", form.say("Loss", "丢包率"), Format::Share, "0%") }
-            { field("duplicate", form.say("Duplicates", "重复率"), Format::Share, "0%") }
+            { field("latency", form.say(words("Latency", "延迟")), Format::Latency, &latency) }
+            { field("loss", form.say(words("Loss", "丢包率")), Format::Share, "0%") }
+            { field("duplicate", form.say(words("Duplicates", "重复率")), Format::Share, "0%") }
         </>
     }
 }
@@ -54,13 +54,13 @@ pub(super) fn sites(form: &Form) -> Html {
     let commit = form.change(|document, typed: String| changes::set_sites(document, typed.parse().unwrap_or(0)));
     let usual = form.document.get(&latency).map_or(USUAL_LATENCY.exact(), |value| Format::Time.show(value));
     let site = |site: usize| {
-        let label = format!("{} {}", form.say("Site", "站点"), site + 1);
+        let label = format!("{} {}", form.say(words("Site", "站点")), site + 1);
         form.input(&path!["network", "sites", site], &label, Format::Names, "")
     };
     let pair = |(a, b): (usize, usize)| {
         let places = [format!("{a}-{b}"), format!("{b}-{a}")].map(|key| path!["network", "site-pairs", &*key]);
         let written = places.iter().find(|place| form.document.get(&place[..]).is_some());
-        let label = format!("{} {a} ↔ {b}", form.say("Sites", "站点"));
+        let label = format!("{} {a} ↔ {b}", form.say(words("Sites", "站点")));
         let is_shown = written.is_some() || (3..=MOST_PAIRED).contains(&count);
         is_shown.then(|| form.input(written.unwrap_or(&places[0]), &label, Format::Time, &usual))
     };
@@ -68,22 +68,22 @@ pub(super) fn sites(form: &Form) -> Html {
     let content = html! {
         <>
             <div class="builder-fields">
-                { form.count(&place, form.say("Number of sites", "站点数"), count.max(1).to_string(), (1, Some(most)), commit) }
+                { form.count(&place, form.say(words("Number of sites", "站点数")), count.max(1).to_string(), (1, Some(most)), commit) }
                 if count > 0 {
-                    { form.input(&latency, form.say("Added between sites", "站点间附加延迟"), Format::Time, &usual) }
+                    { form.input(&latency, form.say(words("Added between sites", "站点间附加延迟")), Format::Time, &usual) }
                 } else {
                     <p class="builder-hint beside">
-                        { form.say("A message from one site to another takes longer.", "从一个站点发往另一个站点的消息耗时更长。") }
+                        { form.say(words("A message from one site to another takes longer.", "从一个站点发往另一个站点的消息耗时更长。")) }
                     </p>
                 }
             </div>
             if count >= most && most < MOST_SITES {
-                <p class="builder-hint">{ form.say("More sites need more nodes.", "要增加站点，请先增加节点。") }</p>
+                <p class="builder-hint">{ form.say(words("More sites need more nodes.", "要增加站点，请先增加节点。")) }</p>
             }
             if count > 0 { <div class="builder-fields">{ for (0..count).map(site) }</div> }
             if !pairs.is_empty() {
                 <details class="builder-fold" data-fold="pairs">
-                    <summary>{ form.say("Latency of each pair", "每对站点的延迟") }</summary>
+                    <summary>{ form.say(words("Latency of each pair", "每对站点的延迟")) }</summary>
                     <div class="builder-fields">{ for pairs }</div>
                 </details>
             }

@@ -40,8 +40,8 @@ pub(super) fn section(form: &Form) -> Html {
                 <>{ for about.parts.iter().map(|part| count(form, part)) }</>
             </div>
             <p class="faint">{ form.language.of(about.summary) }</p>
-            { fold("settings", form.say("Settings", "设置"), set, settings.len(), fields) }
-            { fold("bugs", form.say("Bugs to switch on", "可开启的缺陷"), bugs_on, about.bugs.len(), about.bugs.iter().map(|it| bug(form, it)).collect()) }
+            { fold("settings", form.say(words("Settings", "设置")), set, settings.len(), fields) }
+            { fold("bugs", form.say(words("Bugs to switch on", "可开启的缺陷")), bugs_on, about.bugs.len(), about.bugs.iter().map(|it| bug(form, it)).collect()) }
         </>
     };
     form.section(words("Cluster", "集群"), &["protocol", "nodes", "config", "bugs"], content)
@@ -63,7 +63,7 @@ fn choice(form: &Form) -> Html {
     };
     let app = form.app.clone();
     let choose = Callback::from(move |name: String| builder::set_protocol(&app, &name));
-    form.select(&path!["protocol"], form.say("Protocol", "协议"), options, choose)
+    form.select(&path!["protocol"], form.say(words("Protocol", "协议")), options, choose)
 }
 
 fn count(form: &Form, part: &'static Part) -> Html {
@@ -71,7 +71,7 @@ fn count(form: &Form, part: &'static Part) -> Html {
     let value = form.document.get(&place).map_or(part.usual.to_string(), |count| Format::Value.show(count));
     let commit =
         form.change(|document, typed: String| changes::set_count(document, part.name, Format::Value.read(&typed)));
-    let label = format!("{} {}", part.name, form.say("nodes", "节点数"));
+    let label = format!("{} {}", part.name, form.say(words("nodes", "节点数")));
     form.count(&place, &label, value, (part.least, None), commit)
 }
 
@@ -81,7 +81,7 @@ fn setting(form: &Form, setting: &SettingForm) -> Html {
     let field = if setting.choices.is_empty() {
         form.input(&place, &setting.name, format, &default)
     } else {
-        let usual = format!("{default} ({})", form.say("default", "默认"));
+        let usual = format!("{default} ({})", form.say(words("default", "默认")));
         let others = setting.choices.iter().filter(|it| Some(*it) != setting.default.as_ref());
         form.choice(&place, &setting.name, others.cloned().collect(), Some(usual))
     };

@@ -37,17 +37,17 @@ pub(super) fn section(form: &Form) -> Html {
     let content = html! {
         <>
             <div class="builder-fields">
-                { form.input(&path!["until"], form.say("The run ends at", "运行结束于"), Format::Time, &usual.until.to_string()) }
-                { form.input(&path!["pace"], form.say("Shown per second", "每秒播放"), Format::Time, &usual.pace.exact()) }
-                { form.input(&path!["seed"], form.say("Seed", "种子"), Format::Value, &usual.seed.to_string()) }
+                { form.input(&path!["until"], form.say(words("The run ends at", "运行结束于")), Format::Time, &usual.until.to_string()) }
+                { form.input(&path!["pace"], form.say(words("Shown per second", "每秒播放")), Format::Time, &usual.pace.exact()) }
+                { form.input(&path!["seed"], form.say(words("Seed", "种子")), Format::Value, &usual.seed.to_string()) }
             </div>
             { for ["until", "pace", "seed"].map(|key| form.mistake(&path![key])) }
             <Ruler length={length(form.document)} marks={shown.clone().filter_map(mark).collect::<Vec<_>>()} />
-            <div class="builder-buttons" role="group" aria-label={form.say("Add a fault", "添加故障")}>
+            <div class="builder-buttons" role="group" aria-label={form.say(words("Add a fault", "添加故障"))}>
                 { for faults::offered(form.outline.about).take(COMMON).enumerate().map(adder) }
             </div>
             <>{ for shown.map(|entry| row(form, entry)) }</>
-            if count > MOST_SHOWN { <p class="faint">{ form.say("The file has more entries.", "文件中还有更多条目。") }</p> }
+            if count > MOST_SHOWN { <p class="faint">{ form.say(words("The file has more entries.", "文件中还有更多条目。")) }</p> }
         </>
     };
     form.section(words("Time line", "时间线"), &[], content)
@@ -74,17 +74,17 @@ fn row(form: &Form, entry: usize) -> Html {
         <div class="builder-entry" role="group" aria-label={name(form, entry)} data-entry={current}>
             <div class="builder-content">
                 <div class="builder-fields">
-                    { form.input(&key("at"), form.say("At", "时刻"), Format::Time, "") }
-                    { form.select(&key("kind"), form.say("What happens", "发生什么"), kinds, choose) }
+                    { form.input(&key("at"), form.say(words("At", "时刻")), Format::Time, "") }
+                    { form.select(&key("kind"), form.say(words("What happens", "发生什么")), kinds, choose) }
                     { details(form, entry, current) }
                     if repeats {
-                        { form.input(&key("every"), form.say("Again every", "重复间隔"), Format::Time, "") }
-                        { form.input(&key("times"), form.say("Times", "次数"), Format::Value, "") }
+                        { form.input(&key("every"), form.say(words("Again every", "重复间隔")), Format::Time, "") }
+                        { form.input(&key("times"), form.say(words("Times", "次数")), Format::Value, "") }
                     }
                 </div>
                 { form.mistake(&table) }
             </div>
-            { form.remover(&table, format!("{} {}", form.say("Remove:", "移除："), name(form, entry))) }
+            { form.remover(&table, format!("{} {}", form.say(words("Remove:", "移除：")), name(form, entry))) }
         </div>
     }
 }
@@ -92,28 +92,31 @@ fn row(form: &Form, entry: usize) -> Html {
 /// The fields for what an entry says besides its time. `own` is the key of its kind.
 fn details(form: &Form, entry: usize, own: &'static str) -> Html {
     let key = |key: &str| path!["timeline", entry, key];
-    let node = || form.target(&key(own), form.say("Node", "节点"), None);
-    let (from, to) = (form.say("From", "从"), form.say("To", "到"));
+    let node = || form.target(&key(own), form.say(words("Node", "节点")), None);
+    let (from, to) = (form.say(words("From", "从")), form.say(words("To", "到")));
     let wide = |label, format| html! { <div class="double">{ form.input(&key(own), label, format, "") }</div> };
     let fields = match kind_of(form.document, entry).map(|kind| kind.shape) {
         None if own.is_empty() => vec![],
-        None => vec![wide(form.say("Message", "消息"), Format::Value)],
+        None => vec![wide(form.say(words("Message", "消息")), Format::Value)],
         Some(Shape::Nothing) => vec![],
         Some(Shape::Node) => vec![node()],
         Some(Shape::Clock) => vec![
             node(),
-            form.input(&key("offset"), form.say("Offset", "偏移"), Format::Time, "0s"),
-            form.input(&key("drift"), form.say("Drift", "漂移"), Format::Text, "0ppm"),
+            form.input(&key("offset"), form.say(words("Offset", "偏移")), Format::Time, "0s"),
+            form.input(&key("drift"), form.say(words("Drift", "漂移")), Format::Text, "0ppm"),
         ],
         Some(Shape::Disk) => {
-            vec![node(), form.input(&key("write"), form.say("A write takes", "写入耗时"), Format::Time, "0s")]
+            vec![node(), form.input(&key("write"), form.say(words("A write takes", "写入耗时")), Format::Time, "0s")]
         }
         Some(Shape::Request) => vec![node(), workloads::request_fields(form, &key("op"), false)],
         Some(Shape::TwoNodes) => [(0usize, from), (1, to)]
             .map(|(end, label)| form.target(&path!["timeline", entry, own, end], label, None))
             .into(),
         Some(Shape::Groups) => {
-            vec![wide(form.say("Cut off from the rest (n1 n2 | n3)", "与其余节点隔开（n1 n2 | n3）"), Format::Groups)]
+            vec![wide(
+                form.say(words("Cut off from the rest (n1 n2 | n3)", "与其余节点隔开（n1 n2 | n3）")),
+                Format::Groups,
+            )]
         }
         Some(Shape::AllLinks) => vec![network::link(form, &key(own))],
         Some(Shape::OneLink) => {

@@ -27,10 +27,10 @@ pub(super) fn section(form: &Form) -> Html {
     let content = html! {
         <>
             { for (0..count.min(MOST_SHOWN)).map(|index| workload(form, index)) }
-            if count > MOST_SHOWN { <p class="faint">{ form.say("The file has more workloads.", "文件中还有更多负载。") }</p> }
+            if count > MOST_SHOWN { <p class="faint">{ form.say(words("The file has more workloads.", "文件中还有更多负载。")) }</p> }
             <div class="builder-buttons">
                 <button type="button" class="button" id={adder_id(&path!["workload"])} {onclick}>
-                    { icon(Icon::Add) }<span>{ form.say("Add a workload", "添加负载") }</span>
+                    { icon(Icon::Add) }<span>{ form.say(words("Add a workload", "添加负载")) }</span>
                 </button>
             </div>
         </>
@@ -40,10 +40,12 @@ pub(super) fn section(form: &Form) -> Html {
 
 fn workload(form: &Form, index: usize) -> Html {
     let (table, key) = (path!["workload", index], |key: &str| path!["workload", index, key]);
-    let name = format!("{} {}", form.say("Workload", "负载"), index + 1);
+    let name = format!("{} {}", form.say(words("Workload", "负载")), index + 1);
     let waits = form.document.get(&key("think")).is_some();
-    let rhythms =
-        [("every", form.say("at a steady rate", "固定速率")), ("think", form.say("after each answer", "收到应答之后"))];
+    let rhythms = [
+        ("every", form.say(words("at a steady rate", "固定速率"))),
+        ("think", form.say(words("after each answer", "收到应答之后"))),
+    ];
     let rhythms = rhythms.map(|(key, name)| (key.to_owned(), name.to_owned())).to_vec();
     let rhythm = form.change(move |document, chosen: String| {
         let table = path!["workload", index];
@@ -55,23 +57,23 @@ fn workload(form: &Form, index: usize) -> Html {
         <div class="builder-entry" role="group" aria-label={name.clone()}>
             <div class="builder-content">
                 <div class="builder-fields">
-                    { form.target(&key("at"), form.say("Who asks", "请求者"), Some(form.say("every client", "每个客户端"))) }
-                    { form.select(&key("loop"), form.say("When", "时机"), option_list(rhythms, if waits { "think" } else { "every" }), rhythm) }
+                    { form.target(&key("at"), form.say(words("Who asks", "请求者")), Some(form.say(words("every client", "每个客户端")))) }
+                    { form.select(&key("loop"), form.say(words("When", "时机")), option_list(rhythms, if waits { "think" } else { "every" }), rhythm) }
                     if waits {
-                        { form.input(&key("think"), form.say("Think time", "思考时间"), Format::Time, "") }
-                        { form.input(&key("patience"), form.say("Longest wait", "最长等待"), Format::Time, "1s") }
+                        { form.input(&key("think"), form.say(words("Think time", "思考时间")), Format::Time, "") }
+                        { form.input(&key("patience"), form.say(words("Longest wait", "最长等待")), Format::Time, "1s") }
                     } else {
-                        { form.input(&key("every"), form.say("Every", "间隔"), Format::Time, "") }
+                        { form.input(&key("every"), form.say(words("Every", "间隔")), Format::Time, "") }
                     }
-                    { form.input(&key("from"), form.say("From", "开始"), Format::Time, "0s") }
-                    { form.input(&key("until"), form.say("Until", "结束"), Format::Time, &length(form.document).exact()) }
-                    { form.input(&key("keys"), form.say("Keys", "键的数量"), Format::Value, "1") }
-                    { form.choice(&key("skew"), form.say("Skew of keys", "键的倾斜度"), skews, Some(form.say("none", "无").to_owned())) }
+                    { form.input(&key("from"), form.say(words("From", "开始")), Format::Time, "0s") }
+                    { form.input(&key("until"), form.say(words("Until", "结束")), Format::Time, &length(form.document).exact()) }
+                    { form.input(&key("keys"), form.say(words("Keys", "键的数量")), Format::Value, "1") }
+                    { form.choice(&key("skew"), form.say(words("Skew of keys", "键的倾斜度")), skews, Some(form.say(words("none", "无")).to_owned())) }
                 </div>
                 if form.document.get(&key("mix")).is_some() { { mix(form, index) } } else { { requests(form, index) } }
                 { form.mistake(&table) }
             </div>
-            { form.remover(&table, format!("{} {name}", form.say("Remove:", "移除："))) }
+            { form.remover(&table, format!("{} {name}", form.say(words("Remove:", "移除：")))) }
         </div>
     }
 }
@@ -88,7 +90,7 @@ fn requests(form: &Form, index: usize) -> Html {
     let count = form.document.list(&list).len();
     let row = |nth: usize| {
         let place = path!["workload", index, "ops", nth];
-        let remove = format!("{} {}", form.say("Remove request", "移除请求"), nth + 1);
+        let remove = format!("{} {}", form.say(words("Remove request", "移除请求")), nth + 1);
         html! {
             <div class="builder-row"><div class="builder-fields">{ request_fields(form, &place, true) }</div>{ form.remover(&place, remove) }</div>
         }
@@ -105,11 +107,11 @@ fn requests(form: &Form, index: usize) -> Html {
         <>
             { for (0..count.min(MOST_SHOWN)).map(row) }
             <p class="builder-hint">
-                <button type="button" class="link" id={adder_id(&list)} {onclick}>{ form.say("Add a request", "添加请求") }</button>
-                { form.say(
+                <button type="button" class="link" id={adder_id(&list)} {onclick}>{ form.say(words("Add a request", "添加请求")) }</button>
+                { form.say(words(
                     " Each turn draws one. {k} becomes a key, {n} the turn's number, and {node} a node.",
                     " 每轮随机抽取一个。{k} 代表一个键，{n} 代表轮次，{node} 代表一个节点。",
-                ) }
+                )) }
             </p>
         </>
     }
@@ -120,7 +122,7 @@ pub(super) fn request_fields(form: &Form, place: &[Step], is_drawn: bool) -> Htm
     let ops = form.outline.about.ops;
     let below = |keys: &[Step]| [place, keys].concat();
     let Some(op) = ops.iter().find(|op| form.document.get(&below(&path![op.name])).is_some()) else {
-        return form.input(place, form.say("Request", "请求"), Format::Value, "");
+        return form.input(place, form.say(words("Request", "请求")), Format::Value, "");
     };
     let whole = place.to_vec();
     let choose = form.change(move |document, name: String| {
@@ -136,6 +138,6 @@ pub(super) fn request_fields(form: &Form, place: &[Step], is_drawn: bool) -> Htm
     };
     let names = ops.iter().map(|op| (op.name.to_owned(), op.name.to_owned())).collect();
     html! {
-        <>{ form.select(place, form.say("Request", "请求"), option_list(names, op.name), choose) }<>{ for op.fields.iter().map(field) }</></>
+        <>{ form.select(place, form.say(words("Request", "请求")), option_list(names, op.name), choose) }<>{ for op.fields.iter().map(field) }</></>
     }
 }

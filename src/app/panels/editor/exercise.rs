@@ -8,7 +8,7 @@ use crate::app::icons::{Icon, icon};
 use crate::app::panels::clients;
 use crate::app::panels::controls::button;
 use crate::app::state::State;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_check::verdict::Level;
 use netsplit_explore::grade::{Difference, FailingRun};
 use netsplit_explore::hunt::FaultKind;
@@ -53,63 +53,63 @@ pub(super) fn exercise(app: &App, state: &State, language: Language) -> Html {
         Callback::from(move |_: MouseEvent| act(&app))
     };
     let level = |(place, kinds): (usize, &&'static [&'static str])| {
-        let faults: Vec<_> = kinds.iter().map(|kind| language.say(fault(kind))).collect();
+        let faults: Vec<_> = kinds.iter().map(|kind| language.of(fault(kind))).collect();
         let faults = if faults.is_empty() {
-            language.say(Word::NoFaults).to_owned()
+            language.of(word::NO_FAULTS).to_owned()
         } else {
-            faults.join(language.say(Word::Comma))
+            faults.join(language.of(word::COMMA))
         };
         let failed = place == exercise_runner.passed() && exercise_runner.failure().is_some();
         let (class, sign, how) = match () {
-            () if place < exercise_runner.shown_as_passed() => ("good", icon(Icon::Check), Word::Passed),
-            () if failed => ("bad", icon(Icon::Close), Word::NotPassed),
-            () => ("open", html! { <span class="level-dot" /> }, Word::Open),
+            () if place < exercise_runner.shown_as_passed() => ("good", icon(Icon::Check), word::PASSED),
+            () if failed => ("bad", icon(Icon::Close), word::NOT_PASSED),
+            () => ("open", html! { <span class="level-dot" /> }, word::OPEN),
         };
         html! {
             <li {class} aria-current={(place == exercise_runner.passed() && exercise_runner.is_busy()).then_some("step")}>
-                { sign }<span>{ faults }<span class="hidden">{ ": " }{ language.say(how) }</span></span>
+                { sign }<span>{ faults }<span class="hidden">{ ": " }{ language.of(how) }</span></span>
             </li>
         }
     };
     let all = exercise_runner.levels().len();
     html! {
         <section class="exercise" data-passed={exercise_runner.shown_as_passed().to_string()} data-busy={exercise_runner.is_busy().to_string()}>
-            <h3>{ language.say(Word::ExerciseLevels) }</h3>
+            <h3>{ language.of(word::EXERCISE_LEVELS) }</h3>
             { origin(&exercise_runner.origin, act(script::open_original), language) }
             <ol class="verdicts">{ for exercise_runner.levels().iter().enumerate().map(level) }</ol>
             <div class="find-actions">
                 if exercise_runner.is_busy() {
-                    { button(Some(Icon::Close), language.say(Word::GiveUp), act(script::stop_judging)) }
-                    <span class="faint" role="status">{ language.fill(Word::Examining, &[("level", &(exercise_runner.passed() + 1).to_string()), ("share", &exercise_runner.progress().to_string())]) }</span>
+                    { button(Some(Icon::Close), language.of(word::GIVE_UP), act(script::stop_judging)) }
+                    <span class="faint" role="status">{ language.pick(word::examining(exercise_runner.passed() + 1, exercise_runner.progress())) }</span>
                 } else {
                     <button type="button" class="button primary" onclick={act(script::judge)} disabled={!state.editor.mistakes.is_empty() || exercise_runner.origin == Origin::Loading} data-action="examine">
-                        { icon(Icon::Search) }<span>{ language.say(Word::Examine) }</span>
+                        { icon(Icon::Search) }<span>{ language.of(word::EXAMINE) }</span>
                     </button>
                 }
                 if exercise_runner.best >= all && exercise_runner.name().is_some() {
-                    { button(None, language.say(Word::ShowSolution), act(script::show_solution)) }
+                    { button(None, language.of(word::SHOW_SOLUTION), act(script::show_solution)) }
                 }
             </div>
             <div role="status">
                 if let Some(found) = exercise_runner.failure().and_then(|failure| failure.run.as_ref()) {
-                    <p class="wrong">{ language.fill(Word::SolutionFails, &[("level", &(exercise_runner.passed() + 1).to_string()), ("subject", &broken(state, found, language))]) }</p>
+                    <p class="wrong">{ language.pick(word::solution_fails(exercise_runner.passed() + 1, broken(state, found, language))) }</p>
                     <button type="button" class="button" onclick={act(script::show_failure)} data-action="show-failure">
-                        { icon(Icon::Play) }<span>{ language.fill(Word::ShowFailure, &[("count", &found.events.to_string())]) }</span>
+                        { icon(Icon::Play) }<span>{ language.pick(word::show_failure(found.events)) }</span>
                     </button>
                 } else if let Some(failure) = exercise_runner.failure() {
-                    <p class="wrong">{ language.fill(Word::HuntFailed, &[("reason", language.told(&failure.reason, &failure.reason_zh))]) }</p>
+                    <p class="wrong">{ language.pick(word::hunt_failed(language.told(&failure.reason, &failure.reason_zh))) }</p>
                 } else if exercise_runner.passed() >= all && matches!(exercise_runner.origin, Origin::Changed(..)) {
                     <p>{ language.of(CHANGED_PASSED) }</p>
                 } else if exercise_runner.passed() >= all {
-                    <p class="good">{ icon(Icon::Check) }{ language.say(Word::AllPassed) }</p>
+                    <p class="good">{ icon(Icon::Check) }{ language.of(word::ALL_PASSED) }</p>
                 }
                 if exercise_runner.is_outdated(&state.editor.text) {
-                    <p class="faint">{ language.say(Word::EditedSinceCheck) }</p>
+                    <p class="faint">{ language.of(word::EDITED_SINCE_CHECK) }</p>
                 }
                 if exercise_runner.best > exercise_runner.passed() && !exercise_runner.is_busy() {
-                    <p class="faint">{ language.fill(Word::BestSoFar, &[("count", &exercise_runner.best.to_string()), ("all", &all.to_string())]) }</p>
+                    <p class="faint">{ language.pick(word::best_so_far(exercise_runner.best, all)) }</p>
                 }
-                if let Some(reason) = exercise_runner.failed() { <p class="wrong">{ language.fill(Word::HuntFailed, &[("reason", reason)]) }</p> }
+                if let Some(reason) = exercise_runner.failed() { <p class="wrong">{ language.pick(word::hunt_failed(reason)) }</p> }
             </div>
         </section>
     }
@@ -141,11 +141,11 @@ fn origin(origin: &Origin, onclick: Callback<MouseEvent>, language: Language) ->
 fn broken(state: &State, found: &FailingRun, language: Language) -> String {
     let invariant = state.lab.about().invariants.iter().find(|invariant| invariant.name == found.subject);
     let model = Level::ALL.into_iter().find(|level| level.name() == found.subject);
-    let model = model.map(|level| language.say(clients::name(level)));
+    let model = model.map(|level| language.of(clients::name(level)));
     invariant.map(|invariant| language.of(invariant.statement)).or(model).unwrap_or(&found.subject).to_owned()
 }
 
 /// What a kind of fault in an exam is called.
-fn fault(name: &str) -> Word {
-    FaultKind::named(name).map_or(Word::KindOther, kind_of_fault)
+fn fault(name: &str) -> Words {
+    FaultKind::named(name).map_or(word::KIND_OTHER, kind_of_fault)
 }

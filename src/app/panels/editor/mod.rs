@@ -12,7 +12,7 @@ use crate::app::actions::{editor, script, script_file};
 use crate::app::editor_state::{EditorState, FIELD};
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_script::Mistake;
 use yew::prelude::*;
 
@@ -48,7 +48,7 @@ pub(super) fn Editor(props: &EditorProps) -> Html {
                 { copy::highlighted(editor, &lit) }
                 <textarea id={FIELD} class="editor-field" value={editor.text.clone()} oninput={on(&app, editor::input)}
                     onkeydown={on(&app, editor::key)} spellcheck="false" autocapitalize="off" autocorrect="off"
-                    autocomplete="off" aria-label={language.say(Word::Script)} aria-describedby="script-said script-way-out"
+                    autocomplete="off" aria-label={language.of(word::SCRIPT)} aria-describedby="script-said script-way-out"
                     aria-invalid={(!editor.mistakes.is_empty()).to_string()} />
             </div>
             <div class="editor-foot">
@@ -56,13 +56,13 @@ pub(super) fn Editor(props: &EditorProps) -> Html {
                 <output::LatestOutput />
                 <div class="editor-status">
                     <div id="script-said" role="status">{ said(&app, editor, language) }</div>
-                    <p id="script-way-out" class="faint large-only">{ language.say(Word::LeaveEditor) }</p>
+                    <p id="script-way-out" class="faint large-only">{ language.of(word::LEAVE_EDITOR) }</p>
                 </div>
                 if let Some(reason) = &editor.file_error { <p class="wrong" role="alert">{ reason.told(language) }</p> }
                 { drafts::warning(&app) }
             </div>
-            <p class="faint">{ language.say(Word::ScriptHow) }</p>
-            <p class="faint large-only">{ language.say(Word::EditorKeys) }</p>
+            <p class="faint">{ language.of(word::SCRIPT_HOW) }</p>
+            <p class="faint large-only">{ language.of(word::EDITOR_KEYS) }</p>
         </div>
     }
 }
@@ -84,8 +84,8 @@ fn completions(app: &App, offers: &[String], language: Language) -> Html {
     };
     html! {
         <div class="editor-offers" onmousedown={toolbar::keep_focus()}>
-            <ul aria-label={language.say(Word::Completions)}>{ for offers.iter().map(one) }</ul>
-            <span class="faint large-only">{ language.say(Word::CompleteHow) }</span>
+            <ul aria-label={language.of(word::COMPLETIONS)}>{ for offers.iter().map(one) }</ul>
+            <span class="faint large-only">{ language.of(word::COMPLETE_HOW) }</span>
         </div>
     }
 }
@@ -99,14 +99,14 @@ fn said(app: &App, editor: &EditorState, language: Language) -> Html {
         let app = app.clone();
         let onclick = Callback::from(move |_: MouseEvent| script::rerun(&app));
         return html! {
-            <p>{ language.say(Word::OtherScriptRuns) }{ " " }
-                <button type="button" class="link" {onclick} data-action="run-edit">{ language.say(Word::RunEdit) }</button>
+            <p>{ language.of(word::OTHER_SCRIPT_RUNS) }{ " " }
+                <button type="button" class="link" {onclick} data-action="run-edit">{ language.of(word::RUN_EDIT) }</button>
             </p>
         };
     }
     let warnings = &editor.warnings;
     if editor.mistakes.is_empty() && warnings.is_empty() {
-        return html! { <p class="good">{ icon(Icon::Check) }{ language.say(Word::ScriptRuns) }</p> };
+        return html! { <p class="good">{ icon(Icon::Check) }{ language.of(word::SCRIPT_RUNS) }</p> };
     }
     let one = |mistake: &Mistake| {
         let (line, _) = mistake.place(&editor.text);
@@ -114,7 +114,7 @@ fn said(app: &App, editor: &EditorState, language: Language) -> Html {
         let span = mistake.span.start as usize..mistake.span.end as usize;
         let app = app.clone();
         let onclick = Callback::from(move |_: MouseEvent| editor::select(&app, span.clone()));
-        let place = language.fill(Word::LineNumber, &[("line", &line.to_string())]);
+        let place = language.pick(word::line_number(line));
         html! { <li><button type="button" class="link" {onclick}>{ place }</button>{ " " }{ what }</li> }
     };
     if editor.mistakes.is_empty() {

@@ -3,7 +3,7 @@
 use crate::app::actions::run;
 use crate::app::describe;
 use crate::app::panels::use_app;
-use crate::locale::Word;
+use crate::locale::word;
 use netsplit_scenario::script::{may_print, printed_in};
 use yew::prelude::*;
 
@@ -31,7 +31,7 @@ pub(super) fn LatestOutput() -> Html {
     };
     html! {
         <p class="editor-output">
-            <button type="button" class="link" {onclick}>{ app.language().fill(Word::PrintedAt, &[("node", node), ("time", &time)]) }</button>
+            <button type="button" class="link" {onclick}>{ app.language().pick(word::printed_at(node, &time)) }</button>
             <samp class="printed" title={texts.join("\n")}>{ texts.join(" · ") }</samp>
         </p>
     }

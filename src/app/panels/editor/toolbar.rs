@@ -5,7 +5,7 @@ use crate::app::editing::search;
 use crate::app::editor_state::{EditorState, FILE, SEARCH};
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
-use crate::locale::{Language, Word};
+use crate::locale::{Language, Words, word};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -15,8 +15,8 @@ pub(super) fn keep_focus() -> Callback<MouseEvent> {
 }
 
 pub(super) fn toolbar(app: &App, editor: &EditorState, language: Language) -> Html {
-    let tool = |sign: Icon, word: Word, key: &str, works: bool, act: fn(&App)| {
-        let (app, label) = (app.clone(), language.say(word));
+    let tool = |sign: Icon, word: Words, key: &str, works: bool, act: fn(&App)| {
+        let (app, label) = (app.clone(), language.of(word));
         let onclick = Callback::from(move |_: MouseEvent| act(&app));
         html! {
             <button type="button" class="button bare" title={format!("{label} ({key})")} aria-label={label}
@@ -26,7 +26,7 @@ pub(super) fn toolbar(app: &App, editor: &EditorState, language: Language) -> Ht
     let matches = search::matches(&editor.text, &editor.query);
     let number = matches.iter().position(|found| *found == editor.selection);
     let number = number.map_or(if matches.is_empty() { "0" } else { "–" }.to_owned(), |at| (at + 1).to_string());
-    let count = language.fill(Word::MatchOfAll, &[("number", &number), ("all", &matches.len().to_string())]);
+    let count = language.pick(word::match_of_all(&number, matches.len()));
     let searches = !editor.query.is_empty();
     let oninput = {
         let app = app.clone();
@@ -50,25 +50,28 @@ pub(super) fn toolbar(app: &App, editor: &EditorState, language: Language) -> Ht
             field.set_value(""); // Or the same file could not be chosen again.
         })
     };
-    let (fill, word) =
-        if app.state().editor_fills() { (Icon::Shrink, Word::ShowAllPanels) } else { (Icon::Grow, Word::FillEditor) };
+    let (fill, word) = if app.state().editor_fills() {
+        (Icon::Shrink, word::SHOW_ALL_PANELS)
+    } else {
+        (Icon::Grow, word::FILL_EDITOR)
+    };
     html! {
         <div class="editor-tools">
             <input id={SEARCH} class="field" type="search" value={editor.query.clone()} {oninput} {onkeydown} autocomplete="off"
-                autocapitalize="off" spellcheck="false" aria-label={language.say(Word::SearchScript)}
-                placeholder={language.say(Word::SearchScript)} aria-keyshortcuts="Control+F" />
+                autocapitalize="off" spellcheck="false" aria-label={language.of(word::SEARCH_SCRIPT)}
+                placeholder={language.of(word::SEARCH_SCRIPT)} aria-keyshortcuts="Control+F" />
             <span class="editor-count faint" role="status">if searches { { count } }</span>
             if searches {
-                { tool(Icon::Up, Word::PreviousMatch, "Shift+Enter", !matches.is_empty(), editor::previous_match) }
-                { tool(Icon::Down, Word::NextMatch, "Enter", !matches.is_empty(), editor::next_match) }
+                { tool(Icon::Up, word::PREVIOUS_MATCH, "Shift+Enter", !matches.is_empty(), editor::previous_match) }
+                { tool(Icon::Down, word::NEXT_MATCH, "Enter", !matches.is_empty(), editor::next_match) }
             }
             <span class="spacer" />
             if !searches {
-                { tool(Icon::Undo, Word::UndoTyping, "Ctrl+Z", editor.history.can_undo(), |app| editor::undo(app, false)) }
-                { tool(Icon::Redo, Word::RedoTyping, "Ctrl+Shift+Z", editor.history.can_redo(), |app| editor::undo(app, true)) }
+                { tool(Icon::Undo, word::UNDO_TYPING, "Ctrl+Z", editor.history.can_undo(), |app| editor::undo(app, false)) }
+                { tool(Icon::Redo, word::REDO_TYPING, "Ctrl+Shift+Z", editor.history.can_redo(), |app| editor::undo(app, true)) }
             }
-            { tool(Icon::Folder, Word::OpenScript, "Ctrl+O", true, |_| script_file::choose()) }
-            { tool(Icon::Save, Word::SaveScript, "Ctrl+S", true, script_file::save) }
+            { tool(Icon::Folder, word::OPEN_SCRIPT, "Ctrl+O", true, |_| script_file::choose()) }
+            { tool(Icon::Save, word::SAVE_SCRIPT, "Ctrl+S", true, script_file::save) }
             { tool(fill, word, "F2", true, script::fill_window) }
             <input id={FILE} type="file" hidden=true {onchange} />
         </div>

@@ -14,7 +14,7 @@ use crate::app::handle::App;
 use crate::app::icons::Icon;
 use crate::app::metrics_state::Kept;
 use crate::app::ui::{Dialog, Place};
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_plot::{Chart, Theme as Ground, svg};
 use netsplit_scenario::{Scenario, catalogue};
 use netsplit_sim::Span;
@@ -52,7 +52,7 @@ fn style(language: Language, size: (f64, f64)) -> Style {
 pub(crate) fn performance(app: &App) -> Html {
     let language = app.language();
     let metrics = app.metrics().borrow();
-    let Some(now) = metrics.now() else { return html! { <p class="empty">{ language.say(Word::Measuring) }</p> } };
+    let Some(now) = metrics.now() else { return html! { <p class="empty">{ language.of(word::MEASURING) }</p> } };
     let charts = style(language, SMALL).all(&metrics.shown());
     let open = {
         let app = app.clone();
@@ -63,7 +63,7 @@ pub(crate) fn performance(app: &App) -> Html {
     };
     html! {
         <div class="performance-page">
-            <div class="performance-bar">{ limit(app) }{ button(Some(Icon::Grow), language.say(Word::PlotsLarge), open) }</div>
+            <div class="performance-bar">{ limit(app) }{ button(Some(Icon::Grow), language.of(word::PLOTS_LARGE), open) }</div>
             { numbers::requests(now, language) }
             { for charts.iter().map(plots::plot) }
             { numbers::latencies(now, language, false) }
@@ -92,7 +92,7 @@ fn limit(app: &App) -> Html {
         html! { <option value={limit.exact()} selected={limit == current}>{ limit.to_string() }</option> }
     };
     html! {
-        <label class="performance-limit"><span>{ language.say(Word::InTimeWithin) }</span>
+        <label class="performance-limit"><span>{ language.of(word::IN_TIME_WITHIN) }</span>
             <select class="field" {onchange} data-action="limit">
                 { for [20, 50, 100, 200, 500, 1_000, 2_000, 5_000].into_iter().map(option) }
             </select>
@@ -121,16 +121,16 @@ pub(crate) fn Performance() -> Html {
     let open = app.state().ui.dialog == Some(Dialog::Performance);
     let needs_runtime = app.state().lab.capabilities().needs_runtime;
     let choices = [
-        Tab { id: Page::Run, label: language.say(Word::ThisRun).into(), panel: "performance-body" },
-        Tab { id: Page::Vary, label: language.say(Word::VarySetting).into(), panel: "performance-body" },
+        Tab { id: Page::Run, label: language.of(word::THIS_RUN).into(), panel: "performance-body" },
+        Tab { id: Page::Vary, label: language.of(word::VARY_SETTING).into(), panel: "performance-body" },
     ];
     let choose = {
         let page = page.clone();
         Callback::from(move |to| page.set(to))
     };
     html! {
-        <Frame of={Dialog::Performance} label={language.say(Word::Performance)}>
-            { head(&app, Dialog::Performance, Word::Performance, tabs(language.say(Word::Performance), &choices, *page, choose)) }
+        <Frame of={Dialog::Performance} label={language.of(word::PERFORMANCE)}>
+            { head(&app, Dialog::Performance, word::PERFORMANCE, tabs(language.of(word::PERFORMANCE), &choices, *page, choose)) }
             <div class="dialog-body" id="performance-body" role="tabpanel" tabindex="0" aria-labelledby="performance-title">
                 if open {
                     { match *page {
@@ -147,7 +147,7 @@ pub(crate) fn Performance() -> Html {
 fn this_run(app: &App) -> Html {
     let language = app.language();
     let metrics = app.metrics().borrow();
-    let Some(now) = metrics.now() else { return html! { <p class="empty">{ language.say(Word::Measuring) }</p> } };
+    let Some(now) = metrics.now() else { return html! { <p class="empty">{ language.of(word::MEASURING) }</p> } };
     let runs = metrics.shown();
     let charts = style(language, room(false)).all(&runs);
     html! {
@@ -175,11 +175,11 @@ fn comparison(app: &App, kept: Option<&Kept>, under_way: bool) -> Html {
             })
         };
         let with = match kept {
-            Some(kept) if !under_way => language.fill(Word::ComparedWith, &[("run", &kept.title)]),
-            _ => language.say(Word::Measuring).to_owned(),
+            Some(kept) if !under_way => language.pick(word::compared_with(&kept.title)),
+            _ => language.of(word::MEASURING).to_owned(),
         };
         return html! {
-            <p class="compared" role="status"><span data-compared="">{ with }</span>{ icon_button(Icon::Close, language.say(Word::CompareNot), drop) }</p>
+            <p class="compared" role="status"><span data-compared="">{ with }</span>{ icon_button(Icon::Close, language.of(word::COMPARE_NOT), drop) }</p>
         };
     }
     let keep = {
@@ -191,7 +191,7 @@ fn comparison(app: &App, kept: Option<&Kept>, under_way: bool) -> Html {
             app.change_ui(|_| ());
         })
     };
-    html! { <>{ button(Some(Icon::Duplicate), language.say(Word::KeepRun), keep) }{ rivals(app) }</> }
+    html! { <>{ button(Some(Icon::Duplicate), language.of(word::KEEP_RUN), keep) }{ rivals(app) }</> }
 }
 
 /// Protocols that understand the same requests, to play the same scenario with.
@@ -222,7 +222,7 @@ fn rivals(app: &App) -> Html {
         html! { <option value={about.name}>{ language.of(about.title) }</option> }
     };
     html! {
-        <label class="performance-limit"><span>{ language.say(Word::CompareWith) }</span>
+        <label class="performance-limit"><span>{ language.of(word::COMPARE_WITH) }</span>
             <select class="field" {onchange} data-action="rival"><option value="" selected=true>{ "–" }</option>{ for others.iter().map(option) }</select>
         </label>
     }
@@ -310,5 +310,5 @@ fn saving(language: Language, save: impl Fn(Kind) -> Callback<MouseEvent>) -> Ht
         html! { <button type="button" class="button" onclick={save(kind)} data-save={name}>{ name }</button> }
     };
     let kinds = [(Kind::Csv, "CSV"), (Kind::Json, "JSON"), (Kind::Svg, "SVG"), (Kind::Png, "PNG")];
-    html! { <div class="performance-bar"><span>{ language.say(Word::SaveAs) }</span>{ for kinds.map(one) }</div> }
+    html! { <div class="performance-bar"><span>{ language.of(word::SAVE_AS) }</span>{ for kinds.map(one) }</div> }
 }

@@ -2,12 +2,13 @@
 
 use crate::app::describe::span;
 use crate::app::metrics_state::Kept;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_sim::Span;
 use netsplit_study::performance::Served;
 use netsplit_study::performance::chart::Shown;
 use netsplit_study::performance::figure::{FIGURES, Unit, share};
 use netsplit_study::performance::uptime::Uptime;
+use netsplit_text::Bilingual;
 use yew::prelude::*;
 
 /// What became of the requests, in a sentence.
@@ -15,26 +16,23 @@ pub(super) fn requests(run: &Kept, language: Language) -> Html {
     let performance = &run.performance;
     let tally = &performance.all.tally;
     if tally.asked() == 0 {
-        return html! { <p class="faint" data-requests="">{ language.say(Word::NobodyAsked) }</p> };
+        return html! { <p class="faint" data-requests="">{ language.of(word::NOBODY_ASKED) }</p> };
     }
-    let gaps = [("done", tally.in_time.to_string()), ("all", tally.settled().to_string())];
-    let gaps = gaps.each_ref().map(|(name, value)| (*name, value.as_str()));
-    let others = [
-        (Word::Late, tally.late),
-        (Word::Refused, tally.refused),
-        (Word::Unanswered, tally.unanswered),
-        (Word::StillOpen, tally.open),
-        (Word::Unsupported, tally.unsupported),
-    ];
-    let others = others.into_iter().filter(|(_, count)| *count > 0);
-    let other = |(word, count): (Word, u32)| {
-        html! { <span class="request-fate">{ language.fill(word, &[("count", &count.to_string())]) }</span> }
+    let other = |text: fn(u32) -> Bilingual, count: u32| {
+        (count > 0).then(|| html! { <span class="request-fate">{ language.pick(text(count)) }</span> })
     };
+    let others = [
+        other(word::late, tally.late),
+        other(word::refused, tally.refused),
+        other(word::unanswered, tally.unanswered),
+        other(word::still_open, tally.open),
+        other(word::unsupported, tally.unsupported),
+    ];
     let share = share(tally.in_time.into(), tally.settled().into()).map(|share| Unit::Share.text(share));
     html! {
         <p class="requests" data-requests="">
             <strong>{ share.unwrap_or_else(|| "–".to_owned()) }</strong>
-            <span>{ language.fill(Word::AnsweredInTime, &gaps) }{ for others.map(other) }</span>
+            <span>{ language.pick(word::answered_in_time(tally.in_time, tally.settled())) }{ for others.into_iter().flatten() }</span>
         </p>
     }
 }
@@ -72,7 +70,7 @@ fn time(nanos: Option<u64>) -> String {
 pub(super) fn latencies(run: &Kept, language: Language, wide: bool) -> Html {
     let performance = &run.performance;
     let several = performance.kinds.len() > 1;
-    let all = several.then_some((language.say(Word::AllTogether), &performance.all));
+    let all = several.then_some((language.of(word::ALL_TOGETHER), &performance.all));
     let kinds = performance.kinds.iter().map(|(kind, served)| (kind.as_str(), served)).chain(all);
     let row = |(kind, Served { latency, .. }): (&str, &Served)| {
         let at = |thousandths| time(latency.percentile(thousandths));
@@ -90,14 +88,14 @@ pub(super) fn latencies(run: &Kept, language: Language, wide: bool) -> Html {
         }
         cells
     };
-    let (mean, least, most) = (language.say(Word::Mean), language.say(Word::Least), language.say(Word::Most));
-    let count = language.say(Word::Answers);
+    let (mean, least, most) = (language.of(word::MEAN), language.of(word::LEAST), language.of(word::MOST));
+    let count = language.of(word::ANSWERS);
     let heads: &[&str] = match wide {
         true => &[count, mean, least, "p50", "p95", "p99", most],
         false => &[count, "p50", "p95", most],
     };
     let rows = kinds.filter(|(_, served)| !served.latency.is_empty()).map(row).collect();
-    table(language.say(Word::Latency), heads, rows)
+    table(language.of(word::LATENCY), heads, rows)
 }
 
 /// Who was there for how long: the system, the leader, and each node.
@@ -109,18 +107,14 @@ pub(super) fn whereabouts(run: &Kept, language: Language) -> Html {
         vec![name, up, uptime.outages.len().to_string(), repair(uptime.mttf()), repair(uptime.mttr())]
     };
     let mut rows = Vec::new();
-    rows.extend(performance.service.as_ref().map(|service| row(language.say(Word::TheService).to_owned(), service)));
+    rows.extend(performance.service.as_ref().map(|service| row(language.of(word::THE_SERVICE).to_owned(), service)));
     rows.extend(performance.led.as_ref().map(|led| row(led.role.to_owned(), &led.uptime)));
     let few = performance.nodes.len() <= 12;
     for node in performance.nodes.iter().filter(|node| few || !node.uptime.outages.is_empty()) {
         let name = run.names().get(node.node.index()).cloned().unwrap_or_default();
         rows.push(row(name, &node.uptime));
     }
-    table(
-        language.say(Word::There),
-        &[language.say(Word::TimeShare), language.say(Word::Outages), "MTTF", "MTTR"],
-        rows,
-    )
+    table(language.of(word::THERE), &[language.of(word::TIME_SHARE), language.of(word::OUTAGES), "MTTF", "MTTR"], rows)
 }
 
 /// What was sent, in all and for each request.
@@ -131,7 +125,7 @@ pub(super) fn traffic(run: &Kept, language: Language) -> Html {
         let number = figure.of(&run.performance)?;
         Some(vec![language.of(figure.word).to_owned(), self::number(figure.unit, number)])
     };
-    table(language.say(Word::Cost), &[""], figures.filter_map(row).collect())
+    table(language.of(word::COST), &[""], figures.filter_map(row).collect())
 }
 
 /// What was sent, by type of message.
@@ -139,8 +133,8 @@ pub(super) fn types(run: &Kept, language: Language) -> Html {
     let row = |(name, volume): &(&str, netsplit_study::performance::traffic::Volume)| {
         vec![(*name).to_owned(), volume.messages.to_string(), volume.bytes.to_string()]
     };
-    let heads = [language.say(Word::Count), language.say(Word::Bytes)];
-    table(language.say(Word::MessageTypes), &heads, run.performance.traffic.types.iter().map(row).collect())
+    let heads = [language.of(word::COUNT), language.of(word::BYTES)];
+    table(language.of(word::MESSAGE_TYPES), &heads, run.performance.traffic.types.iter().map(row).collect())
 }
 
 /// Every figure of the runs, side by side.
@@ -153,9 +147,9 @@ pub(super) fn figures(runs: &[Shown], language: Language) -> Html {
         known.then(|| std::iter::once(language.of(figure.word).to_owned()).chain(numbers.iter().map(text)).collect())
     };
     let heads: Vec<String> = match runs {
-        [_] => vec![language.say(Word::ThisRun).to_owned()],
+        [_] => vec![language.of(word::THIS_RUN).to_owned()],
         runs => (1..).zip(runs).map(|(nth, run): (usize, &Shown)| format!("{nth} {}", run.name)).collect(),
     };
     let heads: Vec<&str> = heads.iter().map(String::as_str).collect();
-    table(language.say(Word::Figures), &heads, FIGURES.iter().filter_map(row).collect())
+    table(language.of(word::FIGURES), &heads, FIGURES.iter().filter_map(row).collect())
 }

@@ -7,7 +7,7 @@ use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::icons::Icon;
 use crate::app::metrics_state::SweepState;
-use crate::locale::{ErrorMessage, Language, Localise, Word};
+use crate::locale::{ErrorMessage, Language, Localise, word};
 use netsplit_scenario::script::{Setting, design};
 use netsplit_script::Value;
 use netsplit_study::vary::{Measured, Plan, Variation, values};
@@ -90,16 +90,16 @@ pub(super) fn Varying() -> Html {
     let option = |(name, _): &(String, String)| html! { <option value={name.clone()} /> };
     html! {
         <>
-            <p>{ language.say(Word::VaryHow) }</p>
+            <p>{ language.of(word::VARY_HOW) }</p>
             <form class="vary-form" {onsubmit}>
-                <label><span>{ language.say(Word::VaryKey) }</span>
+                <label><span>{ language.of(word::VARY_KEY) }</span>
                     <input class="field" list="vary-keys" value={(*key).clone()} oninput={choose} spellcheck="false" autocomplete="off" data-vary="key" />
                     <datalist id="vary-keys">{ for known.iter().map(option) }</datalist></label>
-                <label class="vary-values"><span>{ language.say(Word::VaryValues) }</span>
+                <label class="vary-values"><span>{ language.of(word::VARY_VALUES) }</span>
                     <input class="field" value={(*list).clone()} oninput={write(&list)} spellcheck="false" autocomplete="off" data-vary="values" /></label>
-                <label><span>{ language.say(Word::VarySeeds) }</span>
+                <label><span>{ language.of(word::VARY_SEEDS) }</span>
                     <input class="field" inputmode="numeric" size="5" value={(*seeds).clone()} oninput={write(&seeds)} data-vary="seeds" /></label>
-                <button type="submit" class="button primary" data-action="vary">{ language.say(Word::RunIt) }</button>
+                <button type="submit" class="button primary" data-action="vary">{ language.of(word::RUN_IT) }</button>
             </form>
             if let Some(reason) = &*wrong { <p class="wrong" role="alert">{ reason.told(language) }</p> }
             <Outcome />
@@ -111,7 +111,7 @@ pub(super) fn Varying() -> Html {
 fn begin(app: &App, key: &str, list: &str, seeds: &str) -> Result<(), ErrorMessage> {
     let language = app.language();
     let count = seeds.trim().parse::<u64>().ok().filter(|count| (1..=MOST_SEEDS).contains(count));
-    let count = count.ok_or_else(|| ErrorMessage::new(Word::BadSeeds, &[("most", &MOST_SEEDS.to_string())]))?;
+    let count = count.ok_or_else(|| ErrorMessage::from(word::bad_seeds(MOST_SEEDS)))?;
     let scenario = app.state().lab.session().scenario().clone();
     let plan = Plan {
         bases: vec![(describe::title(&scenario, language).to_owned(), scenario)],
@@ -150,10 +150,10 @@ fn Outcome() -> Html {
             { progress(&app, sweep, language) }
             if let Some(reason) = &sweep.refused { <p class="wrong" role="alert">{ language.either(&reason.localise()) }</p> }
             if let Some(figure) = figure {
-                <label class="performance-limit vary-figure"><span>{ language.say(Word::Figures) }</span>
+                <label class="performance-limit vary-figure"><span>{ language.of(word::FIGURES) }</span>
                     <select class="field" {onchange} data-action="figure">{ for figures.iter().map(option) }</select></label>
                 { plots::plot(&style(language, room(true)).varied(variation, figure)) }
-                <p class="faint">{ language.say(Word::VaryPlot) }</p>
+                <p class="faint">{ language.of(word::VARY_PLOT) }</p>
                 { downloads(&app, figure) }
             }
         </>
@@ -169,12 +169,12 @@ fn progress(app: &App, sweep: &SweepState, language: Language) -> Html {
             app.change_ui(|_| ());
         })
     };
-    let told = language.fill(Word::RunsDone, &[("done", &done.to_string()), ("all", &all.to_string())]);
+    let told = language.pick(word::runs_done(done, all));
     html! {
         <div class="performance-bar" data-study={if sweep.is_running() { "running" } else { "over" }}>
             <progress max={all.to_string()} value={done.to_string()} aria-label={told.clone()} />
             <span>{ told }</span>
-            if sweep.is_running() { { button(Some(Icon::Close), language.say(Word::Cancel), stop) } }
+            if sweep.is_running() { { button(Some(Icon::Close), language.of(word::CANCEL), stop) } }
         </div>
     }
 }

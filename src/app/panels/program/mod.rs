@@ -12,7 +12,7 @@ use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::programs::{Pending, ProgramState, digest};
 use crate::app::state::State;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_sim::{Span, Time};
 use netsplit_text::{Words, told, words};
 use yew::prelude::*;
@@ -57,7 +57,7 @@ pub(super) fn notice(app: &App) -> Html {
     html! {
         <div class="program-notice">
             { progress(&state.programs, language) }
-            if state.programs.pending().is_some() { { button(None, language.say(Word::Cancel), act(ProgramState::cancel)) } }
+            if state.programs.pending().is_some() { { button(None, language.of(word::CANCEL), act(ProgramState::cancel)) } }
         </div>
     }
 }
@@ -72,7 +72,7 @@ fn progress(programs: &ProgramState, language: Language) -> Html {
         <p class="program-progress">
             <span role="status">{ language.of(RUNNING) }</span>
             <progress max={of.0.max(1).to_string()} value={reached.0.to_string()} aria-label={language.of(RUNNING)} />
-            if of.0 >= Span::secs(1).0 { <span class="faint">{ language.either(&amount).to_owned() }</span> }
+            if of.0 >= Span::secs(1).0 { <span class="faint">{ language.pick(amount) }</span> }
         </p>
     }
 }

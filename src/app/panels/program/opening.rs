@@ -10,7 +10,7 @@ use crate::app::panels::dialog::{Frame, head};
 use crate::app::panels::use_app;
 use crate::app::programs::{Field, Pending, ProgramFile, WantedRun};
 use crate::app::ui::Dialog;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_text::{Words, told, words};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -48,8 +48,8 @@ pub(crate) fn OpenProgram() -> Html {
         Callback::from(move |()| program::closed(&app))
     };
     html! {
-        <Frame of={Dialog::Program} label={app.say(Word::RunProgram)} {onclose}>
-            { head(&app, Dialog::Program, Word::RunProgram, Html::default()) }
+        <Frame of={Dialog::Program} label={app.say(word::RUN_PROGRAM)} {onclose}>
+            { head(&app, Dialog::Program, word::RUN_PROGRAM, Html::default()) }
             <div class="dialog-body">if app.state().ui.dialog == Some(Dialog::Program) { <Opening /> }</div>
         </Frame>
     }
@@ -132,7 +132,7 @@ fn asking(wanted: &WantedRun, is_found: bool, language: Language) -> Html {
         ),
         (None, _) => told!("This scenario runs {name}. Choose that file.", "这个场景运行 {name}。请选择该文件。"),
     };
-    html! { <p data-program-wanted="">{ language.either(&said).to_owned() }</p> }
+    html! { <p data-program-wanted="">{ language.pick(said) }</p> }
 }
 
 /// Where a file is dropped or chosen. The whole page takes drops.
@@ -154,7 +154,7 @@ fn choice(app: &App, chosen: Option<&ProgramFile>, language: Language) -> Html {
                 }
             </p>
             <label class="button">
-                { icon(Icon::Folder) }<span>{ language.say(Word::ChooseFile) }</span>
+                { icon(Icon::Folder) }<span>{ language.of(word::CHOOSE_FILE) }</span>
                 <input type="file" class="hidden" {onchange} data-program-choice="" />
             </label>
         </div>
@@ -173,7 +173,7 @@ fn differing(app: &App, chosen: &ProgramFile, wanted: &WantedRun, language: Lang
     );
     html! {
         <>
-            <p role="alert" data-program-differs="">{ language.either(&said).to_owned() }</p>
+            <p role="alert" data-program-differs="">{ language.pick(said) }</p>
             <div class="form-actions">{ button(Some(Icon::Play), language.of(ANYWAY), act(app, program::start)) }</div>
         </>
     }
@@ -219,7 +219,7 @@ fn options(app: &App, language: Language) -> Html {
             <div class="program-fields">{ for Field::ALL.into_iter().filter(|field| form.shows(*field)).map(one) }</div>
             <div class="form-actions">
                 <button type="submit" class="button primary" data-action="run-program">
-                    { icon(Icon::Play) }<span>{ language.say(Word::RunIt) }</span>
+                    { icon(Icon::Play) }<span>{ language.of(word::RUN_IT) }</span>
                 </button>
             </div>
         </form>

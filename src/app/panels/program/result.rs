@@ -6,7 +6,7 @@ use crate::app::browser;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::panels::use_app;
-use crate::locale::{Language, Word};
+use crate::locale::{Language, word};
 use netsplit_scenario::Selection;
 use netsplit_scenario::program::{Stopped, Summary, named, report};
 use netsplit_text::{Words, words};
@@ -60,7 +60,7 @@ pub(crate) fn ProgramResult() -> Html {
             if !stopped.is_empty() { <section class="part"><h3>{ language.of(STOPPED) }</h3>{ for stopped }</section> }
             if let Some(summary) = judged {
                 <section class="part" data-program-figures="">
-                    <h3>{ language.say(Word::Figures) }</h3>
+                    <h3>{ language.of(word::FIGURES) }</h3>
                     <ul class="plain">{ for summary.statistics.lines().iter().map(|line| html! { <li>{ language.either(line).to_owned() }</li> }) }</ul>
                 </section>
             }

@@ -48,7 +48,7 @@ impl Painter<'_> {
     }
 
     fn site_name(&self, site: u16) -> String {
-        self.glance.lang.either(&told!("site {}", "站点 {}", site + 1)).to_owned()
+        self.glance.lang.pick(told!("site {}", "站点 {}", site + 1))
     }
 
     fn caption(&self, text: &str, at: Point) {
