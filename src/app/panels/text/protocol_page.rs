@@ -1,0 +1,54 @@
+//! The tab with the protocol's page and its pictures.
+
+use crate::app::browser;
+use crate::app::handle::App;
+use crate::app::panels::markdown::markdown;
+use crate::app::panels::{picture, use_app};
+use crate::locale::word;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// The protocol's own page, loaded when somebody opens it; parsed once, and once more when its pictures look otherwise.
+#[component]
+pub(super) fn ProtocolPage() -> Html {
+    let app = use_app();
+    let about = app.state().lab.about();
+    let text = use_state(|| Rc::<str>::from(about.page));
+    {
+        let text = text.clone();
+        use_effect_with((about.name, about.page), move |(name, page)| {
+            if !page.is_empty() {
+                return text.set((*page).into());
+            }
+            let address = format!("protocols/{name}.md");
+            spawn_local(async move {
+                if let Some(page) = browser::fetch(&address).await {
+                    text.set(page.into());
+                }
+            });
+        });
+    }
+    let looks = ((*text).clone(), app.state().ui.theme, app.language());
+    let page = use_memo(looks, |(text, ..)| markdown(text, &|file, alt| figure(&app, file, alt)));
+    html! {
+        <>
+            { (*page).clone() }
+            <p class="faint source">{ about.source }</p>
+        </>
+    }
+}
+
+/// A picture, which is small here and can be shown large.
+fn figure(app: &App, file: &str, alt: &str) -> Html {
+    let label = app.language().pick(word::enlarge_picture(alt));
+    let onclick = {
+        let (app, file, alt) = (app.clone(), file.to_owned(), alt.to_owned());
+        Callback::from(move |_: MouseEvent| picture::show(&app, &file, &alt))
+    };
+    html! {
+        <button type="button" class="figure-button" {onclick} aria-haspopup="dialog" aria-label={label}>
+            <img class="figure" src={picture::address(app, file)} alt="" loading="lazy" />
+        </button>
+    }
+}
