@@ -62,7 +62,7 @@ fn expand(tree: &str, before: &[String]) -> Vec<Module> {
 fn imports(code: &str) -> impl Iterator<Item = &str> {
     let item = |(at, _): &(usize, &str)| {
         let before = code[..*at].rsplit('\n').next().unwrap_or_default().trim();
-        before.is_empty() || before.starts_with("pub")
+        before.is_empty() || (before.starts_with("pub") && !before.contains(' '))
     };
     code.match_indices("use ").filter(item).filter_map(|(at, found)| Some(code[at + found.len()..].split_once(';')?.0))
 }
