@@ -3,38 +3,23 @@
 //! The input must be valid JSON without white space around it; every part that comes out is, too.
 
 use netsplit_check::formats::Value;
+use serde::Deserialize;
+use serde_json::value::RawValue;
 use std::borrow::Cow;
 
 /// Values that are nested deeper are compared as text.
 const DEEPEST: usize = 32;
 
-/// The length of the value at the start of a text.
-fn length(text: &str) -> usize {
-    let (mut depth, mut in_string, mut escaped) = (0_usize, false, false);
-    for (at, byte) in text.bytes().enumerate() {
-        match byte {
-            _ if escaped => escaped = false,
-            b'\\' if in_string => escaped = true,
-            b'"' if in_string && depth == 0 => return at + 1,
-            b'"' => in_string = !in_string,
-            _ if in_string => {}
-            b'[' | b'{' => depth += 1,
-            b']' | b'}' if depth == 1 => return at + 1,
-            b']' | b'}' if depth > 1 => depth -= 1,
-            b']' | b'}' | b',' | b' ' | b'\t' | b'\r' | b'\n' if depth == 0 => return at,
-            _ => {}
-        }
-    }
-    text.len()
-}
-
-/// The values directly inside an array or an object, keys among them.
+/// The values directly inside an array or an object, keys among them. Each is read only when it is asked for.
 fn parts(mut rest: &str) -> impl Iterator<Item = &str> {
     std::iter::from_fn(move || {
         let next = rest.trim_start_matches([',', ':', ' ', '\t', '\r', '\n']);
-        let part;
-        (part, rest) = next.split_at(length(next));
-        (!part.is_empty()).then_some(part)
+        if next.is_empty() || next.starts_with([']', '}']) {
+            return None;
+        }
+        let part = <&RawValue>::deserialize(&mut serde_json::Deserializer::from_str(next)).ok()?.get();
+        rest = &next[part.len()..];
+        Some(part)
     })
 }
 

@@ -1,6 +1,7 @@
-//! The digest that names a program: SHA-256, after FIPS 180-4.
+//! The digest that names a program: its SHA-256.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
+use sha2::{Digest as _, Sha256};
 use std::fmt;
 use std::str::FromStr;
 
@@ -12,67 +13,11 @@ pub struct Digest([u8; 32]);
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NotADigest;
 
-/// The first 32 bits of the fractions of the square roots of the first 8 primes (section 5.3.3)...
-const INITIAL: [u32; 8] = roots(2);
-/// ...and of the cube roots of the first 64 (section 4.2.2).
-const ROUNDS: [u32; 64] = roots(3);
-
-const fn roots<const N: usize>(degree: u32) -> [u32; N] {
-    let (mut all, mut found, mut number) = ([0; N], 0, 2_u128);
-    while found < N {
-        let mut divisor = 2;
-        while number % divisor != 0 {
-            divisor += 1;
-        }
-        if divisor == number {
-            let (mut root, mut bit) = (0_u128, 1 << 36);
-            while bit > 0 {
-                if (root | bit).pow(degree) <= number << (32 * degree) {
-                    root |= bit;
-                }
-                bit >>= 1;
-            }
-            all[found] = root as u32;
-            found += 1;
-        }
-        number += 1;
-    }
-    all
-}
-
 impl Digest {
     /// The digest of these bytes.
     pub fn of(bytes: &[u8]) -> Digest {
-        let (blocks, rest) = bytes.as_chunks::<64>();
-        let mut end = [rest, &[0x80]].concat();
-        end.resize((end.len() + 8).next_multiple_of(64) - 8, 0);
-        end.extend((8 * bytes.len() as u64).to_be_bytes());
-        let state = blocks.iter().chain(end.as_chunks().0).fold(INITIAL, compress);
-        Digest(std::array::from_fn(|at| state[at / 4].to_be_bytes()[at % 4]))
+        Digest(Sha256::digest(bytes).into())
     }
-}
-
-/// Section 6.2.2.
-fn compress(state: [u32; 8], block: &[u8; 64]) -> [u32; 8] {
-    let mut words = [0_u32; 64];
-    for (word, bytes) in words.iter_mut().zip(block.as_chunks().0) {
-        *word = u32::from_be_bytes(*bytes);
-    }
-    for at in 16..64 {
-        let (early, late) = (words[at - 15], words[at - 2]);
-        let early = early.rotate_right(7) ^ early.rotate_right(18) ^ (early >> 3);
-        let late = late.rotate_right(17) ^ late.rotate_right(19) ^ (late >> 10);
-        words[at] = words[at - 16].wrapping_add(early).wrapping_add(words[at - 7]).wrapping_add(late);
-    }
-    let [mut a, mut b, mut c, mut d, mut e, mut f, mut g, mut h] = state;
-    for (word, round) in words.iter().zip(&ROUNDS) {
-        let of_e = (e.rotate_right(6) ^ e.rotate_right(11) ^ e.rotate_right(25)).wrapping_add((e & f) ^ (!e & g));
-        let of_a = (a.rotate_right(2) ^ a.rotate_right(13) ^ a.rotate_right(22)).wrapping_add((a & b) ^ (c & (a ^ b)));
-        let sum = h.wrapping_add(of_e).wrapping_add(*round).wrapping_add(*word);
-        (h, g, f, e, d, c, b, a) = (g, f, e, d.wrapping_add(sum), c, b, a, sum.wrapping_add(of_a));
-    }
-    let added = [a, b, c, d, e, f, g, h];
-    std::array::from_fn(|at| state[at].wrapping_add(added[at]))
 }
 
 impl fmt::Display for Digest {
