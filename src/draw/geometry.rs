@@ -1,5 +1,7 @@
 //! Points, hulls and easing: the plane geometry of the drawings.
 
+use netsplit_text::internal::SharedSort;
+
 /// A point or a direction, in CSS pixels; y points down.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Point {
@@ -115,7 +117,7 @@ impl Rect {
 /// The corners of the convex hull, clockwise on the screen; of fewer than three points, the points.
 pub fn hull(points: &[Point]) -> Vec<Point> {
     let mut sorted = points.to_vec();
-    sorted.sort_by(|a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
+    sorted.shared_sort_by(|a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
     sorted.dedup();
     if sorted.len() < 3 {
         return sorted;

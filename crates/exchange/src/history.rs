@@ -9,6 +9,7 @@ use netsplit_scenario::Session;
 use netsplit_scenario::program::maelstrom::{Record, Workload};
 use netsplit_scenario::verdicts::asked;
 use netsplit_sim::EventId;
+use netsplit_text::internal::SharedSort;
 use netsplit_text::line;
 use serde_json::{Value, json};
 
@@ -85,7 +86,7 @@ pub fn edn(session: &dyn Session) -> Export {
                 None => {}
             }
         }
-        events.sort_by_key(|(when, _)| *when);
+        events.shared_sort_by_key(|(when, _)| *when);
         events.iter().enumerate().map(|(index, (_, event))| format!("{{:index {index}, {event}}}\n")).collect()
     })
 }

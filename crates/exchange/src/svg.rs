@@ -6,6 +6,7 @@ use crate::svg_phrase::{Labels, Phrase};
 use netsplit_sim::trace::{MessageRow, What};
 use netsplit_sim::{InterventionKind, NodeId, Time};
 use netsplit_study::picture;
+use netsplit_text::internal::SharedSort;
 use netsplit_text::markup;
 use std::collections::BTreeMap;
 
@@ -182,7 +183,7 @@ impl<'a> Picture<'a> {
         let (session, mut contents) = (self.story.session(), BTreeMap::new());
         picture::sent(session, self.story.events(), &mut |id, content| drop(contents.insert(id, content)));
         let mut messages: Vec<_> = self.story.messages().collect();
-        messages.sort_by_key(|(id, _)| contents.get(id).is_some_and(|content| content.is_heartbeat));
+        messages.shared_sort_by_key(|(id, _)| contents.get(id).is_some_and(|content| content.is_heartbeat));
         let mut labelled = None;
         for (id, message) in messages.into_iter().filter(|(_, message)| message.name.from != message.name.to) {
             let ((from, to), content) = (self.ends(message), contents.get(&id));

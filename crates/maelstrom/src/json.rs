@@ -3,6 +3,7 @@
 //! The input must be valid JSON without white space around it; every part that comes out is, too.
 
 use netsplit_check::formats::Value;
+use netsplit_text::internal::SharedSort;
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use std::borrow::Cow;
@@ -76,7 +77,7 @@ fn nested(text: &str, depth: usize) -> Value {
         [b'{', ..] if depth > 0 => {
             let entry = |(name, part): (Cow<str>, &str)| (Value::Text(name.into_owned()), nested(part, depth - 1));
             let mut entries: Vec<(Value, Value)> = fields(text).into_iter().flatten().map(entry).collect();
-            entries.sort();
+            entries.shared_sort();
             Value::Map(entries)
         }
         _ => text.parse().map_or_else(|_| Value::Number(text.to_owned()), Value::Int),

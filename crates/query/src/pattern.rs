@@ -7,6 +7,7 @@
 
 use netsplit_sim::trace::{Fate, MessageRow, Trace, What};
 use netsplit_sim::{EventId, MsgId, NodeId};
+use netsplit_text::internal::SharedSort;
 use std::collections::BTreeMap;
 
 /// A pattern.
@@ -87,7 +88,7 @@ pub fn find(trace: &Trace, pattern: Pattern, kind: Option<&str>) -> Vec<Match> {
         Pattern::Gathering(least) => search.gatherings(least),
         Pattern::Again => search.repetitions(),
     };
-    found.sort_by_cached_key(|found| (found.events.last().copied(), found.messages.last().copied()));
+    found.shared_sort_by_key(|found| (found.events.last().copied(), found.messages.last().copied()));
     found
 }
 
@@ -203,7 +204,7 @@ impl<'a> Search<'a> {
     /// All messages: on each way in the order in which they were sent, copies with what they are copies of.
     fn in_order_of_sending(self) -> Vec<(MsgId, &'a MessageRow)> {
         let mut all: Vec<(MsgId, &MessageRow)> = self.messages().collect();
-        all.sort_by_key(|(id, row)| (row.name.from, row.name.to, row.name.nth, *id));
+        all.shared_sort_by_key(|(id, row)| (row.name.from, row.name.to, row.name.nth, *id));
         all
     }
 
@@ -301,7 +302,7 @@ impl Lineage {
                 Visit::Leave(way) => drop(open.get_mut(&way).and_then(Vec::pop)),
             }
         }
-        lineage.nearest.sort_unstable();
+        lineage.nearest.shared_sort();
         lineage
     }
 }

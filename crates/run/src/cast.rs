@@ -9,6 +9,7 @@ use crate::problem::Problem;
 use crate::tree::Tree;
 use netsplit_protocols::{About, Bugs, Cast};
 use netsplit_sim::{Intervention, Network, Planned};
+use netsplit_text::internal::CollectMap;
 use serde_json::{Error, Value};
 use std::collections::BTreeMap;
 use std::convert::Infallible;
@@ -27,7 +28,7 @@ pub(crate) fn settings(scenario: &Scenario) -> Value {
 /// Which of the settings is to blame for an error that does not say so: those that fail alone, tried one by one.
 pub(crate) fn blame(settings: &BTreeMap<String, Tree>, all: &Error, alone: fn(Value) -> Option<Error>) -> Unplayable {
     let fails = |(name, value): (&String, &Tree)| {
-        let error = alone(Tree::Map(BTreeMap::from([(name.clone(), value.clone())])).into())?;
+        let error = alone(Tree::Map([(name.clone(), value.clone())].collect_map()).into())?;
         Some(Unplayable::new(Problem::Unreadable(error.to_string())).within(name.as_str()))
     };
     settings
@@ -48,7 +49,7 @@ pub(crate) fn network(scenario: &Scenario) -> Network {
     Network {
         link: scenario.link,
         timing: scenario.timing,
-        special: scenario.special.iter().map(|(from, to, link)| ((*from, *to), *link)).collect(),
+        special: scenario.special.iter().map(|(from, to, link)| ((*from, *to), *link)).collect_map(),
         ..Network::default()
     }
 }

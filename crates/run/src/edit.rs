@@ -8,6 +8,7 @@ use crate::tree::Tree;
 use crate::{catalogue, names};
 use netsplit_protocols::{About, FieldKind};
 use netsplit_sim::{Intervention, MsgName, NodeId, Planned, Seed, Target, Topology};
+use netsplit_text::internal::SharedSort;
 
 /// A change to a scenario's network.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -50,7 +51,7 @@ pub fn edit(scenario: &Scenario, change: &Change) -> Result<Edited, Unplayable> 
         Change::Link(a, b) => {
             let mut edges = edges_without(scenario, about, *a, *b)?;
             edges.push((*a.min(b), *a.max(b)));
-            edges.sort_unstable();
+            edges.shared_sort();
             Ok(wired(scenario, about, Topology::Edges(edges)))
         }
         Change::Unlink(a, b) => Ok(wired(scenario, about, Topology::Edges(edges_without(scenario, about, *a, *b)?))),
@@ -97,7 +98,7 @@ fn add(scenario: &Scenario, about: &'static About, part: usize, beside: Option<N
         && let Some(Some(beside)) = beside.map(|beside| after(beside.0))
     {
         edges.push((beside.min(NodeId(new)), beside.max(NodeId(new))));
-        edges.sort_unstable();
+        edges.shared_sort();
     }
     Ok(edited)
 }

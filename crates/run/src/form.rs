@@ -2,14 +2,14 @@
 
 use crate::tree::Tree;
 use netsplit_protocols::{About, FieldKind, OpForm};
+use netsplit_text::internal::CollectMap;
 use serde_json::Value;
-use std::collections::BTreeMap;
 
 /// An operation with a text filled in for each of its fields. What does not fit its field is refused when the
 /// operation is invoked, with a reason.
 pub fn operation(form: &OpForm, texts: &[String]) -> Tree {
     let fields = form.fields.iter().zip(texts).map(|(field, text)| (field.name.to_owned(), content(field.kind, text)));
-    Tree::Map(BTreeMap::from([(form.name.to_owned(), Tree::Map(fields.collect()))]))
+    Tree::Map([(form.name.to_owned(), Tree::Map(fields.collect_map()))].collect_map())
 }
 
 fn content(kind: FieldKind, text: &str) -> Tree {

@@ -5,6 +5,7 @@ use crate::model::Scenario;
 use crate::tree::Tree;
 use crate::{catalogue, names};
 use netsplit_sim::NodeId;
+use netsplit_text::internal::CollectMap;
 use std::collections::BTreeMap;
 
 /// The key of what the protocol tolerates.
@@ -18,7 +19,7 @@ impl Scenario {
     /// The settings that the protocol sees.
     pub fn settings(&self) -> BTreeMap<String, Tree> {
         let own = self.config.iter().filter(|(key, _)| !KEYS.contains(&key.as_str()));
-        own.map(|(key, value)| (key.clone(), value.clone())).collect()
+        own.map(|(key, value)| (key.clone(), value.clone())).collect_map()
     }
 
     /// Keeps a table under a reserved key, or removes the key if the table is empty.
@@ -26,7 +27,7 @@ impl Scenario {
         self.config.remove(key);
         if !table.is_empty() {
             let entries = table.into_iter().map(|(key, value)| (key.to_owned(), value));
-            self.config.insert(key.to_owned(), Tree::Map(entries.collect()));
+            self.config.insert(key.to_owned(), Tree::Map(entries.collect_map()));
         }
     }
 

@@ -6,6 +6,7 @@ use crate::reserved::SITES;
 use crate::tree::Tree;
 use netsplit_protocols::{Impossible, Words, words};
 use netsplit_sim::{NodeId, Sites, Span};
+use netsplit_text::internal::CollectMap;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most sites that a scenario can have.
@@ -65,7 +66,8 @@ pub(crate) fn table(plan: &SitePlan, scenario: &Scenario) -> Vec<(&'static str, 
         ("sites", Tree::List(plan.groups.iter().map(|group| scenario.named(group)).collect())),
         ("site-latency", Tree::Text(plan.latency.exact())),
     ];
-    table.extend((!plan.pairs.is_empty()).then(|| ("site-pairs", Tree::Map(plan.pairs.iter().map(pair).collect()))));
+    table
+        .extend((!plan.pairs.is_empty()).then(|| ("site-pairs", Tree::Map(plan.pairs.iter().map(pair).collect_map()))));
     table
 }
 

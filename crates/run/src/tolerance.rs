@@ -8,6 +8,7 @@ use crate::problem::Problem;
 use crate::tree::Tree;
 use netsplit_protocols::{Impossible, Words, words};
 use netsplit_sim::{Latency, Link, Localise, NodeId, Ratio, Span};
+use netsplit_text::internal::CollectMap;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The table's name in a file, and its key in [`Scenario::config`].
@@ -112,7 +113,7 @@ pub(crate) fn table(tolerance: &Tolerance, scenario: &Scenario) -> Vec<(&'static
         ("delay", delay.map(|delay| Tree::Text(delay.exact()))),
         ("drift", drift.map(|drift| Tree::Text(format!("{drift}ppm")))),
         ("offset", offset.map(|offset| Tree::Text(offset.exact()))),
-        ("requests", (!requests.is_empty()).then(|| Tree::Map(intervals.collect()))),
+        ("requests", (!requests.is_empty()).then(|| Tree::Map(intervals.collect_map()))),
     ];
     entries.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
 }

@@ -7,6 +7,7 @@ use netsplit_protocols::any::write_back::ONE_LESS;
 use netsplit_protocols::{Words, about::words};
 use netsplit_sim::draw::{Purpose, below};
 use netsplit_sim::{Intervention, Moment, Planned, Seed, Span};
+use netsplit_text::internal::CollectMap;
 use std::collections::BTreeMap;
 
 /// What an operation's texts can leave open, and what is put there at each turn.
@@ -140,7 +141,7 @@ impl<'a, F: Fn(u32) -> &'a str> Filling<'a, F> {
             Tree::List(items) => Tree::List((nth..).zip(items).map(|(nth, item)| self.fill_in(item, nth)).collect()),
             Tree::Map(fields) => {
                 let filled = |(name, value): (&String, &Tree)| (name.clone(), self.fill_in(value, nth));
-                Tree::Map(fields.iter().map(filled).collect())
+                Tree::Map(fields.iter().map(filled).collect_map())
             }
             other => other.clone(),
         }

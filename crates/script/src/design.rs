@@ -5,6 +5,7 @@ use crate::exam::ExamRequest;
 use crate::program::{Handler, Message, Program, Shown};
 use crate::value::Value;
 use netsplit_sim::{Span, Trace};
+use netsplit_text::internal::SharedSort;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -178,7 +179,7 @@ impl Design {
         let branches = reached.flat_map(|(at, _): (u16, _)| [2 * at, 2 * at + 1]).map(|nth| Trace::BRANCH | nth);
         let missed = statements.chain(branches).filter(|step| !ran(*step));
         let mut lines: Vec<_> = missed.filter_map(|step| self.line(step)).collect();
-        lines.sort_by_key(|line| line.row);
+        lines.shared_sort_by_key(|line| line.row);
         lines
     }
 }

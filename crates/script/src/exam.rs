@@ -4,6 +4,7 @@ use crate::design::Design;
 use crate::token::{Kind, tokens};
 use crate::value::Value;
 use netsplit_sim::Span;
+use netsplit_text::internal::SharedSort;
 
 /// `request add(n in 1..100)`.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -59,7 +60,7 @@ pub(crate) fn compared_roles(script: &str) -> Vec<&'static str> {
         .windows(3)
         .filter(|it| it[0].of(script) == "role" && matches!(it[1].of(script), "==" | "!=") && it[2].kind == Kind::Text);
     let mut roles: Vec<_> = compares.map(|it| crate::lasting(it[2].of(script).trim_matches('"'))).collect();
-    roles.sort_unstable();
+    roles.shared_sort();
     roles.dedup();
     roles
 }

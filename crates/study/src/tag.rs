@@ -3,6 +3,7 @@
 use netsplit_protocols::{Words, about::words};
 use netsplit_run::{Expectation, Scenario};
 use netsplit_sim::{InterventionKind, Ratio};
+use netsplit_text::internal::SharedSort;
 
 /// What a scenario is about.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -58,7 +59,7 @@ impl Tag {
         if !scenario.bugs.is_empty() {
             tags.push(Tag::Bug);
         }
-        tags.sort_unstable();
+        tags.shared_sort();
         tags.dedup();
         if tags.is_empty() { vec![Tag::Calm] } else { tags }
     }

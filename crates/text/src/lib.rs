@@ -5,9 +5,16 @@ mod bilingual;
 mod decode;
 mod escape;
 mod number;
+mod sort;
 pub mod words;
 
 pub use bilingual::{Bilingual, Localise, Words, words};
 pub use decode::{BEGINNING, decode, reader, text};
 pub use escape::{Printed, cell, line, lines, markup};
 pub use number::grouped;
+
+/// For Netsplit's own crates. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::sort::{CollectMap, SharedSort};
+}

@@ -8,6 +8,7 @@ use netsplit_scenario::file::document::{Document, value, written};
 use netsplit_scenario::file::{self, FileError};
 use netsplit_scenario::{Scenario, Tree};
 use netsplit_sim::{Planned, Span};
+use netsplit_text::internal::SharedSort;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -56,7 +57,7 @@ pub(crate) fn set_protocol(document: &mut Document, name: &str) -> Result<Adapte
     places.retain(|place| !mistakes.contains(place));
     dropped.extend(places.iter().map(|place| prefix(place).trim_end_matches(": ").to_owned()));
     // Later items of a list go first, so that earlier ones keep their numbers.
-    places.sort_by_key(|place| Reverse(index(place)));
+    places.shared_sort_by_key(|place| Reverse(index(place)));
     places.iter().try_for_each(|place| document.set(place, None))?;
     Ok(Adapted { dropped, moved_sites })
 }
@@ -217,7 +218,7 @@ pub(crate) fn resume(text: &str, scenario: &Scenario, deeds: &[Planned<Tree>]) -
     for entry in printed.list(&path!["timeline"]) {
         let Tree::Map(fields) = entry else { continue };
         let mut fields: Vec<_> = fields.iter().map(|(key, value)| (key.as_str(), value.clone())).collect();
-        fields.sort_by_key(|(key, _)| *key != "at");
+        fields.shared_sort_by_key(|(key, _)| *key != "at");
         document.push("timeline", &fields).ok()?;
     }
     Some(document.text().to_owned())
@@ -255,7 +256,7 @@ mod tests {
                     [[timeline]]\nat = \"1s\"\ncrash = \"leader\"\n[[timeline]]\nat = \"2s\"\ncrash = \"n1\"\n";
         let mut document = Document::read(text).unwrap();
         let mut dropped = set_protocol(&mut document, "ping").unwrap().dropped;
-        dropped.sort();
+        dropped.shared_sort();
         assert_eq!(dropped, ["config.pre-vote", "nodes.server", "timeline[1]"]);
         assert_eq!(file::parse(document.text()).unwrap().timeline.len(), 1);
         assert!(document.text().contains("# mine") && document.text().contains("5%"));

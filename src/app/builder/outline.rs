@@ -8,6 +8,7 @@ use netsplit_scenario::file::document::Document;
 use netsplit_scenario::program::PROGRAM;
 use netsplit_scenario::sites::MOST_SITES;
 use netsplit_scenario::{Scenario, Tree, names};
+use netsplit_text::internal::CollectMap;
 
 /// A file's protocol, with its nodes and settings.
 pub(crate) struct Outline {
@@ -36,7 +37,7 @@ impl Outline {
             Tree::Int(count) => Some((part, u16::try_from(count).ok()?.min(MOST_NODES))),
             _ => None,
         };
-        scenario.nodes = table("nodes").into_iter().filter_map(count).collect();
+        scenario.nodes = table("nodes").into_iter().filter_map(count).collect_map();
         let about = check::protocol(&scenario).ok().or_else(|| catalogue::about(&scenario.protocol));
         let about = about.unwrap_or(&About::PLAIN);
         let mut all = names::names(about, &scenario).into_iter();

@@ -3,6 +3,7 @@
 use crate::app::lab::Lab;
 use netsplit_scenario::{NodeNow, OpNow};
 use netsplit_sim::Cell;
+use netsplit_text::internal::SharedSort;
 use serde_json::Value;
 use yew::prelude::*;
 
@@ -28,7 +29,7 @@ impl Bands {
     pub fn of(lab: &Lab, nodes: &[NodeNow]) -> Option<Bands> {
         let faces = || nodes.iter().filter_map(|node| node.face.as_ref()).filter(|face| face.shares);
         let mut starts: Vec<String> = faces().flat_map(|face| &face.strip).map(|cell| start(cell).to_owned()).collect();
-        starts.sort_unstable();
+        starts.shared_sort();
         starts.dedup();
         if starts.is_empty() {
             return None;

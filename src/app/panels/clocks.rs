@@ -6,6 +6,7 @@ use crate::locale::{Language, word};
 use netsplit_sim::causality::{Relation, relation, vector};
 use netsplit_sim::{EventId, NodeId};
 use netsplit_study::picture;
+use netsplit_text::internal::SharedSort;
 use yew::prelude::*;
 
 /// Of longer vectors, only so many entries that differ are shown.
@@ -43,9 +44,9 @@ fn table(lab: &Lab, events: [EventId; 2], clocks: &[Vec<u64>; 2], language: Lang
     let mut columns: Vec<usize> = (0..clocks[0].len().max(clocks[1].len())).collect();
     let is_lamport = columns.len() == 1;
     // The entries of the events' own nodes decide how they are ordered.
-    columns.sort_by_key(|at| (!nodes.contains(&Some(NodeId(*at as u16))), count(0, *at) == count(1, *at)));
+    columns.shared_sort_by_key(|at| (!nodes.contains(&Some(NodeId(*at as u16))), count(0, *at) == count(1, *at)));
     columns.truncate(MOST_ENTRIES);
-    columns.sort_unstable();
+    columns.shared_sort();
     let head = |at: &usize| {
         html! { <th scope="col">{ if is_lamport { language.of(word::LAMPORT) } else { lab.name(NodeId(*at as u16)) } }</th> }
     };

@@ -18,6 +18,7 @@ use netsplit_scenario::{Selection, StateNow};
 use netsplit_sim::trace::EventRow;
 use netsplit_sim::{EventId, NodeId};
 use netsplit_study::compare::{ComparedField, Parting, Side, fields};
+use netsplit_text::internal::SharedSort;
 use serde_json::{Map, Value};
 use std::sync::LazyLock;
 use yew::prelude::*;
@@ -345,7 +346,7 @@ impl Pair<'_> {
             let some = comparison.differing(side).iter().take(LISTED);
             list.extend(some.filter_map(|event| Some(Parting { at: trace.event(*event)?.at, event: *event, side })));
         }
-        list.sort_unstable();
+        list.shared_sort();
         list.truncate(LISTED);
         if list.is_empty() {
             return Html::default();

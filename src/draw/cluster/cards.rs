@@ -7,6 +7,7 @@ use netsplit_scenario::{NodeNow, Recorded, Session};
 use netsplit_sim::card::{Card, Item, Row, RowKind, Value};
 use netsplit_sim::{Condition, EventId, Span};
 use netsplit_study::picture;
+use netsplit_text::internal::SharedSort;
 
 /// Beyond so many nodes, none shows its data.
 const MOST: usize = 200;
@@ -58,9 +59,11 @@ impl NodeData {
     pub fn shown(&self, most: usize) -> Vec<&ShownRow> {
         let mut kept: Vec<usize> = (0..self.rows.len()).collect();
         let is_request = |nth: usize| self.ends_with_request && nth + 1 == self.rows.len();
-        kept.sort_by_key(|nth| (self.rows[*nth].row.items.is_empty(), if is_request(*nth) { 1 } else { 2 * nth }));
+        kept.shared_sort_by_key(|nth| {
+            (self.rows[*nth].row.items.is_empty(), if is_request(*nth) { 1 } else { 2 * nth })
+        });
         kept.truncate(most);
-        kept.sort_unstable();
+        kept.shared_sort();
         kept.into_iter().map(|nth| &self.rows[nth]).collect()
     }
     /// The row that stands for the node where it has only one line: the first with a value, or else the first with anything.

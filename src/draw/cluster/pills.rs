@@ -10,6 +10,7 @@ use netsplit_scenario::Selection;
 use netsplit_sim::MsgId;
 use netsplit_sim::card::{Content, Item, words};
 use netsplit_study::picture;
+use netsplit_text::internal::{CollectMap, SharedSort};
 use std::collections::BTreeMap;
 
 /// The height of a pill, and the room at each of its ends, in pixels.
@@ -95,7 +96,9 @@ impl PillLayer {
         wanted.retain(|spot| chosen(spot) || (which != Labelled::Chosen && (only_heartbeats || !quiet(spot))));
         // Those that have a pill keep it, so that pills do not flicker.
         let was = |spot: &Spot| before.iter().position(|pill| pill.spot.id == spot.id);
-        wanted.sort_by_key(|spot| (was(spot).unwrap_or(MOST).max(usize::from(!spot.lie)), !chosen(spot), spot.doomed));
+        wanted.shared_sort_by_key(|spot| {
+            (was(spot).unwrap_or(MOST).max(usize::from(!spot.lie)), !chosen(spot), spot.doomed)
+        });
         let say_the_same = |a: &Spot, b: &Spot| a.tag == b.tag && self.said[&a.id].content == self.said[&b.id].content;
         if which == Labelled::Samples {
             let mut samples: Vec<&Spot> = Vec::new();
@@ -145,7 +148,7 @@ impl PillLayer {
             return;
         }
         let unread = |id: MsgId| spot(id).is_some() && !self.said.contains_key(&id);
-        let mut contents: BTreeMap<MsgId, Content> = picture::in_flight(glance.session, &unread).into_iter().collect();
+        let mut contents = picture::in_flight(glance.session, &unread).collect_map();
         for spot in spots {
             self.said.entry(spot.id).or_insert_with(|| {
                 let mail = glance.now.mail().iter().find(|mail| spot.lie && mail.id == spot.id);

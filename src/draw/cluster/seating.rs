@@ -6,6 +6,7 @@ use crate::draw::Glance;
 use crate::draw::geometry::{Point, Rect, point};
 use netsplit_scenario::Session;
 use netsplit_sim::{Face, NodeId, Prominence, Time, Topology};
+use netsplit_text::internal::CollectMap;
 
 /// A card with the room round it takes so many square pixels. With more room than that, the picture is drawn larger.
 const AREA: f64 = 72_000.0;
@@ -129,7 +130,7 @@ impl ClusterView {
         let was = |id: &Option<NodeId>| Some(NodeBox { at: self.rect((*id)?)?.middle, ..self.nodes[(*id)?.index()] });
         let nodes = before.iter().map(|id| was(id).unwrap_or_default()).collect();
         let place = |(now, was): (usize, &Option<NodeId>)| Some((NodeId(now as u16), *self.dragged.get(&(*was)?)?));
-        let dragged = before.iter().enumerate().filter_map(place).collect();
+        let dragged = before.iter().enumerate().filter_map(place).collect_map();
         self.forget();
         (self.nodes, self.dragged, self.arrived) = (nodes, dragged, Some(before.to_vec()));
     }
@@ -137,7 +138,7 @@ impl ClusterView {
     pub fn pin(&mut self) {
         let share = |at: Point| point(at.x / self.size.x.max(1.0), at.y / self.size.y.max(1.0));
         let seats = self.ids().zip(&self.nodes).map(|(id, node)| (id, share(self.box_at(id, node.to).middle)));
-        self.dragged = seats.collect();
+        self.dragged = seats.collect_map();
         self.seat(None);
     }
     /// Shows those to their seats who are there; who is new is there at once.
@@ -190,7 +191,7 @@ impl ClusterView {
     /// Puts nodes where people dragged them to. Those that are not named go back to their seats.
     pub fn set_places(&mut self, places: &[(NodeId, u16, u16)]) {
         let share = |thousandths: u16| f64::from(thousandths.min(1000)) / 1000.0;
-        self.dragged = places.iter().map(|(node, x, y)| (*node, point(share(*x), share(*y)))).collect();
+        self.dragged = places.iter().map(|(node, x, y)| (*node, point(share(*x), share(*y)))).collect_map();
         self.seat(None);
         self.read = None;
     }

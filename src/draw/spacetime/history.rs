@@ -5,6 +5,7 @@ use crate::draw::axis::Axis;
 use crate::draw::{Glance, Standing};
 use netsplit_sim::trace::What;
 use netsplit_sim::{Condition, EventId, InterventionKind, NodeId, Planned, Time, Trace};
+use netsplit_text::internal::SharedSort;
 
 /// What is known of all nodes.
 #[derive(Default)]
@@ -111,7 +112,7 @@ impl History {
         let (conditions, standings) = lists.map_or(empty, |(c, s)| (c, s));
         let mut turns: Vec<(EventId, Change)> = conditions.iter().map(|(id, c)| (*id, Change::Condition(*c))).collect();
         turns.extend(standings.iter().map(|(id, s)| (*id, Change::Standing(*s))));
-        turns.sort_by_key(|(id, _)| *id);
+        turns.shared_sort_by_key(|(id, _)| *id);
         let mut now = Stretch { from: Time::ZERO, to: None, condition: Condition::Up, standing: None };
         let mut stretches = Vec::new();
         for (event, change) in turns {

@@ -9,6 +9,7 @@ use crate::draw::phrase::{HEIGHT, Look, Phrase, name_beside};
 use netsplit_scenario::Selection;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_sim::{EventId, MsgId};
+use netsplit_text::internal::SharedSort;
 
 /// With more events or messages than this in view, nothing is labelled.
 const SPARSE: usize = 160;
@@ -145,7 +146,7 @@ impl SpaceTimeView {
             wanted.push((*rank, Subject::Message(flight.id), places.chain(on_arrow.into_iter().flatten()).collect()));
         }
         let before = |subject: Subject| self.labels.iter().find(|it| it.subject == subject).map(|it| it.choice);
-        wanted.sort_by_cached_key(|(rank, subject, _)| (*rank, before(*subject).is_none(), *subject));
+        wanted.shared_sort_by_key(|(rank, subject, _)| (*rank, before(*subject).is_none(), *subject));
         let mut labels: Vec<Label> = Vec::new();
         for (rank, subject, places) in wanted {
             // The label of a growing arrow may find a better place, so only a stamp tries its last place first.

@@ -1,5 +1,6 @@
 //! Parses the vector clocks in logs: JSON objects, sometimes with escaped quotes.
 
+use netsplit_text::internal::SharedSort;
 use serde::Deserializer as _;
 use serde::de::{DeserializeSeed, MapAccess, Visitor};
 use std::borrow::Cow;
@@ -60,7 +61,7 @@ pub(super) fn read(text: &str, names: &mut Names, entries: &mut Vec<(u32, u32)>)
         attempt(&unescaped).map_err(|_| error.to_string())
     })?;
     // Of entries for one host the last counts.
-    entries.sort_by_key(|(host, _)| *host);
+    entries.shared_sort_by_key(|(host, _)| *host);
     entries.dedup_by(|later, earlier| {
         let same = later.0 == earlier.0;
         if same {

@@ -7,6 +7,7 @@ use super::marks::{MOST_MARKS, Mark, Oddity};
 use super::{Event, Execution};
 use netsplit_sim::trace::Logged;
 use netsplit_sim::{EventId, NodeId, Shape, Tag, Time, Trace};
+use netsplit_text::internal::SharedSort;
 use netsplit_text::{Bilingual, Localise, told};
 use std::ops::Range;
 
@@ -161,7 +162,7 @@ fn rows(clocked: &Clocked, names: &[String], marks: &mut Marks) -> Result<Vec<Ve
         rows[event.host as usize].push(place);
     }
     for (row, host) in rows.iter_mut().zip(names) {
-        row.sort_by_key(|place| clocked.events[*place as usize].own);
+        row.shared_sort_by_key(|place| clocked.events[*place as usize].own);
         let mut before: Option<Stamp> = None;
         for place in row.iter() {
             let event = clocked.events[*place as usize];
@@ -355,7 +356,7 @@ impl Graph {
     pub fn execution(self, name: String, fields: Vec<String>, events: Vec<Event>) -> Execution {
         let Graph { hosts, at, heard, lamport, marks } = self;
         let mut order: Vec<u32> = (0..events.len() as u32).collect();
-        order.sort_by_key(|event| lamport[*event as usize]);
+        order.shared_sort_by_key(|event| lamport[*event as usize]);
         let mut numbers = vec![EventId::NONE; events.len()];
         for (number, place) in (0..).zip(&order) {
             numbers[*place as usize] = EventId(number);
@@ -375,7 +376,7 @@ impl Graph {
             Mark { event, line: events[place].as_ref().map_or(0, |event| event.line), what }
         };
         let mut marks: Vec<Mark> = marks.into_iter().map(marked).collect();
-        marks.sort_by_key(|mark| mark.event);
+        marks.shared_sort_by_key(|mark| mark.event);
         let forgot = |mark: &&Mark| matches!(mark.what, Oddity::Forgot { .. });
         let mut forgetful: Vec<u32> = marks.iter().filter(forgot).map(|mark| mark.line).collect();
         forgetful.sort_unstable();

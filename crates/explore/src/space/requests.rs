@@ -4,13 +4,14 @@ use netsplit_protocols::About;
 use netsplit_scenario::{Scenario, Tree, names};
 use netsplit_sim::{Intervention, Moment, NodeId, Planned, Target};
 use netsplit_study::sweep::{self, Draw, filled_in};
+use netsplit_text::internal::SharedSort;
 
 /// So many requests: the first that the scenario plans for fixed nodes, then what its workloads ask, or else what clients of the
 /// protocol ask all day.
 pub fn requests(about: &'static About, scenario: &Scenario, count: u8) -> Vec<Planned<Tree>> {
     let planned = scenario.timeline.iter().filter(|planned| is_request(&planned.what));
     let mut planned: Vec<_> = planned.map(|planned| (planned.when, planned.what.clone())).collect();
-    planned.sort_by_key(|(when, _)| *when);
+    planned.shared_sort_by_key(|(when, _)| *when);
     let mut asked: Vec<(Target, Tree)> = scenario
         .workload
         .iter()

@@ -6,6 +6,7 @@ use netsplit_scenario::script;
 use netsplit_scenario::tolerance::Tolerance;
 use netsplit_scenario::{Expectation, Scenario, Unplayable, locals, names, open_to_judge};
 use netsplit_sim::NodeId;
+use netsplit_text::internal::SharedSort;
 
 /// What an exploration of a scenario can say, and what it cannot.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -37,7 +38,7 @@ impl Scope {
         });
         let mut models: Vec<_> = session.promise().into_iter().chain(expected).map(|level| level.name()).collect();
         models.extend(script::isolation(scenario).map(|isolation| isolation.name()));
-        models.sort_unstable();
+        models.shared_sort();
         models.dedup();
         Ok(Scope { checked, unchecked, models, untolerated: untolerated(&scenario.tolerates(), bounds) })
     }

@@ -4,6 +4,7 @@ use super::misread::{Example, Given, Misread, Pair, Table, Wanted};
 use crate::tree::Tree;
 use netsplit_query::words::{Misspelt, nearest};
 use netsplit_sim::{Ratio, Span, Time};
+use netsplit_text::internal::CollectMap;
 use std::borrow::Cow;
 use std::fmt::Display;
 use std::ops::{Range, RangeInclusive};
@@ -267,7 +268,7 @@ impl<'a, 't> Value<'a, 't> {
             DeValue::Array(_) => Tree::List(self.list()?.into_iter().map(Value::tree).collect::<Read<_>>()?),
             DeValue::Table(_) => {
                 let entries = self.table()?.entries().into_iter();
-                Tree::Map(entries.map(|(key, value)| Ok((key, value.tree()?))).collect::<Read<_>>()?)
+                Tree::Map(entries.map(|(key, value)| Ok((key, value.tree()?))).collect::<Read<Vec<_>>>()?.collect_map())
             }
             DeValue::Float(_) | DeValue::Datetime(_) => return self.not(Wanted::Tree),
         })

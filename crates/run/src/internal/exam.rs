@@ -12,6 +12,7 @@ use crate::tree::Tree;
 use netsplit_protocols::script::{self, Design};
 use netsplit_sim::Intervention;
 use netsplit_sim::digest::digest;
+use netsplit_text::internal::SharedSort;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -127,7 +128,7 @@ fn domain(request: &str, field: &str, examples: &[(&Tree, u64)], scripts: &str) 
         return format!("{}..{}", all().min().unwrap_or(1), all().max().unwrap_or(USUAL_AMOUNT));
     }
     let mut choices: Vec<String> = examples.iter().filter_map(|(example, _)| literal(example)).collect();
-    choices.sort();
+    choices.shared_sort();
     choices.dedup();
     choices.truncate(MOST_EXAMPLES);
     // Texts that the scripts know are names, such as those of accounts. Other values are mere examples.

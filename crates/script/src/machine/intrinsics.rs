@@ -7,6 +7,7 @@ use crate::program::Expr;
 use crate::value::Value;
 use netsplit_sim::digest::digest;
 use netsplit_sim::told;
+use netsplit_text::internal::SharedSort;
 
 /// `hash` gives a number below this one.
 const HASHES: u64 = 65_536;
@@ -93,7 +94,7 @@ impl Machine<'_> {
             self.pay(key.weight().saturating_mul(16), by)?;
             keyed.push((key, item));
         }
-        keyed.sort_by(|a, b| a.0.cmp(&b.0));
+        keyed.shared_sort_by(|a, b| a.0.cmp(&b.0));
         Ok(Value::list(keyed.into_iter().map(|(_, item)| item).collect()))
     }
 }

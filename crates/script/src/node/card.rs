@@ -7,6 +7,7 @@ use crate::design::NodeKind;
 use crate::value::Value;
 use netsplit_sim::card::{self, Card, Content, Item, Row, words};
 use netsplit_sim::{Bilingual, told};
+use netsplit_text::internal::SharedSort;
 
 /// A card has at most so many rows.
 const ROWS: usize = 4;
@@ -42,7 +43,7 @@ pub fn disk(deployment: &Deployment, disk: &Disk) -> Card {
     let kind = kinds.iter().find(|kind| kind.disk == disk.names).unwrap_or(&kinds[0]);
     let shown = shown(kind);
     let mut kept: Vec<_> = disk.names.iter().zip(&disk.values).filter(|(name, _)| !name.is_empty()).collect();
-    kept.sort_by_key(|(name, _)| shown.iter().position(|it| it == *name).unwrap_or(ROWS));
+    kept.shared_sort_by_key(|(name, _)| shown.iter().position(|it| it == *name).unwrap_or(ROWS));
     let rows = kept.into_iter().take(ROWS).map(|(name, value)| row(name, value, true, &deployment.names));
     asking(deployment, kind, Card::new(rows))
 }

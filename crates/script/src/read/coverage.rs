@@ -4,6 +4,7 @@ use super::{Reader, Scope};
 use crate::design::Condition;
 use crate::intrinsic::Intrinsic;
 use crate::program::{Expr, Term};
+use netsplit_text::internal::SharedSort;
 
 /// Who runs a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -68,7 +69,7 @@ impl Reader<'_> {
             runnable[usize::from(*line)] |= at_nodes.contains(runner) || !in_invariants.contains(runner);
         }
         self.design.conditions.retain(|condition| runnable[usize::from(condition.line)]);
-        self.design.conditions.sort_by_key(|condition| (condition.span.start, condition.span.end));
+        self.design.conditions.shared_sort_by_key(|condition| (condition.span.start, condition.span.end));
         self.design.runnable = runnable;
     }
 }

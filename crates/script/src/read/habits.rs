@@ -3,6 +3,7 @@
 use crate::mistake::Mistake;
 use crate::token::{Kind, Token, tokens};
 use netsplit_sim::{Bilingual, told};
+use netsplit_text::internal::SharedSort;
 
 /// Signs and words of other languages, each with what to write instead.
 const HABITS: &[(&str, &str)] = &[
@@ -73,7 +74,7 @@ pub(super) fn misleading(text: &str) -> Vec<Mistake> {
         comment.matches(['(', '[', '{']).count() != comment.matches([')', ']', '}']).count()
     };
     let mut all: Vec<Mistake> = foreign.chain(warnings(text).into_iter().filter(hides_bracket)).collect();
-    all.sort_by_key(|mistake| mistake.span.start);
+    all.shared_sort_by_key(|mistake| mistake.span.start);
     all.dedup_by(|next, first| !text[first.span.start as usize..next.span.start as usize].contains('\n'));
     all
 }
@@ -95,7 +96,7 @@ pub fn warnings(text: &str) -> Vec<Mistake> {
     };
     let mut found: Vec<Mistake> = all.windows(2).filter(divides).map(warning).collect();
     found.extend(all.iter().filter_map(|token| false_line_end(*token, text)));
-    found.sort_by_key(|mistake| mistake.span.start);
+    found.shared_sort_by_key(|mistake| mistake.span.start);
     found
 }
 

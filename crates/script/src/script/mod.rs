@@ -33,6 +33,7 @@ use netsplit_common::any::AnyProtocol;
 use netsplit_common::{Cast, Entry, HashRing, Impossible};
 use netsplit_consistency::Level;
 use netsplit_sim::{Node, Seat, World};
+use netsplit_text::internal::SharedSort;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -145,7 +146,7 @@ impl Entry for Script {
             _ => None,
         });
         let mut nodes: Vec<_> = placed.collect();
-        nodes.sort_unstable();
+        nodes.shared_sort();
         Some(HashRing { nodes, keys: Vec::new() })
     }
 

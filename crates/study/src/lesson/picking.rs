@@ -5,6 +5,7 @@ use netsplit_query::words::bilingual_list;
 use netsplit_run::Session;
 use netsplit_sim::card::{Item, Quorum, words};
 use netsplit_sim::{Manner, NodeId, told};
+use netsplit_text::internal::SharedSort;
 
 /// Two quorums, as far as they have been picked.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -54,7 +55,7 @@ impl Picking {
         let liars = liars(session);
         for nth in 0..2 {
             let mut free: Vec<_> = self.among().iter().copied().filter(|it| !self.quorums[nth].contains(it)).collect();
-            free.sort_by_key(|node| (nth == 1 && self.quorums[0].contains(node), !liars.contains(node)));
+            free.shared_sort_by_key(|node| (nth == 1 && self.quorums[0].contains(node), !liars.contains(node)));
             free.truncate(self.pick.size - self.quorums[nth].len());
             self.quorums[nth].extend(free);
             self.quorums[nth].sort_unstable();

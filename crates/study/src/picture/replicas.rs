@@ -4,6 +4,7 @@ use super::{card_of, cards};
 use netsplit_run::Session;
 use netsplit_sim::card::{Card, Item, MOST_VALUES, Row, RowKind};
 use netsplit_sim::{Bilingual, Condition, NodeId};
+use netsplit_text::internal::SharedSort;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -127,7 +128,7 @@ fn tables(cards: &[Card], down: &[bool]) -> Vec<Table> {
             }
         }
     }
-    groups.sort_by_key(|group| group[0].row.kind != RowKind::Log);
+    groups.shared_sort_by_key(|group| group[0].row.kind != RowKind::Log);
     let has_log = groups.first().is_some_and(|group| group[0].row.kind == RowKind::Log);
     let table = |mut group: Vec<Replica>| {
         // A disk may not know whether its node votes. It does if all the running ones do.

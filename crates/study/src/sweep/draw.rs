@@ -5,7 +5,7 @@ use netsplit_run::model::{Scenario, Workload};
 use netsplit_run::names;
 use netsplit_run::tree::Tree;
 use netsplit_sim::{Dice, Latency, Link, NodeId, Ratio, Seed, Span, Target, Time};
-use std::collections::BTreeMap;
+use netsplit_text::internal::CollectMap;
 
 /// Dice with the questions that generators ask.
 #[derive(Clone)]
@@ -149,8 +149,8 @@ fn form(op: &OpForm) -> Tree {
         let value = if field.kind == FieldKind::Nodes { Tree::List(vec![gap; SOME_NODES]) } else { gap };
         (field.name.to_owned(), value)
     };
-    let fields: BTreeMap<_, _> = op.fields.iter().map(&mut field).collect();
-    Tree::Map([(op.name.to_owned(), Tree::Map(fields))].into())
+    let fields = op.fields.iter().map(&mut field).collect_map();
+    Tree::Map([(op.name.to_owned(), Tree::Map(fields))].collect_map())
 }
 
 /// The second key of an operation on two keys. In sweeps, `{k}` is one of k0 to k3.

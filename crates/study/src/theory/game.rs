@@ -17,6 +17,7 @@ use netsplit_run::session::{Progress, Refusal, Session};
 use netsplit_run::tree::Tree;
 use netsplit_run::verdicts::judge;
 use netsplit_sim::{Intervention, Manner, MsgName, NodeId, Seed, Span, Target, Time};
+use netsplit_text::internal::SharedSort;
 
 /// Between two looks at the clock, this many events are played.
 const BATCH: u32 = 128;
@@ -168,7 +169,7 @@ impl Game {
     /// them is done wherever there is one of that name.
     pub fn names(&self) -> Vec<&str> {
         let mut runs: Vec<_> = self.runs.iter().map(|run| run.names()).collect();
-        runs.sort_by_key(|names| std::cmp::Reverse(names.len()));
+        runs.shared_sort_by_key(|names| std::cmp::Reverse(names.len()));
         let mut all: Vec<&str> = Vec::new();
         for name in runs.into_iter().flatten() {
             if !all.contains(&name.as_str()) {

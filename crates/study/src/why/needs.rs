@@ -10,6 +10,7 @@ use netsplit_run::{Recorded, Session};
 use netsplit_sim::EventId;
 use netsplit_sim::causality::past;
 use netsplit_sim::trace::{Trace, What};
+use netsplit_text::internal::SharedSort;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -233,6 +234,6 @@ fn groups(trace: &Trace, events: &BTreeSet<EventId>) -> Vec<Vec<EventId>> {
         groups.entry((row.node.0, kind.0, kind.1)).or_default().push(*event);
     }
     let mut groups: Vec<_> = groups.into_values().collect();
-    groups.sort_by_key(|group| std::cmp::Reverse(group.len()));
+    groups.shared_sort_by_key(|group| std::cmp::Reverse(group.len()));
     groups
 }

@@ -5,6 +5,7 @@ use netsplit_run::state::tree;
 use netsplit_run::{Recorded, Session};
 use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, MsgId, MsgName, OpId};
+use netsplit_text::internal::SharedSort;
 use serde_json::Value;
 use std::collections::BTreeSet;
 
@@ -113,7 +114,7 @@ fn observe(session: &dyn Session, event: EventId, before: &dyn AnyWorld, after: 
     let received = named.min_by_key(|mail| sent.iter().any(|later| later.id == mail.id));
     let newest = earlier.iter().map(|mail| mail.id).max();
     sent.retain(|mail| Some(mail.id) > newest && Some(mail.name.from) == node && mail.name.copy == 0);
-    sent.sort_by_key(|mail| mail.id);
+    sent.shared_sort_by_key(|mail| mail.id);
     Observed {
         event,
         received: received.map(|mail| content(before, mail.id)),

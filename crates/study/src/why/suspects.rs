@@ -7,6 +7,7 @@ use super::observe::{Observed, in_run};
 use super::step::Narrator;
 use super::text::listed;
 use netsplit_sim::{Bilingual, EventId, told};
+use netsplit_text::internal::SharedSort;
 use serde_json::Value;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -51,7 +52,7 @@ impl Spectrum {
     /// The most suspicious steps, the worst first. Each runs a line that those before it do not.
     pub fn suspects(&self, narrator: &Narrator, steps: &[&Observed]) -> Vec<EventId> {
         let mut ranked = steps.to_vec();
-        ranked.sort_by_cached_key(|it| Reverse(self.signs(narrator, it).iter().map(|(score, _)| score).sum::<u32>()));
+        ranked.shared_sort_by_key(|it| Reverse(self.signs(narrator, it).iter().map(|(score, _)| score).sum::<u32>()));
         let mut shown = BTreeSet::<u16>::new();
         let adds_a_line = |it: &&Observed| {
             let known = shown.len();

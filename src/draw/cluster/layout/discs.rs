@@ -2,6 +2,7 @@
 
 use super::{CAPTION, Detail, Layout, Plan, shapes};
 use crate::draw::geometry::{Point, Rect, point};
+use netsplit_text::internal::SharedSort;
 use std::collections::BTreeMap;
 
 /// The largest radius, in pixels.
@@ -50,7 +51,7 @@ pub fn by_site(plan: &Plan) -> Layout {
 /// The distance between the two points nearest to each other.
 fn nearest(points: &[Point]) -> f64 {
     let mut sorted = points.to_vec();
-    sorted.sort_by(|a, b| a.x.total_cmp(&b.x));
+    sorted.shared_sort_by(|a, b| a.x.total_cmp(&b.x));
     let mut least = f64::MAX;
     for (at, here) in sorted.iter().enumerate() {
         for other in &sorted[at + 1..] {

@@ -9,6 +9,7 @@ pub use discs::{NAMED, by_site};
 
 use crate::draw::geometry::{Point, Rect, point};
 use netsplit_sim::Topology;
+use netsplit_text::internal::SharedSort;
 
 /// The height of a card's head, and of each of its rows, in pixels.
 pub const HEAD: f64 = 26.0;
@@ -93,7 +94,7 @@ pub fn seats(plan: &Plan) -> Layout {
     let counts = (rows.min(2)..=rows).rev().filter(|_| count <= MOST_CARDS);
     let mut choices: Vec<_> = counts.flat_map(|shown| GAPS.map(|(gap, least)| (shown, gap, least))).collect();
     // Room for messages is worth one row, but not two.
-    choices.sort_by_key(|(shown, gap, _)| 2 * (rows - shown) + if *gap == TIGHT { 3 } else { 0 });
+    choices.shared_sort_by_key(|(shown, gap, _)| 2 * (rows - shown) + if *gap == TIGHT { 3 } else { 0 });
     let cards = choices.into_iter().flat_map(|(shown, gap, least)| {
         widths(WIDEST, card.max(least)).map(move |width| (Detail::Cards(shown), point(width, card_height(shown)), gap))
     });

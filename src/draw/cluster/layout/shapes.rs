@@ -2,6 +2,7 @@
 
 use crate::draw::geometry::{Point, Rect, point};
 use netsplit_sim::Topology;
+use netsplit_text::internal::SharedSort;
 use std::f64::consts::{PI, TAU};
 
 /// More nodes than this do not fit round one circle.
@@ -51,12 +52,12 @@ impl Order {
         let count = sides.len();
         let mut order: Vec<usize> = (0..count).collect();
         let mut distinct = sides.to_vec();
-        distinct.sort_unstable();
+        distinct.shared_sort();
         distinct.dedup();
         let borders = (0..count).filter(|at| sides[*at] != sides[(at + 1) % count]).count();
         if borders > distinct.len() {
             let first = |side: u16| sides.iter().position(|s| *s == side);
-            order.sort_by_key(|member| (first(sides[*member]), *member));
+            order.shared_sort_by_key(|member| (first(sides[*member]), *member));
         }
         let gaps = (0..count).map(|at| sides[order[at]] != sides[order[(at + 1) % count]]).collect();
         let mut seat_of = vec![0; count];

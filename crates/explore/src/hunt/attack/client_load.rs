@@ -6,6 +6,7 @@ use netsplit_protocols::About;
 use netsplit_scenario::Tree;
 use netsplit_sim::{Intervention, NodeId, Span, Time};
 use netsplit_study::sweep::{self, Draw};
+use netsplit_text::internal::CollectMap;
 
 /// A load.
 #[derive(Clone, Debug, Default)]
@@ -112,7 +113,9 @@ impl Attack {
                 }
                 Tree::List(items)
             }
-            Tree::Map(fields) => Tree::Map(fields.into_iter().map(|(name, it)| (name, self.filled_in(it))).collect()),
+            Tree::Map(fields) => {
+                Tree::Map(fields.into_iter().map(|(name, it)| (name, self.filled_in(it))).collect_map())
+            }
             other => other,
         }
     }

@@ -5,6 +5,7 @@ use netsplit_scenario::Tree;
 use netsplit_scenario::internal::exam::{Domain, Value, requests};
 use netsplit_scenario::script::Design;
 use netsplit_study::sweep::Draw;
+use netsplit_text::internal::SharedSort;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -28,7 +29,7 @@ impl ExamLoad {
     /// The names of its requests. Those without parameters come first, since they tend to be reads.
     pub fn names(&self) -> Vec<Tree> {
         let mut all: Vec<_> = requests(&self.exam).iter().collect();
-        all.sort_by_key(|request| request.fields.len());
+        all.shared_sort_by_key(|request| request.fields.len());
         all.into_iter().map(|request| Tree::Text(request.name.to_owned())).collect()
     }
 

@@ -6,6 +6,7 @@ use super::FileError;
 use super::print::{name, tree};
 use crate::check::Step;
 use crate::tree::Tree;
+use netsplit_text::internal::CollectMap;
 use statements::{Statement, statements};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -80,7 +81,7 @@ impl Document {
         let path = [Step::from(list), Step::Index(self.list(&[list.into()]).len())];
         if self.pair_around(&path).is_some() {
             let fields = fields.iter().map(|(key, value)| ((*key).to_owned(), value.clone()));
-            return self.set(&path, Some(Tree::Map(fields.collect())));
+            return self.set(&path, Some(Tree::Map(fields.collect_map())));
         }
         let last = self.statements.iter().rfind(|it| it.path.starts_with(&path[..1]));
         let pairs: String = fields.iter().map(|(key, value)| format!("{} = {}\n", name(key), tree(value))).collect();
@@ -199,7 +200,7 @@ fn put(tree: Option<Tree>, path: &[Step], value: Option<Tree>) -> Option<Tree> {
 }
 
 fn table(fields: &DeTable<'_>) -> Tree {
-    Tree::Map(fields.iter().map(|(key, value)| (key.get_ref().to_string(), lenient(value.get_ref()))).collect())
+    Tree::Map(fields.iter().map(|(key, value)| (key.get_ref().to_string(), lenient(value.get_ref()))).collect_map())
 }
 
 fn lenient(value: &DeValue<'_>) -> Tree {

@@ -12,6 +12,7 @@ use netsplit_protocols::Field;
 use netsplit_protocols::any::write_back::ONE_LESS;
 use netsplit_query::words::Misspelt;
 use netsplit_sim::{Span, Target, Time};
+use netsplit_text::internal::CollectMap;
 
 /// How long clients in a closed loop wait for an answer if nothing is said.
 const PATIENCE: Span = Span::secs(1);
@@ -93,7 +94,7 @@ impl Reader<'_> {
                 };
                 (field.name.to_owned(), Tree::Text(gap))
             };
-            let op = Tree::Map([(name, Tree::Map(form.fields.iter().map(field).collect()))].into());
+            let op = Tree::Map([(name, Tree::Map(form.fields.iter().map(field).collect_map()))].collect_map());
             ops.extend(std::iter::repeat_n(op, parts.whole(0..=64usize)?));
         }
         Ok(ops)

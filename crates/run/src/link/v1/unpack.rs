@@ -11,7 +11,7 @@ use crate::session::Cursor;
 use crate::tree::Tree;
 use netsplit_check::verdict::Level;
 use netsplit_sim::{EventId, Intervention, Manner, Moment, MsgName, NodeId, Planned, Target, Timing, Topology};
-use std::collections::BTreeMap;
+use netsplit_text::internal::CollectMap;
 
 impl Link {
     /// What this is in today's terms.
@@ -52,8 +52,8 @@ impl WireScenario {
             seed: self.seed,
             until: self.until.time(),
             pace: self.pace.span(),
-            nodes: self.nodes.0.into_iter().collect(),
-            config: config.collect::<Result<BTreeMap<_, _>, Unplayable>>()?,
+            nodes: self.nodes.0.collect_map(),
+            config: config.collect::<Result<Vec<_>, Unplayable>>()?.collect_map(),
             bugs: self.bugs.0,
             topology: self.topology.unpack(),
             link: self.link.unpack(),

@@ -6,6 +6,7 @@ use netsplit_protocols::shared::kv::{GET, PUT};
 use netsplit_run::names;
 use netsplit_run::tree::Tree;
 use netsplit_sim::{Intervention, NodeId, Span, Target, Time};
+use netsplit_text::internal::CollectMap;
 
 /// Once in so many storms over a store it is asked so.
 const SELDOM: u64 = 3;
@@ -62,6 +63,6 @@ impl Storm<'_> {
 /// An operation on a key.
 fn asked(name: &str, key: &str, value: Option<Tree>) -> Tree {
     let value = value.map(|value| ("value".to_owned(), value));
-    let fields = [("key".to_owned(), Tree::Text(key.to_owned()))].into_iter().chain(value).collect();
-    Tree::Map([(name.to_owned(), Tree::Map(fields))].into())
+    let fields = [("key".to_owned(), Tree::Text(key.to_owned()))].into_iter().chain(value).collect_map();
+    Tree::Map([(name.to_owned(), Tree::Map(fields))].collect_map())
 }

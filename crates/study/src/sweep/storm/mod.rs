@@ -21,6 +21,7 @@ use netsplit_run::open::open_to_judge;
 use netsplit_run::program;
 use netsplit_run::tree::Tree;
 use netsplit_sim::{Intervention, Link, Manner, Moment, NodeId, Planned, Prominence, Span, Target, Time};
+use netsplit_text::internal::CollectMap;
 
 /// The scenario with everything that goes wrong, and what clients ask, drawn from the seed. Nodes, settings, bugs and
 /// topology stay as they are; no disk lies that did not before, since no protocol promises anything then. Faults that
@@ -301,7 +302,7 @@ pub fn filled_in(op: Tree, value: &str, node: &str, more: &mut impl FnMut() -> S
         Tree::Text(text) => Tree::Text(text.replace("{k}", "k0").replace("{n}", value).replace("{node}", node)),
         Tree::List(items) => Tree::List(items.into_iter().map(|item| filled_in(item, value, &more(), more)).collect()),
         Tree::Map(fields) => {
-            Tree::Map(fields.into_iter().map(|(name, it)| (name, filled_in(it, value, node, more))).collect())
+            Tree::Map(fields.into_iter().map(|(name, it)| (name, filled_in(it, value, node, more))).collect_map())
         }
         other => other,
     }
