@@ -6,9 +6,10 @@ use super::describe;
 use super::icons::Icon;
 use super::lab::Lab;
 use crate::locale::{ErrorMessage, Language, Words, word};
-use netsplit_protocols::OpForm;
+use netsplit_protocols::{OpForm, words};
 use netsplit_query::words::Misspelt;
 use netsplit_scenario::edit::Change;
+use netsplit_scenario::internal::faults::{self, Fault};
 use netsplit_scenario::names::handlers;
 use netsplit_scenario::{Problem, Selection, Tree, form, gallery};
 use netsplit_sim::time::NotASpan;
@@ -65,6 +66,32 @@ pub(crate) enum Form {
     Delay(MsgName),
 }
 
+impl Form {
+    /// The fault that it describes.
+    pub fn fault(self) -> &'static Fault {
+        match self {
+            Form::Clock(_) => faults::CLOCK,
+            Form::Disk(_) => faults::DISK,
+            Form::Invoke(_) => faults::INVOKE,
+            Form::Slow(..) | Form::Lose(..) => faults::LINK,
+            Form::Delay(_) => faults::DELAY,
+        }
+    }
+}
+
+impl ContextAction {
+    /// An action with the name and the icon of a fault.
+    fn of(fault: &Fault, act: Act, language: Language) -> ContextAction {
+        let more = if matches!(act, Act::Ask(_)) { language.of(words("…", "……")) } else { "" };
+        ContextAction { label: format!("{}{more}", language.of(fault.name)), icon: fault.icon.into(), act }
+    }
+
+    /// An intervention in words that name its target.
+    fn labelled(label: String, what: Intervention<Tree>) -> ContextAction {
+        ContextAction { label, icon: faults::of(&what).icon.into(), act: Act::Do(what) }
+    }
+}
+
 struct ContextActions<'a> {
     lab: &'a Lab,
     language: Language,
@@ -72,6 +99,15 @@ struct ContextActions<'a> {
 }
 
 impl ContextActions<'_> {
+    fn put_fault(&mut self, fault: &Fault, act: Act) {
+        self.list.push(ContextAction::of(fault, act, self.language));
+    }
+    fn offer(&mut self, what: Intervention<Tree>) {
+        self.put_fault(faults::of(&what), Act::Do(what));
+    }
+    fn ask(&mut self, form: Form) {
+        self.put_fault(form.fault(), Act::Ask(form));
+    }
     fn put(&mut self, word: Words, icon: Icon, act: Act) {
         self.list.push(ContextAction { label: self.language.of(word).to_owned(), icon, act });
     }
@@ -123,38 +159,30 @@ fn of_node(actions: &mut ContextActions, node: NodeId) {
     let Some(now) = nodes.get(node.index()) else { return };
     let target = || Target::Node(node);
     match now.condition {
-        Condition::Down => actions.put(word::RESTART, Icon::Restart, Act::Do(Intervention::Restart(target()))),
+        Condition::Down => actions.offer(Intervention::Restart(target())),
         Condition::Paused => {
-            actions.put(word::RESUME, Icon::Play, Act::Do(Intervention::Resume(target())));
-            actions.put(word::CRASH, Icon::Crash, Act::Do(Intervention::Crash(target())));
+            actions.offer(Intervention::Resume(target()));
+            actions.offer(Intervention::Crash(target()));
         }
         Condition::Up => {
-            actions.put(word::CRASH, Icon::Crash, Act::Do(Intervention::Crash(target())));
-            actions.put(word::PAUSE_NODE, Icon::Pause, Act::Do(Intervention::Pause(target())));
+            actions.offer(Intervention::Crash(target()));
+            actions.offer(Intervention::Pause(target()));
             if !now.timers.is_empty() {
                 let ring = now.face.as_ref().and_then(|face| face.ring).map(str::to_owned);
                 let armed = ring.filter(|name| now.timers.iter().any(|timer| timer.name == name));
-                actions.put(word::TIME_OUT, Icon::Clock, Act::Do(Intervention::Fire(target(), armed)));
+                actions.offer(Intervention::Fire(target(), armed));
             }
             if !requests_at(actions.lab, node).is_empty() {
-                actions.put(word::SEND_REQUEST, Icon::Send, Act::Ask(Form::Invoke(node)));
+                actions.ask(Form::Invoke(node));
             }
         }
     }
     actions.put(word::CUT_OFF, Icon::Cut, Act::Do(Intervention::Partition(vec![vec![target()]])));
-    actions.put(word::SKEW_CLOCK, Icon::Skew, Act::Ask(Form::Clock(node)));
-    actions.put(word::SLOW_DISK, Icon::Disk, Act::Ask(Form::Disk(node)));
-    actions.put(word::LOSE_DISK, Icon::LoseDisk, Act::Do(Intervention::Wipe(target())));
-    let turns = [
-        (word::TURN_HONEST, Manner::Honest),
-        (word::TURN_SILENT, Manner::Silent),
-        (word::TURN_EQUIVOCATING, Manner::Equivocating),
-        (word::TURN_REPLAYING, Manner::Replaying),
-        (word::TURN_CORRUPTING, Manner::Corrupting),
-        (word::TURN_DECEIVING, Manner::Deceiving),
-    ];
-    for (word, manner) in turns.into_iter().filter(|(_, manner)| *manner != now.manner) {
-        actions.put(word, Icon::Mask, Act::Do(Intervention::Turn(target(), manner)));
+    actions.ask(Form::Clock(node));
+    actions.ask(Form::Disk(node));
+    actions.offer(Intervention::Wipe(target()));
+    for manner in [Manner::Honest].into_iter().chain(Manner::LIES).filter(|manner| *manner != now.manner) {
+        actions.offer(Intervention::Turn(target(), manner));
     }
     turn(actions, node);
 }
@@ -197,9 +225,9 @@ fn of_link(actions: &mut ContextActions, from: NodeId, to: NodeId) {
     let both =
         |make: fn(Target, Target) -> Intervention<Tree>| Act::Both(make(ends().0, ends().1), make(ends().1, ends().0));
     if there && back {
-        actions.put(word::MEND_BOTH, Icon::Mend, both(Intervention::Mend));
+        actions.put_fault(faults::MEND_BOTH, both(Intervention::Mend));
     } else if !there && !back {
-        actions.put(word::CUT_BOTH, Icon::Cut, both(Intervention::Cut));
+        actions.put_fault(faults::CUT_BOTH, both(Intervention::Cut));
     }
     actions.put_for(word::slow_towards, Icon::Slow, to, Act::Ask(Form::Slow(from, to)));
     actions.put_for(word::lose_towards, Icon::Lose, to, Act::Ask(Form::Lose(from, to)));
@@ -213,12 +241,12 @@ fn of_message(actions: &mut ContextActions, name: MsgName) {
     if !actions.lab.session().in_flight().iter().any(|mail| mail.name == name) {
         return;
     }
-    actions.put(word::DROP_IT, Icon::Crash, Act::Do(Intervention::Drop(name)));
-    actions.put(word::DUPLICATE_IT, Icon::Duplicate, Act::Do(Intervention::Duplicate(name)));
-    actions.put(word::DELIVER_IT, Icon::Send, Act::Do(Intervention::Deliver(name)));
-    actions.put(word::DELAY_IT, Icon::Slow, Act::Ask(Form::Delay(name)));
+    actions.offer(Intervention::Drop(name));
+    actions.offer(Intervention::Duplicate(name));
+    actions.offer(Intervention::Deliver(name));
+    actions.ask(Form::Delay(name));
     if actions.lab.session().can_be_damaged(name) {
-        actions.put(word::DAMAGE_IT, Icon::Damage, Act::Do(Intervention::Damage(name)));
+        actions.offer(Intervention::Damage(name));
     }
 }
 
@@ -241,12 +269,11 @@ pub(crate) fn to_try(lab: &Lab, language: Language) -> Vec<ContextAction> {
         _ => {}
     }
     if let Some(node) = down {
-        let label = language.pick(word::try_restart(lab.name(node.id)));
-        let act = match node.condition {
-            Condition::Paused => Intervention::Resume(node.id.into()),
-            _ => Intervention::Restart(node.id.into()),
+        let (label, what) = match node.condition {
+            Condition::Paused => (word::try_resume(lab.name(node.id)), Intervention::Resume(node.id.into())),
+            _ => (word::try_restart(lab.name(node.id)), Intervention::Restart(node.id.into())),
         };
-        list.push(ContextAction { label, icon: Icon::Restart, act: Act::Do(act) });
+        list.push(ContextAction::labelled(language.pick(label), what));
     }
     list.push(cut_in_two(lab, language));
     list.extend(lab.about().ops.first().map(|op| send(lab, op, language)));
@@ -270,8 +297,7 @@ pub(crate) fn asked(lab: &Lab, what: &Intervention<Tree>, language: Language) ->
         Intervention::Crash(target) => language.pick(word::try_crash_node(one(target))),
         Intervention::Restart(target) => language.pick(word::try_restart(one(target))),
         Intervention::Partition(groups) => language.pick(word::try_cut_off(names(&groups.concat()))),
-        Intervention::Heal => language.of(word::TRY_HEAL).to_owned(),
-        Intervention::Drop(_) => language.of(word::DROP_IT).to_owned(),
+        Intervention::Heal | Intervention::Drop(_) => language.of(faults::of(what).name).to_owned(),
         Intervention::Invoke(target, Tree::Map(op)) => {
             let form = op
                 .iter()
@@ -322,22 +348,21 @@ fn crash(lab: &Lab, leader: Option<NodeId>, language: Language) -> Option<Contex
         Some(role) => language.pick(word::try_crash_role(lab.name(node), language.of(role.word))),
         None => language.pick(word::try_crash_node(lab.name(node))),
     };
-    Some(ContextAction { label, icon: Icon::Crash, act: Act::Do(Intervention::Crash(node.into())) })
+    Some(ContextAction::labelled(label, Intervention::Crash(node.into())))
 }
 
 /// The fewer, with whoever leads among them: what follows is worth watching on both sides.
 fn cut_in_two(lab: &Lab, language: Language) -> ContextAction {
     let network = lab.session().network();
     if !network.sides.is_empty() || !network.cut.is_empty() {
-        let label = language.of(word::TRY_HEAL).to_owned();
-        return ContextAction { label, icon: Icon::Mend, act: Act::Do(Intervention::Heal) };
+        return ContextAction::of(faults::HEAL, Act::Do(Intervention::Heal), language);
     }
     let count = lab.session().names().len();
     let first = lab.leader().map_or(0, NodeId::index);
     let fewer = count.saturating_sub(1).max(2) / 2;
     let group = (0..fewer).map(|step| Target::Node(NodeId(((first + step) % count.max(1)) as u16))).collect();
     let label = language.of(word::TRY_CUT).to_owned();
-    ContextAction { label, icon: Icon::Cut, act: Act::Do(Intervention::Partition(vec![group])) }
+    ContextAction::labelled(label, Intervention::Partition(vec![group]))
 }
 
 /// As a sentence begins.
@@ -355,11 +380,7 @@ fn send(lab: &Lab, op: &OpForm, language: Language) -> ContextAction {
     let node = preferred.chain(able.iter().copied()).find(|node| able.contains(node)).unwrap_or(NodeId(0));
     let values: Vec<String> = op.fields.iter().map(|field| field.sample.to_owned()).collect();
     let label = capitalised(language.of(op.word));
-    ContextAction {
-        label,
-        icon: Icon::Send,
-        act: Act::Do(Intervention::Invoke(node.into(), form::operation(op, &values))),
-    }
+    ContextAction::labelled(label, Intervention::Invoke(node.into(), form::operation(op, &values)))
 }
 
 /// A form's fields as they are first shown: the word for each, and what stands in it.

@@ -3,7 +3,6 @@
 use super::lab::Lab;
 use crate::locale::{Language, word};
 use netsplit_exchange::replay::TICK;
-use netsplit_explore::hunt::FaultKind;
 use netsplit_protocols::{Line, Words, label};
 use netsplit_scenario::{Scenario, form};
 use netsplit_sim::trace::{EventRow, What};
@@ -281,25 +280,6 @@ pub(crate) fn watch(scenario: &Scenario, language: Language) -> &str {
     match (&scenario.prose_zh, language) {
         (Some(zh), Language::Zh) => &zh.watch,
         _ => &scenario.prose.watch,
-    }
-}
-
-/// What faults of a kind are called.
-pub(crate) fn kind_of_fault(kind: FaultKind) -> Words {
-    match kind {
-        FaultKind::Crash => word::KIND_CRASH,
-        FaultKind::Wipe => word::KIND_WIPE,
-        FaultKind::Pause => word::KIND_PAUSE,
-        FaultKind::Part => word::KIND_PARTITION,
-        FaultKind::Cut => word::KIND_CUT,
-        FaultKind::Slow => word::KIND_SLOW,
-        FaultKind::Hold => word::KIND_LATE,
-        FaultKind::Lose => word::KIND_LOST,
-        FaultKind::Again => word::KIND_TWICE,
-        FaultKind::Fire => word::KIND_EARLY,
-        FaultKind::Clock => word::KIND_CLOCK,
-        FaultKind::Disk => word::KIND_DISK,
-        FaultKind::Lie => word::KIND_LIAR,
     }
 }
 

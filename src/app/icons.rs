@@ -1,5 +1,6 @@
 //! The icons: one set, drawn on a grid of 16 with lines of one weight.
 
+use netsplit_scenario::internal::faults::FaultIcon;
 use yew::prelude::*;
 
 macro_rules! icons {
@@ -77,6 +78,30 @@ icons! {
     Snapshot = "M9.5 1.8L6.8 6.2M6.2 9.8l-2.7 4.4M4.6 6.2h6.8v3.6H4.6z";
     Save = "M8 2.5v7.4M4.8 6.9L8 10l3.2-3.1M3 13.2h10";
     File = "M4 2h5l3.2 3.2V14H4zM9 2v3.2h3.2";
+}
+
+impl From<FaultIcon> for Icon {
+    fn from(icon: FaultIcon) -> Icon {
+        match icon {
+            FaultIcon::Check => Icon::Check,
+            FaultIcon::Clock => Icon::Clock,
+            FaultIcon::Crash => Icon::Crash,
+            FaultIcon::Cut => Icon::Cut,
+            FaultIcon::Damage => Icon::Damage,
+            FaultIcon::Disk => Icon::Disk,
+            FaultIcon::Duplicate => Icon::Duplicate,
+            FaultIcon::Lose => Icon::Lose,
+            FaultIcon::LoseDisk => Icon::LoseDisk,
+            FaultIcon::Mask => Icon::Mask,
+            FaultIcon::Mend => Icon::Mend,
+            FaultIcon::Pause => Icon::Pause,
+            FaultIcon::Play => Icon::Play,
+            FaultIcon::Restart => Icon::Restart,
+            FaultIcon::Send => Icon::Send,
+            FaultIcon::Skew => Icon::Skew,
+            FaultIcon::Slow => Icon::Slow,
+        }
+    }
 }
 
 /// Draws an icon; words beside or around it say what it means.

@@ -3,10 +3,9 @@
 use super::browser;
 use super::command::Command;
 use super::lab::{LONGEST_FRAME, NORMAL, SPEEDS};
-use crate::locale::{Words, word};
 use netsplit_scenario::{Session, Unplayable};
 use netsplit_sim::{NodeId, Span, Time};
-use netsplit_study::theory::{Act, Game, Page};
+use netsplit_study::theory::{Game, Page};
 
 /// A frame's budget for playing, in milliseconds; drawing needs the rest.
 const BUDGET: f64 = 6.0;
@@ -148,21 +147,5 @@ impl Theory {
             }
             _ => {}
         }
-    }
-}
-
-/// What an act is called.
-pub(crate) fn act_word(act: Act) -> Words {
-    use netsplit_sim::Manner;
-    match act {
-        Act::Crash => word::CRASH,
-        Act::Restart => word::RESTART,
-        Act::CutOff => word::CUT_OFF,
-        Act::Turn(Manner::Honest) => word::TURN_HONEST,
-        Act::Turn(Manner::Silent) => word::TURN_SILENT,
-        Act::Turn(Manner::Equivocating) => word::TURN_EQUIVOCATING,
-        Act::Turn(Manner::Replaying) => word::TURN_REPLAYING,
-        Act::Turn(Manner::Corrupting) => word::TURN_CORRUPTING,
-        Act::Turn(Manner::Deceiving) => word::TURN_DECEIVING,
     }
 }

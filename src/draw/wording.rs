@@ -1,5 +1,6 @@
 //! The texts in the drawings, in English and Chinese.
 
+use netsplit_scenario::internal::faults;
 use netsplit_sim::InterventionKind;
 use netsplit_text::{Bilingual, Words, words};
 
@@ -86,35 +87,7 @@ pub fn say(lang: Language, term: Term) -> &'static str {
     })
 }
 
-/// What was done to the run, in a word; in English it is the intervention's name.
+/// The name of an intervention.
 pub fn deed(lang: Language, kind: InterventionKind) -> &'static str {
-    let zh = match kind {
-        InterventionKind::Crash => "崩溃",
-        InterventionKind::Restart => "重启",
-        InterventionKind::Pause => "暂停",
-        InterventionKind::Resume => "继续",
-        InterventionKind::Fire => "定时器强制到期",
-        InterventionKind::Clock => "改动时钟",
-        InterventionKind::Disk => "改变磁盘",
-        InterventionKind::Invoke => "请求",
-        InterventionKind::Cut => "切断链路",
-        InterventionKind::Mend => "修复链路",
-        InterventionKind::Partition => "网络分区",
-        InterventionKind::Heal => "恢复网络",
-        InterventionKind::Relink => "改变链路",
-        InterventionKind::Network => "改变网络",
-        InterventionKind::Drop => "丢弃消息",
-        InterventionKind::Duplicate => "复制消息",
-        InterventionKind::Deliver => "立即送达",
-        InterventionKind::Delay => "延迟消息",
-        InterventionKind::Silence => "不再说话",
-        InterventionKind::Equivocate => "说法不一",
-        InterventionKind::Replay => "重放旧消息",
-        InterventionKind::Corrupt => "篡改消息",
-        InterventionKind::Deceive => "欺骗客户端",
-        InterventionKind::Honest => "恢复诚实",
-        InterventionKind::Wipe => "丢失磁盘",
-        InterventionKind::Damage => "损坏消息",
-    };
-    lang.of(words(kind.name(), zh))
+    lang.of(faults::of_kind(kind).name)
 }

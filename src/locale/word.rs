@@ -110,7 +110,7 @@ pub(crate) const NEW_SEED: Words = words("Draw a new seed", "抽取新种子");
 pub(crate) const AGAIN: Words = words("Restart the run without interventions", "从头重新运行，不带干预");
 pub(crate) const GATHER_NODES: Words = words("Gather nodes", "选取节点");
 pub(crate) const CUT_OFF_GATHERED: Words = words("Cut off these", "隔离这些节点");
-pub(crate) const HEAL_NETWORK: Words = words("Heal the network", "恢复网络");
+pub(crate) const HEAL_NETWORK: Words = netsplit_scenario::internal::faults::HEAL.name;
 pub(crate) const EDIT_NETWORK: Words = words("Edit the network", "编辑网络");
 pub(crate) const LIST_NODES: Words = words("List nodes and messages", "列出节点和消息");
 pub(crate) const LIST_EVENTS: Words = words("List events", "列出事件");
@@ -196,10 +196,10 @@ pub(crate) const NOTHING_YET: Words = words("Nothing has happened yet. Press pla
 pub(crate) const TRY: Words = words("Try", "试试");
 pub(crate) fn try_crash_role(node: impl Display, role: impl Display) -> Bilingual { told!("Crash {node} ({role})", "让 {node}（{role}）崩溃") }
 pub(crate) fn try_crash_node(node: impl Display) -> Bilingual { told!("Crash {node}", "让 {node} 崩溃") }
-pub(crate) fn try_restart(node: impl Display) -> Bilingual { told!("Bring {node} back", "恢复 {node}") }
+pub(crate) fn try_restart(node: impl Display) -> Bilingual { told!("Restart {node}", "重启 {node}") }
+pub(crate) fn try_resume(node: impl Display) -> Bilingual { told!("Resume {node}", "让 {node} 继续") }
 pub(crate) const TRY_CUT: Words = words("Cut the network in two", "把网络一分为二");
 pub(crate) fn try_cut_off(nodes: impl Display) -> Bilingual { told!("Cut off {nodes}", "隔离 {nodes}") }
-pub(crate) const TRY_HEAL: Words = words("Heal the network", "恢复网络");
 pub(crate) const GATHER_HOW: Words = words("Click nodes, or draw a line around them", "点击节点，或画线圈住它们");
 pub(crate) const NOTHING_GATHERED: Words = words("No nodes are gathered: Shift-click some first", "没有选取节点：请先按住 Shift 点击");
 pub(crate) fn gather_node(node: impl Display) -> Bilingual { told!("Gather {node}", "选取 {node}") }
@@ -479,36 +479,14 @@ pub(crate) const WHY_IT_IS_SO: Words = words("Why it is so", "为什么如此");
 pub(crate) const START_AGAIN: Words = words("From the start", "从头开始");
 
 // What can be done with things.
-pub(crate) const CRASH: Words = words("Crash", "崩溃");
-pub(crate) const RESTART: Words = words("Restart", "重启");
-pub(crate) const PAUSE_NODE: Words = words("Pause", "暂停");
-pub(crate) const RESUME: Words = words("Resume", "继续");
-pub(crate) const TIME_OUT: Words = words("Time out now", "立即超时");
-pub(crate) const SEND_REQUEST: Words = words("Send a request…", "发送请求……");
 pub(crate) const CUT_OFF: Words = words("Cut off", "隔离");
-pub(crate) const SKEW_CLOCK: Words = words("Skew clock…", "调偏时钟……");
-pub(crate) const SLOW_DISK: Words = words("Slow disk…", "减慢磁盘……");
-pub(crate) const LOSE_DISK: Words = words("Lose the disk", "丢失磁盘");
-pub(crate) const TURN_HONEST: Words = words("Make it honest again", "恢复诚实");
-pub(crate) const TURN_SILENT: Words = words("Lie: stay silent", "说谎：沉默");
-pub(crate) const TURN_EQUIVOCATING: Words = words("Lie: tell some peers something else", "说谎：对不同节点说法不同");
-pub(crate) const TURN_REPLAYING: Words = words("Lie: repeat old messages", "说谎：重放旧消息");
-pub(crate) const TURN_CORRUPTING: Words = words("Lie: alter messages", "说谎：篡改消息");
-pub(crate) const TURN_DECEIVING: Words = words("Lie: deceive clients", "说谎：欺骗客户端");
 pub(crate) fn cut_towards(to: impl Display) -> Bilingual { told!("Cut towards {to}", "切断到 {to}") }
-pub(crate) const CUT_BOTH: Words = words("Cut both ways", "双向切断");
-pub(crate) const MEND_BOTH: Words = words("Mend both ways", "双向修复");
 pub(crate) fn mend_towards(to: impl Display) -> Bilingual { told!("Mend towards {to}", "修复到 {to}") }
 pub(crate) fn slow_towards(to: impl Display) -> Bilingual { told!("Slow towards {to}…", "减慢到 {to}……") }
 pub(crate) fn lose_towards(to: impl Display) -> Bilingual { told!("Lose towards {to}…", "丢包到 {to}……") }
 pub(crate) fn usual_towards(to: impl Display) -> Bilingual { told!("As usual towards {to}", "恢复到 {to} 的常态") }
 pub(crate) const SLOW_IT: Words = words("Slow this link", "减慢此链路");
 pub(crate) const LOSE_IT: Words = words("Lose messages on this link", "此链路丢包");
-pub(crate) const DROP_IT: Words = words("Drop", "丢弃");
-pub(crate) const DUPLICATE_IT: Words = words("Duplicate", "复制");
-pub(crate) const DELIVER_IT: Words = words("Deliver now", "立即送达");
-pub(crate) const DAMAGE_IT: Words = words("Damage", "损坏");
-pub(crate) const DELAY_IT: Words = words("Delay…", "延迟……");
 pub(crate) const DO_IT: Words = words("Do it", "执行");
 pub(crate) const FIELD_OFFSET: Words = words("Set forward or back by", "向前或向后拨");
 pub(crate) const FIELD_DRIFT: Words = words("Then runs too fast by", "之后走快");
@@ -569,7 +547,7 @@ pub(crate) fn changed_more(count: impl Display) -> Bilingual { told!("and {count
 pub(crate) const OPEN_HUNT: Words = words("Search for a run that breaks a promise", "搜索违背承诺的运行");
 pub(crate) const TRY_TO_BREAK: Words = words("Try to break it", "试着破坏它");
 pub(crate) const OTHER_RUNS: Words = words("Other runs", "其他运行");
-pub(crate) const HUNT_HOW: Words = words("Play other runs of this scenario, with crashes, losses, delays, partitions and wrong clocks, until the condition is true. Without a condition, any broken promise of the protocol counts.", "播放此场景的其他运行，加入崩溃、丢失、延迟、分区和错误的时钟，直到条件成立。没有条件时，协议的任何承诺被违背都算。");
+pub(crate) const HUNT_HOW: Words = words("Play other runs of this scenario, with crashes, losses, delays, partitions and skewed clocks, until the condition is true. Without a condition, any broken promise of the protocol counts.", "播放此场景的其他运行，加入崩溃、丢失、延迟、分区和错误的时钟，直到条件成立。没有条件时，协议的任何承诺被违背都算。");
 pub(crate) const HUNT_START: Words = words("Search other runs", "搜索其他运行");
 pub(crate) const LOOKING_FOR: Words = words("Looking for", "正在查找");
 pub(crate) const ANY_BROKEN_PROMISE: Words = words("any broken promise", "任何被违背的承诺");
@@ -766,19 +744,6 @@ pub(crate) const EDITED_SINCE_CHECK: Words = words("You have changed the script 
 pub(crate) fn best_so_far(count: impl Display, all: impl Display) -> Bilingual { told!("Your best check so far passed {count} of {all} levels.", "你目前的最好成绩：通过 {all} 级中的 {count} 级。") }
 pub(crate) const SHOW_SOLUTION: Words = words("Show a solution", "查看参考解答");
 pub(crate) const SOLUTION_UNREACHABLE: Words = words("The solution cannot be loaded. Check your connection.", "无法加载参考解答。请检查网络连接。");
-pub(crate) const KIND_CRASH: Words = words("crashes", "崩溃");
-pub(crate) const KIND_PAUSE: Words = words("paused nodes", "节点暂停");
-pub(crate) const KIND_PARTITION: Words = words("partitions", "网络分区");
-pub(crate) const KIND_CUT: Words = words("cut links", "链路中断");
-pub(crate) const KIND_SLOW: Words = words("slow links", "链路变慢");
-pub(crate) const KIND_LATE: Words = words("late messages", "消息迟到");
-pub(crate) const KIND_LOST: Words = words("lost messages", "消息丢失");
-pub(crate) const KIND_TWICE: Words = words("repeated messages", "消息重复");
-pub(crate) const KIND_CLOCK: Words = words("wrong clocks", "时钟偏差");
-pub(crate) const KIND_DISK: Words = words("slow disks", "磁盘缓慢");
-pub(crate) const KIND_WIPE: Words = words("lost disks", "磁盘丢失");
-pub(crate) const KIND_EARLY: Words = words("early timeouts", "提前超时");
-pub(crate) const KIND_LIAR: Words = words("lying nodes", "说谎的节点");
 pub(crate) const KIND_OTHER: Words = words("other faults", "其他故障");
 
 // Gallery and help.

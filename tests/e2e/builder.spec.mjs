@@ -118,7 +118,7 @@ test("a fault is placed, moved and removed with the pointer and with keys", asyn
   await becomes(() => focused(page), "form-timeline-1-at");
   await mark.press("Delete");
   await fileBecomes(page, (text) => !text.includes("pause") && text.includes("heal = true"));
-  await page.getByRole("button", { name: "Remove: 1. Heal" }).click();
+  await page.getByRole("button", { name: "Remove: 1. Heal the network" }).click();
   await fileBecomes(page, (text) => !text.includes("timeline"));
   assert.deepEqual(errors, []);
 });

@@ -27,7 +27,7 @@ test("whoever asked for less motion starts the run by hand, whatever opens it", 
   const { page, errors } = await open("", { reducedMotion: "reduce" });
   await stands(page, { scenario: "raft/calm", playing: "false", time: "0" });
   await becomes(() => page.locator("[data-narration]").innerText(), /Press play/);
-  assert.doesNotMatch(await page.locator(".to-try").innerText(), /Bring/, "nobody has crashed");
+  assert.doesNotMatch(await page.locator(".to-try").innerText(), /Restart|Resume/, "nobody has crashed");
   await page.keyboard.press("g");
   await page.locator('[data-protocol="raft"]').click();
   await page.locator('[data-scenario-card="raft/leader-crash"]').click();

@@ -80,7 +80,7 @@ test("a warning outlasts the step's own action, and a step that hangs has a way 
   await becomes(() => step(page), 7);
   assert.equal(await page.locator("[data-detour]").count(), 0);
   await take(page, 7);
-  await becomes(() => page.locator("[data-try]").allInnerTexts(), ([said]) => /^Bring n\d back$/.test(said));
+  await becomes(() => page.locator("[data-try]").allInnerTexts(), ([said]) => /^Restart n\d$/.test(said));
   assert.deepEqual(errors, []);
 });
 

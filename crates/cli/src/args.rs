@@ -337,7 +337,7 @@ pub struct SweepArgs {
     /// Keep the scenario's own timeline and clients, and change only the seed
     #[arg(long)]
     pub as_written: bool,
-    /// Add only these faults to a run: crash=2,lost is up to two crashes and any number of lost messages
+    /// Add only these faults to a run: crash=2,lost is up to two crashes and any number of dropped messages
     #[arg(long, value_name = "KIND[=N],...", conflicts_with = "as_written")]
     pub only: Option<FaultBudget>,
     /// As JSON: an object for each seed that failed, then one with the totals
@@ -366,7 +366,7 @@ pub struct HuntArgs {
     /// Switch on a known bug from `netsplit list` (can be repeated)
     #[arg(long, value_name = "NAME")]
     pub bug: Vec<String>,
-    /// Add only these faults to a run: crash=2,lost is up to two crashes and any number of lost messages
+    /// Add only these faults to a run: crash=2,lost is up to two crashes and any number of dropped messages
     #[arg(long, value_name = "KIND[=N],...")]
     pub only: Option<FaultBudget>,
     /// Print a JSON object for each find, then one with the totals

@@ -5,7 +5,7 @@ use crate::input::{self, InputError};
 use crate::threads::threads;
 use crate::{CommandError, ExitStatus, never_ran, patience, remark};
 use netsplit_explore::space::{Bounds, Explored, MOST_NODES, Scope, Standing, requests, shared, tolerated};
-use netsplit_scenario::internal::Capabilities;
+use netsplit_scenario::internal::{Capabilities, faults};
 use netsplit_scenario::{check::check, names};
 use netsplit_study::sweep::link_to;
 use serde_json::json;
@@ -87,7 +87,9 @@ fn tell_scope(scope: &Scope, out: &mut impl Write) -> std::io::Result<()> {
     tell(&scope.checked, "Checked:", alone)?;
     tell(&scope.unchecked, "Not checked:", " `netsplit hunt` checks every invariant.")?;
     tell(&scope.models, "Not checked: whether what clients see is", "")?;
-    tell(&scope.untolerated, "Tried beyond what the scenario tolerates:", " A find may depend on that.")
+    let in_words = |name: &&'static str| faults::plural_of(name).map_or(*name, |it| it.en);
+    let untolerated: Vec<_> = scope.untolerated.iter().map(in_words).collect();
+    tell(&untolerated, "Tried beyond what the scenario tolerates:", " A find may depend on that.")
 }
 
 fn in_json(explored: &Explored, scope: &Scope, link: Option<&str>) -> serde_json::Value {

@@ -1,93 +1,10 @@
 //! The fault budget: which faults a search may inject into a run, and how many.
 
-use crate::tree::Tree;
+pub use crate::faults::FaultKind;
 use netsplit_query::words::quoted;
-use netsplit_sim::{Bilingual, Intervention, Localise, Manner, told};
+use netsplit_sim::{Bilingual, Localise, told};
 use std::fmt::{self, Display, Formatter};
 use std::str::FromStr;
-
-/// A kind of fault.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum FaultKind {
-    /// Nodes crash, and restart from their disks.
-    Crash,
-    /// Nodes lose their disks.
-    Wipe,
-    /// Nodes pause.
-    Pause,
-    /// The network is partitioned.
-    Part,
-    /// Single links are silent.
-    Cut,
-    /// Single links are slow.
-    Slow,
-    /// Messages are late.
-    Hold,
-    /// Messages are lost.
-    Lose,
-    /// Messages arrive twice.
-    Again,
-    /// Timers run out early.
-    Fire,
-    /// Clocks are wrong.
-    Clock,
-    /// Disks are slow.
-    Disk,
-    /// Nodes lie.
-    Lie,
-}
-
-impl FaultKind {
-    /// What people call them.
-    pub const NAMED: [(&'static str, FaultKind); 13] = [
-        ("crash", FaultKind::Crash),
-        ("wipe", FaultKind::Wipe),
-        ("pause", FaultKind::Pause),
-        ("partition", FaultKind::Part),
-        ("cut", FaultKind::Cut),
-        ("slow", FaultKind::Slow),
-        ("late", FaultKind::Hold),
-        ("lost", FaultKind::Lose),
-        ("twice", FaultKind::Again),
-        ("early", FaultKind::Fire),
-        ("clock", FaultKind::Clock),
-        ("disk", FaultKind::Disk),
-        ("liar", FaultKind::Lie),
-    ];
-
-    /// The kind of that name.
-    pub fn named(name: &str) -> Option<FaultKind> {
-        Self::NAMED.iter().find(|(known, _)| *known == name).map(|(_, kind)| *kind)
-    }
-
-    /// Whether it is a fault of a node, and not of a link or a message.
-    pub fn strikes_node(self) -> bool {
-        use FaultKind::{Clock, Crash, Disk, Fire, Lie, Pause, Wipe};
-        matches!(self, Crash | Wipe | Pause | Fire | Clock | Disk | Lie)
-    }
-
-    /// The kind of fault that begins with this intervention; nothing for requests, repairs, and what no hunt does.
-    pub fn of(what: &Intervention<Tree>) -> Option<FaultKind> {
-        use Intervention as Do;
-        Some(match what {
-            Do::Crash(_) => FaultKind::Crash,
-            Do::Wipe(_) => FaultKind::Wipe,
-            Do::Pause(_) => FaultKind::Pause,
-            Do::Partition(_) => FaultKind::Part,
-            Do::Cut(..) => FaultKind::Cut,
-            Do::Relink(..) | Do::Network(_) => FaultKind::Slow,
-            Do::Delay(..) => FaultKind::Hold,
-            Do::Drop(_) => FaultKind::Lose,
-            Do::Duplicate(_) => FaultKind::Again,
-            Do::Fire(..) => FaultKind::Fire,
-            Do::Clock(..) => FaultKind::Clock,
-            Do::Disk(..) => FaultKind::Disk,
-            Do::Turn(_, Manner::Honest) | Do::Damage(_) => return None,
-            Do::Turn(..) => FaultKind::Lie,
-            Do::Restart(_) | Do::Resume(_) | Do::Mend(..) | Do::Heal | Do::Deliver(_) | Do::Invoke(..) => return None,
-        })
-    }
-}
 
 /// How many faults of each kind a search may add to one run. It is written like `crash=2,lost`: up to two crashes, any number of
 /// lost messages, and nothing else.

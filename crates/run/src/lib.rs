@@ -11,6 +11,7 @@ pub mod course;
 pub mod edit;
 mod expectation;
 pub mod fault_budget;
+mod faults;
 pub mod file;
 pub mod form;
 pub mod gallery;
@@ -47,6 +48,11 @@ pub mod internal {
     pub mod exam;
 
     pub use capabilities::{Capabilities, LOG};
+
+    /// The table of faults.
+    pub mod faults {
+        pub use crate::faults::*;
+    }
 }
 
 pub use check::Unplayable;

@@ -1,6 +1,7 @@
 //! Scenarios: files, links and workloads.
 
 mod document;
+mod faults;
 mod file;
 mod forms;
 mod gallery;

@@ -3,11 +3,11 @@
 use super::changes::{Changed, length, literal, request, span_at, text};
 use super::outline::Outline;
 use super::path;
-use crate::app::icons::Icon;
-use netsplit_protocols::{About, Words, words};
+use netsplit_protocols::About;
 use netsplit_scenario::Tree;
 use netsplit_scenario::file::document::Document;
-use netsplit_sim::{DEEDS, Span};
+use netsplit_scenario::internal::faults::{self, Fault};
+use netsplit_sim::Span;
 
 /// What an entry says besides its time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -26,46 +26,43 @@ pub(crate) enum Shape {
 /// A kind of entry.
 #[derive(PartialEq, Eq, Debug)]
 pub(crate) struct Kind {
-    /// Its key in the file.
-    pub key: &'static str,
-    pub word: Words,
-    pub icon: Icon,
+    pub fault: &'static Fault,
     pub shape: Shape,
 }
 
-const fn kind(key: &'static str, en: &'static str, zh: &'static str, icon: Icon, shape: Shape) -> Kind {
-    Kind { key, word: words(en, zh), icon, shape }
+const fn kind(fault: &'static Fault, shape: Shape) -> Kind {
+    Kind { fault, shape }
 }
 
-pub(crate) const CRASH: Kind = kind("crash", "Crash", "崩溃", Icon::Crash, Shape::Node);
-pub(crate) const PARTITION: Kind = kind("partition", "Partition", "网络分区", Icon::Cut, Shape::Groups);
+pub(crate) const CRASH: Kind = kind(faults::CRASH, Shape::Node);
+pub(crate) const PARTITION: Kind = kind(faults::PARTITION, Shape::Groups);
 /// So many of the first kinds have a button each.
 pub(crate) const COMMON: usize = 5;
 
 static KINDS: [Kind; 23] = [
     CRASH,
-    kind("restart", "Restart", "重启", Icon::Restart, Shape::Node),
+    kind(faults::RESTART, Shape::Node),
     PARTITION,
-    kind("heal", "Heal", "恢复网络", Icon::Mend, Shape::Nothing),
-    kind("network", "Change all links", "改变所有链路", Icon::Lose, Shape::AllLinks),
-    kind("link", "Change one link", "改变一条链路", Icon::Slow, Shape::OneLink),
-    kind("cut-both", "Cut a link", "切断链路", Icon::Cut, Shape::TwoNodes),
-    kind("mend-both", "Mend a link", "修复链路", Icon::Mend, Shape::TwoNodes),
-    kind("cut", "Cut one way", "单向切断", Icon::Cut, Shape::TwoNodes),
-    kind("mend", "Mend one way", "单向修复", Icon::Mend, Shape::TwoNodes),
-    kind("pause", "Pause", "暂停", Icon::Pause, Shape::Node),
-    kind("resume", "Resume", "继续", Icon::Play, Shape::Node),
-    kind("fire", "Expire a timer", "定时器到期", Icon::Clock, Shape::Node),
-    kind("clock", "Skew a clock", "改动时钟", Icon::Skew, Shape::Clock),
-    kind("disk", "Slow a disk", "磁盘变慢", Icon::Disk, Shape::Disk),
-    kind("wipe", "Lose a disk", "丢失磁盘", Icon::LoseDisk, Shape::Node),
-    kind("invoke", "Send a request", "发送请求", Icon::Send, Shape::Request),
-    kind("silence", "Fall silent", "不再说话", Icon::Mask, Shape::Node),
-    kind("equivocate", "Lie to some peers", "对部分节点说谎", Icon::Mask, Shape::Node),
-    kind("replay", "Replay messages", "重放旧消息", Icon::Mask, Shape::Node),
-    kind("corrupt", "Alter messages", "篡改消息", Icon::Mask, Shape::Node),
-    kind("deceive", "Lie to clients", "欺骗客户端", Icon::Mask, Shape::Node),
-    kind("honest", "Be honest again", "恢复诚实", Icon::Check, Shape::Node),
+    kind(faults::HEAL, Shape::Nothing),
+    kind(faults::NETWORK, Shape::AllLinks),
+    kind(faults::LINK, Shape::OneLink),
+    kind(faults::CUT_BOTH, Shape::TwoNodes),
+    kind(faults::MEND_BOTH, Shape::TwoNodes),
+    kind(faults::CUT, Shape::TwoNodes),
+    kind(faults::MEND, Shape::TwoNodes),
+    kind(faults::PAUSE, Shape::Node),
+    kind(faults::RESUME, Shape::Node),
+    kind(faults::FIRE, Shape::Node),
+    kind(faults::CLOCK, Shape::Clock),
+    kind(faults::DISK, Shape::Disk),
+    kind(faults::WIPE, Shape::Node),
+    kind(faults::INVOKE, Shape::Request),
+    kind(faults::SILENCE, Shape::Node),
+    kind(faults::EQUIVOCATE, Shape::Node),
+    kind(faults::REPLAY, Shape::Node),
+    kind(faults::CORRUPT, Shape::Node),
+    kind(faults::DECEIVE, Shape::Node),
+    kind(faults::HONEST, Shape::Node),
 ];
 
 /// The kinds that make sense for a protocol.
@@ -76,13 +73,13 @@ pub(crate) fn offered(about: &About) -> impl Iterator<Item = &'static Kind> {
 
 /// The kind of an entry. Faults of single messages have none: the form shows them as the file has them.
 pub(crate) fn kind_of(document: &Document, entry: usize) -> Option<&'static Kind> {
-    KINDS.iter().find(|kind| document.get(&path!["timeline", entry, kind.key]).is_some())
+    let fault = fault_of(document, entry)?;
+    KINDS.iter().find(|kind| kind.fault == fault)
 }
 
-/// The key that says what an entry does.
-pub(crate) fn key_of(document: &Document, entry: usize) -> Option<&'static str> {
-    let other = || DEEDS.into_iter().find(|key| document.get(&path!["timeline", entry, *key]).is_some());
-    kind_of(document, entry).map(|kind| kind.key).or_else(other)
+/// What an entry does.
+pub(crate) fn fault_of(document: &Document, entry: usize) -> Option<&'static Fault> {
+    faults::ALL.iter().copied().find(|fault| document.get(&path!["timeline", entry, fault.key]).is_some())
 }
 
 /// Adds an entry: at a time, or a fifth of the run after the last one.
@@ -100,7 +97,7 @@ pub(crate) fn add(document: &mut Document, kind: &Kind, at: Option<Span>) -> Cha
 
 /// Makes an entry one of another kind, at the same time and, if both are about one node, about the same.
 pub(crate) fn set_kind(document: &mut Document, entry: usize, kind: &Kind) -> Changed {
-    let old = key_of(document, entry);
+    let old = fault_of(document, entry).map(|fault| fault.key);
     let node =
         old.and_then(|key| document.get(&path!["timeline", entry, key])).filter(|it| matches!(it, Tree::Text(_)));
     let fields = usual(document, kind, node.cloned());
@@ -114,9 +111,9 @@ pub(crate) fn set_kind(document: &mut Document, entry: usize, kind: &Kind) -> Ch
 fn usual(document: &Document, kind: &Kind, node: Option<Tree>) -> Vec<(&'static str, Tree)> {
     let outline = Outline::of(document);
     let nth = |nth: usize| text(outline.names().nth(nth).map_or("", String::as_str));
-    let own = |value| vec![(kind.key, value)];
-    let with = |node: Tree, key, value| vec![(kind.key, node), (key, value)];
-    let node = node.unwrap_or_else(|| if kind.key == "restart" { text("down") } else { nth(0) });
+    let own = |value| vec![(kind.fault.key, value)];
+    let with = |node: Tree, key, value| vec![(kind.fault.key, node), (key, value)];
+    let node = node.unwrap_or_else(|| if kind.fault == faults::RESTART { text("down") } else { nth(0) });
     match kind.shape {
         Shape::Nothing => own(Tree::Bool(true)),
         Shape::Node => own(node),

@@ -3,6 +3,7 @@
 use crate::locale::{Language, Localise, word};
 use crate::worker::{Exploration, Extent, Scope};
 use netsplit_explore::space::MOST_NODES;
+use netsplit_scenario::internal::faults;
 use netsplit_text::{Bilingual, grouped};
 use yew::prelude::*;
 
@@ -43,11 +44,13 @@ fn left_out(scope: &Scope, language: Language) -> Html {
         let names = (!names.is_empty()).then(|| names.join(language.of(word::HUNT_COMMA)))?;
         Some(html! { <li>{ language.pick(text(names)) }</li> })
     };
+    let in_words = |name: &String| faults::plural_of(name).map_or(name.as_str(), |it| language.of(it)).to_owned();
+    let untolerated: Vec<_> = scope.untolerated.iter().map(in_words).collect();
     let lines = [
         line(word::explore_checked, &scope.checked),
         line(word::explore_unchecked, &scope.unchecked),
         line(word::explore_models, &scope.models),
-        line(word::explore_untolerated, &scope.untolerated),
+        line(word::explore_untolerated, &untolerated),
     ];
     html! { <ul class="hunt-notes" data-scope="">{ for lines.into_iter().flatten() }</ul> }
 }

@@ -23,12 +23,9 @@ impl Form {
     }
     fn title(self) -> Words {
         match self {
-            Form::Clock(_) => word::SKEW_CLOCK,
-            Form::Disk(_) => word::SLOW_DISK,
-            Form::Invoke(_) => word::SEND_REQUEST,
             Form::Slow(..) => word::SLOW_IT,
             Form::Lose(..) => word::LOSE_IT,
-            Form::Delay(_) => word::DELAY_IT,
+            _ => self.fault().name,
         }
     }
 }

@@ -1,11 +1,12 @@
 //! "Limits of the search": its time, the bounds of an exploration, and the faults of a hunt.
 
-use crate::app::describe::{kind_of_fault, span};
+use crate::app::describe::span;
 use crate::app::handle::App;
 use crate::app::hunt_state::HuntState;
 use crate::locale::{Language, Words, word};
 use crate::worker::Limits;
 use netsplit_explore::hunt::{FaultBudget, FaultKind};
+use netsplit_scenario::internal::faults::plural;
 use netsplit_scenario::names;
 use netsplit_scenario::tolerance::Tolerance;
 use netsplit_sim::Span;
@@ -38,7 +39,7 @@ pub(super) fn limits(app: &App, hunt: &HuntState, language: Language) -> Html {
         let set = move |hunt: &mut HuntState, most| {
             hunt.budget = Some(budget.with(kind, most)).filter(|it| *it != usual);
         };
-        limit(app, (name, kind_of_fault(kind)), choices, budget.most(kind), Box::new(set))
+        limit(app, (name, plural(kind)), choices, budget.most(kind), Box::new(set))
     });
     let times =
         unlimited().chain([10, 60, 600].map(|seconds| (Some(seconds), span(Span::secs(seconds.into()))))).collect();
@@ -61,7 +62,7 @@ pub(super) fn limits(app: &App, hunt: &HuntState, language: Language) -> Html {
 fn tolerated(tolerance: &Tolerance, names: &[String], language: Language) -> Html {
     let comma = language.of(word::HUNT_COMMA);
     let faults = tolerance.faults.map(|faults| {
-        let told = |kind| match (language.of(kind_of_fault(kind)), faults.most(kind)) {
+        let told = |kind| match (language.of(plural(kind)), faults.most(kind)) {
             (kind, Some(most)) => language.pick(word::tolerates_at_most(kind, most)),
             (kind, None) => kind.to_owned(),
         };

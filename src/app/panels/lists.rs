@@ -137,7 +137,7 @@ fn network(app: &App, lab: &Lab, language: Language) -> Html {
             <h3>{ language.of(word::NETWORK) }</h3>
             if broken {
                 <p class="said">{ sides(lab).unwrap_or_default() }</p>
-                <button type="button" class="button act" onclick={heal}>{ icon(Icon::Mend) }<span>{ language.of(word::TRY_HEAL) }</span></button>
+                <button type="button" class="button act" onclick={heal}>{ icon(Icon::Mend) }<span>{ language.of(word::HEAL_NETWORK) }</span></button>
             } else {
                 <p class="faint">{ language.of(word::NETWORK_WHOLE) }</p>
             }

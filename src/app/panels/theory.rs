@@ -10,12 +10,13 @@ use crate::app::command::Command;
 use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
-use crate::app::theory::{Theory, act_word, fastest};
+use crate::app::theory::{Theory, fastest};
 use crate::app::theory_views::canvas_id;
 use crate::app::ui::Place;
 use crate::locale::{Language, Localise, word};
 use netsplit_scenario::Session;
-use netsplit_sim::{Manner, Span};
+use netsplit_scenario::internal::faults;
+use netsplit_sim::{Intervention, Manner, NodeId, Span};
 use netsplit_study::theory::{
     Act, Ask, Choice, Count, CountUnit, Counted, Deed, Game, Goal, PAGES, Page, Reach, Scheduler, Variant,
 };
@@ -369,20 +370,20 @@ fn acts(page: &Page) -> Vec<Act> {
 }
 
 fn one_act(app: &App, act: Act, disabled: bool, language: Language) -> Html {
-    let sign = match act {
-        Act::Crash => Icon::Crash,
-        Act::Restart => Icon::Restart,
-        Act::CutOff => Icon::Cut,
-        Act::Turn(Manner::Honest) => Icon::Check,
-        Act::Turn(_) => Icon::Mask,
+    let fault = match act {
+        Act::Crash => faults::CRASH,
+        Act::Restart => faults::RESTART,
+        Act::CutOff => faults::PARTITION,
+        Act::Turn(manner) => faults::of(&Intervention::Turn(NodeId(0).into(), manner)),
     };
+    let name = if matches!(act, Act::CutOff) { language.of(word::CUT_OFF) } else { language.of(fault.name) };
     let onclick = {
         let app = app.clone();
         Callback::from(move |_: MouseEvent| theory::act(&app, act))
     };
     html! {
         <button type="button" class="button" {onclick} {disabled} data-act={format!("{act:?}")}>
-            { icon(sign) }<span>{ language.of(act_word(act)) }</span>
+            { icon(fault.icon.into()) }<span>{ name }</span>
         </button>
     }
 }

@@ -176,7 +176,7 @@ impl Painter<'_> {
         let done = session.trace().faults().iter().find(|fault| fault.event == event)?;
         let node = done.aim.nodes.first().and_then(|node| session.names().get(node.index()));
         let what = wording::deed(self.glance.lang, done.kind);
-        Some(node.map_or_else(|| what.to_owned(), |node| format!("{node} {what}")))
+        Some(node.map_or_else(|| what.to_owned(), |node| format!("{node}: {what}")))
     }
 
     fn cursor(&self) {

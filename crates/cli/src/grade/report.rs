@@ -5,6 +5,8 @@ use super::solutions::Submission;
 use super::table::Table;
 use crate::args::GradeArgs;
 use netsplit_explore::grade::Exercise;
+use netsplit_scenario::fault_budget::FaultKind;
+use netsplit_scenario::internal::faults::plural;
 use netsplit_text::{cell, line};
 use serde_json::json;
 use std::io::{Result, Write};
@@ -71,7 +73,9 @@ impl<'a> Report<'a> {
         writeln!(out, "{:<width$}  {passed} of {levels} levels", line(name), width = self.width)?;
         match (reason, link) {
             (Some(reason), Some(link)) => {
-                let faults = Some(self.levels[passed].join(", ")).filter(|faults| !faults.is_empty());
+                let in_words = |name: &&'static str| FaultKind::named(name).map_or(*name, |kind| plural(kind).en);
+                let faults: Vec<_> = self.levels[passed].iter().map(in_words).collect();
+                let faults = Some(faults.join(", ")).filter(|faults| !faults.is_empty());
                 let faults = faults.as_deref().unwrap_or("no faults");
                 writeln!(out, "  level {} ({faults}): {}\n  {link}", passed + 1, line(reason))
             }

@@ -101,7 +101,7 @@ fn only_narrows_what_the_scenario_tolerates() {
 
     let bound = scripted("bound.toml", &script, "[tolerates]\nfaults = 'lost'");
     for output in [sweep(&bound, "crash,lost"), hunt(&bound, &["--only", "crash,lost"])] {
-        assert!(code(&output) == 0 && err(&output).contains("names crash, which the scenario does not tolerate"));
+        assert!(code(&output) == 0 && err(&output).contains("for crashes, which the scenario does not tolerate"));
     }
     refused(&["sweep", &free, "--seeds", "0..1", "--only", "crashes"], &["no kind of fault", "partition"]);
     refused(&["sweep", &free, "--seeds", "0..1", "--only", "crash", "--as-written"], &["--as-written"]);

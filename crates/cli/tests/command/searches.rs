@@ -119,7 +119,11 @@ fn an_exploration_crashes_only_what_may_fail_and_says_what_it_cannot_keep_to() {
         ("reliable = ['n2']", 1, "once is violated"),
         ("reliable = ['n1']", 0, "and 1 crash: nothing found"),
         ("down = 0", 0, "using --crashes 0"),
-        ("faults = 'lost,twice,early'\ndelay = '1s'", 0, "beyond what the scenario tolerates: late, delay."),
+        (
+            "faults = 'lost,twice,early'\ndelay = '1s'",
+            0,
+            "beyond what the scenario tolerates: delayed messages, delay.",
+        ),
     ] {
         let (code, told) = explore(tolerates);
         assert!(code == status && told.contains(words), "{tolerates}: {told}");

@@ -1,6 +1,7 @@
 //! Plans the faults of a program's test.
 
 use crate::check::MOST_PLANNED;
+use crate::faults::spells;
 use crate::tree::Tree;
 use netsplit_maelstrom::Test;
 use netsplit_sim::{Dice, Intervention, Moment, NodeId, Planned, Seed, Span, Target, Time, in_order};
@@ -29,9 +30,9 @@ impl Nemesis {
     pub fn name(self) -> &'static str {
         ["partition", "kill", "pause"][self as usize]
     }
-    /// The one with that name.
+    /// The one with that name, or with that key in a timeline: `crash` for `kill`.
     pub fn named(name: &str) -> Option<Nemesis> {
-        Nemesis::ALL.into_iter().find(|it| it.name() == name)
+        Nemesis::ALL.into_iter().find(|it| spells(name, it.name()))
     }
 }
 

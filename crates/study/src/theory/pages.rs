@@ -3,6 +3,7 @@
 use super::{Ask, Count, Deed, Goal, Holds, Page, Schedule, Variant};
 use netsplit_check::verdict::Level;
 use netsplit_protocols::about::words;
+use netsplit_run::internal::faults;
 use netsplit_run::tree::Tree;
 use netsplit_sim::{Intervention, Latency, Link, Manner, NodeId, Span, Target};
 
@@ -13,7 +14,7 @@ const fn deed(title: netsplit_protocols::Words, what: fn() -> Intervention<netsp
     Deed { title, what }
 }
 
-const HEAL: Deed = deed(words("Heal the network", "恢复网络"), || Intervention::Heal);
+const HEAL: Deed = deed(faults::HEAL.name, || Intervention::Heal);
 
 /// The fourth and the fifth server, and the second client.
 fn smaller_side() -> Intervention<netsplit_run::tree::Tree> {

@@ -17,9 +17,9 @@ pub fn fault_in_words(session: &dyn Session, fault: &FaultRow) -> Bilingual {
         InterventionKind::Restart => told!("{node} restarts from its disk", "{node} 从磁盘重启"),
         InterventionKind::Wipe => told!("{node} stops and loses its disk", "{node} 停止运行并丢失磁盘"),
         InterventionKind::Pause => told!("{node} is paused", "{node} 被暂停"),
-        InterventionKind::Resume => told!("{node} continues", "{node} 继续运行"),
-        InterventionKind::Fire => told!("a timer of {node} is made to expire", "{node} 的一个定时器被强制到期"),
-        InterventionKind::Clock => told!("the clock of {node} is changed", "{node} 的时钟被改动"),
+        InterventionKind::Resume => told!("{node} resumes", "{node} 继续运行"),
+        InterventionKind::Fire => told!("{node} times out early", "{node} 提前超时"),
+        InterventionKind::Clock => told!("the clock of {node} is skewed", "{node} 的时钟被调偏"),
         InterventionKind::Disk => told!("the disk of {node} changes its speed", "{node} 的磁盘速度改变"),
         InterventionKind::Invoke if asks => told!("{node} sends a request", "{node} 发出请求"),
         InterventionKind::Invoke => told!("a client sends {node} a request", "客户端向 {node} 发出请求"),
@@ -27,10 +27,10 @@ pub fn fault_in_words(session: &dyn Session, fault: &FaultRow) -> Bilingual {
         InterventionKind::Mend => told!("the link {node} → {to} is mended", "链路 {node} → {to} 被修复"),
         // Where all are named, nobody is cut off more than the others.
         InterventionKind::Partition if fault.aim.nodes.len() == session.names().len() => {
-            told!("the network splits into parts that cannot hear each other", "网络分裂成互相听不到的几部分")
+            told!("the network is partitioned into groups that cannot hear each other", "网络分区：几部分互相听不到")
         }
-        InterventionKind::Partition => told!("the network splits: {nodes} cut off", "网络分区：{nodes} 被隔离"),
-        InterventionKind::Heal => told!("all links work again", "所有链路恢复正常"),
+        InterventionKind::Partition => told!("the network is partitioned: {nodes} cut off", "网络分区：{nodes} 被隔离"),
+        InterventionKind::Heal => told!("the network heals: all links work again", "网络恢复：所有链路恢复正常"),
         InterventionKind::Relink => {
             told!("the link {node} → {to} changes its behaviour", "链路 {node} → {to} 的行为改变")
         }
@@ -42,7 +42,7 @@ pub fn fault_in_words(session: &dyn Session, fault: &FaultRow) -> Bilingual {
             told!([message], "{message} is damaged: its content changes", "{message} 被损坏：内容变了")
         }
         InterventionKind::Delay => told!([message], "{message} is delayed", "{message} 被延迟"),
-        InterventionKind::Silence => told!("{node} becomes a liar: it falls silent", "{node} 变为说谎者：不再说话"),
+        InterventionKind::Silence => told!("{node} becomes a liar: it stays silent", "{node} 变为说谎者：保持沉默"),
         InterventionKind::Equivocate => told!(
             "{node} becomes a liar: it tells different peers different things",
             "{node} 变为说谎者：对不同节点说不同的话"
@@ -51,7 +51,7 @@ pub fn fault_in_words(session: &dyn Session, fault: &FaultRow) -> Bilingual {
             told!("{node} becomes a liar: it repeats old messages", "{node} 变为说谎者：重放旧消息")
         }
         InterventionKind::Corrupt => {
-            told!("{node} becomes a liar: it falsifies its messages", "{node} 变为说谎者：篡改消息")
+            told!("{node} becomes a liar: it alters its messages", "{node} 变为说谎者：篡改消息")
         }
         InterventionKind::Deceive => {
             told!("{node} becomes a liar: it deceives clients", "{node} 变为说谎者：欺骗客户端")

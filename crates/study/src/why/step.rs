@@ -112,7 +112,7 @@ impl<'a> Narrator<'a> {
                 }
                 (None, Some(fault)) if fault.kind == InterventionKind::Partition => {
                     let sides = self.sides(&it.sides);
-                    told!("the network splits into {sides}", "网络分裂为 {sides}")
+                    told!("the network is partitioned into {sides}", "网络分区为 {sides}")
                 }
                 (None, fault) => fault.map(|fault| fault_in_words(session, fault)).unwrap_or_default(),
             },

@@ -5,7 +5,7 @@ use super::ruler::{Mark, Ruler};
 use super::{network, workloads};
 use crate::app::actions::builder;
 use crate::app::builder::changes::{length, span_at};
-use crate::app::builder::faults::{self, COMMON, Kind, Shape, key_of, kind_of};
+use crate::app::builder::faults::{self, COMMON, Kind, Shape, fault_of, kind_of};
 use crate::app::builder::format::Format;
 use crate::app::builder::path;
 use crate::app::icons::{Icon, icon};
@@ -21,15 +21,15 @@ pub(super) fn section(form: &Form) -> Html {
     let shown = 0..count.min(MOST_SHOWN);
     let mark = |entry: usize| {
         let at = span_at(form.document, &path!["timeline", entry, "at"])?;
-        let icon = kind_of(form.document, entry).map_or(Icon::Damage, |kind| kind.icon);
+        let icon = fault_of(form.document, entry).map_or(Icon::Damage, |fault| fault.icon.into());
         Some(Mark { entry, at, icon, name: name(form, entry) })
     };
     let adder = |(nth, kind): (usize, &'static Kind)| {
         let app = form.app.clone();
         let onclick = Callback::from(move |_: MouseEvent| builder::add_fault(&app, kind, None));
         html! {
-            <button type="button" class="button" id={(nth == 0).then(|| adder_id(&path!["timeline"]))} data-add={kind.key} {onclick}>
-                { icon(kind.icon) }<span>{ form.language.of(kind.word) }</span>
+            <button type="button" class="button" id={(nth == 0).then(|| adder_id(&path!["timeline"]))} data-add={kind.fault.key} {onclick}>
+                { icon(kind.fault.icon.into()) }<span>{ form.language.of(kind.fault.name) }</span>
             </button>
         }
     };
@@ -55,18 +55,19 @@ pub(super) fn section(form: &Form) -> Html {
 
 /// `2. Partition`.
 fn name(form: &Form, entry: usize) -> String {
-    let word = kind_of(form.document, entry).map(|kind| form.language.of(kind.word));
-    format!("{}. {}", entry + 1, word.or(key_of(form.document, entry)).unwrap_or("?"))
+    format!("{}. {}", entry + 1, fault_of(form.document, entry).map_or("?", |fault| form.language.of(fault.name)))
 }
 
 fn row(form: &Form, entry: usize) -> Html {
     let (table, key) = (path!["timeline", entry], |key: &str| path!["timeline", entry, key]);
-    let (about, current) = (form.outline.about, key_of(form.document, entry).unwrap_or_default());
-    let known = faults::offered(about).map(|kind| (kind.key.to_owned(), form.language.of(kind.word).to_owned()));
-    let kinds = option_list(known.chain([(current.to_owned(), current.to_owned())]).collect(), current);
+    let (about, fault) = (form.outline.about, fault_of(form.document, entry));
+    let current = fault.map_or("", |fault| fault.key);
+    let known = faults::offered(about).map(|kind| kind.fault).chain(fault);
+    let known = known.map(|fault| (fault.key.to_owned(), form.language.of(fault.name).to_owned()));
+    let kinds = option_list(known.chain(fault.is_none().then(Default::default)).collect(), current);
     let choose = form.change(move |document, key: String| {
         faults::offered(about)
-            .find(|kind| kind.key == key)
+            .find(|kind| kind.fault.key == key)
             .map_or(Ok(()), |kind| faults::set_kind(document, entry, kind))
     });
     let repeats = ["every", "times"].iter().any(|it| form.document.get(&key(it)).is_some());

@@ -1,7 +1,6 @@
 //! Above the script of an exercise: its levels, and how the solution does.
 
 use crate::app::actions::script;
-use crate::app::describe::kind_of_fault;
 use crate::app::exercise_runner::Origin;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
@@ -12,6 +11,7 @@ use crate::locale::{Language, word};
 use netsplit_check::verdict::Level;
 use netsplit_explore::grade::{Difference, FailingRun};
 use netsplit_explore::hunt::FaultKind;
+use netsplit_scenario::internal::faults;
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 
@@ -147,5 +147,5 @@ fn broken(state: &State, found: &FailingRun, language: Language) -> String {
 
 /// What a kind of fault in an exam is called.
 fn fault(name: &str) -> Words {
-    FaultKind::named(name).map_or(word::KIND_OTHER, kind_of_fault)
+    FaultKind::named(name).map_or(word::KIND_OTHER, faults::plural)
 }

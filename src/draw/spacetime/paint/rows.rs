@@ -7,7 +7,8 @@ use crate::draw::signs;
 use crate::draw::spacetime::flight::{End, Flight};
 use crate::draw::spacetime::rows::{Dot, HEADS, Sort};
 use crate::draw::surface::Align;
-use netsplit_sim::{Manner, Shape};
+use netsplit_scenario::internal::faults::{self, FaultIcon};
+use netsplit_sim::Shape;
 
 /// How large the dot of a run of local events is: it holds their number.
 const COLLAPSED: f64 = 8.0;
@@ -137,24 +138,20 @@ impl Painter<'_> {
 
     /// The sign of what somebody did to a node.
     pub(super) fn fault(&self, dot: &Dot, index: u32) {
-        let name = self.glance.session.trace().faults().get(index as usize).map_or("", |fault| fault.name());
-        let (at, palette) = (dot.at, self.palette);
-        let ink = if matches!(name, "crash" | "wipe") { &palette.danger } else { &palette.warn };
+        let icon = self.glance.session.trace().faults().get(index as usize).map(|it| faults::of_kind(it.kind).icon);
+        let (at, palette, stops) = (dot.at, self.palette, matches!(icon, Some(FaultIcon::Crash | FaultIcon::LoseDisk)));
+        let ink = if stops { &palette.danger } else { &palette.warn };
         self.surface.disc(at.x, at.y, 6.5);
         self.surface.fill(&palette.surface);
         self.surface.stroke(ink, 1.5);
         self.surface.context().begin_path();
-        match name {
-            "crash" | "wipe" => signs::cross(self.surface, at, 2.5),
-            "restart" | "resume" => signs::onward(self.surface, at, 3.2),
-            "pause" => signs::bars(self.surface, at, 4.5),
-            "honest" => signs::onward(self.surface, at, 3.2),
-            name if Manner::turned(name).is_some() => signs::mask(self.surface, at, 5.0),
+        match icon {
+            _ if stops => signs::cross(self.surface, at, 2.5),
+            Some(FaultIcon::Restart | FaultIcon::Play | FaultIcon::Check) => signs::onward(self.surface, at, 3.2),
+            Some(FaultIcon::Pause) => signs::bars(self.surface, at, 4.5),
+            Some(FaultIcon::Mask) => signs::mask(self.surface, at, 5.0),
             _ => signs::bolt(self.surface, at, 4.0),
         }
-        match name {
-            "crash" | "wipe" => self.surface.stroke(ink, 1.75),
-            _ => self.surface.fill(ink),
-        }
+        if stops { self.surface.stroke(ink, 1.75) } else { self.surface.fill(ink) }
     }
 }

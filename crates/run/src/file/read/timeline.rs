@@ -3,11 +3,12 @@
 use super::network::behaviour;
 use super::{Doubt, Reader};
 use crate::check::TimelineSize;
+use crate::faults;
 use crate::file::misread::Misread;
 use crate::file::value::{Fields, Read, Value};
 use crate::tree::Tree;
 use crate::workload::GAPS;
-use netsplit_sim::{DEEDS, Intervention, Manner, Moment, MsgName, Planned, Span, Target};
+use netsplit_sim::{Intervention, Manner, Moment, MsgName, Planned, Span, Target};
 
 /// Keys of an entry that say more about what happens there.
 const MORE: [(&str, &str); 6] =
@@ -51,7 +52,7 @@ impl Reader<'_> {
 
     /// What one entry of the timeline does: one thing, or the same in both directions.
     pub(super) fn interventions(&self, fields: &mut Fields<'_, '_>) -> Read<Vec<Intervention<Tree>>> {
-        let (key, value) = fields.one_of(&[&DEEDS[..], &BOTH_WAYS].concat())?;
+        let (key, value) = fields.one_of(&faults::ALL.iter().map(|fault| fault.key).collect::<Vec<_>>())?;
         if let Some(manner) = Manner::turned(key) {
             return Ok(vec![Intervention::Turn(self.target(value)?, manner)]);
         }
@@ -148,9 +149,6 @@ impl Reader<'_> {
         Ok(what)
     }
 }
-
-/// What an entry of the timeline can do besides: two interventions at once.
-const BOTH_WAYS: [&str; 2] = ["cut-both", "mend-both"];
 
 fn along(key: &str, from: Target, to: Target) -> Intervention<Tree> {
     if key == "cut" { Intervention::Cut(from, to) } else { Intervention::Mend(from, to) }

@@ -1,0 +1,189 @@
+//! The table of faults: what each is called in files, in the page and in searches. Repairs and requests have rows too,
+//! because they stand in the same timelines and menus.
+
+use crate::tree::Tree;
+use netsplit_protocols::{Words, words};
+use netsplit_sim::{Intervention, InterventionKind};
+
+/// A row of the table.
+#[derive(PartialEq, Eq, Debug)]
+pub struct Fault {
+    /// Its key in a file's timeline.
+    pub key: &'static str,
+    /// Its name in menus, forms and drawings.
+    pub name: Words,
+    /// Its icon.
+    pub icon: FaultIcon,
+    /// What a search's budget counts it as. Nothing for requests, repairs, and what no search does.
+    pub family: Option<FaultKind>,
+    /// Its released spelling in budgets or in `--nemesis`, if that is not its key. The key is read there too.
+    pub also: Option<&'static str>,
+}
+
+macro_rules! faults {
+    ($($row:ident = $key:literal, $name:expr, $icon:ident, $family:expr, $also:expr;)*) => {
+        $(
+            #[doc = concat!("The row of `", $key, "`.")]
+            pub const $row: &Fault = &Fault { key: $key, name: $name, icon: FaultIcon::$icon, family: $family, also: $also };
+        )*
+
+        /// All rows.
+        pub static ALL: &[&Fault] = &[$($row),*];
+    };
+}
+
+faults! {
+    CRASH = "crash", words("Crash", "崩溃"), Crash, Some(FaultKind::Crash), Some("kill");
+    RESTART = "restart", words("Restart", "重启"), Restart, None, None;
+    PAUSE = "pause", words("Pause", "暂停"), Pause, Some(FaultKind::Pause), None;
+    RESUME = "resume", words("Resume", "继续"), Play, None, None;
+    FIRE = "fire", words("Time out early", "提前超时"), Clock, Some(FaultKind::Fire), Some("early");
+    CLOCK = "clock", words("Skew clock", "调偏时钟"), Skew, Some(FaultKind::Clock), None;
+    DISK = "disk", words("Slow disk", "减慢磁盘"), Disk, Some(FaultKind::Disk), None;
+    INVOKE = "invoke", words("Send a request", "发送请求"), Send, None, None;
+    CUT = "cut", words("Cut one way", "单向切断"), Cut, Some(FaultKind::Cut), None;
+    MEND = "mend", words("Mend one way", "单向修复"), Mend, None, None;
+    PARTITION = "partition", words("Partition", "网络分区"), Cut, Some(FaultKind::Part), None;
+    HEAL = "heal", words("Heal the network", "恢复网络"), Mend, None, None;
+    LINK = "link", words("Change one link", "改变一条链路"), Slow, Some(FaultKind::Slow), None;
+    NETWORK = "network", words("Change all links", "改变所有链路"), Lose, Some(FaultKind::Slow), None;
+    DROP = "drop", words("Drop", "丢弃"), Lose, Some(FaultKind::Lose), Some("lost");
+    DUPLICATE = "duplicate", words("Duplicate", "复制"), Duplicate, Some(FaultKind::Again), Some("twice");
+    DELIVER = "deliver", words("Deliver now", "立即送达"), Send, None, None;
+    DELAY = "delay", words("Delay", "延迟"), Slow, Some(FaultKind::Hold), Some("late");
+    SILENCE = "silence", words("Lie: stay silent", "说谎：沉默"), Mask, Some(FaultKind::Lie), None;
+    EQUIVOCATE = "equivocate", words("Lie: tell some peers something else", "说谎：对不同节点说法不同"), Mask, Some(FaultKind::Lie), None;
+    REPLAY = "replay", words("Lie: repeat old messages", "说谎：重放旧消息"), Mask, Some(FaultKind::Lie), None;
+    CORRUPT = "corrupt", words("Lie: alter messages", "说谎：篡改消息"), Mask, Some(FaultKind::Lie), None;
+    DECEIVE = "deceive", words("Lie: deceive clients", "说谎：欺骗客户端"), Mask, Some(FaultKind::Lie), None;
+    HONEST = "honest", words("Be honest again", "恢复诚实"), Check, None, None;
+    WIPE = "wipe", words("Lose the disk", "丢失磁盘"), LoseDisk, Some(FaultKind::Wipe), None;
+    DAMAGE = "damage", words("Damage", "损坏"), Damage, None, None;
+    // These stand for several interventions.
+    CUT_BOTH = "cut-both", words("Cut both ways", "双向切断"), Cut, Some(FaultKind::Cut), None;
+    MEND_BOTH = "mend-both", words("Mend both ways", "双向修复"), Mend, None, None;
+}
+
+/// The families: their spelling in budgets, and their name in lists, which is the plural of their rows' name.
+const FAMILIES: [(FaultKind, &str, Words); 13] = [
+    (FaultKind::Crash, "crash", words("crashes", "崩溃")),
+    (FaultKind::Wipe, "wipe", words("lost disks", "丢失磁盘")),
+    (FaultKind::Pause, "pause", words("pauses", "暂停")),
+    (FaultKind::Part, "partition", words("partitions", "网络分区")),
+    (FaultKind::Cut, "cut", words("cut links", "切断链路")),
+    (FaultKind::Slow, "slow", words("slow links", "减慢链路")),
+    (FaultKind::Hold, "late", words("delayed messages", "延迟消息")),
+    (FaultKind::Lose, "lost", words("dropped messages", "丢弃消息")),
+    (FaultKind::Again, "twice", words("duplicated messages", "复制消息")),
+    (FaultKind::Fire, "early", words("early timeouts", "提前超时")),
+    (FaultKind::Clock, "clock", words("skewed clocks", "调偏时钟")),
+    (FaultKind::Disk, "disk", words("slow disks", "减慢磁盘")),
+    (FaultKind::Lie, "liar", words("lying nodes", "说谎的节点")),
+];
+
+/// The row of an intervention.
+pub fn of(what: &Intervention<Tree>) -> &'static Fault {
+    of_kind(what.kind())
+}
+
+/// The row of an intervention in a trace, which keeps only its kind.
+pub fn of_kind(kind: InterventionKind) -> &'static Fault {
+    ALL.iter().find(|fault| fault.key == kind.name()).expect("every kind of intervention has a row")
+}
+
+/// What lists call the faults of a family.
+pub fn plural(family: FaultKind) -> Words {
+    FAMILIES[family as usize].2
+}
+
+/// The same for a family's spelling in [`FaultKind::NAMED`]; nothing for any other word.
+pub fn plural_of(spelling: &str) -> Option<Words> {
+    FAMILIES.iter().find(|(_, known, _)| *known == spelling).map(|(.., plural)| *plural)
+}
+
+/// Whether `given` is the spelling `released`, or the key of the same fault.
+pub(crate) fn spells(given: &str, released: &str) -> bool {
+    given == released || ALL.iter().any(|fault| fault.key == given && fault.also == Some(released))
+}
+
+/// The icons of faults, by the names that the page has for them.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[allow(missing_docs, reason = "the page draws them")]
+pub enum FaultIcon {
+    Check,
+    Clock,
+    Crash,
+    Cut,
+    Damage,
+    Disk,
+    Duplicate,
+    Lose,
+    LoseDisk,
+    Mask,
+    Mend,
+    Pause,
+    Play,
+    Restart,
+    Send,
+    Skew,
+    Slow,
+}
+
+/// A kind of fault.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum FaultKind {
+    /// Nodes crash, and restart from their disks.
+    Crash,
+    /// Nodes lose their disks.
+    Wipe,
+    /// Nodes pause.
+    Pause,
+    /// The network is partitioned.
+    Part,
+    /// Single links are silent.
+    Cut,
+    /// Single links are slow.
+    Slow,
+    /// Messages are late.
+    Hold,
+    /// Messages are lost.
+    Lose,
+    /// Messages arrive twice.
+    Again,
+    /// Timers run out early.
+    Fire,
+    /// Clocks are wrong.
+    Clock,
+    /// Disks are slow.
+    Disk,
+    /// Nodes lie.
+    Lie,
+}
+
+impl FaultKind {
+    /// What people call them.
+    pub const NAMED: [(&'static str, FaultKind); 13] = {
+        let (mut named, mut nth) = ([("", FaultKind::Crash); FAMILIES.len()], 0);
+        while nth < named.len() {
+            named[nth] = (FAMILIES[nth].1, FAMILIES[nth].0);
+            nth += 1;
+        }
+        named
+    };
+
+    /// The kind of that name. A timeline's key for the same fault is understood too, such as `fire` for `early`.
+    pub fn named(name: &str) -> Option<FaultKind> {
+        Self::NAMED.iter().find(|(known, _)| spells(name, known)).map(|(_, kind)| *kind)
+    }
+
+    /// Whether it is a fault of a node, and not of a link or a message.
+    pub fn strikes_node(self) -> bool {
+        use FaultKind::{Clock, Crash, Disk, Fire, Lie, Pause, Wipe};
+        matches!(self, Crash | Wipe | Pause | Fire | Clock | Disk | Lie)
+    }
+
+    /// The kind of fault that begins with this intervention; nothing for requests, repairs, and what no hunt does.
+    pub fn of(what: &Intervention<Tree>) -> Option<FaultKind> {
+        of(what).family
+    }
+}
