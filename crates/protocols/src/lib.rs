@@ -17,12 +17,17 @@ pub mod catalogue;
 pub mod subjects;
 
 pub use catalogue::label;
-pub use netsplit_clocks::*;
-pub use netsplit_common::*;
-pub use netsplit_consensus::*;
-pub use netsplit_coordination::*;
-pub use netsplit_groups::*;
-pub use netsplit_raft::*;
+pub use netsplit_clocks::{
+    causal_broadcast, chandy_lamport, clock_sync, lamport_clock, ping, reliable_link, vector_clock,
+};
+pub use netsplit_common::{
+    About, Bug, Bugs, Cast, Entry, Field, FieldKind, HashRing, Impossible, Invariant, LABELS, Liars, Line, Listed,
+    MakeSeat, Measure, OpForm, Part, Role, Words, about, any, impossible, lines, register, scenario, shared, words,
+};
+pub use netsplit_consensus::{ben_or, multi_paxos, paxos, pbft};
+pub use netsplit_coordination::{bully, lock, ring_election, three_phase_commit, two_phase_commit};
+pub use netsplit_groups::{failure_detector, gossip, load_balancer, membership, routing};
+pub use netsplit_raft::{raft, raft_kv};
 pub use netsplit_script::script;
-pub use netsplit_stores::*;
-pub use netsplit_systems::*;
+pub use netsplit_stores::{abd, causal_kv, crdt, quorum_kv, sharded_kv};
+pub use netsplit_systems::{device_coordinator, region_kv};

@@ -1,6 +1,6 @@
 //! Names in error messages: lists of them, and the one that was probably meant.
 
-pub use netsplit_text::words::*;
+pub use netsplit_text::words::{Misspelt, bilingual_list, listed, nearest, quoted};
 
 /// The hint for an unknown name, in English: the nearest known name, and then all of them.
 pub fn known(given: &str, names: &[&str]) -> String {

@@ -28,7 +28,15 @@
 
 mod session_ext;
 
-pub use netsplit_run::*;
+#[doc(hidden)]
+pub use netsplit_run::internal;
+pub use netsplit_run::{
+    Cursor, Expectation, JUDGED_WITHIN, LONGEST_RUN, Link, MailNow, NodeNow, OpNow, Opened, Outcome, Problem, Progress,
+    Prose, Recorded, Refusal, Scenario, Selection, Session, StateNow, TimerNow, Tree, Unplayable, Verdict, View,
+    Workload, branches, catalogue, check, clients, course, edit, fault_budget, file, form, gallery, link, locals,
+    model, names, open, open_link, open_to_judge, open_unhashed, problem, program, rules, script, settings, sites,
+    state, tolerance, transactions, tree, verdicts,
+};
 pub use netsplit_study::{Curve, curve, find, flaws, moments, search, sweep, synonyms, tag, transcript, vary};
 pub use session_ext::SessionExt;
 pub use why::Passage;
@@ -36,41 +44,53 @@ pub use why::Passage;
 /// Compares two runs: where they diverge, and how their states differ.
 pub mod compare {
     pub use netsplit_study::compare::ComparedField as Field;
-    pub use netsplit_study::compare::*;
+    pub use netsplit_study::compare::{ComparedField, Comparison, Parting, Side, digest, fields};
 }
 
 /// Lessons: their files, and how their steps are played.
 pub mod lesson {
-    pub use netsplit_run::lesson::*;
+    pub use netsplit_run::lesson::{Aids, Answer, Bilingual, Lesson, Pick, Step, Written};
     pub use netsplit_study::lesson::{NAMES, begin, filled, nearest, nodes, play, read, right, text};
 }
 
 /// Measures a run: latency, availability and traffic.
 pub mod performance {
-    pub use netsplit_study::performance::*;
+    pub use netsplit_study::performance::{
+        LIMIT, Led, NodeTime, Performance, Served, chart, distribution, figure, ledger, measure, measure_by, report,
+        series, traffic, uptime,
+    };
 
     /// The requests of clients, and how each one ended.
     pub mod requests {
         pub use netsplit_study::performance::requests::RequestFate as Fate;
-        pub use netsplit_study::performance::requests::*;
+        pub use netsplit_study::performance::requests::{Request, RequestFate, Tally, service};
     }
 }
 
 /// One run of any protocol, and the data that it returns.
 pub mod session {
-    pub use netsplit_run::session::*;
+    pub use netsplit_run::session::{
+        AnyLog, Cursor, MailNow, NodeNow, OpNow, Outcome, Progress, Recorded, Refusal, Session, StateNow, TimerNow,
+    };
     pub use netsplit_study::why::Passage;
 }
 
 /// The theory pages: runs that demonstrate a theorem.
 pub mod theory {
-    pub use netsplit_study::theory::*;
+    pub use netsplit_study::theory::{
+        Act, Ask, Choice, Configuration, Count, CountUnit, Counted, Deed, Game, Goal, Holds, Memory, PAGES, Page,
+        Reach, Schedule, Scheduler, ValencySearch, Variant, figure, find, text,
+    };
     pub use netsplit_study::theory::{CountUnit as Unit, Counted as Figure, ValencySearch as Search};
 }
 
 /// Explains why a field has its value, and why an invariant is violated.
 pub mod why {
-    pub use netsplit_study::why::*;
+    pub use netsplit_study::why::{
+        Answer, Asked, BadField, Chain, ChainLink, Chance, DEADLOCK, Detail, Explanation, Failure, FieldChange,
+        FieldShape, FieldWrite, Needs, Passage, Reason, Sentence, StateField, TreeStep, USUAL_STEPS, Unanswered,
+        WriteSearch, contradiction_in_words, edge_in_words, explain, fault_in_words, passages, steps, writes,
+    };
     pub use netsplit_study::why::{
         ChainLink as Link, FieldChange as Change, FieldShape as Shape, FieldWrite as Write, StateField as Field,
         TreeStep as Step, WriteSearch as Search,

@@ -9,7 +9,13 @@ mod saved;
 pub use crate::program_test::test_of;
 pub use nemesis::Nemesis;
 pub use netsplit_maelstrom as maelstrom;
-pub use netsplit_program::*;
+#[doc(hidden)]
+pub use netsplit_program::internal;
+pub use netsplit_program::{
+    ABOUT, CLIENT, Config, Digest, Instance, Interpreter, KEEPS_RUNNING, Loaded, MISSING, NODE, NotADigest, Outputs,
+    PRINTED, PROGRAM, PROTOCOL, Stopped, Summary, add_program, collect_fresh, executions, forget, history, install,
+    misses, program_bytes, refused, remember, request, summary, take_fresh,
+};
 pub use netsplit_wasi_types as wasi;
 pub(crate) use options::PACE;
 pub use options::{LatencyDist, Options, faults, scenario, with_clients_beside_nodes};
