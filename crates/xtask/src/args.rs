@@ -22,11 +22,12 @@ cargo xtask test [WORD] [--quick] [--only STEP]... [--skip STEP]... [--again]
                  runs the tests in its own crate. With --only, filter the tests of that step instead
     --quick      only the format and the native tests, with few seeds and without the long searches
     --again      run also what has passed on the same files
-    Steps: fmt, javascript, workflows, clippy, example, rust-node, go-node, python-node, clippy-wasm, native,
+    Steps: fmt, javascript, workflows, clippy, shapes, example, rust-node, go-node, python-node, clippy-wasm, native,
     go-programs, mermaid, wasm-node, wasm-browser, page, page-command, firefox, webkit, size
 
 cargo xtask bless
-    Writes the recorded results anew: transcripts, hashes, links, tables of rules, and missing rows of docs/bugs.md.
+    Writes the recorded results anew: transcripts, hashes, links, tables of rules, missing rows of docs/bugs.md,
+    and the list of added public items.
 
 cargo xtask bench [NAME]
     Runs the benchmarks, or the one of that name.

@@ -13,7 +13,9 @@ pub fn bless(project: &Project) -> Result<ExitCode, Failure> {
     let mut tests = project.command("cargo", &["test", "--workspace", "--tests", "--quiet", "--no-fail-fast", "--"]);
     let status = tests.args(TESTS).env("NETSPLIT_BLESS", "1").status();
     let passed = status.map_err(|error| format!("cannot run cargo: {error}"))?.success();
+    let shapes = project.command("cargo", &["run", "-qp", "netsplit-shapes", "bless"]).status();
+    let compatible = shapes.map_err(|error| format!("cannot run cargo: {error}"))?.success();
     bugs::add_missing(project)?;
     report::note("read `git diff` before you commit: a changed hash means that old links show another run");
-    Ok(ExitCode::from(u8::from(!passed)))
+    Ok(ExitCode::from(u8::from(!(passed && compatible))))
 }

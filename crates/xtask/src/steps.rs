@@ -59,6 +59,12 @@ pub const STEPS: &[Step] = &[
         }),
     },
     Step {
+        name: "shapes",
+        about: "the public items of the release keep their shapes, and those added since are recorded",
+        needs: &[],
+        action: Action::Lint(|project| project.command("cargo", &["run", "-qp", "netsplit-shapes", "check"])),
+    },
+    Step {
         name: "example",
         about: "a protocol of somebody else's fits the interfaces",
         needs: &[],
