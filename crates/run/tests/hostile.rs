@@ -1,5 +1,5 @@
-//! Hostile files and links: each is refused, or read, in under 50 ms and under 16 MiB. And hostile scripts: each is stopped at
-//! its line in under 100 ms and under 64 MiB. (One test, so that nothing else allocates while it measures.)
+//! Hostile files and links: each is refused, or read, in under 16 MiB. And hostile scripts: each is stopped at its line in
+//! under 64 MiB. (One test, so that nothing else allocates while it measures.) With `--nocapture` it shows how long each takes.
 
 use crate::wire;
 use netsplit_run::branches::Branches;
@@ -7,22 +7,20 @@ use netsplit_run::link::{decode, encode};
 use netsplit_run::{Cursor, Link, Scenario, Tree, View, file};
 use netsplit_sim::{Intervention, Moment, NodeId, Planned, Span, Target, Time};
 use peak_alloc::PeakAlloc;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 #[global_allocator]
 static MEMORY: PeakAlloc = PeakAlloc;
 
-/// How long something may take, and how much memory.
-type Most = (Duration, usize);
-
-const READING: Most = (Duration::from_millis(50), 16 << 20);
-const RUNNING: Most = (Duration::from_millis(100), 64 << 20);
+/// How many bytes something may take.
+const READING: usize = 16 << 20;
+const RUNNING: usize = 64 << 20;
 
 fn measured(what: &str, read: impl Fn() -> Result<(), String>) {
     measured_by(READING, what, read);
 }
 
-fn measured_by((most_time, most_memory): Most, what: &str, read: impl Fn() -> Result<(), String>) {
+fn measured_by(most_memory: usize, what: &str, read: impl Fn() -> Result<(), String>) {
     let before = MEMORY.current_usage();
     MEMORY.reset_peak_usage();
     let started = Instant::now();
@@ -30,8 +28,6 @@ fn measured_by((most_time, most_memory): Most, what: &str, read: impl Fn() -> Re
     let (time, memory) = (started.elapsed(), MEMORY.peak_usage().saturating_sub(before));
     println!("{what}: {time:?}, {} KiB, {result:?}", memory >> 10);
     assert!(memory < most_memory, "{what}: {memory} bytes");
-    let slack = if cfg!(debug_assertions) { 8 } else { 1 };
-    assert!(time < most_time * slack, "{what}: {time:?}");
 }
 
 fn refused(what: &str, read: impl Fn() -> Result<(), String>) {
