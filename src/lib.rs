@@ -6,4 +6,7 @@ pub mod app;
 pub mod draw;
 mod locale;
 mod outline;
+// It is no part of the JavaScript API.
+#[cfg(any(test, not(feature = "api")))]
+mod parity;
 pub mod worker;

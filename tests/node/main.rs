@@ -6,12 +6,3 @@
 mod api;
 #[cfg(feature = "api")]
 mod declared;
-#[path = "../parity/mod.rs"]
-mod parity;
-
-use wasm_bindgen_test::*;
-
-#[wasm_bindgen_test]
-fn every_run_has_the_hash_it_has_natively() {
-    parity::compare(&parity::hashes());
-}

@@ -1,8 +1,5 @@
 //! What is asked of runs.
 
-// tests/parity of the workspace is shared with the page, which uses this name.
-extern crate netsplit_run as netsplit_scenario;
-
 mod bodies;
 mod branches;
 mod causality;
@@ -15,7 +12,6 @@ mod golden;
 mod lessons;
 mod levels;
 mod liars;
-mod parity;
 mod performance;
 mod sweep;
 mod theory;

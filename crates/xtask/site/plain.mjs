@@ -2,11 +2,12 @@
 // come from docs/ and from the site's own program, which also draws the runs (src/outline.rs).
 
 import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { LANGUAGES, Page } from "./page.mjs";
 import { indexPage, lessonPage, manualPage, protocolPage, rulesPage } from "./pages.mjs";
 import { picture } from "./picture.mjs";
+import { loadProgram } from "./program.mjs";
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), "../../..");
 const site = process.argv[2];
@@ -17,17 +18,6 @@ const read = (...path) => readFileSync(join(...path), "utf8");
 function write(path, text) {
   mkdirSync(dirname(join(out, path)), { recursive: true });
   writeFileSync(join(out, path), text);
-}
-
-/** The program that the site's page names, started as a worker starts it (www/worker.js). */
-async function loadProgram() {
-  const page = read(site, "index.html");
-  const named = (name) => join(site, basename(page.match(`data-${name}="([^"]+)"`)[1]));
-  // Outside a package, Node.js would not take a file that ends with .js for a module.
-  const program = await import(`data:text/javascript;base64,${readFileSync(named("js"), "base64")}`);
-  program.initSync({ module: readFileSync(named("wasm")) });
-  program.shelve(read(named("scenarios")));
-  return program;
 }
 
 /** Writes the picture of a run, and returns what a page needs to show it. */
@@ -50,7 +40,7 @@ function linkFromLaboratory() {
   writeFileSync(join(site, "index.html"), page.replace('<p hidden><a id="boot-read"', '<p><a id="boot-read"'));
 }
 
-const program = await loadProgram();
+const program = await loadProgram(site);
 const { subjects, lessons: lessonNames } = JSON.parse(program.outline());
 rmSync(out, { recursive: true, force: true });
 
