@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { faster, lab, play, stop } from "./lab.mjs";
+import { copyLink, faster, lab, play, stop } from "./lab.mjs";
 
 const { open } = lab();
 const LARGE = { width: 1440, height: 900 };
@@ -62,10 +62,14 @@ const STATES = {
 };
 
 test("a scan finds nothing in any state", async (context) => {
+  const { page: first } = await open("", { permissions: ["clipboard-read", "clipboard-write"] });
+  await play(first, 60);
+  const { hash } = new URL(await copyLink(first));
+  await first.close();
   for (const [name, reach] of Object.entries(STATES)) {
     await context.test(name, async () => {
-      const { page } = await open("", { viewport: LARGE });
-      await play(page, 60);
+      const { page } = await open(hash, { viewport: LARGE });
+      await stop(page);
       await reach(page);
       assert.deepEqual(await violations(page), []);
     });

@@ -144,7 +144,7 @@ test("the form comes from the protocol, has workloads, and is accessible on a la
   await becomes(() => page.locator(".builder-said").innerText(), /Removed.*config\.reads/);
   assert.equal(await field(page, "config", "reads").count(), 0);
   await page.setViewportSize({ width: 390, height: 844 });
-  assert.ok(await page.locator("#builder-form").evaluate((form) => form.scrollWidth <= form.clientWidth));
+  await becomes(() => page.locator("#builder-form").evaluate((form) => form.scrollWidth <= form.clientWidth), true);
   assert.deepEqual(await violations(page), []);
   await page.locator("#builder").getByRole("tab", { name: "Scenario file" }).click();
   await file(page).waitFor();

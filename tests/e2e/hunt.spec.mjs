@@ -129,11 +129,11 @@ invariant once { for n in nodes { if n.starts == 7 { fail "restarted" } } }
   await page.locator('[data-action="hunt-start"]').click();
   await becomes(() => page.locator("[data-hunt-done]").textContent(), /^[1-9][0-9,]{2,} runs with/);
   await page.locator(".hunt").getByRole("button", { name: "Stop" }).click();
-  assert.equal(await finds(page).count(), 0);
   await page.locator("[data-never-ran] summary").click();
-  assert.match(await page.locator("[data-never-ran]").innerText(), /line 5 of the script: starts = 7/);
+  assert.equal(await finds(page).count(), 0);
+  await becomes(() => page.locator("[data-never-ran]").innerText(), /line 5 of the script: starts = 7/);
   await page.locator(".hunt-limits summary").click();
-  assert.match(await page.locator("[data-tolerates]").innerText(), /at most 2[^]*never fail: n1, n2/);
+  await becomes(() => page.locator("[data-tolerates]").innerText(), /at most 2[^]*never fail: n1, n2/);
   assert.deepEqual(await page.locator('[data-limit="crash"] option').allTextContents(), ["0", "1", "2"]);
   assert.ok(await page.locator('[data-limit="pause"]').isDisabled());
   assert.deepEqual(await violations(page), []);

@@ -26,6 +26,9 @@ const SLOWER = Number(process.env.SLOWER ?? 1);
 /** Longer than anything takes on a busy machine with two cores. */
 const PATIENCE_MS = 60_000 * SLOWER;
 
+/** The options of a test that only `cargo xtask test --long` runs. */
+export const LONG = { skip: !process.env.NETSPLIT_LONG };
+
 /** Resolves when the app has taken the place of the words that index.html holds. */
 export async function started(page) {
   await page.waitForFunction(() => document.querySelector("#app > *") && !document.getElementById("boot"));

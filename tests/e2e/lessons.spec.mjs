@@ -34,9 +34,10 @@ async function take(page, place) {
   }
 }
 
-for (const [at, options] of [["a wide window", WIDE], ["a telephone, in Chinese", NARROW]]) {
-  test(`every lesson can be taken to its end by keyboard on ${at}`, async () => {
-    for (const name of NAMES) {
+// Native tests play every step, and room.spec.mjs looks at each in every size. So here the lessons take turns.
+for (const [turn, [at, options]] of [["a wide window", WIDE], ["a telephone, in Chinese", NARROW]].entries()) {
+  test(`every other lesson can be taken to its end by keyboard on ${at}`, async () => {
+    for (const name of NAMES.filter((_, place) => place % 2 === turn)) {
       const { page, errors, context } = await open(`#lesson/${name}`, options);
       await panel(page).waitFor();
       const all = steps(name);

@@ -82,7 +82,7 @@ test("a setting is varied while the page stays alive, and what is wrong with it 
   await dialog.locator('[data-study="over"]').waitFor();
   await becomes(() => dialog.locator('[data-study="over"]').innerText(), /9 of 9 runs/);
   await dialog.locator('[data-action="figure"]').selectOption("latency-p50");
-  assert.match((await downloaded(page, "CSV")).content.toString(), /,network\.latency,20ms,latency-p50,s,3,0\.04,/);
+  await becomes(async () => (await downloaded(page, "CSV")).content.toString(), /,network\.latency,20ms,latency-p50,s,3,0\.04,/);
   assert.deepEqual(errors, []);
 });
 

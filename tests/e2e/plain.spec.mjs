@@ -56,7 +56,7 @@ test("without scripts, the page leads to a lesson that can be read, with the ans
   requests.length = 0;
   await page.getByRole("link", { name: "One server, one value" }).click();
   await page.getByText("Show the answer").click();
-  assert.match(await page.locator("details").innerText(), /Right: No answer\s+Wrong: x=1\. The value is still on the disk/);
+  await becomes(() => page.locator("details").innerText(), /Right: No answer\s+Wrong: x=1\. The value is still on the disk/);
   assert.deepEqual(requests.filter((address) => /\.(js|wasm)$/.test(address)), []);
 });
 
@@ -73,7 +73,7 @@ test("plain pages are accessible in both themes, fit a phone, and open their run
   await started(page);
   await becomes(() => page.title(), /一台服务器/);
   await page.keyboard.press("?");
-  assert.equal(await page.locator("[data-action=plain-pages]").evaluate((link) => link.href), `${url}read/zh/index.html`);
+  await becomes(() => page.locator("[data-action=plain-pages]").evaluate((link) => link.href), `${url}read/zh/index.html`);
 });
 
 test("the program has compressed copies, and the service worker keeps neither those nor the plain pages", () => {

@@ -5,7 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { DIST, becomes, changed, faster, lab, play, run, settled, stop } from "./lab.mjs";
+import { DIST, LONG, becomes, changed, faster, lab, play, run, settled, stop } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -180,8 +180,9 @@ test("in the laboratory, every step of a lesson leaves the cluster its room and 
   assert.deepEqual(errors, []);
 });
 
-for (const locale of ["en", "zh-CN"]) {
-  test(`in front of a room, no step of a lesson is cut off (${locale})`, async () => {
+// Chinese texts are shorter, so the English ones are cut off first.
+for (const [locale, options] of [["en", {}], ["zh-CN", LONG]]) {
+  test(`in front of a room, no step of a lesson is cut off (${locale})`, options, async () => {
     const { page, errors } = await open("#raft/calm", { ...ROOM, locale });
     await page.keyboard.press("6");
     // A long table scrolls.
@@ -190,7 +191,7 @@ for (const locale of ["en", "zh-CN"]) {
     assert.deepEqual(errors, []);
   });
 
-  test(`on a telephone, every step of a lesson leaves the cluster its room and its buttons in view (${locale})`, async () => {
+  test(`on a telephone, every step of a lesson leaves the cluster its room and its buttons in view (${locale})`, options, async () => {
     const { page, errors } = await open("#raft/calm", { ...PHONE, locale });
     const look = async () => [...(await tooSmall(page, ON_PHONE)), ...(await flaws(page, ".lesson-do, .lesson-foot, .transport"))];
     assert.deepEqual(await inEveryStep(page, look), []);

@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { DIST, becomes, changed, lab, run, stands } from "./lab.mjs";
+import { DIST, LONG, becomes, changed, lab, run, stands } from "./lab.mjs";
 
 const { open } = lab();
 const editor = (page) => page.locator("#script-editor");
@@ -77,7 +77,7 @@ test("names are completed by keyboard", async () => {
   await becomes(() => editor(page).inputValue(), /f\(\) \{ wait_for_leader$/);
 });
 
-test("an exercise is solved by keyboard, from a version that fails to the last level", async () => {
+test("an exercise is solved by keyboard, from a version that fails to the last level", LONG, async () => {
   const { page, errors } = await open("#script/broadcast");
   const exercise = page.locator(".exercise");
   await exercise.locator("[data-action=examine]").press("Enter");

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, faster, lab, settled, stands } from "./lab.mjs";
+import { becomes, faster, lab, stands } from "./lab.mjs";
 
 const { open } = lab();
 const LARGE = { width: 1440, height: 900 };
@@ -146,25 +146,16 @@ test("steps go forth and back", async () => {
   assert.equal(await step(page, "Home"), 0);
 });
 
-test("a scan finds nothing on any page", async () => {
+test("a scan finds nothing on any page, and none is wider than the window", async () => {
   for (const viewport of [LARGE, SMALL]) {
     for (const name of PAGES) {
       const { context, page } = await open(`#theory/${name}`, { viewport });
       await (name === "flp" ? page.locator("[data-choice]").first().waitFor() : stop(page));
       await page.locator("summary").click();
       assert.deepEqual(await violations(page), [], `${name} at ${viewport.width}`);
+      assert.equal(await page.evaluate(() => document.querySelector(".theory-body").scrollWidth > innerWidth), false, name);
       await context.close();
     }
-  }
-});
-
-test("nothing is wider than a telephone", async () => {
-  for (const name of PAGES) {
-    const { context, page } = await open(`#theory/${name}`, { viewport: SMALL });
-    await settled(page);
-    const wide = await page.evaluate(() => document.querySelector(".theory-body").scrollWidth > innerWidth);
-    assert.equal(wide, false, name);
-    await context.close();
   }
 });
 

@@ -65,7 +65,7 @@ test("the list, the table and the inspector show a node's values alike, and a cl
   const last = async (around) => (await texts(page.locator(around).locator(".item-value"))).at(-1);
   const row = (name) => `.node-row:has([data-node="${name}"])`;
   const listed = await last(`${row("n1")} .item-rows > div:has(dt:text-is("log"))`);
-  assert.equal((await last('.replica-table.log [data-replica="n1"]')).replace(/ term \d+/, ""), listed);
+  await becomes(async () => (await last('.replica-table.log [data-replica="n1"]'))?.replace(/ term \d+/, ""), listed);
   assert.match((await texts(page.locator(`${row("c2")} .item-rows`)))[0], /write k\d=c2 \d+.*answer waiting [\d.]+ ms/);
   await page.locator('[data-node="n1"]').click();
   await becomes(() => last('.thing > .item-rows > div:has(dt:text-is("log"))'), listed);
