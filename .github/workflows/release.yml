@@ -19,6 +19,7 @@ jobs:
   test:
     needs: check
     uses: ./.github/workflows/test.yml
+    with: { long: true }
 
   site:
     needs: check

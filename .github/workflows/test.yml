@@ -4,7 +4,11 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 3 * * 1"
   workflow_call:
+    inputs:
+      long: { type: boolean, default: false }
 
 permissions:
   contents: read
@@ -22,7 +26,7 @@ jobs:
         with:
           path: ~/.cargo/netsplit-tools
           key: tools-${{ runner.os }}-${{ hashFiles('Cargo.toml', 'crates/xtask/src/tools.rs') }}
-      - run: .ci/run
+      - run: .ci/run ${{ (inputs.long || github.event_name == 'schedule') && '--long' || '' }}
       - uses: actions/upload-artifact@v4
         if: failure()
         with: { name: logs, path: target/xtask/*.log }

@@ -57,7 +57,7 @@ fn back_and_forth_leads_to_the_same_hash() {
 }
 
 #[wasm_bindgen_test]
-fn whatever_is_done_in_whatever_order_each_place_is_that_of_a_fresh_run() {
+fn long_whatever_is_done_in_whatever_order_each_place_is_that_of_a_fresh_run() {
     walk::walk("raft", 0, 1_000);
     walk::walk("quorum-kv", 3, 1_000);
 }

@@ -139,9 +139,18 @@ fn what_makes_no_sense_is_refused_in_words() {
 }
 
 #[wasm_bindgen_test]
-fn what_comes_out_is_what_is_declared_for_the_whole_gallery() {
+fn what_comes_out_is_what_is_declared() {
+    hold_declared(["raft/figure-8-rule-off", "gossip/calm", "script/echo"].map(String::from).into());
+}
+
+#[wasm_bindgen_test]
+fn long_what_comes_out_is_what_is_declared_for_the_whole_gallery() {
+    hold_declared(scenarios());
+}
+
+fn hold_declared(scenarios: Vec<String>) {
     let declared = Declared::read();
-    for name in scenarios() {
+    for name in scenarios {
         let mut run = Run::open(&name, NOTHING).unwrap();
         while run.advance((3_600.0 * SECOND).into(), Some(10_000)).unwrap() == "violated" {}
         declared.hold(run.cursor(), "Cursor", &name);

@@ -15,12 +15,13 @@ cargo xtask serve [--port N] [--open] [--release]
     --open       open it in the default browser
     --release    build it as it is released: slower to build, much faster to run
 
-cargo xtask test [WORD] [--quick] [--only STEP]... [--skip STEP]... [--again]
-    Runs every check and test, and ends with the line `N passed, N failed`. A step that has passed on exactly the same
-    files is not run again, unless you name it.
+cargo xtask test [WORD] [--quick | --long] [--only STEP]... [--skip STEP]... [--again]
+    Runs every check and all but the long tests, and ends with `N passed, N failed`. A step that has passed on exactly
+    the same files is not run again, unless you name it.
     WORD         run only native tests whose name contains it, and build only their crates. A protocol's name
                  runs the tests in its own crate. With --only, filter the tests of that step instead
-    --quick      only the format and the native tests, with few seeds and without the long searches
+    --quick      only the format and the native tests
+    --long       the long tests too: those that try thousands of runs, and the comparisons with other programs
     --again      run also what has passed on the same files
     Steps: fmt, javascript, workflows, clippy, shapes, example, rust-node, go-node, python-node, clippy-wasm, native,
     go-programs, mermaid, wasm-node, wasm-browser, page, page-command, firefox, webkit, size
@@ -90,12 +91,18 @@ pub struct TestOptions {
     pub skip: Vec<String>,
     pub again: bool,
     pub quick: bool,
+    pub long: bool,
 }
 
 impl TestOptions {
     /// Whether all that was chosen runs, whatever has passed before.
     pub fn runs_all(&self) -> bool {
-        self.again || self.quick || self.filter.is_some() || !self.only.is_empty()
+        self.again || self.quick || self.long || self.filter.is_some() || !self.only.is_empty()
+    }
+
+    /// Whether long tests run. Whoever names a test means it, however long it takes.
+    pub fn has_long_tests(&self) -> bool {
+        self.long || self.filter.is_some()
     }
 }
 
@@ -145,7 +152,8 @@ fn test_options(parser: &mut lexopt::Parser) -> Result<Request, lexopt::Error> {
             Long("only") => options.only.push(parser.value()?.string()?),
             Long("skip") => options.skip.push(parser.value()?.string()?),
             Long("again") => options.again = true,
-            Long("quick") => options.quick = true,
+            Long("quick") if !options.long => options.quick = true,
+            Long("long") if !options.quick => options.long = true,
             Short('h') | Long("help") => return Ok(Request::Help),
             Value(filter) if options.filter.is_none() => options.filter = Some(filter.string()?),
             other => return Err(other.unexpected()),
@@ -243,6 +251,7 @@ mod tests {
     fn what_is_not_understood_is_named() {
         assert!(parsed("fly").unwrap_err().contains("`fly`"));
         assert!(parsed("serve --port many").unwrap_err().contains("many"));
+        assert!(parsed("test --quick --long").unwrap_err().contains("--long"));
         assert!(parsed("dist now").unwrap_err().contains("now"));
     }
 }

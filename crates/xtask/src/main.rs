@@ -31,6 +31,7 @@ mod scenarios;
 mod search;
 mod serve;
 mod setup;
+mod slowest;
 mod steps;
 mod styles;
 mod system;

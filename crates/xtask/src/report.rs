@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use crate::counts::Counts;
+use crate::slowest::Timed;
 
 /// Lines of a failed command's output to show when it names no failure itself.
 const TAIL: usize = 60;
@@ -74,9 +75,27 @@ pub struct Row {
     pub elapsed: Option<Duration>,
 }
 
-/// The table, and the closing line alone on its line.
-pub fn close(rows: &[Row], elapsed: Duration) {
+/// What a run has not tested.
+pub struct LeftOut {
+    pub steps: usize,
+    pub long_tests: bool,
+}
+
+pub fn slowest(tests: &[Timed]) {
+    if !tests.is_empty() {
+        heading("the slowest tests");
+    }
+    for Timed { elapsed, step, test } in tests {
+        println!("    {:>8}  {step:<13} {test}", seconds(*elapsed));
+    }
+}
+
+/// The table of all steps, after the times of what has `prepared` them, and the closing line alone on its line.
+pub fn close(prepared: &[(&str, Duration)], rows: &[Row], left_out: &LeftOut, elapsed: Duration) {
     heading(&format!("all steps, {}", seconds(elapsed)));
+    for (what, elapsed) in prepared {
+        println!("            {what:<38} {:>9}", seconds(*elapsed));
+    }
     for Row { step, counts, elapsed } in rows {
         let Counts { passed, failed } = counts;
         let mark = match (passed, failed) {
@@ -87,8 +106,18 @@ pub fn close(rows: &[Row], elapsed: Duration) {
         let elapsed = elapsed.map_or_else(|| "before".to_owned(), seconds);
         println!("    {mark}  {step:<14}{passed:>5} passed {failed:>4} failed {elapsed:>9}");
     }
-    let Counts { passed, failed } = rows.iter().map(|row| row.counts).sum();
-    println!("\n{passed} passed, {failed} failed");
+    println!("\n{}", closing_line(rows.iter().map(|row| row.counts).sum(), left_out));
+}
+
+fn closing_line(Counts { passed, failed }: Counts, left_out: &LeftOut) -> String {
+    let steps = match left_out.steps {
+        0 => None,
+        1 => Some("1 step".to_owned()),
+        steps => Some(format!("{steps} steps")),
+    };
+    let parts = Vec::from_iter(steps.into_iter().chain(left_out.long_tests.then(|| "the long tests".to_owned())));
+    let left_out = if parts.is_empty() { String::new() } else { format!("{} left out; ", parts.join(" and ")) };
+    format!("{left_out}{passed} passed, {failed} failed")
 }
 
 #[cfg(test)]
@@ -99,6 +128,14 @@ mod tests {
     fn an_excerpt_is_the_failures_when_there_are_some() {
         let output = "Compiling\ntest a ... ok\nfailures:\n---- b ----\nleft: 1\ntest result: FAILED. 1 passed\nmore\n";
         assert_eq!(excerpt(output), "failures:\n---- b ----\nleft: 1\ntest result: FAILED. 1 passed");
+    }
+
+    #[test]
+    fn the_closing_line_says_what_was_left_out() {
+        let line = |steps, long_tests| closing_line(Counts { passed: 7, failed: 1 }, &LeftOut { steps, long_tests });
+        assert_eq!(line(0, false), "7 passed, 1 failed");
+        assert_eq!(line(1, false), "1 step left out; 7 passed, 1 failed");
+        assert_eq!(line(2, true), "2 steps and the long tests left out; 7 passed, 1 failed");
     }
 
     #[test]

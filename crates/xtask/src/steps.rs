@@ -181,56 +181,89 @@ pub const STEPS: &[Step] = &[
     },
 ];
 
-/// Tests that a quick run leaves out: they need their thousands of runs to show anything.
-const LONG_SEARCHES: [&str; 2] = ["exercises::", "hunt::"];
+/// Parts of the names of the native tests that only `--long` runs. Most try thousands of runs.
+const LONG: &[&str] = &[
+    "collections::queues_are_decided",
+    "exercises::every_first_version_fails",
+    "exercises::right_solutions",
+    "faults::every_rule_runs_under_faults",
+    "go::the_example_broadcasts",
+    "go::the_example_passes_kafka",
+    "go::the_example_passes_transactions",
+    "hunt::rare_bugs",
+    "levels::causal_kv_keeps_causes",
+    "liars::no_protocol_falls",
+    "sweep::a_seed_stands_for_one_run",
+    "sweep::every_storm_ends",
+    "sweep::lost_disks",
+    "theory::the_scheduler_wins",
+    "valency::the_adversary",
+    "valency::the_same_adversary",
+    "verdicts::a_primary_copy",
+    "why::a_violation_needed_little",
+    "why::what_a_write_needed",
+];
+/// Without `--long`, sweeps and property tests try only their first so many seeds and cases.
+const SAMPLES: [(&str, &str); 2] = [("NETSPLIT_SEEDS", "20"), ("PROPTEST_CASES", "256")];
+/// The comparisons with raft-rs and other checkers are long tests, too.
+const LONG_PACKAGE: &str = "netsplit-twin";
+
+/// Starts a program of tests so that it prints the time of each, which libtest offers only to a nightly toolchain. Given to
+/// Cargo, the variable would make it compile everything again.
+const TIMED: &str = r#"--config=target.'cfg(unix)'.runner=['sh', '-c', 'RUSTC_BOOTSTRAP=1 exec "$0" "$@" -Zunstable-options --report-time']"#;
+
+/// `cargo test` for all crates. Every step begins with this: for another set of crates, Cargo compiles them all again.
+pub fn cargo_test(project: &Project, options: &TestOptions) -> Command {
+    let mut command = project.command("cargo", &["test", "--no-fail-fast", TIMED, "--workspace"]);
+    if !options.long {
+        command.args(["--exclude", LONG_PACKAGE]);
+    }
+    command
+}
 
 fn native(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
-    let mut command = project.command("cargo", &["test", "--no-fail-fast"]);
-    if let Some(word) = &options.filter {
-        let word = word.replace('-', "_");
-        let packages = filter::packages(project, &word)?;
-        if packages.is_empty() {
-            return Err(format!("no Rust test has `{word}` in its name; for tests of the page, add `--only page`"));
-        }
-        command.args(packages.iter().map(|name| format!("--package={name}"))).args(["--tests", &word]);
-    } else {
-        command.arg("--workspace");
+    let mut command = match &options.filter {
+        Some(word) => named(project, &word.replace('-', "_"))?,
+        None => cargo_test(project, options),
+    };
+    command.arg("--");
+    Ok(shortened(command, options))
+}
+
+/// Leaves out the long native tests, unless they are wanted.
+fn shortened(mut command: Command, options: &TestOptions) -> Command {
+    if !options.has_long_tests() {
+        command.envs(SAMPLES).args(LONG.iter().map(|name| format!("--skip={name}")));
     }
-    if options.quick {
-        command.env("NETSPLIT_SEEDS", "10").env("PROPTEST_CASES", "100");
-        command.arg("--").args(LONG_SEARCHES.map(|name| format!("--skip={name}")));
-    } else if std::env::var_os("CI").is_some() {
-        // Every commit sweeps seeds that none before it has; the log says which, for trying again.
-        let first = first_seed(project)?;
-        println!("sweeps begin with seed {first} (NETSPLIT_FIRST_SEED)");
-        command.env("NETSPLIT_FIRST_SEED", first.to_string());
-        command.env("NETSPLIT_SEEDS", "150"); // of each protocol; 20,000 at leisure
+    command
+}
+
+/// `cargo test` for the tests with `word` in their name, which builds only their crates.
+fn named(project: &Project, word: &str) -> Result<Command, Failure> {
+    let packages = filter::packages(project, word)?;
+    if packages.is_empty() {
+        return Err(format!("no Rust test has `{word}` in its name; for tests of the page, add `--only page`"));
     }
+    let mut command = project.command("cargo", &["test", "--no-fail-fast", TIMED, "--tests", word]);
+    command.args(packages.iter().map(|name| format!("--package={name}")));
     Ok(command)
 }
 
 /// The native tests that need Go. They are ignored otherwise, so that they do not count as passed where it is missing.
 fn go_programs(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
-    let mut command =
-        project.command("cargo", &["test", "--no-fail-fast", "--workspace", "--tests", "--", "--ignored"]);
-    command.arg(format!("go::{}", options.filter.as_deref().unwrap_or_default()));
-    Ok(command)
-}
-
-/// The commit's hash as a number.
-fn first_seed(project: &Project) -> Result<u32, Failure> {
-    let output = project.command("git", &["rev-parse", "HEAD"]).output();
-    let output = output.map_err(|error| format!("cannot ask git for the commit: {error}"))?;
-    let hash = String::from_utf8_lossy(&output.stdout);
-    let digits = hash.get(..8).ok_or("git names no commit")?;
-    u32::from_str_radix(digits, 16).map_err(|_| format!("{digits} is not a commit's hash"))
+    let mut command = cargo_test(project, options);
+    command.args(["--tests", "--", "--ignored"]).arg(format!("go::{}", options.filter.as_deref().unwrap_or_default()));
+    Ok(shortened(command, options))
 }
 
 fn wasm(project: &Project, place: Place, options: &TestOptions) -> Command {
     let mut command = wasm_tests::command(project, place);
     command.args(["--test", place.name()]);
-    if let Some(filter) = &options.filter {
-        command.args(["--", filter]);
+    if options.has_long_tests() {
+        command.arg("--").args(&options.filter);
+    } else {
+        // The others play little, and optimising would take much longer than they do.
+        command.args(["--config=profile.dev.opt-level=0", "--", "--skip=long_"]);
     }
     command
 }
@@ -240,6 +273,9 @@ const BESIDE: &str = "--test-concurrency=2";
 
 fn page_tests(project: &Project, options: &TestOptions, files: &[String]) -> Result<Command, Failure> {
     let mut tests = project.command("node", &["--test", "--test-reporter=spec", BESIDE]);
+    if options.has_long_tests() {
+        tests.env("NETSPLIT_LONG", "1");
+    }
     if let Some(filter) = &options.filter {
         tests.arg(format!("--test-name-pattern={filter}"));
     }

@@ -8,10 +8,10 @@ use std::time::Instant;
 use crate::args::TestOptions;
 use crate::counts::Counts;
 use crate::project::Project;
-use crate::report::{self, Row};
+use crate::report::{self, LeftOut, Row};
 use crate::setup::{self, Need};
 use crate::steps::{Action, Parser, STEPS, Step};
-use crate::{Failure, dist, passed, process};
+use crate::{Failure, dist, passed, process, slowest, steps};
 
 /// Needs that could not be met, and why.
 type Unmet = BTreeMap<Need, Failure>;
@@ -28,6 +28,7 @@ pub fn test(project: &Project, options: &TestOptions) -> Result<ExitCode, Failur
         }
     }
     let unmet = set_up(project, &left);
+    let mut prepared = vec![("set-up", start.elapsed())];
     // Cargo builds one thing at a time in a folder, and many steps leave a core idle. The page has a folder of its own.
     let (with_page, others): (Vec<&Step>, Vec<&Step>) = left.iter().partition(|step| step.needs.contains(&Need::Trunk));
     // What needs both builds comes last, so that no step waits for Cargo's lock.
@@ -38,11 +39,13 @@ pub fn test(project: &Project, options: &TestOptions) -> Result<ExitCode, Failur
     };
     thread::scope(|scope| {
         let page = scope.spawn(|| {
+            let start = Instant::now();
             let unmet = build_page(project, &with_page, unmet.clone());
-            (run_all(&of_page, &unmet), unmet)
+            (start.elapsed(), run_all(&of_page, &unmet), unmet)
         });
         rows.extend(run_all(&others, &unmet));
-        let (page_rows, unmet) = page.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
+        let (building, page_rows, unmet) = page.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
+        prepared.extend((!with_page.is_empty()).then_some(("building the page", building)));
         rows.extend(page_rows);
         rows.extend(run_all(&last, &unmet));
     });
@@ -51,13 +54,15 @@ pub fn test(project: &Project, options: &TestOptions) -> Result<ExitCode, Failur
     if all.total() == 0 {
         report::heading("no test ran: nothing that is here has that name");
     }
+    let output = |row: &Row| Some((row.step, std::fs::read_to_string(project.log(row.step)).ok()?));
+    let ran = || rows.iter().filter(|row| row.counts.total() > 0);
+    report::slowest(&slowest::slowest(&Vec::from_iter(ran().filter(|row| row.elapsed.is_some()).filter_map(output))));
     // A step may have failed half an hour ago, and CI may show only the end of the output.
-    for row in rows.iter().filter(|row| row.counts.failed > 0) {
-        if let Ok(output) = std::fs::read_to_string(project.log(row.step)) {
-            report::reminder(row.step, &output);
-        }
+    for (step, output) in rows.iter().filter(|row| row.counts.failed > 0).filter_map(output) {
+        report::reminder(step, &output);
     }
-    report::close(&rows, start.elapsed());
+    let left_out = LeftOut { steps: STEPS.len() - ran().count(), long_tests: !options.has_long_tests() };
+    report::close(&prepared, &rows, &left_out, start.elapsed());
     // Choosing no test must not look like success.
     Ok(ExitCode::from(u8::from(all.failed > 0 || all.passed == 0)))
 }
@@ -134,7 +139,7 @@ fn run(project: &Project, step: &Step, options: &TestOptions, unmet: &Unmet) -> 
     }
     let log = project.log(step.name);
     let _ = std::fs::remove_file(&log); // of an earlier run
-    let outcome = build_command(project, step).and_then(|()| match step.action {
+    let outcome = build_command(project, step, options).and_then(|()| match step.action {
         Action::Lint(command) => run_lint(project, step, command(project)),
         Action::Tests(command, parser) => command(project, options)
             .and_then(|tests| run_tests(project, step, tests, parser, options.filter.as_deref())),
@@ -150,12 +155,13 @@ fn run(project: &Project, step: &Step, options: &TestOptions, unmet: &Unmet) -> 
 }
 
 /// Builds the command, if the step needs it. After the native tests there is nothing left to do.
-fn build_command(project: &Project, step: &Step) -> Result<(), Failure> {
+fn build_command(project: &Project, step: &Step, options: &TestOptions) -> Result<(), Failure> {
     if !step.needs.contains(&Need::Command) {
         return Ok(());
     }
-    // Exactly as for the native tests: with other arguments Cargo compiles every crate again.
-    run_lint(project, step, project.command("cargo", &["test", "--no-run", "--workspace"])).map(drop)
+    let mut build = steps::cargo_test(project, options);
+    build.arg("--no-run");
+    run_lint(project, step, build).map(drop)
 }
 
 fn run_lint(project: &Project, step: &Step, lint: Command) -> Result<Counts, Failure> {
