@@ -14,8 +14,7 @@ use std::collections::BTreeSet;
 use std::fmt::{Display, Formatter, Result};
 
 /// The invariant of a recording of real processes that stands for its test.
-#[doc(hidden)]
-pub const TEST_PASSES: &str = "test-passes";
+pub(crate) const TEST_PASSES: &str = "test-passes";
 
 /// Something that keeps people from saying that all is well.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -28,5 +28,7 @@ pub use synonyms as search;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::conclusion::Conclusion;
-    pub use crate::flaws::TEST_PASSES;
+
+    /// The invariant of a recording of real processes that stands for its test.
+    pub const TEST_PASSES: &str = crate::flaws::TEST_PASSES;
 }
