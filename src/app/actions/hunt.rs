@@ -37,8 +37,8 @@ pub(crate) fn start(app: &App) {
 
 /// Opens the panel, and goes through every order of events.
 pub(crate) fn explore(app: &App) {
-    if !app.state().lab.capabilities().can_search {
-        return app.remark(word::IS_LOG);
+    if !app.state().lab.capabilities().can_explore {
+        return app.remark(word::CANNOT_EXPLORE);
     }
     app.change(|State { lab, hunt, ui, .. }| {
         ui.show(Detail::Find);

@@ -37,7 +37,9 @@ pub(super) fn other_runs(app: &App) -> Html {
                 <button type="button" class="button" onclick={act(hunt::start)} data-action="hunt-start">
                     { icon(Icon::Search) }<span>{ language.of(word::HUNT_START) }</span>
                 </button>
-                { button(None, language.of(word::EXPLORE_START), act(hunt::explore)) }
+                if state.lab.capabilities().can_explore {
+                    { button(None, language.of(word::EXPLORE_START), act(hunt::explore)) }
+                }
                 if out { { button(Some(Icon::Close), language.of(word::GIVE_UP), act(hunt::stop)) } }
             </div>
             <div role="status">if hunt.is_about(state.lab.session().scenario()) { { outcome(hunt, language) } }</div>
