@@ -125,7 +125,10 @@ impl<'a> Describer<'a, '_> {
     /// Fields or variants. If programs can rely on these being all, that is a fact, too.
     fn members(&mut self, path: &str, kind: &str, members: &[Id], is_exhaustive: bool) {
         let mut names: Vec<&str> = members.iter().map(|id| self.member(path, *id)).collect();
-        names.sort_unstable();
+        // The order of variants shows in `as u8`, in comparisons and in hashes.
+        if kind != "variants" {
+            names.sort_unstable();
+        }
         if is_exhaustive {
             self.shapes.add(path, [vec!["exhaustive", kind], names].concat().join(" "));
         }

@@ -75,7 +75,12 @@ fn compatible_shapes(workspace: &Path, released: &Shapes) -> Result<Shapes, Fail
     if breaks.is_empty() {
         return Ok(shapes);
     }
-    Err(format!("These changes break programs that use the release. Undo them.\n\n{}", breaks.join("\n")))
+    Err(format!(
+        "These changes break programs that use the release.\n\n{}\n=> Undo all {}, and add beside what is there. \
+         See \"Releases\" in docs/architecture.md, also if one seems harmless.",
+        breaks.join("\n"),
+        breaks.len()
+    ))
 }
 
 fn read(file: &Path) -> Result<Shapes, Failure> {

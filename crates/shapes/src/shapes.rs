@@ -29,12 +29,14 @@ impl Shapes {
         Self(rest.filter(|(_, facts)| !facts.is_empty()).collect())
     }
 
-    /// A paragraph for each released item that has lost a fact, and for each released trait that requires more.
+    /// A paragraph for each released item that has lost a fact, and for each that demands more of programs.
     ///
     /// An exhaustive type has a fact that lists all its fields or variants. So it loses a fact when it gains one of them.
     pub fn breaks(&self, released: &Self) -> Vec<String> {
         let (lost, gained) = (released.without(self), self.without(released));
-        let is_demand = |fact: &str| fact.starts_with(REQUIRES);
+        // No field can be moved out of a type with a destructor.
+        let is_drop = |fact: &str| fact.starts_with("impl") && fact.split(' ').any(|word| word == "Drop");
+        let is_demand = |fact: &str| fact.starts_with(REQUIRES) || is_drop(fact);
         let is_broken = |path: &&String| !lost.facts(path).all(is_demand) || gained.facts(path).any(is_demand);
         let paragraph = |path: &String| {
             let list =

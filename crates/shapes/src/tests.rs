@@ -79,12 +79,15 @@ fn additions_that_break_programs_fail() {
     }
     sample.change(&[("Buildable { pub x: u8", "Buildable { pub x: u8, private: u8")]);
     assert_eq!(sample.broken(), ["base::Buildable"]);
+    sample.change(&[("pub struct Unit;", "pub struct Unit; impl Drop for Pair { fn drop(&mut self) {} }")]);
+    assert_eq!(sample.broken(), ["base::Pair"]);
 }
 
 #[test]
 fn changes_and_removals_fail() {
     let sample = Sample::released("changes");
     sample.change(&[
+        ("A, B { x: u8 }", "B { x: u8 }, A"),
         ("new(x: u8)", "new(x: u16)"),
         ("Pair(pub u8", "Pair(pub i8"),
         ("size: u8", "size: u16"),
@@ -92,7 +95,7 @@ fn changes_and_removals_fail() {
         ("fn put(&self) {}", "fn put(&self);"),
         ("pub fn hidden() {}", "fn hidden() {}"),
     ]);
-    let broken = ["Opaque", "Opaque::new", "Pair::0", "Store", "_::Pathless::size", "hidden"];
+    let broken = ["Closed", "Opaque", "Opaque::new", "Pair::0", "Store", "_::Pathless::size", "hidden"];
     assert_eq!(sample.broken(), [&broken.map(|it| format!("base::{it}"))[..], &["facade::hidden".to_owned()]].concat());
     sample.change(&[
         (" y: u8", " y: std::rc::Rc<u8>"),
