@@ -35,7 +35,7 @@ pub(crate) const EVENT_FIRST: Words = words("Event, then clock", "先事件后�
 pub(crate) const CLOCK_FIRST: Words = words("Clock, then event", "先时钟后事件");
 pub(crate) const LOG_DELIMITER: Words = words("Delimiter of executions", "执行之间的分隔式");
 pub(crate) const READ_LOG: Words = words("Read the log", "读取日志");
-pub(crate) const READING_LOG: Words = words("Reading the log…", "正在读取日志…");
+pub(crate) const READING_LOG: Words = words("Reading the log…", "正在读取日志……");
 pub(crate) const EXECUTIONS: Words = words("Executions", "执行");
 pub(crate) fn log_counts(events: impl Display, hosts: impl Display, edges: impl Display) -> Bilingual { told!("{events} events, {hosts} hosts, {edges} edges", "{events} 个事件，{hosts} 个主机，{edges} 条边") }
 pub(crate) fn and_more(count: impl Display) -> Bilingual { told!("and {count} more", "另有 {count} 项") }
@@ -99,10 +99,10 @@ pub(crate) const UNDO: Words = words("Undo the last change", "撤销上一步");
 pub(crate) const UNDONE: Words = words("Undone. The run as it was is kept as a branch.", "已撤销。撤销前的运行保留为一个分支。");
 pub(crate) const NEW_SCENARIO: Words = words("New scenario", "新建场景");
 pub(crate) const EDIT_SCENARIO: Words = words("Edit this scenario", "编辑此场景");
-pub(crate) const PLAN_PARTITION: Words = words("Plan a partition of the network…", "安排一次网络分区…");
-pub(crate) const SET_LOSS: Words = words("Set message loss and duplicates for all links…", "设置所有链路的丢包率和重复率…");
-pub(crate) const SET_LATENCY: Words = words("Set the latency of all links…", "设置所有链路的延迟…");
-pub(crate) const SET_SITES: Words = words("Put nodes at sites, with latency between them…", "把节点放到站点，并设置站点间延迟…");
+pub(crate) const PLAN_PARTITION: Words = words("Plan a partition of the network…", "安排一次网络分区……");
+pub(crate) const SET_LOSS: Words = words("Set message loss and duplicates for all links…", "设置所有链路的丢包率和重复率……");
+pub(crate) const SET_LATENCY: Words = words("Set the latency of all links…", "设置所有链路的延迟……");
+pub(crate) const SET_SITES: Words = words("Put nodes at sites, with latency between them…", "把节点放到站点，并设置站点间延迟……");
 pub(crate) const NOTHING_TO_UNDO: Words = words("Nothing was done to this run yet", "还没有对这次运行做任何操作");
 pub(crate) const OPEN_GALLERY: Words = words("Choose a scenario", "选择场景");
 pub(crate) const OPEN_LESSONS: Words = words("Open the lessons", "打开课程");
@@ -480,11 +480,11 @@ pub(crate) const START_AGAIN: Words = words("From the start", "从头开始");
 
 // What can be done with things.
 pub(crate) const CUT_OFF: Words = words("Cut off", "隔离");
-pub(crate) fn cut_towards(to: impl Display) -> Bilingual { told!("Cut towards {to}", "切断到 {to}") }
-pub(crate) fn mend_towards(to: impl Display) -> Bilingual { told!("Mend towards {to}", "修复到 {to}") }
-pub(crate) fn slow_towards(to: impl Display) -> Bilingual { told!("Slow towards {to}…", "减慢到 {to}……") }
-pub(crate) fn lose_towards(to: impl Display) -> Bilingual { told!("Lose towards {to}…", "丢包到 {to}……") }
-pub(crate) fn usual_towards(to: impl Display) -> Bilingual { told!("As usual towards {to}", "恢复到 {to} 的常态") }
+pub(crate) fn cut_towards(to: impl Display) -> Bilingual { told!("Cut towards {to}", "切断通往 {to} 的链路") }
+pub(crate) fn mend_towards(to: impl Display) -> Bilingual { told!("Mend towards {to}", "修复通往 {to} 的链路") }
+pub(crate) fn slow_towards(to: impl Display) -> Bilingual { told!("Slow towards {to}…", "减慢通往 {to} 的链路……") }
+pub(crate) fn lose_towards(to: impl Display) -> Bilingual { told!("Lose towards {to}…", "让通往 {to} 的链路丢包……") }
+pub(crate) fn usual_towards(to: impl Display) -> Bilingual { told!("As usual towards {to}", "让通往 {to} 的链路恢复常态") }
 pub(crate) const SLOW_IT: Words = words("Slow this link", "减慢此链路");
 pub(crate) const LOSE_IT: Words = words("Lose messages on this link", "此链路丢包");
 pub(crate) const DO_IT: Words = words("Do it", "执行");
@@ -665,7 +665,7 @@ pub(crate) const WHOLE_LABORATORY: Words = words("Show everything", "显示全�
 // Lessons.
 pub(crate) const LESSONS: Words = words("Lessons", "课程");
 pub(crate) const LESSON: Words = words("Lesson", "课程");
-pub(crate) const LOADING: Words = words("Loading…", "正在加载…");
+pub(crate) const LOADING: Words = words("Loading…", "正在加载……");
 pub(crate) const TRY_AGAIN: Words = words("Try again", "重试");
 pub(crate) const LESSON_UNREACHABLE: Words = words("The lessons cannot be loaded. Check your connection.", "无法加载课程。请检查网络连接。");
 pub(crate) fn no_scenario(name: impl Display) -> Bilingual { told!("There is no scenario called \"{name}\". The gallery lists all of them.", "没有名为“{name}”的场景。场景库列出了全部场景。") }
