@@ -1,5 +1,5 @@
-//! The export formats. To add one, write a module for it and add a row to the table at the end of this file. The
-//! command line and the page offer the formats in that table.
+//! The export formats. The command line and the page offer those in the table at the end of this file. It is released as
+//! an enum, so a further row would break programs.
 
 use crate::story::{Export, Story};
 use crate::{history, itf, jsonl, mermaid, perfetto, shiviz, svg};
