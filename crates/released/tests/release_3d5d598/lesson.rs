@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use netsplit_scenario::lesson::Aids;
 use netsplit_scenario::link;
-use netsplit_sim::{Span, Target, Time};
+use netsplit_sim::Target;
 use netsplit_study::lesson::{self, Attempt, Lesson};
 use netsplit_text::told;
 
@@ -35,9 +35,9 @@ fn its_lesson_link_opens_whole() {
 #[test]
 fn its_lesson_plays_the_same_run() {
     let lesson = Rc::new(opened().0);
-    let begin = |place: usize, micros, text| {
+    let begin = |place: usize, micros: u64, text| {
         let (_, session) = Attempt::begin(lesson.clone(), place).expect("the step begins");
-        assert_eq!(session.cursor().time, Time::ZERO + Span::micros(micros));
+        assert_eq!(session.cursor().time.0 / 1_000, micros);
         assert_eq!(lesson::filled(&lesson.steps[place].text, &*session), text);
         session
     };
