@@ -212,7 +212,7 @@ const LONG_PACKAGE: &str = "netsplit-twin";
 /// Cargo, the variable would make it compile everything again.
 const TIMED: &str = r#"--config=target.'cfg(unix)'.runner=['sh', '-c', 'RUSTC_BOOTSTRAP=1 exec "$0" "$@" -Zunstable-options --report-time']"#;
 
-/// `cargo test` for all crates. Every step begins with this: for another set of crates, Cargo compiles them all again.
+/// `cargo test` for all crates. All commands share it: for another set of crates, Cargo compiles much again.
 pub fn cargo_test(project: &Project, options: &TestOptions) -> Command {
     let mut command = project.command("cargo", &["test", "--no-fail-fast", TIMED, "--workspace"]);
     if !options.long {
