@@ -9,7 +9,7 @@ use netsplit_study::picture::Request;
 /// A client's request, and its answer or how long it has waited.
 pub(crate) fn client_rows(request: Option<&Request>, time: Time, asked: &Asked) -> [Row; 2] {
     let Some(request) = request else {
-        return [Row::new(words("request", "请求"), []), Row::new(words("answer", "答复"), [])];
+        return [Row::new(words("request", "请求"), []), Row::new(words("answer", "响应"), [])];
     };
     let mut answer = request.answer_row(time);
     if let Some(verdict) = verdict(request, asked) {

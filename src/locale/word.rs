@@ -22,7 +22,7 @@ pub(crate) const SEARCH: Words = words("Search scenarios", "搜索场景");
 pub(crate) const SEARCH_HINT: Words = words("Search: split brain, leader election, exactly once…", "搜索：脑裂、选主、恰好一次……");
 pub(crate) const ONLY_WITH: Words = words("Show only scenarios with", "只显示包含以下内容的场景");
 pub(crate) const START_HERE: Words = words("Start here", "从这里开始");
-pub(crate) const BANDS_HOW: Words = words("Each column is a region, in the order of the keys. The node that leads a region has a bar there. The busier the region, the higher the bar.", "每一列是一个区域，按键的顺序排列。领导某个区域的节点在该列有一个柱，区域越忙，柱越高。");
+pub(crate) const BANDS_HOW: Words = words("Each column is a region, in the order of the keys. The node that leads a region has a bar there. The busier the region, the higher the bar.", "每一列是一个 Region，按键的顺序排列。领导某个 Region 的节点在该列有一个柱，Region 越忙，柱越高。");
 pub(crate) const NOTHING_FOUND: Words = words("Nothing found. Try fewer words.", "没有找到。请减少关键词。");
 
 // Runs out of the page and into it.
@@ -145,14 +145,14 @@ pub(crate) const THIS_RUN: Words = words("This run", "本次运行");
 pub(crate) const VARY_SETTING: Words = words("Vary a setting", "改变设置");
 pub(crate) const IN_TIME_WITHIN: Words = words("Deadline", "期限");
 pub(crate) const NOBODY_ASKED: Words = words("No client has asked anything yet.", "还没有客户端请求。");
-pub(crate) fn answered_in_time(done: impl Display, all: impl Display) -> Bilingual { told!("{done} of {all} requests answered in time", "{all} 个请求中 {done} 个按时应答") }
+pub(crate) fn answered_in_time(done: impl Display, all: impl Display) -> Bilingual { told!("{done} of {all} requests answered in time", "{all} 个请求中 {done} 个按时响应") }
 pub(crate) fn late(count: impl Display) -> Bilingual { told!("{count} late", "{count} 个迟到") }
 pub(crate) fn refused(count: impl Display) -> Bilingual { told!("{count} refused", "{count} 个被拒绝") }
-pub(crate) fn unanswered(count: impl Display) -> Bilingual { told!("{count} unanswered", "{count} 个无应答") }
+pub(crate) fn unanswered(count: impl Display) -> Bilingual { told!("{count} unanswered", "{count} 个无响应") }
 pub(crate) fn still_open(count: impl Display) -> Bilingual { told!("{count} still waiting", "{count} 个仍在等待") }
 pub(crate) fn unsupported(count: impl Display) -> Bilingual { told!("{count} not supported", "{count} 个不支持") }
 pub(crate) const ALL_TOGETHER: Words = words("all", "全部");
-pub(crate) const ANSWERS: Words = words("answers", "应答");
+pub(crate) const ANSWERS: Words = words("answers", "响应");
 pub(crate) const LATENCY: Words = words("Latency", "延迟");
 pub(crate) const MEAN: Words = words("mean", "平均");
 pub(crate) const LEAST: Words = words("min", "最小");
@@ -305,22 +305,22 @@ pub(crate) const IN_FLIGHT: Words = words("In flight", "在途消息");
 pub(crate) const NETWORK: Words = words("Network", "网络");
 pub(crate) const NETWORK_WHOLE: Words = words("Every link works.", "所有链路正常。");
 pub(crate) const NO_CLIENTS: Words = words("No client has asked for anything yet. Send a request to a node.", "还没有客户端请求。请向节点发送请求。");
-pub(crate) const PENDING: Words = words("no answer yet", "尚无应答");
+pub(crate) const PENDING: Words = words("no answer yet", "尚无响应");
 pub(crate) const ALL_REQUESTS: Words = words("All requests, the latest first", "全部请求，最近的在前");
 pub(crate) const CONSISTENCY: Words = words("Consistency models", "一致性模型");
 pub(crate) const PROMISED: Words = words("promised", "已承诺");
 pub(crate) const MODEL_HOLDS: Words = words("holds", "成立");
 pub(crate) const MODEL_FAILS: Words = words("does not hold", "不成立");
 pub(crate) const MODEL_UNKNOWN: Words = words("unknown", "未知");
-pub(crate) const LINEARIZABLE: Words = words("Linearizable", "可线性化");
+pub(crate) const LINEARIZABLE: Words = words("Linearizable", "线性一致");
 pub(crate) const SEQUENTIAL: Words = words("Sequential", "顺序一致");
 pub(crate) const CAUSAL: Words = words("Causal", "因果一致");
 pub(crate) const READ_YOUR_WRITES: Words = words("Read your writes", "读己之写");
 pub(crate) const MONOTONIC_READS: Words = words("Monotonic reads", "单调读");
 pub(crate) const MONOTONIC_WRITES: Words = words("Monotonic writes", "单调写");
-pub(crate) const WRITES_FOLLOW_READS: Words = words("Writes follow reads", "写随读后");
+pub(crate) const WRITES_FOLLOW_READS: Words = words("Writes follow reads", "写跟随读");
 pub(crate) const CONVERGENT: Words = words("Convergent", "收敛");
-pub(crate) const LINEARIZABLE_MEANS: Words = words("Each request takes effect at one instant between its beginning and its answer.", "仿佛每个请求都在提出与应答之间的某一瞬间完成。");
+pub(crate) const LINEARIZABLE_MEANS: Words = words("Each request takes effect at one instant between its beginning and its answer.", "仿佛每个请求都在提出与响应之间的某一瞬间完成。");
 pub(crate) const SEQUENTIAL_MEANS: Words = words("All requests take effect one after the other. Each client's requests keep their order; requests of different clients may be reordered.", "仿佛所有请求依次进行，且每个客户端的请求保持其顺序；不同客户端的请求可以重新排序。");
 pub(crate) const CAUSAL_MEANS: Words = words("Nobody sees an effect without its cause.", "没有人会见到结果而见不到其原因。");
 pub(crate) const READ_YOUR_WRITES_MEANS: Words = words("A client sees what it wrote.", "客户端能看到自己写入的内容。");
@@ -328,11 +328,11 @@ pub(crate) const MONOTONIC_READS_MEANS: Words = words("A client never sees older
 pub(crate) const MONOTONIC_WRITES_MEANS: Words = words("A client's writes are seen in its order.", "一个客户端的写入按其顺序被看到。");
 pub(crate) const WRITES_FOLLOW_READS_MEANS: Words = words("Whoever sees a write also sees what its client had seen before it.", "看到某个写入的人，也能看到写入者此前见过的内容。");
 pub(crate) const CONVERGENT_MEANS: Words = words("Once clients stop writing, all of them read the same values.", "当不再有人写入时，所有人读到的内容相同。");
-pub(crate) const EXPLAINED: Words = words("Every answer so far is explained.", "至今每个应答都得到解释。");
-pub(crate) const EXPLAINED_BY_ORDER: Words = words("Every answer so far is explained by one order of the requests.", "至今每个应答都能由请求的某个次序解释。");
+pub(crate) const EXPLAINED: Words = words("Every answer so far is explained.", "至今每个响应都得到解释。");
+pub(crate) const EXPLAINED_BY_ORDER: Words = words("Every answer so far is explained by one order of the requests.", "至今每个响应都能由请求的某个次序解释。");
 pub(crate) fn undecided(why: impl Display) -> Bilingual { told!("Unknown: {why}.", "尚无定论：{why}。") }
-pub(crate) fn cannot_all_be(count: impl Display) -> Bilingual { told!("These {count} answers cannot all be right; without any one of them the others could:", "这 {count} 个应答不可能全对；去掉其中任何一个，其余便都可能成立：") }
-pub(crate) const CULPRITS: Words = words("Answers that contradict each other", "相互矛盾的应答");
+pub(crate) fn cannot_all_be(count: impl Display) -> Bilingual { told!("These {count} answers cannot all be right; without any one of them the others could:", "这 {count} 个响应不可能全对；去掉其中任何一个，其余便都可能成立：") }
+pub(crate) const CULPRITS: Words = words("Answers that contradict each other", "相互矛盾的响应");
 pub(crate) const WHY: Words = words("Why", "原因");
 pub(crate) const GO_TO_MOMENT: Words = words("Go to the moment", "转到那一刻");
 pub(crate) const SHOW_IN_DIAGRAM: Words = words("Show in the diagram", "在图中显示");
@@ -354,8 +354,8 @@ pub(crate) const REPLICA_ON_DISK: Words = words("down, on disk", "已崩溃，�
 pub(crate) const REPLICA_UNKNOWN: Words = words("not shown", "未显示");
 pub(crate) const REPLICA_FOLDED: Words = words("several entries", "多个条目");
 pub(crate) fn held_by(count: impl Display, all: impl Display) -> Bilingual { told!("{count} of {all}", "{count}/{all}") }
-pub(crate) const ON_QUORUM: Words = words("quorum", "法定人数");
-pub(crate) const NOT_ON_QUORUM: Words = words("no quorum", "不足法定人数");
+pub(crate) const ON_QUORUM: Words = words("quorum", "Quorum");
+pub(crate) const NOT_ON_QUORUM: Words = words("no quorum", "未达到 Quorum");
 pub(crate) const ENTRIES_DIFFER: Words = words("differ", "不一致");
 pub(crate) const LIE_CALLED: Words = words("a lie", "谎言");
 pub(crate) const DAMAGE_CALLED: Words = words("damaged", "已损坏");
@@ -363,7 +363,7 @@ pub(crate) const INSTEAD_OF: Words = words("instead of", "本应是");
 pub(crate) const ENTRY_BY_ENTRY: Words = words("The two clocks, entry by entry", "两个时钟的逐项比较");
 pub(crate) const MORE_CONTROLS: Words = words("More", "更多");
 pub(crate) const TURN_DIAGRAM: Words = words("Messages or requests in the diagram", "图中显示消息或请求");
-pub(crate) const OPERATIONS_PICTURE: Words = words("Requests of clients: a lane per client, a bar from question to answer. The list of clients says the same in words.", "客户端请求：每个客户端一行，每个请求从提出到应答画成一条。客户端列表以文字给出相同内容。");
+pub(crate) const OPERATIONS_PICTURE: Words = words("Requests of clients: a lane per client, a bar from question to answer. The list of clients says the same in words.", "客户端请求：每个客户端一行，每个请求从提出到响应画成一条。客户端列表以文字给出相同内容。");
 
 // Causality.
 pub(crate) const ORDER: Words = words("Order", "先后");
@@ -447,8 +447,8 @@ pub(crate) fn otherwise_in(name: impl Display) -> Bilingual { told!("different i
 pub(crate) const NETWORK_AS_A_WHOLE: Words = words("network", "网络");
 
 // Theory to play.
-pub(crate) const THEORY: Words = words("Theory to play", "可以玩的理论");
-pub(crate) const OPEN_THEORY: Words = words("Play with theory", "玩转理论");
+pub(crate) const THEORY: Words = words("Theory to play", "交互式理论");
+pub(crate) const OPEN_THEORY: Words = words("Play with theory", "打开交互式理论");
 pub(crate) const LABORATORY: Words = words("Laboratory", "实验室");
 pub(crate) const TO_ACHIEVE: Words = words("To do", "目标");
 pub(crate) const DONE: Words = words("done", "已完成");

@@ -146,7 +146,7 @@ formats! {
         name: "history",
         purpose: words(
             "What clients asked and were told, for `netsplit check`",
-            "客户端的请求和答复，供 `netsplit check` 使用",
+            "客户端的请求和响应，供 `netsplit check` 使用",
         ),
         ending: "history.jsonl",
         media_type: JSON_LINES,

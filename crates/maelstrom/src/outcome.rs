@@ -149,7 +149,7 @@ impl Outcome {
             Outcome::Timeout => told!("timeout", "超时"),
             Outcome::Malformed(answer, flaw) => {
                 let (flaw, answer) = (flaw.localise(), json::excerpt(answer.text()));
-                told!([flaw], "malformed answer, {flaw}: {answer}", "应答格式有误，{flaw}：{answer}")
+                told!([flaw], "malformed answer, {flaw}: {answer}", "响应格式有误，{flaw}：{answer}")
             }
             Outcome::Skipped => told!("skipped: no client was free", "已跳过：没有空闲的客户端"),
         }

@@ -38,7 +38,7 @@ impl Record {
             return told!(
                 [asked],
                 "from {from} s, c{client} at n{node}: {asked} → no answer yet",
-                "自 {from} 秒起，c{client} 请求 n{node}：{asked} → 尚无应答"
+                "自 {from} 秒起，c{client} 请求 n{node}：{asked} → 尚无响应"
             );
         };
         let (to, outcome) = (seconds(*when), outcome.describe(&self.op));

@@ -66,7 +66,7 @@ const RUNNING: Invariant = Invariant {
     name: KEEPS_RUNNING,
     statement: words(
         "Every node answers its set-up, keeps running, and writes only messages to its standard output.",
-        "每个节点都应答初始化请求、持续运行，且标准输出中只有消息。",
+        "每个节点都响应初始化请求、持续运行，且标准输出中只有消息。",
     ),
     source: "docs/your-own-program.md",
 };
@@ -87,12 +87,12 @@ lines! {
     }
     "A client" | "客户端" {
         Ask 0: "Send the request to the client's node, once." | "把请求发给该客户端的节点，只发一次。";
-        Answered 0: "Record the answer." | "记录应答。";
-        GiveUp 1: "Without an answer in time, the outcome is unknown." | "若未及时收到应答，结果即为未知。"
-            => "{node} gets no answer in time" | "{node} 未能及时收到应答";
+        Answered 0: "Record the answer." | "记录响应。";
+        GiveUp 1: "Without an answer in time, the outcome is unknown." | "若未及时收到响应，结果即为未知。"
+            => "{node} gets no answer in time" | "{node} 未能及时收到响应";
     }
     "A service" | "服务" {
-        Serve 0: "Answer each request at once." | "立即应答每个请求。";
+        Serve 0: "Answer each request at once." | "立即响应每个请求。";
     }
 }
 
@@ -114,7 +114,7 @@ pub(crate) fn of(test: &Test) -> &'static About {
 fn statement(property: &str, workload: Workload) -> Words {
     match (property, workload) {
         ("well-formed", _) => {
-            words("Every answer has the form that the workload asks for.", "每个应答都符合工作负载要求的格式。")
+            words("Every answer has the form that the workload asks for.", "每个响应都符合工作负载要求的格式。")
         }
         ("available", _) => words("The required share of operations succeeds.", "成功的操作达到要求的比例。"),
         (_, Workload::Echo) => words("Every echo comes back unchanged.", "每条回声都原样返回。"),

@@ -114,11 +114,11 @@ pub(crate) fn not_set_up(request: &str, answer: Option<Bilingual>) -> Bilingual 
         Some(answer) => told!(
             [answer],
             "did not answer {request} with {request}_ok: {answer}",
-            "没有用 {request}_ok 应答 {request}：{answer}"
+            "没有用 {request}_ok 响应 {request}：{answer}"
         ),
         None => told!(
             "did not answer {request}. An answer counts only if a line break ends it, and standard output is flushed",
-            "没有应答 {request}。应答必须以换行符结尾，并且刷新标准输出后才算数"
+            "没有响应 {request}。响应必须以换行符结尾，并且刷新标准输出后才算数"
         ),
     }
 }

@@ -9,7 +9,7 @@ const ASKS: Words = words(
 );
 const SAFE: Words = words(
     "A majority has stored the write, so {node} answers “ok”",
-    "多数服务器已存下这次写入，于是 {node} 答复“成功”",
+    "多数服务器已存下这次写入，于是 {node} 返回“成功”",
 );
 
 const SENTENCES: [(Line, Words); 10] = [

@@ -80,8 +80,8 @@ fn caption(members: &[NodeId], nodes: &[NodeNow], data: &[NodeData], lang: Langu
     let text = match (count >= needed, needed == of / 2 + 1) {
         (true, true) => told!("{count} of {of}: a majority", "{of} 个中的 {count} 个：多数"),
         (false, true) => told!("{count} of {of}: no majority", "{of} 个中的 {count} 个：不足多数"),
-        (true, false) => told!("{count} of {of}: a quorum", "{of} 个中的 {count} 个：达到法定人数"),
-        (false, false) => told!("{count} of {of}: no quorum", "{of} 个中的 {count} 个：不足法定人数"),
+        (true, false) => told!("{count} of {of}: a quorum", "{of} 个中的 {count} 个：达到 Quorum"),
+        (false, false) => told!("{count} of {of}: no quorum", "{of} 个中的 {count} 个：未达到 Quorum"),
     };
     Some((lang.pick(text), count >= needed))
 }

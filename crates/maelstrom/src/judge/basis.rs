@@ -125,7 +125,7 @@ fn stopped_serving(test: &Test, records: &[Record]) -> Option<Bilingual> {
         unanswered.next().filter(is_calm).is_some() && unanswered.next().is_some()
     };
     if let Some(node) = (0..test.nodes).find(is_silent) {
-        return Some(told!("n{node} answered none of its last requests", "n{node} 没有应答最后的几个请求"));
+        return Some(told!("n{node} answered none of its last requests", "n{node} 没有响应最后的几个请求"));
     }
     counts(records.iter()).into_keys().find_map(|name| {
         let of_kind = latest().take_while(is_calm).filter(|record| record.op.name() == name);

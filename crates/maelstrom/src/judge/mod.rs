@@ -66,7 +66,7 @@ fn judge_set_up(records: &[Record]) -> Finding {
             let sentence = told!(
                 [outcome],
                 "a node did not answer {op} with {op}_ok: {outcome}",
-                "某个节点没有用 {op}_ok 应答 {op}：{outcome}"
+                "某个节点没有用 {op}_ok 响应 {op}：{outcome}"
             );
             Finding::broken(SET_UP, "set-up-failed", sentence, vec![place])
         }
@@ -75,7 +75,7 @@ fn judge_set_up(records: &[Record]) -> Finding {
 
 fn judge_shapes(test: &Test, records: &[Record]) -> Finding {
     match ended(records).find(|(_, record, outcome)| record.counts() && matches!(outcome, Outcome::Malformed(..))) {
-        None => Finding::kept(WELL_FORMED, told!("no answer was malformed", "没有格式有误的应答")),
+        None => Finding::kept(WELL_FORMED, told!("no answer was malformed", "没有格式有误的响应")),
         Some((place, Record { op, client, .. }, outcome)) => {
             let (node, outcome) = (test.node_of(*client), outcome.describe(op));
             let sentence = told!([outcome], "{op} at n{node}: {outcome}", "n{node} 上的 {op}：{outcome}");

@@ -118,7 +118,7 @@ fn contradiction(refutation: &Refutation) -> (&'static str, Bilingual) {
             "not-linearizable",
             told!(
                 "no order of the operations on one key explains their answers",
-                "同一个键上的操作无论怎样排序都无法解释其应答"
+                "同一个键上的操作无论怎样排序都无法解释其响应"
             ),
         ),
     }
@@ -177,7 +177,7 @@ fn unseen(property: &'static str, records: &[Record]) -> Option<Finding> {
             );
             Finding::broken(property, "unseen", sentence, vec![send, poll])
         }
-        None => Finding::unknown(property, told!("the final polls were not answered", "最终拉取没有得到应答")),
+        None => Finding::unknown(property, told!("the final polls were not answered", "最终拉取没有得到响应")),
     })
 }
 

@@ -11,7 +11,7 @@ pub const LABELS: &[Words] = &[
     words("events", "事件"),
     words("in doubt", "存疑"),
     words("keys", "键数"),
-    words("leads", "领导区域"),
+    words("leads", "领导的 Region"),
     words("members", "成员"),
     words("next", "下一条"),
     words("open", "进行中"),

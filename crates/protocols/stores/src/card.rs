@@ -4,7 +4,7 @@ use netsplit_common::shared::kv::Text;
 use netsplit_sim::card::{Value, Words, words};
 
 pub(crate) const DATA: Words = words("data", "数据");
-pub(crate) const ANSWERS: Words = words("replies", "收到答复");
+pub(crate) const ANSWERS: Words = words("replies", "收到响应");
 
 /// A value, with its key if that is known. A tombstone is a grey `∅`.
 pub(crate) fn value(key: Option<&Text>, value: Option<&Text>) -> Value {

@@ -195,7 +195,7 @@ impl Localise for Misread {
 
             Misread::NeedsThink(what) => told!(
                 "`{what}` belongs to `think`, where the next request waits for an answer",
-                "`{what}` 须与 `think` 同写，那时下一个请求要等待答复"
+                "`{what}` 须与 `think` 同写，那时下一个请求要等待响应"
             ),
             Misread::NeverAsks { from, end } => told!(
                 "nothing is ever asked: the first operation would come at {from}, and the last before {end}",
@@ -264,7 +264,7 @@ impl Example {
             Example::Rhythm => told!(
                 ": write every = \"50ms\" for an operation every 50 ms, or think = \"50ms\" for one 50 ms after each \
                  answer",
-                "：写 every = \"50ms\" 表示每 50 ms 一个操作，写 think = \"50ms\" 表示每次答复后 50 ms 一个操作"
+                "：写 every = \"50ms\" 表示每 50 ms 一个操作，写 think = \"50ms\" 表示每次响应后 50 ms 一个操作"
             ),
             Example::Asked => told!(
                 ": write ops = [{{ ... }}] with operations, or mix = {{ get = 1, put = 1 }} for a store of keys and \

@@ -247,7 +247,7 @@ impl Machine<'_> {
                 let node = Value::Node(node).named(self.names);
                 let what = told!(
                     "this client asked {node}: only {node} can answer it",
-                    "该客户端询问的是 {node}：只有 {node} 能答复"
+                    "该客户端询问的是 {node}：只有 {node} 能响应"
                 );
                 Err(Box::new(Mistake { span: expr.span.clone(), what }))
             }

@@ -137,7 +137,7 @@ impl Host for Here<'_, '_> {
             Act::Reply(_, value) if value.holds_sealed() => {
                 return Err(Wrong(told!(
                     "an answer cannot hold a request: only `reply` and `refuse` can use one, after `to`",
-                    "答复中不能包含请求：请求只能用在 `reply` 和 `refuse` 的 `to` 之后"
+                    "响应中不能包含请求：请求只能用在 `reply` 和 `refuse` 的 `to` 之后"
                 )));
             }
             Act::Reply((id, name), value) => self.cx.reply(id, answer(name, value)),

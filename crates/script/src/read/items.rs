@@ -285,7 +285,7 @@ impl Reader<'_> {
             let usual = usual.join(", ");
             let what = told!(
                 "write {name}({usual}): by these names Netsplit judges what a store answers",
-                "请写成 {name}({usual})：Netsplit 按这些名称判断存储的答复"
+                "请写成 {name}({usual})：Netsplit 按这些名称判断存储的响应"
             );
             return Err(Mistake { span, what });
         }

@@ -46,7 +46,7 @@ const NO_MISTAKE: Invariant = Invariant {
 const UNLESS_CRASHED: Invariant = Invariant {
     statement: words(
         "Every request is answered once everything has worked for long enough, unless two or more nodes, and half of all, have crashed.",
-        "只要一切正常运行了足够长的时间，每个请求都会得到答复，除非至少两个且至少一半的节点崩溃过。",
+        "只要一切正常运行了足够长的时间，每个请求都会得到响应，除非至少两个且至少一半的节点崩溃过。",
     ),
     ..EVERY_REQUEST
 };

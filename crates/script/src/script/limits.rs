@@ -76,7 +76,7 @@ impl Usage {
         if rows + self.answered + self.lines / LINES_PER_RECORD >= MOST_RECORDS {
             self.reach(told!(
                 "a script's run records {MOST_RECORDS} events, messages and parts of answers at most",
-                "脚本的一次运行最多记录 {MOST_RECORDS} 个事件、消息和答复的部分"
+                "脚本的一次运行最多记录 {MOST_RECORDS} 个事件、消息和响应的部分"
             ));
         } else if self.steps >= MOST_STEPS {
             self.reach(told!(

@@ -59,7 +59,7 @@ impl Style {
         let block = |bucket: &Bucket| (bucket.from as f64, bucket.to as f64, bucket.count as f64);
         let blocks = |histogram: &Vec<Bucket>| blocks(histogram.iter().map(block).collect(), runs.len());
         self.chart(
-            words("Answers by latency", "按延迟统计的应答"),
+            words("Answers by latency", "按延迟统计的响应"),
             Axis::logarithmic((self.say)(LATENCY), (least as f64, most as f64), time),
             Axis::linear("", (0.0, highest as f64), highest.clamp(1, 4) as u32, whole),
             histograms.iter().map(blocks),
@@ -103,7 +103,7 @@ impl Style {
             blocks(columns.map(bar).collect(), runs.len())
         });
         self.chart(
-            words("Answers per second", "每秒应答数"),
+            words("Answers per second", "每秒响应数"),
             self.time_axis(runs),
             Axis::linear("", (0.0, highest), 4, whole),
             bars,

@@ -102,11 +102,11 @@ pub const FIGURES: &[Figure] = &[
     figure("latency-max", words("longest latency", "最长延迟"), Unit::Time, |it| it.all.latency.max()),
     figure(
         "throughput",
-        words("answers per second", "每秒应答数"),
+        words("answers per second", "每秒响应数"),
         Unit::Thousandths,
         Performance::answered_per_kilosecond,
     ),
-    figure("in-time", words("requests answered in time", "按时应答的请求"), Unit::Share, |it| {
+    figure("in-time", words("requests answered in time", "按时响应的请求"), Unit::Share, |it| {
         share(it.all.tally.in_time.into(), it.all.tally.settled().into())
     }),
     figure("time-up", words("time up, as clients see it", "客户端所见的可用时间"), Unit::Share, |it| {
@@ -126,10 +126,10 @@ pub const FIGURES: &[Figure] = &[
     ),
     figure("messages", words("messages sent", "发送的消息"), Unit::Count, |it| Some(it.traffic.sent.messages)),
     figure("bytes", words("bytes sent", "发送的字节"), Unit::Count, |it| Some(it.traffic.sent.bytes)),
-    figure("messages-per-request", words("messages per answer", "每个应答的消息数"), Unit::Thousandths, |it| {
+    figure("messages-per-request", words("messages per answer", "每个响应的消息数"), Unit::Thousandths, |it| {
         it.messages_per_thousand()
     }),
-    figure("bytes-per-request", words("bytes per answer", "每个应答的字节数"), Unit::Thousandths, |it| {
+    figure("bytes-per-request", words("bytes per answer", "每个响应的字节数"), Unit::Thousandths, |it| {
         it.bytes_per_thousand()
     }),
     figure(

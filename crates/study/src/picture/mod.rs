@@ -106,7 +106,7 @@ impl Request {
     /// The answer as a row, or how long it has been awaited at `now`.
     pub fn answer_row(&self, now: Time) -> Row {
         let waiting = || vec![Item::note(words("waiting", "已等待")), Item::Span(now.since(self.invoked))];
-        Row::new(words("answer", "答复"), self.answer.as_ref().map_or_else(waiting, |(items, _)| items.clone()))
+        Row::new(words("answer", "响应"), self.answer.as_ref().map_or_else(waiting, |(items, _)| items.clone()))
     }
 }
 

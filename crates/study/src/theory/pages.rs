@@ -35,7 +35,7 @@ const CAP: Page = Page {
     lies: &[],
     goals: &[
         Goal {
-            what: words("Make 5 requests to the consistent store wait.", "让一致的存储有 5 个请求等待应答。"),
+            what: words("Make 5 requests to the consistent store wait.", "让一致的存储有 5 个请求等待响应。"),
             when: &[Holds::AtLeast(0, Count::Waiting, 5)],
         },
         Goal {
@@ -189,7 +189,7 @@ const BYZANTINE: Page = Page {
         Goal {
             what: words(
                 "With the same liar among four replicas, 20 requests are answered and no invariant is violated.",
-                "四个副本中有同样的说谎者时，20 个请求得到应答，没有违反不变式。",
+                "四个副本中有同样的说谎者时，20 个请求得到响应，没有违反不变式。",
             ),
             when: &[
                 Holds::AtLeast(1, Count::Liars, 1),
@@ -211,7 +211,7 @@ const ROUND_TRIP: Span = Span::millis(20);
 
 const LATENCY: Page = Page {
     name: "latency",
-    title: words("Latency: round trips and variation", "延迟：来回次数与波动"),
+    title: words("Latency: round trips and variation", "延迟：往返次数与波动"),
     short: words("Latency", "延迟"),
     source: "Lamport: Lower Bounds for Asynchronous Consensus, 2006",
     runs: &["latency-two.toml", "latency-one.toml"],
@@ -242,7 +242,7 @@ const LATENCY: Page = Page {
         Goal {
             what: words(
                 "See both clusters agree: one in two round trips, the other in one.",
-                "看到两个集群都达成一致：一个用两个来回，另一个用一个。",
+                "看到两个集群都达成一致：一个用两次往返，另一个用一次。",
             ),
             when: &[Holds::Ahead((0, Count::RoundTrips(ROUND_TRIP)), (1, Count::RoundTrips(ROUND_TRIP)), 5)],
         },
@@ -335,7 +335,7 @@ const MODELS: Page = Page {
         Goal {
             what: words(
                 "Make the second store give answers that are causal but not linearizable.",
-                "让第二个存储的应答符合因果一致，却不可线性化。",
+                "让第二个存储的响应符合因果一致，却不是线性一致的。",
             ),
             when: &[
                 Holds::AtLeast(1, Count::Explained(Level::Causal), 1),
@@ -345,7 +345,7 @@ const MODELS: Page = Page {
         Goal {
             what: words(
                 "Wait for the first store's answers. It got the same requests and is linearizable.",
-                "等待第一个存储的应答。它收到同样的请求，而且可线性化。",
+                "等待第一个存储的响应。它收到同样的请求，而且线性一致。",
             ),
             when: &[
                 Holds::AtMost(1, Count::Explained(Level::Linearizable), 0),

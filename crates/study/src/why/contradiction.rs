@@ -91,9 +91,9 @@ pub(super) fn dated(session: &dyn Session, op: &OpNow) -> Sentence {
     match op.answer {
         Some((answered, ..)) => Sentence::at(
             answered,
-            told!("{what} (asked at {asked}, answered at {answered})", "{what}（{asked} 请求，{answered} 应答）"),
+            told!("{what} (asked at {asked}, answered at {answered})", "{what}（{asked} 请求，{answered} 响应）"),
         ),
-        None => Sentence::at(asked, told!("{what} (asked at {asked}, no answer)", "{what}（{asked} 请求，没有应答）")),
+        None => Sentence::at(asked, told!("{what} (asked at {asked}, no answer)", "{what}（{asked} 请求，没有响应）")),
     }
 }
 

@@ -151,7 +151,7 @@ impl Failure {
         let told = told.unwrap_or_else(|| {
             told!(
                 "The answers to {count} operations cannot all be right under `{name}`.",
-                "按 `{name}`，{count} 个操作的应答不可能全对。"
+                "按 `{name}`，{count} 个操作的响应不可能全对。"
             )
         });
         let edges = refutation.cycle.iter().filter_map(|edge| edge_in_words(session, edge, &history));

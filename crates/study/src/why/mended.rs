@@ -113,8 +113,8 @@ impl Divergence {
         let pairs = with.sent.iter().zip(&without.sent);
         if with.answers != without.answers {
             match without.answers.is_empty() {
-                true => told!("give no answer yet", "暂不应答"),
-                false => told!([answers], "answer {answers}", "应答 {answers}"),
+                true => told!("give no answer yet", "暂不响应"),
+                false => told!([answers], "answer {answers}", "响应 {answers}"),
             }
         } else if kinds(with) != kinds(without) {
             match without.sent.is_empty() {

@@ -80,7 +80,7 @@ impl<'a> Narrator<'a> {
         }
         add(told!("on disk", "磁盘"), arrows(changes("disk", &before.durable, &after.durable), MOST_PARTS));
         add(told!("sends", "发送"), self.sent(it, true));
-        add(told!("answers", "应答"), self.answers(it));
+        add(told!("answers", "响应"), self.answers(it));
         let at = self.row(it.event).map_or(Time::ZERO, |row| row.at);
         Step { event: it.event, at, text: self.input(it, true), details }
     }
@@ -174,7 +174,7 @@ impl<'a> Narrator<'a> {
             (!fresh.en.is_empty()).then(|| told!([fresh], "starts with {fresh}", "的初始值为 {fresh}")),
             (!changed.en.is_empty()).then(|| told!([changed], "changes {changed}", "改变 {changed}")),
             (!sent.en.is_empty()).then(|| told!([sent], "sends {sent}", "发送 {sent}")),
-            (!answers.en.is_empty()).then(|| told!([answers], "answers {answers}", "应答 {answers}")),
+            (!answers.en.is_empty()).then(|| told!([answers], "answers {answers}", "响应 {answers}")),
         ];
         clauses(&parts.into_iter().flatten().collect::<Vec<_>>())
     }
@@ -187,7 +187,7 @@ impl<'a> Narrator<'a> {
         let (answers, restarts) = (self.answers(it), it.before.volatile.is_null());
         let what = match self.narration(it).filter(|_| self.design.is_none() && !restarts) {
             Some(said) if it.answers.is_empty() => said,
-            Some(said) => told!([said, answers], "{said}; it answers {answers}", "{said}，并应答 {answers}"),
+            Some(said) => told!([said, answers], "{said}; it answers {answers}", "{said}，并响应 {answers}"),
             None if !outcome.en.is_empty() => told!([input, outcome], "{input}; it {outcome}", "{input}，它{outcome}"),
             None if handled => told!([input], "{input}, and does nothing", "{input}，但什么也没做"),
             None => input,
@@ -236,7 +236,7 @@ impl<'a> Narrator<'a> {
             let (op, answer) = (self.request(*op), brief(&Value::String(form::short(answer))));
             told!("{op} with {answer}", "{op}：{answer}")
         };
-        clauses(&at_most(it.answers.iter().map(answer).collect(), MOST_PARTS / 2, ("answers", "个应答")))
+        clauses(&at_most(it.answers.iter().map(answer).collect(), MOST_PARTS / 2, ("answers", "个响应")))
     }
 
     /// A request as it was asked: `` `put x 1` ``.

@@ -116,7 +116,7 @@ impl Waits {
         let text = told!(
             [what],
             "{node} has not answered {request} of {asked}: {what}.",
-            "{node} 一直没有应答 {asked} 的请求 {request}：{what}。"
+            "{node} 一直没有响应 {asked} 的请求 {request}：{what}。"
         );
         self.told.push(Sentence::at(asked, text));
         let leads_nowhere = |mail: &MessageRow| match mail.fate {

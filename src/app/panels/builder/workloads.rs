@@ -44,7 +44,7 @@ fn workload(form: &Form, index: usize) -> Html {
     let waits = form.document.get(&key("think")).is_some();
     let rhythms = [
         ("every", form.say(words("at a steady rate", "固定速率"))),
-        ("think", form.say(words("after each answer", "收到应答之后"))),
+        ("think", form.say(words("after each answer", "收到响应之后"))),
     ];
     let rhythms = rhythms.map(|(key, name)| (key.to_owned(), name.to_owned())).to_vec();
     let rhythm = form.change(move |document, chosen: String| {

@@ -48,7 +48,7 @@ impl Painter<'_> {
             let Some(timer) = now.timers.iter().find(|timer| Some(timer.name) == shown) else { continue };
             let (lang, left) = (self.glance.lang, span_text(timer.due.since(self.glance.now.cursor().time)));
             let name = lang.of(label(timer.name));
-            let text = told!("{name} timer: {left} left", "{name}计时器：剩余 {left}");
+            let text = told!("{name} timer: {left} left", "{name}定时器：剩余 {left}");
             self.tab(lang.either(&text), self.rect(now.id).at(1.0, 0.0), -2.0);
         }
     }

@@ -119,7 +119,7 @@ impl Invariants {
                 event,
                 told!(
                     "was answered after {trip}, of which half is {}",
-                    "{trip} 后得到答复，其一半是 {}",
+                    "{trip} 后得到响应，其一半是 {}",
                     trip.scale(1, 2)
                 ),
             ),

@@ -52,4 +52,4 @@ pub const ABOUT: About = About {
 const KEY: Field = Field { name: "key", sample: "x", kind: FieldKind::Text };
 
 /// The labels at nodes that only this protocol uses.
-pub(super) const LABELS: &[netsplit_common::Words] = &[words("pongs", "应答")];
+pub(super) const LABELS: &[netsplit_common::Words] = &[words("pongs", "响应")];

@@ -28,7 +28,7 @@ pub const EVERY_REQUEST: Invariant = Invariant {
     name: "every-request-answered",
     statement: words(
         "Every request is answered once everything has worked for long enough.",
-        "只要一切正常运行了足够长的时间，每个请求都会得到答复。",
+        "只要一切正常运行了足够长的时间，每个请求都会得到响应。",
     ),
     source: "docs/architecture.md",
 };
@@ -79,7 +79,7 @@ impl Answers {
         self.told = true;
         let text = told!(
             "has not answered this request, although everything has worked for {patience}",
-            "一直没有答复此请求，尽管一切已正常 {patience}"
+            "一直没有响应此请求，尽管一切已正常 {patience}"
         );
         Err(Violation {
             invariant: EVERY_REQUEST.name,

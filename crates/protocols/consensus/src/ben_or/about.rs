@@ -6,7 +6,7 @@ use netsplit_sim::Span;
 /// Ben-Or's protocol, described.
 pub const ABOUT: About = About {
     name: "ben-or",
-    title: words("Ben-Or's randomised agreement", "Ben-Or 随机一致"),
+    title: words("Ben-Or's randomised agreement", "Ben-Or 随机化共识"),
     summary: words(
         "Processes agree on one bit without any assumption about time. A process that sees no majority tosses a coin, and sooner or later the coins agree.",
         "各进程无需任何时间假设便就一个比特达成一致：看不到多数者抛硬币，硬币迟早会落成一样。",

@@ -48,7 +48,7 @@ netsplit_common::lines! {
     "Faults" | "故障" {
         SayAgain 3:
             "If answers are missing for a while, repeat your message to the silent processes. They repeat theirs."
-            | "一段时间内答复不足：向没有消息者重说一遍。它们会重复自己的话。"
+            | "一段时间内响应不足：向没有消息者重说一遍。它们会重复自己的话。"
             => "{node} repeats its message to the processes that are silent"
             | "{node} 向没有消息的进程重发自己的消息";
         Restart 6:

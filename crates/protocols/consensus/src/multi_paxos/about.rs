@@ -9,7 +9,7 @@ pub const ABOUT: About = About {
     title: words("Multi-Paxos", "Multi-Paxos"),
     summary: words(
         "Paxos decides every slot of a log. A leader wins the support of a majority once, and then needs one round trip for each command.",
-        "日志的每个槽位由 Paxos 决定；领导者只需请求一次支持，之后每条命令一个来回。",
+        "日志的每个槽位由 Paxos 决定；领导者只需请求一次支持，之后每条命令一次往返。",
     ),
     source: "van Renesse, Altinbuken: Paxos Made Moderately Complex, 2015",
     parts: &[

@@ -14,7 +14,7 @@ const LOG: Words = words("log", "日志");
 const ACCEPTED: Words = words("accepted", "已接受");
 const ADOPTED: Words = words("adopted", "已采用");
 const PROPOSES: Words = words("proposes", "提议");
-const ANSWERS: Words = words("replies", "答复");
+const ANSWERS: Words = words("replies", "响应");
 const BALLOT: Words = words("ballot", "轮次");
 
 /// Slots up to `last`, with a dash for each that is empty.

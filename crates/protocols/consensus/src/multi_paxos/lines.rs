@@ -17,7 +17,7 @@ netsplit_common::lines! {
             | "{node} 得知某槽位的决定";
         Perform 7:
             "While the next slot is decided, perform its command. Answer if the client is yours."
-            | "下一个槽位已决定：执行其命令；若是自己的客户端则答复。"
+            | "下一个槽位已决定：执行其命令；若是自己的客户端，则返回响应。"
             => "{node} performs the next command of the log"
             | "{node} 执行日志中的下一条命令";
         SlotLost 8:
@@ -99,7 +99,7 @@ netsplit_common::lines! {
     "Acceptor" | "接受者" {
         Adopt 5:
             "If asked to adopt a ballot and you have adopted no higher one, force it to the disk. Answer with everything that you have accepted."
-            | "被请求采用某轮次，且未采用更高者：强制写盘；答复并附上接受过的一切。"
+            | "被请求采用某轮次，且未采用更高者：强制写盘；回复并附上接受过的一切。"
             => "{node} adopts the ballot of {from}"
             | "{node} 采用 {from} 的轮次";
         RefuseScout 6:
@@ -109,7 +109,7 @@ netsplit_common::lines! {
             | "{node} 拒绝 {from}：它已采用更高的轮次";
         Accept 4:
             "If asked to accept a command and you have adopted no higher ballot, force the vote to the disk, then answer."
-            | "被请求接受，且未采用更高轮次：把投票强制写盘，然后答复。"
+            | "被请求接受，且未采用更高轮次：把投票强制写盘，然后响应。"
             => "{node} accepts a command from {from}"
             | "{node} 接受 {from} 的命令";
         RefuseCommander 7:

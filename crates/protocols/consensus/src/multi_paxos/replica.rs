@@ -112,7 +112,7 @@ impl Process<MultiPaxos> for Replica {
             ring: (!self.proposals.is_empty()).then_some("retry"),
             ..Face::default()
         }
-        .noting((open > 0).then(|| told!("{open} to answer", "{open} 个待答复")))
+        .noting((open > 0).then(|| told!("{open} to answer", "{open} 个待响应")))
     }
 }
 

@@ -9,7 +9,7 @@ use netsplit_sim::{NodeId, World, told};
 const ACCEPTED: Words = words("accepted", "已接受");
 const PROMISED: Words = words("promised", "已承诺");
 const CHOSEN: Words = words("chosen", "已选定");
-const ANSWERS: Words = words("replies", "答复");
+const ANSWERS: Words = words("replies", "响应");
 
 pub(super) fn server(server: &Server) -> Card {
     let is_chosen = |it: &Proposal| server.learned().is_some_and(|learned| learned.value == it.value);

@@ -51,7 +51,7 @@ netsplit_common::lines! {
     "Acceptor" | "接受者" {
         Promise 5:
             "If asked to prepare and you have promised no higher ballot, force the promise to the disk. Then answer with the value that you accepted in your highest ballot."
-            | "收到准备请求，且未承诺过更高轮次：把承诺强制写盘；然后答复，并附上自己在最高轮次中接受的值。"
+            | "收到准备请求，且未承诺过更高轮次：把承诺强制写盘；然后响应，并附上自己在最高轮次中接受的值。"
             => "{node} promises {from} to ignore all lower ballots"
             | "{node} 向 {from} 承诺不再参与更低的轮次";
         RefusePrepare 6:

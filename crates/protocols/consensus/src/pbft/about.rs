@@ -88,7 +88,7 @@ const INVARIANTS: &[Invariant] = &[
         name: "progress",
         statement: words(
             "While everything works and at most f replicas lie, every client soon gets an answer, because a faulty primary is replaced.",
-            "当一切正常且说谎的副本不超过 f 个时，每个客户端不久都会得到答复：有问题的主节点会被更换。",
+            "当一切正常且说谎的副本不超过 f 个时，每个客户端不久都会得到响应：有问题的主节点会被更换。",
         ),
         source: "Castro, Liskov 1999, section 4.5.2",
     },
@@ -100,7 +100,7 @@ const BUGS: &[Bug] = &[
         name: "quorum-2f",
         what: words(
             "A quorum has one replica fewer, so two quorums may share no correct replica.",
-            "法定数少一个：两个法定数可能没有共同的正确副本。",
+            "Quorum 少一个：两个 Quorum 可能没有共同的正确副本。",
         ),
         breaks: "agreement",
     },

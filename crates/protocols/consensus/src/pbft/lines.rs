@@ -12,14 +12,14 @@ netsplit_common::lines! {
             | "{node} 把请求发给主节点";
         AskAll 5:
             "If f + 1 equal replies do not arrive in time, send the request to all replicas."
-            | "未及时收到 f + 1 个相同答复：把请求发给所有副本。"
+            | "未及时收到 f + 1 个相同响应：把请求发给所有副本。"
             => "{node} does not have f + 1 equal replies, and asks all replicas"
-            | "{node} 没有可信的答复，询问所有副本";
+            | "{node} 没有可信的响应，询问所有副本";
         Believe 9:
             "When f + 1 replicas send the same reply, accept it: one of them is correct."
-            | "f + 1 个副本答复相同：其中必有一个正确，即为结果。"
+            | "f + 1 个副本响应相同：其中必有一个正确，即为结果。"
             => "{node} has the same reply from f + 1 replicas and accepts it"
-            | "{node} 从 f + 1 个副本得到相同答复，予以采信";
+            | "{node} 从 f + 1 个副本得到相同响应，予以采信";
     }
 
     "Normal case" | "正常情况" {
@@ -42,17 +42,17 @@ netsplit_common::lines! {
             "When the primary and 2f backups agree, the request is prepared. Send all replicas a commit."
             | "主节点与 2f 个备份说法相同：已准备。告知所有副本：commit。"
             => "{node} has a quorum that agrees: the request is prepared"
-            | "{node} 从法定数得到相同说法：请求已准备";
+            | "{node} 从 Quorum 得到相同说法：请求已准备";
         Execute 8:
             "When 2f + 1 replicas have sent a commit and all earlier requests are executed, execute the request and reply to the client."
-            | "2f + 1 个副本已 commit，且此前全部执行：执行请求并答复客户端。"
+            | "2f + 1 个副本已 commit，且此前全部执行：执行请求并响应客户端。"
             => "{node} executes the next request and replies"
-            | "{node} 执行下一个请求并答复";
+            | "{node} 执行下一个请求并响应";
         ReplyAgain 3:
             "If you have already executed the client's latest request, repeat the reply."
-            | "客户端最近的请求已执行：再次答复。"
+            | "客户端最近的请求已执行：再次响应。"
             => "{node} has already executed this request and repeats its reply"
-            | "{node} 已执行过，再次答复";
+            | "{node} 已执行过，再次响应";
         Relay 3:
             "Backup: if a client sends you a request, forward it to the primary and wait until it is executed."
             | "备份：客户端来询问：把请求转给主节点，并等待其执行。"
@@ -78,7 +78,7 @@ netsplit_common::lines! {
             | "{node} 落后，索取状态";
         Install 7:
             "If a state matches the digest that a quorum has signed, take it over, whoever sent it."
-            | "状态的摘要由法定数签署：采用之，无论由谁发来。"
+            | "状态的摘要由 Quorum 签署：采用之，无论由谁发来。"
             => "{node} takes over the state from {from}"
             | "{node} 采用 {from} 发来的状态";
     }
@@ -101,17 +101,17 @@ netsplit_common::lines! {
             | "{node} 要求视图 {figure}";
         NextView 8:
             "If a quorum asks for this view and it does not begin, ask for the next one, and wait twice as long."
-            | "法定数要求此视图而它未开始：要求下一视图，等待时间加倍。"
+            | "Quorum 要求此视图而它未开始：要求下一视图，等待时间加倍。"
             => "{node} has waited {waited} for the view to begin, and asks for the next one"
             | "{node} 等待视图开始 {waited}，要求下一视图";
         NewView 10:
             "Primary of the new view: requests prepared in the latest view keep their numbers, and gaps get a null request. Send this to all replicas with the quorum's messages."
-            | "法定数所要视图的主节点：在最近视图中已准备者保留序号，空缺填入空请求。连同法定数的说法告知所有副本。"
+            | "Quorum 所要求的视图的主节点：在最近视图中已准备者保留序号，空缺填入空请求。连同 Quorum 的说法告知所有副本。"
             => "{node} begins view {figure} as its primary"
             | "{node} 作为主节点开始视图 {figure}";
         Enter 6:
             "If the new view follows from the quorum's messages, enter it and prepare all its requests."
-            | "新视图与法定数的说法相符：进入，并准备其中的全部请求。"
+            | "新视图与 Quorum 的说法相符：进入，并准备其中的全部请求。"
             => "{node} has checked the proofs and enters view {figure}"
             | "{node} 核对证明，进入视图 {figure}";
         FalseNewView 9:

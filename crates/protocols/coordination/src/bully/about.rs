@@ -7,7 +7,7 @@ use netsplit_sim::Span;
 /// The bully algorithm, described.
 pub const ABOUT: About = About {
     name: "bully",
-    title: words("Bully election", "霸王选举"),
+    title: words("Bully election", "Bully 选举"),
     summary: words(
         "A node that misses the leader asks all higher nodes. If none answers in time, it leads. So the highest node that is up wins, as long as messages are on time.",
         "发现领导者失效者询问所有更高的节点；若无人及时回答便自任领导者，只要时间可信，在线的最高者获胜。",

@@ -68,7 +68,7 @@ pub const ABOUT: About = About {
             name: "refused-stays-refused",
             statement: words(
                 "If a client was told that a write is refused, the write never takes effect.",
-                "已答复客户端被拒绝的写入，永远不会生效。",
+                "已响应客户端被拒绝的写入，永远不会生效。",
             ),
             source: "docs/protocols/lock.md",
         },

@@ -30,7 +30,7 @@ pub(super) fn node(node: &FailureDetector, clock: Time) -> Card {
 }
 
 pub(super) fn disk(disk: &Disk) -> Card {
-    Card::new([Row::new(words("epoch", "纪元"), [Item::number(disk.epoch)])]).with_requests()
+    Card::new([Row::new(words("epoch", "Epoch"), [Item::number(disk.epoch)])]).with_requests()
 }
 
 pub(super) fn content(Msg::Heartbeat { number, .. }: &Msg) -> Content {

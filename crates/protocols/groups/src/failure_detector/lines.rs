@@ -7,7 +7,7 @@ netsplit_common::lines! {
     "On starting" | "启动时" {
         Epoch 2:
             "Raise the epoch on the disk. Number the heartbeats of this epoch from 0."
-            | "将磁盘上的纪元加一；这一生的心跳从 0 开始编号。";
+            | "将磁盘上的 Epoch 加一；这一生的心跳从 0 开始编号。";
         Trust 2:
             "Trust every neighbour, and wait for its heartbeat."
             | "信任每个邻居，并等待各自的心跳。";
@@ -16,7 +16,7 @@ netsplit_common::lines! {
     "Every period" | "每个周期" {
         Beat 1:
             "Send every neighbour a heartbeat with epoch and number."
-            | "向每个邻居发送带有纪元和编号的心跳。"
+            | "向每个邻居发送带有 Epoch 和编号的心跳。"
             => "{node} sends its heartbeat"
             | "{node} 发送心跳";
     }

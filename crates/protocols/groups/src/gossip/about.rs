@@ -6,7 +6,7 @@ use netsplit_sim::Span;
 /// Gossip, described.
 pub const ABOUT: About = About {
     name: "gossip",
-    title: words("Gossip", "流言传播"),
+    title: words("Gossip", "Gossip 协议"),
     summary: words(
         "Every node that knows a rumour tells a few random neighbours, until all nodes know it. No node is in charge.",
         "听到谣言的节点随机告诉几个邻居，直到人人皆知，而没有谁在指挥。",

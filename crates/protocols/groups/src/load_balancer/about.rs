@@ -51,7 +51,7 @@ pub const ABOUT: About = About {
             name: "breaker-recovers",
             statement: words(
                 "A circuit breaker that has opened tries its server again.",
-                "断开的断路器总会再次试探其服务器。",
+                "断开的熔断器总会再次试探其服务器。",
             ),
             source: "Fowler: CircuitBreaker, 2014",
         },
@@ -67,7 +67,7 @@ pub const ABOUT: About = About {
             name: "refused-stays-refused",
             statement: words(
                 "If a client was told that a request is refused, it is never served.",
-                "已答复客户端被拒绝的请求，永远不会被处理。",
+                "已响应客户端被拒绝的请求，永远不会被处理。",
             ),
             source: "docs/protocols/load-balancer.md",
         },
@@ -96,7 +96,7 @@ pub const ABOUT: About = About {
             name: "breaker-stays-open",
             what: words(
                 "If the trial request of a circuit breaker times out, the trial does not end.",
-                "断路器的试探请求超时后，试探并不结束。",
+                "熔断器的试探请求超时后，试探并不结束。",
             ),
             breaks: "breaker-recovers",
         },

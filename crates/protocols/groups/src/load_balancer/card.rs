@@ -28,7 +28,7 @@ pub(super) fn balancer(balancer: &Balancer, is_up: impl Fn(&Member) -> bool) -> 
     Card::new([
         Row::new(words("open", "进行中"), open),
         Row::new(words("down", "不可用"), pool().filter(|(_, member)| !is_up(member)).map(|(server, _)| server)),
-        Row::new(words("breaker", "断路器"), breakers),
+        Row::new(words("breaker", "熔断器"), breakers),
         Row::new(words("retries", "重试"), [Item::number(retries)]),
     ])
 }

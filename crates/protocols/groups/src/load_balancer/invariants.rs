@@ -117,7 +117,7 @@ impl Invariants {
         let patience = settings.patience();
         let text = told!(
             "got no answer from its balancer, although everything has worked for {patience}",
-            "没有得到负载均衡器的答复，尽管一切已正常 {patience}"
+            "没有得到负载均衡器的响应，尽管一切已正常 {patience}"
         );
         violation(EVERY_REQUEST.name, event, [(client, asked, text)])
     }

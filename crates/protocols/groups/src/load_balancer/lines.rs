@@ -12,15 +12,15 @@ netsplit_common::lines! {
             | "{node} 发送请求";
         GiveUp 7:
             "If no answer comes for long, give up. Nobody knows whether the request was served."
-            | "久无答复：放弃。没有人知道请求是否已被处理。"
+            | "久无响应：放弃。没有人知道请求是否已被处理。"
             => "{node} gives up waiting for an answer"
-            | "{node} 放弃等待答复";
+            | "{node} 放弃等待响应";
     }
 
     "Balancer: requests" | "负载均衡器：请求" {
         Forward 4:
             "Choose a server by the policy, among those that are up and whose circuit breaker lets requests through. Send it the request."
-            | "在在线且断路器放行的服务器中，按策略选一台，把请求发给它。"
+            | "在在线且熔断器放行的服务器中，按策略选一台，把请求发给它。"
             => "{node} forwards the request from {from}"
             | "{node} 转发 {from} 的请求";
         NoServer 8:
@@ -63,12 +63,12 @@ netsplit_common::lines! {
             | "{node} 又收到 {from} 的回答";
     }
 
-    "Balancer: circuit breaker" | "负载均衡器：断路器" {
+    "Balancer: circuit breaker" | "负载均衡器：熔断器" {
         OpenBreaker 9:
             "If several attempts at a server fail in a row, open its circuit breaker: for a while it gets no requests."
-            | "对一台服务器的尝试连续失败多次：断开它的断路器，一段时间内不向它发送请求。"
+            | "对一台服务器的尝试连续失败多次：断开它的熔断器，一段时间内不向它发送请求。"
             => "{node} opens the circuit breaker of a server"
-            | "{node} 断开一台服务器的断路器";
+            | "{node} 断开一台服务器的熔断器";
         HalfOpen 6:
             "After that, let a single request through as a trial."
             | "此后放行一个请求作为试探。"
@@ -76,9 +76,9 @@ netsplit_common::lines! {
             | "{node} 放行一个试探请求";
         CloseBreaker 8:
             "If it is served, close the breaker. If it fails, open it again."
-            | "试探成功：闭合断路器；失败：再次断开。"
+            | "试探成功：闭合熔断器；失败：再次断开。"
             => "{node} closes the circuit breaker of {from}"
-            | "{node} 闭合 {from} 的断路器";
+            | "{node} 闭合 {from} 的熔断器";
     }
 
     "Server" | "服务器" {

@@ -11,7 +11,7 @@ pub const ABOUT: About = About {
     title: words("Membership (SWIM)", "成员管理（SWIM）"),
     summary: words(
         "In each period, every member pings only one other. Its messages carry news of members that joined, failed, returned or left.",
-        "每个成员每周期只询问一个成员；加入、失效、归来与离开的消息随之以流言方式传播。",
+        "每个成员每周期只询问一个成员；加入、失效、归来与离开的消息随之通过 Gossip 传播。",
     ),
     source: "Das, Gupta, Motivala: SWIM, Scalable Weakly-consistent Infection-style Process Group Membership Protocol, 2002",
     parts: &[Part { name: "node", prefix: "n", usual: 6, least: 1 }],

@@ -22,7 +22,7 @@ netsplit_common::lines! {
             | "{node} 与一个成员核对全部记录";
     }
 
-    "No answer" | "没有应答时" {
+    "No answer" | "没有响应时" {
         Indirect 4:
             "If there is no answer in time, have a few other members ask instead."
             | "未及时回答：请几个成员代为询问。"

@@ -27,7 +27,7 @@ netsplit_common::lines! {
             | "{node} 转发一个分组";
         Report 6:
             "If it is a report for your client, answer."
-            | "给自己客户端的报告：答复。"
+            | "给自己客户端的报告：响应。"
             => "{node} tells its client what became of the packet"
             | "{node} 告诉客户端分组的结果";
         Lost 6:

@@ -118,7 +118,7 @@ const INVARIANTS: &[Invariant] = &[
         name: "exactly-once",
         statement: words(
             "With sessions, a confirmed command has taken effect exactly once, with the answer that the client got.",
-            "使用会话时，得到答复的命令恰好生效一次，且结果与答复一致。",
+            "使用会话时，得到响应的命令恰好生效一次，且结果与响应一致。",
         ),
         source: "Ongaro (dissertation), §6.3",
     },
@@ -164,7 +164,7 @@ const BUGS: &[Bug] = &[
         name: "no-conflict-truncation",
         what: words(
             "A follower keeps entries that conflict with the leader's, and still confirms that it has the leader's.",
-            "跟随者保留与领导者冲突的条目，却仍答复已有领导者的条目。",
+            "跟随者保留与领导者冲突的条目，却仍回复已有领导者的条目。",
         ),
         breaks: "state-machine-safety",
     },

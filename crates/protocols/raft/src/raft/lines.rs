@@ -84,9 +84,9 @@ netsplit_common::lines! {
             | "{node} 把客户端的命令追加到日志";
         Respond 7:
             "...and answer when it has been applied."
-            | "……应用之后再答复。"
+            | "……应用之后再响应。"
             => "{node} applies a committed command and answers the client"
-            | "{node} 应用已提交的命令并答复客户端";
+            | "{node} 应用已提交的命令并响应客户端";
         SendEntries 2:
             "If a follower lacks entries from nextIndex on, send them."
             | "若跟随者缺少 nextIndex 起的条目：发送它们。"
@@ -178,7 +178,7 @@ netsplit_common::lines! {
             | "{node} 不会投票给 {from}：它的任期或日志落后";
         PreVoteGranted 5:
             "...otherwise, answer yes. Do not change your term, vote or timer."
-            | "……否则回答是，且什么也不改变：任期、投票、计时器都照旧。"
+            | "……否则回答是，且什么也不改变：任期、投票、定时器都照旧。"
             => "{node} would vote for {from}"
             | "{node} 愿意投票给 {from}";
         WinPreVote 9:
@@ -191,17 +191,17 @@ netsplit_common::lines! {
     "CheckQuorum (thesis, §6.2, §4.2.3)" | "CheckQuorum（论文 §6.2、§4.2.3）" {
         QuorumHeard 1:
             "If so configured, a leader checks once in each election timeout which servers have answered. With a majority, it continues..."
-            | "若已配置，领导者每过一个选举超时便查看谁答复过：若达到多数，继续领导……"
+            | "若已配置，领导者每过一个选举超时便查看谁响应过：若达到多数，继续领导……"
             => "{node} has heard from a majority and still leads term {figure}"
-            | "{node} 得到多数服务器的答复，继续领导任期 {figure}";
+            | "{node} 得到多数服务器的响应，继续领导任期 {figure}";
         QuorumLost 10:
             "...without one, it steps down."
             | "……否则下台。"
             => "{node} has not heard from a majority for {waited} and steps down"
-            | "{node} 已有 {waited} 没有得到多数服务器的答复，不再领导";
+            | "{node} 已有 {waited} 没有得到多数服务器的响应，不再领导";
         IgnoreVote 7:
             "If RequestVote has a later term, but you lead or have heard from a leader within the shortest election timeout, do not answer and do not adopt the term."
-            | "收到更高任期的 RequestVote，而在最短选举超时内听到过领导者，或自己就是领导者：既不答复，也不采用该任期。"
+            | "收到更高任期的 RequestVote，而在最短选举超时内听到过领导者，或自己就是领导者：既不响应，也不采用该任期。"
             => "{node} ignores {from}: there is a leader in term {figure}"
             | "{node} 不理会 {from}：任期 {figure} 有领导者";
         WithholdVote 6:
@@ -211,7 +211,7 @@ netsplit_common::lines! {
             | "{node} 拒绝投票给 {from}：它刚听到过领导者";
         KeepPromise 5:
             "With leases, if somebody makes your election timer expire early, keep waiting. A leader's lease may depend on you."
-            | "使用租约时，若有人让选举计时器提前到期：继续等待。可能有领导者的租约依赖于该服务器。"
+            | "使用租约时，若有人让选举定时器提前到期：继续等待。可能有领导者的租约依赖于该服务器。"
             => "{node} does not start an election yet: the leader that it has just heard from may have a lease"
             | "{node} 暂不参选：它刚听到过的领导者可能持有租约";
     }
@@ -345,14 +345,14 @@ netsplit_common::lines! {
             | "{node} 被转到另一台服务器";
         Retry 6:
             "If there is no answer in time, ask the next server."
-            | "没有及时得到答复：问下一台服务器。"
+            | "没有及时得到响应：问下一台服务器。"
             => "{node} has had no answer for {waited} and asks another server"
-            | "{node} 已有 {waited} 没有得到答复，改问另一台服务器";
+            | "{node} 已有 {waited} 没有得到响应，改问另一台服务器";
         TakeAnswer 6:
             "When the answer arrives, the operation is done, and the next one can begin."
-            | "得到答复：操作结束，可以开始下一个。"
+            | "得到响应：操作结束，可以开始下一个。"
             => "{node} has its answer from {from}"
-            | "{node} 得到 {from} 的答复";
+            | "{node} 得到 {from} 的响应";
     }
 
     "Sessions" | "会话" {
@@ -378,12 +378,12 @@ netsplit_common::lines! {
             | "{node} 发出会话内编号的命令";
         DiscardLate 5:
             "If a command's number is below the session's last one, do nothing: the client already has its answer."
-            | "命令编号小于会话中最后的编号：不做任何事，客户端早已得到答复。"
+            | "命令编号小于会话中最后的编号：不做任何事，客户端早已得到响应。"
             => "{node} ignores a command that was done long ago"
             | "{node} 忽略一条早已完成的命令";
         RecogniseRetry 8:
             "If it is the session's last number, repeat the answer, and do not run the command again."
-            | "命令编号等于会话中最后的编号：按原来的结果答复，不再执行。"
+            | "命令编号等于会话中最后的编号：返回原来的结果，不再执行。"
             => "{node} recognises a command that it has already run, and does not run it again"
             | "{node} 认出一条已执行过的命令，不再执行";
         ExpireSession 6:
@@ -403,13 +403,13 @@ netsplit_common::lines! {
             | "{node} 失去会话，无法得知其命令的结果";
         KeepAnswer 1:
             "If a command's number is new, run it, and keep the number and the answer."
-            | "命令编号是新的：执行它，并记下编号和答复。";
+            | "命令编号是新的：执行它，并记下编号和响应。";
     }
 
     "Queries" | "查询" {
         SendQuery 4:
             "If so configured, a read is a query. Send it to the leader, or to any server if it may be stale."
-            | "若已配置，读取作为查询发送：发给看似领导者的服务器；允许陈旧时发给任意一台。"
+            | "若已配置，读取作为查询发送：发给看似领导者的服务器；允许过期读时发给任意一台。"
             => "{node} sends a read that does not go through the log"
             | "{node} 发出不经过日志的读取";
         SaveReadIndex 1:
@@ -419,15 +419,15 @@ netsplit_common::lines! {
             "...begin one round of heartbeats for all waiting queries..."
             | "……发起一轮心跳，所有等待的查询共用一轮……"
             => "{node} checks that it still leads term {figure} before it answers a read"
-            | "{node} 在答复读取之前，先确认自己仍是任期 {figure} 的领导者";
+            | "{node} 在响应读请求之前，先确认自己仍是任期 {figure} 的领导者";
         AnswerQuery 6:
             "...and answer from the state machine when a majority has answered a round that began after the query arrived, and lastApplied has reached readIndex."
-            | "……当多数服务器答复了查询到达之后发起的某一轮，且 lastApplied 已达到 readIndex：由状态机答复。"
+            | "……当多数服务器响应了查询到达之后发起的某一轮，且 lastApplied 已达到 readIndex：由状态机响应。"
             => "{node} answers a read from its state machine"
-            | "{node} 由自己的存储答复读取";
+            | "{node} 由自己的存储响应读请求";
         ExtendLease 1:
             "With leases, a round that a majority has answered is also valid for later queries: from its beginning, for the shortest election timeout minus the clocks' possible difference."
-            | "使用租约时，多数服务器答复过的一轮对之后的查询也有效：自该轮开始起，最短选举超时减去时钟允许的偏差。";
+            | "使用租约时，多数服务器响应过的一轮对之后的查询也有效：自该轮开始起，最短选举超时减去时钟允许的偏差。";
         RefuseQueries 5:
             "If you step down, refuse the waiting queries."
             | "下台的领导者拒绝等待中的查询。"
@@ -435,8 +435,8 @@ netsplit_common::lines! {
             | "{node} 不再是领导者，拒绝等待中的读取";
         AnswerStale 5:
             "If reads may be stale, any server answers at once from its state machine."
-            | "允许陈旧读取时，任何服务器立即由自己的状态机答复。"
+            | "允许过期读时，任何服务器立即由自己的状态机响应。"
             => "{node} answers a read from its state machine, which may be outdated"
-            | "{node} 由自己的存储答复读取，不论是否陈旧";
+            | "{node} 由自己的存储响应读请求，不论是否过期";
     }
 }

@@ -218,7 +218,7 @@ impl Promises {
             let text = told!(
                 [told],
                 "was told {told}, but no entry of the log has this result",
-                "得到答复“{told}”，但日志中没有条目有此结果"
+                "得到响应“{told}”，但日志中没有条目有此结果"
             );
             return violation(
                 "exactly-once",
@@ -228,7 +228,7 @@ impl Promises {
         };
         let mut evidence = vec![
             began.evidence(told!("asked for {op} after that", "在那之后请求 {op}")),
-            seen.evidence(told!([told], "was told {told}, which is older", "得到答复“{told}”，而这是旧的")),
+            seen.evidence(told!([told], "was told {told}, which is older", "得到响应“{told}”，而这是旧的")),
         ];
         if let Some(heard) = asked.heard {
             let truth = self.value_at(key, heard.index);

@@ -30,7 +30,7 @@ pub const ABOUT: About = About {
             name: "stale-read",
             what: words(
                 "A leader answers reads without checking that it still leads.",
-                "领导者不确认自己是否仍是领导者，就由自己的存储答复读取。",
+                "领导者不确认自己是否仍是领导者，就由自己的存储响应读请求。",
             ),
             breaks: "fresh-reads",
         },
@@ -48,7 +48,7 @@ pub const ABOUT: About = About {
         raft::ABOUT.measures[1],
         Measure {
             name: "stale-reads",
-            word: words("stale reads where they are allowed", "允许陈旧且确实陈旧的读取"),
+            word: words("stale reads where they are allowed", "允许过期读且确实过期的读取"),
             unit: words("reads", "读取"),
         },
     ],

@@ -9,7 +9,7 @@ pub const ABOUT: About = About {
     title: words("Atomic registers (ABD)", "原子寄存器（ABD）"),
     summary: words(
         "Clients read and write registers on several servers. Each operation takes two rounds to a majority. It is linearizable with a minority down, without a leader or a clock.",
-        "客户端读写由服务器保存的寄存器，每次操作与多数服务器往返两轮：少数服务器失效时仍可线性化，没有领导者，也不用时钟。",
+        "客户端读写由服务器保存的寄存器，每次操作与多数服务器往返两轮：少数服务器失效时仍保持线性一致，没有领导者，也不用时钟。",
     ),
     source: "Attiya, Bar-Noy, Dolev: Sharing Memory Robustly in Message-Passing Systems, 1995",
     parts: &[

@@ -70,7 +70,7 @@ pub(super) fn quorums(world: &World<Abd>) -> Vec<Quorum> {
     let holders = copies.iter().filter(|(_, it)| it.tag == newest.tag).map(|(id, _)| *id);
     let holders = with_crashed(world, holders, &|row| row.items.contains(&key_and_tag(&work.key, newest.tag)));
     let stored = [Item::note(words("stored", "已存储")), value(Some(&work.key), newest.value.as_ref()).into()];
-    let (answered, needed) = ([Item::note(words("answered", "已答复")), Item::Node(id)], client.settings().enough());
+    let (answered, needed) = ([Item::note(words("answered", "已响应")), Item::Node(id)], client.settings().enough());
     vec![Quorum::new(stored, holders, needed), Quorum::new(answered, work.answered.iter().copied(), needed)]
 }
 

@@ -163,7 +163,7 @@ impl Process<Abd> for Client {
         .noting(Some(told!(
             [asked],
             "{asked}: {have} of {need} answers",
-            "{asked}：已有 {have}/{need} 个答复"
+            "{asked}：已有 {have}/{need} 个响应"
         )))
     }
 }

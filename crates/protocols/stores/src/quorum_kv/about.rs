@@ -7,10 +7,10 @@ use netsplit_sim::Span;
 /// The store, described.
 pub const ABOUT: About = About {
     name: "quorum-kv",
-    title: words("Quorum store (Dynamo)", "法定数存储（Dynamo）"),
+    title: words("Quorum store (Dynamo)", "Quorum 存储（Dynamo）"),
     summary: words(
         "Every key is on a few nodes. You choose how many of them a read and a write wait for. Fewer means stale reads, more means refused requests.",
-        "每个键存于几个节点；读和写各等几个由你选，代价一目了然：一边是陈旧的读，一边是拒绝服务。",
+        "每个键存于几个节点；读和写各等几个由你选，代价一目了然：一边是过期读，一边是拒绝服务。",
     ),
     source: "DeCandia et al.: Dynamo: Amazon's Highly Available Key-value Store, 2007; Gifford: Weighted Voting for Replicated Data, 1979",
     parts: &[
@@ -29,7 +29,7 @@ pub const ABOUT: About = About {
     lines: super::LINES,
     ops: netsplit_common::shared::kv::OPS,
     measures: &[
-        Measure { name: "stale-reads", word: words("stale reads", "陈旧的读"), unit: words("reads", "读取") },
+        Measure { name: "stale-reads", word: words("stale reads", "过期读"), unit: words("reads", "读取") },
         Measure {
             name: "disagreeing",
             word: words("keys with different replicas", "副本不同的键"),
@@ -65,7 +65,7 @@ const INVARIANTS: &[Invariant] = &[
         name: "regular",
         statement: words(
             "If R + W > N, a read returns the latest write that was done before the read began, or a newer one.",
-            "若 R + W > N，读返回提问前已答复的最新写入，或不更旧的写入。",
+            "若 R + W > N，读返回提问前已响应的最新写入，或不更旧的写入。",
         ),
         source: "Gifford 1979; Lamport: On Interprocess Communication, 1986 (regular registers)",
     },
@@ -73,7 +73,7 @@ const INVARIANTS: &[Invariant] = &[
         name: "no-lost-write",
         statement: words(
             "Some time after the last activity, every home node has every confirmed write, or what overwrote it.",
-            "安静一段时间后，每个驻地节点都有每个已答复的写入，或覆盖它的写入。",
+            "安静一段时间后，每个驻地节点都有每个已响应的写入，或覆盖它的写入。",
         ),
         source: "DeCandia et al. 2007, section 4.4",
     },
@@ -110,7 +110,7 @@ const INVARIANTS: &[Invariant] = &[
         name: "refused-stays-refused",
         statement: words(
             "A compare-and-set that was answered \"failed\" is never carried out.",
-            "已答复“失败”的比较并设置，永远不会被执行。",
+            "已返回“失败”的比较并设置，永远不会被执行。",
         ),
         source: "docs/protocols/quorum-kv.md",
     },

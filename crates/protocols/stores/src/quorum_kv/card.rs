@@ -158,7 +158,7 @@ pub(super) fn quorums(world: &World<QuorumKv>) -> Vec<Quorum> {
     let has_newest = |row: &Row| row.kind == RowKind::Keys && kept.iter().all(|it| row.items.contains(it));
     let holders = with_crashed(world, holders, &has_newest);
     let stored = [Item::note(words("stored", "已存储"))].into_iter().chain(kept);
-    let answered = [Item::note(words("answered", "已答复")), Item::Node(id)];
+    let answered = [Item::note(words("answered", "已响应")), Item::Node(id)];
     vec![
         Quorum::new(stored, holders, settings.write_quorum()),
         Quorum::new(answered, work.answers.keys().copied(), settings.read_quorum()),

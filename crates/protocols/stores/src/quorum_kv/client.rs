@@ -166,7 +166,7 @@ impl Process<QuorumKv> for Client {
             ring: Some("give up"),
             ..Face::default()
         }
-        .noting(Some(told!("{}: {have} of {need} answers", "{}：已有 {have}/{need} 个答复", work.op)))
+        .noting(Some(told!("{}: {have} of {need} answers", "{}：已有 {have}/{need} 个响应", work.op)))
     }
 }
 

@@ -134,7 +134,7 @@ netsplit_common::lines! {
             | "{node} 读取自己的主副本";
         Refuse 5:
             "If a compare-and-set finds another value, force the refusal to the log, then answer. If the request arrives again, refuse it again."
-            | "比较并设置发现值不符：把拒绝强制写进日志，然后答复。同一请求再来时，再次拒绝。"
+            | "比较并设置发现值不符：把拒绝强制写进日志，然后响应。同一请求再来时，再次拒绝。"
             => "{node} refuses the compare-and-set of {from}: the key has another value"
             | "{node} 拒绝 {from} 的比较并设置：键的值不符";
         Locked 2:

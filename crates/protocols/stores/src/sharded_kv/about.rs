@@ -99,7 +99,7 @@ const INVARIANTS: &[Invariant] = &[
         name: "fresh-reads",
         statement: words(
             "While the members stay the same, a read returns nothing older than a write or delete that was done before the read began.",
-            "成员不变期间，读不会返回比提问前已答复的写或删除更旧的内容。",
+            "成员不变期间，读不会返回比提问前已响应的写或删除更旧的内容。",
         ),
         source: "docs/protocols/sharded-kv.md",
     },
@@ -107,7 +107,7 @@ const INVARIANTS: &[Invariant] = &[
         name: "no-lost-write",
         statement: words(
             "Some time after the last activity, every owner of a key has the last confirmed write or a later one, however often the members have changed.",
-            "安静一段时间后，无论成员变过几次，键的每个拥有者都有最后一次已答复的写入，或更晚请求的写入。",
+            "安静一段时间后，无论成员变过几次，键的每个拥有者都有最后一次已响应的写入，或更晚请求的写入。",
         ),
         source: "docs/protocols/sharded-kv.md",
     },
@@ -146,7 +146,7 @@ const BUGS: &[Bug] = &[
         name: "answers-too-soon",
         what: words(
             "The primary confirms a write before the other owners have it.",
-            "主节点在其他拥有者拿到之前就答复写入完成。",
+            "主节点在其他拥有者拿到之前就回复写入完成。",
         ),
         breaks: "fresh-reads",
     },

@@ -240,7 +240,7 @@ impl Invariants {
                 let text = told!(
                     [said],
                     "answers that operation {} is at place {place}: {said}",
-                    "答复说操作 {} 在位置 {place}：{said}",
+                    "响应表明操作 {} 在位置 {place}：{said}",
                     id.0
                 );
                 let there = told!([is], "is at place {place}: {is}", "在位置 {place}：{is}");

@@ -37,9 +37,9 @@ netsplit_common::lines! {
             | "{node} 告知设备位置 {figure} 上的操作";
         Answer 7:
             "If you received the request, answer with the operation's place and result."
-            | "操作在此处请求：以其位置与结果答复。"
+            | "操作在此处请求：返回其位置与结果。"
             => "{node} answers: the operation is at place {figure}"
-            | "{node} 答复：操作位于 {figure}";
+            | "{node} 响应：操作位于 {figure}";
         Serve 4:
             "If asked what follows a place, send at most one batch."
             | "有人询问某位置之后：告知，至多一批。"
@@ -83,9 +83,9 @@ netsplit_common::lines! {
             | "{node} 漏了内容，向 {from} 索取";
         AnswerHere 7:
             "If you received the request, answer with the operation's place and result."
-            | "操作在此处请求：以其位置与结果答复。"
+            | "操作在此处请求：返回其位置与结果。"
             => "{node} has carried out the operation that it was asked for, and answers"
-            | "{node} 已完成所请求的操作并答复";
+            | "{node} 已完成所请求的操作并响应";
         Return 9:
             "After a crash, continue from the place on the disk, and ask at once what follows it."
             | "崩溃之后，从磁盘上的位置继续，并立即询问其后的内容。"

@@ -7,10 +7,10 @@ use netsplit_sim::Span;
 /// The store, described.
 pub const ABOUT: About = About {
     name: "region-kv",
-    title: words("Regions and transactions", "区域与事务"),
+    title: words("Regions and transactions", "Region 与事务"),
     summary: words(
         "Keys are cut into regions, each a Raft cluster. Regions split, merge and move to where there is room, and transactions cross them.",
-        "键空间分为多个区域，每个区域是一个 Raft 集群。区域会拆分、合并并迁移到空闲的节点，事务可以跨越多个区域。",
+        "键空间分为多个 Region，每个 Region 是一个 Raft 集群。Region 会拆分、合并并迁移到空闲的节点，事务可以跨越多个 Region。",
     ),
     source: "The TiKV documentation: Deep Dive; Peng, Dabek: Large-scale Incremental Processing Using Distributed Transactions and Notifications, 2010",
     parts: &[
@@ -19,7 +19,7 @@ pub const ABOUT: About = About {
         Part { name: "client", prefix: "c", usual: 2, least: 0 },
     ],
     roles: &[
-        Role { name: "leader", word: words("leads regions", "领导区域"), letter: "L" },
+        Role { name: "leader", word: words("leads regions", "领导 Region"), letter: "L" },
         Role { name: "store", word: words("store", "存储节点"), letter: "S" },
         Role { name: "leading-driver", word: words("leading driver", "主调度器"), letter: "D" },
         Role { name: "driver", word: words("driver", "调度器"), letter: "R" },
@@ -29,12 +29,12 @@ pub const ABOUT: About = About {
     invariants: &[
         Invariant {
             name: "one-region",
-            statement: words("Every key belongs to exactly one region.", "每个键恰好属于一个区域。"),
+            statement: words("Every key belongs to exactly one region.", "每个键恰好属于一个 Region。"),
             source: "docs/protocols/region-kv.md",
         },
         Invariant {
             name: "one-lease",
-            statement: words("At most one store has the lease of a region.", "一个区域的租约至多由一个节点持有。"),
+            statement: words("At most one store has the lease of a region.", "一个 Region 的租约至多由一个节点持有。"),
             source: "Ongaro: Consensus, 2014, §6.4.1",
         },
         Invariant {
@@ -49,7 +49,7 @@ pub const ABOUT: About = About {
             name: "nothing-lost",
             statement: words(
                 "A write that was answered is in the region that has its key.",
-                "已答复的写操作，存在于拥有该键的区域中。",
+                "已响应的写操作，存在于拥有该键的 Region 中。",
             ),
             source: "docs/protocols/region-kv.md",
         },
@@ -65,7 +65,7 @@ pub const ABOUT: About = About {
             name: "time-goes-forward",
             statement: words(
                 "A transaction begins after all that were answered before it was asked for.",
-                "事务的开始时间晚于在它被请求之前已答复的所有事务。",
+                "事务的开始时间晚于在它被请求之前已响应的所有事务。",
             ),
             source: "Peng, Dabek 2010, §2.3",
         },
@@ -81,7 +81,7 @@ pub const ABOUT: About = About {
             name: "balance-settles",
             statement: words(
                 "While nothing changes outside, the driver stops moving regions.",
-                "外部没有变化时，调度器会停止迁移区域。",
+                "外部没有变化时，调度器会停止迁移 Region。",
             ),
             source: "docs/protocols/region-kv.md",
         },
@@ -92,7 +92,7 @@ pub const ABOUT: About = About {
             name: "old-epoch-accepted",
             what: words(
                 "A region's epoch is looked at when a request comes, and not again when it is applied.",
-                "只在请求到达时检查区域的纪元，应用时不再检查。",
+                "只在请求到达时检查 Region 的 Epoch，应用时不再检查。",
             ),
             breaks: "nothing-lost",
         },
@@ -100,7 +100,7 @@ pub const ABOUT: About = About {
             name: "split-starts-early",
             what: words(
                 "A replica of a new region starts with the first message for it, and starts again when its store applies the split.",
-                "新区域的副本收到第一条消息就启动，所在节点应用拆分时又重新启动。",
+                "新 Region 的副本收到第一条消息就启动，所在节点应用拆分时又重新启动。",
             ),
             breaks: "replicas-remember",
         },
@@ -132,7 +132,7 @@ pub const ABOUT: About = About {
             name: "late-split-overwrites",
             what: words(
                 "A store applies a split late, and overwrites the replica of the new region that it has got meanwhile.",
-                "存储节点很晚才应用拆分，覆盖了它在此期间得到的新区域副本。",
+                "存储节点很晚才应用拆分，覆盖了它在此期间得到的新 Region 副本。",
             ),
             breaks: "replicas-remember",
         },
@@ -140,7 +140,7 @@ pub const ABOUT: About = About {
             name: "snapshot-skips-split",
             what: words(
                 "A store that skips a split by a snapshot never starts its replica of the new region.",
-                "通过快照跳过拆分的存储节点，永远不会启动新区域的副本。",
+                "通过快照跳过拆分的存储节点，永远不会启动新 Region 的副本。",
             ),
             breaks: "every-request-answered",
         },
@@ -156,7 +156,7 @@ pub const ABOUT: About = About {
     lines: super::LINES,
     ops: super::OPS,
     measures: &[
-        Measure { name: "regions", word: words("regions", "区域"), unit: words("", "") },
+        Measure { name: "regions", word: words("regions", "Region"), unit: words("", "") },
         Measure {
             name: "busiest-store",
             word: words("requests at the busiest store", "最忙节点的请求"),
@@ -194,4 +194,4 @@ pub const ABOUT: About = About {
 };
 
 /// The labels at nodes that only this protocol uses.
-pub(super) const LABELS: &[netsplit_common::Words] = &[words("regions", "区域"), words("later", "稍后重试")];
+pub(super) const LABELS: &[netsplit_common::Words] = &[words("regions", "Region"), words("later", "稍后重试")];

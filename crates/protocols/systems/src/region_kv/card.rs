@@ -116,7 +116,7 @@ fn replicated(body: &raft::Msg) -> Content {
 }
 
 pub(super) fn content(msg: &Msg) -> Content {
-    let region = |id| Item::note(told!("region {id}", "区域 {id}"));
+    let region = |id| Item::note(told!("region {id}", "Region {id}"));
     match msg {
         Msg::Raft { body, .. } | Msg::Driver { body } => replicated(body),
         Msg::Ask { request, .. } => Content::new([asked(request)]),

@@ -8,7 +8,7 @@ pub static SYSTEM: System = System {
     title: words("Chain replication", "链式复制"),
     summary: words(
         "Writes pass from the head of a chain of servers to its tail, which answers all reads. A master repairs the chain.",
-        "写入从服务器链的链头传到链尾，所有读取都由链尾答复。主控节点负责修复链。",
+        "写入从服务器链的链头传到链尾，所有读取都由链尾响应。主控节点负责修复链。",
     ),
     source: "van Renesse and Schneider 2004",
     script: include_str!("protocol.script"),

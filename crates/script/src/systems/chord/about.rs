@@ -20,10 +20,10 @@ pub static SYSTEM: System = System {
         words("id", "位置"),
         words("successors", "后继"),
         words("predecessor", "前驱"),
-        words("fingers", "指针"),
+        words("fingers", "Finger 表"),
         words("stabilise", "稳定化"),
         words("give_up", "放弃"),
-        words("silent", "无应答"),
+        words("silent", "无响应"),
     ],
     scenarios: &[
         scenario!("calm"),

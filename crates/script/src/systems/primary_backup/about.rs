@@ -22,7 +22,7 @@ pub static SYSTEM: System = System {
         words("get", "读取"),
         words("log", "日志"),
         words("store", "存储"),
-        words("epoch", "纪元"),
+        words("epoch", "Epoch"),
         words("position", "位置"),
         words("tick", "心跳"),
         words("give_up", "放弃等待"),

@@ -50,7 +50,7 @@ impl Balance {
         }
         let text = told!(
             "moved a region again: {moves} moves since anything changed outside",
-            "又一次迁移区域：外部最后一次变化以来已有 {moves} 次"
+            "又一次迁移 Region：外部最后一次变化以来已有 {moves} 次"
         );
         broken("balance-settles", store.event, vec![store.says(text)])
     }

@@ -194,14 +194,14 @@ impl Invariants {
         let counts = |truth: &Truth| !truth.over && truth.state.region.peers.contains(&before.peer);
         let text = match now.filter(|now| now.peer == before.peer) {
             Some(now) if now.has_forgotten(&before) => {
-                told!("began region {id} anew, from entry {}", "从第 {} 个条目重新开始了区域 {id}", now.applied)
+                told!("began region {id} anew, from entry {}", "从第 {} 个条目重新开始了 Region {id}", now.applied)
             }
             None if self.regions.get(&id).is_some_and(counts) => {
-                told!("removed its replica of region {id}, which counts", "移除了区域 {id} 的有表决权的副本")
+                told!("removed its replica of region {id}, which counts", "移除了 Region {id} 的有表决权的副本")
             }
             _ => return Ok(()),
         };
-        let had = told!("had applied {} entries of region {id}", "已应用区域 {id} 的 {} 个条目", before.applied);
+        let had = told!("had applied {} entries of region {id}", "已应用 Region {id} 的 {} 个条目", before.applied);
         broken("replicas-remember", here.event, vec![Evidence::new(here.node, before.event, had), here.says(text)])
     }
 
@@ -249,8 +249,8 @@ impl Invariants {
         let Some((end, start)) = ends.zip(starts).find(|(end, start)| end != start) else { return Ok(()) };
         let key = end.into_iter().chain(start).min().unwrap_or_default();
         let text = match Some(key) == end {
-            true => told!("leaves the key \"{key}\" in no region", "使键“{key}”不属于任何区域"),
-            false => told!("leaves the key \"{key}\" in two regions", "使键“{key}”同属两个区域"),
+            true => told!("leaves the key \"{key}\" in no region", "使键“{key}”不属于任何 Region"),
+            false => told!("leaves the key \"{key}\" in two regions", "使键“{key}”同属两个 Region"),
         };
         broken("one-region", here.event, vec![here.says(text)])
     }
@@ -315,7 +315,7 @@ fn one_lease(world: &World<RegionKv>, store: &Store, id: RegionId, here: Witness
     };
     let other = store.settings().stores.iter().copied().find(|node| *node != here.node && holds(*node));
     let Some(other) = other.filter(|_| holds(here.node)) else { return Ok(()) };
-    let text = told!("has the lease of region {id}", "持有区域 {id} 的租约");
+    let text = told!("has the lease of region {id}", "持有 Region {id} 的租约");
     broken("one-lease", here.event, vec![Evidence::new(other, world.latest(other), text.clone()), here.says(text)])
 }
 

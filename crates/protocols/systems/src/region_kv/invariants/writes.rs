@@ -81,7 +81,7 @@ fn lost(key: &Text, state: &State, client: Witness, here: Witness) -> Verdict {
     let told: Bilingual = told!("was told that its write of {key} is done", "得知它对 {key} 的写入已完成");
     let lacks = told!(
         "finds neither that write nor a later one in region {region}, which has the key",
-        "在拥有该键的区域 {region} 中，既找不到该写入，也找不到更晚的写入"
+        "在拥有该键的 Region {region} 中，既找不到该写入，也找不到更晚的写入"
     );
     broken("nothing-lost", here.event, vec![client.says(told), here.says(lacks)])
 }
