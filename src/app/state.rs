@@ -17,6 +17,7 @@ use super::ui::{Diagram, Middle, Ui};
 use super::verdict_state::VerdictState;
 use super::why::WhyState;
 use crate::locale::word;
+use netsplit_protocols::picture::PictureKind;
 use netsplit_study::internal::Conclusion;
 use netsplit_study::lesson::{Lesson, Picking};
 use netsplit_study::picture::has_replicas;
@@ -79,12 +80,17 @@ impl State {
     pub fn conclusion(&self) -> Conclusion {
         self.verdict.conclusion(&self.lab, &self.consistency)
     }
+    /// The large picture. The network is edited on the cards.
+    pub fn picture(&self) -> PictureKind {
+        if self.lab.editing { PictureKind::Cards } else { self.lab.picture }
+    }
     /// What fills the middle. For a room or in another page that is the cluster, with the diagram only if a lesson shows
     /// it, and with the table only if somebody has opened it.
     pub fn middle(&self) -> Middle {
         let ui = &self.ui;
         let has_table = || ui.diagram == Diagram::Replicas && has_replicas(self.lab.session());
         match ui.middle {
+            _ if self.picture() == PictureKind::Diagram => Middle::SpaceTime,
             middle if !ui.embedded && !ui.presenting => middle,
             Middle::Both | Middle::SpaceTime if self.lesson.is_some() || has_table() => Middle::Both,
             _ => Middle::Cluster,

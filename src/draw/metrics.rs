@@ -15,6 +15,8 @@ pub enum Font {
     Name,
     /// Values and figures.
     Data,
+    /// The sentence above a picture.
+    Caption,
 }
 
 impl Font {
@@ -24,6 +26,7 @@ impl Font {
             Font::Small => Cow::from(&fonts.small),
             Font::SmallStrong => Cow::from(&fonts.small_strong),
             Font::Name => Cow::from(&fonts.name),
+            Font::Caption => Cow::from(fonts.name.replacen("13px", "15px", 1)),
             Font::Data => Cow::from(fonts.figures_strong.replacen("12px", "13px", 1)),
         }
     }
@@ -45,12 +48,23 @@ impl Font {
         fitting.checked_sub(1).map_or_else(String::new, |last| cut(ends[last]))
     }
 
+    /// A text in at most so many lines of at most `most` pixels. It breaks at spaces and between Chinese characters.
+    pub fn wrapped(self, text: &str, most: f64, lines: usize) -> Vec<String> {
+        let breaks = text.char_indices().filter(|(_, letter)| matches!(letter, ' ' | '\u{4e00}'..='\u{9fff}'));
+        let fitting = breaks.map(|(at, _)| at).take_while(|at| self.width(&text[..*at]) <= most);
+        match (lines > 1 && self.width(text) > most).then(|| fitting.last()).flatten() {
+            Some(at) => [vec![text[..at].to_owned()], self.wrapped(text[at..].trim_start(), most, lines - 1)].concat(),
+            None => vec![self.shortened(text, most)],
+        }
+    }
+
     fn estimate(self, letter: char) -> f64 {
         let (size, weight) = match self {
             Font::Small => (12.0, 1.0),
             Font::SmallStrong => (12.0, 1.13),
             Font::Name => (13.0, 1.13),
             Font::Data => (13.0, 1.0),
+            Font::Caption => (15.0, 1.13),
         };
         size * match letter {
             '\u{2e80}'.. => 1.0,

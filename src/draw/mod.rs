@@ -18,6 +18,7 @@ pub(crate) mod phrase;
 pub(crate) mod requests;
 pub mod ruler;
 pub mod scale;
+mod scene;
 mod signs;
 pub mod spacetime;
 pub mod surface;

@@ -4,7 +4,8 @@
 //! `closePath` gets slower as the path grows.
 
 use super::Surface;
-use super::geometry::Point;
+use super::geometry::{Point, Rect};
+use std::f64::consts::{PI, TAU};
 
 /// A crown: leading. `size` is half its width.
 pub(super) fn crown(surface: &Surface, at: Point, size: f64) {
@@ -18,6 +19,28 @@ pub(super) fn crown(surface: &Surface, at: Point, size: f64) {
     context.line_to(x + size, y - size * 0.5);
     context.line_to(x + size * 0.78, y + foot);
     context.line_to(x - size * 0.78, y + foot);
+}
+
+/// A head above shoulders: a client. `size` is half its height.
+pub(super) fn person(surface: &Surface, at: Point, size: f64) {
+    surface.add_disc(at.x, at.y - size * 0.53, size * 0.47);
+    surface.context().move_to(at.x + size * 0.85, at.y + size);
+    surface.context().line_to(at.x - size * 0.85, at.y + size);
+    surface.add_arc(at.x, at.y + size, size * 0.85, PI, TAU);
+}
+
+/// A drum that fills a box: a store. To be filled, and then stroked.
+pub(super) fn drum(surface: &Surface, rect: Rect) {
+    let (context, radius) = (surface.context(), (rect.size.y * 0.16).min(8.0));
+    let (top, bottom, half) = (rect.at(0.5, 0.0).y + radius, rect.at(0.5, 1.0).y - radius, rect.size.x / 2.0);
+    // Only a negative radius is an error.
+    let rim = |y: f64, from: f64, to: f64| drop(context.ellipse(rect.middle.x, y, half, radius, 0.0, from, to));
+    context.move_to(rect.middle.x - half, top);
+    rim(top, PI, TAU);
+    rim(bottom, 0.0, PI);
+    context.line_to(rect.middle.x - half, top);
+    context.move_to(rect.middle.x + half, top);
+    rim(top, 0.0, PI);
 }
 
 /// Two chevrons upward: striving to lead. To be stroked.

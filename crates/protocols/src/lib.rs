@@ -22,7 +22,8 @@ pub use netsplit_clocks::{
 };
 pub use netsplit_common::{
     About, Bug, Bugs, Cast, Entry, Field, FieldKind, HashRing, Impossible, Invariant, LABELS, Liars, Line, Listed,
-    MakeSeat, Measure, OpForm, Part, Role, Words, about, any, impossible, lines, register, scenario, shared, words,
+    MakeSeat, Measure, OpForm, Part, Role, Words, about, any, impossible, lines, picture, register, scenario, shared,
+    words,
 };
 pub use netsplit_consensus::{ben_or, multi_paxos, paxos, pbft};
 pub use netsplit_coordination::{bully, lock, ring_election, three_phase_commit, two_phase_commit};

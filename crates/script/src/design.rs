@@ -4,6 +4,7 @@
 use crate::exam::ExamRequest;
 use crate::program::{Handler, Message, Program, Shown};
 use crate::value::Value;
+use netsplit_common::picture::PictureKind;
 use netsplit_sim::{Span, Trace};
 use netsplit_text::internal::SharedSort;
 use std::ops::Range;
@@ -33,6 +34,8 @@ pub struct Design {
     pub(crate) eventually: Vec<(&'static str, Span)>,
     /// The variable that holds a node's position on a ring, and the number of positions.
     pub(crate) ring: Option<(&'static str, i64)>,
+    /// Its own picture, with the steps that draw it.
+    pub(crate) picture: Option<(PictureKind, Handler)>,
     /// The requests that it declares, as an exam.
     pub(crate) exam_requests: Vec<ExamRequest>,
     /// The roles that it asks for, as an exam. A solution may compute them, and then does not list them itself.

@@ -32,6 +32,8 @@ pub(crate) enum Intrinsic {
     Default,
     /// No arguments.
     Steady,
+    /// The number of a mark of the picture, and its values.
+    Draw,
 }
 
 /// The number of the first one. A script is too short for so many functions.
@@ -41,7 +43,7 @@ impl Intrinsic {
     /// The operation that a call's number stands for.
     pub fn of(number: u16) -> Option<Intrinsic> {
         use Intrinsic::*;
-        const ALL: [Intrinsic; 12] = [
+        const ALL: [Intrinsic; 13] = [
             Bug,
             Members,
             First,
@@ -54,6 +56,7 @@ impl Intrinsic {
             StopTimer,
             Default,
             Steady,
+            Draw,
         ];
         ALL.get(usize::from(number.checked_sub(FIRST)?)).copied()
     }

@@ -13,6 +13,7 @@ mod intrinsic;
 pub mod machine;
 mod mistake;
 mod node;
+mod picture;
 pub mod program;
 mod read;
 pub mod script;

@@ -9,7 +9,7 @@ use netsplit_scenario::View;
 
 /// The link to the run as it stands.
 pub(crate) fn compose(app: &App) -> String {
-    let view = View { folded: app.state().ui.folded(), ..app.stage().borrow().view() };
+    let view = View { folded: app.state().ui.folded() | app.state().lab.picture_bits(), ..app.stage().borrow().view() };
     app.address().borrow().compose(&app.state().lab, view)
 }
 

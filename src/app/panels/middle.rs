@@ -4,6 +4,7 @@ use super::controls::{button, icon_button, run};
 use super::diagram;
 use super::divider::{Divider, Split};
 use super::network::network;
+use super::picture_switch;
 use super::replicas::replicas;
 use super::transport::pointer;
 use super::welcome::welcome;
@@ -53,6 +54,7 @@ pub(crate) fn middle(app: &App) -> Html {
                         { told.unwrap_or_else(|| language.of(word::NOTHING_YET).to_owned()) }
                     </p>
                     <Drawing board={Board::Cluster} />
+                    { picture_switch::twin(app) }
                     if !state.ui.welcome && !bare { { cluster_tools(app, lab, language) } }
                     if lab.editing {
                         { network(app) }
@@ -107,6 +109,7 @@ fn cluster_tools(app: &App, lab: &Lab, language: Language) -> Html {
     let fill = if fills { (Icon::Shrink, word::SHOW_BOTH) } else { (Icon::Grow, word::FILL_CLUSTER) };
     html! {
         <div class="tools" role="toolbar" aria-label={language.of(word::CLUSTER)}>
+            { picture_switch::switch(app) }
             if lab.capabilities().can_branch {
             <button type="button" class="button bare" aria-pressed={lab.editing.to_string()} data-action="edit"
                 onclick={run(app, Command::EditNetwork)} title={Command::EditNetwork.title(language)}

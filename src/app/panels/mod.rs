@@ -42,6 +42,7 @@ mod other_release;
 mod palette;
 mod performance;
 mod picture;
+mod picture_switch;
 mod program;
 mod replicas;
 mod save;

@@ -233,7 +233,7 @@ impl Stage {
         self.enlarged = state.ui.presenting.then(enlargement);
         self.calm = browser::wants_calm();
         let stale = std::mem::take(&mut self.stale);
-        let fresh = std::mem::take(&mut self.fresh);
+        let fresh = std::mem::take(&mut self.fresh) | self.cluster.show(state.picture());
         for board in Board::ALL {
             let Some((mut surface, new)) = self.surface(board) else { continue };
             surface.enlarge(self.larger());

@@ -57,6 +57,10 @@ impl Links {
     pub fn which_are(&self, wanted: State) -> impl Iterator<Item = (NodeId, NodeId)> {
         self.shown().zip(&self.states).filter(move |(_, state)| **state == wanted).map(|(pair, _)| pair)
     }
+    /// Those that somebody cut, one way or both.
+    pub fn cut(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
+        [State::Cut, State::NotThere, State::NotBack].into_iter().flat_map(|state| self.which_are(state))
+    }
     /// How many are drawn.
     pub fn count(&self) -> usize {
         self.pairs.len()

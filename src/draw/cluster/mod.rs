@@ -6,6 +6,7 @@ mod layout;
 mod links;
 mod messages;
 mod node_box;
+mod own_picture;
 mod paint;
 mod pills;
 mod quorums;
@@ -15,6 +16,7 @@ mod typeset;
 mod zoom;
 
 use super::geometry::{Point, Rect, point};
+use super::scene::{SEAT, Scene};
 use super::{Glance, Language, Shown, Thing};
 use cards::CardLayer;
 use lanes::Lane;
@@ -25,7 +27,7 @@ use netsplit_protocols::HashRing;
 use netsplit_scenario::{Cursor, Recorded};
 use netsplit_sim::card::Quorum;
 use netsplit_sim::{NodeId, Topology};
-use netsplit_study::picture;
+use netsplit_study::picture::{self, internal::Symbol};
 use node_box::NodeBox;
 use pills::{Labelled, PillLayer};
 use sides::Sides;
@@ -52,6 +54,10 @@ pub struct ClusterView {
     has_legend: bool,
     /// For each node, whether it stands outside the group.
     outside: Vec<bool>,
+    /// What each node looks like.
+    symbols: Vec<Symbol>,
+    /// The protocol's own picture, while it is shown in place of the cards.
+    scene: Option<Scene>,
     /// For each node, the site that it is at.
     sites: Vec<u16>,
     /// Whether those are the scenario's, which are shown in every layout.
@@ -166,8 +172,14 @@ impl ClusterView {
         let mut mail = std::mem::take(&mut self.mail);
         moving |= mail.frame(glance, |from, to| self.lane(from, to));
         let room = Rect::from_corner(Point::default(), self.size);
-        let obstacles = if self.detail == Detail::Discs { Vec::new() } else { self.obstacles() };
+        let obstacles = match &self.scene {
+            Some(scene) => scene.labels().chain(self.ids().filter_map(|node| scene.rect(node))).collect(),
+            None if self.detail == Detail::Discs => Vec::new(),
+            None => self.obstacles(),
+        };
         let labelled = match self.detail {
+            _ if self.scene.as_ref().is_some_and(|scene| scene.has_pills) => Labelled::Samples,
+            _ if self.scene.is_some() => Labelled::Chosen,
             Detail::Discs => Labelled::Chosen,
             _ if mail.spots.len() <= 3 * self.nodes.len().clamp(4, 12) => Labelled::All,
             Detail::Cards(_) => Labelled::Samples,
@@ -195,6 +207,10 @@ impl ClusterView {
         self.read = Some((cursor, session.hash(), glance.lang, glance.asked.shown.clone()));
         let first = self.cards.nodes.is_empty() && self.demand == Demand::default();
         self.cards.read(glance, &self.outside, self.brief);
+        if self.scene.is_some() {
+            self.read_scene(glance);
+            return true;
+        }
         let quorums = if self.picked.is_empty() { picture::quorums(session) } else { self.picked.clone() };
         self.legend = quorums::legend(&quorums, glance, self.size.x);
         self.ring = match session.recorded() {
@@ -228,7 +244,10 @@ impl ClusterView {
         if self.dragged.contains_key(&node) { Rect { middle, size } } else { Rect::from_corner(seat.corner(), size) }
     }
     fn rect(&self, node: NodeId) -> Option<Rect> {
-        Some(self.box_at(node, self.nodes.get(node.index())?.at))
+        match &self.scene {
+            Some(scene) => scene.rect(node),
+            None => Some(self.box_at(node, self.nodes.get(node.index())?.at)),
+        }
     }
     fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.nodes.len() as u16).map(NodeId)
@@ -242,6 +261,9 @@ impl ClusterView {
         nodes.chain(legend).chain(captions).collect()
     }
     fn bend(&self, from: NodeId, to: NodeId) -> f64 {
+        if let Some(scene) = &self.scene {
+            return scene.bend(from, to);
+        }
         let bend = self.bends.get(&(from.min(to), from.max(to))).copied().unwrap_or(0.0);
         if from < to { bend } else { -bend }
     }
@@ -271,7 +293,8 @@ impl ClusterView {
         pill.or(near.map(|(spot, _)| spot)).map(|spot| Thing::Message(spot.id, spot.name))
     }
     fn link_at(&self, pointer: Point) -> Option<Thing> {
-        let lanes = self.links.shown().flat_map(|(a, b)| [(a, b), (b, a)]);
+        let is_drawn = |link: &(NodeId, NodeId)| self.scene.is_none() || self.links.cut().any(|cut| cut == *link);
+        let lanes = self.links.shown().filter(is_drawn).flat_map(|(a, b)| [(a, b), (b, a)]);
         let near = lanes.filter_map(|(from, to)| Some((from, to, self.lane(from, to)?.distance(pointer))));
         let (from, to, _) = near.filter(|lane| lane.2 <= NEAR).min_by(|a, b| a.2.total_cmp(&b.2))?;
         Some(Thing::Link(from, to))
@@ -284,7 +307,7 @@ impl ClusterView {
     }
     /// Half the width of a node, in CSS pixels.
     pub fn radius(&self) -> f64 {
-        self.node_size.x / 2.0
+        self.scene.as_ref().map_or(self.node_size.x, |_| SEAT) / 2.0
     }
     /// How many times as large as usual the picture is.
     pub fn times(&self) -> f64 {

@@ -6,6 +6,7 @@ use crate::draw::Glance;
 use crate::draw::geometry::{Point, Rect, point};
 use netsplit_scenario::Session;
 use netsplit_sim::{Face, NodeId, Prominence, Time, Topology};
+use netsplit_study::picture::internal::symbols;
 use netsplit_text::internal::CollectMap;
 
 /// A card with the room round it takes so many square pixels. With more room than that, the picture is drawn larger.
@@ -17,12 +18,14 @@ impl ClusterView {
     /// Gives every node its seat, for another run or another size.
     pub fn layout(&mut self, width: f64, height: f64, session: &dyn Session) {
         let parts = session.parts();
-        let roomy = (width * height / (AREA * parts.len().max(4) as f64)).sqrt();
+        let cards = if self.scene.is_some() { 5 } else { parts.len().max(4) };
+        let roomy = (width * height / (AREA * cards as f64)).sqrt();
         self.scale = roomy.min(width / 700.0).min(height / 400.0).clamp(1.0, LARGEST);
         self.size = point(width, height).times(1.0 / self.scale);
         if self.nodes.len() != parts.len() || self.arrived.is_some() {
             self.nodes.resize(parts.len(), NodeBox::default());
             (self.outside, self.sites) = places(session);
+            self.symbols = symbols(session);
             // The scenario's sites take the place of those that a protocol has of its own.
             let plan = session.scenario().sites();
             self.has_planned_sites = !plan.groups.is_empty();
@@ -177,7 +180,7 @@ impl ClusterView {
     /// Drags a node to a place.
     pub fn drag(&mut self, node: NodeId, x: f64, y: f64) {
         let at = self.within(point(x, y));
-        let Some(node_box) = self.nodes.get_mut(node.index()) else { return };
+        let Some(node_box) = self.nodes.get_mut(node.index()).filter(|_| self.scene.is_none()) else { return };
         (node_box.at, node_box.from, node_box.to) = (at, at, at);
         self.dragged.insert(node, point(at.x / self.size.x.max(1.0), at.y / self.size.y.max(1.0)));
         self.bend_links();

@@ -9,6 +9,7 @@ mod shown;
 pub mod write_back;
 
 use crate::HashRing;
+use crate::picture::Picture;
 pub use begin::{AnyProtocol, BeginLocals, Begun, Looped, Misunderstood, Obstacle, Outset, Settings, usual_settings};
 pub use locals::AnyLocals;
 use netsplit_sim::card::{Card, Content, Item, Quorum, Row};
@@ -133,6 +134,10 @@ pub trait AnyWorld {
     /// The quorums that the picture outlines.
     fn quorums(&self) -> Vec<Quorum> {
         Vec::new()
+    }
+    /// As [`Entry::picture`](crate::Entry::picture).
+    fn picture(&self) -> Option<Picture> {
+        None
     }
     /// The armed timers of a node, as (name, arming event, due time).
     fn timers(&self, node: NodeId) -> Vec<(&'static str, EventId, Time)>;

@@ -2,6 +2,7 @@
 
 use crate::about::{About, Bugs, Words, words};
 use crate::impossible::Impossible;
+use crate::picture::Picture;
 use netsplit_consistency::Level;
 use netsplit_sim::card::{Content, Quorum};
 use netsplit_sim::{Monitor, Node, NodeId, Protocol, World};
@@ -65,6 +66,12 @@ pub trait Entry: Protocol {
     /// The quorums that the picture outlines: two at most, the older one first.
     fn quorums(_world: &World<Self>) -> Vec<Quorum> {
         Vec::new()
+    }
+
+    /// Its own picture of this moment, if cards cannot show its idea. A run then opens on it. While any node runs, return
+    /// either always a picture of the same kind, or never one.
+    fn picture(_world: &World<Self>) -> Option<Picture> {
+        None
     }
 
     /// The hash ring that assigns keys to nodes, if it has one.

@@ -10,6 +10,7 @@ mod entry;
 pub mod impossible;
 mod labels;
 mod macros;
+pub mod picture;
 pub mod shared;
 
 pub use about::{

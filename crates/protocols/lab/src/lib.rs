@@ -293,6 +293,12 @@ impl<E: Entry> Lab<E> {
     pub fn card(&self, node: impl Who) -> String {
         AnyWorld::card(self.world(), node.id()).expect("the protocol describes a card").text(&[]).en
     }
+    /// The protocol's own picture in English, line by line, with nodes named n1, n2 and so on. Panics if it has none.
+    pub fn picture(&self) -> Vec<String> {
+        let names: Vec<String> = (1..=self.world().size()).map(|number| format!("n{number}")).collect();
+        let picture = E::picture(self.world()).expect("the protocol has a picture");
+        picture.text(&names).into_iter().map(|line| line.en).collect()
+    }
     /// The messages in flight in English, in the order of sending: `Promise yes, 2 red in 1`.
     pub fn contents(&self) -> Vec<String> {
         let mut mail: Vec<_> = self.world().in_flight().map(|(_, mail)| mail).collect();

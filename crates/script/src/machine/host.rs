@@ -45,6 +45,14 @@ pub trait Host {
     }
     /// Shows a text at this event.
     fn print(&mut self, _text: String) {}
+    /// Adds the mark of this number to the picture.
+    ///
+    /// # Errors
+    /// The values do not fit the mark.
+    #[doc(hidden)]
+    fn draw(&mut self, _mark: usize, _values: &[Value]) -> Result<(), Wrong> {
+        Ok(())
+    }
     /// Starts the timer of this number and list of arguments, with the least and the most milliseconds. Stops it if
     /// there are none.
     ///

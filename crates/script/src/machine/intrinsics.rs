@@ -42,6 +42,11 @@ impl Machine<'_> {
                     value => Ok(value),
                 };
             }
+            (Intrinsic::Draw, [mark, given @ ..]) => {
+                let (mark, values) = (self.number(mark)? as usize, self.several(given)?);
+                self.pay(values.iter().map(Value::weight).sum(), expr)?;
+                self.host.draw(mark, &values).map_err(wrong)?;
+            }
             (Intrinsic::Print, _) => {
                 let text = self.words(given)?;
                 self.host.print(text);

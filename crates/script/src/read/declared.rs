@@ -104,7 +104,9 @@ pub(super) fn scan<'a>(text: &'a str, tokens: &[Token]) -> (Declared<'a>, Outlin
                 outline.bugs.push(bug);
                 outline.starts.push(at);
             }
-            ("eventually", _, "{" | "within") | ("ring", _, "of") if declares => outline.starts.push(at),
+            ("eventually", _, "{" | "within") | ("ring", _, "of") | ("picture", _, "{") if declares => {
+                outline.starts.push(at)
+            }
             ("disk", first, _) if name(1) => {
                 declared.disk.push(first);
                 outline.disk.push(owner);

@@ -11,12 +11,14 @@ pub const CONTEXTUAL: &[&str] = &[
     "breaks",
     "bug",
     "default",
+    "draw",
     "durable",
     "eventually",
     "hash",
     "kind",
     "no",
     "of",
+    "picture",
     "print",
     "promise",
     "ring",
@@ -44,6 +46,7 @@ pub fn highlight(text: &str) -> Vec<Token> {
             let is_used = matches!(word(at + 1), "=" | "+=" | "-=" | "." | "[" | ":" | "," | "}");
             begins_step(at) && !is_used && declared.functions.iter().all(|known| known.name != step)
         }
+        "draw" => begins_step(at) && code.get(at + 1).is_some_and(|next| next.kind == Kind::Name && !next.first),
         "promise" => begins_step(at) && code.get(at + 1).is_some_and(|next| next.kind == Kind::Name),
         "no" | "answers" | "within" => before(at, 1) == "promise" || before(at, 2) == "promise",
         _ => outline.starts.contains(&at),

@@ -50,7 +50,7 @@ impl Reader<'_> {
 
     fn item(&mut self) -> Read<()> {
         (self.locals, self.places, self.depth, self.loops, self.scope) = (Vec::new(), 0, 0, 0, Scope::Node);
-        (self.shared_line, self.coverage.line) = (None, None);
+        (self.shared_line, self.coverage.line, self.drawing) = (None, None, None);
         let from = self.span().start;
         let rest = self.text.get(from as usize..).unwrap_or("");
         let head = rest.lines().next().unwrap_or("").split('{').next().unwrap_or("");
@@ -63,6 +63,7 @@ impl Reader<'_> {
             "setting" => self.setting(from),
             "bug" => self.bug(from),
             "ring" => self.ring(),
+            "picture" => self.picture(),
             "disk" | "memory" | "ghost" => self.variable(),
             "show" => self.show(),
             "promise" => self.promise(),

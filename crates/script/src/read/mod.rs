@@ -11,6 +11,7 @@ mod items;
 mod kinds;
 mod names;
 mod options;
+mod picture;
 mod steps;
 
 pub use declared::{Declared, Signature};
@@ -24,6 +25,7 @@ use crate::program::{Line, Needs, Program, Variable};
 use crate::token::{Kind, Token, tokens, with_line_feeds};
 use coverage::Coverage;
 use declared::{Outline, Owner};
+use netsplit_common::picture::PictureKind;
 use netsplit_sim::{Bilingual, told};
 use netsplit_text::words::nearest;
 use std::cell::RefCell;
@@ -128,6 +130,8 @@ struct Reader<'a> {
     bug_rows: Vec<(usize, u32)>,
     mistakes: Vec<Mistake>,
     scope: Scope,
+    /// The kind of the picture that is being read.
+    drawing: Option<PictureKind>,
     /// What this function or invariant needs, as far as it has been read.
     needs: Needs,
     /// The names of this function or handler that can be seen here, by their places.
@@ -163,6 +167,7 @@ impl<'a> Reader<'a> {
             bug_rows: Vec::new(),
             mistakes: Vec::new(),
             scope: Scope::Node,
+            drawing: None,
             needs: Needs::default(),
             locals: Vec::new(),
             places: 0,

@@ -58,6 +58,13 @@ impl<'a> Reader<'a> {
         let found = self.declared_variable(name);
         let observing = self.scope == Scope::Invariant;
         match found {
+            Some(Variable::Ghost(_)) if self.drawing.is_some() => Err(Mistake {
+                span,
+                what: told!(
+                    "a picture does not know `{name}`: it belongs to invariants",
+                    "图不知道 `{name}`：它属于不变式"
+                ),
+            }),
             Some(Variable::Ghost(_)) if !observing => Err(Mistake {
                 span,
                 what: told!(

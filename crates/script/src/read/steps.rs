@@ -39,8 +39,12 @@ impl Reader<'_> {
 
     fn step(&mut self) -> Read<Step> {
         let (from, word) = (self.span().start, self.next());
-        let line = if (word, self.after(1)) == ("role", "=") { self.own_line(from) } else { self.line(from) };
-        self.note_step(line);
+        let line = self.line_of_step(from);
+        let next = self.tokens.get(self.at + 1);
+        if word == "draw" && next.is_some_and(|next| next.kind == Kind::Name && !next.first) {
+            let deed = self.draw()?;
+            return Ok(Step { span: self.since(from), line, deed });
+        }
         if self.token().is_some_and(|token| token.kind == Kind::Name) {
             let is_builtin = matches!(word, "print" | "assert") && self.after(1) != "=" && !self.is_declared(word);
             let deed = if is_builtin { self.print_or_assert()? } else { self.named_step()? };
@@ -117,6 +121,16 @@ impl Reader<'_> {
             }
         };
         Ok(Step { span: self.since(from), line, deed })
+    }
+
+    /// A picture is no part of a run, so its steps get no lines, and those of the nodes keep their numbers.
+    fn line_of_step(&mut self, from: u32) -> u16 {
+        if self.drawing.is_some() {
+            return 0;
+        }
+        let line = if (self.next(), self.after(1)) == ("role", "=") { self.own_line(from) } else { self.line(from) };
+        self.note_step(line);
+        line
     }
 
     fn intrinsic(&self, from: u32, which: Intrinsic, given: impl IntoIterator<Item = Expr>) -> Deed {

@@ -2,6 +2,7 @@
 //! module adds what every protocol has: a description and invariant checks.
 
 mod about;
+mod drawing;
 mod durable;
 mod inputs;
 mod judge;
@@ -30,6 +31,7 @@ use crate::node::{Deployed, Deployment};
 use crate::{Mistake, Value};
 use netsplit_common::about::{About, Bugs, words};
 use netsplit_common::any::AnyProtocol;
+use netsplit_common::picture::Picture;
 use netsplit_common::{Cast, Entry, HashRing, Impossible};
 use netsplit_consistency::Level;
 use netsplit_sim::{Node, Seat, World};
@@ -135,6 +137,10 @@ impl Entry for Script {
     fn promise(config: &Config) -> Option<Level> {
         let (script, exam) = config.designs().ok()?;
         exam.as_deref().and_then(level).or_else(|| level(&script))
+    }
+
+    fn picture(world: &World<Script>) -> Option<Picture> {
+        drawing::picture(world)
     }
 
     /// The running nodes, each where the variable that `ring` names says.

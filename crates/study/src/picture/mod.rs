@@ -2,6 +2,7 @@
 //! this, and reads it out to screen readers. Where a protocol says nothing, `plain.rs` makes it from the serialised state.
 
 mod current_request;
+mod own;
 mod plain;
 mod replicas;
 mod tone;
@@ -16,6 +17,12 @@ pub use replicas::{Column, Entry, Table, has_replicas, replicas};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 pub use tone::{tone, value_text};
+
+/// What the page needs. It can change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use super::own::{Symbol, opening, own, own_kind, symbols};
+}
 
 /// The card of each node at the cursor, by id. A crashed node shows what its disk has kept.
 pub fn cards(session: &dyn Session) -> Vec<Card> {

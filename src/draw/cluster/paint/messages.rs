@@ -44,7 +44,7 @@ impl Painter<'_> {
     }
 
     fn marker_size(&self) -> f64 {
-        (self.view.node_size.y * 0.18).clamp(2.5, 5.0)
+        if self.view.scene.is_some() { 4.5 } else { (self.view.node_size.y * 0.18).clamp(2.5, 5.0) }
     }
 
     /// The way of a message: up to its receiver, or up to a cross where it will be lost.

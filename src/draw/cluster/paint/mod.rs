@@ -7,6 +7,7 @@ mod messages;
 mod network;
 mod outlines;
 mod ring;
+mod scene;
 mod sites;
 
 use super::{ClusterView, Detail, Lane};
@@ -22,6 +23,9 @@ impl ClusterView {
         surface.begin();
         surface.look_closer(self.zoom.times * self.scale(), self.zoom.corner.times(self.scale()));
         let painter = Painter { view: self, surface, palette, glance };
+        if let Some(scene) = &self.scene {
+            return painter.scene(scene);
+        }
         painter.grounds();
         painter.links();
         painter.ring();
@@ -48,7 +52,13 @@ impl ClusterView {
     /// Begins a path round a node, `apart` pixels from its edge.
     pub(crate) fn outline(&self, surface: &Surface, node: NodeId, apart: f64) {
         let rect = self.rect(node).unwrap_or_default().grown(apart);
-        surface.round_rect(rect, if self.detail == Detail::Discs { rect.size.x } else { cards::CORNER + apart });
+        let is_disc = match &self.scene {
+            Some(scene) => {
+                scene.seats.get(node.index()).is_some_and(|seat| seat.as_ref().is_some_and(|it| it.disc.is_some()))
+            }
+            None => self.detail == Detail::Discs,
+        };
+        surface.round_rect(rect, if is_disc { rect.size.x } else { cards::CORNER + apart });
     }
 }
 

@@ -125,10 +125,10 @@ impl Painter<'_> {
     }
 
     /// Links that somebody cut: both ways, broken with a gap; one way, a barrier on that lane.
-    fn cuts(&self) {
+    pub(super) fn cuts(&self) {
         let links = &self.view.links;
         self.surface.context().begin_path();
-        for (a, b) in links.which_are(State::Cut) {
+        for (a, b) in links.which_are(State::Cut).filter(|(a, b)| self.view.lane(*a, *b).is_some()) {
             self.broken_line(self.link(a, b));
         }
         let there = links.which_are(State::NotThere);

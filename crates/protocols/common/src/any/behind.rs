@@ -3,6 +3,7 @@
 use super::begin::{Misunderstood, typed, typed_all};
 use super::shown::{ContentReader, Described, LastRequest, SeeSent, last_requests};
 use super::{AnyExcerpts, AnyRecording, AnyWorld, Invoked, MailNow, Seen};
+use crate::picture::Picture;
 use crate::{Entry, HashRing};
 use netsplit_sim::card::{Card, Content, Item, Quorum, Row};
 use netsplit_sim::process::ErasedSerialize;
@@ -218,6 +219,9 @@ impl<P: Entry> AnyWorld for World<P> {
     }
     fn quorums(&self) -> Vec<Quorum> {
         P::quorums(self)
+    }
+    fn picture(&self) -> Option<Picture> {
+        P::picture(self)
     }
     fn timers(&self, node: NodeId) -> Vec<(&'static str, EventId, Time)> {
         self.timers(node).map(|(timer, cause, due)| (P::timer_name(timer), cause, due)).collect()

@@ -23,6 +23,7 @@ mod card;
 mod config;
 mod invariants;
 mod lines;
+mod picture;
 mod process;
 #[cfg(test)]
 mod tests;
@@ -34,6 +35,7 @@ pub use lines::{LINES, Line};
 pub use process::{Record, Said, Voter};
 
 use netsplit_common::about::{About, Bugs};
+use netsplit_common::picture::Picture;
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::{Forger, Node, Protocol, Seat, Shape, Tag, World};
@@ -168,5 +170,9 @@ impl netsplit_common::Entry for BenOr {
         let voters = || world.ids().filter_map(|node| world.view(node));
         let round = voters().map(Voter::round).max().unwrap_or(0);
         vec![round, voters().filter(|voter| voter.decided().is_some()).count() as u64]
+    }
+
+    fn picture(world: &World<BenOr>) -> Option<Picture> {
+        Some(picture::picture(world))
     }
 }

@@ -24,6 +24,7 @@ mod card;
 mod invariants;
 mod lines;
 mod member;
+mod picture;
 mod record;
 #[cfg(test)]
 mod tests;
@@ -36,6 +37,7 @@ pub use record::{Incarnation, Record, Records, Status, Table};
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::long_enough;
+use netsplit_common::picture::Picture;
 use netsplit_common::{Cast, Impossible, words};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::digest::StateHasher;
@@ -377,6 +379,10 @@ impl netsplit_common::Entry for Membership {
             false_failures += member.table().failed().iter().filter(|node| active(**node)).count() as u64;
         }
         vec![members, suspicions, false_failures]
+    }
+
+    fn picture(world: &World<Membership>) -> Option<Picture> {
+        picture::picture(world)
     }
 }
 

@@ -11,25 +11,25 @@ pub(super) fn store<'a>(replicas: impl Iterator<Item = (&'a State, bool)>) -> Ca
     let mut replicas: Vec<(&State, bool)> = replicas.collect();
     replicas.sort_by_key(|(state, _)| &state.region.start);
     let ranges = |led| replicas.iter().filter(move |(_, leads)| *leads == led).map(|(state, _)| range(&state.region));
-    let data = replicas.iter().flat_map(|(state, _)| {
-        let committed = state
-            .rows
-            .rows()
-            .iter()
-            .filter_map(|(key, row)| Some((key, &row.row.versions.iter().max_by_key(|version| version.at)?.value)));
-        let mut pairs: Vec<(&Text, &Text)> = state.pairs.rows().iter().chain(committed).collect();
-        pairs.sort();
-        pairs
-    });
+    let data = replicas.iter().flat_map(|(state, _)| pairs_of(state));
     let locks = replicas.iter().flat_map(|(state, _)| state.rows.rows()).filter_map(|(key, row)| {
         Some(row.row.lock.as_ref()?.value.as_ref().map_or_else(|| Item::number(key), |value| pending(key, value)))
     });
     Card::new([
         Row::new(words("leads", "领导"), ranges(true)),
-        Row::keys(words("data", "数据"), data.map(|(key, value)| Value::keyed(key, value))),
+        Row::keys(words("data", "数据"), data),
         Row::new(words("follows", "跟随"), ranges(false)),
         Row::new(words("locks", "锁"), locks),
     ])
+}
+
+/// The committed data of a region, sorted by key.
+pub(super) fn pairs_of(state: &State) -> impl Iterator<Item = Value> {
+    let rows = state.rows.rows().iter();
+    let committed = rows.filter_map(|(key, row)| Some((key, &row.row.versions.iter().max_by_key(|it| it.at)?.value)));
+    let mut pairs: Vec<(&Text, &Text)> = state.pairs.rows().iter().chain(committed).collect();
+    pairs.sort();
+    pairs.into_iter().map(|(key, value)| Value::keyed(key, value))
 }
 
 /// The routing table of a driver or a client.
@@ -41,7 +41,7 @@ pub(super) fn routes(routes: Option<&Routes>) -> Card {
     )])
 }
 
-fn span(start: &str, end: Option<&str>) -> Item {
+pub(super) fn span(start: &str, end: Option<&str>) -> Item {
     match (start, end.unwrap_or("")) {
         ("", "") => Item::word(words("all keys", "所有键")),
         (start, end) => Item::number(format!("[{start}…{end})")),

@@ -25,6 +25,7 @@ mod invariants;
 mod lines;
 mod locks;
 mod orders;
+mod picture;
 mod placement;
 mod region;
 mod replica;
@@ -55,6 +56,7 @@ pub use transaction::{Phase, Transaction};
 pub use netsplit_common::shared::kv::Text;
 
 use netsplit_common::about::{About, Bugs};
+use netsplit_common::picture::Picture;
 use netsplit_common::{Cast, Impossible};
 use netsplit_consistency::Level;
 use netsplit_raft::raft::{self, Raft};
@@ -341,5 +343,9 @@ impl netsplit_common::Entry for RegionKv {
     fn measure(world: &World<Self>, monitor: &Invariants) -> Vec<u64> {
         let [busiest, average] = invariants::loads(world);
         vec![monitor.count(), busiest, average]
+    }
+
+    fn picture(world: &World<RegionKv>) -> Option<Picture> {
+        picture::picture(world)
     }
 }

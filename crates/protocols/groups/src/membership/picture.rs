@@ -1,0 +1,100 @@
+//! The picture of membership: who thinks what of whom.
+
+use super::{Membership, Phase, Status};
+use netsplit_common::picture::{Cell, Emphasis, Grid, Picture, mention};
+use netsplit_sim::card::{Item, words};
+use netsplit_sim::{Bilingual, NodeId, World, told};
+
+/// A larger group has no room for a cell for each pair.
+const MOST: usize = 40;
+
+pub(super) fn picture(world: &World<Membership>) -> Option<Picture> {
+    if world.size() > MOST {
+        return None;
+    }
+    let mut grid = Grid::new(words("thinks of", "如何看待"), world.ids().map(|node| vec![Item::Node(node)]));
+    for node in world.ids() {
+        grid.add_row(node, world.ids().map(|other| cell(opinion(world, node, other))));
+    }
+    Some(Picture::new(grid).captioned(caption(world)))
+}
+
+/// A node that is down or no member has no opinion.
+fn opinion(world: &World<Membership>, node: NodeId, of: NodeId) -> Option<Status> {
+    let member = world.view(node).filter(|member| node != of && member.phase() != Phase::Outside)?;
+    Some(member.table().get(of)?.status)
+}
+
+fn cell(status: Option<Status>) -> Cell {
+    match status {
+        None => Cell::new([]),
+        Some(Status::Active) => Cell::new([Item::yes(words("active", "活跃"))]),
+        Some(Status::Suspect) => Cell::new([Item::word(words("suspect", "可疑"))]).with(Emphasis::Warning),
+        Some(Status::Failed) => Cell::new([Item::no(words("failed", "失效"))]).with(Emphasis::Alarm),
+        Some(Status::Left) => Cell::new([Item::note(words("left", "已离开"))]),
+    }
+}
+
+/// Compares the opinions of one node with the truth: of one that somebody is wrong about, or else of a crashed one.
+fn caption(world: &World<Membership>) -> Bilingual {
+    let count = |of, status| world.ids().filter(|node| opinion(world, *node, of) == Some(status)).count();
+    let facts = |of| {
+        (world.view(of).is_some(), count(of, Status::Active), count(of, Status::Suspect), count(of, Status::Failed))
+    };
+    let sentence = |of: NodeId| {
+        let (name, (is_up, active, suspect, failed)) = (mention(of), facts(of));
+        let (all, doubt) = (active + suspect + failed, suspect + failed);
+        Some(match is_up {
+            true if doubt > 0 => (
+                0,
+                told!(
+                    "{name} is running, but {doubt} of {all} doubt it",
+                    "{name} 仍在运行，但 {all} 个成员中有 {doubt} 个怀疑它"
+                ),
+            ),
+            false if failed < all => (
+                1,
+                told!(
+                    "{name} has crashed, and {failed} of {all} know it",
+                    "{name} 已崩溃，{all} 个成员中有 {failed} 个知道"
+                ),
+            ),
+            false if all > 0 => {
+                (2, told!("{name} has crashed, and everybody knows it", "{name} 已崩溃，所有成员都已知道"))
+            }
+            _ => return None,
+        })
+    };
+    let first = world.ids().filter_map(sentence).min_by_key(|(rank, _)| *rank);
+    first.map_or_else(
+        || told!("Each member has its own opinion of every other", "每个成员对其他成员都有自己的看法"),
+        |(_, text)| text,
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use netsplit_lab::{Plan, constant, n};
+
+    #[test]
+    fn the_news_of_a_crash_reaches_every_row() {
+        let mut lab = Plan::<Membership> { link: constant(8), ..Plan::of(&[3]) }.start();
+        assert_eq!(
+            lab.run(100).crash(n(3)).picture(),
+            [
+                "n3 has crashed, and 0 of 2 know it",
+                "n1 thinks of n2: active; n3: active",
+                "n2 thinks of n1: active; n3: active"
+            ]
+        );
+        assert_eq!(
+            lab.run(2_000).picture(),
+            [
+                "n3 has crashed, and everybody knows it",
+                "n1 thinks of n2: active; n3: failed",
+                "n2 thinks of n1: active; n3: failed"
+            ]
+        );
+    }
+}

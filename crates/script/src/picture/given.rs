@@ -1,0 +1,90 @@
+//! Reads the values of a `draw` step as what its mark needs.
+
+use super::Mark;
+use crate::mistake::Wrong;
+use crate::value::Value;
+use netsplit_sim::card::{self, Item, MOST_VALUES, words};
+use netsplit_sim::{Bilingual, NodeId, told};
+
+/// Longer texts are cut: no picture has room for them.
+const LONGEST: usize = 120;
+
+/// A mark with its values. One that was left out is `none`.
+pub(crate) struct Given<'a> {
+    pub mark: &'static Mark,
+    pub values: &'a [Value],
+    /// The nodes' names, by id.
+    pub names: &'a [Value],
+}
+
+impl Given<'_> {
+    pub fn value(&self, nth: usize) -> &Value {
+        self.values.get(nth).unwrap_or(&Value::None)
+    }
+
+    pub fn node(&self, nth: usize) -> Result<NodeId, Wrong> {
+        match self.value(nth) {
+            Value::Node(node) => Ok(*node),
+            _ => Err(self.expected(nth, "a node", "节点")),
+        }
+    }
+
+    /// One of some texts. `none` is the first.
+    pub fn choice<T: Copy>(&self, nth: usize, choices: &[(&str, T)]) -> Result<T, Wrong> {
+        let value = self.value(nth);
+        let found = choices.iter().find(|(name, _)| *value == Value::None || *value == Value::text(name));
+        found.map(|(_, choice)| *choice).ok_or_else(|| {
+            let all: Vec<String> = choices.iter().map(|(name, _)| format!("\"{name}\"")).collect();
+            self.expected(nth, &format!("one of {}", all.join(", ")), &format!(" {} 之一", all.join("、")))
+        })
+    }
+
+    /// A text, or `{en: ..., zh: ...}`.
+    pub fn words(&self, nth: usize) -> Bilingual {
+        self.sentence(self.value(nth))
+    }
+
+    /// A label: one item, or a list of them.
+    pub fn label(&self, nth: usize) -> Vec<Item> {
+        match self.value(nth) {
+            list @ Value::List(_) => {
+                list.items().unwrap_or_default().iter().filter_map(|it| self.item(it)).take(MOST_VALUES).collect()
+            }
+            value => Vec::from_iter(self.item(value)),
+        }
+    }
+
+    /// A map with `value` is data and has a colour, as on a card; it may have a `key`, and be `pending`. Texts are words.
+    pub fn item(&self, value: &Value) -> Option<Item> {
+        Some(match (value, field(value, "value")) {
+            (Value::None, _) => return None,
+            (_, Some(datum)) => {
+                let mut datum = card::Value::new(self.text(datum));
+                datum.key = field(value, "key").map(|key| self.text(key));
+                datum.settled(field(value, "pending") != Some(&Value::Bool(true))).into()
+            }
+            (Value::Node(node), _) => Item::Node(*node),
+            (Value::Number(number), _) => Item::number(number),
+            (Value::Bool(true), _) => Item::yes(words("yes", "是")),
+            (Value::Bool(false), _) => Item::no(words("no", "否")),
+            _ => Item::Note(self.sentence(value)),
+        })
+    }
+
+    pub fn expected(&self, nth: usize, en: &str, zh: &str) -> Wrong {
+        let (mark, name, found) = (self.mark.name, self.mark.takes[nth], self.text(self.value(nth)));
+        Wrong(told!("`{name}` of `{mark}` must be {en}, not {found}", "`{mark}` 的 `{name}` 须为{zh}，而不是 {found}"))
+    }
+
+    fn sentence(&self, value: &Value) -> Bilingual {
+        let (en, zh) = field(value, "en").zip(field(value, "zh")).unwrap_or((value, value));
+        Bilingual { en: self.text(en), zh: self.text(zh) }
+    }
+    fn text(&self, value: &Value) -> String {
+        value.named(self.names).to_string().chars().take(LONGEST).collect()
+    }
+}
+
+fn field<'a>(value: &'a Value, name: &str) -> Option<&'a Value> {
+    value.pairs()?.get(&Value::text(name))
+}

@@ -1,0 +1,33 @@
+//! Shows the protocol's own picture in place of the cards.
+
+use super::ClusterView;
+use crate::draw::Glance;
+use crate::draw::scene::{Scene, Setting};
+use netsplit_protocols::picture::PictureKind;
+use netsplit_study::picture::internal::own;
+
+impl ClusterView {
+    /// Chooses between the cards and the protocol's own picture. Lay it out again if this returns true.
+    pub(crate) fn show(&mut self, kind: PictureKind) -> bool {
+        let is_own = !matches!(kind, PictureKind::Cards | PictureKind::Diagram);
+        let changes = is_own != self.scene.is_some();
+        if changes {
+            (self.scene, self.read) = (is_own.then(Scene::default), None);
+        }
+        changes
+    }
+
+    /// Lays the picture out at the cursor. The cards must have been read.
+    pub(super) fn read_scene(&mut self, glance: &Glance) {
+        let summary = |node: usize| Some(&self.cards.nodes.get(node)?.summary()?.row);
+        let setting = Setting {
+            names: glance.session.names(),
+            symbols: &self.symbols,
+            nodes: glance.now.nodes(),
+            summaries: (0..self.nodes.len()).map(summary).collect(),
+            lang: glance.lang,
+            has_caption: true,
+        };
+        self.scene = Some(Scene::of(own(glance.session).as_ref(), self.size, &setting));
+    }
+}

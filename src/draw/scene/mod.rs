@@ -1,0 +1,129 @@
+//! Lays out a protocol's own picture. Each kind has a file that turns its plain data into seats for the nodes and plain shapes,
+//! without a canvas. The cluster view adds messages and the pointer.
+
+mod grid;
+mod paint;
+mod setting;
+mod shape;
+
+pub(crate) use setting::{SEAT, Setting};
+pub(crate) use shape::{Colour, Pen, Shape};
+
+use super::geometry::{Point, Rect, point};
+use super::metrics::Font;
+use super::phrase::HEIGHT;
+use super::surface::Align;
+use netsplit_protocols::picture::{Body, Picture};
+use netsplit_sim::NodeId;
+
+/// The room round everything, in pixels.
+const MARGIN: f64 = 12.0;
+/// The height of a line of the caption.
+const CAPTION_LINE: f64 = 20.0;
+/// On a narrower picture, the caption has two lines.
+const ONE_LINE: f64 = 560.0;
+
+/// A picture that is laid out.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(crate) struct Scene {
+    /// By node. One without a seat is not drawn, and neither are its messages.
+    pub seats: Vec<Option<Seat>>,
+    /// From back to front. Messages and nodes are painted over them.
+    pub shapes: Vec<Shape>,
+    /// How far to the left messages between nodes of one column may swing out, in pixels.
+    pub gutter: f64,
+    /// Whether there is room for pills. Otherwise only the message that is pointed at gets one.
+    pub has_pills: bool,
+}
+
+/// Where a node is, and what it looks like.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) struct Seat {
+    pub rect: Rect,
+    /// The text and the fill of a disc that stands for the node. Without one it has its symbol and its name.
+    pub disc: Option<(String, Option<Colour>)>,
+}
+
+impl Scene {
+    /// Lays out a picture of this size. Without one, the nodes stand in rows.
+    pub fn of(picture: Option<&Picture>, size: Point, setting: &Setting) -> Scene {
+        let mut scene = Scene { seats: vec![None; setting.names.len()], ..Scene::default() };
+        let mut room = Rect::from_corner(Point::default(), size).grown(-MARGIN);
+        let Some(picture) = picture else {
+            scene.seat_below(&setting.shown(|_| true), room, setting);
+            return scene;
+        };
+        if setting.has_caption {
+            room = scene.caption(setting.lang.either(&picture.caption(setting.names)), room);
+        }
+        match &picture.body {
+            Body::Grid(grid) => grid::lay_out(grid, room, setting, &mut scene),
+            _ => {}
+        }
+        scene
+    }
+
+    /// Gives a node a seat with its symbol.
+    pub fn seat(&mut self, node: NodeId, rect: Rect) {
+        if let Some(seat) = self.seats.get_mut(node.index()) {
+            *seat = Some(Seat { rect, disc: None });
+        }
+    }
+
+    /// Seats nodes in rows at the bottom of `room`, each with its summary beside it. Returns the room that is left.
+    pub fn seat_below(&mut self, nodes: &[NodeId], room: Rect, setting: &Setting) -> Rect {
+        const SUMMARY: f64 = 110.0;
+        const GAP: f64 = 8.0;
+        let Some(widest) = nodes.iter().map(|node| setting.seat_size(*node).x).reduce(f64::max) else { return room };
+        let fitting = |width: f64| ((room.size.x / width) as usize).clamp(1, nodes.len());
+        let has_summaries = nodes.len().div_ceil(fitting(widest + GAP + SUMMARY)) <= 2;
+        let across = fitting(widest + GAP + if has_summaries { SUMMARY } else { 0.0 });
+        let rows = nodes.len().div_ceil(across);
+        let across = nodes.len().div_ceil(rows);
+        let height = (SEAT + GAP).min(room.size.y / 3.0 / rows as f64);
+        let cell = point((room.size.x / across as f64).min(widest + GAP + 1.6 * SUMMARY), height);
+        let corner = room.at(0.5, 1.0).minus(point(cell.x * across as f64 / 2.0, height * rows as f64));
+        for (nth, node) in nodes.iter().enumerate() {
+            let left = corner.plus(point(cell.x * (nth % across) as f64, height * ((nth / across) as f64 + 0.5)));
+            let size = point(setting.seat_size(*node).x.min(cell.x), SEAT.min(height * 0.9));
+            let inset = if has_summaries { widest / 2.0 } else { cell.x / 2.0 };
+            self.seat(*node, Rect { middle: left.plus(point(inset, 0.0)), size });
+            if has_summaries && height >= HEIGHT {
+                let phrase = setting.summary(*node, cell.x - widest - 2.0 * GAP);
+                self.shapes.push(Shape::phrase(phrase, left.plus(point(widest + GAP, 0.0)), Align::Start));
+            }
+        }
+        Rect::from_corner(room.corner(), room.size.minus(point(0.0, height * rows as f64 + GAP)))
+    }
+
+    /// The bend of the link from one node to another, to its right. Within a column it goes round the nodes between them.
+    pub fn bend(&self, from: NodeId, to: NodeId) -> f64 {
+        let Some((from, to)) = self.rect(from).zip(self.rect(to)) else { return 0.0 };
+        let way = to.middle.minus(from.middle);
+        if way.x.abs() > 1.0 {
+            return 0.0;
+        }
+        (from.size.x + 2.0 * self.gutter * (0.35 + way.y.abs() / 400.0).min(1.0)).min(4.0 * self.gutter)
+            * way.y.signum()
+    }
+
+    /// The box of a node.
+    pub fn rect(&self, node: NodeId) -> Option<Rect> {
+        Some(self.seats.get(node.index())?.as_ref()?.rect)
+    }
+
+    /// The boxes of all words and values. Nothing should cover them.
+    pub fn labels(&self) -> impl Iterator<Item = Rect> {
+        self.shapes.iter().filter_map(Shape::label_rect)
+    }
+
+    /// Writes the caption at the top of `room`, and returns the room below. That does not depend on the text, so nothing jumps.
+    fn caption(&mut self, text: &str, room: Rect) -> Rect {
+        let lines = if room.size.x < ONE_LINE { 2 } else { 1 };
+        for (nth, line) in Font::Caption.wrapped(text, room.size.x, lines).into_iter().enumerate() {
+            let at = room.at(0.5, 0.0).plus(point(0.0, CAPTION_LINE * (nth as f64 + 0.3)));
+            self.shapes.push(Shape::text(line, at, Align::Middle, Font::Caption, Colour::Text));
+        }
+        room.below(CAPTION_LINE * lines as f64 + 6.0)
+    }
+}

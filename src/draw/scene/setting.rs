@@ -1,0 +1,69 @@
+//! What a layout needs to know beside the protocol's picture.
+
+use crate::draw::Language;
+use crate::draw::geometry::{Point, point};
+use crate::draw::metrics::Font;
+use crate::draw::phrase::{Phrase, Typesetter};
+use netsplit_scenario::NodeNow;
+use netsplit_sim::card::{Item, Row};
+use netsplit_sim::{Condition, NodeId};
+use netsplit_study::picture::internal::Symbol;
+
+/// The height of a node with its symbol, and its least width, in pixels.
+pub const SEAT: f64 = 44.0;
+
+/// The nodes of a run at this moment. All lists are by node.
+pub(crate) struct Setting<'a> {
+    pub names: &'a [String],
+    pub symbols: &'a [Symbol],
+    pub nodes: &'a [NodeNow],
+    /// The row that says most about each node: for a client, its request or the answer.
+    pub summaries: Vec<Option<&'a Row>>,
+    pub lang: Language,
+    /// Whether the picture writes its own caption.
+    pub has_caption: bool,
+}
+
+impl Setting<'_> {
+    /// Whether a node is in the picture.
+    pub fn shows(&self, node: NodeId) -> bool {
+        node.index() < self.names.len()
+    }
+    /// The nodes in the picture that pass a test.
+    pub fn shown(&self, test: impl Fn(NodeId) -> bool) -> Vec<NodeId> {
+        (0..self.names.len() as u16).map(NodeId).filter(|node| self.shows(*node) && test(*node)).collect()
+    }
+    pub fn name(&self, node: NodeId) -> &str {
+        self.names.get(node.index()).map_or("?", String::as_str)
+    }
+    pub fn symbol(&self, node: NodeId) -> Symbol {
+        self.symbols.get(node.index()).copied().unwrap_or_default()
+    }
+    pub fn is_down(&self, node: NodeId) -> bool {
+        self.nodes.get(node.index()).is_some_and(|now| now.condition == Condition::Down && now.latest.is_some())
+    }
+    /// The room that a node's symbol and name need.
+    pub fn seat_size(&self, node: NodeId) -> Point {
+        point((Font::Name.width(self.name(node)) + 14.0).clamp(SEAT, 2.5 * SEAT), SEAT)
+    }
+
+    /// As many of some items as fit into `room` pixels.
+    pub fn phrase(&self, items: &[Item], room: f64) -> Phrase {
+        self.typesetter().fitted(items, 0, false, None, room)
+    }
+    /// A node's summary, or nothing if it has none or that does not fit into `room` pixels.
+    pub fn summary(&self, node: NodeId, room: f64) -> Phrase {
+        let row = self.summaries.get(node.index()).copied().flatten().filter(|row| !row.items.is_empty());
+        let Some(row) = row else { return Phrase::default() };
+        let mut phrase = self.typesetter().phrase(&[Item::Note(row.label.clone())], None);
+        let items = self.typesetter().row(row, None, room - phrase.width - 5.0);
+        if items.is_cut || items.pieces.is_empty() {
+            return Some(self.typesetter().row(row, None, room)).filter(|bare| !bare.is_cut).unwrap_or_default();
+        }
+        phrase.append(items);
+        phrase
+    }
+    fn typesetter(&self) -> Typesetter<'_> {
+        Typesetter { names: self.names, lang: self.lang }
+    }
+}
