@@ -78,7 +78,7 @@ impl Played {
     pub fn lesson(text: &str) -> Result<Played, JsError> {
         let (read, aids) = lesson::read_with_aids(text)?;
         let mut session = lesson::begin(&read)?;
-        let steps = read.steps.iter().zip(&aids).map(|(step, aids)| take(step, aids, &mut *session));
+        let steps = read.steps.iter().zip(&aids).map(|(step, aids)| take(step, aids, &mut session));
         let steps = steps.collect::<Result<Value, JsError>>()?;
         let lesson =
             json!({ "title": pair(&read.title), "about": pair(&read.about), "minutes": read.minutes, "steps": steps });
@@ -111,11 +111,13 @@ impl Played {
 }
 
 /// Takes a step of a lesson, and returns its texts with the names that the nodes have in this run.
-fn take(step: &Step, aids: &Aids, session: &mut dyn Session) -> Result<Value, JsError> {
+fn take(step: &Step, aids: &Aids, run: &mut Box<dyn Session>) -> Result<Value, JsError> {
+    let session = &**run;
     let text = pair(&lesson::filled(&step.text, session));
     let answers: Vec<Bilingual> = step.answers.iter().map(|answer| lesson::filled(&answer.text, session)).collect();
     let end = session.cursor().time + LONGEST_STEP;
-    lesson::play(step, session, end)?;
+    lesson::play_with_aids(step, aids, run, end)?;
+    let session = &**run;
     let answers =
         answers.iter().zip(lesson::right(step, session)).zip(&aids.explanations).map(|((text, right), why)| {
             let why = why.as_ref().filter(|_| !right).map(|why| pair(&lesson::filled(why, session)));

@@ -98,6 +98,10 @@ impl Breakpoints {
     pub fn wait_no_more(&mut self) {
         self.awaited = None;
     }
+    /// Whether the step of a lesson waits for its end.
+    pub fn awaits_step(&self) -> bool {
+        self.awaited.is_some()
+    }
     /// When the step of a lesson ends, if that is known.
     pub fn due(&self) -> Option<Time> {
         self.awaited.as_ref()?.due

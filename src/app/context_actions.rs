@@ -311,7 +311,10 @@ pub(crate) fn asked(lab: &Lab, what: &Intervention<Tree>, language: Language) ->
             let (who, given) = (names(std::slice::from_ref(target)), given.collect::<Vec<_>>().join(" = "));
             format!("{who}: {} {given}", language.of(form.word))
         }
-        _ => language.of(word::SHOW_ME).to_owned(),
+        _ => match what.targets()[..] {
+            [target] => format!("{}: {}", one(target), language.of(faults::of(what).name)),
+            _ => language.of(faults::of(what).name).to_owned(),
+        },
     }
 }
 

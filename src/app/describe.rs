@@ -57,6 +57,9 @@ fn weight(lab: &Lab, id: EventId, row: &EventRow, plainly: bool) -> Option<u8> {
 /// An event as its heaviest line tells it, with the line's weight.
 fn tell(lab: &Lab, id: EventId, plainly: bool, language: Language) -> Option<(u8, String)> {
     let row = lab.session().trace().event(id)?;
+    if row.somewhere().is_some_and(|node| !lab.direction().shows_node(node)) {
+        return None;
+    }
     if lab.session().said(id).is_some() {
         return Some((0, event(lab, id, language)));
     }
@@ -205,7 +208,7 @@ pub(crate) fn event(lab: &Lab, id: EventId, language: Language) -> String {
             None => String::new(),
         },
         What::Fault(index) => match lab.session().trace().faults().get(index as usize) {
-            Some(done) => language.pick(fault_in_words(lab.session(), done)),
+            Some(done) => language.pick(lab.direction().renamed(&fault_in_words(lab.session(), done), lab.session())),
             None => String::new(),
         },
     }

@@ -1,7 +1,8 @@
 //! The time at which the open lesson ends, and with it the time line.
 
 use netsplit_sim::Time;
-use netsplit_study::lesson::{self, Bilingual, Lesson};
+use netsplit_study::lesson::internal::end_with_aids;
+use netsplit_study::lesson::{Aids, Bilingual, Lesson};
 
 /// Finding the end plays the whole lesson, so it is kept while the lesson's title stays the same.
 #[derive(Default)]
@@ -9,9 +10,9 @@ pub(crate) struct LessonEnd(Option<(Bilingual, Option<Time>)>);
 
 impl LessonEnd {
     /// Takes note of the lesson that is open, if one is.
-    pub fn follow(&mut self, open: Option<&Lesson>) {
-        if self.0.as_ref().map(|(title, _)| title) != open.map(|open| &open.title) {
-            self.0 = open.map(|open| (open.title.clone(), lesson::end(open)));
+    pub fn follow(&mut self, open: Option<(&Lesson, &[Aids])>) {
+        if self.0.as_ref().map(|(title, _)| title) != open.map(|(open, _)| &open.title) {
+            self.0 = open.map(|(open, aids)| (open.title.clone(), end_with_aids(open, aids)));
         }
     }
 

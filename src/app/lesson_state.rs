@@ -1,12 +1,17 @@
 //! The progress of a lesson: the current step, the user's prediction, and the outcome.
 
 use super::lab::Lab;
+use crate::locale::Language;
 use netsplit_scenario::file::FileError;
 use netsplit_scenario::{Refusal, link};
 use netsplit_sim::card::Quorum;
 use netsplit_sim::{EventId, NodeId};
+use netsplit_study::lesson::internal::Direction;
 use netsplit_study::lesson::{self, Aids, Attempt, Bilingual, Lesson, Picking, Step};
+use netsplit_text::{Words, words};
 use std::rc::Rc;
+
+const WENT_WRONG: Words = words("went wrong here", "这里出错了");
 
 /// A lesson as it was read.
 pub(crate) struct LessonFile {
@@ -38,6 +43,10 @@ impl LessonFile {
     pub fn title(&self) -> &Bilingual {
         &self.lesson.title
     }
+    /// The aids of each step.
+    pub fn aids(&self) -> &[Aids] {
+        &self.aids
+    }
 }
 
 /// The progress of a lesson.
@@ -50,7 +59,13 @@ pub(crate) struct LessonState {
     picked: Option<Picking>,
     /// What the step says of the run as it stood when the step began.
     text: Bilingual,
+    caption: Option<Bilingual>,
+    direction: Direction,
     marked: Vec<NodeId>,
+    /// The nodes that the step marks as wrong, each with its word.
+    wrong: Vec<(NodeId, Bilingual)>,
+    /// The latest event of each node when the step began.
+    latest: Vec<Option<EventId>>,
     guess: Option<usize>,
     outcome: Option<Outcome>,
 }
@@ -79,6 +94,8 @@ pub(crate) enum Task {
     Predict,
     /// To watch what happens.
     Watch,
+    /// To start the run again with other settings.
+    Rerun,
     /// Nothing: it is the last step.
     Done,
 }
@@ -86,7 +103,7 @@ pub(crate) enum Task {
 impl LessonState {
     /// Begins a lesson at one of its steps. What comes before is played as it is meant.
     pub fn begin(file: Rc<LessonFile>, place: usize) -> Result<(LessonState, Lab), Refusal> {
-        let (attempt, session) = Attempt::begin(file.lesson.clone(), place)?;
+        let (attempt, session) = Attempt::begin_with_aids(file.lesson.clone(), &file.aids, place)?;
         let mut lab = Lab::around(session);
         let mut state = LessonState {
             file,
@@ -94,7 +111,11 @@ impl LessonState {
             picking: None,
             picked: None,
             text: Bilingual::default(),
+            caption: None,
+            direction: Direction::default(),
             marked: Vec::new(),
+            wrong: Vec::new(),
+            latest: Vec::new(),
             guess: None,
             outcome: None,
         };
@@ -131,6 +152,32 @@ impl LessonState {
     pub fn text(&self) -> &Bilingual {
         &self.text
     }
+    /// The line above the picture. It is gone when the run leaves what the step is about.
+    pub fn caption(&self, lab: &Lab) -> Option<&Bilingual> {
+        self.caption.as_ref().filter(|_| self.is_on_course(lab))
+    }
+    /// What the picture shows.
+    pub fn direction(&self) -> &Direction {
+        &self.direction
+    }
+    /// The nodes that are marked as wrong, each with a word. If the step names none, it is the node at which an invariant
+    /// broke, in this step or in its last event before.
+    pub fn wrong(&self, lab: &Lab, language: Language) -> Vec<(NodeId, String)> {
+        if !self.wrong.is_empty() && self.is_on_course(lab) {
+            return self.wrong.iter().map(|(node, word)| (*node, language.either(word).to_owned())).collect();
+        }
+        let blamed = || {
+            let event = lab.alarm()?.event;
+            let node = lab.session().trace().event(event)?.somewhere()?;
+            (Some(event) >= *self.latest.get(node.index())?).then(|| (node, language.of(WENT_WRONG).to_owned()))
+        };
+        Vec::from_iter(blamed())
+    }
+    /// Whether the run is at a moment that the step speaks of.
+    fn is_on_course(&self, lab: &Lab) -> bool {
+        let (here, start) = (lab.cursor(), self.attempt.start());
+        if self.step().is_read() { here == start } else { here.events >= start.events && self.detour(lab).is_none() }
+    }
     /// The nodes that it speaks of.
     pub fn marked(&self) -> &[NodeId] {
         &self.marked
@@ -145,8 +192,12 @@ impl LessonState {
         self.outcome.as_ref()
     }
     /// The answer that was chosen in this step.
-    pub fn guess(&self) -> Option<&Bilingual> {
-        self.guess.map(|guess| &self.step().answers[guess].text)
+    pub fn guess(&self, lab: &Lab) -> Option<Bilingual> {
+        self.guess.map(|guess| self.answer(guess, lab))
+    }
+    /// One of the step's answers, with the lesson's names.
+    pub fn answer(&self, place: usize, lab: &Lab) -> Bilingual {
+        self.direction.renamed(&self.step().answers[place].text, lab.session())
     }
 
     /// What there is to do.
@@ -155,6 +206,7 @@ impl LessonState {
         match self.step() {
             _ if self.picking.as_ref().is_some_and(|picking| !picking.is_complete()) => Task::Pick,
             _ if self.attempt.is_finished() => Task::Done,
+            _ if self.aids().rerun.is_some() => Task::Rerun,
             step if step.is_read() => Task::Read,
             step if !step.deeds.is_empty() && !self.attempt.has_acted(lab.session()) => Task::Act,
             step if !step.answers.is_empty() && self.guess.is_none() && still => Task::Predict,
@@ -179,10 +231,10 @@ impl LessonState {
     /// The step is over: begins the next one.
     pub fn go_on(&mut self, lab: &mut Lab) {
         let right = lesson::right(self.step(), lab.session());
-        let answer = right.iter().position(|right| *right).map(|place| self.step().answers[place].text.clone());
+        let answer = right.iter().position(|right| *right).map(|place| self.answer(place, lab));
         self.outcome = self.guess.zip(answer).map(|(guess, answer)| {
             let why = self.aids().explanations[guess].as_ref().filter(|_| !right[guess]);
-            Outcome { right: right[guess], answer, explanation: why.map(|why| lesson::filled(why, lab.session())) }
+            Outcome { right: right[guess], answer, explanation: why.map(|why| self.direction.say(why, lab.session())) }
         });
         self.picked = self.picking.take();
         self.attempt.go_on(lab.session());
@@ -192,10 +244,20 @@ impl LessonState {
     /// A step begins: time stands still until somebody has read it.
     fn enter(&mut self, lab: &mut Lab) {
         let (step, session) = (self.attempt.step(), lab.session());
-        self.text = lesson::filled(&step.text, session);
+        let aids = &self.file.aids[self.attempt.place()];
+        self.direction = Direction::of(aids, session);
+        self.text = self.direction.say(&step.text, session);
+        self.caption = aids.caption.as_ref().map(|caption| self.direction.say(caption, session));
+        self.wrong.clear();
+        for (target, word) in &aids.wrong {
+            self.wrong.extend(lesson::nodes(target, session).into_iter().map(|node| (node, word.clone())));
+        }
+        self.latest = session.nodes().iter().map(|node| node.latest).collect();
         self.marked = step.look.iter().flat_map(|target| lesson::nodes(target, session)).collect();
+        self.marked.retain(|node| self.wrong.iter().all(|(wrong, _)| wrong != node));
         self.guess = None;
         self.picking = self.aids().pick.clone().map(Picking::new);
+        lab.open_on(self.aids().show.picture);
         let now = lab.cursor().time;
         lab.breakpoints.wait_for(step, step.until.clone(), now);
         lab.set_playing(false);

@@ -25,6 +25,7 @@ mod icons;
 mod import;
 mod keyboard;
 mod lab;
+mod lesson_action;
 mod lesson_end;
 mod lesson_state;
 mod metrics_state;

@@ -19,7 +19,8 @@ use super::why::WhyState;
 use crate::locale::word;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_study::internal::Conclusion;
-use netsplit_study::lesson::{Lesson, Picking};
+use netsplit_study::lesson::Picking;
+use netsplit_study::lesson::internal::Direction;
 use netsplit_study::picture::has_replicas;
 
 /// The run and the page around it.
@@ -132,7 +133,7 @@ impl State {
             self.ui.restore();
         }
     }
-    /// Keeps the compared branch at the same moment as the current run.
+    /// Keeps the compared branch at the same moment as the current run, and the run under the direction of its lesson.
     pub fn sync(&mut self) {
         let State { lab, compared, ui, editor, exercise_runner, .. } = self;
         exercise_runner.follow(editor.base());
@@ -140,7 +141,13 @@ impl State {
             *compared = None;
             ui.leave_comparison();
         }
-        self.lesson_end.follow(self.lesson.as_ref().map(|open| -> &Lesson { open.lesson() }));
+        self.lesson_end.follow(self.lesson.as_ref().map(|open| (&**open.lesson(), open.file.aids())));
+        let direction = match &self.lesson {
+            Some(lesson) => lesson.direction().clone(),
+            None if self.ui.welcome => Direction::without_figures(),
+            None => Direction::default(),
+        };
+        self.lab.direct(direction, self.ui.language);
     }
     /// A break point has stopped the run: says which.
     pub fn tell_break(&mut self, now: f64) {

@@ -25,6 +25,7 @@ pub mod surface;
 pub mod timeline;
 pub mod window;
 pub mod wording;
+mod wrong;
 
 pub use axis::Axis;
 pub use cluster::ClusterView;
@@ -38,6 +39,7 @@ pub use wording::Language;
 
 use netsplit_scenario::{Cursor, MailNow, NodeNow, Selection, Session};
 use netsplit_sim::{Condition, EventId, MsgId, MsgName, NodeId, Prominence, Time};
+use netsplit_study::lesson::internal::Direction;
 
 /// Something under the pointer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -117,6 +119,10 @@ impl<'a> Glance<'a> {
             lang: Language::default(),
         }
     }
+    /// What the nodes are called in the picture, by id.
+    pub(crate) fn names(&self) -> &'a [String] {
+        self.now.names.as_deref().unwrap_or(self.session.names())
+    }
 }
 
 /// The nodes and the messages in flight at the cursor, taken from the session once for all views and only when the
@@ -127,9 +133,27 @@ pub struct Now {
     cursor: Cursor,
     nodes: Vec<NodeNow>,
     mail: Vec<MailNow>,
+    direction: Direction,
+    /// What a lesson calls the nodes, if it renames any.
+    names: Option<Vec<String>>,
+    /// The nodes that a lesson marks as wrong, each with a word that says how.
+    pub(crate) wrong: Vec<(NodeId, String)>,
 }
 
 impl Now {
+    /// From the next [`Now::look`] on, has only what `direction` shows. True if that is another picture than before.
+    pub(crate) fn direct(&mut self, direction: &Direction, session: &dyn Session, lang: Language) -> bool {
+        let names = direction.names(session, |name| lang.either(name));
+        let changed = self.direction != *direction || self.names != names;
+        if changed {
+            (self.direction, self.names, self.seen) = (direction.clone(), names, None);
+        }
+        changed
+    }
+    /// What is shown of the run. Hidden nodes are still among [`Now::nodes`], so that ids stay indices.
+    pub(crate) fn direction(&self) -> &Direction {
+        &self.direction
+    }
     /// Brings it up to date. True if another event is the latest one than before.
     pub fn look(&mut self, session: &dyn Session) -> bool {
         self.cursor = session.cursor();
@@ -140,6 +164,11 @@ impl Now {
         self.seen = seen;
         self.nodes = session.nodes();
         self.mail = session.in_flight();
+        self.mail.retain(|mail| self.direction.shows_message(mail));
+        for face in self.nodes.iter_mut().filter_map(|node| node.face.as_mut()) {
+            face.headline = face.headline.filter(|_| self.direction.shows_figures());
+            face.ring = face.ring.filter(|_| self.direction.shows_timers());
+        }
         true
     }
     /// Forgets all, for another run.

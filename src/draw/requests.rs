@@ -47,6 +47,8 @@ pub(crate) fn request_row(request: &Request, time: Time, asked: &Asked) -> Row {
         }
         Some(_) => answer.items,
     };
+    // The answer need not repeat the row's label.
+    row.items.retain(|item| !matches!(item, Item::Note(note) if *note == row.label));
     row
 }
 

@@ -5,7 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { DIST, becomes, changed, faster, lab, settled, stands } from "./lab.mjs";
+import { DIST, becomes, changed, faster, lab, run, settled, stands } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -96,6 +96,47 @@ test("a wrong prediction gets its own explanation, and values look as they do in
     await faster(page);
     assert.match(await page.locator(".lesson-why").innerText(), why);
     assert.deepEqual([await violations(page), errors], [[], []]);
+  }
+});
+
+test("a step has a caption, names and marks in place of a banner, and its cure can be switched on", async () => {
+  const { page, errors } = await open("#lesson/stale-reads/7");
+  await panel(page).waitFor();
+  assert.equal(await page.locator("[data-caption]").innerText(), "n1 trusted its lease for too long");
+  assert.deepEqual([await task(page), await page.locator("[data-alarm]").count()], ["Rerun", 0]);
+  assert.deepEqual(await violations(page), []);
+  const stale = await run(page);
+  await page.getByRole("button", { name: "Ask a majority before each read" }).click();
+  await becomes(() => step(page), 8);
+  assert.match(await page.locator(".lesson-text").innerText(), /What will Bob get/);
+  const cured = await run(page);
+  assert.ok(cured.time < stale.time, "the run has started again");
+  await page.reload();
+  await becomes(async () => (await run(page)).hash, cured.hash);
+  await page.getByRole("button", { name: "Back", exact: true }).click();
+  await becomes(async () => (await run(page)).hash, stale.hash);
+  assert.deepEqual(errors, []);
+});
+
+test("while a step waits for an action, a click on the picture offers only that", async () => {
+  const { page, errors } = await open("#lesson/one-server/3");
+  await panel(page).waitFor();
+  await settled(page);
+  const [box, items] = [await page.locator("#cluster").boundingBox(), page.getByRole("menuitem")];
+  for (let place = 0; place < 81 && !(await items.count()); place++) {
+    await page.mouse.click(box.x + (box.width * ((place % 9) + 0.5)) / 9, box.y + (box.height * (Math.floor(place / 9) + 0.5)) / 9);
+    await settled(page);
+  }
+  assert.deepEqual(await items.allInnerTexts(), ["Crash Server"]);
+  await items.click();
+  await becomes(() => task(page), "Predict");
+  assert.deepEqual(errors, []);
+});
+
+test("on a telephone, the diagram or table that a step explains is in view with its text", async () => {
+  for (const [fragment, part] of [["#lesson/who-knew-what/4", "#space-time"], ["#lesson/split-brain/7", ".replicas"]]) {
+    const { page } = await open(fragment, NARROW);
+    for (const shown of [part, ".lesson-text"]) await page.locator(shown).waitFor();
   }
 });
 
@@ -208,7 +249,8 @@ test("the first screen tells of an election and a write without terms", async ()
       await changed(page, () => page.keyboard.press("ArrowRight"));
     }
   };
-  await stepUntil(written, /^x=20$/m);
+  assert.ok((await run(page)).time > 0, "it begins in the middle of a write");
+  await stepUntil(written, /^x=3$/m);
   await page.locator('[data-action="welcome-try"]').click();
   await page.locator(".board.space-time").waitFor();
   await stepUntil(told, /asks the others for votes/);

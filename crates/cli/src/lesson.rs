@@ -3,8 +3,9 @@
 use crate::args::LessonArgs;
 use crate::input::{self, InputError};
 use crate::{CommandError, ExitStatus};
-use netsplit_scenario::Session;
+use netsplit_scenario::{Refusal, Session};
 use netsplit_sim::{EventId, Span, Target, Time};
+use netsplit_study::lesson::internal::{Direction, unseen};
 use netsplit_study::lesson::{self, Aids, Bilingual, Lesson, NAMES, Picking, Step};
 use netsplit_study::transcript::Transcript;
 use std::io::Write;
@@ -36,10 +37,22 @@ pub fn lesson(how: &LessonArgs, out: &mut impl Write) -> Result<ExitStatus, Comm
     let mut session = lesson::begin(&lesson).map_err(InputError::from)?;
     let mut wrong = 0;
     for (number, (step, aids)) in (1..).zip(lesson.steps.iter().zip(&aids)) {
-        writeln!(out, "\n{number}. at {}: {}", session.cursor().time, say(&lesson::filled(&step.text, &*session)))?;
-        wrong += u32::from(!take(step, aids, &mut *session, &say, out)?);
+        let direction = Direction::of(aids, &*session);
+        writeln!(out, "\n{number}. at {}: {}", session.cursor().time, say(&direction.say(&step.text, &*session)))?;
+        if let Some(caption) = &aids.caption {
+            writeln!(out, "   caption: {}", say(&direction.say(caption, &*session)))?;
+        }
+        wrong += u32::from(!take(step, aids, &mut session, &say, out)?);
+    }
+    for it in unseen(&lesson, &aids).map_err(failed)? {
+        writeln!(out, "\nNEVER OCCURS, in `{}` of step {}: {}", it.key, it.place + 1, it.name)?;
+        wrong += 1;
     }
     Ok(if wrong == 0 { ExitStatus::Well } else { ExitStatus::Violated })
+}
+
+fn failed(refusal: Refusal) -> InputError {
+    InputError::Unknown(format!("this step's `do` action failed: {refusal}"))
 }
 
 fn unknown(name: &str) -> InputError {
@@ -55,10 +68,12 @@ fn read(name: &str, text: &str) -> Result<(Lesson, Vec<Aids>), CommandError> {
 fn take(
     step: &Step,
     aids: &Aids,
-    session: &mut dyn Session,
+    run: &mut Box<dyn Session>,
     say: &impl Fn(&Bilingual) -> String,
     out: &mut impl Write,
 ) -> Result<bool, CommandError> {
+    let session = &**run;
+    let direction = Direction::of(aids, session);
     let named = |target: &Target| {
         let nodes = lesson::nodes(target, session).into_iter();
         nodes.map(|node| session.names()[node.index()].clone()).collect::<Vec<_>>().join(", ")
@@ -71,8 +86,11 @@ fn take(
         writeln!(out, "   picked: {}", say(&picking.status(session)))?;
     }
     let (before, start) = (session.trace().len(), session.cursor().time);
-    let over = lesson::play(step, session, Time::ZERO + LONGEST)
-        .map_err(|refusal| InputError::Unknown(format!("this step's `do` action failed: {refusal}")))?;
+    let over = lesson::play_with_aids(step, aids, run, Time::ZERO + LONGEST).map_err(failed)?;
+    let session = &mut **run;
+    if let Some(rerun) = &aids.rerun {
+        writeln!(out, "   rerun: {}", say(&rerun.label))?;
+    }
     let transcript = Transcript::of(session);
     if !step.deeds.is_empty() {
         let here = session.cursor();
@@ -97,9 +115,14 @@ fn take(
     }
     let right = lesson::right(step, session);
     for ((answer, why), right) in step.answers.iter().zip(&aids.explanations).zip(&right) {
-        writeln!(out, "   {} {}", if *right { "right:" } else { "wrong:" }, say(&answer.text))?;
+        writeln!(
+            out,
+            "   {} {}",
+            if *right { "right:" } else { "wrong:" },
+            say(&direction.renamed(&answer.text, session))
+        )?;
         if let Some(why) = why.as_ref().filter(|_| !right) {
-            writeln!(out, "      {}", say(&lesson::filled(why, session)))?;
+            writeln!(out, "      {}", say(&direction.say(why, session)))?;
         }
     }
     let count = right.iter().filter(|right| **right).count();

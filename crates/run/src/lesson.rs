@@ -2,7 +2,8 @@
 
 use crate::model::Scenario;
 use crate::tree::Tree;
-use netsplit_sim::{Intervention, NodeId, Span, Target};
+use netsplit_protocols::picture::PictureKind;
+use netsplit_sim::{Intervention, NodeId, Span, Target, Time};
 use std::ops::Range;
 
 /// A text of a lesson. Its Chinese is the English if nobody has translated it.
@@ -70,6 +71,54 @@ pub struct Aids {
     pub table: bool,
     /// The two quorums that the reader picks, if the step asks for that.
     pub pick: Option<Pick>,
+    /// What the picture shows: the lesson's `[show]`, with the step's own keys in place of those.
+    pub show: Show,
+    /// The line above the picture, in place of the narration.
+    pub caption: Option<Bilingual>,
+    /// The nodes that are marked as wrong, each with a word that says how.
+    pub wrong: Vec<(Target, Bilingual)>,
+    /// The run that the next step goes on with, if that is another one.
+    pub rerun: Option<Rerun>,
+}
+
+/// What the picture of a step shows. The default is the cards, with nothing left out.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Show {
+    /// The picture.
+    pub picture: PictureKind,
+    /// The only nodes that are shown. A role means those who have it when the step begins.
+    pub nodes: Option<Vec<Target>>,
+    /// The only rows of cards that are shown, by their English labels.
+    pub rows: Option<Vec<String>>,
+    /// The only types of messages that are shown.
+    pub messages: Option<Vec<String>>,
+    /// The only quorums that are shown, each by a value or an English word of its caption.
+    pub quorums: Option<Vec<String>>,
+    /// Whether terms, indices and other figures are left out.
+    pub hides_figures: bool,
+    /// Whether the bars of timers are left out.
+    pub hides_timers: bool,
+    /// Whether the words for roles are left out.
+    pub hides_roles: bool,
+    /// What nodes are called.
+    pub names: Vec<(NodeId, Bilingual)>,
+    /// What the site of a node is called, and its side of a partition.
+    pub places: Vec<(NodeId, Bilingual)>,
+}
+
+/// Starts the run of a lesson again with other settings, so that the reader sees a cure work.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Rerun {
+    /// The text of the button.
+    pub label: Bilingual,
+    /// The lesson's scenario with the settings and bugs of this rerun and of those before it.
+    pub scenario: Scenario,
+    /// The time at which the next step begins. The actions up to then are replayed.
+    pub at: Time,
+    /// Whether the later actions are replayed too, as the run comes to them.
+    pub replays_later: bool,
 }
 
 /// Asks the reader to pick two quorums.

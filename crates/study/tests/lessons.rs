@@ -3,26 +3,29 @@
 use netsplit_run::{Progress, Session, Tree};
 use netsplit_sim::card::{self, Value};
 use netsplit_sim::{Intervention, Link, Manner, NodeId, Ratio, Span, Target, Time};
-use netsplit_study::lesson::{self, Attempt, Lesson, NAMES, Picking, Piece, Step};
+use netsplit_study::lesson::internal::Direction;
+use netsplit_study::lesson::{self, Aids, Attempt, Lesson, NAMES, Picking, Piece, Step};
 use netsplit_study::picture;
 use std::rc::Rc;
 
 /// Nobody waits longer than this for a step to end.
 const LONGEST: Span = Span::secs(60);
 
-fn lessons() -> impl Iterator<Item = (&'static str, Lesson)> {
+fn lessons() -> impl Iterator<Item = (&'static str, Lesson, Vec<Aids>)> {
     NAMES.iter().map(|name| {
         let text = lesson::text(name).expect("a lesson that is named is there");
-        (*name, lesson::read(text).unwrap_or_else(|error| panic!("{name}: {error}")))
+        let (lesson, aids) = lesson::read_with_aids(text).unwrap_or_else(|error| panic!("{name}: {error}"));
+        (*name, lesson, aids)
     })
 }
 
 #[test]
 fn every_step_ends_and_every_question_has_one_right_answer() {
-    for (name, lesson) in lessons() {
+    for (name, lesson, aids) in lessons() {
         let mut session = lesson::begin(&lesson).expect("it can be played");
-        for (number, step) in (1..).zip(&lesson.steps) {
-            let over = lesson::play(step, &mut *session, Time::ZERO + LONGEST).expect("its deed is possible");
+        for (number, (step, aids)) in (1..).zip(lesson.steps.iter().zip(&aids)) {
+            let over =
+                lesson::play_with_aids(step, aids, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
             assert!(over.is_some() || step.is_read(), "{name}: step {number} never ends");
             let right = lesson::right(step, &*session).into_iter().filter(|right| *right).count();
             assert_eq!(right, usize::from(!step.answers.is_empty()), "{name}: right answers of step {number}");
@@ -32,22 +35,26 @@ fn every_step_ends_and_every_question_has_one_right_answer() {
 
 #[test]
 fn every_text_is_there_in_both_languages_and_names_only_roles_that_somebody_has() {
-    for (name, lesson) in lessons() {
+    for (name, lesson, aids) in lessons() {
         let mut session = lesson::begin(&lesson).expect("it can be played");
         let texts = [&lesson.title, &lesson.about].into_iter().chain(lesson.steps.iter().map(|step| &step.text));
+        let texts = texts.chain(aids.iter().flat_map(|aids| {
+            let words = aids.wrong.iter().map(|(_, word)| word);
+            aids.caption.iter().chain(aids.rerun.iter().map(|rerun| &rerun.label)).chain(words)
+        }));
         for text in texts.chain(lesson.steps.iter().flat_map(|step| &step.answers).map(|answer| &answer.text)) {
             let translated = text.zh.chars().any(|letter| ('一'..='龥').contains(&letter));
             let has_words = text.en.contains(' ') && text.en.contains(char::is_alphabetic);
             assert!(translated || !has_words, "{name}: nobody has translated {:?}", text.en);
         }
-        for step in &lesson.steps {
-            for text in [&step.text.en, &step.text.zh] {
+        for (step, aids) in lesson.steps.iter().zip(&aids) {
+            for text in aids.caption.iter().chain([&step.text]).flat_map(|text| [&text.en, &text.zh]) {
                 for role in text.split('{').skip(1).filter_map(|rest| rest.split('}').next()) {
                     let role = Target::Role(role.to_owned());
                     assert!(!lesson::nodes(&role, &*session).is_empty(), "{name}: nobody is {role:?} in {text:?}");
                 }
             }
-            lesson::play(step, &mut *session, Time::ZERO + LONGEST).expect("its deed is possible");
+            lesson::play_with_aids(step, aids, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
         }
     }
 }
@@ -58,7 +65,7 @@ fn every_wrong_answer_has_its_own_explanation_in_both_languages() {
         let (lesson, aids) = lesson::read_with_aids(lesson::text(name).expect("it is there")).expect("a lesson");
         let mut session = lesson::begin(&lesson).expect("it can be played");
         for (number, (step, aids)) in (1..).zip(lesson.steps.iter().zip(&aids)) {
-            lesson::play(step, &mut *session, Time::ZERO + LONGEST).expect("its deed is possible");
+            lesson::play_with_aids(step, aids, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
             let mut seen = Vec::new();
             for (_, why) in lesson::right(step, &*session).iter().zip(&aids.explanations).filter(|(right, _)| !**right)
             {
@@ -70,12 +77,15 @@ fn every_wrong_answer_has_its_own_explanation_in_both_languages() {
     }
 }
 
-/// The words of all cards, requests and messages.
-fn shown(session: &dyn Session) -> Vec<String> {
+/// The words of the cards, requests and messages that a step shows.
+fn shown(session: &dyn Session, direction: &Direction) -> Vec<String> {
     let names = session.names();
-    let mut texts: Vec<_> = picture::cards(session).iter().map(|card| card.text(names)).collect();
-    texts.extend(picture::in_flight(session, &|_| true).iter().map(|(_, content)| content.text(names)));
-    for request in picture::requests(session) {
+    let cards = (0..).zip(picture::cards(session)).filter(|(node, _)| direction.shows_node(NodeId(*node)));
+    let mut texts: Vec<_> = cards.map(|(_, card)| card::Card::new(direction.rows(&card.rows)).text(names)).collect();
+    let mail = session.in_flight();
+    let is_shown = |id| mail.iter().any(|mail| mail.id == id && direction.shows_message(mail));
+    texts.extend(picture::in_flight(session, &is_shown).iter().map(|(_, content)| content.text(names)));
+    for request in picture::requests(session).into_iter().filter(|request| direction.shows_node(request.node)) {
         texts.push(request.asked.text(names));
         texts.extend(request.answer.map(|(items, _)| card::text(&items, names)));
     }
@@ -90,13 +100,15 @@ fn values(text: &str) -> Vec<Value> {
 /// The last step is left out: it suggests values to try.
 #[test]
 fn every_value_that_a_step_names_is_in_its_picture() {
-    for (name, lesson) in lessons() {
+    for (name, lesson, aids) in lessons() {
         let mut session = lesson::begin(&lesson).expect("it can be played");
-        for (number, step) in (1..).zip(&lesson.steps[..lesson.steps.len() - 1]) {
-            let mut words = shown(&*session);
-            lesson::play(step, &mut *session, Time::ZERO + LONGEST).expect("its deed is possible");
-            words.extend(shown(&*session));
-            for value in values(&step.text.en).into_iter().chain(values(&step.text.zh)) {
+        for (number, (step, aids)) in (1..).zip(lesson.steps[..lesson.steps.len() - 1].iter().zip(&aids)) {
+            let direction = Direction::of(aids, &*session);
+            let mut words = shown(&*session, &direction);
+            lesson::play_with_aids(step, aids, &mut session, Time::ZERO + LONGEST).expect("its deed is possible");
+            words.extend(shown(&*session, &direction));
+            let texts = aids.caption.iter().chain([&step.text]);
+            for value in texts.flat_map(|text| [&text.en, &text.zh]).flat_map(|text| values(text)) {
                 let is_shown = words.iter().any(|word| word.trim_end_matches('?') == value.to_string());
                 assert!(is_shown, "{name}, step {number}: {value} is not among {words:?}");
             }
@@ -158,15 +170,20 @@ fn take(attempt: &Attempt, session: &mut dyn Session) -> bool {
 
 #[test]
 fn whoever_follows_a_lesson_is_never_warned() {
-    for (name, lesson) in lessons() {
-        let (mut attempt, mut session) = Attempt::begin(Rc::new(lesson), 0).expect("it can be played");
+    for (name, lesson, aids) in lessons() {
+        let lesson = Rc::new(lesson);
+        let begin = |place| Attempt::begin_with_aids(lesson.clone(), &aids, place).expect("it can be played");
+        let (mut attempt, mut session) = begin(0);
         while !attempt.is_finished() {
             let at = format!("{name}, step {}", attempt.place() + 1);
             assert!(!attempt.has_acted(&*session), "{at}");
             assert!(take(&attempt, &mut *session), "{at}");
             assert_eq!(attempt.has_acted(&*session), !attempt.step().deeds.is_empty(), "{at}");
             assert_eq!((attempt.detour(&*session), attempt.is_overdue(&*session)), (None, false), "{at}");
-            attempt.go_on(&*session);
+            match aids[attempt.place()].rerun {
+                Some(_) => (attempt, session) = begin(attempt.place() + 1),
+                None => attempt.go_on(&*session),
+            }
         }
     }
 }
@@ -188,19 +205,21 @@ fn wrong_actions(step: &Step, session: &dyn Session) -> Vec<Intervention<Tree>> 
 #[test]
 fn after_a_wrong_action_the_warning_stays_and_a_step_that_hangs_has_a_way_back() {
     let mut hung = 0;
-    for (name, lesson) in lessons() {
+    for (name, lesson, aids) in lessons() {
         let lesson = Rc::new(lesson);
-        let begin = |place| Attempt::begin(lesson.clone(), place).expect("it can be played");
+        let begin = |place| Attempt::begin_with_aids(lesson.clone(), &aids, place).expect("it can be played");
         for place in 0..lesson.steps.len() - 1 {
             for wrong in wrong_actions(&lesson.steps[place], &*begin(place).1) {
                 let (mut attempt, mut session) = begin(place);
                 let at = format!("{name}, {wrong:?} in step {}", place + 1);
                 let event = session.intervene(wrong).unwrap_or_else(|refusal| panic!("{at}: {refusal}"));
-                while !attempt.is_finished() && take(&attempt, &mut *session) {
+                // A rerun forgets what the reader did.
+                let goes_on = |attempt: &Attempt| !attempt.is_finished() && aids[attempt.place()].rerun.is_none();
+                while goes_on(&attempt) && take(&attempt, &mut *session) {
                     assert!(attempt.detour(&*session) >= Some(event), "{at}: no warning in {}", attempt.place() + 1);
                     attempt.go_on(&*session);
                 }
-                if !attempt.is_finished() {
+                if goes_on(&attempt) {
                     hung += 1;
                     assert!(attempt.is_overdue(&*session) && attempt.detour(&*session).is_some(), "{at}");
                     let (again, mut session) = begin(attempt.place());
@@ -228,7 +247,7 @@ fn a_step_asks_for_its_action_once_and_for_one_node() {
 
 #[test]
 fn lessons_come_after_those_that_they_build_on() {
-    for (place, (name, lesson)) in lessons().enumerate() {
+    for (place, (name, lesson, _)) in lessons().enumerate() {
         for earlier in &lesson.after {
             assert!(NAMES[..place].contains(&earlier.as_str()), "{name} comes before {earlier}");
         }
@@ -250,6 +269,17 @@ fn a_mistake_in_a_lesson_is_told_where_it_stands() {
         ("pick = { among = 'sever', size = 3 }", 7, "server"),
         ("answers = [{ text = 'Yes', right = 'event', why-zh = '因为' }]\nuntil = 'event'", 7, "why"),
         ("untill = 'event'", 7, "until"),
+        ("show = { picture = 'wheel' }", 7, "cards, ruler, ring"),
+        ("show = { nodes = ['n9'] }", 7, "n1 to n5"),
+        ("show = { nodes = [] }", 7, "must name a node"),
+        ("show = { row = ['log'] }", 7, "did you mean rows"),
+        ("show = { names = { n9 = 'Paris' } }", 7, "n1 to n5"),
+        ("wrong = { king = 'stale' }", 7, "leader"),
+        ("caption-zh = '看'", 5, "caption"),
+        ("rerun = { text = 'Cure', bugs = ['no-such-bug'] }", 7, "no-such-bug"),
+        ("rerun = { text = 'Cure', config = { hartbeat = '1ms' } }", 7, "heartbeat"),
+        ("rerun = { text = 'Cure', at = '1000s' }", 7, "after the end"),
+        ("rerun = { text = 'Cure' }\nfor = '1ms'", 8, "both `rerun` and `for`"),
     ] {
         let error = lesson::read(&text(step)).expect_err(step);
         assert!(error.line == line && error.message.contains(told), "{step}: {error}");

@@ -9,6 +9,7 @@ mod current_request;
 mod explanations;
 mod find;
 mod golden;
+mod lesson_direction;
 mod lessons;
 mod levels;
 mod liars;

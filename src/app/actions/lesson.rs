@@ -186,7 +186,7 @@ pub(crate) fn back(app: &App) {
     move_by(app, -1);
 }
 
-/// Goes on to the next step without waiting for this one to end.
+/// Goes on to the next step without waiting for this one to end. After a step with a rerun, that begins the new run.
 pub(crate) fn skip(app: &App) {
     move_by(app, 1);
 }

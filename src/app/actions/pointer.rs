@@ -2,6 +2,7 @@
 
 use super::{compare, edit, lesson, run};
 use crate::app::handle::App;
+use crate::app::lesson_action;
 use crate::app::stage::{Board, Gesture};
 use crate::app::ui::Menu;
 use crate::draw::Thing;
@@ -138,7 +139,10 @@ fn open_menu(app: &App, thing: Thing, event: &MouseEvent) {
         _ => None,
     };
     let (x, y) = beside.unwrap_or((f64::from(event.client_x()), f64::from(event.client_y())));
-    run::select(app, Some(thing));
+    // A selection would open the inspector, with all its actions.
+    if lesson_action::awaited(&app.state(), thing).is_none() {
+        run::select(app, Some(thing));
+    }
     if !matches!(thing, Selection::Event(_)) {
         app.change(|state| {
             // A message would be gone before one has chosen what to do with it.

@@ -22,6 +22,7 @@ pub(crate) fn click(app: &App, on: bool) {
     match (task, on) {
         (Some(Task::Pick), true) => lesson::pick_rest(app),
         (Some(Task::Act), true) => lesson::show_how(app),
+        (Some(Task::Rerun), true) => lesson::skip(app),
         (Some(Task::Predict), true) => lesson::play(app),
         (Some(Task::Read | Task::Watch), true) => lesson::go_on(app),
         (Some(Task::Done), true) => {}

@@ -3,7 +3,7 @@
 mod playing;
 
 use super::breakpoints::Breakpoints;
-use crate::draw::{CutLine, Showing};
+use crate::draw::{CutLine, Language, Showing};
 use netsplit_exchange::{Export, ExportFormat};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_protocols::{About, Role};
@@ -14,6 +14,7 @@ use netsplit_scenario::open::{self, Verdict};
 use netsplit_scenario::session::{Cursor, NodeNow, Session};
 use netsplit_scenario::{Refusal, Scenario, Tree, Unplayable, file};
 use netsplit_sim::{EventId, Intervention, MsgId, MsgName, NodeId, Planned, Prominence, Span, Time, Violation};
+use netsplit_study::lesson::internal::Direction;
 use netsplit_study::moments::key_time;
 use netsplit_study::picture::internal::{opening, own_kind};
 
@@ -85,6 +86,9 @@ pub(crate) struct Lab {
     pub speed: usize,
     /// What the link showed that the run was opened from.
     pub standing: Standing,
+    /// What a lesson shows of the run, and what it calls the nodes in the page's language.
+    direction: Direction,
+    names: Option<Vec<String>>,
     playing: bool,
     /// Time stands still while somebody chooses what to do.
     held: bool,
@@ -155,6 +159,8 @@ impl Lab {
             editing: false,
             speed: NORMAL,
             standing: Standing::Fresh,
+            direction: Direction::default(),
+            names: None,
             playing: false,
             held: false,
             dismissed: Vec::new(),
@@ -163,6 +169,10 @@ impl Lab {
         }
     }
 
+    /// Shows a picture, and offers it first.
+    pub fn open_on(&mut self, picture: PictureKind) {
+        (self.picture, self.opening) = (picture, picture);
+    }
     /// The pictures to choose from: the one that the run opens on first.
     pub fn pictures(&self) -> Vec<PictureKind> {
         let others = self.own_picture.into_iter().chain([PictureKind::Cards]).filter(|kind| *kind != self.opening);
@@ -196,9 +206,22 @@ impl Lab {
     pub fn capabilities(&self) -> Capabilities {
         Capabilities::of(self.session.scenario())
     }
-    /// A node's name.
+    /// Shows only what `direction` shows, under its names.
+    pub fn direct(&mut self, direction: Direction, language: Language) {
+        self.names = direction.names(&*self.session, |name| language.either(name));
+        self.direction = direction;
+    }
+    /// What is shown of the run.
+    pub fn direction(&self) -> &Direction {
+        &self.direction
+    }
+    /// What the nodes are called on the page, by id. Conditions and files use the session's names.
+    pub fn names(&self) -> &[String] {
+        self.names.as_deref().unwrap_or(self.session.names())
+    }
+    /// What a node is called on the page.
     pub fn name(&self, node: NodeId) -> &str {
-        self.session.names().get(node.index()).map_or("?", String::as_str)
+        self.names().get(node.index()).map_or("?", String::as_str)
     }
     /// How many links there are.
     pub fn links(&self) -> usize {

@@ -71,6 +71,8 @@ impl Lab {
                     self.playing = false;
                     return;
                 }
+                // A lesson marks it in the picture, and its step says where the run stops.
+                Progress::Violated if self.breakpoints.awaits_step() => {}
                 Progress::Violated => {
                     self.playing = false;
                     self.selection = self.cursor().latest().map(Selection::Event);

@@ -158,7 +158,7 @@ fn draw(app: &App, history: &[OpNow], places: &[usize], language: Language) -> H
 fn op_row(app: &App, lab: &Lab, op: &OpNow, language: Language, at: usize, count: usize) -> Html {
     let (app, event) = (app.clone(), op.answer.as_ref().map_or(op.invoked.0, |(event, ..)| *event));
     let onclick = Callback::from(move |_: MouseEvent| run::go_to(&app, event));
-    let items = Items { names: lab.session().names(), language };
+    let items = Items { names: lab.names(), language };
     let (asked, answer) = picture::operation(lab.session(), op);
     let answer = match answer.zip(op.answer.as_ref()) {
         Some((answer, (_, when, _))) => {

@@ -22,13 +22,15 @@ pub(super) struct Contents<'a> {
 
 impl<'a> Contents<'a> {
     pub fn of(lab: &'a Lab, language: Language) -> Contents<'a> {
-        Contents { lab, items: Items { names: lab.session().names(), language } }
+        Contents { lab, items: Items { names: lab.names(), language } }
     }
 
     /// A node's card with at most `most` items in a row, and its last request if the card shows that. `asked` says which
     /// answer the checker blames.
     pub fn node(&self, node: NodeId, requests: &[Request], asked: &Asked, most: usize) -> Html {
         let mut card = picture::card_of(self.lab.session(), node);
+        card.rows = self.lab.direction().rows(&card.rows);
+        card.shows_requests &= self.lab.direction().shows_requests();
         let part = self.lab.session().parts().get(node.index()).and_then(|part| self.lab.about().parts.get(*part));
         let shows_requests = card.shows_requests || part.is_some_and(|part| part.name == "client");
         if let Some(request) = requests.iter().find(|request| request.node == node).filter(|_| shows_requests) {

@@ -14,7 +14,7 @@ use crate::app::lab::Lab;
 use crate::app::lesson_state::{LessonState, Outcome, Task};
 use crate::locale::{Language, word};
 use netsplit_sim::NodeId;
-use netsplit_study::lesson::{Answer, Bilingual, NAMES, Picking, Piece, pieces, plain};
+use netsplit_study::lesson::{Bilingual, NAMES, Picking, Piece, pieces, plain};
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 
@@ -52,8 +52,8 @@ pub(super) fn LessonPanel() -> Html {
                 { for lesson.outcome().map(|outcome| told(outcome, language)) }
                 <div class="lesson-text">{ prose(lesson.text(), language) }</div>
             </div>
-            { for lesson.guess().map(|guess| html! {
-                <p class="faint">{ language.pick(word::your_guess(plain(language.either(guess)))) }</p>
+            { for lesson.guess(lab).map(|guess| html! {
+                <p class="faint">{ language.pick(word::your_guess(in_words(&guess, language))) }</p>
             }) }
             { for lesson.picking.as_ref().map(|picking| picker(&app, picking, lab, language)) }
             { to_do(&app, lesson, lab, task, language) }
@@ -80,8 +80,13 @@ fn prose(text: &Bilingual, language: Language) -> Html {
     paragraphs(language.either(text), &|line| with_values(line, language))
 }
 
+/// A text without its markup, to stand in a sentence.
+pub(super) fn in_words(text: &Bilingual, language: Language) -> String {
+    plain(language.either(text)).replace('`', "")
+}
+
 /// A line whose values look as they do in the picture.
-fn with_values(text: &str, language: Language) -> Html {
+pub(super) fn with_values(text: &str, language: Language) -> Html {
     if text.len() > LONGEST_MARKUP {
         return html! { { text } };
     }
@@ -100,14 +105,14 @@ fn picker(app: &App, picking: &Picking, lab: &Lab, language: Language) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| lesson::pick(&app, node));
         let name = lab.session().names().get(node.index()).cloned().unwrap_or_default();
         html! {
-            <button type="button" class="button" {onclick} data-pick={name.clone()} aria-pressed={picking.has(node).to_string()}>
-                { name }
+            <button type="button" class="button" {onclick} data-pick={name} aria-pressed={picking.has(node).to_string()}>
+                { lab.name(node) }
             </button>
         }
     };
     html! {
         <div class="lesson-do lesson-pick" role="group" aria-labelledby="lesson-picked">
-            <p id="lesson-picked" role="status">{ language.pick(picking.status(lab.session())) }</p>
+            <p id="lesson-picked" role="status">{ language.pick(lab.direction().renamed(&picking.status(lab.session()), lab.session())) }</p>
             if !picking.is_complete() { { for picking.among().iter().map(one) } }
         </div>
     }
@@ -115,7 +120,7 @@ fn picker(app: &App, picking: &Picking, lab: &Lab, language: Language) -> Html {
 
 /// What came of a prediction.
 fn told(outcome: &Outcome, language: Language) -> Html {
-    let answer = plain(language.either(&outcome.answer));
+    let answer = in_words(&outcome.answer, language);
     let (class, sign, text) = match outcome.right {
         true => ("outcome good", Icon::Check, word::guess_right(answer)),
         false => ("outcome other", Icon::Close, word::guess_wrong(answer)),
@@ -129,18 +134,23 @@ fn told(outcome: &Outcome, language: Language) -> Html {
 }
 
 fn to_do(app: &App, lesson: &LessonState, lab: &Lab, task: Task, language: Language) -> Html {
-    let lead = |sign: Icon, word: Words, act: fn(&App)| {
+    let labelled = |sign: Icon, label: &str, act: fn(&App)| {
         html! {
             <button type="button" id={LEAD} class="button primary" onclick={on(app, act)} data-action="lesson-lead">
-                { icon(sign) }<span>{ language.of(word) }</span>
+                { icon(sign) }<span>{ label }</span>
             </button>
         }
     };
+    let lead = |sign: Icon, word: Words, act: fn(&App)| labelled(sign, language.of(word), act);
     let inside = match task {
         Task::Read => lead(Icon::StepOn, word::NEXT_STEP, lesson::go_on),
         Task::Watch if lab.playing() => lead(Icon::Pause, word::PAUSE_RUN, lesson::go_on),
         Task::Watch => lead(Icon::Play, word::PLAY_RUN, lesson::go_on),
         Task::Pick => lead(Icon::Target, word::SHOW_ME, lesson::pick_rest),
+        Task::Rerun => {
+            let label = lesson.aids().rerun.as_ref().map_or("", |rerun| language.either(&rerun.label));
+            labelled(Icon::Restart, label, lesson::skip)
+        }
         Task::Act => html! {
             <>
                 <p class="faint">{ language.of(word::ACT_HOW) }</p>
@@ -148,7 +158,7 @@ fn to_do(app: &App, lesson: &LessonState, lab: &Lab, task: Task, language: Langu
             </>
         },
         Task::Predict => html! {
-            <>{ for lesson.step().answers.iter().enumerate().map(|it| answer(app, it, language)) }</>
+            <>{ for (0..lesson.step().answers.len()).map(|place| answer(app, place, &lesson.answer(place, lab), language)) }</>
         },
         Task::Done => next(app, lesson, language),
     };
@@ -161,7 +171,7 @@ fn to_do(app: &App, lesson: &LessonState, lab: &Lab, task: Task, language: Langu
     }
 }
 
-fn answer<C>(app: &App, (place, answer): (usize, &Answer<C>), language: Language) -> Html {
+fn answer(app: &App, place: usize, text: &Bilingual, language: Language) -> Html {
     let onclick = {
         let app = app.clone();
         Callback::from(move |_: MouseEvent| lesson::choose(&app, place))
@@ -169,7 +179,7 @@ fn answer<C>(app: &App, (place, answer): (usize, &Answer<C>), language: Language
     let id = (place == 0).then_some(LEAD);
     html! {
         <button type="button" {id} class="button" {onclick} data-answer={place.to_string()}>
-            <span>{ with_values(language.either(&answer.text), language) }</span>
+            <span>{ with_values(language.either(text), language) }</span>
         </button>
     }
 }

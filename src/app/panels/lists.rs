@@ -3,6 +3,7 @@
 use super::bands::Bands;
 use super::contents::Contents;
 use super::controls::roving;
+use super::items::outcome;
 use super::selection::role_word;
 use crate::app::actions::{interventions, run};
 use crate::app::browser;
@@ -31,15 +32,18 @@ const MOST_ITEMS: usize = 6;
 pub(crate) fn nodes(app: &App) -> Html {
     let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
-    let nodes = lab.session().nodes();
-    let count = nodes.len().min(MOST);
+    let mut nodes = lab.session().nodes();
     let bands = Bands::of(lab, &nodes);
+    nodes.retain(|node| lab.direction().shows_node(node.id));
+    let count = nodes.len().min(MOST);
+    let wrong = state.lesson.as_ref().map(|lesson| lesson.wrong(lab, language)).unwrap_or_default();
     let (contents, asked) = (Contents::of(lab, language), state.consistency.as_promised());
     let requests = (count <= MOST_CARDS).then(|| picture::requests(lab.session()));
     let rows = nodes.iter().take(MOST).enumerate().map(|(at, node)| {
         let band = bands.as_ref().map(|bands| bands.row(node)).unwrap_or_default();
         let card = requests.as_ref().map(|requests| contents.node(node.id, requests, asked, MOST_ITEMS));
-        html! { <li class="node-row">{ node_row(app, lab, node, language, (at, count), band) }{ for card }</li> }
+        let wrong = wrong.iter().filter(|(id, _)| *id == node.id).map(|(_, word)| outcome(false, word));
+        html! { <li class="node-row">{ node_row(app, lab, node, language, (at, count), band) }{ for card }{ for wrong }</li> }
     });
     html! {
         <>
@@ -60,6 +64,7 @@ fn node_row(app: &App, lab: &Lab, node: &NodeNow, language: Language, (at, count
         (Condition::Down, _) if node.latest.is_none() => ("down", language.of(word::IS_NOT_STARTED).to_owned()),
         (Condition::Down, _) => ("down", language.of(word::IS_DOWN).to_owned()),
         (Condition::Paused, _) => ("paused", language.of(word::IS_PAUSED).to_owned()),
+        (Condition::Up, Some(face)) if !lab.direction().shows_roles() => (tone(face.prominence), String::new()),
         (Condition::Up, Some(face)) => (tone(face.prominence), role_word(lab, face.role, language)),
         (Condition::Up, None) => ("plain", String::new()),
     };
@@ -69,8 +74,10 @@ fn node_row(app: &App, lab: &Lab, node: &NodeNow, language: Language, (at, count
     };
     let letter = face.and_then(|face| lab.role(face.role)).map_or("", |role| role.letter);
     let letter = if node.condition == Condition::Up { letter } else { "" };
-    let figure =
-        face.and_then(|face| face.headline).map(|(name, value)| format!("{} {value}", language.of(label(name))));
+    let figure = face
+        .and_then(|face| face.headline)
+        .filter(|_| lab.direction().shows_figures())
+        .map(|(name, value)| format!("{} {value}", language.of(label(name))));
     let select = {
         let app = app.clone();
         Callback::from(move |_: MouseEvent| {
@@ -88,7 +95,7 @@ fn node_row(app: &App, lab: &Lab, node: &NodeNow, language: Language, (at, count
         <>
             <input type="checkbox" {checked} onchange={gather}
                 aria-label={language.pick(word::gather_node(lab.name(id)))} />
-            <button type="button" class="row" onclick={select} onkeydown={roving(at, count)} data-node={lab.name(id).to_owned()}
+            <button type="button" class="row" onclick={select} onkeydown={roving(at, count)} data-node={lab.session().names()[id.index()].clone()}
                 data-role={face.map_or("", |face| face.role)} data-condition={tone} data-manner={node.manner.turning()}>
                 <span class={classes!("badge", tone)} aria-hidden="true">{ letter }</span>
                 <span class="row-name">{ lab.name(id) }</span>
@@ -150,7 +157,7 @@ fn network(app: &App, lab: &Lab, language: Language) -> Html {
 fn sides(lab: &Lab) -> Option<String> {
     let sides = &lab.session().network().sides;
     let last = *sides.iter().max()?;
-    let names = lab.session().names();
+    let names = lab.names();
     let side = |side: u16| {
         let on = names.iter().enumerate().filter(|(at, _)| sides.get(*at).copied().unwrap_or(0) == side);
         on.map(|(_, name)| name.as_str()).collect::<Vec<_>>().join(", ")
@@ -160,7 +167,8 @@ fn sides(lab: &Lab) -> Option<String> {
 }
 
 fn mail(app: &App, lab: &Lab, language: Language) -> Html {
-    let mail = lab.session().in_flight();
+    let mut mail = lab.session().in_flight();
+    mail.retain(|mail| lab.direction().shows_message(mail));
     let now = lab.cursor().time;
     let count = mail.len().min(MOST_MAIL);
     let contents = Contents::of(lab, language).in_flight(&mail[..count]);

@@ -5,7 +5,7 @@ use super::use_app;
 use crate::app::actions::interventions;
 use crate::app::icons::icon;
 use crate::app::ui::Menu as At;
-use crate::app::{browser, context_actions, describe};
+use crate::app::{browser, context_actions, describe, lesson_action};
 use crate::locale::Language;
 use netsplit_scenario::Selection;
 use wasm_bindgen::JsCast;
@@ -39,7 +39,8 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
             }
         });
     }
-    let actions = context_actions::actions(lab, at.thing, language);
+    let awaited = lesson_action::awaited(&state, at.thing);
+    let actions = awaited.map_or_else(|| context_actions::actions(lab, at.thing, language), |action| vec![action]);
     let count = actions.len();
     let item = |(row, action): (usize, context_actions::ContextAction)| {
         let app = app.clone();

@@ -37,7 +37,6 @@ const MOST_CUT: usize = 12;
 pub(crate) fn middle(app: &App) -> Html {
     let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
-    let told = describe::narration(lab, state.ui.welcome, language);
     let bare = state.ui.embedded || state.ui.presenting;
     let filled = state.middle();
     html! {
@@ -50,9 +49,7 @@ pub(crate) fn middle(app: &App) -> Html {
             if filled != Middle::SpaceTime {
                 <section class="board cluster" aria-label={language.of(word::CLUSTER)}>
                     if state.ui.welcome { { welcome(app, lab, language) } }
-                    <p class="narration" data-narration="">
-                        { told.unwrap_or_else(|| language.of(word::NOTHING_YET).to_owned()) }
-                    </p>
+                    { narration(app) }
                     <Drawing board={Board::Cluster} />
                     { picture_switch::twin(app) }
                     if !state.ui.welcome && !bare { { cluster_tools(app, lab, language) } }
@@ -70,6 +67,18 @@ pub(crate) fn middle(app: &App) -> Html {
     }
 }
 
+/// The line above the picture: a lesson's caption, or else what has just happened.
+fn narration(app: &App) -> Html {
+    let state = app.state();
+    let (lab, language) = (&state.lab, state.ui.language);
+    if let Some(caption) = state.lesson.as_ref().and_then(|lesson| lesson.caption(lab)) {
+        let caption = super::lesson::with_values(language.either(caption), language);
+        return html! { <p class="narration caption" data-narration="" data-caption=""><span>{ caption }</span></p> };
+    }
+    let told = describe::narration(lab, state.ui.welcome, language);
+    html! { <p class="narration" data-narration="">{ told.unwrap_or_else(|| language.of(word::NOTHING_YET).to_owned()) }</p> }
+}
+
 /// The diagram or the table below the cluster.
 fn below(app: &App, lab: &Lab, language: Language) -> Html {
     let offered = diagram::offered(lab);
@@ -79,6 +88,7 @@ fn below(app: &App, lab: &Lab, language: Language) -> Html {
         <section class="board space-time" id="panel-space-time" aria-label={language.of(word::SPACE_TIME)}
             data-axis={if lab.showing.axis == Axis::Logical { "logical" } else { "physical" }}
             data-time={if lab.showing.vertical { "down" } else { "onward" }}>
+            if app.state().middle() == Middle::SpaceTime && lab.direction().has_caption() { { narration(app) } }
             { diagram::bar(app, &offered, shown) }
             if shown == Diagram::SpaceTime {
                 { diagram::sieve(app) }

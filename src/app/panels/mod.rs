@@ -164,7 +164,8 @@ fn frame(app: &App, onpointerdown: Callback<PointerEvent>) -> Html {
             data-program={program::standing(&state)} data-scenario={lab.session().scenario().name.clone()}>
             if !bare { { top::top_bar(app) } }
             if state.lesson.is_some() { <lesson::LessonPanel /> } else if !quiet { { text::text_panel(app) } }
-            { middle::alarm(app, lab, ui.language) }
+            // A lesson marks a violation in the picture, and explains it in its own words.
+            if state.lesson.is_none() { { middle::alarm(app, lab, ui.language) } }
             if state.compared.is_some() { { comparison::comparison(app) } } else { { middle::middle(app) } }
             if !bare { { small_tabs(app) } }
             if !quiet || (ui.welcome && lab.selection.is_some()) { { inspector::inspector(app) } }
@@ -251,7 +252,10 @@ fn Herald() -> Html {
     let mut last = last.borrow_mut();
     let now = browser::now();
     if now - last.1 > READ_OUT || !state.lab.moving() {
-        *last = (describe::narration(&state.lab, state.ui.welcome, state.ui.language).unwrap_or_default(), now);
+        let caption = state.lesson.as_ref().and_then(|lesson| lesson.caption(&state.lab));
+        let caption = caption.map(|caption| lesson::in_words(caption, state.ui.language));
+        let told = caption.or_else(|| describe::narration(&state.lab, state.ui.welcome, state.ui.language));
+        *last = (told.unwrap_or_default(), now);
     }
     html! { <p class="hidden" aria-live="polite">{ last.0.clone() }</p> }
 }

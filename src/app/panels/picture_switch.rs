@@ -38,7 +38,7 @@ pub(super) fn twin(app: &App) -> Html {
     let (session, language, shown) = (state.lab.session(), state.ui.language, state.picture());
     let is_own = !matches!(shown, PictureKind::Cards | PictureKind::Diagram);
     let Some(picture) = is_own.then(|| own(session)).flatten() else { return Html::default() };
-    let lines = picture.text(session.names()).into_iter().take(MOST_LINES);
+    let lines = picture.text(state.lab.names()).into_iter().take(MOST_LINES);
     html! {
         <ul class="hidden" aria-label={language.of(shown.word())} data-picture-text="">
             { for lines.map(|line| html! { <li>{ language.pick(line) }</li> }) }

@@ -18,9 +18,10 @@ const MOST_COLUMNS: usize = 6;
 
 /// All tables of the run at the cursor.
 pub(super) fn replicas(lab: &Lab, language: Language) -> Html {
-    let (nodes, items) = (lab.session().nodes(), Items { names: lab.session().names(), language });
+    let (nodes, items) = (lab.session().nodes(), Items { names: lab.names(), language });
     let view = |table: &Table| View { table, ranges: table.folded(MOST_COLUMNS), nodes: &nodes, items }.html();
-    html! { <div class="replicas">{ for picture::replicas(lab.session()).iter().map(view) }</div> }
+    let tables = picture::replicas(lab.session());
+    html! { <div class="replicas">{ for tables.iter().filter(|table| lab.direction().shows_row(&table.label)).map(view) }</div> }
 }
 
 struct View<'a> {

@@ -227,7 +227,12 @@ impl Stage {
     pub fn frame(&mut self, state: &State, wall_ms: f64) {
         let palette = self.palette.take().unwrap_or_else(Palette::read);
         let session = state.lab.session();
+        if self.now.direct(state.lab.direction(), session, state.ui.language) {
+            self.spacetime.redirect(state.lab.names());
+            self.fresh = true;
+        }
         self.now.look(session);
+        self.now.wrong = state.lesson.as_ref().map(|it| it.wrong(&state.lab, state.ui.language)).unwrap_or_default();
         self.cluster.pick(state.lesson.as_ref().map(|lesson| lesson.quorums(&state.lab)).unwrap_or_default());
         (self.timeline.until, self.measures.until) = (state.lesson_end.time(), state.lesson_end.time());
         self.enlarged = state.ui.presenting.then(enlargement);
@@ -310,14 +315,13 @@ impl Stage {
             calm: self.calm,
             lang: state.ui.language,
         };
-        self.cluster.set_brief(state.ui.welcome);
-        self.spacetime.set_brief(state.ui.welcome);
         let moving = match board {
             Board::Cluster => self.cluster.frame(&glance),
             Board::SpaceTime => {
                 // Two runs are laid beside each other along the time that passed, with every node.
                 let plain = state.compared.is_some().then(Showing::default);
-                self.spacetime.show(plain.as_ref().unwrap_or(&lab.showing), glance.session);
+                let showing = plain.unwrap_or_else(|| lab.showing.directed(lab.direction(), self.spacetime.kinds()));
+                self.spacetime.show(&showing, glance.session);
                 self.spacetime.frame(&glance)
             }
             Board::Operations => self.operations.frame(&glance),

@@ -1,7 +1,7 @@
 //! The data on each node: its protocol's card, the last request with its answer, and what has just changed.
 
 use crate::draw::Glance;
-use crate::draw::phrase::{drop_figures, first_value};
+use crate::draw::phrase::first_value;
 use crate::draw::requests::{client_rows, request_row};
 use netsplit_scenario::{NodeNow, Recorded, Session};
 use netsplit_sim::card::{Card, Item, Row, RowKind, Value};
@@ -26,8 +26,6 @@ pub struct NodeData {
     pub quorum_size: Option<(usize, usize)>,
     /// How long its last request took, and how long ago the answer came.
     pub answered: Option<(Span, Span)>,
-    /// Whether its head shows the figure of its face.
-    pub has_headline: bool,
     /// Whether its last row is a request with its answer.
     ends_with_request: bool,
     /// Whether it is a client, whose answer says most.
@@ -90,9 +88,9 @@ pub struct CardLayer {
 }
 
 impl CardLayer {
-    /// Reads the cards at the cursor. `outside` says which nodes are clients. `brief` cards have no figures.
-    pub fn read(&mut self, glance: &Glance, outside: &[bool], brief: bool) {
-        let (session, nodes) = (glance.session, glance.now.nodes());
+    /// Reads the cards at the cursor. `outside` says which nodes are clients.
+    pub fn read(&mut self, glance: &Glance, outside: &[bool]) {
+        let (session, nodes, direction) = (glance.session, glance.now.nodes(), glance.now.direction());
         self.nodes.resize(if nodes.len() <= MOST { nodes.len() } else { 0 }, NodeData::default());
         if self.nodes.is_empty() {
             return;
@@ -105,20 +103,20 @@ impl CardLayer {
             if moved || nodes.len() <= TIMED {
                 data.card = picture::card_of(session, now.id);
             }
-            data.has_headline = !brief;
-            data.card.rows.iter_mut().filter(|_| brief).for_each(|row| drop_figures(&mut row.items));
             let request = requests.iter().find(|request| request.node == now.id);
             let asks = !session.about().ops.is_empty();
             data.is_client =
                 *outside && asks && !data.card.shows_requests && (request.is_some() || data.card.rows.is_empty());
             // A request is not on the disk.
             data.ends_with_request = data.card.shows_requests && request.is_some() && now.condition != Condition::Down;
+            data.ends_with_request &= direction.shows_requests();
             data.quorum_size = data.card.quorum_size;
             let latency = request.and_then(|it| Some((it.invoked, it.answer.as_ref()?.1))).filter(|_| data.is_client);
+            let latency = latency.filter(|_| direction.shows_figures());
             data.answered = latency.map(|(invoked, took)| (took, time.since(invoked + took)));
             let first = data.is_client.then(|| client_rows(request, time, glance.asked)).into_iter().flatten();
             let last = request.filter(|_| data.ends_with_request).map(|it| request_row(it, time, glance.asked));
-            let rows = first.chain(data.card.rows.iter().cloned()).chain(last).collect();
+            let rows = first.chain(direction.rows(&data.card.rows)).chain(last).collect();
             // Only an event changes data, and after a jump everything would be marked.
             let changed = (moved && !jumped).then_some(glance.wall_ms);
             data.rows = with_changes(rows, std::mem::take(&mut data.rows), changed);

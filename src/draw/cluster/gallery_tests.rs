@@ -2,7 +2,8 @@
 //! languages.
 
 use super::*;
-use crate::draw::fixture::{glance, look};
+use crate::draw::Now;
+use crate::draw::fixture::glance;
 use crate::draw::phrase::first_value;
 use netsplit_scenario::{Session, gallery, open_unhashed};
 use netsplit_sim::card::Item;
@@ -14,11 +15,12 @@ use netsplit_study::{lesson, moments::go_to_key_moment};
 const CANVASES: [(f64, f64); 3] = [(840.0, 517.0), (578.0, 400.0), (390.0, 440.0)];
 
 /// What is wrong with the picture of a run at its cursor.
-fn flaws(session: &dyn Session) -> Vec<String> {
+fn flaws(session: &dyn Session, direction: &Direction) -> Vec<String> {
     let mut found = untrue_values(session);
-    let now = look(session);
     for ((width, height), lang) in CANVASES.into_iter().flat_map(|it| [(it, Language::En), (it, Language::Zh)]) {
-        let mut view = ClusterView::new();
+        let (mut view, mut now) = (ClusterView::new(), Now::default());
+        now.direct(direction, session, lang);
+        now.look(session);
         view.layout(width, height, session);
         view.frame(&Glance { lang, calm: true, ..glance(session, &now, 0.0) });
         let mut all = overlaps(&view);
@@ -35,7 +37,7 @@ fn flaws(session: &dyn Session) -> Vec<String> {
 fn overlaps(view: &ClusterView) -> Vec<String> {
     // The box of a disc has empty corners.
     let solid = |rect: Rect| if view.detail == Detail::Discs { rect.grown(-0.15 * rect.size.x) } else { rect };
-    let nodes = view.ids().map(|node| (format!("{node:?}"), solid(view.rect(node).unwrap())));
+    let nodes = view.shown().map(|node| (format!("{node:?}"), solid(view.rect(node).unwrap())));
     let pills = view.pills.pills.iter().map(|pill| (pill.spot.tag.name.to_owned(), pill.rect));
     let legend = view.legend.iter().map(|entry| ("the legend".to_owned(), entry.rect()));
     let captions = view.sides.all.iter().filter_map(|side| Some(("a caption".to_owned(), side.caption_rect()?)));
@@ -54,7 +56,7 @@ fn overlaps(view: &ClusterView) -> Vec<String> {
 
 /// A partition presses cards together. Some message still shows its content, if any carries a value.
 fn unlabelled_messages(view: &ClusterView, session: &dyn Session) -> Option<String> {
-    let mail = picture::in_flight(session, &|_| true);
+    let mail = picture::in_flight(session, &|id| view.mail.spots.iter().any(|spot| spot.id == id));
     let carries = mail.iter().any(|(_, content)| !content.is_heartbeat && first_value(&content.items).is_some());
     let is_due = carries && !view.partition.is_empty() && matches!(view.detail, Detail::Cards(_));
     (is_due && view.pills.pills.is_empty()).then(|| "no message shows its content".to_owned())
@@ -93,7 +95,9 @@ fn every_scenario_shows_its_data_without_overlaps_or_cut_values() {
     for entry in gallery::entries() {
         let mut session = open_unhashed(entry.scenario().unwrap()).unwrap();
         go_to_key_moment(&mut *session);
-        found.extend(flaws(&*session).into_iter().map(|flaw| format!("{} {flaw}", entry.full_name())));
+        found.extend(
+            flaws(&*session, &Direction::default()).into_iter().map(|flaw| format!("{} {flaw}", entry.full_name())),
+        );
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
@@ -102,12 +106,33 @@ fn every_scenario_shows_its_data_without_overlaps_or_cut_values() {
 fn every_step_of_every_lesson_shows_its_data_without_overlaps_or_cut_values() {
     let mut found = Vec::new();
     for name in lesson::NAMES {
-        let lesson = lesson::read(lesson::text(name).unwrap()).unwrap();
+        let (lesson, aids) = lesson::read_with_aids(lesson::text(name).unwrap()).unwrap();
         let mut session = lesson::begin(&lesson).unwrap();
-        for (nth, step) in lesson.steps.iter().enumerate() {
-            found.extend(flaws(&*session).into_iter().map(|flaw| format!("{name}/{} {flaw}", nth + 1)));
-            lesson::play(step, &mut *session, lesson.scenario.until).unwrap();
+        for (nth, (step, aids)) in lesson.steps.iter().zip(&aids).enumerate() {
+            let flaws = flaws(&*session, &Direction::of(aids, &*session));
+            found.extend(flaws.into_iter().map(|flaw| format!("{name}/{} {flaw}", nth + 1)));
+            lesson::play_with_aids(step, aids, &mut session, lesson.scenario.until).unwrap();
         }
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn hidden_nodes_take_no_seat_and_the_others_have_the_lessons_names_and_rows() {
+    let text = "title = 'T'\nabout = 'A'\nminutes = 1\nscenario = 'raft/calm'\n[[step]]\ntext = 'Look.'\n\
+        show = { nodes = ['n2', 'n4'], rows = ['log'], names = { n2 = { text = 'Paris', zh = 'Bali' } } }";
+    let (lesson, aids) = lesson::read_with_aids(text).unwrap();
+    let mut session = lesson::begin(&lesson).unwrap();
+    go_to_key_moment(&mut *session);
+    let (session, mut view, mut now) = (&*session, ClusterView::new(), Now::default());
+    now.direct(&Direction::of(&aids[0], session), session, Language::Zh);
+    now.look(session);
+    view.layout(840.0, 517.0, session);
+    view.frame(&Glance { lang: Language::Zh, calm: true, ..glance(session, &now, 0.0) });
+    let seated: Vec<_> = view.ids().filter(|node| view.rect(*node).is_some()).collect();
+    assert_eq!(seated, [NodeId(1), NodeId(3)]);
+    assert_eq!(view.texts[1].name, "Bali");
+    assert!(view.cards.nodes[1].rows.iter().all(|shown| shown.row.label.en == "log"));
+    assert!(now.mail().iter().all(|mail| seated.contains(&mail.name.from) && seated.contains(&mail.name.to)));
+    assert_eq!(overlaps(&view), [""; 0]);
 }

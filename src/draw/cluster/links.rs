@@ -2,6 +2,7 @@
 
 use netsplit_scenario::Session;
 use netsplit_sim::{Network, NodeId};
+use netsplit_study::lesson::internal::Direction;
 
 /// How a link is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -32,13 +33,14 @@ pub struct Links {
 }
 
 impl Links {
-    /// The links of a session, each once.
-    pub fn of(session: &dyn Session) -> Links {
+    /// The links of a session, each once, between the nodes that are shown.
+    pub fn of(session: &dyn Session, direction: &Direction) -> Links {
         let count = session.names().len() as u16;
         let upward = |a: NodeId| session.neighbours(a).iter().filter(move |b| a < **b).map(move |b| (a, *b));
         let ends: usize = (0..count).map(|a| session.neighbours(NodeId(a)).len()).sum();
         let crowded = ends / 2 > DRAWN;
-        let pairs: Vec<_> = if crowded { Vec::new() } else { (0..count).map(NodeId).flat_map(upward).collect() };
+        let mut pairs: Vec<_> = if crowded { Vec::new() } else { (0..count).map(NodeId).flat_map(upward).collect() };
+        pairs.retain(|(a, b)| direction.shows_node(*a) && direction.shows_node(*b));
         Links { states: vec![State::Whole; pairs.len()], pairs }
     }
 

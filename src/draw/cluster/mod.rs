@@ -27,6 +27,7 @@ use netsplit_protocols::HashRing;
 use netsplit_scenario::{Cursor, Recorded};
 use netsplit_sim::card::Quorum;
 use netsplit_sim::{NodeId, Topology};
+use netsplit_study::lesson::internal::Direction;
 use netsplit_study::picture::{self, internal::Symbol};
 use node_box::NodeBox;
 use pills::{Labelled, PillLayer};
@@ -88,8 +89,8 @@ pub struct ClusterView {
     pills: PillLayer,
     /// Whether somebody is at work on the links: messages would only be in the way.
     editing: bool,
-    /// Whether figures such as terms are left out.
-    brief: bool,
+    /// What a lesson shows of the run.
+    direction: Direction,
     zoom: Zoom,
 }
 
@@ -124,10 +125,17 @@ impl ClusterView {
         }
     }
 
-    /// Leaves out headlines, and the figures on cards and messages, for somebody who has not been told what they mean.
-    pub(crate) fn set_brief(&mut self, brief: bool) {
-        if std::mem::replace(&mut self.brief, brief) != brief {
-            self.another_future();
+    /// Reads everything anew if a lesson shows something else, and seats everyone anew if it shows other nodes.
+    fn follow_direction(&mut self, glance: &Glance) {
+        let direction = glance.now.direction();
+        if self.direction == *direction {
+            return;
+        }
+        let before = std::mem::replace(&mut self.direction, direction.clone());
+        self.another_future();
+        if before.hidden() != direction.hidden() {
+            self.links = Links::of(glance.session, direction);
+            self.seat(None);
         }
     }
 
@@ -160,6 +168,7 @@ impl ClusterView {
         if self.nodes.len() != glance.now.nodes().len() {
             self.layout(self.size.x * self.scale(), self.size.y * self.scale(), glance.session);
         }
+        self.follow_direction(glance);
         self.editing = glance.editing;
         let gently = !glance.calm && !self.mail.hurried;
         let changed = self.read_data(glance, gently);
@@ -185,7 +194,6 @@ impl ClusterView {
             Detail::Cards(_) => Labelled::Samples,
             Detail::Lines => Labelled::Chosen,
         };
-        self.pills.brief = self.brief;
         self.pills.frame(glance, if self.editing { &[] } else { &mail.spots }, labelled, room, obstacles);
         self.mail = mail;
         moving
@@ -206,12 +214,13 @@ impl ClusterView {
         }
         self.read = Some((cursor, session.hash(), glance.lang, glance.asked.shown.clone()));
         let first = self.cards.nodes.is_empty() && self.demand == Demand::default();
-        self.cards.read(glance, &self.outside, self.brief);
+        self.cards.read(glance, &self.outside);
         if self.scene.is_some() {
             self.read_scene(glance);
             return true;
         }
-        let quorums = if self.picked.is_empty() { picture::quorums(session) } else { self.picked.clone() };
+        let own = || picture::quorums(session).into_iter().filter(|it| self.direction.shows_quorum(it)).collect();
+        let quorums: Vec<Quorum> = if self.picked.is_empty() { own() } else { self.picked.clone() };
         self.legend = quorums::legend(&quorums, glance, self.size.x);
         self.ring = match session.recorded() {
             Recorded::Run(recording) => recording.world().ring(),
@@ -223,7 +232,7 @@ impl ClusterView {
         }
         if !self.partition.is_empty() {
             let grounds = if self.dragged.is_empty() { &self.grounds[..] } else { &[] };
-            self.sides.read(&self.partition, grounds, glance.now.nodes(), &self.cards.nodes, glance.lang);
+            self.sides.read(&self.partition, grounds, &self.cards.nodes, glance);
         }
         let fitted = fitters(glance, &self.cards).filter(|_| self.detail != Detail::Discs);
         self.texts = fitted.map(|fitter| fitter.fit(self.detail, self.node_size.x)).collect();
@@ -243,11 +252,17 @@ impl ClusterView {
         let size = point(self.node_size.x, layout::card_height(rows.min(most)));
         if self.dragged.contains_key(&node) { Rect { middle, size } } else { Rect::from_corner(seat.corner(), size) }
     }
+    /// The box of a node, unless it is hidden.
     fn rect(&self, node: NodeId) -> Option<Rect> {
         match &self.scene {
+            _ if !self.direction.shows_node(node) => None,
             Some(scene) => scene.rect(node),
             None => Some(self.box_at(node, self.nodes.get(node.index())?.at)),
         }
+    }
+    /// The nodes that have a seat.
+    fn shown(&self) -> impl Iterator<Item = NodeId> {
+        self.ids().filter(|node| self.direction.shows_node(*node))
     }
     fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.nodes.len() as u16).map(NodeId)

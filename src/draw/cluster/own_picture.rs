@@ -21,12 +21,13 @@ impl ClusterView {
     pub(super) fn read_scene(&mut self, glance: &Glance) {
         let summary = |node: usize| Some(&self.cards.nodes.get(node)?.summary()?.row);
         let setting = Setting {
-            names: glance.session.names(),
+            names: glance.names(),
+            hidden: self.direction.hidden(),
             symbols: &self.symbols,
             nodes: glance.now.nodes(),
             summaries: (0..self.nodes.len()).map(summary).collect(),
             lang: glance.lang,
-            has_caption: true,
+            has_caption: !self.direction.has_caption(),
         };
         self.scene = Some(Scene::of(own(glance.session).as_ref(), self.size, &setting));
     }

@@ -4,7 +4,7 @@
 use super::messages::Spot;
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
-use crate::draw::phrase::{Look, Phrase, Typesetter, drop_figures, first_value, name_beside, tone};
+use crate::draw::phrase::{Look, Phrase, Typesetter, first_value, name_beside, tone};
 use crate::draw::{Glance, Thing};
 use netsplit_scenario::Selection;
 use netsplit_sim::MsgId;
@@ -65,8 +65,6 @@ struct Said {
 #[derive(Default)]
 pub struct PillLayer {
     pub pills: Vec<Pill>,
-    /// Whether contents leave out their figures.
-    pub brief: bool,
     said: BTreeMap<MsgId, Said>,
 }
 
@@ -154,9 +152,7 @@ impl PillLayer {
                 let mail = glance.now.mail().iter().find(|mail| spot.lie && mail.id == spot.id);
                 let truth = mail.and_then(|mail| picture::truth(glance.session, mail));
                 let mut content = contents.remove(&spot.id).unwrap_or_default();
-                if self.brief {
-                    drop_figures(&mut content.items);
-                }
+                glance.now.direction().trim(&mut content.items);
                 Said { content, lie: spot.lie, truth }
             });
         }
@@ -166,7 +162,7 @@ impl PillLayer {
 impl Said {
     /// The name and the content. The short form has only the data, or else only the name.
     fn phrase(&self, spot: &Spot, glance: &Glance, long: bool) -> Phrase {
-        let typesetter = Typesetter { names: glance.session.names(), lang: glance.lang };
+        let typesetter = Typesetter { names: glance.names(), lang: glance.lang };
         let room = if long { ROOM.0 } else { ROOM.1 };
         let sign =
             |agrees: bool, text: &str| Phrase::of(text.to_owned(), if agrees { Look::Yes } else { Look::No }, false);

@@ -38,7 +38,7 @@ pub fn height(width: f64) -> f64 {
 
 /// The entries for up to two quorums.
 pub fn legend(quorums: &[Quorum], glance: &Glance, width: f64) -> Vec<Entry> {
-    let typesetter = Typesetter { names: glance.session.names(), lang: glance.lang };
+    let typesetter = Typesetter { names: glance.names(), lang: glance.lang };
     let (columns, mut left) = (if width >= WIDE { quorums.len() } else { 1 }, 10.0);
     let entry = |(nth, quorum): (usize, &Quorum)| {
         let count = Item::votes(quorum.members.clone(), quorum.needed);

@@ -33,7 +33,7 @@ impl ClusterView {
                 let sites = plan.build();
                 self.sites = self.ids().map(|node| sites.site(node).unwrap_or(NO_SITE)).collect();
             }
-            self.links = Links::of(session);
+            self.links = Links::of(session, &self.direction);
         }
         self.topology = session.scenario().topology.clone();
         if self.arrived.is_none() {
@@ -75,15 +75,13 @@ impl ClusterView {
     }
 
     /// Seats everyone: at once, or from the given moment on.
-    fn seat(&mut self, gently: Option<f64>) {
+    pub(super) fn seat(&mut self, gently: Option<f64>) {
+        let shown: Vec<NodeId> = self.shown().collect();
+        let sides = if self.partition.is_empty() { &self.sites } else { &self.partition };
+        let sides: Vec<u16> = shown.iter().filter_map(|node| sides.get(node.index()).copied()).collect();
+        let outside: Vec<bool> = shown.iter().filter_map(|node| self.outside.get(node.index()).copied()).collect();
         let room = Rect::from_corner(Point::default(), self.size);
-        let plan = Plan {
-            room,
-            topology: &self.topology,
-            outside: &self.outside,
-            sides: if self.partition.is_empty() { &self.sites } else { &self.partition },
-            demand: self.demand,
-        };
+        let plan = Plan { room, topology: &self.topology, outside: &outside, sides: &sides, demand: self.demand };
         let mut seated = layout::seats(&plan);
         self.has_legend = false;
         if self.needs_legend {
@@ -98,7 +96,7 @@ impl ClusterView {
             seated = layout::by_site(&Plan { room, ..plan });
         }
         (self.detail, self.node_size, self.grounds) = (seated.detail, seated.size, seated.grounds);
-        for (id, seat) in self.ids().zip(seated.at) {
+        for (id, seat) in shown.into_iter().zip(seated.at) {
             let dragged =
                 self.dragged.get(&id).map(|share| self.within(point(share.x * self.size.x, share.y * self.size.y)));
             let (node, seat) = (&mut self.nodes[id.index()], dragged.unwrap_or(seat));
@@ -116,7 +114,7 @@ impl ClusterView {
         let cards = self.links.shown().filter(|_| matches!(self.detail, Detail::Cards(_)));
         let seat = |node: NodeId| self.box_at(node, self.nodes[node.index()].to);
         let bend = |(a, b): (NodeId, NodeId)| {
-            let others: Vec<Rect> = self.ids().filter(|node| ![a, b].contains(node)).map(seat).collect();
+            let others: Vec<Rect> = self.shown().filter(|node| ![a, b].contains(node)).map(seat).collect();
             ((a, b), Lane::bend_round(seat(a), seat(b), &others, Rect::from_corner(Point::default(), self.size)))
         };
         self.bends = cards.map(bend).collect();

@@ -2,9 +2,9 @@
 
 use super::cards::NodeData;
 use super::layout::CAPTION;
-use crate::draw::Language;
 use crate::draw::geometry::{EASE_MS, Rect, ease, point};
 use crate::draw::metrics::Font;
+use crate::draw::{Glance, Language};
 use netsplit_scenario::NodeNow;
 use netsplit_sim::{Condition, NodeId, told};
 use std::collections::BTreeMap;
@@ -40,21 +40,20 @@ pub struct Sides {
 
 impl Sides {
     /// Takes the sides of a partition: `sides` has one number for each node.
-    pub fn read(
-        &mut self,
-        sides: &[u16],
-        grounds: &[(u16, Rect)],
-        nodes: &[NodeNow],
-        data: &[NodeData],
-        lang: Language,
-    ) {
+    pub fn read(&mut self, sides: &[u16], grounds: &[(u16, Rect)], data: &[NodeData], glance: &Glance) {
+        let (nodes, direction, lang) = (glance.now.nodes(), glance.now.direction(), glance.lang);
         let mut members: BTreeMap<u16, Vec<NodeId>> = BTreeMap::new();
         nodes.iter().zip(sides).for_each(|(node, side)| members.entry(*side).or_default().push(node.id));
-        let side = |(number, members): (u16, Vec<NodeId>)| {
+        let side = |(number, mut members): (u16, Vec<NodeId>)| {
             let ground = grounds.iter().find(|(side, _)| *side == number).map(|(_, ground)| *ground);
-            Side { number, ground, caption: caption(&members, nodes, data, lang), members }
+            let caption = match (direction.place(&members), caption(&members, nodes, data, lang)) {
+                (Some(place), Some((count, enough))) => Some((format!("{} · {count}", lang.pick(place)), enough)),
+                (place, count) => count.or(place.map(|place| (lang.pick(place), true))),
+            };
+            members.retain(|node| direction.shows_node(*node));
+            Side { number, ground, caption, members }
         };
-        self.all = members.into_iter().map(side).collect();
+        self.all = members.into_iter().map(side).filter(|side| !side.members.is_empty()).collect();
     }
 
     /// Fades in or out. True while it does.

@@ -94,10 +94,10 @@ impl Fitter<'_> {
     }
 
     fn typesetter(&self) -> Typesetter<'_> {
-        Typesetter { names: self.glance.session.names(), lang: self.glance.lang }
+        Typesetter { names: self.glance.names(), lang: self.glance.lang }
     }
     fn name(&self) -> String {
-        Font::Name.shortened(&self.glance.session.names()[self.now.id.index()], LONGEST_NAME)
+        Font::Name.shortened(&self.glance.names()[self.now.id.index()], LONGEST_NAME)
     }
     fn label(&self, shown: &ShownRow) -> String {
         Font::Small.shortened(self.glance.lang.either(&shown.row.label), LONGEST_LABEL)
@@ -124,6 +124,7 @@ impl Fitter<'_> {
         let word = match (self.now.condition, &self.now.face) {
             (Condition::Paused, _) => wording::say(lang, Term::Paused),
             _ if self.now.manner != Manner::Honest && !self.has_sign() => wording::say(lang, Term::Liar),
+            (_, Some(_)) if !self.glance.now.direction().shows_roles() => "",
             (_, Some(face)) => role(face.role).map_or(face.role, |role| lang.of(role.word)),
             _ if self.now.latest.is_none() => wording::say(lang, Term::NotStarted),
             _ => wording::say(lang, Term::Down),
@@ -149,7 +150,6 @@ impl Fitter<'_> {
             (None, Some(face)) => {
                 // A row of the same name says it better.
                 let own = face.headline.filter(|(what, _)| self.data.rows.iter().all(|it| it.row.label.en != *what));
-                let own = own.filter(|_| self.data.has_headline);
                 Vec::from_iter(own.map(|(what, figure)| format!("{} {figure}", lang.of(label(what)))))
             }
         }

@@ -233,7 +233,7 @@ impl Bar {
 
 /// A client's name: that of its node, with a number if it is not the first there.
 fn name(client: &Client, glance: &Glance) -> String {
-    let node = glance.session.names().get(client.node.index()).map_or("?", String::as_str);
+    let node = glance.names().get(client.node.index()).map_or("?", String::as_str);
     if client.nth == 0 { node.to_owned() } else { format!("{node}·{}", client.nth + 1) }
 }
 

@@ -36,11 +36,6 @@ pub fn first_value(items: &[Item]) -> Option<&netsplit_sim::card::Value> {
     items.iter().flat_map(Item::parts).find_map(|item| if let Item::Value(value) = item { Some(value) } else { None })
 }
 
-/// Leaves out figures and remarks, such as `term 2`. Values, names, counts of votes, yes and no stay.
-pub fn drop_figures(items: &mut Vec<Item>) {
-    items.retain(|item| !matches!(item, Item::Text(_) | Item::Note(_)));
-}
-
 /// The name of a message without a value that its content shows anyway: `Report` for `Report 1`.
 pub fn name_beside<'a>(name: &'a str, content: &Phrase) -> &'a str {
     let value = content.pieces.first().filter(|piece| matches!(piece.look, Look::Value(..)));

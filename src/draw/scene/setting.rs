@@ -15,6 +15,8 @@ pub const SEAT: f64 = 44.0;
 /// The nodes of a run at this moment. All lists are by node.
 pub(crate) struct Setting<'a> {
     pub names: &'a [String],
+    /// The nodes that a lesson leaves out. It is not by node.
+    pub hidden: &'a [NodeId],
     pub symbols: &'a [Symbol],
     pub nodes: &'a [NodeNow],
     /// The row that says most about each node: for a client, its request or the answer.
@@ -27,7 +29,7 @@ pub(crate) struct Setting<'a> {
 impl Setting<'_> {
     /// Whether a node is in the picture.
     pub fn shows(&self, node: NodeId) -> bool {
-        node.index() < self.names.len()
+        node.index() < self.names.len() && !self.hidden.contains(&node)
     }
     /// The nodes in the picture that pass a test.
     pub fn shown(&self, test: impl Fn(NodeId) -> bool) -> Vec<NodeId> {

@@ -101,9 +101,10 @@ impl Area {
 }
 
 impl SpaceTimeView {
-    /// As [`ClusterView::set_brief`](crate::draw::ClusterView::set_brief).
-    pub(crate) fn set_brief(&mut self, brief: bool) {
-        self.readings.set_brief(brief);
+    /// A lesson shows something else of the run, or has other names for its nodes.
+    pub(crate) fn redirect(&mut self, names: &[String]) {
+        self.readings = Default::default();
+        self.names = names.to_vec();
     }
 
     /// Reads and places the labels of what is in view. True if something was read.

@@ -64,6 +64,8 @@ pub struct SpaceTimeView {
     done: u32,
     playing: bool,
     readings: Readings,
+    /// What a lesson calls the nodes, to make room for that.
+    names: Vec<String>,
     labels: Vec<Label>,
     cone: Option<Cone>,
     way: Way,
@@ -146,9 +148,10 @@ impl SpaceTimeView {
             self.gutter = HEADINGS;
             self.lanes = self.lanes.between(SIDE, self.size.y, count, COLUMNS);
         } else {
-            let names = session.names().iter().map(String::as_str);
+            let names = session.names().iter().chain(&self.names).map(String::as_str);
             let names = names.chain(self.showing.groups.iter().map(|group| group.name.as_str()));
-            let longest = names.map(|name| name.chars().count()).max().unwrap_or(2);
+            let longest =
+                names.map(|name| name.chars().map(|letter| letter.len_utf8().min(2)).sum::<usize>()).max().unwrap_or(2);
             self.gutter = (38.0 + 8.5 * longest as f64).clamp(52.0, (width * 0.25).max(52.0));
             self.lanes = self.lanes.between(AXIS, self.size.y, count, LANE);
         }

@@ -2,7 +2,7 @@
 //! replayed, and the result is kept.
 
 use crate::draw::Glance;
-use crate::draw::phrase::{Phrase, Typesetter, drop_figures};
+use crate::draw::phrase::{Phrase, Typesetter};
 use crate::draw::wording::Language;
 use netsplit_sim::card::{Content, Item};
 use netsplit_sim::causality::vector;
@@ -43,8 +43,6 @@ pub struct Carried {
 /// What is known of a range of events.
 #[derive(Default)]
 pub struct Readings {
-    /// Whether contents leave out their figures.
-    brief: bool,
     events: Range<u32>,
     /// What the readings depend on: the language, the number of interventions, and the last event that was read.
     basis: (Language, usize, Option<EventRow>),
@@ -57,12 +55,6 @@ pub struct Readings {
 }
 
 impl Readings {
-    /// Has contents leave out their figures, or show them again.
-    pub fn set_brief(&mut self, brief: bool) {
-        if self.brief != brief {
-            *self = Readings { brief, ..Readings::default() };
-        }
-    }
     /// The protocol's own stamp of an event.
     pub fn stamp(&self, event: EventId) -> Option<&Stamp> {
         self.stamps.get(&event)
@@ -79,7 +71,7 @@ impl Readings {
     /// Reads those of the `wanted` events that are not known yet, if that is cheap enough. True if it has.
     pub fn read(&mut self, glance: &Glance, wanted: Range<u32>) -> bool {
         if self.basis != self.basis_in(glance) {
-            *self = Readings { brief: self.brief, ..Readings::default() };
+            *self = Readings::default();
             self.basis = self.basis_in(glance);
         }
         let is_known = self.events.start <= wanted.start && wanted.end <= self.events.end;
@@ -110,14 +102,12 @@ impl Readings {
     }
 
     fn replay(&mut self, glance: &Glance, events: Range<u32>) {
-        let (session, setter) = (glance.session, Typesetter { names: glance.session.names(), lang: glance.lang });
+        let (session, setter) = (glance.session, Typesetter { names: glance.names(), lang: glance.lang });
         picture::clocks(session, events.clone(), &mut |event, now, before| {
             self.stamps.extend(stamp(setter, now, before).map(|stamp| (event, stamp)));
         });
         picture::sent(session, events, &mut |id, Content { mut items, agrees, is_heartbeat, .. }| {
-            if self.brief {
-                drop_figures(&mut items);
-            }
+            glance.now.direction().trim(&mut items);
             let phrase = setter.fitted(&items, 0, false, None, CONTENT);
             let phrase = if phrase.is_cut { Phrase::default() } else { phrase };
             self.contents.insert(id, Carried { phrase, agrees, is_heartbeat });
@@ -126,7 +116,7 @@ impl Readings {
 
     /// Keeps the vector times of these events, and of no others. Each new one takes a sweep through the trace.
     pub fn read_vectors(&mut self, glance: &Glance, wanted: &[EventId]) {
-        let (trace, names) = (glance.session.trace(), glance.session.names());
+        let (trace, names) = (glance.session.trace(), glance.names());
         self.vectors.retain(|event, _| wanted.contains(event));
         for event in wanted.iter().filter(|_| names.len() <= ENTRIES) {
             let node = trace.event(*event).and_then(EventRow::somewhere);

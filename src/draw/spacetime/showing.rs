@@ -1,7 +1,9 @@
 //! The diagram's display options: axis, orientation, and the visible nodes and messages.
 
+use super::Kind;
 use crate::draw::axis::Axis;
 use netsplit_sim::NodeId;
+use netsplit_study::lesson::internal::Direction;
 
 /// What a diagram is to show, and how.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -57,6 +59,18 @@ impl Showing {
     /// Whether a node is left out.
     pub fn hides(&self, node: NodeId) -> bool {
         self.hidden.binary_search(&node).is_ok()
+    }
+    /// The same without the nodes and the types of messages that a lesson leaves out.
+    pub(crate) fn directed(&self, direction: &Direction, kinds: &[Kind]) -> Showing {
+        let mut showing = self.clone();
+        for node in direction.hidden() {
+            showing.hidden.binary_search(node).err().into_iter().for_each(|at| showing.hidden.insert(at, *node));
+        }
+        let left_out = kinds.iter().map(|kind| kind.name).filter(|name| !direction.shows_type(name));
+        for name in left_out {
+            showing.silent.binary_search(&name).err().into_iter().for_each(|at| showing.silent.insert(at, name));
+        }
+        showing
     }
     /// Forgets what concerns the nodes and messages of one run only.
     pub fn forget_run(&mut self) {

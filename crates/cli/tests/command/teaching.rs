@@ -142,6 +142,14 @@ fn a_compiled_program_is_told_that_exercises_take_scripts() {
 }
 
 #[test]
+fn a_lesson_that_shows_a_row_that_never_occurs_fails() {
+    let text = "title = 'T'\nabout = 'x'\nminutes = 1\nscenario = 'raft/calm'\n[[step]]\ntext = 'The end'\n";
+    let played = run(&["lesson", &file("unseen-row.toml", format!("{text}show = {{ rows = ['logs'] }}").as_bytes())]);
+    assert_eq!(code(&played), 1);
+    assert!(out(&played).contains("`rows` of step 1: \"logs\"; did you mean log?"), "{}", out(&played));
+}
+
+#[test]
 fn a_lesson_is_a_link_that_the_command_opens_again() {
     let text = "title = 'Mine'\nabout = 'x'\nminutes = 1\nscenario = 'raft/calm'\n[[step]]\ntext = 'The end'\n";
     let path = file("own-lesson.toml", text.as_bytes());

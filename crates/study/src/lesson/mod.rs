@@ -2,17 +2,29 @@
 //! automatically.
 
 mod attempt;
+mod direction;
 mod duration;
 mod markup;
 mod picking;
+mod rerun;
 mod shelf;
+mod unseen;
 
 pub use attempt::Attempt;
 pub use duration::end;
 pub use markup::{Piece, pieces, plain};
-pub use netsplit_run::lesson::{Aids, Answer, Bilingual, Pick};
+pub use netsplit_run::lesson::{Aids, Answer, Bilingual, Pick, Rerun, Show};
 pub use picking::Picking;
+pub use rerun::play_with_aids;
 pub use shelf::{NAMES, nearest, text};
+
+/// For Netsplit's own page and command. It may change with any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use super::direction::Direction;
+    pub use super::duration::end_with_aids;
+    pub use super::unseen::unseen;
+}
 
 use crate::find::{Lexicon, Pursued, Pursuit, Query, Way, sight};
 use netsplit_run::file::{self, FileError};
@@ -84,7 +96,7 @@ pub fn hit(target: &Target, session: &dyn Session) -> Option<NodeId> {
 /// A text with the names of nodes in the place of roles: `{leader}` becomes `n3`, and `{follower}` `n1, n2 and n4`. A role that
 /// nobody has stays as it is.
 pub fn filled(text: &Bilingual, session: &dyn Session) -> Bilingual {
-    Bilingual { en: fill(&text.en, session, (", ", " and ")), zh: fill(&text.zh, session, ("、", "和")) }
+    Bilingual { en: fill(&text.en, session, (", ", " and ")), zh: fill(&text.zh, session, ("、", " 和 ")) }
 }
 
 fn fill(text: &str, session: &dyn Session, (comma, and): (&str, &str)) -> String {

@@ -20,7 +20,7 @@ const CLOCK: f64 = 5.0;
 impl Painter<'_> {
     pub(super) fn cards(&self) {
         for (now, text) in self.glance.now.nodes().iter().zip(&self.view.texts) {
-            let rect = self.rect(now.id);
+            let Some(rect) = self.view.rect(now.id) else { continue };
             // Whole pixels keep the hairlines sharp.
             let rect = Rect::from_corner(point(rect.corner().x.round(), rect.corner().y.round()), rect.size);
             let head = match self.view.detail {

@@ -17,15 +17,15 @@ impl Painter<'_> {
         let tones: Vec<Option<usize>> = self.view.ids().map(|node| self.tone_of(node)).collect();
         for wanted in std::iter::once(None).chain((0..self.palette.tones.len()).map(Some)) {
             self.add_shapes(
-                self.view.ids().filter(|node| tones[node.index()] == wanted && standing(node) != Standing::Down),
+                self.view.shown().filter(|node| tones[node.index()] == wanted && standing(node) != Standing::Down),
             );
             self.surface.fill(wanted.map_or(&shaded, |tone| &self.palette.tones[tone]));
             self.surface.stroke(wanted.map_or(&self.palette.line_strong, |tone| &self.palette.tones[tone]), 1.0);
         }
-        self.add_shapes(self.view.ids().filter(|node| standing(node) == Standing::Leading));
+        self.add_shapes(self.view.shown().filter(|node| standing(node) == Standing::Leading));
         self.surface.stroke(&self.palette.text, 2.5);
         self.surface.context().begin_path();
-        for node in self.view.ids().filter(|node| standing(node) == Standing::Down) {
+        for node in self.view.shown().filter(|node| standing(node) == Standing::Down) {
             signs::cross(self.surface, self.at(node), self.view.radius() * 0.7);
         }
         self.surface.stroke(&self.palette.down, 1.5);
@@ -58,8 +58,8 @@ impl Painter<'_> {
     /// What stands in a disc: a liar's mask, the bars of a pause, or its name if that fits.
     fn disc_signs(&self, tones: &[Option<usize>]) {
         let radius = self.view.radius();
-        for (now, name) in self.glance.now.nodes().iter().zip(self.glance.session.names()) {
-            let at = self.at(now.id);
+        for (now, name) in self.glance.now.nodes().iter().zip(self.glance.names()) {
+            let Some(at) = self.view.rect(now.id).map(|rect| rect.middle) else { continue };
             let ink = if tones[now.id.index()].is_some() { &self.palette.on_role } else { &self.palette.text };
             if now.manner != Manner::Honest {
                 self.mask(at, radius * 1.1, &self.palette.danger, &self.palette.surface);
@@ -76,7 +76,7 @@ impl Painter<'_> {
     /// The name of the node under the pointer.
     fn hovered_name(&self) {
         let Some(Thing::Node(id)) = self.glance.hover else { return };
-        let Some(name) = self.glance.session.names().get(id.index()) else { return };
+        let Some(name) = self.glance.names().get(id.index()) else { return };
         let at = self.at(id).minus(point(Font::Name.width(name) / 2.0, self.view.radius() + 14.0));
         self.surface.haloed(name, at.x, at.y, &self.palette.fonts.name, &self.palette.text, &self.palette.surface);
     }

@@ -43,6 +43,7 @@ impl ClusterView {
         painter.site_tags();
         painter.chosen_nodes();
         painter.tabs();
+        painter.wrong_nodes();
         if !self.editing {
             painter.lost_messages();
             painter.pills();
@@ -51,7 +52,7 @@ impl ClusterView {
 
     /// Begins a path round a node, `apart` pixels from its edge.
     pub(crate) fn outline(&self, surface: &Surface, node: NodeId, apart: f64) {
-        let rect = self.rect(node).unwrap_or_default().grown(apart);
+        let Some(rect) = self.rect(node).map(|rect| rect.grown(apart)) else { return surface.context().begin_path() };
         let is_disc = match &self.scene {
             Some(scene) => {
                 scene.seats.get(node.index()).is_some_and(|seat| seat.as_ref().is_some_and(|it| it.disc.is_some()))

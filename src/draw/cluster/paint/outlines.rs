@@ -7,6 +7,7 @@ use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::scale::span_text;
 use crate::draw::surface::Align;
+use crate::draw::wrong;
 use netsplit_protocols::label;
 use netsplit_sim::told;
 
@@ -42,7 +43,7 @@ impl Painter<'_> {
     pub(super) fn tabs(&self) {
         let Detail::Cards(_) = self.view.detail else { return };
         let (nodes, word) = shared(&self.view.legend, self.glance);
-        nodes.for_each(|node| self.tab(word, self.rect(node).at(1.0, 1.0), 3.0));
+        nodes.filter_map(|node| self.view.rect(node)).for_each(|rect| self.tab(word, rect.at(1.0, 1.0), 3.0));
         for now in self.glance.now.nodes().iter().filter(|now| self.is_hovered(now.id) || self.is_selected(now.id)) {
             let shown = now.face.as_ref().and_then(|face| face.ring);
             let Some(timer) = now.timers.iter().find(|timer| Some(timer.name) == shown) else { continue };
@@ -50,6 +51,13 @@ impl Painter<'_> {
             let name = lang.of(label(timer.name));
             let text = told!("{name} timer: {left} left", "{name}定时器：剩余 {left}");
             self.tab(lang.either(&text), self.rect(now.id).at(1.0, 0.0), -2.0);
+        }
+    }
+
+    /// Marks the nodes that a lesson says are wrong.
+    pub(super) fn wrong_nodes(&self) {
+        for (node, word) in &self.glance.now.wrong {
+            self.view.rect(*node).into_iter().for_each(|rect| wrong::paint(self.surface, self.palette, rect, word));
         }
     }
 

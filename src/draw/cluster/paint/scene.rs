@@ -14,7 +14,7 @@ impl Painter<'_> {
         let sides = &self.glance.session.network().sides;
         let size = |side: &&u16| sides.iter().filter(|other| other == side).count();
         let largest = sides.iter().rev().max_by_key(size);
-        for (now, name) in self.glance.now.nodes().iter().zip(self.glance.session.names()) {
+        for (now, name) in self.glance.now.nodes().iter().zip(self.glance.names()) {
             let Some(Some(seat)) = scene.seats.get(now.id.index()) else { continue };
             let symbol = self.view.symbols.get(now.id.index()).copied().unwrap_or_default();
             seat.paint(self.surface, self.palette, (now, name, symbol), sides.get(now.id.index()) != largest);
@@ -24,6 +24,7 @@ impl Painter<'_> {
             self.surface.stroke(&self.palette.accent, 1.5);
         }
         self.chosen_nodes();
+        self.wrong_nodes();
         self.lost_messages();
         self.pills();
     }

@@ -45,10 +45,14 @@ impl Painter<'_> {
     fn placed(&self) -> impl Iterator<Item = (NodeId, u16)> {
         let all = self.view.ids().zip(self.view.sites.iter().copied());
         all.filter(|(_, site)| self.view.has_planned_sites && *site != NO_SITE)
+            .filter(|(node, _)| self.view.direction.shows_node(*node))
     }
 
     fn site_name(&self, site: u16) -> String {
-        self.glance.lang.pick(told!("site {}", "站点 {}", site + 1))
+        let members: Vec<_> = self.view.ids().filter(|node| self.view.sites.get(node.index()) == Some(&site)).collect();
+        self.glance
+            .lang
+            .pick(self.view.direction.place(&members).unwrap_or_else(|| told!("site {}", "站点 {}", site + 1)))
     }
 
     fn caption(&self, text: &str, at: Point) {

@@ -31,7 +31,7 @@ impl Painter<'_> {
         let font = &self.palette.fonts.small;
         let mut taken: Vec<Point> = Vec::new();
         for Leaving { at, along, who, .. } in leaving {
-            let name = self.glance.session.names().get(who.index()).map_or("", String::as_str);
+            let name = self.glance.names().get(who.index()).map_or("", String::as_str);
             let beside = self.ruler().screen(at.minus(along.times(BESIDE)));
             if taken.iter().any(|other| other.distance(beside) < APART) {
                 continue;

@@ -241,7 +241,7 @@ impl Painter<'_> {
         let alone = self.view.tracks.alone(lane);
         let standing = alone.map(|node| self.glance.now.node(node).map_or(Standing::Plain, Standing::of));
         let name = match alone {
-            Some(node) => self.glance.session.names().get(node.index()).map_or("", String::as_str),
+            Some(node) => self.glance.names().get(node.index()).map_or("", String::as_str),
             None => self.view.tracks.name(lane).unwrap_or(""),
         };
         let font = &self.palette.fonts.small_strong;

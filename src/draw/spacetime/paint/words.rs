@@ -70,7 +70,7 @@ impl Painter<'_> {
     }
 
     fn name_of(&self, node: NodeId) -> &str {
-        self.glance.session.names().get(node.index()).map_or("", String::as_str)
+        self.glance.names().get(node.index()).map_or("", String::as_str)
     }
 
     /// The stamps of events and the labels of messages, each tied to its dot or arrow. Those of what is yet to come are faint.

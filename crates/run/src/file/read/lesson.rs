@@ -3,12 +3,12 @@
 use super::{Reader, playable};
 use crate::file::misread::{Misread, Table};
 use crate::file::value::{Fields, Read, Value};
-use crate::lesson::{Aids, Answer, Bilingual, Lesson, Pick, Step, Written};
+use crate::lesson::{Aids, Answer, Bilingual, Lesson, Pick, Show, Step, Written};
 use crate::model::Scenario;
 use crate::open::open_unhashed;
 use crate::problem::Problem;
 use crate::{catalogue, gallery, names};
-use netsplit_protocols::Part;
+use netsplit_protocols::{Impossible, Part, Words, words};
 use netsplit_query::words::Misspelt;
 use netsplit_sim::Time;
 use std::cell::RefCell;
@@ -17,6 +17,11 @@ use toml::de::DeTable;
 
 /// What stands in a condition for the node that an answer names.
 const IT: &str = "{it}";
+
+const RERUN_AT_END: Words = words(
+    "the last step cannot have `rerun`: add a step that shows the new run",
+    "最后一步不能有 `rerun`：请再加一步来展示新的运行",
+);
 
 /// An answer, and why it is wrong.
 type Explained = (Answer<Written>, Option<Bilingual>);
@@ -29,6 +34,7 @@ pub(in crate::file) fn lesson(document: &Spanned<DeTable<'_>>) -> Read<(Lesson<W
     let minutes = top.need("minutes")?.whole(1..=60)?;
     let after = top.read("after", |value| value.list()?.into_iter().map(Value::string).collect())?;
     let scenario = scenario(top.need("scenario")?)?;
+    let show = top.get("show");
     let steps = top.need("step")?;
     top.done()?;
     let Ok(protocol) = crate::check::protocol(&scenario) else {
@@ -40,9 +46,20 @@ pub(in crate::file) fn lesson(document: &Spanned<DeTable<'_>>) -> Read<(Lesson<W
     if tables.is_empty() {
         return steps.bad(Misread::Missing { key: "step", table: Table::Top });
     }
-    let (list, aids): (Vec<_>, Vec<_>) = tables.into_iter().map(|fields| reader.step(fields)).collect::<Read<_>>()?;
+    let show = show.map(|value| reader.show(value, &Show::default())).transpose()?.unwrap_or_default();
+    let (mut list, mut aids) = (Vec::new(), Vec::<Aids>::new());
+    for fields in tables {
+        let rerun = aids.iter().rev().find_map(|earlier| earlier.rerun.as_ref());
+        let reader = Reader { scenario: rerun.map_or(&scenario, |rerun| &rerun.scenario), ..reader };
+        let (step, its_aids) = reader.step(fields, &show)?;
+        list.push(step);
+        aids.push(its_aids);
+    }
     if list.last().is_some_and(|last| !last.is_read()) {
         return steps.bad(Misread::OpenEnd);
+    }
+    if aids.last().is_some_and(|last| last.rerun.is_some()) {
+        return steps.bad(Problem::Impossible(Impossible::new("rerun", RERUN_AT_END)));
     }
     let lesson = Lesson {
         title: bilingual(title, title_zh),
@@ -83,8 +100,12 @@ fn scenario(value: Value<'_, '_>) -> Read<Scenario> {
 }
 
 impl Reader<'_> {
-    fn step(&self, mut fields: Fields<'_, '_>) -> Read<(Step<Written>, Aids)> {
+    fn step(&self, mut fields: Fields<'_, '_>, usual: &Show) -> Read<(Step<Written>, Aids)> {
         let text = text(&mut fields)?;
+        let caption = pair(&mut fields, "caption", "caption-zh")?;
+        let show = fields.read("show", |value| self.show(value, usual))?.unwrap_or_else(|| usual.clone());
+        let wrong = fields.read("wrong", |value| self.wrong(value))?.unwrap_or_default();
+        let rerun = self.rerun(&mut fields)?;
         let look = fields.read("look", |value| value.list()?.into_iter().map(|it| self.target(it)).collect())?;
         let diagram = fields.read("diagram", Value::bool)?.unwrap_or(false);
         let table = fields.read("table", Value::bool)?.unwrap_or(false);
@@ -105,7 +126,8 @@ impl Reader<'_> {
         fields.done()?;
         let (look, deeds) = (look.unwrap_or_default(), deeds.unwrap_or_default());
         let (answers, explanations) = answers.into_iter().flatten().unzip();
-        Ok((Step { text, look, diagram, deeds, answers, until, lasts }, Aids { explanations, table, pick }))
+        let aids = Aids { explanations, table, pick, show, caption, wrong, rerun };
+        Ok((Step { text, look, diagram, deeds, answers, until, lasts }, aids))
     }
 
     fn pick(&self, value: Value<'_, '_>) -> Read<Pick> {
@@ -126,7 +148,7 @@ impl Reader<'_> {
         let mut fields = value.table()?;
         let part = self.part(&fields.need("each")?)?;
         let right = written(&fields.need("right")?)?;
-        let why = why(&mut fields)?;
+        let why = pair(&mut fields, "why", "why-zh")?;
         fields.done()?;
         let one = |number: u16| {
             let name = format!("{}{number}", part.prefix);
@@ -150,18 +172,19 @@ impl Reader<'_> {
 fn answer(value: Value<'_, '_>) -> Read<Explained> {
     let mut fields = value.table()?;
     let answer = Answer { text: text(&mut fields)?, right: written(&fields.need("right")?)? };
-    let why = why(&mut fields)?;
+    let why = pair(&mut fields, "why", "why-zh")?;
     fields.done()?;
     Ok((answer, why))
 }
 
-fn why(fields: &mut Fields<'_, '_>) -> Read<Option<Bilingual>> {
-    let zh = fields.read("why-zh", Value::string)?;
-    let en = if zh.is_some() { Some(fields.need("why")?.string()?) } else { fields.read("why", Value::string)? };
+/// A text that may be missing, under one key for each language.
+fn pair(fields: &mut Fields<'_, '_>, en: &'static str, zh: &'static str) -> Read<Option<Bilingual>> {
+    let zh = fields.read(zh, Value::string)?;
+    let en = if zh.is_some() { Some(fields.need(en)?.string()?) } else { fields.read(en, Value::string)? };
     Ok(en.map(|en| bilingual(en, zh)))
 }
 
-fn text(fields: &mut Fields<'_, '_>) -> Read<Bilingual> {
+pub(super) fn text(fields: &mut Fields<'_, '_>) -> Read<Bilingual> {
     Ok(bilingual(fields.need("text")?.string()?, fields.read("zh", Value::string)?))
 }
 

@@ -2,6 +2,7 @@
 //! the scenario does not keep.
 
 mod course;
+mod direction;
 mod lesson;
 mod network;
 mod sites;
@@ -184,13 +185,21 @@ impl Reader<'_> {
     }
 
     fn node(&self, value: Value<'_, '_>) -> Read<NodeId> {
-        let name = value.text()?;
+        self.node_called(value.text()?, &value)
+    }
+
+    /// The node of a name. A mistake is told at `value`.
+    fn node_called(&self, name: &str, value: &Value<'_, '_>) -> Read<NodeId> {
         let refuse = || value.bad(Misread::NoNode { given: name.to_owned(), nodes: self.all_nodes() });
         names::find(self.about, self.scenario, name).map_or_else(refuse, Ok)
     }
 
     fn target(&self, value: Value<'_, '_>) -> Read<Target> {
-        let name = value.text()?;
+        self.target_called(value.text()?, &value)
+    }
+
+    /// The node or role of a name. A mistake is told at `value`.
+    fn target_called(&self, name: &str, value: &Value<'_, '_>) -> Read<Target> {
         if let Some(node) = names::find(self.about, self.scenario, name) {
             return Ok(Target::Node(node));
         }

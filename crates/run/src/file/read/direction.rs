@@ -1,0 +1,126 @@
+//! Parses the keys with which a lesson directs its picture and its run: `show`, `wrong` and `rerun`.
+
+use super::Reader;
+use super::lesson::{bilingual, text};
+use crate::file::misread::{Misread, Table};
+use crate::file::value::{Fields, Read, Value};
+use crate::lesson::{Bilingual, Rerun, Show};
+use crate::open::open_unhashed;
+use crate::problem::Problem;
+use netsplit_protocols::picture::PictureKind;
+use netsplit_protocols::{Impossible, Words, words};
+use netsplit_sim::{NodeId, Target};
+
+const NO_PICTURE: Words =
+    words("there is no picture \"{given}\": write one of {known}", "没有名为 \"{given}\" 的图：请写 {known} 之一");
+const NO_NODES: Words = words(
+    "`nodes` must name a node or a role, or be true for all",
+    "`nodes` 须至少写一个节点或角色，或写 true 表示全部",
+);
+
+impl Reader<'_> {
+    /// A `show` table. The keys that it lacks are as in `usual`.
+    pub(super) fn show(&self, value: Value<'_, '_>, usual: &Show) -> Read<Show> {
+        let (mut fields, usual) = (value.table()?, usual.clone());
+        let mut only = |key| fields.read(key, |value| filter(value, Value::string));
+        let (rows, messages, quorums) = (only("rows")?, only("messages")?, only("quorums")?);
+        let show = Show {
+            rows: rows.unwrap_or(usual.rows),
+            messages: messages.unwrap_or(usual.messages),
+            quorums: quorums.unwrap_or(usual.quorums),
+            picture: fields.read("picture", picture)?.unwrap_or(usual.picture),
+            nodes: fields.read("nodes", |value| self.shown_nodes(value))?.unwrap_or(usual.nodes),
+            hides_figures: fields.read("figures", Value::bool)?.map_or(usual.hides_figures, |shown| !shown),
+            hides_timers: fields.read("timers", Value::bool)?.map_or(usual.hides_timers, |shown| !shown),
+            hides_roles: fields.read("roles", Value::bool)?.map_or(usual.hides_roles, |shown| !shown),
+            names: self.labels(fields.get("names"), usual.names)?,
+            places: self.labels(fields.get("places"), usual.places)?,
+        };
+        fields.done()?;
+        Ok(show)
+    }
+
+    fn shown_nodes(&self, value: Value<'_, '_>) -> Read<Option<Vec<Target>>> {
+        match filter(value.clone(), |it| self.target(it))? {
+            Some(nodes) if nodes.is_empty() => value.bad(Problem::Impossible(Impossible::new("nodes", NO_NODES))),
+            nodes => Ok(nodes),
+        }
+    }
+
+    /// Adds a table of labels by node to those that there are.
+    fn labels(
+        &self,
+        table: Option<Value<'_, '_>>,
+        mut all: Vec<(NodeId, Bilingual)>,
+    ) -> Read<Vec<(NodeId, Bilingual)>> {
+        let Some(table) = table else { return Ok(all) };
+        for (name, value) in table.table()?.entries() {
+            let node = self.node_called(&name, &value)?;
+            all.retain(|(known, _)| *known != node);
+            all.push((node, label(value)?));
+        }
+        Ok(all)
+    }
+
+    /// A `wrong` table: a label by node or role.
+    pub(super) fn wrong(&self, value: Value<'_, '_>) -> Read<Vec<(Target, Bilingual)>> {
+        let entries = value.table()?.entries().into_iter();
+        entries.map(|(name, value)| Ok((self.target_called(&name, &value)?, label(value)?))).collect()
+    }
+
+    /// The `rerun` of a step, if it has one. Such a step asks for nothing else.
+    pub(super) fn rerun(&self, step: &mut Fields<'_, '_>) -> Read<Option<Rerun>> {
+        let Some(value) = step.get("rerun") else { return Ok(None) };
+        for key in ["do", "answers", "pick", "until", "for"] {
+            if let Some(other) = step.get(key) {
+                return other.bad(Misread::Both { keys: ["rerun", key], table: Table::Under("step".to_owned()) });
+            }
+        }
+        let (mut fields, mut scenario) = (value.clone().table()?, self.scenario.clone());
+        let label = text(&mut fields)?;
+        let bugs = fields.read("bugs", |value| value.list()?.into_iter().map(Value::string).collect())?;
+        scenario.bugs = bugs.unwrap_or(scenario.bugs);
+        for (key, value) in fields.read("config", Value::table)?.map(|config| config.entries()).unwrap_or_default() {
+            scenario.config.insert(key, value.tree()?);
+        }
+        let at = fields.read("at", Value::time)?.unwrap_or_default();
+        let replays_later = fields.read("replay", Value::bool)?.unwrap_or(true);
+        fields.done()?;
+        if at > scenario.until {
+            return value.bad(Problem::AfterEnd { at, end: scenario.until });
+        }
+        match open_unhashed(scenario.clone()) {
+            Ok(_) => Ok(Some(Rerun { label, scenario, at, replays_later })),
+            Err(error) => value.bad(*error.problem),
+        }
+    }
+}
+
+/// `true` for all, `false` for none, or a list of the only ones.
+fn filter<'a, 't, T>(value: Value<'a, 't>, read: impl Fn(Value<'a, 't>) -> Read<T>) -> Read<Option<Vec<T>>> {
+    match value.clone().bool() {
+        Ok(all) => Ok((!all).then(Vec::new)),
+        Err(_) => value.list()?.into_iter().map(read).collect::<Read<_>>().map(Some),
+    }
+}
+
+/// `"Paris"`, or `{ text = "Paris", zh = "巴黎" }`.
+fn label(value: Value<'_, '_>) -> Read<Bilingual> {
+    if !value.is_table() {
+        return Ok(bilingual(value.string()?, None));
+    }
+    let mut fields = value.table()?;
+    let label = text(&mut fields)?;
+    fields.done()?;
+    Ok(label)
+}
+
+fn picture(value: Value<'_, '_>) -> Read<PictureKind> {
+    let given = value.text()?;
+    PictureKind::named(given).ok_or_else(|| {
+        let known = PictureKind::ALL.iter().map(|kind| kind.name()).collect::<Vec<_>>().join(", ");
+        value.wrong(Problem::Impossible(
+            Impossible::new("picture", NO_PICTURE).with("known", known).with("given", given),
+        ))
+    })
+}

@@ -1,0 +1,22 @@
+//! Paints the mark on a node that a lesson says is wrong.
+
+use super::geometry::{Rect, point};
+use super::metrics::Font;
+use super::surface::Align;
+use super::{Palette, Surface, signs};
+
+/// A red outline round a node's box, and on its lower edge a tag with a cross and a word.
+pub(super) fn paint(surface: &Surface, palette: &Palette, node: Rect, word: &str) {
+    surface.round_rect(node.grown(2.0), 9.0);
+    surface.stroke(&palette.danger, 2.5);
+    let size = point(Font::SmallStrong.width(word) + 29.0, 18.0);
+    let corner = node.at(1.0, 1.0);
+    let tag = Rect { middle: point((corner.x - size.x / 2.0 - 6.0).max(size.x / 2.0), corner.y + 2.0), size };
+    surface.round_rect(tag, 9.0);
+    surface.fill(&palette.danger);
+    let left = tag.at(0.0, 0.5);
+    surface.context().begin_path();
+    signs::cross(surface, left.plus(point(12.0, 0.0)), 3.5);
+    surface.stroke(&palette.surface, 1.75);
+    surface.text(word, left.x + 21.0, left.y, &palette.fonts.small_strong, &palette.surface, Align::Start);
+}
