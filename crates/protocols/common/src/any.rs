@@ -64,6 +64,10 @@ pub trait AnyRecording {
     fn operation(&self, _id: OpId) -> (Option<Row>, Option<Vec<Item>>) {
         (None, None)
     }
+    /// As [`Entry::arrows`](crate::Entry::arrows), at the cursor.
+    fn arrows(&self, _subject: Option<NodeId>) -> Option<crate::Arrows> {
+        None
+    }
     /// The range from the latest checkpoint before `events` up to `events`. Replaying it needs no other events.
     fn stretch(&self, events: u32) -> Range<u32>;
     /// Prepares the first `events` events for replaying subsets of them.

@@ -1,6 +1,7 @@
 //! The traits that make a protocol an entry of the catalogue.
 
 use crate::about::{About, Bugs, Words, words};
+use crate::arrows::Arrows;
 use crate::impossible::Impossible;
 use crate::picture::Picture;
 use netsplit_consistency::Level;
@@ -57,6 +58,12 @@ pub trait Entry: Protocol {
     /// Whether a node whose face is [leading](netsplit_sim::Prominence::Leading) is in charge of the others. The picture then
     /// gives it a crown. A Paxos proposer or the holder of a lock stands out without being in charge.
     const HAS_LEADERS: bool = true;
+
+    /// Arrows between the cards, such as next hops. `subject` is the node that the reader asks about: the selected one, or
+    /// else the first that a planned request names.
+    fn arrows(_world: &World<Self>, _monitor: &Self::Monitor, _subject: Option<NodeId>) -> Option<Arrows> {
+        None
+    }
 
     /// [`Protocol::content`], for messages that take the world to explain, such as a digest that stands for a request.
     fn content_in(_world: &World<Self>, msg: &Self::Msg) -> Option<Content> {

@@ -6,6 +6,7 @@
 
 pub mod about;
 pub mod any;
+mod arrows;
 mod entry;
 pub mod impossible;
 mod labels;
@@ -16,6 +17,7 @@ pub mod shared;
 pub use about::{
     About, Bug, Bugs, Field, FieldKind, Invariant, Liars, Line, Measure, OpForm, Part, Role, Words, words,
 };
+pub use arrows::{Arrow, Arrows};
 pub use entry::{Cast, Entry, HashRing, Listed, MakeSeat};
 pub use impossible::Impossible;
 pub use labels::LABELS;

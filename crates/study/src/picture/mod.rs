@@ -1,12 +1,14 @@
 //! What the picture shows of a run: a card for each node, the content of each message, and the quorums. The page draws
 //! this, and reads it out to screen readers. Where a protocol says nothing, `plain.rs` makes it from the serialised state.
 
+mod arrows;
 mod current_request;
 mod own;
 mod plain;
 mod replicas;
 mod tone;
 
+pub use arrows::arrows;
 use netsplit_protocols::any::{AnyRecording, AnyWorld, Described, Invoked};
 use netsplit_protocols::script::systems;
 use netsplit_run::state::tree;

@@ -7,9 +7,10 @@ use netsplit_sim::card::Value;
 const HUES: u64 = 6;
 
 /// The Chinese for the first word of a log entry that is no data.
-const NEUTRAL_WORDS: [(&str, &str); 6] = [
-    ("no-op", "空操作"),
+const NEUTRAL_WORDS: [(&str, &str); 7] = [
+    ("empty", "空操作"),
     ("register", "注册"),
+    ("session", "会话"),
     ("config", "配置"),
     ("get", "读取"),
     ("delete", "删除"),
@@ -43,9 +44,13 @@ fn place(text: &str) -> u64 {
     (number + if stem.len() < text.len() { 2 * sum } else { sum }) % HUES
 }
 
-/// The text of a value. Data is the same in both languages; the word for an entry that is no data is translated.
+/// The text of a value. Data is the same in both languages; the word for an entry that is no data is translated. A
+/// space between two digits is shown as a dot, so that `c2 1` reads as one value.
 pub fn value_text(value: &Value) -> Bilingual {
-    let en = value.to_string();
+    let plain = value.to_string();
+    let is_digit = |at: usize| plain.as_bytes().get(at).is_some_and(u8::is_ascii_digit);
+    let joins = |at: usize| !value.neutral && at > 0 && is_digit(at - 1) && is_digit(at + 1);
+    let en: String = plain.char_indices().map(|(at, it)| if it == ' ' && joins(at) { '·' } else { it }).collect();
     let first = en.split(' ').next().filter(|_| value.neutral);
     let word = NEUTRAL_WORDS.iter().find(|(word, _)| Some(*word) == first);
     Bilingual { zh: word.map_or_else(|| en.clone(), |(word, zh)| en.replacen(word, zh, 1)), en }
@@ -76,5 +81,11 @@ mod tests {
     fn an_entry_that_is_no_data_is_translated_and_data_is_not() {
         assert_eq!(value_text(&Value::new("get x").neutral()).zh, "读取 x");
         assert_eq!(value_text(&Value::new("get x")).zh, "get x");
+    }
+
+    #[test]
+    fn a_value_of_two_numbers_reads_as_one() {
+        assert_eq!(value_text(&Value::keyed("k1", "c2 1")).en, "k1=c2·1");
+        assert_eq!(value_text(&Value::keyed("cart", "2 books")).en, "cart=2 books");
     }
 }

@@ -97,6 +97,9 @@ impl<P: Entry> AnyRecording for Recording<P, P::Monitor> {
             ControlFlow::Continue(())
         });
     }
+    fn arrows(&self, subject: Option<NodeId>) -> Option<crate::Arrows> {
+        P::arrows(self.world(), self.monitor(), subject)
+    }
     fn last_requests(&self, see: &mut dyn FnMut(LastRequest)) {
         last_requests(self.history().operations(), self.world().size(), self.world().events(), see);
     }

@@ -37,7 +37,7 @@ fn slot(slot: &Slot) -> Option<Value> {
 }
 
 fn entry(request: Option<&Asked>) -> Value {
-    request.map_or_else(|| Value::new("no-op").neutral(), |asked| kv_card::entry(&asked.op))
+    request.map_or_else(|| Value::new("empty").neutral(), |asked| kv_card::entry(&asked.op))
 }
 
 /// The votes for a view that has not begun, or for the oldest open number, or else for the latest committed one.
@@ -164,7 +164,8 @@ pub(super) fn answer(op: &Op, ret: &Ret) -> Vec<Item> {
 }
 
 /// During a view change: who prepared the latest request, and who wants the new view. Once a replica has lied: two
-/// quorums on whose word honest replicas prepared the latest number. Both pairs share an honest replica.
+/// quorums on whose word honest replicas prepared the latest number, until it is executed or the next request has begun.
+/// Both pairs share an honest replica.
 pub(super) fn quorums(world: &World<Pbft>) -> Vec<Quorum> {
     let replica = |id| if let View::Replica(replica) = world.view(id)? { Some(replica) } else { None };
     let replicas: Vec<&Replica> = world.ids().filter_map(replica).collect();
@@ -191,6 +192,11 @@ pub(super) fn quorums(world: &World<Pbft>) -> Vec<Quorum> {
         Some(Quorum::new([Item::note(words("want", "要求")), view(next)], members, settings.quorum()))
     } else if let Some((_, one)) = first.filter(|_| settings.replicas.iter().any(|id| world.has_lied(*id))) {
         let conflicting = proofs.iter().find(|(_, other)| other.order.digest != one.order.digest);
+        let is_behind = |it: &&Replica| it.disk.log.get(&one.order.seq).is_some_and(|slot| slot.committed.is_none());
+        let has_next = |it: &&Replica| it.disk.log.last_key_value().is_some_and(|(seq, _)| *seq > one.order.seq);
+        if conflicting.is_none() && (replicas.iter().any(has_next) || !honest().any(is_behind)) {
+            return Vec::new();
+        }
         conflicting.or_else(|| proofs.iter().find(|(_, other)| signers(other) != signers(one))).map(counted)
     } else {
         return Vec::new();
@@ -225,10 +231,11 @@ mod tests {
     #[test]
     fn two_quorums_share_an_honest_replica() {
         let mut lab = writing();
-        lab.turn(n(2), Manner::Deceiving).run(100);
+        lab.turn(n(2), Manner::Deceiving).run(35);
         let [one, other] = &quorums(lab.world())[..] else { panic!("two quorums") };
         assert_ne!(one.members, other.members);
         assert_eq!((one.members.len(), other.members.len()), (3, 3));
         assert!(one.members.iter().any(|id| other.members.contains(id) && !lab.world().has_lied(*id)));
+        assert_eq!(quorums(lab.run(100).world()), [], "they no longer matter");
     }
 }

@@ -1,6 +1,7 @@
-//! What the picture shows: the rumours that a node knows, and those that it still passes on.
+//! What the picture shows: the rumours that a node knows, those that it still passes on, and who told whom.
 
-use super::{GossipNode, Msg, Op, Ret, Text};
+use super::{GossipNode, Invariants, Msg, Op, Ret, Text};
+use netsplit_common::Arrows;
 use netsplit_sim::card::{Card, Content, Item, Row, Value, words};
 use netsplit_sim::ordered::Set;
 use netsplit_sim::told;
@@ -13,6 +14,12 @@ pub(super) fn node(node: &GossipNode) -> Card {
 
 pub(super) fn disk(known: &Set<Text>) -> Card {
     Card::new([knows(known)]).with_requests()
+}
+
+/// The way of the latest rumour so far.
+pub(super) fn who_told_whom(monitor: &Invariants) -> Arrows {
+    let caption = |text| [Item::note(words("who told whom", "谁告诉了谁")), rumour(text)];
+    monitor.latest().map(|(text, told)| Arrows::new(caption(text), told)).unwrap_or_default()
 }
 
 fn knows(known: &Set<Text>) -> Row {

@@ -32,6 +32,8 @@ struct Spread {
 #[derive(Clone, Copy)]
 struct Knows {
     since: EventId,
+    /// Who told it, unless it started the rumour.
+    from: Option<NodeId>,
     durable: bool,
 }
 
@@ -49,6 +51,12 @@ impl Monitor<Gossip> for Invariants {
 }
 
 impl Invariants {
+    /// The latest rumour, and who told it to each node that knows it, as (teller, hearer).
+    pub(super) fn latest(&self) -> Option<(&Text, impl Iterator<Item = (NodeId, NodeId)>)> {
+        let (rumour, spread) = self.rumours.iter().max_by_key(|(_, spread)| spread.told)?;
+        Some((rumour, spread.knowers.iter().filter_map(|(node, knows)| Some((knows.from?, *node)))))
+    }
+
     /// Whoever knew a rumour knows it still; only a crash takes what the disk did not have yet.
     fn never_forgets(&mut self, scene: &Scene<Gossip>, node: NodeId, view: &GossipNode) -> Result<(), Violation> {
         let Scene { world, event, .. } = *scene;
@@ -96,7 +104,7 @@ impl Invariants {
             }
             spread.told.get_or_insert(event);
             spread.ever.entry(node).or_insert(event);
-            spread.knowers.insert(node, Knows { since: event, durable });
+            spread.knowers.insert(node, Knows { since: event, from: sender.map(|(from, _)| from), durable });
         }
         let Some(rumour) = unfounded else { return Ok(()) };
         let mut evidence = Vec::new();

@@ -30,10 +30,10 @@ pub use node::GossipNode;
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::long_enough;
-use netsplit_common::{Cast, Impossible, words};
+use netsplit_common::{Arrows, Cast, Impossible, words};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::ordered::Map;
-use netsplit_sim::{Forger, Node, Protocol, Seat, Shape, Span, Tag, World};
+use netsplit_sim::{Forger, Node, NodeId, Protocol, Seat, Shape, Span, Tag, World};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -228,6 +228,10 @@ impl netsplit_common::Entry for Gossip {
         }
         let settings = Arc::new(Settings { config: config.clone(), bugs });
         cast.seats(Self::ABOUT, &settings, &[Seat::<Self, GossipNode>::new])
+    }
+
+    fn arrows(_world: &World<Gossip>, monitor: &Invariants, _subject: Option<NodeId>) -> Option<Arrows> {
+        Some(card::who_told_whom(monitor))
     }
 
     fn measure(world: &World<Gossip>, _monitor: &Invariants) -> Vec<u64> {

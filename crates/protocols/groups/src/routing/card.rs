@@ -1,8 +1,9 @@
-//! What the picture shows: each router's table, and what updates, advertisements and packets say.
+//! What the picture shows: each router's table, the routes to one destination, and what updates, advertisements and packets say.
 
-use super::{Distance, Load, Mode, Msg, Op, Packet, Ret, Route, Router};
+use super::{Distance, Load, Mode, Msg, Op, Packet, Ret, Route, Router, Routing};
+use netsplit_common::Arrows;
 use netsplit_sim::card::{Card, Content, Item, Row, Words, words};
-use netsplit_sim::{NodeId, told};
+use netsplit_sim::{NodeId, World, told};
 
 const NO_ROUTE: Words = words("no route", "没有路由");
 
@@ -31,6 +32,21 @@ pub(super) fn router(router: &Router, me: NodeId) -> Card {
         last,
     ])
     .with_requests()
+}
+
+/// Each router's next hop towards one destination, and the distance that it believes in.
+pub(super) fn routes_to(world: &World<Routing>, to: NodeId) -> Arrows {
+    let route = |id: NodeId| world.view(id).and_then(|router| router.table.get(&to).filter(|it| router.works(it)));
+    let figure = |id: NodeId| match route(id) {
+        _ if id == to => vec![Item::word(words("destination", "目的地"))],
+        Some(Route { distance: 1, .. }) => vec![Item::number(1), Item::note(words("hop", "跳"))],
+        Some(route) => vec![Item::number(route.distance), Item::note(words("hops", "跳"))],
+        None if world.view(id).is_none() => Vec::new(),
+        None => vec![Item::number("∞"), Item::note(NO_ROUTE)],
+    };
+    let hops = world.ids().filter_map(|id| Some((id, route(id)?.next)));
+    Arrows::new([Item::note(words("next hop to", "下一跳，目的地为")), Item::Node(to)], hops)
+        .with_figures(world.ids().map(|id| (id, Row::new(words("distance", "距离"), figure(id)))))
 }
 
 fn distance(to: NodeId, distance: Distance) -> Item {
@@ -79,7 +95,6 @@ pub(super) fn answer(ret: &Ret) -> Vec<Item> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::Routing;
     use super::*;
     use netsplit_lab::{Plan, constant, n};
 
@@ -92,5 +107,15 @@ mod tests {
         assert!(lab.ask(n(1), Op::Send { to: n(3) }).run(1).contents().contains(&"Packet to n3, TTL 15".to_owned()));
         lab.run(50).crash(n(3)).run(2_000);
         assert_eq!(lab.card(n(1)), "farthest n2 : 1, via n2; no route n3; distance n2 : 1; next hop n2 via n2");
+    }
+
+    #[test]
+    fn arrows_follow_the_next_hops_to_one_destination() {
+        let mut lab = Plan::<Routing> { link: constant(2), ..Plan::of(&[3]) }.start();
+        lab.cut(n(1), n(3)).cut(n(3), n(1)).run(1_000);
+        let arrows = routes_to(lab.world(), n(3));
+        assert_eq!(arrows.all.iter().map(|it| (it.from, it.to)).collect::<Vec<_>>(), [(n(1), n(2)), (n(2), n(3))]);
+        let figures: Vec<String> = arrows.figures.iter().map(|(_, row)| row.text(&[]).en).collect();
+        assert_eq!(figures, ["distance 2 hops", "distance 1 hop", "distance destination"]);
     }
 }

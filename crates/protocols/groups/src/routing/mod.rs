@@ -38,7 +38,7 @@ pub use paths::{Distance, Route, Table};
 pub use router::Router;
 
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::{Cast, Impossible};
+use netsplit_common::{Arrows, Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::ordered::{Map, Set};
 use netsplit_sim::{Forger, Node, NodeId, OpId, Protocol, Seat, Shape, Tag, World};
@@ -229,5 +229,9 @@ impl netsplit_common::Entry for Routing {
 
     fn measure(world: &World<Routing>, monitor: &Invariants) -> Vec<u64> {
         monitor.measure(world)
+    }
+
+    fn arrows(world: &World<Routing>, _monitor: &Invariants, subject: Option<NodeId>) -> Option<Arrows> {
+        Some(card::routes_to(world, subject.unwrap_or(NodeId(0))))
     }
 }

@@ -22,7 +22,7 @@ pub(super) fn server(server: &Server, counted: Span) -> Card {
 pub(super) fn disk(settings: &Settings, disk: &Disk) -> Card {
     let (snapshot, empty) = (disk.snapshot.as_deref(), Store::default());
     let data = kv_card::data(snapshot.map_or(&empty, |snapshot| snapshot.state_machine.store()));
-    let vote = disk.voted_for.map(Item::Node).into_iter().chain([term(disk.current_term)]);
+    let vote = disk.voted_for.into_iter().flat_map(|it| [Item::Node(it), term(disk.current_term)]);
     let card = Card::new([data, log(&disk.log, 0), Row::new(VOTED_FOR, vote)]);
     // A disk does not know its server. If some servers have no vote, it cannot tell whether it counts.
     let everybody = Some(&*settings.members).filter(|members| members.servers == settings.servers);
@@ -53,8 +53,8 @@ fn entry(entry: &Entry) -> Value {
     let value = match &entry.command {
         Command::Run(op) => kv_card::entry(op),
         Command::Once(once) => kv_card::entry(&once.op),
-        Command::Noop => Value::new("no-op").neutral(),
-        Command::Register => Value::new("register").neutral(),
+        Command::Noop => Value::new("empty").neutral(),
+        Command::Register => Value::new("session").neutral(),
         Command::Foreign(_) => Value::new("…").neutral(),
         Command::Configure(configuration) => {
             let next = configuration.next.as_ref().map_or_else(String::new, |next| format!("→{}", next.len()));
@@ -271,6 +271,8 @@ mod tests {
         assert!(lab.run(200).card(n(1)).starts_with("data x=1; log x=1; stored by 2 of 2"));
         assert_eq!(lab.card(n(2)), "data x=1; log x=1; follows n1");
         assert_eq!(lab.crash(n(2)).card(n(2)), "data none; log x=1 (pending); voted for n1 term 1");
+        assert_eq!(lab.card(n(3)), "data none; log none; voted for n1 term 1");
+        assert_eq!(cluster(Reads::Lease).crash(n(3)).card(n(3)), "data none; log none; voted for none");
     }
 
     #[test]

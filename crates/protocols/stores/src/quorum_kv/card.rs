@@ -10,7 +10,7 @@ use netsplit_common::shared::disk_card::with_crashed;
 use netsplit_common::shared::kv_card;
 use netsplit_sim::card::{Card, Content, Item, MOST_VALUES, Quorum, Row, RowKind, Value, words};
 use netsplit_sim::ordered::Map;
-use netsplit_sim::{NodeId, World, told};
+use netsplit_sim::{NodeId, World};
 
 pub(super) use kv_card::request;
 
@@ -97,7 +97,7 @@ pub(super) fn content(msg: &Msg) -> Content {
         Msg::Hold { home, key, siblings, .. } => Content::new(items(Some(key), siblings).chain(for_home(*home))),
         Msg::Held { home, .. } => Content::new(for_home(*home)).agreeing(true),
         Msg::Taken { key, .. } => Content::new([Item::number(key)]).agreeing(true),
-        Msg::Compare { root } => Content::new([Item::note(told!("#{:03x}", "#{:03x}", root & 0xfff))]).heartbeat(true),
+        Msg::Compare { .. } => Content::default().heartbeat(true),
         Msg::Differ { .. } => Content::default().agreeing(false),
         Msg::Exchange { entries, .. } => Content::new(entries.iter().flat_map(|(key, it)| items(Some(key), it))),
         Msg::Ask { op, .. } => Content::new([kv_card::entry(op).into()]),

@@ -42,7 +42,7 @@ fn entry(op: &Op) -> Value {
 }
 
 fn slot(slot: &Slot) -> Value {
-    slot.as_ref().map_or_else(|| Value::new("no-op").neutral(), |named| entry(&named.op))
+    slot.as_ref().map_or_else(|| Value::new("empty").neutral(), |named| entry(&named.op))
 }
 
 fn place(place: Place) -> Item {
