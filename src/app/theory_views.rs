@@ -77,7 +77,9 @@ impl TheoryView {
         let resized = surface.fit() || new;
         if !surface.is_empty() {
             if resized {
+                let deeds: Vec<_> = theory.game.page().deeds.iter().map(|deed| (deed.what)()).collect();
                 self.cluster.layout(surface.width(), surface.height(), run);
+                self.cluster.prepare_for(&deeds);
             }
             self.paint(&surface, run, theory, context, resized);
         }

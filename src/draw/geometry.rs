@@ -33,6 +33,14 @@ impl Point {
     pub fn toward(self, other: Point, t: f64) -> Point {
         self.plus(other.minus(self).times(t))
     }
+    /// The lesser of each coordinate.
+    pub(crate) fn min(self, other: Point) -> Point {
+        point(self.x.min(other.x), self.y.min(other.y))
+    }
+    /// The greater of each coordinate.
+    pub(crate) fn max(self, other: Point) -> Point {
+        point(self.x.max(other.x), self.y.max(other.y))
+    }
     /// The distance to another point.
     pub fn distance(self, other: Point) -> f64 {
         other.minus(self).length()
@@ -77,6 +85,14 @@ impl Rect {
     /// The rectangle with this top left corner.
     pub fn from_corner(corner: Point, size: Point) -> Rect {
         Rect { middle: corner.plus(size.times(0.5)), size }
+    }
+    /// The rectangle from its top left to its bottom right corner.
+    pub fn between(start: Point, end: Point) -> Rect {
+        Rect::from_corner(start, end.minus(start))
+    }
+    /// The least rectangle round both.
+    pub fn union(self, other: Rect) -> Rect {
+        Rect::between(self.corner().min(other.corner()), self.at(1.0, 1.0).max(other.at(1.0, 1.0)))
     }
     /// Its top left corner.
     pub fn corner(self) -> Point {

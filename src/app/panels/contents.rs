@@ -5,14 +5,17 @@ use crate::app::lab::Lab;
 use crate::draw::Asked;
 use crate::draw::requests::client_rows;
 use crate::locale::{Language, Words, word};
-use netsplit_scenario::MailNow;
-use netsplit_sim::card::Content;
+use netsplit_scenario::{MailNow, Selection};
+use netsplit_sim::card::{Content, Item, words};
 use netsplit_sim::{MsgName, NodeId};
 use netsplit_study::picture::{self, Request};
 use yew::prelude::*;
 
 /// The truth is shown beside so many lies of a list: finding each replays events.
 const MOST_TRUTHS: usize = 8;
+
+/// So many arrows and figures are listed.
+const MOST_ARROWS: usize = 64;
 
 /// Reads cards and messages at the cursor.
 pub(super) struct Contents<'a> {
@@ -39,6 +42,23 @@ impl<'a> Contents<'a> {
             card.rows.splice(at..at, client_rows(Some(request), self.lab.cursor().time, asked));
         }
         self.items.rows(&card.rows, most)
+    }
+
+    /// The protocol's arrows between nodes, and the figures that go with them.
+    pub fn arrows(&self) -> Html {
+        let selected = if let Some(Selection::Node(node)) = self.lab.selection { Some(node) } else { None };
+        let arrows = picture::arrows(self.lab.session(), selected).filter(|it| !it.caption.is_empty());
+        let Some(arrows) = arrows else { return Html::default() };
+        let line = |node: NodeId| {
+            let targets = arrows.all.iter().filter(|arrow| arrow.from == node);
+            let targets = targets.flat_map(|arrow| [Item::note(words("→", "→")), Item::Node(arrow.to)]);
+            let figure = arrows.figure(node).into_iter().flat_map(|row| row.items.clone());
+            let items: Vec<Item> = targets.chain(figure).collect();
+            (!items.is_empty())
+                .then(|| html! { <li>{ self.items.all(&[Item::Node(node)]) }{ self.items.all(&items) }</li> })
+        };
+        let lines = (0..self.items.names.len() as u16).map(NodeId).filter_map(line).take(MOST_ARROWS);
+        html! { <div data-arrows=""><h3>{ self.items.all(&arrows.caption) }</h3><ul class="rows">{ for lines }</ul></div> }
     }
 
     /// What each of these messages in flight carries.

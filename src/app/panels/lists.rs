@@ -50,6 +50,7 @@ pub(crate) fn nodes(app: &App) -> Html {
             <h2 class="hidden">{ language.of(word::NODES) }</h2>
             if bands.is_some() { <p class="faint bands-how">{ language.of(word::BANDS_HOW) }</p> }
             <ul class="rows" aria-label={language.of(word::NODES)}>{ for rows }</ul>
+            { contents.arrows() }
             { network(app, lab, language) }
             { mail(app, lab, language) }
         </>

@@ -3,10 +3,11 @@
 use crate::draw::Glance;
 use crate::draw::phrase::first_value;
 use crate::draw::requests::{client_rows, request_row};
+use netsplit_protocols::Arrows;
 use netsplit_scenario::{NodeNow, Recorded, Session};
 use netsplit_sim::card::{Card, Item, Row, RowKind, Value};
 use netsplit_sim::{Condition, EventId, Span};
-use netsplit_study::picture;
+use netsplit_study::picture::{self, internal::Symbol};
 use netsplit_text::internal::SharedSort;
 
 /// Beyond so many nodes, none shows its data.
@@ -18,10 +19,27 @@ const STEP: u32 = 3;
 /// A change is marked fully for the first of these times, and fades until the second, in milliseconds.
 const MARKED_MS: (f64, f64) = (700.0, 1_200.0);
 
+/// How a node is drawn where there is room for cards.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Form {
+    /// A head above its rows.
+    #[default]
+    Card,
+    /// A person, with the rows in a bubble.
+    Person,
+    /// A drum or a disc above its only row.
+    Figure,
+}
+
 /// The data on one node.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct NodeData {
     pub rows: Vec<ShownRow>,
+    pub form: Form,
+    /// Whether its first row is a large figure in place of its card.
+    pub is_large: bool,
+    /// As [`Card::shows_requests`].
+    pub shows_requests: bool,
     /// As [`Card::quorum_size`].
     pub quorum_size: Option<(usize, usize)>,
     /// How long its last request took, and how long ago the answer came.
@@ -45,6 +63,9 @@ pub struct ShownRow {
 }
 
 impl ShownRow {
+    pub fn is_empty(&self) -> bool {
+        self.row.items.is_empty() && self.row.more == 0
+    }
     /// How strongly its change is marked, from 1 to 0. With reduced motion the mark does not fade.
     pub fn mark(&self, glance: &Glance) -> f64 {
         let left = ((MARKED_MS.1 - (glance.wall_ms - self.changed)) / (MARKED_MS.1 - MARKED_MS.0)).clamp(0.0, 1.0);
@@ -53,24 +74,27 @@ impl ShownRow {
 }
 
 impl NodeData {
-    /// At most `most` rows, in their order. Empty rows are left out first, and then the later ones; a request stays.
-    pub fn shown(&self, most: usize) -> Vec<&ShownRow> {
-        let mut kept: Vec<usize> = (0..self.rows.len()).collect();
+    /// The numbers of at most `most` rows, in their order. Empty rows are left out, and then the later ones; a request stays.
+    pub fn shown(&self, most: usize) -> Vec<usize> {
+        let mut kept: Vec<usize> = (0..self.rows.len()).filter(|nth| !self.rows[*nth].is_empty()).collect();
         let is_request = |nth: usize| self.ends_with_request && nth + 1 == self.rows.len();
-        kept.shared_sort_by_key(|nth| {
-            (self.rows[*nth].row.items.is_empty(), if is_request(*nth) { 1 } else { 2 * nth })
-        });
+        kept.shared_sort_by_key(|nth| if is_request(*nth) { 1 } else { 2 * nth });
         kept.truncate(most);
         kept.shared_sort();
-        kept.into_iter().map(|nth| &self.rows[nth]).collect()
+        kept
     }
-    /// The row that stands for the node where it has only one line: the first with a value, or else the first with anything.
-    /// A client's answer comes before its request.
+    /// The row that stands for the node where it has only one line: the first with data, or else the first with anything but
+    /// entries that are no data. A client's answer comes before its request.
     pub fn summary(&self) -> Option<&ShownRow> {
-        let answer = self.rows.get(1).filter(|_| self.is_client);
-        let rows = || answer.into_iter().chain(&self.rows);
-        let with_value = rows().find(|shown| first_value(&shown.row.items).is_some());
-        with_value.or_else(|| rows().find(|shown| !shown.row.items.is_empty())).or(self.rows.first())
+        self.summary_number().map(|nth| &self.rows[nth])
+    }
+    /// The number of that row.
+    pub fn summary_number(&self) -> Option<usize> {
+        let answer = Some(1).filter(|_| self.is_client && self.rows.len() > 1);
+        let rows = || answer.into_iter().chain(0..self.rows.len()).filter(|nth| !self.rows[*nth].row.items.is_empty());
+        let parts = |nth: &usize| self.rows[*nth].row.items.iter().flat_map(Item::parts);
+        let with_data = rows().find(|nth| parts(nth).any(|it| matches!(it, Item::Value(value) if !value.neutral)));
+        with_data.or_else(|| rows().find(|nth| first_value(&self.rows[*nth].row.items).is_none())).or(rows().next())
     }
     /// The value that stands for the node where it is only a disc.
     pub fn value(&self) -> Option<&Value> {
@@ -85,11 +109,21 @@ pub struct CardLayer {
     pub nodes: Vec<NodeData>,
     /// The number of events at which they were read.
     events: u32,
+    /// The keys of the requests that are shown.
+    pub asked_keys: Vec<String>,
+    /// By part, how many rows its nodes have while they run, empty or not.
+    row_counts: Vec<usize>,
 }
 
 impl CardLayer {
-    /// Reads the cards at the cursor. `outside` says which nodes are clients.
-    pub fn read(&mut self, glance: &Glance, outside: &[bool]) {
+    /// Forgets what was read. A node that is down keeps the form that it had.
+    pub fn forget(&mut self) {
+        *self = CardLayer { row_counts: std::mem::take(&mut self.row_counts), ..CardLayer::default() };
+    }
+
+    /// Reads the cards at the cursor. `outside` says which nodes are clients. `arrows` may have a large figure in place of
+    /// a card.
+    pub fn read(&mut self, glance: &Glance, outside: &[bool], arrows: Option<&Arrows>) {
         let (session, nodes, direction) = (glance.session, glance.now.nodes(), glance.now.direction());
         self.nodes.resize(if nodes.len() <= MOST { nodes.len() } else { 0 }, NodeData::default());
         if self.nodes.is_empty() {
@@ -116,13 +150,42 @@ impl CardLayer {
             data.answered = latency.map(|(invoked, took)| (took, time.since(invoked + took)));
             let first = data.is_client.then(|| client_rows(request, time, glance.asked)).into_iter().flatten();
             let last = request.filter(|_| data.ends_with_request).map(|it| request_row(it, time, glance.asked));
-            let rows = first.chain(direction.rows(&data.card.rows)).chain(last).collect();
+            let large = arrows.and_then(|arrows| arrows.figure(now.id)).filter(|row| direction.shows_row(&row.label));
+            (data.is_large, data.shows_requests) =
+                (large.is_some(), data.card.shows_requests && direction.shows_requests());
+            let own = large.map_or_else(|| direction.rows(&data.card.rows), |row| vec![row.clone()]);
+            let rows = first.chain(own).chain(last).collect();
             // Only an event changes data, and after a jump everything would be marked.
             let changed = (moved && !jumped).then_some(glance.wall_ms);
             data.rows = with_changes(rows, std::mem::take(&mut data.rows), changed);
             if moved && glance.pace == 0.0 && nodes.len() <= TIMED {
                 mark_clock(&mut data.rows, session, now);
             }
+        }
+        let key = |item: &Item| match item {
+            Item::Value(value) => value.key.clone(),
+            Item::Text(text) => Some(text.en.clone()),
+            _ => None,
+        };
+        self.asked_keys = requests.iter().filter_map(|request| key(request.asked.items.first()?)).collect();
+    }
+
+    /// Gives each node its form. All of one part have the same, and empty rows count, so that forms do not keep changing.
+    pub fn choose_forms(&mut self, glance: &Glance, symbols: &[Symbol]) {
+        let parts = glance.session.parts();
+        self.row_counts.resize(glance.session.about().parts.len(), 0);
+        for (part, count) in self.row_counts.iter_mut().enumerate() {
+            let nodes = || self.nodes.iter().zip(glance.now.nodes()).filter(|(_, now)| parts[now.id.index()] == part);
+            let most = nodes().map(|(data, _)| data.rows.len() - usize::from(data.ends_with_request)).max();
+            let is_any_up = nodes().any(|(_, now)| now.condition != Condition::Down);
+            *count = most.unwrap_or(0).max(if is_any_up { 0 } else { *count });
+        }
+        for ((data, symbol), part) in self.nodes.iter_mut().zip(symbols).zip(parts) {
+            data.form = match symbol {
+                Symbol::Person => Form::Person,
+                _ if self.row_counts.get(*part).is_some_and(|count| *count <= 1) => Form::Figure,
+                _ => Form::Card,
+            };
         }
     }
 

@@ -3,10 +3,11 @@
 
 use super::*;
 use crate::draw::Now;
-use crate::draw::fixture::glance;
-use crate::draw::phrase::first_value;
+use crate::draw::fixture::{glance, look};
+use crate::draw::phrase::{Phrase, first_value};
 use netsplit_scenario::{Session, gallery, open_unhashed};
-use netsplit_sim::card::Item;
+use netsplit_sim::card::{Item, RowKind};
+use netsplit_sim::{Intervention, Time};
 use netsplit_study::{lesson, moments::go_to_key_moment};
 
 /// The least canvas of the cluster in a window of 1440x900, in present mode at 1280x720, and on a telephone of 390x844.
@@ -25,6 +26,9 @@ fn flaws(session: &dyn Session, direction: &Direction) -> Vec<String> {
         view.frame(&Glance { lang, calm: true, ..glance(session, &now, 0.0) });
         let mut all = overlaps(&view);
         all.extend(cut_texts(&view));
+        all.extend(needless(&view));
+        all.extend(wrong_areas(&view));
+        all.extend(folded_siblings(&view));
         all.extend(unlabelled_messages(&view, session));
         if session.names().len() <= 6 && !matches!(view.detail, Detail::Cards(_)) {
             all.push(format!("no room for cards that need {:?}", view.demand));
@@ -39,9 +43,8 @@ fn overlaps(view: &ClusterView) -> Vec<String> {
     let solid = |rect: Rect| if view.detail == Detail::Discs { rect.grown(-0.15 * rect.size.x) } else { rect };
     let nodes = view.shown().map(|node| (format!("{node:?}"), solid(view.rect(node).unwrap())));
     let pills = view.pills.pills.iter().map(|pill| (pill.spot.tag.name.to_owned(), pill.rect));
-    let legend = view.legend.iter().map(|entry| ("the legend".to_owned(), entry.rect()));
-    let captions = view.sides.all.iter().filter_map(|side| Some(("a caption".to_owned(), side.caption_rect()?)));
-    let boxes: Vec<(String, Rect)> = nodes.chain(pills).chain(legend).chain(captions).collect();
+    let captions = view.captions().map(|caption| (format!("\"{}\"", written(&caption.phrase)), caption.rect));
+    let boxes: Vec<(String, Rect)> = nodes.chain(pills).chain(captions).collect();
     let picture = Rect::from_corner(Point::default(), view.size).grown(0.5);
     let mut found = Vec::new();
     for (nth, (name, rect)) in boxes.iter().enumerate() {
@@ -62,14 +65,56 @@ fn unlabelled_messages(view: &ClusterView, session: &dyn Session) -> Option<Stri
     (is_due && view.pills.pills.is_empty()).then(|| "no message shows its content".to_owned())
 }
 
+fn written(phrase: &Phrase) -> String {
+    phrase.pieces.iter().map(|piece| piece.text.as_str()).collect::<Vec<_>>().join(" ")
+}
+
 fn cut_texts(view: &ClusterView) -> Vec<String> {
-    let rows = || view.texts.iter().flat_map(|text| &text.rows);
-    let phrases = rows().map(|(_, phrase)| phrase).chain(view.pills.pills.iter().map(|pill| &pill.phrase));
-    let phrases = phrases.chain(view.legend.iter().map(|entry| &entry.phrase)).filter(|phrase| phrase.is_cut);
-    let phrases =
-        phrases.map(|phrase| phrase.pieces.iter().map(|piece| piece.text.as_str()).collect::<Vec<_>>().join(" "));
-    let words = rows().map(|(label, _)| label).chain(view.texts.iter().map(|text| &text.name));
-    phrases.chain(words.filter(|word| word.ends_with('…')).cloned()).map(|text| format!("cut: {text}")).collect()
+    let lines = || view.texts.iter().flat_map(|text| &text.lines);
+    let phrases = lines().map(|line| &line.phrase).chain(view.pills.pills.iter().map(|pill| &pill.phrase));
+    let phrases = phrases.chain(view.captions().map(|caption| &caption.phrase)).filter(|phrase| phrase.is_cut);
+    let words = lines().map(|line| &line.label).chain(view.texts.iter().map(|text| &text.name));
+    let texts = phrases.map(written).chain(words.filter(|word| word.ends_with('…')).cloned());
+    texts.map(|text| format!("cut: {text}")).collect()
+}
+
+/// Empty rows, and a second pill for one broadcast.
+fn needless(view: &ClusterView) -> Vec<String> {
+    let lines = view.texts.iter().flat_map(|text| &text.lines);
+    let empty = lines.filter(|line| matches!(written(&line.phrase).as_str(), "" | "–"));
+    let pills = &view.pills.pills;
+    let said =
+        |pill: &pills::Pill| (pill.spot.name.from, pill.spot.tag, pill.spot.lie, view.pills.content(pill.spot.id));
+    let twice = pills.iter().filter(|pill| pills.iter().filter(|other| said(other) == said(pill)).count() > 1);
+    let twice = twice.map(|pill| format!("two pills say {}", written(&pill.phrase)));
+    empty.map(|line| format!("the row {:?} is empty", line.label)).chain(twice).collect()
+}
+
+/// Nodes that lie within the area of a quorum or on the ground of a side, and do not belong there; or the reverse.
+fn wrong_areas(view: &ClusterView) -> Vec<String> {
+    let is_wrong = |node: &NodeId| {
+        let Some(at) = view.rect(*node).map(|rect| rect.middle) else { return false };
+        view.areas.iter().any(|it| area::encloses(&it.outline, at) != it.members.contains(node))
+            || view.sides.division.side_at(at) != view.partition.get(node.index()).copied()
+    };
+    view.ids().filter(is_wrong).map(|node| format!("{node:?} is in the wrong area")).collect()
+}
+
+/// Cards that do not show both of two values of one key.
+fn folded_siblings(view: &ClusterView) -> Vec<String> {
+    let mut found = Vec::new();
+    for (data, text) in view.cards.nodes.iter().zip(&view.texts).filter(|_| matches!(view.detail, Detail::Cards(2..))) {
+        let shown: Vec<&str> = text.lines.iter().flat_map(|line| &line.phrase.pieces).map(|it| &*it.text).collect();
+        let rows = data.rows.iter().filter(|shown| shown.row.kind == RowKind::Keys);
+        let mut pairs = rows.flat_map(|shown| shown.row.items.windows(2));
+        let siblings = pairs.find_map(|pair| match pair {
+            [Item::Value(a), Item::Value(b)] if a.key == b.key => Some([a, b].map(|it| picture::value_text(it).en)),
+            _ => None,
+        });
+        let folded = siblings.into_iter().flatten().filter(|value| !shown.contains(&value.as_str()));
+        found.extend(folded.map(|value| format!("the sibling {value} is folded")));
+    }
+    found
 }
 
 /// The values of stores and logs on a card that are nowhere in the state of its node.
@@ -100,6 +145,41 @@ fn every_scenario_shows_its_data_without_overlaps_or_cut_values() {
         );
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+/// The picture of a scenario of the gallery at a time.
+fn picture_at(session: &mut dyn Session, at: Time) -> ClusterView {
+    while session.cursor().time < at && session.advance(at, u32::MAX) == netsplit_scenario::Progress::Violated {}
+    let mut view = ClusterView::new();
+    view.layout(CANVASES[0].0, CANVASES[0].1, session);
+    view.frame(&Glance { calm: true, ..glance(session, &look(session), 0.0) });
+    view
+}
+
+#[test]
+fn the_sides_of_a_planned_partition_sit_together_and_have_captions() {
+    let mut seen = 0;
+    for entry in gallery::entries() {
+        let scenario = entry.scenario().unwrap();
+        let partitions = scenario.timeline.iter().filter(|it| matches!(it.what, Intervention::Partition(_)));
+        let Some(at) = partitions.map(|it| it.when.at).min() else { continue };
+        let view = picture_at(&mut *open_unhashed(scenario).unwrap(), Time(at.0 + 1));
+        if view.topology == Topology::Mesh && view.grounds.is_empty() && !view.partition.is_empty() {
+            assert!(!view.ids().any(|node| view.sides.is_scattered(node)), "{}", entry.full_name());
+            assert!(!view.sides.captions.is_empty(), "{}", entry.full_name());
+            seen += 1;
+        }
+    }
+    assert!(seen >= 20, "{seen}");
+}
+
+#[test]
+fn siblings_stand_one_below_the_other_and_clients_are_people() {
+    let mut session = open_unhashed(gallery::find("quorum-kv/siblings").unwrap()).unwrap();
+    let view = picture_at(&mut *session, Time(400_000_000));
+    let lines: Vec<String> = view.texts[0].lines.iter().take(2).map(|line| written(&line.phrase)).collect();
+    assert_eq!(lines, ["cart=a book", "cart=a pen"]);
+    assert_eq!([0, 5].map(|node| view.form(NodeId(node))), [Some(Form::Card), Some(Form::Person)]);
 }
 
 #[test]

@@ -63,10 +63,6 @@ impl Links {
     pub fn cut(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         [State::Cut, State::NotThere, State::NotBack].into_iter().flat_map(|state| self.which_are(state))
     }
-    /// How many are drawn.
-    pub fn count(&self) -> usize {
-        self.pairs.len()
-    }
 }
 
 fn state_of(network: &Network, a: NodeId, b: NodeId) -> State {

@@ -28,6 +28,8 @@ pub struct Spot {
     pub doomed: bool,
     /// Where it will arrive or be lost.
     pub end: Point,
+    /// The share of its lane up to there.
+    pub reach: f64,
 }
 
 /// What is left of a message that was lost.
@@ -68,12 +70,11 @@ pub struct MessageLayer {
 /// The share of its way that a message has behind it.
 pub fn progress(mail: &MailNow, now: Time) -> f64 {
     let (gone, whole) = (now.since(mail.sent).0 as f64, mail.due.since(mail.sent).0 as f64);
-    let share = if whole > 0.0 { (gone / whole).min(1.0) } else { 1.0 };
-    if mail.doomed { share * doom(mail.id) } else { share }
+    if whole > 0.0 { (gone / whole).min(1.0) } else { 1.0 }
 }
 
 /// Where on its way a doomed message vanishes: the same place whenever it is looked at.
-pub fn doom(id: MsgId) -> f64 {
+fn doom(id: MsgId) -> f64 {
     let spread = f64::from(id.0.wrapping_mul(0x9e37_79b9) >> 16) / 65_536.0;
     DOOM + DOOM_SPREAD * spread
 }
@@ -84,11 +85,17 @@ fn longest_flight(mail: &[MailNow]) -> Option<f64> {
 }
 
 impl MessageLayer {
-    /// Brings the picture to the present. True while something in it moves by itself.
-    pub fn frame(&mut self, glance: &Glance, lane: impl Fn(NodeId, NodeId) -> Option<Lane>) -> bool {
+    /// Brings the picture to the present. True while something in it moves by itself. `barrier` says after which share of a
+    /// lane something is in the way.
+    pub fn frame(
+        &mut self,
+        glance: &Glance,
+        lane: impl Fn(NodeId, NodeId) -> Option<Lane>,
+        barrier: impl Fn(Lane) -> Option<f64>,
+    ) -> bool {
         self.hurry(glance);
         self.bury(glance);
-        self.place(glance.now, &lane);
+        self.place(glance.now, &lane, &barrier);
         self.stream(glance);
         !self.lost_messages.is_empty() || (!self.streams.is_empty() && !glance.calm)
     }
@@ -121,7 +128,12 @@ impl MessageLayer {
         }
     }
 
-    fn place(&mut self, now: &Now, lane: &impl Fn(NodeId, NodeId) -> Option<Lane>) {
+    fn place(
+        &mut self,
+        now: &Now,
+        lane: &impl Fn(NodeId, NodeId) -> Option<Lane>,
+        barrier: &impl Fn(Lane) -> Option<f64>,
+    ) {
         self.spots.clear();
         if self.hurried {
             return;
@@ -129,9 +141,10 @@ impl MessageLayer {
         let time = now.cursor().time;
         let spot = |mail: &MailNow| {
             let lane = lane(mail.name.from, mail.name.to)?;
+            let reach = if mail.doomed { barrier(lane).unwrap_or_else(|| doom(mail.id)) } else { 1.0 };
+            let share = progress(mail, time) * reach;
+            let (along, end) = (lane.along(share), lane.at(reach));
             // A copy runs beside its original, a little further out.
-            let share = progress(mail, time);
-            let (along, end) = (lane.along(share), if mail.doomed { lane.at(doom(mail.id)) } else { lane.end });
             let at = lane.at(share).plus(along.right().times(7.0 * f64::from(mail.name.copy)));
             Some(Spot {
                 id: mail.id,
@@ -142,6 +155,7 @@ impl MessageLayer {
                 lie: mail.lie,
                 doomed: mail.doomed,
                 end,
+                reach,
             })
         };
         self.spots.extend(sample(now.mail()).filter_map(spot));
@@ -209,11 +223,10 @@ mod tests {
     }
 
     #[test]
-    fn a_doomed_message_stops_part_way_and_always_there() {
+    fn a_doomed_message_stops_part_way() {
         for id in 0..500 {
-            let end = progress(&mail(id, 0, 10, true), Time(10));
+            let end = doom(MsgId(id));
             assert!((DOOM..=DOOM + DOOM_SPREAD).contains(&end), "{id}: {end}");
-            assert_eq!(progress(&mail(id, 0, 10, true), Time(5)), end / 2.0);
         }
     }
 
@@ -230,6 +243,7 @@ mod tests {
             lie: false,
             doomed: true,
             end: here,
+            reach: 0.5,
         };
         let lost_message = LostMessage { spot, since: 1_000.0 };
         assert_eq!((lost_message.strength(1_000.0), lost_message.crossed(1_000.0)), (1.0, 0.0));

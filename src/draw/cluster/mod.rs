@@ -1,6 +1,10 @@
 //! The cluster view: nodes, links, and messages in transit.
 
+mod annotations;
+mod area;
+mod captions;
 mod cards;
+mod division;
 mod lanes;
 mod layout;
 mod links;
@@ -9,6 +13,7 @@ mod node_box;
 mod own_picture;
 mod paint;
 mod pills;
+mod planned;
 mod quorums;
 mod seating;
 mod sides;
@@ -18,13 +23,14 @@ mod zoom;
 use super::geometry::{Point, Rect, point};
 use super::scene::{SEAT, Scene};
 use super::{Glance, Language, Shown, Thing};
-use cards::CardLayer;
+use captions::Caption;
+use cards::{CardLayer, Form};
 use lanes::Lane;
 use layout::{Demand, Detail};
 use links::Links;
 use messages::MessageLayer;
-use netsplit_protocols::HashRing;
-use netsplit_scenario::{Cursor, Recorded};
+use netsplit_protocols::{Arrows, HashRing};
+use netsplit_scenario::{Cursor, Recorded, Selection};
 use netsplit_sim::card::Quorum;
 use netsplit_sim::{NodeId, Topology};
 use netsplit_study::lesson::internal::Direction;
@@ -50,9 +56,8 @@ pub struct ClusterView {
     node_size: Point,
     /// The most room that the data has needed so far. It never shrinks, so that cards do not keep changing their size.
     demand: Demand,
-    /// Whether there have been quorums, and whether room is kept for their legend.
-    needs_legend: bool,
-    has_legend: bool,
+    /// Whether a strip above the nodes is wanted for captions.
+    needs_captions: bool,
     /// For each node, whether it stands outside the group.
     outside: Vec<bool>,
     /// What each node looks like.
@@ -65,7 +70,9 @@ pub struct ClusterView {
     has_planned_sites: bool,
     /// For each node, its side of the partition; empty while there is none.
     partition: Vec<u16>,
-    /// The part of the picture that each side or site has to itself.
+    /// The groups of the partition that the run is going to have.
+    planned: Vec<Vec<NodeId>>,
+    /// The part of the picture that each site has to itself.
     grounds: Vec<(u16, Rect)>,
     /// The circle that says which keys belong to which node.
     ring: Option<HashRing>,
@@ -82,13 +89,22 @@ pub struct ClusterView {
     texts: Vec<BoxText>,
     /// Quorums to show in place of the protocol's.
     picked: Vec<Quorum>,
-    legend: Vec<quorums::Entry>,
+    areas: Vec<quorums::Area>,
+    /// The protocol's arrows between nodes, and their caption.
+    arrows: Option<Arrows>,
+    arrows_caption: Option<Caption>,
+    /// The selected node, which the arrows are about.
+    subject: Option<NodeId>,
     /// What the data was last read for.
     read: Option<(Cursor, u64, Language, Shown)>,
     mail: MessageLayer,
     pills: PillLayer,
     /// Whether somebody is at work on the links: messages would only be in the way.
     editing: bool,
+    /// The services that nobody has asked so far.
+    unused: Vec<NodeId>,
+    /// Whether services have been seen running.
+    has_services: bool,
     /// What a lesson shows of the run.
     direction: Direction,
     zoom: Zoom,
@@ -113,7 +129,7 @@ impl ClusterView {
     /// The same run comes to something else from here on.
     pub(crate) fn another_future(&mut self) {
         self.pills.forget();
-        self.cards = CardLayer::default();
+        self.cards.forget();
         self.read = None;
     }
 
@@ -179,7 +195,7 @@ impl ClusterView {
         moving |= self.sides.frame(self.partition.is_empty(), glance.wall_ms, gently);
         self.links.frame(glance.session.network());
         let mut mail = std::mem::take(&mut self.mail);
-        moving |= mail.frame(glance, |from, to| self.lane(from, to));
+        moving |= mail.frame(glance, |from, to| self.lane(from, to), |lane| self.break_on(lane));
         let room = Rect::from_corner(Point::default(), self.size);
         let obstacles = match &self.scene {
             Some(scene) => scene.labels().chain(self.ids().filter_map(|node| scene.rect(node))).collect(),
@@ -199,14 +215,15 @@ impl ClusterView {
         moving
     }
 
-    /// Reads what the nodes hold, seats them anew if that or a partition asks for it, and fits their texts. False if nothing
+    /// Reads what the nodes hold, gives them more room if that asks for it, and fits their texts. False if nothing
     /// has changed since the last time.
     fn read_data(&mut self, glance: &Glance, gently: bool) -> bool {
         let (session, cursor) = (glance.session, glance.now.cursor());
         let same = |(at, hash, lang, shown): &(Cursor, u64, Language, Shown)| {
             (*at, *hash, *lang, shown) == (cursor, session.hash(), glance.lang, &glance.asked.shown)
         };
-        if self.read.as_ref().is_some_and(same) {
+        let subject = if let Some(Selection::Node(node)) = glance.selection { Some(node) } else { None };
+        if std::mem::replace(&mut self.subject, subject) == subject && self.read.as_ref().is_some_and(same) {
             return false;
         }
         if self.read.as_ref().is_some_and(|(before, ..)| cursor.events < before.events) {
@@ -214,29 +231,44 @@ impl ClusterView {
         }
         self.read = Some((cursor, session.hash(), glance.lang, glance.asked.shown.clone()));
         let first = self.cards.nodes.is_empty() && self.demand == Demand::default();
-        self.cards.read(glance, &self.outside);
+        self.arrows = self.scene.is_none().then(|| picture::arrows(session, subject)).flatten();
+        self.cards.read(glance, &self.outside, self.arrows.as_ref());
         if self.scene.is_some() {
             self.read_scene(glance);
             return true;
         }
         let own = || picture::quorums(session).into_iter().filter(|it| self.direction.shows_quorum(it)).collect();
         let quorums: Vec<Quorum> = if self.picked.is_empty() { own() } else { self.picked.clone() };
-        self.legend = quorums::legend(&quorums, glance, self.size.x);
         self.ring = match session.recorded() {
             Recorded::Run(recording) => recording.world().ring(),
             Recorded::Log(_) => None,
         };
-        self.reseat(glance, gently, first);
-        if !self.has_legend {
-            self.legend.clear();
-        }
-        if !self.partition.is_empty() {
-            let grounds = if self.dragged.is_empty() { &self.grounds[..] } else { &[] };
-            self.sides.read(&self.partition, grounds, &self.cards.nodes, glance);
-        }
-        let fitted = fitters(glance, &self.cards).filter(|_| self.detail != Detail::Discs);
-        self.texts = fitted.map(|fitter| fitter.fit(self.detail, self.node_size.x)).collect();
+        let sides = &session.network().sides;
+        self.partition = if sides.windows(2).any(|pair| pair[0] != pair[1]) { sides.clone() } else { Vec::new() };
+        self.seat_used_services(glance, first);
+        self.cards.choose_forms(glance, &self.symbols);
+        self.make_room_for_data(glance, !quorums.is_empty(), gently, first);
+        self.annotate(&quorums, glance);
         true
+    }
+
+    fn fitters<'a>(&'a self, glance: &'a Glance) -> impl Iterator<Item = Fitter<'a>> {
+        let nodes = glance.now.nodes().iter().zip(&self.cards.nodes).zip(&self.symbols);
+        nodes.map(move |((now, data), symbol)| Fitter {
+            glance,
+            now,
+            data,
+            symbol: *symbol,
+            asked_keys: &self.cards.asked_keys,
+        })
+    }
+    fn fit_texts(&mut self, glance: &Glance) {
+        let fitted = self.fitters(glance).filter(|_| self.detail != Detail::Discs);
+        self.texts = fitted.map(|fitter| fitter.fit(self.detail, self.node_size.x)).collect();
+    }
+    /// How a node is drawn, if there is room for cards.
+    fn form(&self, node: NodeId) -> Option<Form> {
+        self.cards.nodes.get(node.index()).map(|data| data.form).filter(|_| matches!(self.detail, Detail::Cards(_)))
     }
 
     fn scale(&self) -> f64 {
@@ -247,33 +279,49 @@ impl ClusterView {
     /// and stay where they are when a row is added. A dragged one has its middle under the pointer.
     fn box_at(&self, node: NodeId, middle: Point) -> Rect {
         let seat = Rect { middle, size: self.node_size };
-        let Detail::Cards(most) = self.detail else { return seat };
-        let rows = self.cards.nodes.get(node.index()).map_or(0, |data| data.rows.len());
-        let size = point(self.node_size.x, layout::card_height(rows.min(most)));
-        if self.dragged.contains_key(&node) { Rect { middle, size } } else { Rect::from_corner(seat.corner(), size) }
+        let (Some(form), Some(text)) = (self.form(node), self.texts.get(node.index())) else { return seat };
+        let size = text.size.min(seat.size);
+        match form {
+            _ if self.dragged.contains_key(&node) => Rect { middle, size },
+            Form::Figure => Rect { middle: seat.at(0.5, 0.0).plus(point(0.0, size.y / 2.0)), size },
+            Form::Card | Form::Person => Rect::from_corner(seat.corner(), size),
+        }
+    }
+    /// The room that a node may fill, whatever it shows at the moment. A figure seldom fills its seat's width.
+    fn seat_of(&self, node: NodeId) -> Rect {
+        let share = if self.form(node) == Some(Form::Figure) { 0.5 } else { 1.0 };
+        Rect { middle: self.nodes[node.index()].to, size: point(self.node_size.x * share, self.node_size.y) }
+    }
+    /// After which share of its way a lane meets the break of a partition, if it does.
+    fn break_on(&self, lane: Lane) -> Option<f64> {
+        let side = |share: f64| self.sides.division.side_at(lane.at(share));
+        let start = side(0.0).filter(|start| self.scene.is_none() && side(1.0) != Some(*start))?;
+        (1..=40).map(|step| f64::from(step) / 40.0).find(|share| side(*share) != Some(start))
     }
     /// The box of a node, unless it is hidden.
     fn rect(&self, node: NodeId) -> Option<Rect> {
         match &self.scene {
-            _ if !self.direction.shows_node(node) => None,
+            _ if !self.is_shown(node) => None,
             Some(scene) => scene.rect(node),
             None => Some(self.box_at(node, self.nodes.get(node.index())?.at)),
         }
     }
     /// The nodes that have a seat.
     fn shown(&self) -> impl Iterator<Item = NodeId> {
-        self.ids().filter(|node| self.direction.shows_node(*node))
+        self.ids().filter(|node| self.is_shown(*node))
+    }
+    fn is_shown(&self, node: NodeId) -> bool {
+        self.direction.shows_node(node) && !self.unused.contains(&node)
     }
     fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.nodes.len() as u16).map(NodeId)
     }
     /// What pills must not cover.
     fn obstacles(&self) -> Vec<Rect> {
-        let legend = self.legend.iter().map(|entry| entry.rect());
-        let captions = self.sides.all.iter().filter_map(|side| side.caption_rect());
-        let outlined = |node| if self.legend.iter().any(|entry| entry.members.contains(&node)) { 8.0 } else { 0.0 };
-        let nodes = self.ids().filter_map(|node| Some(self.rect(node)?.grown(outlined(node))));
-        nodes.chain(legend).chain(captions).collect()
+        self.ids().filter_map(|node| self.rect(node)).chain(self.captions().map(|caption| caption.rect)).collect()
+    }
+    fn captions(&self) -> impl Iterator<Item = &Caption> {
+        self.areas.iter().map(|area| &area.caption).chain(&self.sides.captions).chain(&self.arrows_caption)
     }
     fn bend(&self, from: NodeId, to: NodeId) -> f64 {
         if let Some(scene) = &self.scene {
@@ -328,10 +376,6 @@ impl ClusterView {
     pub fn times(&self) -> f64 {
         self.zoom.times
     }
-}
-
-fn fitters<'a>(glance: &'a Glance, cards: &'a CardLayer) -> impl Iterator<Item = Fitter<'a>> {
-    glance.now.nodes().iter().zip(&cards.nodes).map(move |(now, data)| Fitter { glance, now, data })
 }
 
 #[cfg(test)]

@@ -65,13 +65,19 @@ struct Said {
 #[derive(Default)]
 pub struct PillLayer {
     pub pills: Vec<Pill>,
+    /// The messages that another's pill stands for as well, as in a broadcast.
+    pub alike: Vec<Spot>,
     said: BTreeMap<MsgId, Said>,
 }
 
 impl PillLayer {
+    /// What a message carries, if that was read.
+    pub fn content(&self, id: MsgId) -> Option<&Content> {
+        self.said.get(&id).map(|said| &said.content)
+    }
     /// The tone of the value that a message carries, if it is known to carry one.
     pub fn tone(&self, id: MsgId) -> Option<usize> {
-        first_value(&self.said.get(&id)?.content.items).map(tone)
+        first_value(&self.content(id)?.items).map(tone)
     }
 
     /// Forgets what messages said: in another future the same numbers mean other messages.
@@ -88,6 +94,7 @@ impl PillLayer {
         let known: Vec<&Spot> = spots.iter().filter(|spot| spots.len() <= MOST_READ || chosen(spot)).collect();
         self.read(glance, &known);
         let before = std::mem::take(&mut self.pills);
+        self.alike.clear();
         let quiet = |spot: &Spot| !spot.lie && self.said[&spot.id].content.is_heartbeat;
         let only_heartbeats = known.iter().all(|spot| quiet(spot));
         let mut wanted = known.clone();
@@ -110,10 +117,11 @@ impl PillLayer {
         let mut has_room = true;
         for spot in wanted {
             let said = &self.said[&spot.id];
-            let ends = |spot: &Spot| (spot.name.from, spot.name.to, spot.tag, spot.lie);
-            let repeats =
-                |pill: &Pill| ends(&pill.spot) == ends(spot) && self.said[&pill.spot.id].content == said.content;
-            if !chosen(spot) && (self.pills.len() >= MOST || self.pills.iter().any(repeats)) {
+            let shares_end = |other: &Spot| other.name.from == spot.name.from || other.name.to == spot.name.to;
+            let repeats = |it: &Pill| shares_end(&it.spot) && it.spot.lie == spot.lie && say_the_same(&it.spot, spot);
+            let is_repeated = self.pills.iter().any(repeats);
+            if !chosen(spot) && (is_repeated || self.pills.len() >= MOST) {
+                self.alike.extend(is_repeated.then_some(*spot));
                 continue;
             }
             // The head of its arrow stays in view.
@@ -174,7 +182,8 @@ impl Said {
         let shown = if forged.is_empty() { &self.content.items } else { &forged };
         let content =
             if long || !named || self.lie { typesetter.fitted(shown, 0, false, None, room) } else { Phrase::default() };
-        let name = Font::SmallStrong.shortened(if named { name_beside(spot.tag.name, &content) } else { "" }, ROOM.0);
+        let name = if named { in_words(name_beside(spot.tag.name, &content)) } else { String::new() };
+        let name = Font::SmallStrong.shortened(&name, ROOM.0);
         let mut phrase = match self.content.agrees {
             Some(agrees) => sign(agrees, &name),
             None if named => Phrase::of(name, Look::Name, false),
@@ -205,9 +214,26 @@ impl Said {
     }
 }
 
+/// A name from a program as words: `Hand on` for `HandOn`.
+fn in_words(name: &str) -> String {
+    let letters: Vec<char> = name.chars().collect();
+    let is_lower = |nth: usize| letters.get(nth).is_some_and(char::is_ascii_lowercase);
+    let mut text = String::new();
+    for (nth, letter) in letters.iter().enumerate() {
+        match letter {
+            'A'..='Z' if nth > 0 && is_lower(nth - 1) && is_lower(nth + 1) => {
+                text.extend([' ', letter.to_ascii_lowercase()]);
+            }
+            '_' => text.push(' '),
+            _ => text.push(*letter),
+        }
+    }
+    text
+}
+
 /// The free place in `room` for the middle of a box that is nearest to `wanted`, with a liking for where it was `last`.
 /// Such a place lies in line with `wanted` or touches an obstacle, both across and down, so only those are tried.
-fn nearest_free(
+pub fn nearest_free(
     size: Point,
     wanted: Point,
     reach: f64,
@@ -236,6 +262,12 @@ fn nearest_free(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_name_is_written_as_words() {
+        let names = ["HandOn", "RequestVoteReply", "read_ok", "pre-prepare", "P1a", "GetTS"];
+        assert_eq!(names.map(in_words), ["Hand on", "Request vote reply", "read ok", "pre-prepare", "P1a", "GetTS"]);
+    }
 
     #[test]
     fn a_pill_rides_on_its_message_and_gives_way() {

@@ -1,67 +1,75 @@
-//! The legend above the cluster: who is in each quorum, how many are needed, and which nodes two quorums share.
+//! The area round the members of each quorum, with a caption that says what they did and how many are needed.
 
+use super::area;
+use super::captions::{Caption, Placer};
 use crate::draw::Glance;
 use crate::draw::geometry::{Point, Rect, point};
-use crate::draw::phrase::{Look, Phrase, Typesetter, first_value, tone};
+use crate::draw::phrase::{Typesetter, first_value, tone};
 use netsplit_sim::NodeId;
-use netsplit_sim::card::{Item, Quorum, words};
+use netsplit_sim::card::{Item, Quorum};
+use netsplit_text::internal::SharedSort;
 
-/// The height of a line of the legend, in pixels.
-const LINE: f64 = 24.0;
-/// The width of the sample of an outline before each entry, with its gap.
-pub const SAMPLE: f64 = 26.0;
-/// From this width on, both entries stand on one line.
-const WIDE: f64 = 700.0;
+/// How far the first and the second area reach beyond their members, in pixels.
+const APART: [f64; 2] = [7.0, 13.0];
+/// Among more nodes than this, an area would be a maze.
+const MOST_NODES: usize = 40;
 
-/// A quorum with its entry in the legend.
+/// A quorum as it is drawn.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Entry {
+pub struct Area {
     pub members: Vec<NodeId>,
     /// The tone of its value, if it has one.
     pub tone: Option<usize>,
-    /// The middle of the entry's left end.
-    pub at: Point,
-    pub phrase: Phrase,
+    /// Whether it has enough members, and its value is settled. Otherwise it is dashed.
+    pub is_settled: bool,
+    pub outline: Vec<Vec<Point>>,
+    pub caption: Caption,
 }
 
-impl Entry {
-    /// The room that it takes.
-    pub fn rect(&self) -> Rect {
-        Rect::from_corner(self.at.minus(point(0.0, LINE / 2.0)), point(SAMPLE + self.phrase.width, LINE))
-    }
-}
-
-/// The height of the legend in a picture of this width.
-pub fn height(width: f64) -> f64 {
-    4.0 + if width >= WIDE { LINE } else { 2.0 * LINE }
-}
-
-/// The entries for up to two quorums.
-pub fn legend(quorums: &[Quorum], glance: &Glance, width: f64) -> Vec<Entry> {
+/// The areas of up to two quorums among `boxes`. One without members, or without room for its caption, is left out.
+pub fn areas(
+    quorums: &[Quorum],
+    boxes: &[(NodeId, Rect)],
+    room: Rect,
+    placer: &mut Placer,
+    glance: &Glance,
+) -> Vec<Area> {
     let typesetter = Typesetter { names: glance.names(), lang: glance.lang };
-    let (columns, mut left) = (if width >= WIDE { quorums.len() } else { 1 }, 10.0);
-    let entry = |(nth, quorum): (usize, &Quorum)| {
+    let area = |(quorum, apart): (&Quorum, f64)| {
+        let those = |wanted: bool| -> Vec<Rect> {
+            boxes.iter().filter(|(node, _)| quorum.members.contains(node) == wanted).map(|(_, rect)| *rect).collect()
+        };
+        let outline = area::outline(&those(true), &those(false), apart, room.grown(-1.5));
         let count = Item::votes(quorum.members.clone(), quorum.needed);
-        let room = (width - 20.0) / columns as f64 - SAMPLE - 12.0;
-        let mut phrase =
-            typesetter.fitted(&[Item::group(quorum.label.iter().cloned().chain([count]))], 0, false, None, room);
-        let names: Vec<&str> =
-            quorum.members.iter().filter_map(|node| Some(typesetter.names.get(node.index())?.as_str())).collect();
-        let names = Phrase::of(format!("({})", names.join(", ")), Look::Note, false);
-        // The outlines say the same, so the names may be left out.
-        if !quorum.members.is_empty() && phrase.width + names.width + 8.0 <= room {
-            phrase.append(names);
-        }
-        let at = point(left, LINE * ((nth / columns) as f64 + 0.5) + 2.0);
-        left += if columns > 1 { SAMPLE + phrase.width + 24.0 } else { 0.0 };
-        Entry { members: quorum.members.clone(), tone: first_value(&quorum.label).map(tone), at, phrase }
+        let items = [Item::group(quorum.label.iter().cloned().chain([count]))];
+        let phrase = typesetter.fitted(&items, 0, false, None, room.size.x - 24.0);
+        let spots = on_edges(&outline, Placer::size(&phrase));
+        let far = spots.first().map(|spot| (*spot, room.size.length(), room));
+        let caption = placer.place(phrase, spots.iter().map(|spot| (*spot, 1.0, room)).chain(far))?;
+        let value = first_value(&quorum.label);
+        let is_settled = quorum.members.len() >= quorum.needed && value.is_none_or(|value| value.settled);
+        Some(Area { members: quorum.members.clone(), tone: value.map(tone), is_settled, outline, caption })
     };
-    quorums.iter().enumerate().map(entry).collect()
+    quorums.iter().zip(APART).filter(|_| boxes.len() <= MOST_NODES).filter_map(area).collect()
 }
 
-/// The nodes that are in both quorums, and the word for them.
-pub fn shared<'a>(entries: &'a [Entry], glance: &Glance) -> (impl Iterator<Item = NodeId> + use<'a>, &'static str) {
-    let both = move |node: &NodeId| entries.get(1).is_some_and(|other| other.members.contains(node));
-    let first = entries.first().into_iter().flat_map(|entry| entry.members.iter().copied());
-    (first.filter(both), glance.lang.of(words("in both groups", "两组共有")))
+/// Places for a caption on the level stretches of an outline, the highest first.
+fn on_edges(outline: &[Vec<Point>], size: Point) -> Vec<Point> {
+    let stretches = outline.iter().flat_map(|path| path.iter().zip(path.iter().cycle().skip(1)));
+    let mut level: Vec<_> = stretches.filter(|(a, b)| a.y == b.y && (a.x - b.x).abs() > size.x / 2.0).collect();
+    level.shared_sort_by(|a, b| a.0.y.total_cmp(&b.0.y));
+    let spots = |(a, b): (&Point, &Point)| {
+        // The paths go clockwise, so the outside is above a stretch that goes to the right.
+        let y = a.y + if a.x < b.x { -7.0 } else { 7.0 };
+        let inset = (size.x / 2.0 + 8.0).min((a.x - b.x).abs() / 2.0);
+        [a.x.min(b.x) + inset, (a.x + b.x) / 2.0, a.x.max(b.x) - inset].map(|x| point(x, y))
+    };
+    let all: Vec<Point> = level.into_iter().flat_map(spots).collect();
+    if all.is_empty() { outline.iter().flatten().take(1).copied().collect() } else { all }
+}
+
+/// The nodes that are in both quorums.
+pub fn shared(areas: &[Area]) -> impl Iterator<Item = NodeId> {
+    let both = move |node: &NodeId| areas.get(1).is_some_and(|other| other.members.contains(node));
+    areas.first().into_iter().flat_map(|area| area.members.iter().copied()).filter(both)
 }

@@ -1,16 +1,20 @@
-//! Keeps every node in its seat: after a resize, a partition or a change of the network, and where people drag it.
+//! Keeps every node in its seat: after a resize or a change of the network, and where people drag it. A partition moves
+//! nobody.
 
 use super::layout::{self, Demand, Detail, Plan};
-use super::{ClusterView, Lane, Links, NO_SITE, NodeBox, fitters, quorums};
+use super::{ClusterView, Lane, Links, NO_SITE, NodeBox, captions, planned};
 use crate::draw::Glance;
 use crate::draw::geometry::{Point, Rect, point};
-use netsplit_scenario::Session;
+use netsplit_scenario::{NodeNow, Session};
+use netsplit_sim::trace::What;
 use netsplit_sim::{Face, NodeId, Prominence, Time, Topology};
 use netsplit_study::picture::internal::symbols;
 use netsplit_text::internal::CollectMap;
 
 /// A card with the room round it takes so many square pixels. With more room than that, the picture is drawn larger.
 const AREA: f64 = 72_000.0;
+/// Among so many lines at most, links go round those in their way.
+const MOST_BENT: usize = 24;
 /// How much larger at most.
 const LARGEST: f64 = 1.4;
 
@@ -34,6 +38,9 @@ impl ClusterView {
                 self.sites = self.ids().map(|node| sites.site(node).unwrap_or(NO_SITE)).collect();
             }
             self.links = Links::of(session, &self.direction);
+            if self.planned.is_empty() {
+                self.planned = planned::of_scenario(session);
+            }
         }
         self.topology = session.scenario().topology.clone();
         if self.arrived.is_none() {
@@ -42,13 +49,11 @@ impl ClusterView {
         self.read = None;
     }
 
-    /// Seats everyone anew if the network fell apart or healed, or the data needs more room. The `first` data moves the nodes
-    /// at once.
-    pub(super) fn reseat(&mut self, glance: &Glance, gently: bool, first: bool) {
-        let sides = &glance.session.network().sides;
-        let partition: &[u16] = if sides.windows(2).any(|pair| pair[0] != pair[1]) { sides } else { &[] };
+    /// Fits the texts into the boxes, and makes the boxes larger first if the data needs that. The `first` data moves the
+    /// nodes at once.
+    pub(super) fn make_room_for_data(&mut self, glance: &Glance, has_quorums: bool, gently: bool, first: bool) {
         let mut demand = self.demand;
-        let boxed = fitters(glance, &self.cards).filter(|_| self.nodes.len() <= layout::MOST_LINES);
+        let boxed = self.fitters(glance).filter(|_| self.nodes.len() <= layout::MOST_LINES);
         for needs in boxed.map(|fitter| fitter.demand()) {
             demand = Demand {
                 rows: demand.rows.max(needs.rows),
@@ -62,39 +67,67 @@ impl ClusterView {
                 Detail::Lines => demand.line > self.node_size.x,
                 Detail::Discs => false,
             };
-        let legend = !self.legend.is_empty() && !self.needs_legend;
-        let moves = outgrown || legend || partition != self.partition;
-        (self.demand, self.needs_legend, self.partition) = (demand, self.needs_legend || legend, partition.to_vec());
-        match self.arrived.take() {
-            Some(before) => self.receive(&before, gently.then_some(glance.wall_ms)),
-            None if moves => {
-                self.seat((gently && !first).then_some(glance.wall_ms));
-            }
-            None => {}
+        let votes = self.cards.nodes.iter().any(|data| data.quorum_size.is_some());
+        let needs_captions =
+            self.needs_captions || has_quorums || votes || self.arrows.is_some() || !self.planned.is_empty();
+        let moves = outgrown || needs_captions != self.needs_captions;
+        (self.demand, self.needs_captions) = (demand, needs_captions);
+        if let Some(before) = self.arrived.take() {
+            return self.receive(&before, glance, gently);
         }
+        if moves {
+            self.seat((gently && !first).then_some(glance.wall_ms));
+        }
+        self.fit_texts(glance);
+    }
+
+    /// A service gets its seat with the first message to it, and keeps it.
+    pub(super) fn seat_used_services(&mut self, glance: &Glance, first: bool) {
+        let has_only_started = |now: &NodeNow| {
+            let latest = now.latest.and_then(|event| glance.session.trace().event(event));
+            latest.is_none_or(|row| row.what == What::Boot) && glance.now.mail().iter().all(|it| it.name.to != now.id)
+        };
+        let is_service = |now: &NodeNow| now.face.as_ref().is_some_and(|face| face.role == "service");
+        let is_unused = |now: &&NodeNow| {
+            is_service(now) && (!self.has_services || self.unused.contains(&now.id)) && has_only_started(now)
+        };
+        let unused: Vec<NodeId> = glance.now.nodes().iter().filter(is_unused).map(|now| now.id).collect();
+        self.has_services |= glance.now.nodes().iter().any(is_service);
+        if unused != self.unused {
+            self.unused = unused;
+            self.seat((!first && !glance.calm).then_some(glance.wall_ms));
+        }
+    }
+
+    /// The seats that the room and the data allow.
+    fn seats(&self, shown: &[NodeId]) -> layout::Layout {
+        let whole = Rect::from_corner(Point::default(), self.size);
+        let sites: Vec<u16> = shown.iter().filter_map(|node| self.sites.get(node.index()).copied()).collect();
+        let outside: Vec<bool> = shown.iter().filter_map(|node| self.outside.get(node.index()).copied()).collect();
+        let mut plan =
+            Plan { room: whole, topology: &self.topology, outside: &outside, sites: &sites, demand: self.demand };
+        let mut seated = layout::seats(&plan);
+        // Sites have a strip each, and the cards matter more than a strip.
+        if self.needs_captions && seated.grounds.is_empty() && self.size.y > 8.0 * captions::STRIP {
+            let below = Plan { room: whole.below(captions::STRIP), ..plan };
+            let lower = layout::seats(&below);
+            if std::mem::discriminant(&lower.detail) == std::mem::discriminant(&seated.detail) {
+                (plan, seated) = (below, lower);
+            }
+        }
+        if self.topology == Topology::Mesh && self.has_planned_sites && seated.detail == Detail::Discs {
+            seated = layout::by_site(&plan);
+        }
+        if self.topology == Topology::Mesh && seated.grounds.is_empty() {
+            layout::group_sides(&mut seated.at, &outside, &self.planned_sides());
+        }
+        seated
     }
 
     /// Seats everyone: at once, or from the given moment on.
     pub(super) fn seat(&mut self, gently: Option<f64>) {
         let shown: Vec<NodeId> = self.shown().collect();
-        let sides = if self.partition.is_empty() { &self.sites } else { &self.partition };
-        let sides: Vec<u16> = shown.iter().filter_map(|node| sides.get(node.index()).copied()).collect();
-        let outside: Vec<bool> = shown.iter().filter_map(|node| self.outside.get(node.index()).copied()).collect();
-        let room = Rect::from_corner(Point::default(), self.size);
-        let plan = Plan { room, topology: &self.topology, outside: &outside, sides: &sides, demand: self.demand };
-        let mut seated = layout::seats(&plan);
-        self.has_legend = false;
-        if self.needs_legend {
-            // The cards matter more than the legend.
-            let below = layout::seats(&Plan { room: room.below(quorums::height(self.size.x)), ..plan });
-            self.has_legend = std::mem::discriminant(&below.detail) == std::mem::discriminant(&seated.detail);
-            seated = if self.has_legend { below } else { seated };
-        }
-        let shows_sites = self.has_planned_sites && self.partition.is_empty() && self.topology == Topology::Mesh;
-        if shows_sites && seated.detail == Detail::Discs {
-            let room = if self.has_legend { room.below(quorums::height(self.size.x)) } else { room };
-            seated = layout::by_site(&Plan { room, ..plan });
-        }
+        let seated = self.seats(&shown);
         (self.detail, self.node_size, self.grounds) = (seated.detail, seated.size, seated.grounds);
         for (id, seat) in shown.into_iter().zip(seated.at) {
             let dragged =
@@ -111,8 +144,8 @@ impl ClusterView {
 
     /// Lets links go round the cards that stand in their way.
     fn bend_links(&mut self) {
-        let cards = self.links.shown().filter(|_| matches!(self.detail, Detail::Cards(_)));
-        let seat = |node: NodeId| self.box_at(node, self.nodes[node.index()].to);
+        let cards = self.links.shown().filter(|_| self.detail != Detail::Discs && self.nodes.len() <= MOST_BENT);
+        let seat = |node: NodeId| self.seat_of(node);
         let bend = |(a, b): (NodeId, NodeId)| {
             let others: Vec<Rect> = self.shown().filter(|node| ![a, b].contains(node)).map(seat).collect();
             ((a, b), Lane::bend_round(seat(a), seat(b), &others, Rect::from_corner(Point::default(), self.size)))
@@ -143,12 +176,13 @@ impl ClusterView {
         self.seat(None);
     }
     /// Shows those to their seats who are there; who is new is there at once.
-    fn receive(&mut self, before: &[Option<NodeId>], gently: Option<f64>) {
+    fn receive(&mut self, before: &[Option<NodeId>], glance: &Glance, gently: bool) {
         let stand: Vec<Point> = self.nodes.iter().map(|node| node.at).collect();
         self.seat(None);
+        self.fit_texts(glance);
         let new = before.iter().enumerate().filter(|(_, was)| was.is_none()).map(|(id, _)| id);
         new.filter(|_| !self.dragged.is_empty()).collect::<Vec<_>>().into_iter().for_each(|id| self.make_room(id));
-        let Some(now) = gently else { return };
+        let Some(now) = gently.then_some(glance.wall_ms) else { return };
         // They stood with their middles there, and a low card has its middle above its seat.
         let seat = |(id, middle): (NodeId, Point)| middle.minus(self.box_at(id, Point::default()).middle);
         let stand: Vec<Point> = self.ids().zip(stand).map(seat).collect();

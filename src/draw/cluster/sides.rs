@@ -1,59 +1,100 @@
-//! The sides of a partition: who is on each, and whether they make a quorum.
+//! The sides of a partition: the ground of each, the break between them, and whether they make a quorum.
 
+use super::captions::{Caption, Placer};
 use super::cards::NodeData;
-use super::layout::CAPTION;
-use crate::draw::geometry::{EASE_MS, Rect, ease, point};
-use crate::draw::metrics::Font;
-use crate::draw::{Glance, Language};
-use netsplit_scenario::NodeNow;
-use netsplit_sim::{Condition, NodeId, told};
-use std::collections::BTreeMap;
+use super::division::Division;
+use crate::draw::Glance;
+use crate::draw::geometry::{EASE_MS, Point, Rect, ease};
+use crate::draw::phrase::{Look, Phrase};
+use netsplit_sim::{Bilingual, Condition, NodeId, told};
+use netsplit_text::internal::SharedSort;
 
-/// One side.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Side {
-    pub number: u16,
-    pub members: Vec<NodeId>,
-    /// Its own part of the picture, if the layout gave it one.
-    pub ground: Option<Rect>,
-    /// `2 of 5: no majority`, and whether it has one; nothing if the protocol has no quorums.
-    pub caption: Option<(String, bool)>,
-}
-
-impl Side {
-    /// The room that its caption takes on its ground.
-    pub fn caption_rect(&self) -> Option<Rect> {
-        let width = Font::SmallStrong.width(&self.caption.as_ref()?.0);
-        Some(Rect::from_corner(self.ground?.corner().plus(point(10.0, 4.0)), point(width, CAPTION - 4.0)))
-    }
-}
+/// With more patches than this, none has a caption.
+const MOST_CAPTIONS: usize = 8;
+/// A caption names at most so many nodes of its side that sit elsewhere.
+const MOST_NAMES: usize = 3;
 
 /// The sides as they are drawn. They outlive the partition by the time that it takes to fade.
 #[derive(Default)]
 pub struct Sides {
-    pub all: Vec<Side>,
+    /// The side of each node, by id; empty while there is no partition.
+    pub of: Vec<u16>,
+    pub division: Division,
+    /// Where two sides meet.
+    pub borders: Vec<[Point; 2]>,
+    /// The cells of one side that hang together.
+    patches: Vec<(u16, Vec<Rect>)>,
+    /// `2 of 5: no majority`.
+    pub captions: Vec<Caption>,
     /// From 0 to 1.
     pub strength: f64,
+    /// The room and the boxes that were divided.
+    divided: (Rect, Vec<(u16, Rect)>),
     changed: f64,
     whole: bool,
 }
 
 impl Sides {
-    /// Takes the sides of a partition: `sides` has one number for each node.
-    pub fn read(&mut self, sides: &[u16], grounds: &[(u16, Rect)], data: &[NodeData], glance: &Glance) {
-        let (nodes, direction, lang) = (glance.now.nodes(), glance.now.direction(), glance.lang);
-        let mut members: BTreeMap<u16, Vec<NodeId>> = BTreeMap::new();
-        nodes.iter().zip(sides).for_each(|(node, side)| members.entry(*side).or_default().push(node.id));
-        let side = |(number, mut members): (u16, Vec<NodeId>)| {
-            let ground = grounds.iter().find(|(side, _)| *side == number).map(|(_, ground)| *ground);
-            let caption = match (direction.place(&members), caption(&members, nodes, data, lang)) {
-                (Some(place), Some((count, enough))) => Some((format!("{} · {count}", lang.pick(place)), enough)),
-                (place, count) => count.or(place.map(|place| (lang.pick(place), true))),
-            };
-            members.retain(|node| direction.shows_node(*node));
-            Side { number, ground, caption, members }
+    /// Takes the sides of a partition: `sides` has one number for each node. `boxes` are what a break must go round.
+    pub fn divide(&mut self, sides: &[u16], boxes: &[(NodeId, Rect)], room: Rect) {
+        self.of = sides.to_vec();
+        let wanted = (room, boxes.iter().map(|(node, rect)| (sides[node.index()], *rect)).collect());
+        if self.divided != wanted {
+            self.division = Division::of(room, &wanted.1);
+            (self.borders, self.patches, self.divided) = (self.division.borders(), self.division.patches(), wanted);
+        }
+    }
+
+    /// Whether a node's side falls into several patches. Only its links then show that they belong together.
+    pub fn is_scattered(&self, node: NodeId) -> bool {
+        let patches = self.patches.iter().filter(|(side, _)| Some(side) == self.of.get(node.index()));
+        self.patches.len() <= MOST_CAPTIONS && patches.count() > 1
+    }
+
+    /// Gives each patch its caption.
+    pub fn explain(&mut self, boxes: &[(NodeId, Rect)], data: &[NodeData], placer: &mut Placer, glance: &Glance) {
+        let caption = |(side, cells): &(u16, Vec<Rect>)| {
+            let members = || boxes.iter().filter(|(node, _)| self.of[node.index()] == *side);
+            let elsewhere = members().filter(|(_, rect)| !cells.iter().any(|cell| cell.contains(rect.middle)));
+            let elsewhere: Vec<String> = elsewhere.map(|(node, _)| glance.names()[node.index()].clone()).collect();
+            let place = glance.now.direction().place(&members().map(|(node, _)| *node).collect::<Vec<_>>());
+            let mut phrase = Phrase::default();
+            for (text, look) in place.map(|it| (it, Look::Name)).into_iter().chain(self.standing(*side, data, glance)) {
+                phrase.append(Phrase::of(glance.lang.pick(text), look, false));
+            }
+            if phrase.pieces.is_empty() {
+                return None;
+            }
+            let mut rooms: Vec<Rect> = cells.iter().map(|cell| cell.grown(-1.0)).collect();
+            rooms.shared_sort_by(|a, b| a.corner().y.total_cmp(&b.corner().y));
+            let short = phrase.clone();
+            if (1..=MOST_NAMES).contains(&elsewhere.len()) {
+                let with = told!("with {}", "与 {} 同侧", elsewhere.join(", "));
+                phrase.append(Phrase::of(glance.lang.pick(with), Look::Note, false));
+            }
+            placer.in_corner(phrase, &rooms).or_else(|| placer.in_corner(short, &rooms))
         };
-        self.all = members.into_iter().map(side).filter(|side| !side.members.is_empty()).collect();
+        let few = self.patches.iter().filter(|_| self.patches.len() <= MOST_CAPTIONS);
+        self.captions = few.filter_map(caption).collect();
+    }
+
+    /// Whether a side has a quorum. Where there are no quorums, all but the largest side are cut off.
+    fn standing(&self, side: u16, data: &[NodeData], glance: &Glance) -> Option<(Bilingual, Look)> {
+        let members = |side: u16| glance.now.nodes().iter().filter(move |now| self.of[now.id.index()] == side);
+        let size = |node: NodeId| data.get(node.index())?.quorum_size;
+        let own = members(side).find_map(|now| size(now.id));
+        let Some((needed, of)) = own.or_else(|| data.iter().find_map(|node| node.quorum_size)) else {
+            let largest = self.patches.iter().map(|(side, _)| *side).max_by_key(|side| members(*side).count());
+            return (largest != Some(side)).then(|| (told!("cut off", "被隔开"), Look::Warning));
+        };
+        let count = members(side).filter(|now| size(now.id).is_some() && now.condition != Condition::Down).count();
+        let text = match (count >= needed, needed == of / 2 + 1) {
+            (true, true) => told!("{count} of {of}: a majority", "{of} 个中的 {count} 个：多数"),
+            (false, true) => told!("{count} of {of}: no majority", "{of} 个中的 {count} 个：不足多数"),
+            (true, false) => told!("{count} of {of}: a quorum", "{of} 个中的 {count} 个：达到 Quorum"),
+            (false, false) => told!("{count} of {of}: no quorum", "{of} 个中的 {count} 个：未达到 Quorum"),
+        };
+        Some((text, if count >= needed { Look::Name } else { Look::Warning }))
     }
 
     /// Fades in or out. True while it does.
@@ -63,24 +104,10 @@ impl Sides {
         }
         let t = ease((wall_ms - self.changed) / EASE_MS);
         self.strength = if whole { 1.0 - t } else { t };
-        let fading = !self.all.is_empty() && (t < 1.0 || whole);
+        let fading = !self.of.is_empty() && (t < 1.0 || whole);
         if whole && t >= 1.0 {
-            self.all.clear();
+            *self = Sides { whole, changed: self.changed, ..Sides::default() };
         }
         fading
     }
-}
-
-fn caption(members: &[NodeId], nodes: &[NodeNow], data: &[NodeData], lang: Language) -> Option<(String, bool)> {
-    let size = |node: &NodeId| data.get(node.index())?.quorum_size;
-    let (needed, of) = members.iter().find_map(size).or_else(|| data.iter().find_map(|node| node.quorum_size))?;
-    let count =
-        members.iter().filter(|node| size(node).is_some() && nodes[node.index()].condition != Condition::Down).count();
-    let text = match (count >= needed, needed == of / 2 + 1) {
-        (true, true) => told!("{count} of {of}: a majority", "{of} 个中的 {count} 个：多数"),
-        (false, true) => told!("{count} of {of}: no majority", "{of} 个中的 {count} 个：不足多数"),
-        (true, false) => told!("{count} of {of}: a quorum", "{of} 个中的 {count} 个：达到 Quorum"),
-        (false, false) => told!("{count} of {of}: no quorum", "{of} 个中的 {count} 个：未达到 Quorum"),
-    };
-    Some((lang.pick(text), count >= needed))
 }

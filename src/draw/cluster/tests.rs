@@ -64,32 +64,37 @@ fn dragged_nodes_stay_in_the_picture_and_where_they_were_put() {
 }
 
 #[test]
-fn a_partition_moves_gently_and_is_encircled() {
-    // Where there are nodes between the two that are cut off, on both sides: only then has anybody to move.
-    let roomy = |session: &dyn Session| seating::places(session).0.iter().take_while(|outside| !**outside).count() >= 5;
-    let runs: Vec<_> = runs("", 0).into_iter().filter(|session| roomy(&**session)).collect();
-    assert!(runs.len() >= 4);
-    for mut session in runs {
+fn a_partition_moves_nobody_and_each_side_has_its_ground() {
+    for mut session in runs("", 0).into_iter().filter(|session| session.names().len() >= 4) {
         let mut view = view(&*session);
-        let before = view.position(NodeId(2));
+        let seats = |view: &ClusterView| view.nodes.iter().map(|node| node.at).collect::<Vec<_>>();
+        let before = seats(&view);
         session.intervene(Intervention::Partition(vec![vec![node(0), node(2)]])).expect("there are such nodes");
         let now = look(&*session);
+        view.another_future();
         assert!(view.frame(&glance(&*session, &now, 2_000.0)));
-        assert_eq!(view.position(NodeId(2)), before, "nothing jumps");
-        view.frame(&glance(&*session, &now, 2_075.0));
         view.frame(&glance(&*session, &now, 2_160.0));
-        assert_ne!(view.position(NodeId(2)), before);
-        assert_eq!(view.sides.strength, 1.0);
-        let inside = view.sides.all.iter().find(|side| side.members.contains(&NodeId(0)));
-        assert_eq!(inside.map(|side| side.members.as_slice()), Some(&[NodeId(0), NodeId(2)][..]));
+        assert_eq!((seats(&view), view.sides.strength), (before.clone(), 1.0), "{}", session.about().name);
+        let on_ground = |id: &NodeId| view.sides.division.side_at(view.nodes[id.index()].at) == Some(1);
+        assert_eq!(view.ids().filter(on_ground).collect::<Vec<_>>(), [NodeId(0), NodeId(2)]);
+        assert!(!view.sides.borders.is_empty());
         session.intervene(Intervention::Heal).expect("healing always works");
         let now = look(&*session);
         view.frame(&glance(&*session, &now, 3_000.0));
-        assert!(!view.sides.all.is_empty(), "it fades");
+        assert!(!view.sides.borders.is_empty(), "it fades");
         view.frame(&glance(&*session, &now, 3_200.0));
-        assert!(view.sides.all.is_empty());
-        let afresh = self::tests::view(&*session).position(NodeId(2));
-        assert_eq!(view.position(NodeId(2)), afresh, "where it is drawn without a history");
+        assert_eq!((seats(&view), view.sides.borders.len()), (before, 0));
+    }
+}
+
+#[test]
+fn a_mesh_shows_idle_links_only_at_the_pointer_and_in_the_editor() {
+    for session in runs("", 0).into_iter().filter(|session| session.scenario().topology == Topology::Mesh) {
+        let (mut view, first) = (view(&*session), NodeId(0));
+        assert_eq!(view.idle_links(None), []);
+        assert_eq!(view.idle_links(Some(first)).len(), session.neighbours(first).len());
+        view.editing = true;
+        assert_eq!(view.idle_links(None), view.links.shown().collect::<Vec<_>>());
     }
 }
 
@@ -100,7 +105,7 @@ fn a_seat_does_not_depend_on_the_moment() {
         session.advance(Time(1_500_000_000), 20_000);
         let late = view(&*session);
         // Only the room that the data needs may move a seat.
-        (early.demand, early.needs_legend) = (late.demand, late.needs_legend);
+        (early.demand, early.needs_captions) = (late.demand, late.needs_captions);
         early.layout(840.0, 460.0, &*session);
         for id in (0..session.names().len() as u16).map(NodeId) {
             assert_eq!(early.nodes[id.index()].at, late.nodes[id.index()].at, "{}", session.about().name);

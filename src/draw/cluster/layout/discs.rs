@@ -21,8 +21,8 @@ pub fn layout(plan: &Plan) -> Layout {
     let columns = outside.len().div_ceil((room.size.y / STEP) as usize + 1);
     let aside = (STEP * columns as f64).min(room.size.x / 3.0);
     let width = room.size.x - aside - if outside.is_empty() { 0.0 } else { aside.min(STEP) };
-    let sides: Vec<u16> = inside.iter().map(|node| plan.side(*node)).collect();
-    let group = shapes::positions(plan.topology, &sides, Rect::from_corner(room.corner(), point(width, room.size.y)));
+    let sites: Vec<u16> = inside.iter().map(|node| plan.site(*node)).collect();
+    let group = shapes::positions(plan.topology, &sites, Rect::from_corner(room.corner(), point(width, room.size.y)));
     let beside = Rect::from_corner(room.at(1.0 - aside / room.size.x, 0.0), point(aside, room.size.y));
     let clients = shapes::grid(outside.len(), columns.max(1), beside);
     let mut at = vec![Point::default(); plan.outside.len()];
@@ -34,14 +34,14 @@ pub fn layout(plan: &Plan) -> Layout {
 /// The same with a ground for each site.
 pub fn by_site(plan: &Plan) -> Layout {
     let mut sites: BTreeMap<u16, Vec<usize>> = BTreeMap::new();
-    (0..plan.outside.len()).for_each(|node| sites.entry(plan.side(node)).or_default().push(node));
+    (0..plan.outside.len()).for_each(|node| sites.entry(plan.site(node)).or_default().push(node));
     let sites: Vec<_> = sites.into_iter().collect();
     let grounds = plan.cells(&sites, (sites.len() as f64).sqrt().ceil() as usize);
     let (mut at, mut across) = (vec![Point::default(); plan.outside.len()], f64::MAX);
     for ((_, members), (_, ground)) in sites.iter().zip(&grounds) {
         let outside: Vec<bool> = members.iter().map(|node| plan.outside[*node]).collect();
         let room = ground.below(CAPTION.min(ground.size.y / 3.0));
-        let site = layout(&Plan { room, outside: &outside, sides: &[], ..*plan });
+        let site = layout(&Plan { room, outside: &outside, sites: &[], ..*plan });
         members.iter().zip(site.at).for_each(|(node, seat)| at[*node] = seat);
         across = across.min(site.size.x);
     }

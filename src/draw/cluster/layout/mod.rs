@@ -2,31 +2,37 @@
 //! few dozen, discs beyond.
 
 mod discs;
+mod grouping;
 mod rim;
 mod shapes;
 
 pub use discs::{NAMED, by_site};
+pub use grouping::group_sides;
 
 use crate::draw::geometry::{Point, Rect, point};
 use netsplit_sim::Topology;
 use netsplit_text::internal::SharedSort;
+use rim::Rim;
 
 /// The height of a card's head, and of each of its rows, in pixels.
 pub const HEAD: f64 = 26.0;
 pub const ROW: f64 = 24.0;
 /// The height of a node that is one line.
 pub const LINE: f64 = 26.0;
-/// The height of the caption of a side of a partition.
+/// The height of the caption of a site.
 pub const CAPTION: f64 = 22.0;
-/// The least room at the edge of the picture, and of a side: enough for the outlines round a card.
+/// The least room at the edge of the picture, and of a site: enough for the area round a card.
 const MARGIN: f64 = 9.0;
-/// The break between two sides.
-pub const BREAK: f64 = 12.0;
+/// The gap between two sites.
+const BREAK: f64 = 12.0;
 /// More nodes than this are never cards, and never lines.
 const MOST_CARDS: usize = 12;
 pub const MOST_LINES: usize = 72;
 /// A card is at most so wide, unless its values need more.
 const WIDEST: f64 = 230.0;
+
+/// The room for the nodes on a laptop with all panels open.
+const USUAL_ROOM: Point = point(810.0, 460.0);
 
 /// The gaps between cards that are tried, across and down, each with the narrowest card that it is worth.
 const GAPS: [(Point, f64); 4] =
@@ -63,8 +69,8 @@ pub struct Plan<'a> {
     pub topology: &'a Topology,
     /// For each node, whether it stands outside the group, as clients do.
     pub outside: &'a [bool],
-    /// For each node, its side of a partition or its site; empty if there are none.
-    pub sides: &'a [u16],
+    /// For each node, its site; empty if there are none.
+    pub sites: &'a [u16],
     pub demand: Demand,
 }
 
@@ -76,7 +82,7 @@ pub struct Layout {
     pub detail: Detail,
     /// The size of the largest node.
     pub size: Point,
-    /// The part of the picture that each side has to itself; empty if the sides share it.
+    /// The part of the picture that each site has to itself; empty if there are none.
     pub grounds: Vec<(u16, Rect)>,
 }
 
@@ -85,7 +91,8 @@ pub fn card_height(rows: usize) -> f64 {
     HEAD + if rows == 0 { 0.0 } else { ROW * rows as f64 + 6.0 }
 }
 
-/// The most detailed layout in which nothing overlaps.
+/// The most detailed layout in which nothing overlaps. It keeps the usual arrangement for so many nodes as long as that has
+/// room, so that a panel that opens moves nobody to another seat.
 pub fn seats(plan: &Plan) -> Layout {
     let (count, Demand { rows, card, line }) = (plan.outside.len(), plan.demand);
     if count == 0 {
@@ -100,20 +107,28 @@ pub fn seats(plan: &Plan) -> Layout {
     });
     let lines = [point(24.0, 24.0), point(6.0, 6.0)].into_iter().filter(|_| count <= MOST_LINES);
     let lines = lines.flat_map(|gap| widths(150.0, line).map(move |width| (Detail::Lines, point(width, LINE), gap)));
-    cards
-        .chain(lines)
-        .find_map(|(detail, size, gap)| plan.boxes(detail, size, gap))
+    let roomy = cards.clone().filter(|(_, size, gap)| *gap != TIGHT && size.y >= card_height(rows.min(3)));
+    let usual_cards = plan.usual(point(190.0, card_height(3)), GAPS[1].0);
+    let usual_lines = || plan.usual(point(110.0, LINE), point(24.0, 24.0));
+    let first_fit = |choices: Vec<(Detail, Point, Point)>, rim: Option<Rim>| {
+        choices.into_iter().find_map(|(detail, size, gap)| plan.boxes(detail, size, gap, rim))
+    };
+    usual_cards
+        .and_then(|rim| first_fit(roomy.collect(), Some(rim)))
+        .or_else(|| first_fit(cards.collect(), None))
+        .or_else(|| first_fit(lines.clone().collect(), Some(usual_lines()?)))
+        .or_else(|| first_fit(lines.collect(), None))
         .unwrap_or_else(|| discs::layout(plan))
 }
 
 /// Widths from `most` down to `least`; only `least` if that is more.
-fn widths(most: f64, least: f64) -> impl Iterator<Item = f64> {
+fn widths(most: f64, least: f64) -> impl Iterator<Item = f64> + Clone {
     (0..=((most - least).max(0.0) / 10.0) as u32).rev().map(move |step| least + 10.0 * f64::from(step))
 }
 
 impl Plan<'_> {
-    fn side(&self, node: usize) -> u16 {
-        self.sides.get(node).copied().unwrap_or(0)
+    fn site(&self, node: usize) -> u16 {
+        self.sites.get(node).copied().unwrap_or(0)
     }
 
     /// The members of the group among `nodes`, and the others. Clients without servers are the group.
@@ -122,33 +137,41 @@ impl Plan<'_> {
         if inside.is_empty() { (outside, inside) } else { (inside, outside) }
     }
 
-    /// Boxes of one size, at least `gap` apart across or down; nothing if they do not fit.
-    fn boxes(&self, detail: Detail, size: Point, gap: Point) -> Option<Layout> {
-        let mut sides: Vec<(u16, Vec<usize>)> = Vec::new();
+    /// The arrangement that such boxes have in [`USUAL_ROOM`]. Nodes that sit by site have none.
+    fn usual(&self, size: Point, gap: Point) -> Option<Rim> {
+        let (_, clients) = self.inside_and_outside(0..self.outside.len());
+        let middles = Rect::from_corner(Point::default(), USUAL_ROOM.minus(size));
+        let is_one_site = self.sites.iter().all(|site| *site == self.sites[0]);
+        is_one_site.then(|| Rim::best(self.outside.len(), clients.len(), middles, size, gap))?
+    }
+
+    /// Boxes of one size, at least `gap` apart across or down, on the given `rim` or else as they fit best; nothing if they do
+    /// not fit.
+    fn boxes(&self, detail: Detail, size: Point, gap: Point, rim: Option<Rim>) -> Option<Layout> {
+        let mut sites: Vec<(u16, Vec<usize>)> = Vec::new();
         for node in 0..self.outside.len() {
-            // Where links make a shape, that shape matters more than the sides.
-            let side = if *self.topology == Topology::Mesh { self.side(node) } else { 0 };
-            match sides.iter_mut().find(|(known, _)| *known == side) {
+            // Where links make a shape, that shape matters more than the sites.
+            let site = if *self.topology == Topology::Mesh { self.site(node) } else { 0 };
+            match sites.iter_mut().find(|(known, _)| *known == site) {
                 Some((_, members)) => members.push(node),
-                None => sides.push((side, vec![node])),
+                None => sites.push((site, vec![node])),
             }
         }
         let mut at = vec![Point::default(); self.outside.len()];
         let margin = MARGIN.max(gap.x.min(gap.y) / 3.0);
-        if let [(_, members)] = &sides[..] {
-            self.seat(members, self.room.grown(-margin), size, gap, &mut at)?;
+        if let [(_, members)] = &sites[..] {
+            self.seat(members, self.room.grown(-margin), (size, gap, rim), &mut at)?;
             return Some(Layout { at, detail, size, grounds: Vec::new() });
         }
         let across = self.room.size.x >= self.room.size.y;
-        let strips = [across, !across].map(|across| self.strips(&sides, size.plus(gap), across));
-        let cells = (2..sides.len()).map(|columns| self.cells(&sides, columns));
+        let strips = [across, !across].map(|across| self.strips(&sites, size.plus(gap), across));
+        let cells = (2..sites.len()).map(|columns| self.cells(&sites, columns));
         strips.into_iter().chain(cells).find_map(|grounds| {
-            for ((_, members), (_, ground)) in sides.iter().zip(&grounds) {
+            for ((_, members), (_, ground)) in sites.iter().zip(&grounds) {
                 self.seat(
                     members,
                     ground.grown(-margin).below(CAPTION + 7.0 - margin.min(CAPTION)),
-                    size,
-                    gap,
+                    (size, gap, None),
                     &mut at,
                 )?;
             }
@@ -156,36 +179,37 @@ impl Plan<'_> {
         })
     }
 
-    /// Divides the room among the sides, side by side or one below the other, by the columns or rows that each needs.
-    fn strips(&self, sides: &[(u16, Vec<usize>)], step: Point, across: bool) -> Vec<(u16, Rect)> {
+    /// Divides the room among the sites, side by side or one below the other, by the columns or rows that each needs.
+    fn strips(&self, sites: &[(u16, Vec<usize>)], step: Point, across: bool) -> Vec<(u16, Rect)> {
         let flip = |it: Point| if across { it } else { point(it.y, it.x) };
         let (room, step) = (self.room.grown(-2.0), flip(step));
         let size = flip(room.size);
         let abreast = (((size.y - if across { CAPTION } else { 0.0 }) / step.y) as usize).max(1);
         let needs = |members: &Vec<usize>| members.len().div_ceil(abreast) as f64 * step.x;
-        let spare = size.x - BREAK * (sides.len() - 1) as f64 - sides.iter().map(|(_, it)| needs(it)).sum::<f64>();
+        let spare = size.x - BREAK * (sites.len() - 1) as f64 - sites.iter().map(|(_, it)| needs(it)).sum::<f64>();
         let mut start = 0.0;
-        let strip = |(side, members): &(u16, Vec<usize>)| {
+        let strip = |(site, members): &(u16, Vec<usize>)| {
             // Half of the spare room is shared equally, and half by the number of nodes.
-            let share = (1.0 / sides.len() as f64 + members.len() as f64 / self.outside.len() as f64) / 2.0;
+            let share = (1.0 / sites.len() as f64 + members.len() as f64 / self.outside.len() as f64) / 2.0;
             let length = needs(members) + spare * share;
             let corner = room.corner().plus(flip(point(start, 0.0)));
             start += length + BREAK;
-            (*side, Rect::from_corner(corner, flip(point(length, size.y))))
+            (*site, Rect::from_corner(corner, flip(point(length, size.y))))
         };
-        sides.iter().map(strip).collect()
+        sites.iter().map(strip).collect()
     }
 
-    /// Divides the room equally among many sides, in rows of so many columns.
-    fn cells(&self, sides: &[(u16, Vec<usize>)], columns: usize) -> Vec<(u16, Rect)> {
+    /// Divides the room equally among many sites, in rows of so many columns.
+    fn cells(&self, sites: &[(u16, Vec<usize>)], columns: usize) -> Vec<(u16, Rect)> {
         let room = self.room.grown(BREAK / 2.0 - 2.0);
-        let size = point(room.size.x / columns as f64, room.size.y / sides.len().div_ceil(columns) as f64);
-        let cells = shapes::grid(sides.len(), columns, room).into_iter().map(|middle| Rect { middle, size });
-        sides.iter().zip(cells).map(|((side, _), cell)| (*side, cell.grown(-BREAK / 2.0))).collect()
+        let size = point(room.size.x / columns as f64, room.size.y / sites.len().div_ceil(columns) as f64);
+        let cells = shapes::grid(sites.len(), columns, room).into_iter().map(|middle| Rect { middle, size });
+        sites.iter().zip(cells).map(|((site, _), cell)| (*site, cell.grown(-BREAK / 2.0))).collect()
     }
 
     /// Seats `members` within `room`, and writes their positions into `at`.
-    fn seat(&self, members: &[usize], room: Rect, size: Point, gap: Point, at: &mut [Point]) -> Option<()> {
+    fn seat(&self, members: &[usize], room: Rect, how: (Point, Point, Option<Rim>), at: &mut [Point]) -> Option<()> {
+        let (size, gap, usual) = how;
         let middles = Rect { size: room.size.minus(size), ..room };
         if middles.size.x < 0.0 || middles.size.y < 0.0 {
             return None;
@@ -196,13 +220,16 @@ impl Plan<'_> {
             let inner = |seat: &Point| middles.grown(0.5).contains(*seat);
             seats.iter().all(inner) && rim::spacing(seats, size, gap) >= 1.0
         };
+        let on_rim = |rim: Rim| rim.positions(outside.len(), middles, size);
         let seats = match self.topology {
             Topology::Grid | Topology::Tree | Topology::Star if count > 3 => {
                 let area = if *self.topology == Topology::Star { middles } else { room };
                 Some(shapes::positions(self.topology, &vec![0; count], area)).filter(fits)
             }
+            _ if count == 1 => Some(vec![middles.middle]),
+            _ if usual.is_some() => usual.map(on_rim).filter(fits),
             // Rows leave no room for messages, so they are only for the narrowest gaps.
-            _ => rim::positions(count, outside.len(), middles, size, gap).filter(fits).or_else(|| {
+            _ => Rim::best(count, outside.len(), middles, size, gap).map(on_rim).filter(fits).or_else(|| {
                 let area = room.grown(gap.x / 2.0);
                 let free = |columns: &usize| {
                     (area.size.x / *columns as f64 - size.x).min(area.size.y / count.div_ceil(*columns) as f64 - size.y)

@@ -7,31 +7,6 @@ const LONGEST_ROW: usize = 8;
 /// Two boxes are not set further apart than this, across and down, in pixels.
 const WIDEST_GAP: Point = point(420.0, 260.0);
 
-/// The middles of `count` boxes on the rim of `middles`, clockwise, as far apart as they can be. If it costs little, the
-/// last `clients` of them have the bottom row to themselves.
-pub fn positions(count: usize, clients: usize, middles: Rect, size: Point, gap: Point) -> Option<Vec<Point>> {
-    if count == 1 {
-        return Some(vec![middles.middle]);
-    }
-    let rows = (0..=LONGEST_ROW).flat_map(|top| (0..=LONGEST_ROW).map(move |bottom| (top, bottom)));
-    let rows = rows.filter(|(top, bottom)| count.checked_sub(top + bottom).is_some_and(|rest| rest % 2 == 0));
-    let rows = rows.filter(|(top, bottom)| (*top > 0 && *bottom > 0) || (count, *top, *bottom) == (2, 0, 0));
-    let (abreast, stacked) =
-        ((middles.size.x / (size.x + gap.x)) as usize + 1, (middles.size.y / (size.y + gap.y)) as usize + 1);
-    let rows = rows.filter(|(top, bottom)| *top.max(bottom) <= abreast && (count - top - bottom) / 2 <= stacked);
-    let candidates = rows.flat_map(|(top, bottom)| {
-        [0.6, 1.0].map(|narrow| {
-            let rim = Rim { top, bottom, side: (count - top - bottom) / 2, narrow };
-            let seats = rim.positions(clients, middles, size);
-            let spacing = spacing(&seats, size, gap);
-            let own_row = if bottom == clients && spacing >= 1.0 { 2.5 } else { 1.0 };
-            // Of two equal arrangements, the one that stands on its wider row.
-            (spacing * own_row + if bottom >= top { 0.001 } else { 0.0 }, seats)
-        })
-    });
-    candidates.reduce(|best, next| if next.0 > best.0 { next } else { best }).map(|(_, seats)| seats)
-}
-
 /// The distance between the two nearest boxes, in multiples of `gap`.
 pub fn spacing(seats: &[Point], size: Point, gap: Point) -> f64 {
     let pairs = seats.iter().enumerate().flat_map(|(nth, a)| seats[nth + 1..].iter().map(move |b| (*a, *b)));
@@ -43,7 +18,8 @@ pub fn spacing(seats: &[Point], size: Point, gap: Point) -> f64 {
 }
 
 /// How many boxes stand in the top row, in the bottom row, and at each side between them.
-struct Rim {
+#[derive(Clone, Copy)]
+pub struct Rim {
     top: usize,
     bottom: usize,
     side: usize,
@@ -52,7 +28,29 @@ struct Rim {
 }
 
 impl Rim {
-    fn positions(&self, clients: usize, middles: Rect, size: Point) -> Vec<Point> {
+    /// The rim of `middles` on which `count` boxes are furthest apart. If it costs little, the last `clients` of them have the
+    /// bottom row to themselves.
+    pub fn best(count: usize, clients: usize, middles: Rect, size: Point, gap: Point) -> Option<Rim> {
+        let rows = (0..=LONGEST_ROW).flat_map(|top| (0..=LONGEST_ROW).map(move |bottom| (top, bottom)));
+        let rows = rows.filter(|(top, bottom)| count.checked_sub(top + bottom).is_some_and(|rest| rest % 2 == 0));
+        let rows = rows.filter(|(top, bottom)| (*top > 0 && *bottom > 0) || (count, *top, *bottom) == (2, 0, 0));
+        let (abreast, stacked) =
+            ((middles.size.x / (size.x + gap.x)) as usize + 1, (middles.size.y / (size.y + gap.y)) as usize + 1);
+        let rows = rows.filter(|(top, bottom)| *top.max(bottom) <= abreast && (count - top - bottom) / 2 <= stacked);
+        let candidates = rows.flat_map(|(top, bottom)| {
+            [0.6, 1.0].map(|narrow| {
+                let rim = Rim { top, bottom, side: (count - top - bottom) / 2, narrow };
+                let spacing = spacing(&rim.positions(clients, middles, size), size, gap);
+                let own_row = if bottom == clients && spacing >= 1.0 { 2.5 } else { 1.0 };
+                // Of two equal arrangements, the one that stands on its wider row.
+                (spacing * own_row + if bottom >= top { 0.001 } else { 0.0 }, rim)
+            })
+        });
+        candidates.reduce(|best, next| if next.0 > best.0 { next } else { best }).map(|(_, rim)| rim)
+    }
+
+    /// The middles of the boxes, clockwise.
+    pub fn positions(&self, clients: usize, middles: Rect, size: Point) -> Vec<Point> {
         let columns = self.top.max(self.bottom).max(if self.side > 0 { self.top.min(1) + 2 } else { 1 });
         let most =
             point((columns - 1) as f64 * (size.x + WIDEST_GAP.x), (self.side + 1) as f64 * (size.y + WIDEST_GAP.y));

@@ -15,9 +15,9 @@ const ROW: usize = 9;
 /// How much wider than high a circle may be.
 const STRETCH: f64 = 1.8;
 
-/// Positions within `room` for as many nodes as `sides` has entries. Round a circle, nodes of one side sit together.
-pub fn positions(topology: &Topology, sides: &[u16], room: Rect) -> Vec<Point> {
-    let count = sides.len();
+/// Positions within `room` for as many nodes as `sites` has entries. Round a circle, nodes of one site sit together.
+pub fn positions(topology: &Topology, sites: &[u16], room: Rect) -> Vec<Point> {
+    let count = sites.len();
     match topology {
         Topology::Line if count <= ROW => grid(count, count.max(1), room),
         Topology::Line => winding(count, room),
@@ -29,7 +29,7 @@ pub fn positions(topology: &Topology, sides: &[u16], room: Rect) -> Vec<Point> {
         }
         Topology::Ring if count <= 3 * CIRCLE => circle(&Order::of(&vec![0; count]), room),
         Topology::Ring => winding(count, room),
-        _ if count <= CIRCLE => circle(&Order::of(sides), room),
+        _ if count <= CIRCLE => circle(&Order::of(sites), room),
         _ => honeycomb(count, room),
     }
 }
@@ -38,7 +38,7 @@ fn columns(count: usize, room: Rect) -> usize {
     ((count as f64 * room.size.x / room.size.y).sqrt().ceil() as usize).clamp(1, count.max(1))
 }
 
-/// Who follows whom round the circle, and where the gaps between the sides of a partition are.
+/// Who follows whom round the circle, and where the gaps between sites are.
 struct Order {
     /// The seat, in order round the circle, of each member.
     seat_of: Vec<usize>,
@@ -47,19 +47,19 @@ struct Order {
 }
 
 impl Order {
-    /// The order of the nodes' ids, unless the sides of a partition would then be mixed.
-    fn of(sides: &[u16]) -> Order {
-        let count = sides.len();
+    /// The order of the nodes' ids, unless sites would then be mixed.
+    fn of(sites: &[u16]) -> Order {
+        let count = sites.len();
         let mut order: Vec<usize> = (0..count).collect();
-        let mut distinct = sides.to_vec();
+        let mut distinct = sites.to_vec();
         distinct.shared_sort();
         distinct.dedup();
-        let borders = (0..count).filter(|at| sides[*at] != sides[(at + 1) % count]).count();
+        let borders = (0..count).filter(|at| sites[*at] != sites[(at + 1) % count]).count();
         if borders > distinct.len() {
-            let first = |side: u16| sides.iter().position(|s| *s == side);
-            order.shared_sort_by_key(|member| (first(sides[*member]), *member));
+            let first = |site: u16| sites.iter().position(|s| *s == site);
+            order.shared_sort_by_key(|member| (first(sites[*member]), *member));
         }
-        let gaps = (0..count).map(|at| sides[order[at]] != sides[order[(at + 1) % count]]).collect();
+        let gaps = (0..count).map(|at| sites[order[at]] != sites[order[(at + 1) % count]]).collect();
         let mut seat_of = vec![0; count];
         for (seat, member) in order.into_iter().enumerate() {
             seat_of[member] = seat;
@@ -68,7 +68,7 @@ impl Order {
     }
 }
 
-/// How much wider than a usual distance a gap between two sides is.
+/// How much wider than a usual distance a gap between two sites is.
 const GAP: f64 = 0.55;
 
 fn circle(order: &Order, room: Rect) -> Vec<Point> {

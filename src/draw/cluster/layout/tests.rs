@@ -5,8 +5,8 @@ use netsplit_sim::NodeId;
 
 const DEMAND: Demand = Demand { rows: 3, card: 150.0, line: 70.0 };
 
-fn plan<'a>(topology: &'a Topology, outside: &'a [bool], sides: &'a [u16]) -> Plan<'a> {
-    Plan { room: room(820.0, 540.0), topology, outside, sides, demand: DEMAND }
+fn plan<'a>(topology: &'a Topology, outside: &'a [bool], sites: &'a [u16]) -> Plan<'a> {
+    Plan { room: room(820.0, 540.0), topology, outside, sites, demand: DEMAND }
 }
 fn room(width: f64, height: f64) -> Rect {
     Rect::from_corner(Point::default(), point(width, height))
@@ -36,10 +36,10 @@ fn everybody_is_in_the_picture_and_nobody_overlaps() {
     for topology in &[Mesh, Ring, Star, Line, Tree, Grid, Random(4), Edges(vec![(NodeId(0), NodeId(1))])] {
         for count in [0, 1, 2, 3, 5, 7, 16, 40, 41, 100, 130, 241] {
             for room in [room(840.0, 460.0), room(390.0, 380.0), room(320.0, 200.0)] {
-                let (outside, sides) =
+                let (outside, sites) =
                     (vec![false; count], (0..count as u16).map(|node| node % 3 / 2).collect::<Vec<_>>());
-                for sides in [&[][..], &sides] {
-                    let Layout { at, size, detail, .. } = seats(&Plan { room, ..plan(topology, &outside, sides) });
+                for sites in [&[][..], &sites] {
+                    let Layout { at, size, detail, .. } = seats(&Plan { room, ..plan(topology, &outside, sites) });
                     assert_eq!(at.len(), count);
                     assert!(at.iter().all(|seat| room.contains(*seat)), "{topology:?} {count}");
                     // Discs are round, and the smallest ones may touch.
@@ -53,6 +53,21 @@ fn everybody_is_in_the_picture_and_nobody_overlaps() {
 }
 
 #[test]
+fn a_panel_that_opens_moves_nobody_past_another() {
+    for (servers, clients) in [(3, 1), (3, 2), (4, 1), (5, 0), (5, 2), (7, 0), (16, 0)] {
+        let outside: Vec<bool> = (0..servers + clients).map(|node| node >= servers).collect();
+        let order = |width: f64, height: f64| {
+            let Layout { at, .. } = seats(&Plan { room: room(width, height), ..plan(&Topology::Mesh, &outside, &[]) });
+            let pairs = at.iter().flat_map(|a| at.iter().map(move |b| (a.x < b.x - 1.0, a.y < b.y - 1.0)));
+            pairs.collect::<Vec<_>>()
+        };
+        for (width, height) in [(1400.0, 490.0), (1100.0, 760.0), (680.0, 490.0)] {
+            assert_eq!(order(width, height), order(840.0, 490.0), "{servers} and {clients} in {width}x{height}");
+        }
+    }
+}
+
+#[test]
 fn clients_have_the_bottom_row() {
     let outside = [false, false, false, false, false, true, true];
     let Layout { at, .. } = seats(&plan(&Topology::Mesh, &outside, &[]));
@@ -61,13 +76,13 @@ fn clients_have_the_bottom_row() {
 }
 
 #[test]
-fn each_side_of_a_partition_has_one_ground_with_its_clients() {
-    let (outside, sides) = ([false, false, false, false, false, true, true], [1, 0, 1, 0, 0, 1, 0]);
-    let Layout { at, size, grounds, detail } = seats(&plan(&Topology::Mesh, &outside, &sides));
+fn each_site_has_one_ground_with_its_clients() {
+    let (outside, sites) = ([false, false, false, false, false, true, true], [1, 0, 1, 0, 0, 1, 0]);
+    let Layout { at, size, grounds, detail } = seats(&plan(&Topology::Mesh, &outside, &sites));
     assert_eq!((detail, grounds.len()), (Detail::Cards(3), 2));
     assert!(!grounds[0].1.overlaps(grounds[1].1));
-    for (middle, side) in at.iter().zip(sides) {
-        let ground = grounds.iter().find(|(known, _)| *known == side).unwrap().1;
+    for (middle, site) in at.iter().zip(sites) {
+        let ground = grounds.iter().find(|(known, _)| *known == site).unwrap().1;
         let card = Rect { middle: *middle, size };
         assert!(ground.contains(card.corner()) && ground.contains(card.at(1.0, 1.0)));
     }
@@ -75,12 +90,12 @@ fn each_side_of_a_partition_has_one_ground_with_its_clients() {
 
 #[test]
 fn discs_sit_on_the_ground_of_their_site() {
-    let sides: Vec<u16> = (0..100).map(|node| node % 3).collect();
+    let sites: Vec<u16> = (0..100).map(|node| node % 3).collect();
     let room = Rect::from_corner(Point::default(), point(840.0, 520.0));
     let plan =
-        Plan { room, topology: &Topology::Mesh, outside: &[false; 100], sides: &sides, demand: Demand::default() };
+        Plan { room, topology: &Topology::Mesh, outside: &[false; 100], sites: &sites, demand: Demand::default() };
     let Layout { at, grounds, .. } = by_site(&plan);
-    for (seat, site) in at.iter().zip(&sides) {
+    for (seat, site) in at.iter().zip(&sites) {
         let under: Vec<u16> = grounds.iter().filter(|(_, ground)| ground.contains(*seat)).map(|(it, _)| *it).collect();
         assert_eq!(under, [*site]);
     }

@@ -2,15 +2,17 @@
 
 use super::Painter;
 use crate::draw::cluster::Detail;
+use crate::draw::cluster::cards::Form;
 use crate::draw::cluster::layout::{HEAD, ROW};
-use crate::draw::cluster::typeset::{BoxText, GAP, PADDING, SIGN};
+use crate::draw::cluster::typeset::{BoxText, GAP, Line, PADDING, SIGN};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::palette::Ink;
 use crate::draw::surface::Align;
 use crate::draw::{Standing, signs};
 use netsplit_scenario::NodeNow;
-use netsplit_sim::{Condition, Manner};
+use netsplit_sim::{Condition, Manner, NodeId};
+use netsplit_study::picture::internal::Symbol;
 
 /// The radius of a card's corners.
 pub const CORNER: f64 = 7.0;
@@ -23,15 +25,21 @@ impl Painter<'_> {
             let Some(rect) = self.view.rect(now.id) else { continue };
             // Whole pixels keep the hairlines sharp.
             let rect = Rect::from_corner(point(rect.corner().x.round(), rect.corner().y.round()), rect.size);
-            let head = match self.view.detail {
-                Detail::Cards(_) => Rect::from_corner(rect.corner(), point(rect.size.x, HEAD)),
-                _ => Rect::from_corner(rect.corner(), point(text.indent - GAP / 2.0, rect.size.y)),
-            };
-            self.frame(now, rect, head);
-            self.head(now, text, head);
-            self.rows(now, text, rect);
-            self.timer(now, head);
+            match self.view.form(now.id) {
+                Some(Form::Person) => self.person(now, text, rect),
+                Some(Form::Figure) => self.figure(now, text, rect),
+                Some(Form::Card) => self.card(now, text, rect, point(rect.size.x, HEAD)),
+                None => self.card(now, text, rect, point(text.indent - GAP / 2.0, rect.size.y)),
+            }
         }
+    }
+
+    fn card(&self, now: &NodeNow, text: &BoxText, rect: Rect, head: Point) {
+        let head = Rect::from_corner(rect.corner(), head);
+        self.frame(now, rect, head);
+        self.head(now, text, head);
+        self.rows(now, text, rect);
+        self.timer(now, head, self.view.detail != Detail::Lines);
     }
 
     /// The ground and the edge. A node that is down or paused has a dashed edge.
@@ -80,6 +88,10 @@ impl Painter<'_> {
             Standing::Plain | Standing::Outside => (&palette.text, &palette.muted, &palette.raised),
         };
         let mut at = head.at(0.0, 0.5).plus(point(PADDING, 0.0));
+        if self.symbol(now.id) != Symbol::Plain {
+            self.small_symbol(self.symbol(now.id), at.plus(point(5.0, 0.0)), strong);
+            at.x += SIGN;
+        }
         self.surface.text(&text.name, at.x, at.y, &fonts.name, strong, Align::Start);
         at.x += Font::Name.width(&text.name) + GAP;
         if now.manner != Manner::Honest {
@@ -96,7 +108,18 @@ impl Painter<'_> {
         self.surface.text(&text.headline, head.at(1.0, 0.0).x - PADDING, at.y, &fonts.small, ink, Align::End);
     }
 
-    fn role_sign(&self, now: &NodeNow, at: Point, ink: &Ink) {
+    fn small_symbol(&self, symbol: Symbol, at: Point, ink: &Ink) {
+        self.surface.context().begin_path();
+        if symbol == Symbol::Person {
+            signs::person(self.surface, at, 7.0);
+            self.surface.fill(ink);
+        } else {
+            signs::drum(self.surface, Rect { middle: at, size: point(12.0, 15.0) });
+            self.surface.stroke(ink, 1.2);
+        }
+    }
+
+    pub(super) fn role_sign(&self, now: &NodeNow, at: Point, ink: &Ink) {
         self.surface.context().begin_path();
         match (now.condition, Standing::of(now)) {
             (Condition::Paused, _) => signs::bars(self.surface, at, 6.0),
@@ -112,27 +135,30 @@ impl Painter<'_> {
     }
 
     fn rows(&self, now: &NodeNow, text: &BoxText, rect: Rect) {
-        let Some(data) = self.view.cards.nodes.get(now.id.index()) else { return };
-        let (shown, first): (Vec<_>, f64) = match self.view.detail {
-            Detail::Cards(most) => (data.shown(most), HEAD + 3.0 + ROW / 2.0),
-            _ => (Vec::from_iter(data.summary()), rect.size.y / 2.0),
-        };
-        for (nth, ((label, phrase), shown)) in text.rows.iter().zip(shown).enumerate() {
+        let first = if self.view.detail == Detail::Lines { rect.size.y / 2.0 } else { HEAD + 3.0 + ROW / 2.0 };
+        for (nth, line) in text.lines.iter().enumerate() {
             let at = rect.corner().plus(point(0.0, first + ROW * nth as f64));
-            self.surface.text(
-                label,
-                at.x + PADDING,
-                at.y,
-                &self.palette.fonts.small,
-                &self.palette.muted,
-                Align::Start,
-            );
-            phrase.paint(self.surface, self.palette, at.plus(point(text.indent, 0.0)), shown.mark(self.glance));
+            let (font, ink) = (&self.palette.fonts.small, &self.palette.muted);
+            self.surface.text(&line.label, at.x + PADDING, at.y, font, ink, Align::Start);
+            self.line(now.id, line, at.plus(point(text.indent, 0.0)));
         }
     }
 
-    /// A thin bar under the head that runs down with the node's timer. On a card it ends in a small clock.
-    fn timer(&self, now: &NodeNow, head: Rect) {
+    /// The phrase of a line, with the middle of its left end at `at`.
+    pub(super) fn line(&self, node: NodeId, line: &Line, at: Point) {
+        let shown = line.row.and_then(|row| self.view.cards.nodes.get(node.index())?.rows.get(row));
+        let mark = shown.map_or(0.0, |shown| shown.mark(self.glance));
+        if line.scale == 1.0 {
+            return line.phrase.paint(self.surface, self.palette, at, mark);
+        }
+        self.surface.context().save();
+        let _ = self.surface.context().transform(line.scale, 0.0, 0.0, line.scale, at.x, at.y);
+        line.phrase.paint(self.surface, self.palette, Point::default(), mark);
+        self.surface.context().restore();
+    }
+
+    /// A thin bar under the head that runs down with the node's timer. It may end in a small clock.
+    pub(super) fn timer(&self, now: &NodeNow, head: Rect, has_clock: bool) {
         let name = now.face.as_ref().and_then(|face| face.ring);
         let Some(timer) = now.timers.iter().find(|timer| Some(timer.name) == name) else { return };
         let (whole, left) = (timer.due.since(timer.armed).0.max(1), timer.due.since(self.glance.now.cursor().time));
@@ -140,7 +166,7 @@ impl Painter<'_> {
         let bar = Rect::from_corner(start, point((head.size.x - 2.0) * (left.0 as f64 / whole as f64).min(1.0), 2.5));
         self.surface.round_rect(bar, 1.0);
         self.surface.fill(&palette.line_strong);
-        if self.view.detail == Detail::Lines {
+        if !has_clock {
             return;
         }
         let at = point(bar.at(1.0, 0.0).x.max(start.x + CLOCK).min(head.at(1.0, 0.0).x - CLOCK - 1.0), start.y + 1.0);

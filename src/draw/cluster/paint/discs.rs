@@ -2,13 +2,16 @@
 
 use super::Painter;
 use crate::draw::cluster::layout::NAMED;
-use crate::draw::geometry::point;
+use crate::draw::geometry::{Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::phrase::tone;
 use crate::draw::surface::Align;
 use crate::draw::{Standing, Thing, signs};
 use netsplit_sim::{Condition, Manner, NodeId};
-use netsplit_study::picture;
+use netsplit_study::picture::{self, internal::Symbol};
+
+/// Below this radius, in pixels, a drum is a dot.
+const LEAST_DRUM: f64 = 5.0;
 
 impl Painter<'_> {
     pub(super) fn discs(&self) {
@@ -20,7 +23,7 @@ impl Painter<'_> {
                 self.view.shown().filter(|node| tones[node.index()] == wanted && standing(node) != Standing::Down),
             );
             self.surface.fill(wanted.map_or(&shaded, |tone| &self.palette.tones[tone]));
-            self.surface.stroke(wanted.map_or(&self.palette.line_strong, |tone| &self.palette.tones[tone]), 1.0);
+            self.surface.stroke(if wanted.is_some() { &self.palette.surface } else { &self.palette.line_strong }, 1.0);
         }
         self.add_shapes(self.view.shown().filter(|node| standing(node) == Standing::Leading));
         self.surface.stroke(&self.palette.text, 2.5);
@@ -37,7 +40,7 @@ impl Painter<'_> {
         self.view.cards.nodes.get(node.index())?.value().map(tone)
     }
 
-    /// Begins a path with the shape of each node: a square for a client, a diamond for a candidate.
+    /// Begins a path with the shape of each node: its symbol, a diamond for a candidate, or a square outside the group.
     fn add_shapes(&self, nodes: impl Iterator<Item = NodeId>) {
         let (radius, context) = (self.view.radius(), self.surface.context());
         let has_candidates = picture::has_leaders(self.glance.session);
@@ -45,10 +48,14 @@ impl Painter<'_> {
         for node in nodes {
             let at = self.at(node);
             match self.view.nodes[node.index()].standing {
+                _ if self.symbol(node) == Symbol::Person => signs::person(self.surface, at, radius),
                 Standing::Outside => context.rect(at.x - radius, at.y - radius, 2.0 * radius, 2.0 * radius),
                 Standing::Striving if has_candidates => {
                     signs::diamond(self.surface, at, radius * 1.3);
                     context.line_to(at.x, at.y - radius * 1.3);
+                }
+                _ if self.symbol(node) == Symbol::Store && radius >= LEAST_DRUM => {
+                    signs::drum(self.surface, Rect { middle: at, size: point(1.8 * radius, 2.0 * radius) });
                 }
                 _ => self.surface.add_disc(at.x, at.y, radius),
             }
@@ -68,7 +75,12 @@ impl Painter<'_> {
                 signs::bars(self.surface, at, radius * 0.7);
                 self.surface.fill(ink);
             } else if now.condition == Condition::Up && radius >= NAMED && Font::Small.width(name) < 2.0 * radius {
-                self.surface.text(name, at.x, at.y, &self.palette.fonts.small, ink, Align::Middle);
+                let below = match self.symbol(now.id) {
+                    Symbol::Person => 0.62,
+                    Symbol::Store => 0.25,
+                    Symbol::Plain => 0.0,
+                };
+                self.surface.text(name, at.x, at.y + below * radius, &self.palette.fonts.small, ink, Align::Middle);
             }
         }
     }

@@ -1,7 +1,8 @@
 //! Paints messages: a marker for each, a pill with an arrow for those that have room, and the marks of lost ones.
 
 use super::Painter;
-use crate::draw::cluster::messages::{LostMessage, Spot, doom};
+use crate::draw::cluster::Lane;
+use crate::draw::cluster::messages::{LostMessage, Spot};
 use crate::draw::cluster::pills::{ARROW, PADDING, Pill};
 use crate::draw::geometry::point;
 use crate::draw::{Thing, signs};
@@ -10,11 +11,22 @@ use netsplit_sim::Shape;
 
 /// More messages than this are drawn as plain dots.
 const DETAILED: usize = 2_500;
+/// Up to so many messages, the link under each is drawn.
+const WITH_LINKS: usize = 60;
 
 impl Painter<'_> {
     pub(super) fn messages(&self) {
-        self.view.pills.pills.iter().for_each(|pill| self.arrow(pill));
         let (spots, size) = (&self.view.mail.spots, self.marker_size());
+        if self.view.scene.is_none() && spots.len() <= WITH_LINKS {
+            self.surface.context().begin_path();
+            spots.iter().filter_map(|spot| self.way(spot)).for_each(|lane| self.add_lane(lane));
+            self.surface.opacity(0.35);
+            self.surface.stroke(&self.palette.line_strong, 1.0);
+            self.surface.opacity(1.0);
+        }
+        self.view.pills.pills.iter().for_each(|pill| self.tie(pill));
+        let labelled = self.view.pills.pills.iter().map(|pill| &pill.spot).chain(&self.view.pills.alike);
+        labelled.for_each(|spot| self.arrow(spot));
         if spots.len() > DETAILED {
             self.surface.context().begin_path();
             spots.iter().for_each(|spot| self.surface.context().rect(spot.at.x - 1.5, spot.at.y - 1.5, 3.0, 3.0));
@@ -47,25 +59,33 @@ impl Painter<'_> {
         if self.view.scene.is_some() { 4.5 } else { (self.view.node_size.y * 0.18).clamp(2.5, 5.0) }
     }
 
-    /// The way of a message: up to its receiver, or up to a cross where it will be lost.
-    fn arrow(&self, Pill { spot, rect, .. }: &Pill) {
-        let Some(lane) = self.view.lane(spot.name.from, spot.name.to) else { return };
-        let lane = if spot.doomed { lane.until(doom(spot.id)) } else { lane };
+    /// The way of a message: up to its receiver, or up to where it will be lost.
+    fn way(&self, spot: &Spot) -> Option<Lane> {
+        Some(self.view.lane(spot.name.from, spot.name.to)?.until(spot.reach))
+    }
+
+    /// A pill that had to give way stays tied to its message.
+    fn tie(&self, Pill { spot, rect, .. }: &Pill) {
+        let edge = rect.edge_toward(spot.at);
+        self.surface.context().begin_path();
+        self.surface.add_line(spot.at.x, spot.at.y, edge.x, edge.y);
+        self.surface.stroke(&self.palette.line_strong, 1.0);
+    }
+
+    /// The way of a message in the colour of its value. It ends in a head, or in a cross.
+    fn arrow(&self, spot: &Spot) {
+        let Some(lane) = self.way(spot) else { return };
+        let ink = self.view.pills.tone(spot.id).map_or(&self.palette.muted, |tone| &self.palette.tones[tone]);
         self.surface.context().begin_path();
         self.add_lane(lane);
-        self.surface.stroke(&self.palette.muted, 1.25);
-        // A pill that had to give way stays tied to its message.
-        let tie = rect.edge_toward(spot.at);
-        self.surface.context().begin_path();
-        self.surface.add_line(spot.at.x, spot.at.y, tie.x, tie.y);
-        self.surface.stroke(&self.palette.line_strong, 1.0);
+        self.surface.stroke(ink, 1.25);
         self.surface.context().begin_path();
         if spot.doomed {
             signs::cross(self.surface, lane.end, 5.0);
             self.surface.stroke(&self.palette.lost, 2.25);
         } else {
             signs::arrow_head(self.surface, lane.end, lane.along(1.0), 10.0);
-            self.surface.fill(&self.palette.muted);
+            self.surface.fill(ink);
         }
     }
 

@@ -1,21 +1,26 @@
 //! Paints the cluster from back to front: grounds, links, messages, nodes, pills. Numerous shapes share one path and one
 //! fill per colour.
 
+mod arrows;
 mod cards;
 mod discs;
+mod figures;
 mod messages;
 mod network;
 mod outlines;
 mod ring;
 mod scene;
+mod sides;
 mod sites;
 
+use super::captions::{Caption, PADDING};
 use super::{ClusterView, Detail, Lane};
-use crate::draw::geometry::{Point, Rect};
+use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::palette::Ink;
 use crate::draw::{Glance, Palette, Surface, Thing, signs};
 use netsplit_scenario::Selection;
 use netsplit_sim::NodeId;
+use netsplit_study::picture::internal::Symbol;
 
 impl ClusterView {
     /// Paints it.
@@ -27,7 +32,9 @@ impl ClusterView {
             return painter.scene(scene);
         }
         painter.grounds();
+        painter.areas();
         painter.links();
+        painter.arrows();
         painter.ring();
         painter.streams();
         painter.chosen_link();
@@ -39,7 +46,8 @@ impl ClusterView {
             Detail::Cards(_) | Detail::Lines => painter.cards(),
             Detail::Discs => painter.discs(),
         }
-        painter.quorums();
+        painter.side_captions();
+        painter.area_captions();
         painter.site_tags();
         painter.chosen_nodes();
         painter.tabs();
@@ -92,8 +100,11 @@ impl Painter<'_> {
         signs::eyes(self.surface, at, size);
         self.surface.fill(ground);
     }
-    fn is_outside(&self, node: NodeId) -> bool {
-        self.view.outside.get(node.index()).copied().unwrap_or(false)
+    fn caption(&self, caption: &Caption) {
+        caption.phrase.paint(self.surface, self.palette, caption.rect.at(0.0, 0.5).plus(point(PADDING, 0.0)), 0.0);
+    }
+    fn symbol(&self, node: NodeId) -> Symbol {
+        self.view.symbols.get(node.index()).copied().unwrap_or_default()
     }
     fn is_selected(&self, node: NodeId) -> bool {
         self.glance.selection == Some(Selection::Node(node))

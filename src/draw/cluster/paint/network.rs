@@ -1,73 +1,26 @@
-//! Paints links, cuts, and the sides of a partition.
+//! Paints links and cuts.
 
 use super::Painter;
 use crate::draw::cluster::Lane;
-use crate::draw::cluster::layout::BREAK;
 use crate::draw::cluster::links::State;
 use crate::draw::geometry::{Point, Rect, outline};
 use crate::draw::palette::Ink;
-use crate::draw::surface::Align;
 use crate::draw::{Thing, signs};
 use netsplit_scenario::Selection;
 use netsplit_sim::{NodeId, Topology};
 
 impl Painter<'_> {
-    /// The grounds of sites and of the sides of a partition, and the shape round gathered nodes.
+    /// The grounds of the sides of a partition and of sites, and the shape round gathered nodes.
     pub(super) fn grounds(&self) {
-        let sides = &self.view.sides;
+        self.sides();
         self.sites();
-        for side in &sides.all {
-            self.surface.opacity(sides.strength);
-            match side.ground {
-                Some(ground) => {
-                    self.surface.round_rect(ground, 10.0);
-                    self.surface.fill(&self.palette.well);
-                }
-                None => {
-                    self.hull(&side.members, &self.palette.sides[usize::from(side.number) % 4], sides.strength, &[])
-                }
-            }
-            if let (Some((text, enough)), Some(rect)) = (&side.caption, side.caption_rect()) {
-                let ink = if *enough { &self.palette.text } else { &self.palette.muted };
-                self.surface.text(
-                    text,
-                    rect.corner().x,
-                    rect.middle.y,
-                    &self.palette.fonts.small_strong,
-                    ink,
-                    Align::Start,
-                );
-            }
-        }
-        self.breaks();
-        self.surface.opacity(1.0);
         if !self.glance.group.is_empty() {
-            self.hull(self.glance.group, &self.palette.accent, 1.0, &[5.0, 4.0]);
+            self.hull(self.glance.group);
         }
-    }
-
-    /// A dashed line between each two grounds of a partition.
-    fn breaks(&self) {
-        let grounds = || self.view.sides.all.iter().filter_map(|side| Some(side.ground?.grown(BREAK / 2.0)));
-        self.surface.context().begin_path();
-        for ground in grounds() {
-            let end = ground.at(1.0, 1.0);
-            // Its right edge and its lower edge, if another ground lies beyond.
-            for (start, beyond) in
-                [(ground.at(1.0, 0.0), ground.at(1.0, 0.5)), (ground.at(0.0, 1.0), ground.at(0.5, 1.0))]
-            {
-                if grounds().any(|other| other != ground && other.grown(1.0).contains(beyond)) {
-                    self.surface.add_line(start.x, start.y, end.x, end.y);
-                }
-            }
-        }
-        self.surface.dashes(&[6.0, 5.0]);
-        self.surface.stroke(&self.palette.danger, 1.5);
-        self.surface.dashes(&[]);
     }
 
     /// A soft shape round nodes.
-    fn hull(&self, nodes: &[NodeId], ink: &Ink, strength: f64, dashes: &[f64]) {
+    fn hull(&self, nodes: &[NodeId]) {
         let corners = |rect: Rect| [rect.corner(), rect.at(1.0, 0.0), rect.at(1.0, 1.0), rect.at(0.0, 1.0)];
         let points: Vec<Point> = nodes.iter().flat_map(|node| corners(self.rect(*node))).collect();
         self.surface.context().begin_path();
@@ -75,39 +28,31 @@ impl Painter<'_> {
             self.surface.add_arc(corner.at.x, corner.at.y, 7.0, corner.from, corner.to);
         }
         self.surface.context().close_path();
-        self.surface.opacity(0.07 * strength);
-        self.surface.fill(ink);
-        self.surface.opacity(0.55 * strength);
-        self.surface.dashes(dashes);
-        self.surface.stroke(ink, 1.25);
+        self.surface.opacity(0.07);
+        self.surface.fill(&self.palette.accent);
+        self.surface.opacity(0.55);
+        self.surface.dashes(&[5.0, 4.0]);
+        self.surface.stroke(&self.palette.accent, 1.25);
         self.surface.dashes(&[]);
         self.surface.opacity(1.0);
     }
 
     pub(super) fn links(&self) {
-        let links = &self.view.links;
-        // The more there are, the fainter each.
-        let strength = (20.0 / links.count().max(1) as f64).sqrt().clamp(0.25, 1.0);
-        self.surface.opacity(strength);
-        // In a mesh everybody has a link to everybody, so the links say little.
-        let ink = if self.glance.editing || self.view.topology != Topology::Mesh {
-            &self.palette.line_strong
-        } else {
-            &self.palette.line
+        let (links, ink) = (&self.view.links, &self.palette.line_strong);
+        let pointed = match (self.glance.hover, self.glance.selection) {
+            (Some(Thing::Node(node)), _) | (_, Some(Selection::Node(node))) => Some(node),
+            _ => None,
         };
-        let aside = |(a, b): &(NodeId, NodeId)| self.is_outside(*a) || self.is_outside(*b);
-        self.lines(links.which_are(State::Whole).filter(|pair| !aside(pair)), ink, 1.0, &[]);
-        self.surface.opacity(if self.glance.editing { strength } else { strength * 0.5 });
-        self.lines(links.which_are(State::Whole).filter(aside), ink, 1.0, &[]);
-        self.surface.opacity(strength.max(0.6));
-        self.lines(links.which_are(State::Special), &self.palette.line_strong, 1.0, &[1.0, 4.0]);
-        self.lines(links.which_are(State::NotThere), &self.palette.line, 1.0, &[]);
-        self.lines(links.which_are(State::NotBack), &self.palette.line, 1.0, &[]);
-        self.surface.opacity(0.45 * strength);
-        // Where each side has a ground, the break between them says it.
-        let parted =
-            links.which_are(State::Parted).filter(|_| self.view.sides.all.iter().all(|side| side.ground.is_none()));
-        self.lines(parted, &self.palette.line_strong, 1.0, &[2.0, 6.0]);
+        let whole = self.view.idle_links(pointed);
+        // The more there are, the fainter each.
+        let strength = (20.0 / whole.len().max(1) as f64).sqrt().clamp(0.25, 1.0);
+        let is_subject = self.glance.editing || self.view.topology != Topology::Mesh;
+        self.surface.opacity(if is_subject { strength } else { 0.6 * strength });
+        self.lines(whole.into_iter(), ink, 1.0, &[]);
+        self.lines(links.which_are(State::Special), ink, 1.0, &[1.0, 4.0]);
+        self.lines(links.which_are(State::NotThere).chain(links.which_are(State::NotBack)), ink, 1.0, &[]);
+        // In a mesh the break says it.
+        self.lines(links.which_are(State::Parted).filter(|_| is_subject), ink, 1.0, &[2.0, 6.0]);
         self.surface.opacity(1.0);
         self.cuts();
     }

@@ -1,14 +1,16 @@
-//! Paints what singles nodes out: a lesson's marks, quorums with their legend, and the selection.
+//! Paints what singles nodes out: a lesson's marks, quorums with their captions, and the selection.
 
 use super::Painter;
 use crate::draw::cluster::Detail;
-use crate::draw::cluster::quorums::{SAMPLE, shared};
+use crate::draw::cluster::quorums::{Area, shared};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
+use crate::draw::palette::Ink;
 use crate::draw::scale::span_text;
 use crate::draw::surface::Align;
 use crate::draw::wrong;
 use netsplit_protocols::label;
+use netsplit_sim::card::words;
 use netsplit_sim::told;
 
 impl Painter<'_> {
@@ -22,28 +24,54 @@ impl Painter<'_> {
         self.surface.opacity(1.0);
     }
 
-    /// The first quorum has a solid outline round each member, and the second a dotted one further out: dashes mean "not settled".
-    pub(super) fn quorums(&self) {
-        let styles: [(f64, &[f64]); 2] = [(2.5, &[]), (6.5, &[2.0, 3.0])];
-        for (entry, (apart, dashes)) in self.view.legend.iter().zip(styles) {
-            let ink = entry.tone.map_or(&self.palette.text, |tone| &self.palette.tones[tone]);
-            self.surface.dashes(dashes);
-            for node in &entry.members {
-                self.view.outline(self.surface, *node, apart);
-                self.surface.stroke(ink, 2.0);
+    /// One area round the members of each quorum: solid if it is settled, else dashed.
+    pub(super) fn areas(&self) {
+        let context = self.surface.context();
+        for area in &self.view.areas {
+            context.begin_path();
+            for path in &area.outline {
+                let corner = |nth: usize| path[nth % path.len()];
+                let start = corner(0).toward(corner(1), 0.5);
+                context.move_to(start.x, start.y);
+                for (before, at, next) in (0..path.len()).map(|nth| (corner(nth), corner(nth + 1), corner(nth + 2))) {
+                    let radius = (at.distance(before).min(at.distance(next)) / 2.0).min(12.0);
+                    // Only a negative radius is an error.
+                    let _ = context.arc_to(at.x, at.y, next.x, next.y, radius);
+                }
+                context.close_path();
             }
-            self.surface.round_rect(Rect { middle: entry.at.plus(point(10.0, 0.0)), size: point(18.0, 13.0) }, 3.0);
-            self.surface.stroke(ink, 2.0);
-            self.surface.dashes(&[]);
-            entry.phrase.paint(self.surface, self.palette, entry.at.plus(point(SAMPLE, 0.0)), 0.0);
+            self.surface.opacity(0.06);
+            self.surface.fill(self.area_ink(area));
+            self.surface.opacity(1.0);
+            self.stroke_area(area, 2.0);
         }
+    }
+
+    /// A caption has the edge of its area.
+    pub(super) fn area_captions(&self) {
+        for area in &self.view.areas {
+            self.surface.round_rect(area.caption.rect.grown(1.5), 6.0);
+            self.surface.fill(&self.palette.surface);
+            self.stroke_area(area, 1.25);
+            self.caption(&area.caption);
+        }
+    }
+
+    fn area_ink(&self, area: &Area) -> &Ink {
+        area.tone.map_or(&self.palette.text, |tone| &self.palette.tones[tone])
+    }
+    fn stroke_area(&self, area: &Area, width: f64) {
+        self.surface.dashes(if area.is_settled { &[] } else { &[7.0, 5.0] });
+        self.surface.stroke(self.area_ink(area), width);
+        self.surface.dashes(&[]);
     }
 
     /// Labels the cards that two quorums share, and names the timer of the card that is pointed at or selected.
     pub(super) fn tabs(&self) {
         let Detail::Cards(_) = self.view.detail else { return };
-        let (nodes, word) = shared(&self.view.legend, self.glance);
-        nodes.filter_map(|node| self.view.rect(node)).for_each(|rect| self.tab(word, rect.at(1.0, 1.0), 3.0));
+        let word = self.glance.lang.of(words("in both", "两组共有"));
+        let in_both = shared(&self.view.areas).filter_map(|node| self.view.rect(node));
+        in_both.for_each(|rect| self.tab(word, rect.at(1.0, 1.0), 3.0));
         for now in self.glance.now.nodes().iter().filter(|now| self.is_hovered(now.id) || self.is_selected(now.id)) {
             let shown = now.face.as_ref().and_then(|face| face.ring);
             let Some(timer) = now.timers.iter().find(|timer| Some(timer.name) == shown) else { continue };

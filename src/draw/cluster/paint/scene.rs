@@ -16,7 +16,7 @@ impl Painter<'_> {
         let largest = sides.iter().rev().max_by_key(size);
         for (now, name) in self.glance.now.nodes().iter().zip(self.glance.names()) {
             let Some(Some(seat)) = scene.seats.get(now.id.index()) else { continue };
-            let symbol = self.view.symbols.get(now.id.index()).copied().unwrap_or_default();
+            let symbol = self.symbol(now.id);
             seat.paint(self.surface, self.palette, (now, name, symbol), sides.get(now.id.index()) != largest);
         }
         for node in self.glance.group {

@@ -5,25 +5,21 @@ use crate::draw::cluster::{Detail, NO_SITE};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::surface::Align;
-use netsplit_sim::{NodeId, Topology, told};
+use netsplit_sim::{NodeId, told};
 
 impl Painter<'_> {
     /// A frame round each site, if its nodes sit together.
     pub(super) fn sites(&self) {
-        let view = self.view;
-        if !self.is_seated_by_site() {
-            return;
-        }
-        for (site, ground) in view.grounds.iter().filter(|(site, _)| *site != NO_SITE) {
-            self.surface.round_rect(*ground, 10.0);
+        for (site, ground) in self.view.site_grounds() {
+            self.surface.round_rect(ground, 10.0);
             self.surface.stroke(&self.palette.line_strong, 0.75);
-            self.caption(&self.site_name(*site), ground.corner().plus(point(10.0, 13.0)));
+            self.site_caption(&self.site_name(site), ground.corner().plus(point(10.0, 13.0)));
         }
     }
 
-    /// Where the nodes of a site do not sit together, as in a partition, each card has a tag on its lower edge.
+    /// Where the nodes of a site do not sit together, each card has a tag on its lower edge.
     pub(super) fn site_tags(&self) {
-        if self.view.detail == Detail::Discs || self.is_seated_by_site() {
+        if self.view.detail == Detail::Discs || self.view.is_seated_by_site() {
             return;
         }
         for (node, site) in self.placed() {
@@ -33,12 +29,8 @@ impl Painter<'_> {
             self.surface.round_rect(tag, 7.0);
             self.surface.fill(&self.palette.well);
             self.surface.stroke(&self.palette.line_strong, 0.75);
-            self.caption(&name, tag.at(0.0, 0.5).plus(point(5.0, 0.0)));
+            self.site_caption(&name, tag.at(0.0, 0.5).plus(point(5.0, 0.0)));
         }
-    }
-
-    fn is_seated_by_site(&self) -> bool {
-        self.view.sides.all.is_empty() && self.view.dragged.is_empty() && self.view.topology == Topology::Mesh
     }
 
     /// The nodes that the scenario puts at sites, each with its site.
@@ -55,7 +47,7 @@ impl Painter<'_> {
             .pick(self.view.direction.place(&members).unwrap_or_else(|| told!("site {}", "站点 {}", site + 1)))
     }
 
-    fn caption(&self, text: &str, at: Point) {
+    fn site_caption(&self, text: &str, at: Point) {
         self.surface.text(text, at.x, at.y, &self.palette.fonts.small_strong, &self.palette.muted, Align::Start);
     }
 }

@@ -30,7 +30,7 @@ pub(super) fn disk(settings: &Settings, disk: &Disk) -> Card {
 }
 
 pub(super) fn client(client: &Client) -> Card {
-    Card::new([Row::new(words("asks", "询问"), [Item::Node(client.leader)])])
+    Card::new([Row::new(words("asks", "询问"), client.queue.front().map(|_| Item::Node(client.leader)))])
 }
 
 /// A joint configuration has two majorities, which one pair of numbers cannot describe.

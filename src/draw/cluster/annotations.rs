@@ -1,0 +1,63 @@
+//! Lays out what stands round the nodes and between them: the sides of a partition, quorums, arrows and their
+//! captions, and the links that are drawn.
+
+use super::captions::Placer;
+use super::links::State;
+use super::{ClusterView, NO_SITE, quorums};
+use crate::draw::Glance;
+use crate::draw::geometry::{Point, Rect, point};
+use crate::draw::phrase::Typesetter;
+use netsplit_sim::card::Quorum;
+use netsplit_sim::{NodeId, Topology};
+
+/// The room that the name of a site takes on its ground, in pixels.
+const SITE_NAME: Point = point(60.0, 22.0);
+
+impl ClusterView {
+    /// The nodes must have their seats and their texts.
+    pub(super) fn annotate(&mut self, quorums: &[Quorum], glance: &Glance) {
+        let room = Rect::from_corner(Point::default(), self.size);
+        let boxes: Vec<_> = self.shown().map(|node| (node, self.box_at(node, self.nodes[node.index()].to))).collect();
+        let seats: Vec<_> = self.shown().map(|node| (node, self.ground_or_seat(node))).collect();
+        let site_names = self.site_grounds().map(|(_, ground)| Rect::from_corner(ground.corner(), SITE_NAME));
+        let mut placer = Placer { obstacles: boxes.iter().map(|(_, rect)| *rect).chain(site_names).collect() };
+        if !self.partition.is_empty() {
+            self.sides.divide(&self.partition, &seats, room.grown(-2.0));
+            self.sides.explain(&boxes, &self.cards.nodes, &mut placer, glance);
+        }
+        let typesetter = Typesetter { names: glance.names(), lang: glance.lang };
+        let caption = self.arrows.as_ref().map(|arrows| &arrows.caption).filter(|items| !items.is_empty());
+        let phrase = caption.map(|items| typesetter.fitted(items, 0, false, None, room.size.x - 24.0));
+        self.arrows_caption = phrase.and_then(|phrase| placer.in_corner(phrase, &[room]));
+        self.areas = quorums::areas(quorums, &boxes, room, &mut placer, glance);
+    }
+
+    /// The whole links that are drawn although nothing is on them. In a mesh everybody has a link to everybody, so there it
+    /// is only those of the node that is `pointed` at, and those that join a scattered side.
+    pub(super) fn idle_links(&self, pointed: Option<NodeId>) -> Vec<(NodeId, NodeId)> {
+        let is_subject = self.editing || self.topology != Topology::Mesh;
+        let joins = |a: NodeId| !self.partition.is_empty() && self.sides.is_scattered(a);
+        let is_drawn = |(a, b): &(NodeId, NodeId)| is_subject || [Some(*a), Some(*b)].contains(&pointed) || joins(*a);
+        self.links
+            .which_are(State::Whole)
+            .filter(|(a, b)| self.is_shown(*a) && self.is_shown(*b))
+            .filter(is_drawn)
+            .collect()
+    }
+
+    /// The ground of each site, if its nodes sit together.
+    pub(super) fn site_grounds(&self) -> impl Iterator<Item = (u16, Rect)> {
+        self.grounds.iter().copied().filter(|(site, _)| *site != NO_SITE && self.is_seated_by_site())
+    }
+    pub(super) fn is_seated_by_site(&self) -> bool {
+        self.dragged.is_empty() && self.topology == Topology::Mesh
+    }
+
+    /// What a break goes round: a node's whole site, unless the partition divides that.
+    fn ground_or_seat(&self, node: NodeId) -> Rect {
+        let side = |node: NodeId| self.partition.get(node.index());
+        let is_whole = |site: u16| self.ids().all(|it| self.sites[it.index()] != site || side(it) == side(node));
+        let ground = self.site_grounds().find(|(site, _)| *site == self.sites[node.index()] && is_whole(*site));
+        ground.map_or_else(|| self.seat_of(node), |(_, ground)| ground)
+    }
+}

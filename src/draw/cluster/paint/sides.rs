@@ -1,0 +1,46 @@
+//! Paints a partition: grey grounds, and a red break between them.
+
+use super::Painter;
+use crate::draw::geometry::{Point, Rect};
+
+/// The width of the gap between two grounds, in pixels.
+const GAP: f64 = 18.0;
+/// How long a tooth of the break is, and how far it stands out.
+const TOOTH: (f64, f64) = (22.0, 4.5);
+
+impl Painter<'_> {
+    pub(super) fn sides(&self) {
+        let (surface, sides) = (self.surface, &self.view.sides);
+        let Some(whole) = sides.division.cells.iter().map(|(_, cell)| *cell).reduce(Rect::union) else { return };
+        surface.opacity(sides.strength);
+        surface.round_rect(whole, 10.0);
+        surface.fill(&self.palette.well);
+        surface.context().begin_path();
+        for [start, end] in &sides.borders {
+            let gap = Rect::between(*start, *end).grown(GAP.min(self.view.node_size.y) / 2.0);
+            surface.context().rect(gap.corner().x, gap.corner().y, gap.size.x, gap.size.y);
+        }
+        surface.fill(&self.palette.surface);
+        surface.context().begin_path();
+        sides.borders.iter().for_each(|[start, end]| self.add_zigzag(*start, *end));
+        surface.stroke(&self.palette.danger, 2.0);
+        surface.opacity(1.0);
+    }
+
+    pub(super) fn side_captions(&self) {
+        self.surface.opacity(self.view.sides.strength);
+        self.view.sides.captions.iter().for_each(|caption| self.caption(caption));
+        self.surface.opacity(1.0);
+    }
+
+    fn add_zigzag(&self, start: Point, end: Point) {
+        let (teeth, aside) = ((start.distance(end) / TOOTH.0).round(), end.minus(start).unit().right());
+        self.surface.context().move_to(start.x, start.y);
+        for nth in 0..teeth as u32 {
+            let out = if nth % 2 == 0 { TOOTH.1 } else { -TOOTH.1 };
+            let at = start.toward(end, (f64::from(nth) + 0.5) / teeth).plus(aside.times(out));
+            self.surface.context().line_to(at.x, at.y);
+        }
+        self.surface.context().line_to(end.x, end.y);
+    }
+}

@@ -1,0 +1,51 @@
+//! The partition that a run is going to have, so that its sides sit together from the start.
+
+use super::ClusterView;
+use netsplit_scenario::tree::Tree;
+use netsplit_scenario::{Progress, Session, open_unhashed};
+use netsplit_sim::{Intervention, NodeId, Target};
+
+/// A run is played so many events ahead, at most, to see which nodes a partition by roles hits.
+const AHEAD: u32 = 3_000;
+
+impl ClusterView {
+    /// Seats the nodes for the first partition among `deeds`, which a lesson or a theory page is going to offer.
+    pub(crate) fn prepare_for<'a>(&mut self, deeds: impl IntoIterator<Item = &'a Intervention<Tree>>) {
+        let planned = deeds.into_iter().find_map(targets).map(named);
+        if let Some(planned) = planned.filter(|planned| *planned != self.planned) {
+            self.planned = planned;
+            self.seat(None);
+            self.read = None;
+        }
+    }
+
+    /// The side of each shown node in the planned partition. Those that it does not name are on the last.
+    pub(super) fn planned_sides(&self) -> Vec<u16> {
+        let side = |node| self.planned.iter().position(|group| group.contains(&node)).unwrap_or(self.planned.len());
+        self.shown().map(|node| side(node) as u16).collect()
+    }
+}
+
+/// The groups of the first partition in a session's scenario.
+pub(super) fn of_scenario(session: &dyn Session) -> Vec<Vec<NodeId>> {
+    let timeline = &session.scenario().timeline;
+    let first = timeline.iter().filter_map(|it| Some((it.when.at, targets(&it.what)?))).min_by_key(|(at, _)| *at);
+    let Some((at, groups)) = first else { return Vec::new() };
+    let has_roles = groups.iter().flatten().any(|target| matches!(target, Target::Role(_)));
+    let Some(Ok(mut ahead)) = has_roles.then(|| open_unhashed(session.scenario().clone())) else {
+        return named(groups);
+    };
+    while ahead.cursor().events < AHEAD && matches!(ahead.advance(at, AHEAD), Progress::Violated) {}
+    let sides = &ahead.network().sides;
+    let on = |side: u16| (0..sides.len() as u16).map(NodeId).filter(|node| sides[node.index()] == side).collect();
+    (1..=groups.len() as u16).map(on).collect()
+}
+
+fn targets(deed: &Intervention<Tree>) -> Option<&[Vec<Target>]> {
+    if let Intervention::Partition(groups) = deed { Some(groups) } else { None }
+}
+
+fn named(groups: &[Vec<Target>]) -> Vec<Vec<NodeId>> {
+    let node = |target: &Target| if let Target::Node(node) = target { Some(*node) } else { None };
+    groups.iter().map(|group| group.iter().filter_map(node).collect()).collect()
+}

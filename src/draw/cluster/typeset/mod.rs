@@ -1,0 +1,249 @@
+//! Fits the data of each node into its box, and says how much room it needs.
+
+mod figures;
+
+pub use figures::{LEADING, SYMBOL, TIP};
+
+use super::cards::{Form, NodeData, ShownRow};
+use super::layout::{Demand, Detail, LINE, card_height};
+use crate::draw::geometry::{Point, point};
+use crate::draw::metrics::Font;
+use crate::draw::phrase::{Look, Phrase, Typesetter, first_value};
+use crate::draw::scale::span_text;
+use crate::draw::wording::{self, Term};
+use crate::draw::{Glance, Standing};
+use netsplit_protocols::label;
+use netsplit_scenario::NodeNow;
+use netsplit_sim::card::{Item, Row, RowKind, Words, words};
+use netsplit_sim::{Condition, Manner, told};
+use netsplit_study::picture::{self, internal::Symbol};
+use netsplit_text::internal::SharedSort;
+
+/// The room between a box's edge and its text, in pixels.
+pub const PADDING: f64 = 8.0;
+/// The room between two texts.
+pub const GAP: f64 = 6.0;
+/// The width of the sign of a role, or of a liar's mask, with its gap.
+pub const SIGN: f64 = 16.0;
+/// Names and labels are shortened beyond these widths.
+const LONGEST_NAME: f64 = 110.0;
+const LONGEST_LABEL: f64 = 84.0;
+/// Values that need a wider card or line than this are shortened.
+const WIDEST: (f64, f64) = (280.0, 240.0);
+
+/// What is written in a node's box.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct BoxText {
+    pub name: String,
+    /// Whether a sign stands before its role.
+    pub has_sign: bool,
+    /// Its role, or that it is down or paused.
+    pub role: String,
+    /// At the right end of the head: `term 3`.
+    pub headline: String,
+    /// The distance of the phrases from the box's left edge.
+    pub indent: f64,
+    pub lines: Vec<Line>,
+    /// The size of the box.
+    pub size: Point,
+    /// The width of the symbol, where the node is drawn as that.
+    pub symbol_width: f64,
+}
+
+/// A line in a node's box. A row with many values may take several.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Line {
+    pub label: String,
+    pub phrase: Phrase,
+    /// The number of the row that it shows, if any.
+    pub row: Option<usize>,
+    /// How much larger than usual it is drawn.
+    pub scale: f64,
+}
+
+/// Fits one node's data to one language.
+pub struct Fitter<'a> {
+    pub glance: &'a Glance<'a>,
+    pub now: &'a NodeNow,
+    pub data: &'a NodeData,
+    pub symbol: Symbol,
+    /// The keys that clients ask about.
+    pub asked_keys: &'a [String],
+}
+
+impl Fitter<'_> {
+    /// The room that the node needs, so that the first item of each row is whole.
+    pub fn demand(&self) -> Demand {
+        let widest = (0..self.data.rows.len()).map(|row| self.first_width(row)).fold(0.0, f64::max);
+        let head = self.line_indent() + Font::Small.width(&self.role()).min(LONGEST_LABEL);
+        let Demand { rows, card, .. } = match self.data.form {
+            Form::Person => self.person_demand(),
+            Form::Figure => self.figure_demand(),
+            Form::Card => Demand {
+                rows: self.data.rows.len(),
+                card: (self.card_indent() + widest).max(head) + PADDING,
+                line: 0.0,
+            },
+        };
+        let line = self.line_indent() + self.data.summary_number().map_or(0.0, |row| self.first_width(row));
+        Demand { rows, card: card.min(WIDEST.0), line: (line + PADDING / 2.0).min(WIDEST.1) }
+    }
+
+    /// The texts for a box that is `width` pixels wide.
+    pub fn fit(&self, detail: Detail, width: f64) -> BoxText {
+        match (detail, self.data.form) {
+            (Detail::Cards(most), Form::Card) => self.card(most, width),
+            (Detail::Cards(most), Form::Person) => self.person(most, width),
+            (Detail::Cards(most), Form::Figure) => self.figure(most, width),
+            _ => self.one_line(width),
+        }
+    }
+
+    fn card(&self, most: usize, width: f64) -> BoxText {
+        let (name, has_sign, indent) = (self.name(), self.has_sign(), self.card_indent());
+        let lines = self.lines(most, &|_| width - indent - PADDING);
+        let (room, role) = (width - self.line_indent() - PADDING, self.role());
+        let left = room - Font::Small.width(&role) - GAP;
+        let headline = self.headlines().into_iter().find(|text| Font::Small.width(text) <= left).unwrap_or_default();
+        let (role, size) = (Font::Small.shortened(&role, room), point(width, card_height(lines.len())));
+        BoxText { name, has_sign, role, headline, indent, lines, size, symbol_width: 0.0 }
+    }
+
+    fn one_line(&self, width: f64) -> BoxText {
+        let indent = self.line_indent();
+        let room = width - indent - PADDING / 2.0;
+        let line = |row: usize| {
+            let shown = &self.data.rows[row];
+            let phrase = |room| self.typesetter().row(&self.deciding_first(shown, room), shown.before.as_deref(), room);
+            // A value speaks for itself. A name or a figure needs its label, if that fits.
+            let mut labelled = Phrase::of(self.label(shown), Look::Note, false);
+            labelled.append(phrase(room - labelled.width - GAP));
+            let needs_label = !self.data.is_client && !self.data.is_large && first_value(&shown.row.items).is_none();
+            let phrase =
+                if needs_label && !labelled.is_cut && labelled.width <= room { labelled } else { phrase(room) };
+            Line { label: String::new(), phrase, row: Some(row), scale: 1.0 }
+        };
+        let (lines, size) = (Vec::from_iter(self.data.summary_number().map(line)), point(width, LINE));
+        BoxText { name: self.name(), has_sign: self.has_sign(), indent, lines, size, ..BoxText::default() }
+    }
+
+    /// At most `most` lines. `room` is the width for the items of a row. Values that do not fit go on in lines that are
+    /// free, and siblings take the line of a later row.
+    fn lines(&self, most: usize, room: &dyn Fn(usize) -> f64) -> Vec<Line> {
+        let has_siblings = |shown: &ShownRow| shown.row.items.iter().any(|item| is_sibling(item, &shown.row));
+        let rows = self.data.shown(most - usize::from(most > 1 && self.data.rows.iter().any(has_siblings)));
+        let (mut spare, mut lines) = (most - rows.len(), Vec::new());
+        for number in rows {
+            let (shown, room) = (&self.data.rows[number], room(number));
+            let (mut row, mut label) = (self.deciding_first(shown, room), self.label(shown));
+            let mut add =
+                |phrase| lines.push(Line { label: std::mem::take(&mut label), phrase, row: Some(number), scale: 1.0 });
+            while let Some(fitting) = self.wraps_after(&row, room).filter(|_| spare > 0) {
+                let first: Vec<Item> = row.items.drain(..fitting).collect();
+                add(self.typesetter().fitted(&first, 0, false, shown.before.as_deref(), room));
+                spare -= 1;
+            }
+            add(self.typesetter().row(&row, shown.before.as_deref(), room));
+        }
+        lines
+    }
+
+    /// How many values of a list fit on one line, if not all do.
+    fn wraps_after(&self, row: &Row, room: f64) -> Option<usize> {
+        let is_list = row.kind != RowKind::Log && row.items.iter().all(|item| matches!(item, Item::Value(_)));
+        let is_too_wide = |count: &usize| self.typesetter().phrase(&row.items[..*count], None).width > room;
+        (2..=row.items.len()).filter(|_| is_list).find(is_too_wide).map(|count| count - 1)
+    }
+
+    /// A row of keys that does not fit begins with siblings, and then with the keys that clients ask about.
+    fn deciding_first(&self, shown: &ShownRow, room: f64) -> Row {
+        let mut row = shown.row.clone();
+        if row.kind == RowKind::Keys && self.wraps_after(&row, room).is_some() {
+            let is_asked = |item: &Item| key_of(item).is_some_and(|key| self.asked_keys.contains(key));
+            row.items.shared_sort_by_key(|item| (!is_sibling(item, &shown.row), !is_asked(item)));
+        }
+        row
+    }
+
+    /// The width of the item of a row that is always shown.
+    fn first_width(&self, row: usize) -> f64 {
+        let Row { items, kind, .. } = &self.data.rows[row].row;
+        let item = if *kind == RowKind::Log { items.last() } else { items.first() };
+        item.map_or(0.0, |item| self.typesetter().phrase(std::slice::from_ref(item), None).width)
+    }
+
+    fn typesetter(&self) -> Typesetter<'_> {
+        Typesetter { names: self.glance.names(), lang: self.glance.lang }
+    }
+    fn name(&self) -> String {
+        Font::Name.shortened(&self.glance.names()[self.now.id.index()], LONGEST_NAME)
+    }
+    fn label(&self, shown: &ShownRow) -> String {
+        Font::Small.shortened(self.glance.lang.either(&shown.row.label), LONGEST_LABEL)
+    }
+    fn card_indent(&self) -> f64 {
+        let labels =
+            self.data.rows.iter().filter(|shown| !shown.is_empty()).map(|shown| Font::Small.width(&self.label(shown)));
+        PADDING + labels.fold(0.0, f64::max) + GAP
+    }
+    fn line_indent(&self) -> f64 {
+        let signs = [self.symbol != Symbol::Plain, self.has_sign(), self.now.manner != Manner::Honest];
+        PADDING + Font::Name.width(&self.name()) + GAP + SIGN * signs.into_iter().filter(|it| *it).count() as f64
+    }
+    fn has_sign(&self) -> bool {
+        match Standing::of(self.now) {
+            _ if self.now.condition != Condition::Up => true,
+            Standing::Striving | Standing::Leading => picture::has_leaders(self.glance.session),
+            Standing::Plain | Standing::Outside | Standing::Down => false,
+        }
+    }
+
+    fn role(&self) -> String {
+        let lang = self.glance.lang;
+        let role = |name| self.glance.session.about().roles.iter().find(|role| role.name == name);
+        let word = match (self.now.condition, &self.now.face) {
+            (Condition::Paused, _) => wording::say(lang, Term::Paused),
+            _ if self.now.manner != Manner::Honest && !self.has_sign() => wording::say(lang, Term::Liar),
+            (_, Some(_)) if !self.glance.now.direction().shows_roles() => "",
+            (_, Some(face)) => role(face.role).map_or(face.role, |role| lang.of(role.word)),
+            _ if self.now.latest.is_none() => wording::say(lang, Term::NotStarted),
+            _ => wording::say(lang, Term::Down),
+        };
+        word.to_owned()
+    }
+
+    /// The forms of the headline, the longest first.
+    fn headlines(&self) -> Vec<String> {
+        let lang = self.glance.lang;
+        let say = |forms: &[Words]| forms.iter().map(|form| lang.of(*form).to_owned()).collect();
+        match (self.data.answered, &self.now.face) {
+            (_, None) if self.now.latest.is_none() || self.data.is_client => Vec::new(),
+            (_, None) if self.data.rows.iter().all(ShownRow::is_empty) => say(&[words("keeps nothing", "无持久数据")]),
+            (_, None) => say(&[words("on its disk", "磁盘上"), words("disk", "磁盘")]),
+            // An old answer must not look like a fresh one.
+            (Some((latency, age)), _) if age > latency => {
+                vec![lang.pick(told!("{} ago", "{}前", span_text(age)))]
+            }
+            (Some((latency, _)), _) => {
+                vec![format!("{} {}", lang.of(words("took", "用时")), span_text(latency)), span_text(latency)]
+            }
+            (None, Some(face)) => {
+                // A row of the same name says it better, and so do the keys themselves.
+                let says =
+                    |row: &Row, what: &str| row.label.en == what || (row.kind == RowKind::Keys && what == "keys");
+                let own = face.headline.filter(|(what, _)| !self.data.rows.iter().any(|it| says(&it.row, what)));
+                Vec::from_iter(own.map(|(what, figure)| format!("{} {figure}", lang.of(label(what)))))
+            }
+        }
+    }
+}
+
+fn key_of(item: &Item) -> Option<&String> {
+    if let Item::Value(value) = item { value.key.as_ref() } else { None }
+}
+
+/// Whether a row that is no log has another value of the same key.
+fn is_sibling(item: &Item, row: &Row) -> bool {
+    let key = key_of(item).filter(|_| row.kind != RowKind::Log);
+    key.is_some() && row.items.iter().filter(|other| key_of(other) == key).count() > 1
+}
