@@ -8,6 +8,7 @@ pub mod axis;
 pub mod cluster;
 #[cfg(test)]
 mod fixture;
+mod folds;
 pub mod geometry;
 pub mod lanes;
 pub mod measures;

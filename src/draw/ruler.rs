@@ -11,7 +11,7 @@ use netsplit_sim::Time;
 /// The height of the axis with its times, in pixels.
 pub const AXIS: f64 = 26.0;
 /// How far apart the marks of the axis are at least, in pixels.
-const MARKS: f64 = 96.0;
+pub(super) const MARKS: f64 = 96.0;
 
 /// The frame of such a picture. It may be turned, with time from top to bottom: then all places but those of words are as
 /// if it were not.
@@ -65,9 +65,13 @@ impl Ruler<'_> {
 
     /// A line at each mark of the axis.
     pub fn grid(&self) {
+        self.grid_with(&self.axis.marks(self.scale, MARKS).collect::<Vec<_>>());
+    }
+    /// The same for these marks, each with where it is.
+    pub(super) fn grid_with(&self, marks: &[(Time, f64)]) {
         self.surface.context().begin_path();
-        for (_, x) in self.axis.marks(self.scale, MARKS) {
-            let x = self.surface.crisp(x);
+        for (_, x) in marks {
+            let x = self.surface.crisp(*x);
             self.surface.add_line(x, self.top, x, self.bottom);
         }
         self.surface.stroke(&self.palette.line_soft, 1.0);
@@ -75,23 +79,27 @@ impl Ruler<'_> {
 
     /// The axis with its times, above the lanes; none of them is where the cursor's is.
     pub fn axis(&self, cursor: Time) {
+        self.axis_with(&self.axis.marks(self.scale, MARKS).collect::<Vec<_>>(), cursor, self.scale.x(cursor));
+    }
+    /// The same with these marks, and with the cursor at `cursor_x`.
+    pub(super) fn axis_with(&self, marks: &[(Time, f64)], cursor: Time, cursor_x: f64) {
         self.surface.context().begin_path();
         let line = self.surface.crisp(self.top - 1.0);
         self.surface.add_line(0.0, line, self.right, line);
-        for (_, x) in self.axis.marks(self.scale, MARKS).filter(|(_, x)| self.in_view(*x)) {
+        for (_, x) in marks.iter().copied().filter(|(_, x)| self.in_view(*x)) {
             let x = self.surface.crisp(x);
             self.surface.add_line(x, self.top - 5.0, x, self.top - 1.0);
         }
         self.surface.stroke(&self.palette.line, 1.0);
-        self.surface.upright(|| self.times(cursor));
+        self.surface.upright(|| self.times(marks, cursor, cursor_x));
     }
 
-    fn times(&self, cursor: Time) {
+    fn times(&self, marks: &[(Time, f64)], cursor: Time, cursor_x: f64) {
         let step = self.axis.step(self.scale, MARKS);
         let font = &self.palette.fonts.small;
-        let (from, to) = self.pill_place(self.scale.x(cursor), &self.axis.reading(cursor));
+        let (from, to) = self.pill_place(cursor_x, &self.axis.reading(cursor));
         let cursor = if self.turned { (from.y, to.y) } else { (from.x, to.x) };
-        for (time, x) in self.axis.marks(self.scale, MARKS) {
+        for (time, x) in marks.iter().copied() {
             let text = self.axis.mark_text(time, step);
             let half = if self.turned { 8.0 } else { self.surface.width_of(&text, font) / 2.0 };
             let hidden = x + half + 4.0 > cursor.0 && x - half - 4.0 < cursor.1;
@@ -131,13 +139,16 @@ impl Ruler<'_> {
 
     /// The moment that is shown.
     pub fn cursor(&self, cursor: Time) {
-        let x = self.scale.x(cursor);
+        self.cursor_at(cursor, self.scale.x(cursor));
+    }
+    /// The same at `x`.
+    pub(super) fn cursor_at(&self, cursor: Time, x: f64) {
         if self.in_view(x) {
             self.surface.context().begin_path();
             let line = self.surface.crisp(x);
             self.surface.add_line(line, self.top - 4.0, line, self.bottom);
             self.surface.stroke(&self.palette.accent, 1.5);
-            self.told_cursor(cursor);
+            self.pill(x, &self.axis.reading(cursor), &self.palette.accent, &self.palette.on_accent);
         }
     }
     /// The moment that is shown, on the axis.
@@ -150,13 +161,16 @@ impl Ruler<'_> {
 
     /// The moment under the pointer.
     pub fn moment(&self, time: Time) {
-        let x = self.scale.x(time);
+        self.moment_at(time, self.scale.x(time));
+    }
+    /// The same at `x`.
+    pub(super) fn moment_at(&self, time: Time, x: f64) {
         if self.in_view(x) {
             self.surface.context().begin_path();
             let line = self.surface.crisp(x);
             self.surface.add_line(line, self.top, line, self.bottom);
             self.surface.stroke(&self.palette.line_strong, 1.0);
-            self.told_moment(time);
+            self.pill(x, &self.axis.reading(time), &self.palette.hovered, &self.palette.text);
         }
     }
     /// The moment under the pointer, on the axis.

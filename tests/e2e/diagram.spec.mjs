@@ -188,3 +188,29 @@ test("messages are drawn by what they say", async () => {
   await becomes(() => page.locator("[data-left-out]").count(), 0);
   assert.deepEqual(errors, []);
 });
+
+test("as the large picture it is told in words, its nodes have menus, and the cards are one click away", async () => {
+  const { page, errors } = await open("#chandy-lamport/on-its-way");
+  await play(page, 8);
+  await page.keyboard.press("End");
+  const told = () => page.locator("[data-picture-text]").textContent();
+  await becomes(told, /100 at n1 \+ 70 at n2 \+ 30 in transit = 200/);
+  assert.equal(await page.locator("#cluster").count(), 0);
+  assert.deepEqual(await violations(page), []);
+  const box = await canvas(page).boundingBox();
+  await page.mouse.click(box.x + 30, box.y + box.height / 4);
+  await page.locator("[role=menuitem]", { hasText: "Crash" }).first().waitFor();
+  await page.keyboard.press("Escape");
+  await page.locator('[data-picture="cards"]').click();
+  await page.locator("#cluster").waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test("on a small screen the large diagram takes the place of the cluster, and has no tab", async () => {
+  const { page, errors } = await open("#lamport-clock/figure-1", { viewport: SMALL });
+  await play(page, 4);
+  const [drawing, tabs] = [await canvas(page).boundingBox(), await page.locator(".small-tabs").boundingBox()];
+  assert.ok((await canvas(page).isVisible()) && drawing.height > 280 && drawing.y + drawing.height <= tabs.y);
+  assert.equal(await page.locator('.small-tabs [aria-controls="panel-space-time"]').count(), 0);
+  assert.deepEqual([await violations(page), errors], [[], []]);
+});

@@ -4,6 +4,7 @@
 use crate::model::Scenario;
 use crate::tree::Tree;
 use crate::{catalogue, names};
+use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::NodeId;
 use netsplit_text::internal::CollectMap;
 use std::collections::BTreeMap;
@@ -12,14 +13,24 @@ use std::collections::BTreeMap;
 pub(crate) const TOLERATES: &str = "tolerates";
 /// The key of the sites. No setting has a dot in its name, and some are called `sites`.
 pub(crate) const SITES: &str = "network.sites";
+/// The key of the picture that the scenario opens on.
+pub(crate) const PICTURE: &str = "view.picture";
 /// The keys of [`Scenario::config`] that are no settings.
-pub(crate) const KEYS: &[&str] = &[TOLERATES, SITES];
+pub(crate) const KEYS: &[&str] = &[TOLERATES, SITES, PICTURE];
 
 impl Scenario {
     /// The settings that the protocol sees.
     pub fn settings(&self) -> BTreeMap<String, Tree> {
         let own = self.config.iter().filter(|(key, _)| !KEYS.contains(&key.as_str()));
         own.map(|(key, value)| (key.clone(), value.clone())).collect_map()
+    }
+
+    /// The picture that it opens on, if it names one that this release knows.
+    pub fn picture(&self) -> Option<PictureKind> {
+        match self.config.get(PICTURE) {
+            Some(Tree::Text(name)) => PictureKind::named(name),
+            _ => None,
+        }
     }
 
     /// Keeps a table under a reserved key, or removes the key if the table is empty.

@@ -8,6 +8,7 @@ mod gallery;
 mod hostile;
 mod link;
 mod old_links;
+mod picture;
 mod script;
 mod script_language;
 mod sites;

@@ -4,7 +4,7 @@ use super::{compare, edit, lesson, run};
 use crate::app::handle::App;
 use crate::app::lesson_action;
 use crate::app::stage::{Board, Gesture};
-use crate::app::ui::Menu;
+use crate::app::ui::{Menu, Middle};
 use crate::draw::Thing;
 use netsplit_scenario::Selection;
 use netsplit_scenario::edit::Change;
@@ -101,6 +101,17 @@ fn handle_gesture(app: &App, board: Board, gesture: Gesture, event: &MouseEvent)
 fn click(app: &App, board: Board, thing: Option<Thing>, event: &MouseEvent) {
     let shift = event.shift_key();
     let picks = |node| app.state().picking().is_some_and(|picking| picking.among().contains(&node));
+    // As the large picture, the diagram stands for the cluster.
+    let is_picture =
+        board == Board::SpaceTime && app.state().middle() == Middle::SpaceTime && !app.state().is_comparing();
+    let board =
+        if is_picture && matches!(thing, Some(Thing::Node(_) | Thing::Message(..))) { Board::Cluster } else { board };
+    if is_picture && board == Board::SpaceTime && app.state().ui.menu.is_some() {
+        app.change(|state| {
+            state.ui.menu = None;
+            state.lab.hold(false);
+        });
+    }
     match (board, thing) {
         (Board::Cluster, Some(Thing::Node(node))) if picks(node) => lesson::pick(app, node),
         (Board::Cluster, Some(Thing::Node(node))) if shift || app.state().lab.gathering => {

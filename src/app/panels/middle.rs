@@ -23,6 +23,7 @@ use crate::app::stage::Board;
 use crate::app::ui::{Diagram, Middle, Place};
 use crate::draw::Axis;
 use crate::locale::{Language, word};
+use netsplit_protocols::picture::PictureKind;
 use netsplit_scenario::Selection;
 use netsplit_sim::NodeId;
 use netsplit_study::internal::TEST_PASSES;
@@ -38,7 +39,7 @@ pub(crate) fn middle(app: &App) -> Html {
     let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     let bare = state.ui.embedded || state.ui.presenting;
-    let filled = state.middle();
+    let (filled, is_diagram) = (state.middle(), state.picture() == PictureKind::Diagram);
     html! {
         <main class="middle">
             // There is always a heading, if only for those who listen.
@@ -46,11 +47,11 @@ pub(crate) fn middle(app: &App) -> Html {
             { trouble(app, Place::Address) }
             { trouble(app, Place::Link) }
             { super::program::notice(app) }
-            if filled != Middle::SpaceTime {
+            if filled != Middle::SpaceTime || is_diagram {
                 <section class="board cluster" aria-label={language.of(word::CLUSTER)}>
                     if state.ui.welcome { { welcome(app, lab, language) } }
                     { narration(app) }
-                    <Drawing board={Board::Cluster} />
+                    if is_diagram { { below(app, lab, language) } } else { <Drawing board={Board::Cluster} /> }
                     { picture_switch::twin(app) }
                     if !state.ui.welcome && !bare { { cluster_tools(app, lab, language) } }
                     if lab.editing {
@@ -62,7 +63,7 @@ pub(crate) fn middle(app: &App) -> Html {
                 </section>
             }
             if filled == Middle::Both && !bare { <Divider of={Split::Cluster} /> }
-            if filled != Middle::Cluster { { below(app, lab, language) } }
+            if filled != Middle::Cluster && !is_diagram { { below(app, lab, language) } }
         </main>
     }
 }
@@ -79,7 +80,7 @@ fn narration(app: &App) -> Html {
     html! { <p class="narration" data-narration="">{ told.unwrap_or_else(|| language.of(word::NOTHING_YET).to_owned()) }</p> }
 }
 
-/// The diagram or the table below the cluster.
+/// The diagram or the table: below the cluster, or in its place.
 fn below(app: &App, lab: &Lab, language: Language) -> Html {
     let offered = diagram::offered(lab);
     let shown = Some(app.state().ui.diagram).filter(|it| offered.contains(it)).unwrap_or(Diagram::SpaceTime);

@@ -70,6 +70,7 @@ use super::ui::{Middle, Place, Small};
 use crate::locale::word;
 use controls::{Tab, tabs};
 pub(crate) use logs::listen_for_drops;
+use netsplit_protocols::picture::PictureKind;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -130,6 +131,7 @@ fn frame(app: &App, onpointerdown: Callback<PointerEvent>) -> Html {
     let small = match ui.small {
         // Two diagrams take the place of the cluster, and there is none below.
         Small::SpaceTime if state.compared.is_some() => "inspector",
+        Small::SpaceTime if state.picture() == PictureKind::Diagram => "text",
         Small::SpaceTime => "space-time",
         Small::Inspector => "inspector",
         Small::Measures if lab.about().measures.is_empty() || !ui.measures_open => "space-time",
@@ -216,8 +218,10 @@ fn small_tabs(app: &App) -> Html {
         choices
             .insert(1, Tab { id: Small::Measures, label: language.of(word::MEASURES).into(), panel: "panel-measures" });
     }
-    choices.retain(|tab| !(comparing && tab.id == Small::SpaceTime));
-    let current = if comparing && current == Small::SpaceTime { Small::Inspector } else { current };
+    let is_above = comparing || app.state().picture() == PictureKind::Diagram;
+    choices.retain(|tab| !(is_above && tab.id == Small::SpaceTime));
+    let instead = if comparing { Small::Inspector } else { Small::Text };
+    let current = if is_above && current == Small::SpaceTime { instead } else { current };
     let choose = {
         let app = app.clone();
         Callback::from(move |small| {

@@ -4,7 +4,7 @@ use crate::app::actions::link;
 use crate::app::handle::App;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::card::{Words, words};
-use netsplit_study::picture::internal::own;
+use netsplit_study::picture::internal::{diagram, own};
 use yew::prelude::*;
 
 const PICTURE: Words = words("Picture", "图");
@@ -32,13 +32,21 @@ pub(super) fn switch(app: &App) -> Html {
     html! { <div class="tabs pictures" role="group" aria-label={language.of(PICTURE)}>{ for offered.into_iter().map(button) }</div> }
 }
 
-/// What the protocol's own picture shows, for screen readers.
+/// What the large picture shows, for screen readers.
 pub(super) fn twin(app: &App) -> Html {
     let state = app.state();
     let (session, language, shown) = (state.lab.session(), state.ui.language, state.picture());
-    let is_own = !matches!(shown, PictureKind::Cards | PictureKind::Diagram);
-    let Some(picture) = is_own.then(|| own(session)).flatten() else { return Html::default() };
-    let lines = picture.text(state.lab.names()).into_iter().take(MOST_LINES);
+    let lines = match shown {
+        PictureKind::Cards => return Html::default(),
+        // It takes a replay, and nobody can listen to it while it changes.
+        PictureKind::Diagram if state.lab.moving() => return Html::default(),
+        PictureKind::Diagram => diagram::lines(session, state.lab.names()),
+        _ => own(session).map_or_else(Vec::new, |picture| picture.text(state.lab.names())),
+    };
+    if lines.is_empty() {
+        return Html::default();
+    }
+    let lines = lines.into_iter().take(MOST_LINES);
     html! {
         <ul class="hidden" aria-label={language.of(shown.word())} data-picture-text="">
             { for lines.map(|line| html! { <li>{ language.pick(line) }</li> }) }

@@ -8,7 +8,7 @@ use crate::app::state::State;
 use crate::app::theory::Theory;
 use crate::app::theory_views::{FrameContext, TheoryViews};
 use crate::app::thumbnails;
-use crate::app::ui::Dialog;
+use crate::app::ui::{Dialog, Middle};
 use crate::draw::{
     ClusterView, Glance, Kind, Language, Lit, MeasuresView, Now, OperationsView, Palette, Showing, SpaceTimeView,
     Surface, Thing, TimelineView,
@@ -82,6 +82,8 @@ pub(crate) struct Stage {
     wire: Option<(NodeId, (f64, f64))>,
     /// How many times larger than usual everything is drawn, if it is.
     enlarged: Option<f64>,
+    /// The same for the space-time diagram alone.
+    diagram_enlarged: Option<f64>,
     stale: bool,
     fresh: bool,
     /// All of the run is to be shown.
@@ -150,6 +152,18 @@ impl Stage {
     /// How many times larger than usual everything is drawn.
     pub fn larger(&self) -> f64 {
         self.enlarged.unwrap_or(1.0)
+    }
+    /// The same for one drawing.
+    fn larger_on(&self, board: Board) -> f64 {
+        let own = self.diagram_enlarged.filter(|_| board == Board::SpaceTime);
+        self.larger().max(own.unwrap_or(1.0))
+    }
+    /// Tells the diagram whether it is the large picture, and enlarges it if it has room.
+    fn size_diagram(&mut self, surface: &Surface, state: &State) {
+        let is_large = state.middle() == Middle::SpaceTime && !state.is_comparing();
+        self.spacetime.set_large(is_large, state.lab.session());
+        let (width, height) = (surface.canvas().client_width(), surface.canvas().client_height());
+        self.diagram_enlarged = Some(self.spacetime.enlargement(width.into(), height.into()));
     }
     /// Where a node is on the page.
     pub fn place_of(&self, node: NodeId) -> Option<(f64, f64)> {
@@ -242,7 +256,10 @@ impl Stage {
         let fresh = std::mem::take(&mut self.fresh) | self.cluster.show(state.picture());
         for board in Board::ALL {
             let Some((mut surface, new)) = self.surface(board) else { continue };
-            surface.enlarge(self.larger());
+            if board == Board::SpaceTime {
+                self.size_diagram(&surface, state);
+            }
+            surface.enlarge(self.larger_on(board));
             let resized = surface.fit() || new || fresh;
             if !surface.is_empty() {
                 if resized {
@@ -392,7 +409,7 @@ impl Stage {
 
     /// What of a drawing is at a place of its canvas, in the drawing's own pixels.
     pub fn under(&self, board: Board, at: (f64, f64)) -> (f64, f64) {
-        let at = (at.0 / self.larger(), at.1 / self.larger());
+        let at = (at.0 / self.larger_on(board), at.1 / self.larger_on(board));
         if board == Board::Cluster { self.cluster.under(at.0, at.1) } else { at }
     }
 
@@ -441,7 +458,8 @@ impl Stage {
 
 /// How many times larger than usual everything is drawn for a room.
 fn enlargement() -> f64 {
-    let height = browser::element(Board::Cluster.id()).map_or(f64::MAX, |canvas| f64::from(canvas.client_height()));
+    let large = browser::element(Board::Cluster.id()).or_else(|| browser::element(Board::SpaceTime.id()));
+    let height = large.map_or(f64::MAX, |canvas| f64::from(canvas.client_height()));
     (browser::width() / READABLE).min(height / LOWEST_CLUSTER).clamp(1.0, 3.0)
 }
 

@@ -51,7 +51,7 @@ fn place(bar: &Bar, width: f64, least: f64, taken: f64, most: f64) -> Option<f64
 }
 
 /// `write x=1 → ok`, and its values alone.
-fn phrases(glance: &Glance, now: &OpNow) -> Vec<Phrase> {
+pub fn phrases(glance: &Glance, now: &OpNow) -> Vec<Phrase> {
     let setter = Typesetter { names: glance.names(), lang: glance.lang };
     let (asked, answer) = picture::operation(glance.session, now);
     let mut whole = Phrase::of(glance.lang.either(&asked.label).to_owned(), Look::Note, false);

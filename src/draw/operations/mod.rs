@@ -10,6 +10,7 @@ use super::phrase::Phrase;
 use super::ruler::AXIS;
 use super::window::Window;
 use super::{Glance, Language, Thing};
+pub(super) use labels::phrases;
 use netsplit_protocols::About;
 use netsplit_scenario::clients::{Client, Clients};
 use netsplit_scenario::{OpNow, Session, form};

@@ -49,7 +49,7 @@ impl Contrast<'_> {
     /// counted, evenly picked.
     pub fn density(&self, view: &SpaceTimeView) -> Vec<(usize, Vec<f32>)> {
         const COUNTED: usize = 60_000;
-        let (trace, scale) = (self.traces[self.side as usize], view.window.scale);
+        let (trace, scale) = (self.traces[self.side as usize], view.scale());
         let (first, last) = scale.visible();
         let all = self.comparison.differing(self.side);
         let at = |event: &EventId| trace.event(*event).map(|row| row.at);
@@ -61,7 +61,7 @@ impl Contrast<'_> {
             view.rows.density.iter().map(|(lane, cells)| (*lane, vec![0.0; cells.len()])).collect();
         let first_lane = density.first().map_or(0, |(lane, _)| *lane);
         for row in seen.iter().step_by(stride).filter_map(|event| trace.event(*event)) {
-            let column = ((scale.x(row.at) - scale.left) / COLUMN).max(0.0) as usize;
+            let column = ((scale.x(row.at) - scale.places.left) / COLUMN).max(0.0) as usize;
             let lane = view.tracks.lane(row.node).and_then(|lane| lane.checked_sub(first_lane));
             let cells = lane.and_then(|lane| density.get_mut(lane));
             if let Some(cell) = cells.and_then(|(_, cells)| cells.iter_mut().take(column + 1).next_back()) {
@@ -82,13 +82,16 @@ impl SpaceTimeView {
         };
         let before = place(self);
         let (left, width) = (self.window.scale.left, self.window.scale.width);
-        self.window = other.window;
+        (self.window, self.folds) = (other.window, other.folds.clone());
+        self.fit.release();
         self.window.resize(left, width);
         self.lanes.scrolled = other.lanes.scrolled;
         before != place(self)
     }
     /// Shows what comes from a time on, and a little before it, in as much detail as now.
     pub fn show_from(&mut self, time: Time) {
+        self.fit.release();
+        self.unfold(|_| false);
         let span = self.window.scale.span();
         let from = time.0 as f64 - 0.15 * span;
         self.window.look_aside();
@@ -96,7 +99,7 @@ impl SpaceTimeView {
     }
     /// Brings a time into view.
     pub fn reveal(&mut self, time: Time) {
-        self.window.reveal(time);
+        self.window.reveal(self.folded(time));
     }
     /// Notes how the nodes of a run stand at a moment, for what is drawn along their lanes.
     pub fn watch(&mut self, glance: &crate::draw::Glance) {

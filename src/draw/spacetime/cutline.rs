@@ -85,7 +85,7 @@ impl SpaceTimeView {
         let lane = self.tracks.lane(node).filter(|lane| self.tracks.alone(*lane) == Some(node))?;
         let at = *line.moments.get(node.index())?;
         let x = match self.showing.axis {
-            Axis::Physical => self.window.scale.x(at),
+            Axis::Physical => self.scale().x(at),
             Axis::Logical => self.step_of(&[node], *self.crossing.ends.get(node.index())?),
         };
         Some(point(x, self.lanes.y(lane)))

@@ -1,5 +1,6 @@
 //! An index of the trace, sorted along the axis and updated as the trace grows. A frame reads only its visible part.
 
+use super::activity::Activity;
 use super::bridges::Bridges;
 use super::history::is_client_operation;
 use super::showing::{Showing, Tracks};
@@ -34,6 +35,7 @@ pub struct Index {
     bridges: Bridges,
     bridge_spans: Spans,
     kinds: Vec<Kind>,
+    activity: Activity,
 }
 
 /// What all of it depends on.
@@ -93,6 +95,7 @@ impl Index {
         }
         let unread = self.events..trace.len();
         self.read_events(trace);
+        self.activity.read(trace);
         let said = self.basis.saying.as_ref().map(|saying| {
             let mut said = Vec::new();
             bodies(session, unread, &mut |id, body| {
@@ -200,6 +203,10 @@ impl Index {
         };
         let faults = if faults { &self.faults[between(&self.faults)] } else { &[] };
         self.network[between(&self.network)].iter().chain(faults).copied()
+    }
+    /// When the recorded run is busy.
+    pub fn activity(&self) -> &Activity {
+        &self.activity
     }
     /// Where the furthest event is.
     pub fn furthest(&self) -> Time {

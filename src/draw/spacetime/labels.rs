@@ -5,6 +5,7 @@ use super::flight::Flight;
 use super::readings::{Carried, Stamp};
 use crate::draw::Glance;
 use crate::draw::geometry::{Point, point};
+use crate::draw::metrics::Font;
 use crate::draw::phrase::{HEIGHT, Look, Phrase, name_beside};
 use netsplit_scenario::Selection;
 use netsplit_scenario::internal::Capabilities;
@@ -21,6 +22,12 @@ const STAMPED: usize = 16;
 const SWEPT: u32 = 20_000;
 /// The distance between a label and its event or arrow, in pixels.
 const AWAY: f64 = 6.0;
+/// The same for an event of the large diagram.
+const LARGE_AWAY: f64 = 12.0;
+/// The height of the names above the entries of a vector.
+pub const NAMES: f64 = 14.0;
+/// With more events than this in view, the entries of a vector have their names only if it is selected.
+const NAMED: usize = 40;
 /// In lower lanes, a stamp above or below its event would seem to belong to the next lane.
 const ROOMY_LANE: f64 = 34.0;
 
@@ -29,12 +36,15 @@ const ROOMY_LANE: f64 = 34.0;
 pub enum Subject {
     Event(EventId),
     Message(MsgId),
+    /// The request that this event invoked.
+    Request(EventId),
 }
 
 /// Which labels get room first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
     Selected,
+    Request,
     ChangedStamp,
     Data,
     Message,
@@ -50,6 +60,8 @@ pub struct Label {
     pub at: Point,
     /// The event, or the point of the arrow, that it stands beside.
     pub anchor: Point,
+    /// Whether the names of nodes stand above its entries.
+    pub has_names: bool,
     /// Which of its possible places it has. It keeps that while it can, so that nothing jumps.
     choice: usize,
 }
@@ -57,7 +69,8 @@ pub struct Label {
 impl Label {
     /// Whether two labels lie on each other.
     pub fn overlaps(&self, other: &Label) -> bool {
-        Area::of(self.at, self.phrase.width, 3.0, 0.0).meets(Area::of(other.at, other.phrase.width, 0.0, 0.0))
+        let area = |label: &Label, beside| Area::of(label.at, label.phrase.width, beside, 0.0).named(label.has_names);
+        area(self, 3.0).meets(area(other, 0.0))
     }
 }
 
@@ -68,6 +81,7 @@ struct Place<'a> {
     anchor: Point,
     /// Whether it may lie on arrows.
     covers_arrows: bool,
+    has_names: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -81,6 +95,10 @@ impl Area {
     fn of(at: Point, width: f64, beside: f64, above: f64) -> Area {
         let half = HEIGHT / 2.0 + above;
         Area { least: point(at.x - beside, at.y - half), most: point(at.x + width + beside, at.y + half) }
+    }
+    /// The same with room for names above it, if it has them.
+    fn named(self, has_names: bool) -> Area {
+        Area { least: self.least.minus(point(0.0, if has_names { NAMES } else { 0.0 })), ..self }
     }
     fn meets(self, other: Area) -> bool {
         let (a, b) = (self, other);
@@ -109,6 +127,7 @@ impl SpaceTimeView {
 
     /// Reads and places the labels of what is in view. True if something was read.
     pub(super) fn label(&mut self, glance: &Glance) -> bool {
+        self.readings.set_shows_changes(self.is_large);
         let (dots, trace) = (&self.rows.dots, glance.session.trace());
         let is_sparse = self.rows.density.is_empty() && dots.len().max(self.rows.flights.len()) <= SPARSE;
         let ends = dots.first().zip(dots.last()).filter(|_| is_sparse);
@@ -129,22 +148,35 @@ impl SpaceTimeView {
         let field = self.field(glance.session.trace(), glance.now.cursor().time);
         let stamp = |event: EventId| self.readings.stamp(event).or(self.readings.vector(event));
         let mut wanted: Vec<(Rank, Subject, Vec<Place>)> = Vec::new();
+        let beside = |stamp, at, wants_names: bool| {
+            self.beside_event(stamp, at, wants_names && self.is_large && names_fit(stamp, glance.names()))
+        };
         for event in chosen {
-            let places = stamp(*event).zip(field.place(*event)).map(|(stamp, at)| self.beside_event(stamp, at));
+            let places = stamp(*event).zip(field.place(*event)).map(|(stamp, at)| beside(stamp, at, true));
             wanted.extend(places.map(|places| (Rank::Selected, Subject::Event(*event), places)));
         }
         // A dot that stands for several events has no one stamp.
         for dot in self.rows.dots.iter().filter(|dot| is_sparse && dot.count == 1 && !chosen.contains(&dot.id)) {
             let Some(stamp) = stamp(dot.id) else { continue };
             let rank = if stamp.is_news { Rank::ChangedStamp } else { Rank::UnchangedStamp };
-            wanted.push((rank, Subject::Event(dot.id), self.beside_event(stamp, dot.at)));
+            wanted.push((rank, Subject::Event(dot.id), beside(stamp, dot.at, self.rows.dots.len() <= NAMED)));
+        }
+        for bar in self.requests.bars.iter().filter(|_| is_sparse) {
+            let middle = point((bar.from.x.max(self.gutter) + bar.to.x.min(self.size.x)) / 2.0, bar.from.y);
+            let places = bar.phrases.iter().flat_map(|phrase| self.around(phrase, middle, false));
+            wanted.push((Rank::Request, Subject::Request(bar.event), places.filter(|it| it.covers_arrows).collect()));
         }
         let messages = if is_sparse { self.messages(glance) } else { Vec::new() };
         for (rank, flight, phrases) in &messages {
-            let places = phrases.iter().flat_map(|phrase| self.beside_arrow(flight, phrase));
-            // In a fan of arrows no place is free. Data is then written on its own arrow, over the others.
-            let on_arrow = phrases.last().filter(|_| *rank == Rank::Data).map(|phrase| self.on_arrow(flight, phrase));
-            wanted.push((*rank, Subject::Message(flight.id), places.chain(on_arrow.into_iter().flatten()).collect()));
+            let mut places = Vec::new();
+            for (nth, phrase) in phrases.iter().enumerate() {
+                places.extend(self.beside_arrow(flight, phrase));
+                // In a fan of arrows no place is free. Data is then written on its own arrow, over the others.
+                if self.is_large || (*rank == Rank::Data && nth + 1 == phrases.len()) {
+                    places.extend(self.on_arrow(flight, phrase));
+                }
+            }
+            wanted.push((*rank, Subject::Message(flight.id), places));
         }
         let before = |subject: Subject| self.labels.iter().find(|it| it.subject == subject).map(|it| it.choice);
         wanted.shared_sort_by_key(|(rank, subject, _)| (*rank, before(*subject).is_none(), *subject));
@@ -157,7 +189,8 @@ impl SpaceTimeView {
                 if !self.is_clear(place, rank == Rank::Selected && place.covers_arrows) {
                     return None;
                 }
-                let label = Label { subject, phrase: place.phrase.clone(), at: place.at, anchor: place.anchor, choice };
+                let Place { at, anchor, has_names, .. } = *place;
+                let label = Label { subject, phrase: place.phrase.clone(), at, anchor, has_names, choice };
                 (!labels.iter().any(|other| label.overlaps(other))).then_some(label)
             });
             labels.extend(label);
@@ -178,8 +211,8 @@ impl SpaceTimeView {
             let longest = copies.iter().max_by(|a, b| a.from.distance(a.to).total_cmp(&b.from.distance(b.to)));
             let Some(flight) = longest else { continue };
             let Some((row, carried)) = row(flight).zip(self.readings.content(flight.id)) else { continue };
-            if !carried.is_heartbeat || flights.len() <= QUIET {
-                let has_data = carried.phrase.pieces.iter().any(|it| matches!(it.look, Look::Value(..) | Look::Entry));
+            if !carried.is_heartbeat || (flights.len() <= QUIET && !self.is_large) {
+                let has_data = carried.has_data();
                 let rank = if has_data { Rank::Data } else { Rank::Message };
                 messages.push((rank, flight, phrases(row.tag.name, carried, has_data)));
             }
@@ -187,18 +220,30 @@ impl SpaceTimeView {
         messages
     }
 
-    fn beside_event<'a>(&self, stamp: &'a Stamp, event: Point) -> Vec<Place<'a>> {
-        let (anchor, width, rise) = (self.turned(event), stamp.phrase.width, HEIGHT / 2.0 + AWAY);
+    fn beside_event<'a>(&self, stamp: &'a Stamp, event: Point, has_names: bool) -> Vec<Place<'a>> {
+        let mut places = self.around(&stamp.phrase, event, has_names);
+        if has_names {
+            places.extend(self.around(&stamp.phrase, event, false));
+        }
+        places
+    }
+
+    /// The places around a point of a lane: first those that must be free of arrows.
+    fn around<'a>(&self, phrase: &'a Phrase, point_of_lane: Point, has_names: bool) -> Vec<Place<'a>> {
+        let away = if self.is_large { LARGE_AWAY } else { AWAY };
+        let (anchor, width, rise) = (self.turned(point_of_lane), phrase.width, HEIGHT / 2.0 + away);
+        let drop = rise + if has_names { NAMES } else { 0.0 };
         let offsets = if self.showing.vertical || self.lanes.height < ROOMY_LANE {
-            vec![point(AWAY + 2.0, 0.0), point(-AWAY - 2.0 - width, 0.0)]
+            vec![point(away + 2.0, 0.0), point(-away - 2.0 - width, 0.0)]
         } else {
-            [-width / 2.0, AWAY - width, -AWAY].into_iter().flat_map(|x| [point(x, -rise), point(x, rise)]).collect()
+            [-width / 2.0, AWAY - width, -AWAY].into_iter().flat_map(|x| [point(x, -rise), point(x, drop)]).collect()
         };
         let place = |offset: &Point, covers_arrows| Place {
-            phrase: &stamp.phrase,
+            phrase,
             at: anchor.plus(*offset),
             anchor,
             covers_arrows,
+            has_names,
         };
         [false, true].into_iter().flat_map(|covers| offsets.iter().map(move |offset| place(offset, covers))).collect()
     }
@@ -209,7 +254,13 @@ impl SpaceTimeView {
         let offsets = [(left, 0.0), (right, 0.0), (left, half), (right, -half), (left, -half), (right, half)];
         let shares = [0.5, 0.7, 0.3, 0.85].into_iter().filter(|_| from.distance(to) >= HEIGHT / 2.0);
         let around = |anchor: Point| {
-            offsets.map(|(x, y)| Place { phrase, at: anchor.plus(point(x, y)), anchor, covers_arrows: false })
+            offsets.map(|(x, y)| Place {
+                phrase,
+                at: anchor.plus(point(x, y)),
+                anchor,
+                covers_arrows: false,
+                has_names: false,
+            })
         };
         shares.flat_map(|share| around(from.toward(to, share))).collect()
     }
@@ -221,20 +272,30 @@ impl SpaceTimeView {
             at: anchor.minus(point(phrase.width / 2.0, 0.0)),
             anchor,
             covers_arrows: true,
+            has_names: false,
         };
-        [0.75, 0.5, 0.25].into_iter().map(|share| place(from.toward(to, share))).collect()
+        (if self.is_large { [0.5, 0.7, 0.3] } else { [0.75, 0.5, 0.25] })
+            .into_iter()
+            .map(|share| place(from.toward(to, share)))
+            .collect()
     }
 
     /// Whether a place is in the picture, and covers no event and no arrow that it must not.
     fn is_clear(&self, place: &Place, covers_events: bool) -> bool {
-        let field = Area { least: self.turned(point(self.gutter, self.lanes.top)), most: self.screen };
-        let (area, around) =
-            (Area::of(place.at, place.phrase.width, 1.0, 0.0), Area::of(place.at, place.phrase.width, 4.0, 3.0));
+        let field = Area { least: self.turned(point(self.gutter, self.lanes.top)), most: self.turned(self.size) };
+        let area = |beside, above| Area::of(place.at, place.phrase.width, beside, above).named(place.has_names);
+        let (area, around) = (area(1.0, 0.0), area(4.0, 3.0));
         let crosses = |flight: &Flight| area.is_crossed(self.turned(flight.from), self.turned(flight.to));
         [area.least, area.most, place.anchor].into_iter().all(|corner| field.holds(corner))
             && (covers_events || !self.rows.dots.iter().any(|dot| around.holds(self.turned(dot.at))))
             && (place.covers_arrows || !self.rows.flights.iter().any(crosses))
     }
+}
+
+/// Whether a stamp is a vector, and the name of each node fits above its entry.
+fn names_fit(stamp: &Stamp, names: &[String]) -> bool {
+    let mut entries = stamp.phrase.pieces.iter().zip(names);
+    stamp.entries > 1 && entries.all(|(entry, name)| Font::Small.width(name) <= entry.width + 1.0)
 }
 
 /// The label of a message, and a shorter one for where there is little room.

@@ -1,10 +1,13 @@
 //! The space-time diagram: a lane per node, events as dots, and messages as arrows. Layout always has time from left to
 //! right. For a vertical diagram, coordinates are swapped at the screen.
 
+mod activity;
 mod bridges;
+mod caption;
 mod cone;
 mod contrast;
 mod cutline;
+mod fit;
 mod flight;
 mod history;
 mod index;
@@ -13,21 +16,26 @@ mod leaving;
 mod lit;
 mod paint;
 mod readings;
+mod requests;
 mod rows;
 mod showing;
+mod snapshot;
 mod spans;
 mod text_filter;
 
 use super::axis::{Axis, TICK};
+use super::folds::Folds;
 use super::geometry::{Point, point};
 use super::lanes::Lanes;
 use super::ruler::AXIS;
 use super::window::Window;
 use super::{Glance, Thing};
+use caption::Pair;
 use cone::{Cone, Way};
 pub use contrast::Contrast;
 use cutline::Crossing;
 pub use cutline::CutLine;
+use fit::Fit;
 use history::History;
 use index::Index;
 pub use index::Kind;
@@ -35,24 +43,33 @@ use labels::Label;
 pub use lit::Lit;
 use netsplit_scenario::Session;
 use netsplit_sim::{EventId, NodeId, Time, Trace};
+use netsplit_study::picture::internal::diagram::is_client;
 use readings::Readings;
+use requests::Requests;
 use rows::{Field, Rows};
 use showing::Tracks;
 pub use showing::{Group, Showing};
+use snapshot::Snapshots;
+use std::ops::RangeInclusive;
 
 /// The drawing of space-time.
 #[derive(Default)]
 pub struct SpaceTimeView {
     /// How large it is on the screen.
     screen: Point,
-    /// The same as if it were not turned.
+    /// The same without the caption, and as if it were not turned.
     size: Point,
+    /// Whether it is the large picture, and drawn like a figure in a book.
+    is_large: bool,
     showing: Showing,
     tracks: Tracks,
     index: Index,
     /// The width of the column of names.
     gutter: f64,
+    /// The visible places of the folded axis.
     window: Window,
+    folds: Folds,
+    fit: Fit,
     lanes: Lanes,
     rows: Rows,
     history: History,
@@ -70,18 +87,27 @@ pub struct SpaceTimeView {
     cone: Option<Cone>,
     way: Way,
     crossing: Crossing,
+    requests: Requests,
+    snapshots: Snapshots,
+    pair: Option<Pair>,
 }
 
 /// The heights that lanes can have...
-const LANE: std::ops::RangeInclusive<f64> = 15.0..=68.0;
+const LANE: RangeInclusive<f64> = 15.0..=68.0;
 /// ...and the widths of columns, which have names at their head.
-const COLUMNS: std::ops::RangeInclusive<f64> = 44.0..=160.0;
+const COLUMNS: RangeInclusive<f64> = 44.0..=160.0;
 /// The width of the axis if it is at the side.
 const SIDE: f64 = 70.0;
 /// The height of the names if they are above.
 const HEADINGS: f64 = 28.0;
-/// How wide the columns of a logical axis are at first, in pixels.
-const TICKS: f64 = 22.0;
+/// In the large diagram, lanes and columns are up to so far apart.
+const LARGE_LANE: f64 = 240.0;
+/// The caption has room of its own if lanes stay so high.
+const LANE_WITH_CAPTION: f64 = 56.0;
+/// A large diagram is enlarged by this factor...
+const ENLARGED: f64 = 1.3;
+/// ...if each event then has so many pixels of the axis, and each lane so many of the height.
+const ENLARGED_ROOM: Point = point(26.0, 110.0);
 /// How near the pointer must be to an event or a message, in pixels.
 const NEAR: f64 = 7.0;
 
@@ -93,13 +119,29 @@ impl SpaceTimeView {
     /// Forgets the run that was drawn.
     pub fn forget(&mut self) {
         let showing = Showing { axis: self.showing.axis, vertical: self.showing.vertical, ..Showing::default() };
-        *self = SpaceTimeView { screen: self.screen, showing, ..SpaceTimeView::default() };
+        *self = SpaceTimeView { screen: self.screen, is_large: self.is_large, showing, ..SpaceTimeView::default() };
     }
 
     /// Forgets how nodes stood, in a run that comes to something else; what is in view stays so.
     pub fn forget_standings(&mut self) {
         (self.history, self.rows, self.index) = (History::default(), Rows::default(), Index::default());
-        (self.readings, self.cone) = (Readings::default(), None);
+        (self.readings, self.cone, self.pair) = (Readings::default(), None, None);
+        (self.requests, self.snapshots) = (Requests::default(), Snapshots::default());
+        self.fit.forget();
+    }
+
+    /// Makes it the large picture, or the small one below another.
+    pub(crate) fn set_large(&mut self, is_large: bool, session: &dyn Session) {
+        if self.is_large != is_large {
+            (self.is_large, self.requests, self.snapshots) = (is_large, Requests::default(), Snapshots::default());
+            self.layout(self.screen.x, self.screen.y, session);
+        }
+    }
+    /// How many times as large it is best drawn on a canvas of this size: a run of few events has room for larger stamps.
+    pub(crate) fn enlargement(&self, width: f64, height: f64) -> f64 {
+        let Some(events) = self.fit.events().filter(|_| self.is_large) else { return 1.0 };
+        let (across, down) = (width / f64::from(events.max(20)), height / (self.lanes.count + 1) as f64);
+        (across / ENLARGED_ROOM.x).min(down / ENLARGED_ROOM.y).clamp(1.0, ENLARGED)
     }
 
     /// Shows it in another way; what is in view stays in view.
@@ -107,9 +149,11 @@ impl SpaceTimeView {
         if self.showing == *showing {
             return;
         }
-        let (first, last) = self.window.scale.visible();
-        let times = (self.time_on_axis(first), self.time_on_axis(last));
+        let times = self.visible();
         let other_axis = self.showing.axis != showing.axis;
+        if other_axis {
+            self.folds = Folds::default();
+        }
         let turned = (self.showing.vertical != showing.vertical).then_some(self.window.scale);
         self.showing = showing.clone();
         // A run that has just begun is shown as it will be.
@@ -141,29 +185,31 @@ impl SpaceTimeView {
     /// Lays the lanes out, for a run or a size that is new.
     pub fn layout(&mut self, width: f64, height: f64, session: &dyn Session) {
         self.screen = point(width, height);
-        self.size = self.turned(self.screen);
         self.tracks = Tracks::of(session.names().len(), &self.showing);
+        if self.is_large {
+            self.tracks.move_up(|node| is_client(session, node));
+        }
         let count = self.tracks.len();
+        let is_high = height - AXIS - caption::HEIGHT >= LANE_WITH_CAPTION * count as f64;
+        self.size = self.turned(point(width, if self.is_large && is_high { height - caption::HEIGHT } else { height }));
+        let sizes = |usual: RangeInclusive<f64>| if self.is_large { *usual.start()..=LARGE_LANE } else { usual };
+        let (lane, columns) = (sizes(LANE), sizes(COLUMNS));
         if self.showing.vertical {
             self.gutter = HEADINGS;
-            self.lanes = self.lanes.between(SIDE, self.size.y, count, COLUMNS);
+            self.lanes = self.lanes.between(SIDE, self.size.y, count, columns);
         } else {
             let names = session.names().iter().chain(&self.names).map(String::as_str);
             let names = names.chain(self.showing.groups.iter().map(|group| group.name.as_str()));
             let longest =
                 names.map(|name| name.chars().map(|letter| letter.len_utf8().min(2)).sum::<usize>()).max().unwrap_or(2);
             self.gutter = (38.0 + 8.5 * longest as f64).clamp(52.0, (width * 0.25).max(52.0));
-            self.lanes = self.lanes.between(AXIS, self.size.y, count, LANE);
+            self.lanes = self.lanes.between(AXIS, self.size.y, count, lane);
         }
         let (left, width) = (self.gutter, (self.size.x - self.gutter).max(1.0));
         if self.opened {
             self.window.resize(left, width);
         } else {
-            let seen = match self.showing.axis {
-                Axis::Physical => session.scenario().pace.0 as f64,
-                Axis::Logical => width / TICKS * TICK.0 as f64 / Window::AT_FIRST,
-            };
-            self.window = Window::opening(seen, left, width);
+            self.open(session, left, width);
             self.opened = width > 1.0;
         }
         self.window.nearest = self.showing.axis.nearest();
@@ -185,22 +231,32 @@ impl SpaceTimeView {
         let cursor = glance.now.cursor();
         (self.done, self.playing) = (cursor.events, glance.pace > 0.0);
         self.cursor = self.place_of_moment(cursor.events, cursor.time);
-        let gliding = self.window.frame(self.cursor, self.playing, glance.wall_ms, glance.calm);
+        self.keep_fit(glance);
+        let place = self.folded(self.cursor);
+        let gliding = !self.fit.is_whole() && self.window.frame(place, self.playing, glance.wall_ms, glance.calm);
         let now = session.recorded_until().max(cursor.time);
         let mut rows = std::mem::take(&mut self.rows);
         rows.gather(&self.field(session.trace(), now));
         self.rows = rows;
+        if self.is_large {
+            let mut requests = std::mem::take(&mut self.requests);
+            requests.gather(glance, &self.field(session.trace(), now), self.scale().x(self.cursor));
+            self.requests = requests;
+            self.snapshots.find(glance);
+        }
         let has_read = self.label(glance);
         let trace = session.trace();
-        self.cone = Cone::wanted(glance, self.playing).map(|event| Cone::of(event, trace, self.cone.take()));
         self.way.find(glance);
+        self.find_pair(glance);
+        let lit = Cone::wanted(glance, self.playing).filter(|_| self.pair.is_none());
+        self.cone = lit.map(|event| Cone::of(event, trace, self.cone.take()));
         self.crossing.find(glance);
         gliding || has_read
     }
 
     /// Where everything of a trace is in the picture.
     fn field<'a>(&'a self, trace: &'a Trace, now: Time) -> Field<'a> {
-        let (index, tracks, axis, scale) = (&self.index, &self.tracks, self.showing.axis, self.window.scale);
+        let (index, tracks, axis, scale) = (&self.index, &self.tracks, self.showing.axis, self.scale());
         Field { trace, index, tracks, axis, scale, lanes: &self.lanes, now }
     }
 
@@ -229,11 +285,11 @@ impl SpaceTimeView {
     fn step_of(&self, nodes: &[NodeId], events: u32) -> f64 {
         let lines = nodes.iter().filter_map(|node| self.index.line(*node));
         let place = lines.filter_map(|line| line.place_of_latest(events)).max().unwrap_or(Time::ZERO);
-        self.window.scale.x(Time(place.0 + TICK.0 / 2))
+        self.scale().x(Time(place.0 + TICK.0 / 2))
     }
     /// The moment that somebody means who points into a lane: on a logical axis, that of the lane's latest event there.
     fn moment_at(&self, pointer: Point) -> Time {
-        let place = self.window.scale.time(pointer.x.max(self.gutter));
+        let place = self.scale().time(pointer.x.max(self.gutter));
         let column = Time(place.0 + TICK.0 / 2);
         let nodes = self.lanes.at(pointer.y).filter(|_| self.showing.axis == Axis::Logical);
         let nodes = nodes.map_or(&[][..], |lane| self.tracks.nodes_in(lane));
@@ -242,7 +298,7 @@ impl SpaceTimeView {
     }
     /// The moment of a node at a place on the screen, for dragging a cut.
     pub fn moment_of(&self, node: NodeId, x: f64, y: f64) -> Time {
-        let place = self.window.scale.time(self.turned(point(x, y)).x.max(self.gutter));
+        let place = self.scale().time(self.turned(point(x, y)).x.max(self.gutter));
         match self.showing.axis {
             Axis::Physical => place,
             Axis::Logical => self.index.line(node).and_then(|line| line.time_at(place)).unwrap_or(Time::ZERO),
@@ -282,11 +338,14 @@ impl SpaceTimeView {
     /// Drags the picture by so many pixels; along the axis, it no longer follows the cursor.
     pub fn pan(&mut self, dx: f64, dy: f64) {
         let by = self.turned(point(dx, dy));
-        self.window.pan(by.x);
+        self.pan_along(by.x);
         self.lanes.scroll(-by.y);
     }
     /// Drags it so many pixels along the axis, however it is turned.
     pub fn pan_along(&mut self, by: f64) {
+        if by != 0.0 {
+            self.fit.release();
+        }
         self.window.pan(by);
     }
     /// How far along the axis a place on the screen is.
@@ -296,19 +355,10 @@ impl SpaceTimeView {
     /// Shows `factor` times as much detail (2: half as much time), with what is at `x` along the axis staying there; while
     /// the run plays and is followed, with the cursor staying where it is.
     pub fn zoom(&mut self, factor: f64, x: f64) {
-        let x = if self.window.follows && self.playing { self.window.scale.x(self.cursor) } else { x };
+        let x = if self.window.follows && self.playing { self.scale().x(self.cursor) } else { x };
         let longest = self.index.furthest().max(self.cursor).0.max(1_000_000_000) as f64;
-        self.window.zoom(factor, x, longest);
-    }
-    /// Shows all that is recorded.
-    pub fn zoom_out(&mut self, session: &dyn Session) {
-        self.window.look_aside();
-        self.index.read(session, &self.showing, &self.tracks);
-        let end = match self.showing.axis {
-            Axis::Physical => session.recorded_until(),
-            Axis::Logical => self.index.furthest() + TICK,
-        };
-        self.window.show(0.0, end.0 as f64);
+        self.fit.release();
+        self.window.zoom(factor, x, self.folds.place(longest));
     }
     /// Keeps the cursor in view.
     pub fn follow(&mut self) {
@@ -317,7 +367,7 @@ impl SpaceTimeView {
     /// Brings an event into view.
     pub fn center_on(&mut self, event: EventId, session: &dyn Session) {
         let Some(row) = session.trace().event(event) else { return };
-        self.window.reveal(self.showing.axis.place(row));
+        self.reveal(self.showing.axis.place(row));
         if let Some(lane) = row.somewhere().and_then(|node| self.tracks.lane(node)) {
             self.lanes.reveal(lane);
         }
@@ -325,38 +375,21 @@ impl SpaceTimeView {
     /// Brings a time to the left edge, with as much in view as there is.
     pub fn begin_at(&mut self, time: Time, session: &dyn Session) {
         let place = self.place_of_moment(session.trace().first_after(time), time);
-        self.window.pan(self.window.scale.left - self.window.scale.x(place));
-    }
-    /// Brings what stands out into view: by moving there, if it has room, and else by zooming out.
-    pub fn bring(&mut self, lit: &Lit, session: &dyn Session) {
-        let row = |event: &EventId| session.trace().event(*event);
-        let places = || lit.events().iter().filter_map(|event| Some(self.showing.axis.place(row(event)?)));
-        let (Some(first), Some(last)) = (places().min(), places().max()) else { return };
-        let (span, room) = (last.since(first).0 as f64, self.window.scale.span());
-        if span > room * 0.8 {
-            let margin = span * 0.15;
-            self.window.show((first.0 as f64 - margin).max(0.0), last.0 as f64 + margin);
-        } else {
-            self.window.reveal(Time(first.0 + last.since(first).0 / 2));
-        }
-        self.window.look_aside();
-        for lane in lit.events().iter().filter_map(|event| self.tracks.lane(row(event)?.somewhere()?)) {
-            self.lanes.reveal(lane);
-        }
+        self.pan_along(self.window.scale.left - self.scale().x(place));
     }
     /// The first and the last time in view.
     pub fn visible(&self) -> (Time, Time) {
-        let (first, last) = self.window.scale.visible();
+        let (first, last) = self.scale().visible();
         (self.time_on_axis(first), self.time_on_axis(last))
     }
     /// The time at a place along the axis.
     pub fn time_at(&self, x: f64) -> Time {
-        self.time_on_axis(self.window.scale.time(x.max(self.gutter)))
+        self.time_on_axis(self.scale().time(x.max(self.gutter)))
     }
     /// Where a time is along the axis.
     pub fn x_of(&self, time: Time) -> f64 {
         let logical = || self.index.lines().iter().filter_map(|line| line.place_at(time)).max();
-        self.window.scale.x(match self.showing.axis {
+        self.scale().x(match self.showing.axis {
             Axis::Physical => time,
             Axis::Logical => logical().unwrap_or(Time::ZERO),
         })

@@ -2,13 +2,14 @@
 //! replayed, and the result is kept.
 
 use crate::draw::Glance;
-use crate::draw::phrase::{Phrase, Typesetter};
+use crate::draw::phrase::{Look, Phrase, Typesetter};
 use crate::draw::wording::Language;
-use netsplit_sim::card::{Content, Item};
+use netsplit_sim::card::{Content, Item, Row, RowKind};
 use netsplit_sim::causality::vector;
 use netsplit_sim::trace::EventRow;
 use netsplit_sim::{EventId, MsgId};
 use netsplit_study::picture;
+use netsplit_study::picture::internal::diagram::changes;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -25,10 +26,14 @@ const REPLAYED_PER_MS: f64 = 16.0;
 const ENTRIES: usize = 12;
 /// The content of a message takes at most this width, in pixels.
 const CONTENT: f64 = 150.0;
+/// The same for a row that has changed.
+const CHANGE: f64 = 96.0;
 
-/// The logical clock at an event.
+/// The logical clock at an event, or what the event changed on its node's card.
 pub struct Stamp {
     pub phrase: Phrase,
+    /// How many entries the clock has. Zero if it is no clock.
+    pub entries: usize,
     /// Whether the event changed it.
     pub is_news: bool,
 }
@@ -40,9 +45,18 @@ pub struct Carried {
     pub is_heartbeat: bool,
 }
 
+impl Carried {
+    /// Whether it has a value or a vector.
+    pub fn has_data(&self) -> bool {
+        self.phrase.pieces.iter().any(|it| matches!(it.look, Look::Value(..) | Look::Entry))
+    }
+}
+
 /// What is known of a range of events.
 #[derive(Default)]
 pub struct Readings {
+    /// Whether events without a clock are stamped with what they changed.
+    shows_changes: bool,
     events: Range<u32>,
     /// What the readings depend on: the language, the number of interventions, and the last event that was read.
     basis: (Language, usize, Option<EventRow>),
@@ -55,6 +69,12 @@ pub struct Readings {
 }
 
 impl Readings {
+    /// Has events show what they changed, or no longer.
+    pub fn set_shows_changes(&mut self, shows_changes: bool) {
+        if self.shows_changes != shows_changes {
+            *self = Readings { shows_changes, ..Readings::default() };
+        }
+    }
     /// The protocol's own stamp of an event.
     pub fn stamp(&self, event: EventId) -> Option<&Stamp> {
         self.stamps.get(&event)
@@ -71,7 +91,7 @@ impl Readings {
     /// Reads those of the `wanted` events that are not known yet, if that is cheap enough. True if it has.
     pub fn read(&mut self, glance: &Glance, wanted: Range<u32>) -> bool {
         if self.basis != self.basis_in(glance) {
-            *self = Readings::default();
+            *self = Readings { shows_changes: self.shows_changes, ..Readings::default() };
             self.basis = self.basis_in(glance);
         }
         let is_known = self.events.start <= wanted.start && wanted.end <= self.events.end;
@@ -106,6 +126,13 @@ impl Readings {
         picture::clocks(session, events.clone(), &mut |event, now, before| {
             self.stamps.extend(stamp(setter, now, before).map(|stamp| (event, stamp)));
         });
+        if self.shows_changes {
+            changes(session, events.clone(), &mut |event, row| {
+                for row in glance.now.direction().rows(std::slice::from_ref(row)) {
+                    self.stamps.entry(event).or_insert_with(|| change(setter, &row));
+                }
+            });
+        }
         picture::sent(session, events, &mut |id, Content { mut items, agrees, is_heartbeat, .. }| {
             glance.now.direction().trim(&mut items);
             let phrase = setter.fitted(&items, 0, false, None, CONTENT);
@@ -133,6 +160,15 @@ impl Readings {
 fn stamp(setter: Typesetter, now: &Item, before: Option<&Item>) -> Option<Stamp> {
     let entries = picture::counts(now).filter(|entries| entries.len() <= ENTRIES)?;
     let before = before.and_then(picture::counts).unwrap_or_default();
+    let count = entries.len();
     let phrase = setter.phrase(&[Item::Vector(entries)], Some(&[Item::Vector(before)]));
-    Some(Stamp { is_news: phrase.pieces.iter().any(|piece| piece.is_new), phrase })
+    Some(Stamp { is_news: phrase.pieces.iter().any(|piece| piece.is_new), entries: count, phrase })
+}
+
+/// A row that has changed. Keys and entries of a log need no label.
+fn change(setter: Typesetter, row: &Row) -> Stamp {
+    let label = (row.kind == RowKind::Plain).then(|| setter.lang.either(&row.label).to_owned());
+    let mut phrase = label.map_or_else(Phrase::default, |label| Phrase::of(label, Look::Note, false));
+    phrase.append(setter.row(row, None, CHANGE));
+    Stamp { phrase, entries: 0, is_news: true }
 }

@@ -6,9 +6,9 @@ use super::index::Index;
 use super::leaving::Leaving;
 use super::showing::Tracks;
 use crate::draw::axis::Axis;
+use crate::draw::folds::FoldedScale;
 use crate::draw::geometry::{Point, point};
 use crate::draw::lanes::Lanes;
-use crate::draw::scale::Scale;
 use netsplit_sim::trace::{Fate, MessageRow, What};
 use netsplit_sim::{EventId, MsgId, Time, Trace};
 
@@ -103,7 +103,7 @@ pub struct Field<'a> {
     /// What the axis stands for.
     pub axis: Axis,
     /// Where places of the axis are.
-    pub scale: Scale,
+    pub scale: FoldedScale<'a>,
     /// Where lanes are.
     pub lanes: &'a Lanes,
     /// How far the run is recorded, or the cursor if it is later.
@@ -168,7 +168,7 @@ impl Rows {
         (self.events, self.stride) = (0, 1);
         let scale = field.scale;
         let (first, last) = scale.visible();
-        if first == Time::ZERO && scale.x(Time::ZERO) > scale.left + scale.width {
+        if first == Time::ZERO && scale.x(Time::ZERO) > scale.places.left + scale.places.width {
             return;
         }
         let in_view =
@@ -206,14 +206,16 @@ impl Rows {
         for id in field.index.messages_in(first, last, self.stride) {
             let Some(row) = field.trace.message(id).filter(|row| row.sent <= field.now) else { continue };
             let Some(flight) = field.flight(id, row) else { continue };
-            let reaches = flight.to.x >= field.scale.left && flight.from.x <= field.scale.left + field.scale.width;
+            let reaches = flight.to.x >= field.scale.places.left
+                && flight.from.x <= field.scale.places.left + field.scale.places.width;
             if reaches && field.in_view(flight.from.y, flight.to.y) {
                 self.flights.push(flight);
             }
         }
         self.flights.sort_unstable_by_key(|flight| flight.id);
         if self.flights.len() <= MARKED {
-            let leaving = self.flights.iter().filter_map(|flight| Leaving::of(flight, &field.scale, field.lanes));
+            let leaving =
+                self.flights.iter().filter_map(|flight| Leaving::of(flight, &field.scale.places, field.lanes));
             self.leaving.extend(leaving);
         }
         for events in field.index.bridges_in(first, last, self.stride) {
@@ -226,9 +228,9 @@ impl Rows {
 
     fn count(&mut self, field: &Field) {
         let scale = field.scale;
-        let columns = (scale.width / COLUMN).ceil() as usize;
+        let columns = (scale.places.width / COLUMN).ceil() as usize;
         let borders: Vec<f64> =
-            (1..=columns).map(|column| scale.from + column as f64 * COLUMN * scale.per_pixel).collect();
+            (1..=columns).map(|column| scale.nanos(scale.places.left + column as f64 * COLUMN)).collect();
         let (first, last) = scale.visible();
         for lane in field.lanes.visible() {
             let mut cells = vec![0; columns];

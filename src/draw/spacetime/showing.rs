@@ -107,6 +107,14 @@ impl Tracks {
         }
         tracks
     }
+    /// Puts the lanes of some nodes above the others.
+    pub fn move_up(&mut self, is_above: impl Fn(NodeId) -> bool) {
+        let (above, below): (Vec<_>, Vec<_>) = self.lanes.drain(..).partition(|(nodes, _)| is_above(nodes[0]));
+        self.lanes.extend(above.into_iter().chain(below));
+        for (lane, (nodes, _)) in self.lanes.iter().enumerate() {
+            nodes.iter().for_each(|node| self.of_node[node.index()] = Some(lane));
+        }
+    }
     /// How many lanes there are.
     pub fn len(&self) -> usize {
         self.lanes.len()

@@ -41,9 +41,9 @@ fn messages_that_began_before_the_window_are_in_it() {
     for session in runs("[network]\nlatency = \"40ms\"", 900) {
         let mut view = view(&*session);
         let all = view.rows.flights.clone();
-        view.window.show(300e6, 310e6);
+        view.show_times(300e6, 310e6);
         view.frame(&glance(&*session, &look(&*session), 1_000.0));
-        let (first, last) = view.window.scale.visible();
+        let (first, last) = view.scale().visible();
         let crossing = all.iter().filter(|flight| {
             session.trace().message(flight.id).is_some_and(|row| row.sent <= last && row.ends >= first)
         });
@@ -97,7 +97,7 @@ fn an_event_is_brought_into_view() {
     for session in runs("[nodes]\n", 3_000) {
         let mut view = SpaceTimeView::new();
         view.layout(840.0, 60.0, &*session);
-        view.window.show(0.0, 10e6);
+        view.show_times(0.0, 10e6);
         let event = session.cursor().latest().expect("something has happened");
         view.center_on(event, &*session);
         let mut calm = look(&*session);
@@ -161,7 +161,7 @@ fn the_cursor_along_lamport_time_is_a_consistent_cut_between_what_is_over_and_wh
 fn another_axis_shows_the_same_part_of_the_run() {
     for session in runs("[network]\nlatency = \"10ms\"", 3_000).into_iter().take(4) {
         let mut view = view(&*session);
-        view.window.show(1_000e6, 1_500e6);
+        view.show_times(1_000e6, 1_500e6);
         let (first, last) = view.visible();
         view.show(&Showing { axis: Axis::Logical, ..Showing::default() }, &*session);
         let events = |time: Time| session.trace().first_after(time);
@@ -301,7 +301,7 @@ fn arrows_that_leave_the_picture_are_marked_at_its_edge() {
     for session in runs("[network]\nlatency = \"40ms\"\nloss = \"10%\"", 900) {
         let mut view = view(&*session);
         // Some of the time, and of the lanes.
-        view.window.show(300e6, 360e6);
+        view.show_times(300e6, 360e6);
         view.layout(840.0, 70.0, &*session);
         view.frame(&glance(&*session, &look(&*session), 1_000.0));
         let (left, right) = (view.window.scale.left, view.window.scale.left + view.window.scale.width);

@@ -131,6 +131,10 @@ pub trait AnyWorld {
     }
     /// Calls `see` with each message in flight that is `wanted`.
     fn contents(&self, _wanted: &dyn Fn(MsgId) -> bool, _see: &mut dyn FnMut(MsgId, Described<Content>)) {}
+    /// As [`Entry::snapshots`](crate::Entry::snapshots).
+    fn snapshots(&self) -> Vec<crate::picture::Snapshot> {
+        Vec::new()
+    }
     /// As [`Entry::HAS_LEADERS`](crate::Entry::HAS_LEADERS).
     fn has_leaders(&self) -> bool {
         true

@@ -70,6 +70,12 @@ pub trait Entry: Protocol {
         Self::content(msg)
     }
 
+    /// The global snapshots that are being taken, and the latest complete ones. The large space-time diagram draws the one that
+    /// was begun last.
+    fn snapshots(_world: &World<Self>) -> Vec<crate::picture::Snapshot> {
+        Vec::new()
+    }
+
     /// The quorums that the picture outlines: two at most, the older one first.
     fn quorums(_world: &World<Self>) -> Vec<Quorum> {
         Vec::new()

@@ -66,6 +66,9 @@ impl Printer<'_> {
         }
         self.pair("until", time(scenario.until));
         self.pair("pace", span(scenario.pace));
+        if let Some(picture) = scenario.picture() {
+            self.pair("picture", text(picture.name()));
+        }
         if !scenario.bugs.is_empty() {
             self.pair("bugs", list(scenario.bugs.iter().map(|bug| text(bug))));
         }

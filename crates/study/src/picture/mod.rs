@@ -3,6 +3,7 @@
 
 mod arrows;
 mod current_request;
+mod diagram;
 mod own;
 mod plain;
 mod replicas;
@@ -23,6 +24,10 @@ pub use tone::{tone, value_text};
 /// What the page needs. It can change in any release.
 #[doc(hidden)]
 pub mod internal {
+    /// What the large space-time diagram shows.
+    pub mod diagram {
+        pub use super::super::diagram::{changes, is_client, lines, recordings, snapshots};
+    }
     pub use super::own::{Symbol, opening, own, own_kind, symbols};
 }
 

@@ -18,9 +18,12 @@ pub fn own_kind(session: &dyn Session) -> Option<PictureKind> {
     at_cursor(session).or_else(|| when_started(session)).map(|picture| picture.kind())
 }
 
-/// The picture that a run opens on.
+/// The picture that a run opens on: the one that its scenario names, if the run has it; else its protocol's own, or the cards.
 pub fn opening(session: &dyn Session) -> PictureKind {
-    own_kind(session).unwrap_or_default()
+    match session.scenario().picture() {
+        Some(kind @ (PictureKind::Cards | PictureKind::Diagram)) => kind,
+        _ => own_kind(session).unwrap_or_default(),
+    }
 }
 
 /// What a node looks like.

@@ -37,7 +37,7 @@ impl Painter<'_> {
         }
         for (event, ink) in self.chosen_events() {
             if let Some(at) = self.field.place(event) {
-                self.surface.disc(at.x, at.y, 6.0);
+                self.surface.disc(at.x, at.y, self.dot_size() + 3.25);
                 self.surface.stroke(ink, 2.0);
             }
         }
@@ -59,7 +59,7 @@ impl Painter<'_> {
             self.heads(flights().filter(|flight| flight.end != End::Cross), ink);
             self.surface.context().begin_path();
             for dot in self.view.rows.dots.iter().filter(|dot| cone.side(dot.id) == Some(side)) {
-                self.surface.add_disc(dot.at.x, dot.at.y, 4.0);
+                self.surface.add_disc(dot.at.x, dot.at.y, self.dot_size().max(4.0));
             }
             self.surface.fill(ink);
             self.lit_columns(side, ink);
@@ -73,7 +73,7 @@ impl Painter<'_> {
         self.surface.context().begin_path();
         points.windows(2).for_each(|step| self.surface.add_line(step[0].x, step[0].y, step[1].x, step[1].y));
         self.surface.stroke(&self.palette.accent, 3.0);
-        if let Some(at) = self.glance.pinned.as_ref().and_then(place) {
+        if let Some(at) = self.glance.pinned.as_ref().and_then(place).filter(|_| self.view.pair.is_none()) {
             self.surface.context().begin_path();
             self.surface.context().rect(at.x - 7.0, at.y - 7.0, 14.0, 14.0);
             self.surface.stroke(&self.palette.accent, 2.0);
@@ -162,7 +162,7 @@ impl Painter<'_> {
 
     fn violations(&self, at_once: bool) {
         let trace = self.glance.session.trace();
-        let (scale, axis) = (&self.view.window.scale, self.view.showing.axis);
+        let (scale, axis) = (self.field.scale, self.view.showing.axis);
         let place = |event: EventId| {
             let x = scale.x(axis.place(trace.event(event)?));
             let end = self.field.place(event).filter(|_| !at_once).map_or(self.bottom(), |at| at.y);

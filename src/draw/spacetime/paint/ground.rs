@@ -5,6 +5,7 @@ use crate::draw::Standing;
 use crate::draw::axis::Axis;
 use crate::draw::geometry::{Point, point};
 use crate::draw::palette::Ink;
+use crate::draw::ruler::MARKS;
 use crate::draw::spacetime::cone::Side;
 use crate::draw::spacetime::history::Stretch;
 use crate::draw::spacetime::rows::COLUMN;
@@ -17,12 +18,16 @@ const BESIDE: f64 = 26.0;
 
 impl Painter<'_> {
     pub(super) fn grid(&self) {
-        self.ruler().grid();
+        if !self.view.is_large {
+            self.ruler().grid_with(&self.field.scale.marks(self.view.showing.axis, MARKS));
+        }
         let selected = match self.glance.selection {
-            Some(Selection::Node(node)) => self.view.tracks.lane(node),
+            Some(Selection::Node(node)) => Some(node),
             _ => None,
         };
-        if let Some(lane) = selected {
+        // The large diagram stands for the cluster, so it shows the nodes that are marked or gathered there.
+        let marked = self.glance.marked.iter().chain(self.glance.group).copied().filter(|_| self.view.is_large);
+        for lane in selected.into_iter().chain(marked).filter_map(|node| self.view.tracks.lane(node)) {
             let lanes = &self.view.lanes;
             self.surface.context().begin_path();
             let top = lanes.y(lane) - lanes.height / 2.0;
@@ -33,9 +38,23 @@ impl Painter<'_> {
         }
     }
 
+    /// In the large diagram, each lane goes on faintly to the edge.
+    fn tracks(&self) {
+        self.surface.context().begin_path();
+        let from = self.field.scale.x(self.field.now).max(self.left());
+        for y in self.view.lanes.visible().map(|lane| self.surface.crisp(self.view.lanes.y(lane))) {
+            self.surface.add_line(from, y, self.right().max(from), y);
+        }
+        self.surface.stroke(&self.palette.line, 1.5);
+    }
+
     pub(super) fn lanes(&self) {
+        let thin = if self.view.is_large { 1.5 } else { 1.0 };
+        if self.view.is_large {
+            self.tracks();
+        }
         let trace = self.glance.session.trace();
-        let (axis, window) = (self.view.showing.axis, self.view.window.scale.visible());
+        let (axis, window) = (self.view.showing.axis, self.field.scale.visible());
         let mut stretches: Vec<(NodeId, Stretch)> = Vec::new();
         for node in self.view.lanes.visible().filter_map(|lane| self.view.tracks.alone(lane)) {
             stretches.extend(self.view.history.stretches(trace, node, axis, window).map(|stretch| (node, stretch)));
@@ -46,8 +65,8 @@ impl Painter<'_> {
         };
         // The more a standing matters, the heavier its line: colour belongs to values, so lanes have only a tinge.
         let weights = [
-            (Standing::Plain, 1.0, 0.55),
-            (Standing::Outside, 1.0, 0.55),
+            (Standing::Plain, thin, 0.55),
+            (Standing::Outside, thin, 0.55),
             (Standing::Striving, 3.0, 0.65),
             (Standing::Leading, 5.0, 0.75),
         ];
@@ -72,8 +91,8 @@ impl Painter<'_> {
         let (tracks, lanes) = (&self.view.tracks, &self.view.lanes);
         for lane in lanes.visible().filter(|lane| tracks.name(*lane).is_some()) {
             let ends = tracks.nodes_in(lane).iter().map(|node| self.end_of(*node));
-            let to = self.view.window.scale.x(ends.max().unwrap_or(Time::ZERO)).min(self.right() + 8.0);
-            let from = self.view.window.scale.x(Time::ZERO).max(self.left() - 8.0);
+            let to = self.field.scale.x(ends.max().unwrap_or(Time::ZERO)).min(self.right() + 8.0);
+            let from = self.field.scale.x(Time::ZERO).max(self.left() - 8.0);
             if to > from {
                 self.surface.add_line(from, lanes.y(lane), to, lanes.y(lane));
             }
@@ -94,7 +113,7 @@ impl Painter<'_> {
     }
 
     fn bars<'s>(&self, stretches: impl Iterator<Item = &'s (NodeId, Stretch)>, ink: &Ink, weight: f64) {
-        let scale = &self.view.window.scale;
+        let scale = self.field.scale;
         self.surface.context().begin_path();
         for (node, stretch) in stretches {
             let Some(lane) = self.view.tracks.lane(*node) else { continue };
@@ -122,7 +141,7 @@ impl Painter<'_> {
     pub(super) fn lit_columns(&self, side: Side, ink: &Ink) {
         let Some(cone) = self.view.cone.as_ref() else { return };
         let lines = |lane| self.view.tracks.nodes_in(lane).iter().filter_map(|node| self.view.index.line(*node));
-        let x = |place: Option<Time>| place.map(|place| self.view.window.scale.x(place));
+        let x = |place: Option<Time>| place.map(|place| self.field.scale.x(place));
         self.columns(ink, |lane| match side {
             Side::Past => {
                 let last = lines(lane).filter_map(|line| cone.last_of(line)).max();
@@ -188,7 +207,7 @@ impl Painter<'_> {
     pub(super) fn veil(&self) {
         let session = self.glance.session;
         if self.view.showing.axis == Axis::Physical {
-            return self.ruler().veil(self.view.cursor, session.recorded_until());
+            return self.ruler().veil(self.view.folded(self.view.cursor), self.view.folded(session.recorded_until()));
         }
         if self.view.done < session.trace().len() {
             self.surface.context().begin_path();
@@ -204,7 +223,7 @@ impl Painter<'_> {
     /// The moment that is shown.
     pub(super) fn cursor(&self) {
         match self.view.showing.axis {
-            Axis::Physical => self.ruler().cursor(self.view.cursor),
+            Axis::Physical => self.ruler().cursor_at(self.view.cursor, self.field.scale.x(self.view.cursor)),
             Axis::Logical => {
                 self.stroke_steps(self.view.done, &self.palette.accent, 1.5);
                 self.ruler().told_cursor(self.view.cursor);
@@ -214,7 +233,7 @@ impl Painter<'_> {
     /// The moment under the pointer.
     pub(super) fn moment(&self, time: Time) {
         match self.view.showing.axis {
-            Axis::Physical => self.ruler().moment(time),
+            Axis::Physical => self.ruler().moment_at(time, self.field.scale.x(time)),
             Axis::Logical => {
                 let events = self.glance.session.trace().first_after(time);
                 self.stroke_steps(events, &self.palette.line_strong, 1.0);
@@ -226,7 +245,9 @@ impl Painter<'_> {
     pub(super) fn names(&self) {
         let lanes = self.view.lanes;
         let context = self.surface.context();
-        self.ruler().edge();
+        if !self.view.is_large {
+            self.ruler().edge();
+        }
         context.save();
         context.begin_path();
         context.rect(0.0, self.top(), self.left(), self.bottom() - self.top());
@@ -244,7 +265,7 @@ impl Painter<'_> {
             Some(node) => self.glance.names().get(node.index()).map_or("", String::as_str),
             None => self.view.tracks.name(lane).unwrap_or(""),
         };
-        let font = &self.palette.fonts.small_strong;
+        let font = if self.view.is_large { &self.palette.fonts.name } else { &self.palette.fonts.small_strong };
         let room = if turned { self.view.lanes.height - BESIDE } else { self.left() - 32.0 };
         let name = self.surface.shortened(name, font, room);
         let sign = match turned {

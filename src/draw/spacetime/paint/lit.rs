@@ -58,7 +58,7 @@ impl Painter<'_> {
         for event in lit.events() {
             let Some(row) = trace.event(*event).filter(|row| row.somewhere().is_none()) else { continue };
             let (x, is_decisive) =
-                (self.view.window.scale.x(self.view.showing.axis.place(row)), lit.decisive() == Some(*event));
+                (self.field.scale.x(self.view.showing.axis.place(row)), lit.decisive() == Some(*event));
             self.surface.context().begin_path();
             self.surface.add_line(x, self.top(), x, self.bottom());
             self.surface.stroke(if is_decisive { &self.palette.danger } else { &self.palette.accent }, 2.0);

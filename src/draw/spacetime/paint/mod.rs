@@ -1,9 +1,12 @@
 //! Paints the space-time diagram: grid, lanes, messages, events, the shading over the future, the cursor, and the fixed
 //! column of names.
 
+mod axis;
+mod caption;
 mod chosen;
 mod contrast;
 mod ends;
+mod figure;
 mod ground;
 mod lit;
 mod rows;
@@ -26,6 +29,9 @@ impl SpaceTimeView {
         ruler.clip(|| {
             painter.grid();
             painter.lanes();
+            painter.requests();
+            painter.breaks();
+            painter.snapshot();
             painter.density();
             painter.bridges();
             painter.flights();
@@ -42,12 +48,19 @@ impl SpaceTimeView {
             painter.cut();
             painter.ends();
         });
-        ruler.axis(self.cursor);
+        painter.axis();
         painter.marks();
         painter.parting();
         painter.names();
         painter.cursor();
-        surface.upright(|| painter.labels());
+        painter.break_lengths();
+        surface.upright(|| {
+            painter.labels();
+            if self.is_large {
+                painter.rings();
+                painter.caption();
+            }
+        });
         painter.told();
         painter.pointer();
     }

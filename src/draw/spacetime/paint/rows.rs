@@ -16,8 +16,22 @@ const COLLAPSED: f64 = 8.0;
 const DOUBLE: f64 = 3.0;
 /// Dots beyond this number are smaller, and have no rim.
 const ROOMY: usize = 1_200;
+/// With at most so many events in view, the large diagram has bold dots and arrows.
+const FEW: usize = 90;
 
 impl Painter<'_> {
+    fn is_figure(&self) -> bool {
+        self.view.is_large && self.view.rows.density.is_empty() && self.view.rows.dots.len() <= FEW
+    }
+    /// The radius of an event, in pixels.
+    pub(super) fn dot_size(&self) -> f64 {
+        match self.view.rows.dots.len() {
+            count if self.is_figure() => (self.right() / 8.0 / count as f64).clamp(3.0, 4.5),
+            count if count > ROOMY => 1.75,
+            _ => 2.75,
+        }
+    }
+
     pub(super) fn flights(&self) {
         let flights = &self.view.rows.flights;
         // Some of very many are a hint of who talks to whom, and not each a message to be read.
@@ -25,13 +39,14 @@ impl Painter<'_> {
         let headed = flights.len() <= HEADS && !hint;
         // The more there are, the fainter each.
         let strength = (150.0 / flights.len().max(1) as f64).sqrt().clamp(0.12, if hint { 0.3 } else { 0.8 });
+        let width = if self.is_figure() { 1.5 } else { 1.0 };
         for shape in [Shape::Reply, Shape::Request, Shape::Client] {
-            let ink = &self.palette.muted;
+            let ink = if self.is_figure() && shape != Shape::Reply { &self.palette.text } else { &self.palette.muted };
             let these = || flights.iter().filter(move |flight| flight.shape == shape && flight.end != End::Cross);
             self.surface.opacity(strength);
             // Answers are dashed where there is room to see it.
             self.surface.dashes(if shape == Shape::Reply && headed { &[4.0, 2.5] } else { &[] });
-            self.flight_lines(these(), ink, 1.0);
+            self.flight_lines(these(), ink, if shape == Shape::Reply { 1.0 } else { width });
             self.surface.dashes(&[]);
             if headed {
                 self.surface.opacity(strength.max(0.7));
@@ -39,7 +54,7 @@ impl Painter<'_> {
             }
         }
         self.surface.opacity(strength.max(0.5));
-        self.flight_lines(flights.iter().filter(|flight| flight.end == End::Cross), &self.palette.lost, 1.0);
+        self.flight_lines(flights.iter().filter(|flight| flight.end == End::Cross), &self.palette.lost, width);
         self.surface.opacity(1.0);
         self.crosses(headed);
     }
@@ -60,12 +75,13 @@ impl Painter<'_> {
     pub(super) fn heads<'f>(&self, flights: impl Iterator<Item = &'f Flight>, ink: &Ink) {
         self.surface.context().begin_path();
         let mut open: Vec<Point> = Vec::new();
+        let (short, size) = if self.is_figure() { (self.dot_size() + 1.0, 9.0) } else { (3.5, 6.5) };
         for flight in flights {
             let along = flight.to.minus(flight.from).unit();
             match flight.end {
                 End::Open => open.push(flight.to),
                 _ if flight.to.distance(flight.from) < 12.0 => {}
-                _ => signs::arrow_head(self.surface, flight.to.minus(along.times(3.5)), along, 6.5),
+                _ => signs::arrow_head(self.surface, flight.to.minus(along.times(short)), along, size),
             }
         }
         self.surface.fill(ink);
@@ -85,7 +101,10 @@ impl Painter<'_> {
 
     pub(super) fn dots(&self) {
         let dots = &self.view.rows.dots;
-        let size = if dots.len() > ROOMY { 1.75 } else { 2.75 };
+        let size = self.dot_size();
+        let ink = if self.is_figure() { &self.palette.text } else { &self.palette.plain };
+        // In the large diagram, a request has a bar to tell it from other events.
+        let sort = |dot: &Dot| if self.view.is_large && dot.sort == Sort::Client { Sort::Usual } else { dot.sort };
         if dots.len() <= ROOMY {
             // A rim keeps dots apart from each other and from the lane's bar.
             self.surface.context().begin_path();
@@ -93,18 +112,18 @@ impl Painter<'_> {
             self.surface.fill(&self.palette.surface);
         }
         self.surface.context().begin_path();
-        for dot in dots.iter().filter(|dot| dot.sort == Sort::Usual) {
+        for dot in dots.iter().filter(|dot| sort(dot) == Sort::Usual) {
             self.surface.add_disc(dot.at.x, dot.at.y, size);
         }
-        self.surface.fill(&self.palette.plain);
+        self.surface.fill(ink);
         self.surface.context().begin_path();
         for dot in dots.iter().filter(|dot| dot.sort == Sort::Timer) {
             self.surface.add_disc(dot.at.x, dot.at.y, size + 0.5);
         }
         self.surface.fill(&self.palette.surface);
-        self.surface.stroke(&self.palette.plain, 1.5);
+        self.surface.stroke(ink, 1.5);
         self.surface.context().begin_path();
-        for dot in dots.iter().filter(|dot| dot.sort == Sort::Client) {
+        for dot in dots.iter().filter(|dot| sort(dot) == Sort::Client) {
             signs::diamond(self.surface, dot.at, 5.0);
         }
         self.surface.fill(&self.palette.text);

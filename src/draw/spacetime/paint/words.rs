@@ -6,7 +6,8 @@ use crate::draw::geometry::point;
 use crate::draw::phrase::HEIGHT;
 use crate::draw::scale::time_text;
 use crate::draw::spacetime::flight::End;
-use crate::draw::spacetime::labels::Subject;
+use crate::draw::spacetime::labels::{Label, NAMES, Subject};
+use crate::draw::surface::Align;
 use crate::draw::wording::{self, Term};
 use netsplit_protocols::label;
 use netsplit_sim::trace::What;
@@ -79,7 +80,7 @@ impl Painter<'_> {
         for label in &self.view.labels {
             let (at, width) = (label.at, label.phrase.width);
             let event = match label.subject {
-                Subject::Event(event) => Some(event),
+                Subject::Event(event) | Subject::Request(event) => Some(event),
                 Subject::Message(id) => trace.message(id).map(|row| row.cause),
             };
             let is_past = event.is_some_and(|event| event.0 < self.view.done) || self.glance.contrast.is_some();
@@ -90,6 +91,9 @@ impl Painter<'_> {
             surface.context().begin_path();
             surface.add_line(from.x, from.y, to.x, to.y);
             surface.stroke(&self.palette.line_strong, 1.0);
+            if label.has_names {
+                self.entry_names(label);
+            }
             surface.rounded(at.x - 2.0, at.y - HEIGHT / 2.0, width + 4.0, HEIGHT, 5.0);
             surface.fill(&self.palette.surface);
             // Without an edge, a message's label would seem to belong to the lane that it lies on.
@@ -99,6 +103,17 @@ impl Painter<'_> {
             label.phrase.paint(surface, self.palette, at, 0.0);
         }
         surface.opacity(1.0);
+    }
+
+    /// The name of a node above each entry of a vector.
+    fn entry_names(&self, label: &Label) {
+        let (top, font) = (label.at.y - HEIGHT / 2.0 - NAMES, &self.palette.fonts.small);
+        self.surface.rounded(label.at.x - 1.0, top, label.phrase.width + 2.0, NAMES, 3.0);
+        self.surface.fill(&self.palette.surface);
+        for (entry, node) in label.phrase.pieces.iter().zip((0..).map(NodeId)) {
+            let x = label.at.x + entry.left + entry.width / 2.0;
+            self.surface.text(self.name_of(node), x, top + NAMES / 2.0 - 1.0, font, &self.palette.faint, Align::Middle);
+        }
     }
 
     /// How much there is, where not all of it is drawn one by one.

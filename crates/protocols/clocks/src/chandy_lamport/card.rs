@@ -1,12 +1,13 @@
 //! What the picture shows: the money of each branch, and its part of a snapshot. Money that travels is a value, so that a
 //! transfer has the same colour on its message and in the snapshot.
 
-use super::{Body, Money, Op, Recording, Ret, Snapshot};
+use super::{Body, ChandyLamport, Money, Op, Recording, Ret, Snapshot};
 use crate::card::{WAITS_FOR, no_link};
+use netsplit_common::picture;
 use netsplit_common::shared::channel::Packet;
 use netsplit_sim::card::{Card, Content, Item, Row, Value, words};
 use netsplit_sim::ordered::Map;
-use netsplit_sim::told;
+use netsplit_sim::{NodeId, World, told};
 
 /// Shows an unfinished snapshot if there is one. A branch does not remember in which order it finished the others, so the
 /// one with the highest number stands for them, with its name.
@@ -53,6 +54,47 @@ pub(super) fn answer(ret: &Ret) -> Vec<Item> {
     }
 }
 
+/// The latest snapshot of each branch that has started one.
+pub(super) fn snapshots(world: &World<ChandyLamport>) -> Vec<picture::Snapshot> {
+    let branches = || world.ids().filter_map(|id| Some((id, world.view(id)?)));
+    let mut latest: Map<NodeId, Snapshot> = Map::new();
+    for snapshot in branches().flat_map(|(_, branch)| branch.recordings().keys().copied()) {
+        let known = latest.entry(snapshot.initiator).or_insert(snapshot);
+        *known = snapshot.max(*known);
+    }
+    let (count, each) = (world.ids().count(), branches().next().map_or(0, |(_, it)| it.settings().config.money));
+    let describe = |snapshot: &Snapshot| {
+        let parts: Vec<_> = branches().filter_map(|(id, it)| Some((id, it.recordings().get(snapshot)?))).collect();
+        let is_complete = parts.len() == count && parts.iter().all(|(_, it)| it.open.is_empty());
+        let id = u64::from(snapshot.initiator.0) << 32 | u64::from(snapshot.nth);
+        let all = is_complete.then_some(each * count as Money);
+        picture::Snapshot::new(id, parts.iter().map(|(id, _)| *id), sum(&parts, all))
+    };
+    latest.values().map(describe).collect()
+}
+
+/// `Recorded: 100 at n1 + 70 at n2 + 30 in transit = 200`. A complete snapshot is compared with `all` the money of the bank.
+fn sum(parts: &[(NodeId, &Recording)], all: Option<Money>) -> Vec<Item> {
+    let sign = |text: &'static str| Item::note(told!("{text}", "{text}"));
+    let mut items = vec![Item::note(words("Recorded:", "已记录："))];
+    for (nth, (node, part)) in parts.iter().enumerate() {
+        let term = [Item::number(part.money), Item::note(words("at", "在")), Item::Node(*node)];
+        items.push(Item::group((nth > 0).then(|| sign("+")).into_iter().chain(term)));
+    }
+    let in_transit: Money = parts.iter().flat_map(|(_, part)| part.channels.values()).sum();
+    if in_transit > 0 {
+        items.push(Item::group([sign("+"), Value::new(in_transit).into(), Item::note(words("in transit", "在途"))]));
+    }
+    let total: Money = parts.iter().map(|(_, part)| part.total()).sum();
+    let result = |verdict: Item| Item::group([sign("="), Item::number(total), verdict]);
+    items.push(match all {
+        None => sign("+ …"),
+        Some(all) if all == total => result(Item::yes(words("all the money", "分毫不差"))),
+        Some(all) => result(Item::no(told!("the bank has {all}", "银行共有 {all}"))),
+    });
+    items
+}
+
 /// Who started a snapshot, and its number there.
 fn name(snapshot: &Snapshot) -> Item {
     Item::group([Item::Node(snapshot.initiator), Item::note(told!("#{}", "#{}", snapshot.nth))])
@@ -71,7 +113,11 @@ mod tests {
         lab.ask(n(2), Op::Transfer { to: n(1), amount: 30 }).run(1).ask(n(1), Op::Snapshot {}).run(1);
         assert_eq!(lab.contents(), ["Transfer 30", "Marker n1 #1"]);
         assert_eq!(lab.card(n(1)), "money 100; recorded 100 n1 #1; in transit none; waits for n2");
-        lab.run(50).crash(n(2));
+        let sum = |world: &World<ChandyLamport>| netsplit_sim::card::text(&snapshots(world)[0].summary, &[]).en;
+        assert_eq!(sum(lab.world()), "Recorded: 100 at n1 + …");
+        lab.run(50);
+        assert_eq!(sum(lab.world()), "Recorded: 100 at n1 + 70 at n2 + 30 in transit = 200 all the money");
+        lab.crash(n(2));
         assert_eq!(lab.card(n(1)), "money 130; recorded 100 n1 #1; in transit 30 from n2; waits for none");
         assert_eq!(lab.card(n(2)), "money 70; recorded 70 n1 #1; in transit none; waits for none");
     }

@@ -195,6 +195,10 @@ impl netsplit_common::Entry for ChandyLamport {
         cast.seats(Self::ABOUT, &settings, &[Seat::<Self, Branch>::new])
     }
 
+    fn snapshots(world: &World<ChandyLamport>) -> Vec<netsplit_common::picture::Snapshot> {
+        card::snapshots(world)
+    }
+
     fn measure(world: &World<ChandyLamport>, monitor: &Invariants) -> Vec<u64> {
         let branches = || world.ids().filter_map(|node| world.view(node));
         let open = branches().map(|branch| branch.open().count() as u64).sum();

@@ -217,6 +217,9 @@ impl<P: Entry> AnyWorld for World<P> {
             see(mail.id, Described::message(self, &mail.body));
         }
     }
+    fn snapshots(&self) -> Vec<crate::picture::Snapshot> {
+        P::snapshots(self)
+    }
     fn has_leaders(&self) -> bool {
         P::HAS_LEADERS
     }

@@ -18,8 +18,10 @@
 //! ```
 
 mod grid;
+mod snapshot;
 
 pub use grid::{Cell, Emphasis, Grid};
+pub use snapshot::Snapshot;
 
 use netsplit_sim::card::{Words, words};
 use netsplit_sim::{Bilingual, Localise, NodeId};

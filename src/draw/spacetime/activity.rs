@@ -1,0 +1,92 @@
+//! When a run is busy and when it is idle: as far as it is recorded, and for a short run up to its end.
+
+use crate::draw::folds::Idle;
+use netsplit_scenario::internal::Capabilities;
+use netsplit_scenario::{Progress, Session};
+use netsplit_sim::{Fork, Time, Trace};
+
+/// A run of at most so many events is short: the diagram shows it whole.
+pub const SHORT: u32 = 140;
+/// So many of the longest idle stretches are kept, so no axis has more folds.
+const MOST_IDLE: usize = 24;
+
+/// A summary of the first events of a trace.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Activity {
+    /// How many events have been read.
+    pub events: u32,
+    /// The time of the last event, or the end of the last message.
+    pub end: Time,
+    /// The greatest Lamport time.
+    pub lamport: u32,
+    /// The longest idle stretches, the longest first.
+    pub idle: Vec<Idle>,
+}
+
+impl Activity {
+    /// Reads the events that are new.
+    pub fn read(&mut self, trace: &Trace) {
+        for (id, row) in trace.events_in(self.events..trace.len()) {
+            let stretch = Idle { from: self.end, to: row.at };
+            if stretch.from < stretch.to && self.idle.get(MOST_IDLE - 1).is_none_or(|it| it.length() < stretch.length())
+            {
+                self.idle.insert(self.idle.partition_point(|it| it.length() >= stretch.length()), stretch);
+                self.idle.truncate(MOST_IDLE);
+            }
+            self.end = trace.sent_by(id).map(|(_, message)| message.ends).fold(self.end.max(row.at), Time::max);
+            self.lamport = self.lamport.max(row.lamport);
+        }
+        self.events = trace.len();
+    }
+}
+
+/// What a run will do if nobody intervenes. With it, a short run keeps one scale while it plays.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Forecast {
+    /// Of a long run, only its beginning, or nothing.
+    pub activity: Activity,
+    /// Whether the run is short, and `activity` is all of it.
+    pub is_short: bool,
+}
+
+impl Forecast {
+    /// Plays a copy of the run for at most [`SHORT`] events. A program is never executed for this.
+    pub fn of(session: &dyn Session) -> Forecast {
+        if session.trace().len() > SHORT || session.names().len() > SHORT as usize {
+            return Forecast::default();
+        }
+        let horizon = horizon(session);
+        // A copy knows nothing of interventions after the cursor.
+        let is_behind = session.interventions().last().is_some_and(|it| it.when.at > session.cursor().time);
+        let capabilities = Capabilities::of(session.scenario());
+        let is_known = !capabilities.can_replay || is_behind || session.recorded_until() >= horizon;
+        let can_copy = !is_known && !capabilities.needs_runtime;
+        let mut copy = if can_copy { session.fork(Fork::default()) } else { None };
+        let is_over = is_known || copy.as_mut().is_some_and(|copy| plays_to(&mut **copy, horizon));
+        let mut activity = Activity::default();
+        activity.read(copy.as_ref().map_or(session.trace(), |copy| copy.trace()));
+        if !is_known {
+            activity.end = activity.end.min(horizon);
+        }
+        Forecast { activity, is_short: is_over }
+    }
+}
+
+/// The end of the scenario. An intervention after it gets as much time again.
+pub fn horizon(session: &dyn Session) -> Time {
+    let end = session.scenario().until;
+    let late = session.interventions().last().map(|it| it.when.at).filter(|at| *at >= end);
+    late.map_or(end, |at| at + end.since(Time::ZERO))
+}
+
+/// Whether the run gets to a time within [`SHORT`] events.
+fn plays_to(session: &mut dyn Session, time: Time) -> bool {
+    while session.trace().len() <= SHORT {
+        match session.advance(time, SHORT + 1 - session.trace().len()) {
+            Progress::Reached => return session.trace().len() <= SHORT,
+            Progress::Full => return false,
+            Progress::Paused | Progress::Violated => {}
+        }
+    }
+    false
+}

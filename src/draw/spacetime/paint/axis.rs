@@ -1,0 +1,68 @@
+//! Paints the time axis with the breaks of its folds.
+
+use super::Painter;
+use crate::draw::folds::Idle;
+use crate::draw::geometry::point;
+use crate::draw::ruler::MARKS;
+use crate::draw::scale::time_text;
+use crate::draw::surface::Align;
+use netsplit_sim::told;
+
+/// Half the width of a break, in pixels.
+const HALF: f64 = 3.5;
+/// How far the edge of a break goes down from one corner to the next, and how far to each side.
+const ZIGZAG: (f64, f64) = (7.0, 2.0);
+
+impl Painter<'_> {
+    /// The axis with its times.
+    pub(super) fn axis(&self) {
+        let marks = self.field.scale.marks(self.view.showing.axis, MARKS);
+        self.ruler().axis_with(&marks, self.view.cursor, self.field.scale.x(self.view.cursor));
+    }
+
+    /// The folds that the run has come to.
+    fn folds(&self) -> impl Iterator<Item = (Idle, f64)> {
+        let now = self.field.scale.x(self.field.now);
+        self.field.scale.breaks().filter(move |(_, x)| *x <= now)
+    }
+
+    /// A gap with jagged edges through all lanes for each fold.
+    pub(super) fn breaks(&self) {
+        let (context, (step, aside)) = (self.surface.context(), ZIGZAG);
+        let corners = ((self.bottom() - self.top()) / step).ceil() as u32;
+        let corner =
+            |x: f64, nth: u32| point(x + [aside, -aside][nth as usize % 2], self.top() + step * f64::from(nth));
+        for (_, x) in self.folds() {
+            context.begin_path();
+            let left = (0..=corners).map(|nth| corner(x - HALF, nth));
+            left.chain((0..=corners).rev().map(|nth| corner(x + HALF, nth))).for_each(|at| context.line_to(at.x, at.y));
+            self.surface.fill(&self.palette.surface);
+            self.surface.stroke(&self.palette.line.mix(&self.palette.line_strong, 0.5), 1.0);
+        }
+    }
+
+    /// How long each fold is, at the end of its break. Where they crowd, they take two lines, and lose their word.
+    pub(super) fn break_lengths(&self) {
+        let (font, (least, most)) = (&self.palette.fonts.small, self.ruler().field());
+        let is_crowded = self.folds().count() as f64 * 130.0 > most.x - least.x && !self.view.showing.vertical;
+        let mut taken = [f64::MIN; 2];
+        for (stretch, x) in self.folds() {
+            let length =
+                time_text(stretch.length().0, usize::from(!(10_000_000..1_000_000_000).contains(&stretch.length().0)));
+            let text =
+                if is_crowded { length } else { self.glance.lang.pick(told!("{length} idle", "空闲 {length}")) };
+            let width = self.surface.width_of(&text, font) + 8.0;
+            let mut at = self.ruler().screen(point(x, self.bottom() - 10.0));
+            at.x = at.x.min(most.x - width / 2.0);
+            if !self.view.showing.vertical {
+                let Some(line) = taken.iter().position(|end| *end <= at.x - width / 2.0) else { continue };
+                (taken[line], at.y) = (at.x + width / 2.0, at.y - 16.0 * line as f64);
+            }
+            self.surface.upright(|| {
+                self.surface.rounded(at.x - width / 2.0, at.y - 8.0, width, 16.0, 4.0);
+                self.surface.fill(&self.palette.well);
+                self.surface.text(&text, at.x, at.y, font, &self.palette.muted, Align::Middle);
+            });
+        }
+    }
+}
