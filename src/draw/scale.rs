@@ -54,7 +54,7 @@ impl Scale {
 }
 
 /// The smallest of 1, 2, 5, 10, 20, 50... nanoseconds that is not below `least`.
-fn round_step(least: f64) -> u64 {
+pub(crate) fn round_step(least: f64) -> u64 {
     let mut decade = 1u64;
     loop {
         for factor in [1, 2, 5] {

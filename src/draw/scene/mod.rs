@@ -3,6 +3,7 @@
 
 mod grid;
 mod paint;
+mod ruler;
 mod setting;
 mod shape;
 
@@ -58,6 +59,7 @@ impl Scene {
         }
         match &picture.body {
             Body::Grid(grid) => grid::lay_out(grid, room, setting, &mut scene),
+            Body::Ruler(ruler) => ruler::lay_out(ruler, room, setting, &mut scene),
             _ => {}
         }
         scene

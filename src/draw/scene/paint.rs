@@ -63,6 +63,12 @@ impl Scene {
                         surface.fill(&pen.colour.ink(palette));
                     }
                 }
+                Shape::Path { points, fill, pen } => {
+                    surface.context().begin_path();
+                    points.iter().for_each(|at| surface.context().line_to(at.x, at.y));
+                    fill.iter().for_each(|fill| surface.fill(&fill.ink(palette)));
+                    pen.iter().for_each(|pen| pen.stroke(surface, palette));
+                }
                 Shape::Arc { middle, radius, from, to, pen } => {
                     surface.context().begin_path();
                     surface.add_arc(middle.x, middle.y, *radius, *from, *to);

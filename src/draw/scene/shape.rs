@@ -57,6 +57,8 @@ pub(crate) enum Shape {
     Box { rect: Rect, corner: f64, fill: Option<Colour>, pen: Option<Pen> },
     /// A quadratic Bézier curve, perhaps with an arrow's head at its end.
     Curve { start: Point, control: Point, end: Point, pen: Pen, is_arrow: bool },
+    /// Straight lines through points. A fill closes them.
+    Path { points: Vec<Point>, fill: Option<Colour>, pen: Option<Pen> },
     /// A part of a circle, clockwise. Angles are in radians, from the right.
     Arc { middle: Point, radius: f64, from: f64, to: f64, pen: Pen },
     /// Words, with the middle of their left end at `at`.

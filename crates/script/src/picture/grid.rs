@@ -9,7 +9,7 @@ pub(super) const MARKS: &[Mark] = &[
     Mark { name: "title", takes: &["text"], optional: 0 },
 ];
 
-const EMPHASES: [(&str, Emphasis); 4] = [
+pub(super) const EMPHASES: [(&str, Emphasis); 4] = [
     ("plain", Emphasis::Plain),
     ("warning", Emphasis::Warning),
     ("alarm", Emphasis::Alarm),

@@ -2,6 +2,7 @@
 
 mod given;
 mod grid;
+mod ruler;
 
 pub(crate) use given::Given;
 
@@ -24,6 +25,7 @@ const CAPTION: Mark = Mark { name: "caption", takes: &["text"], optional: 0 };
 fn blank(kind: PictureKind) -> Option<(Body, &'static [Mark])> {
     match kind {
         PictureKind::Grid => Some((Grid::default().into(), grid::MARKS)),
+        PictureKind::Ruler => Some((ruler::blank().into(), ruler::MARKS)),
         _ => None,
     }
 }
@@ -51,6 +53,7 @@ pub(crate) fn draw(picture: &mut Picture, given: &Given) -> Result<(), Wrong> {
     }
     match &mut picture.body {
         Body::Grid(body) => grid::draw(body, given),
+        Body::Ruler(body) => ruler::draw(body, given),
         _ => Ok(()),
     }
 }

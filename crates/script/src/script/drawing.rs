@@ -5,7 +5,7 @@ use crate::node::{Deployment, list_of};
 use crate::picture::{self, Given};
 use crate::program::Known;
 use crate::{Script, Value, Wrong};
-use netsplit_common::picture::Picture;
+use netsplit_common::picture::{Body, Picture};
 use netsplit_sim::{NodeId, Time, World, told};
 
 /// A picture has at most so many marks.
@@ -16,6 +16,9 @@ pub(super) fn picture(world: &World<Script>) -> Option<Picture> {
     let deployment = &*world.ids().find_map(|node| world.view(node))?.deployment;
     let ((kind, handler), program) = (deployment.design.picture.as_ref()?, &deployment.design.program);
     let mut drawing = Drawing { world, deployment, picture: picture::empty(*kind)?, marks: 0 };
+    if let Body::Ruler(ruler) = &mut drawing.picture.body {
+        ruler.now = world.now();
+    }
     let done = Machine::new(program, State::default(), &mut drawing).naming(&deployment.names).run(handler, []);
     let Err(mistake) = done else { return Some(drawing.picture) };
     let ((line, _), what) = (mistake.place(&program.text), &mistake.what);

@@ -7,6 +7,7 @@ mod diagram;
 mod own;
 mod plain;
 mod replicas;
+mod ruler_history;
 mod tone;
 
 pub use arrows::arrows;

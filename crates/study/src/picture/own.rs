@@ -1,6 +1,6 @@
 //! Which pictures a run has, its protocol's own picture, and the symbols of its nodes.
 
-use super::{card_of, recording};
+use super::{card_of, recording, ruler_history};
 use netsplit_protocols::picture::{Picture, PictureKind};
 use netsplit_run::Session;
 use netsplit_run::open::open_unhashed;
@@ -57,7 +57,10 @@ pub fn symbols(session: &dyn Session) -> Vec<Symbol> {
 }
 
 fn at_cursor(session: &dyn Session) -> Option<Picture> {
-    recording(session)?.world().picture()
+    let recording = recording(session)?;
+    let mut picture = recording.world().picture()?;
+    ruler_history::complete(&mut picture, recording, session.names());
+    Some(picture)
 }
 
 /// While no node runs, nobody can describe the picture.

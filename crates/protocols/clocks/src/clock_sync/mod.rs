@@ -17,6 +17,7 @@ mod card;
 mod client;
 mod invariants;
 mod lines;
+mod picture;
 mod selection;
 mod server;
 mod soft;
@@ -32,6 +33,7 @@ pub use soft::{Nanos, SoftClock};
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::within;
+use netsplit_common::picture::Picture;
 use netsplit_common::{Cast, Impossible, words};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::{Forger, Node, NodeId, Protocol, Seat, Shape, Span, Tag, World};
@@ -250,6 +252,10 @@ impl netsplit_common::Entry for ClockSync {
         }
         let settings = Arc::new(Settings { config: config.clone(), bugs, servers });
         cast.seats(Self::ABOUT, &settings, &[Seat::<Self, Server>::new, Seat::<Self, Client>::new])
+    }
+
+    fn picture(world: &World<Self>) -> Option<Picture> {
+        picture::picture(world)
     }
 
     fn measure(world: &World<ClockSync>, _monitor: &Invariants) -> Vec<u64> {

@@ -12,7 +12,7 @@ use std::sync::Arc;
 #[derive(Clone, Hash, Debug, Serialize)]
 pub struct Server {
     #[serde(skip)]
-    settings: Fixed<Settings>,
+    pub(super) settings: Fixed<Settings>,
     clock: SoftClock,
     /// The number of the latest round; each life begins somewhere else.
     round: u64,

@@ -18,9 +18,11 @@
 //! ```
 
 mod grid;
+mod ruler;
 mod snapshot;
 
 pub use grid::{Cell, Emphasis, Grid};
+pub use ruler::{Gauge, Interval, Lane, Ruler, Stamp};
 pub use snapshot::Snapshot;
 
 use netsplit_sim::card::{Words, words};
@@ -90,6 +92,8 @@ pub struct Picture {
 pub enum Body {
     /// A row for each node.
     Grid(Grid),
+    /// A lane for each node, along a scale of time.
+    Ruler(Ruler),
 }
 
 impl Picture {
@@ -106,6 +110,7 @@ impl Picture {
     pub fn kind(&self) -> PictureKind {
         match self.body {
             Body::Grid(_) => PictureKind::Grid,
+            Body::Ruler(_) => PictureKind::Ruler,
         }
     }
     /// The caption, with the nodes' names in place of their mentions. `names` are by id.
@@ -116,6 +121,7 @@ impl Picture {
     pub fn text(&self, names: &[String]) -> Vec<Bilingual> {
         let body = match &self.body {
             Body::Grid(grid) => grid.text(names),
+            Body::Ruler(ruler) => ruler.text(names),
         };
         Some(self.caption(names)).filter(|caption| !caption.en.is_empty()).into_iter().chain(body).collect()
     }

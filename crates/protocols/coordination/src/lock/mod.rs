@@ -22,6 +22,7 @@ mod client;
 mod config;
 mod invariants;
 mod lines;
+mod picture;
 mod resource;
 mod server;
 #[cfg(test)]
@@ -36,6 +37,7 @@ pub use resource::{Resource, Write};
 pub use server::{Server, ServerDisk};
 
 use netsplit_common::about::{About, Bugs};
+use netsplit_common::picture::Picture;
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Quorum, Row};
 use netsplit_sim::{Forger, Node, NodeId, OpId, Protocol, Seat, Shape, Tag, World};
@@ -267,6 +269,10 @@ impl netsplit_common::Entry for Lock {
 
     fn quorums(world: &World<Self>) -> Vec<Quorum> {
         card::quorums(world)
+    }
+
+    fn picture(world: &World<Self>) -> Option<Picture> {
+        picture::picture(world)
     }
 
     fn measure(world: &World<Self>, monitor: &Invariants) -> Vec<u64> {

@@ -21,7 +21,7 @@ pub struct Write {
 #[derive(Clone, Hash, Debug, Serialize)]
 pub struct Resource {
     #[serde(skip)]
-    settings: Fixed<Settings>,
+    pub(super) settings: Fixed<Settings>,
     #[serde(skip)]
     writes: Chained<Write>,
     /// How many writes it has refused.

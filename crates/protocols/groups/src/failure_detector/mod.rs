@@ -21,6 +21,7 @@ mod invariants;
 mod lines;
 mod node;
 mod patience;
+mod picture;
 #[cfg(test)]
 mod tests;
 
@@ -32,6 +33,7 @@ pub use patience::{Arrivals, phi_thousandths};
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::long_enough;
+use netsplit_common::picture::Picture;
 use netsplit_common::{Cast, Impossible, words};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::{Condition, Forger, Node, NodeId, Protocol, Seat, Shape, Span, Tag, Time, World};
@@ -221,6 +223,10 @@ impl netsplit_common::Entry for FailureDetection {
         config.check()?;
         let settings = Arc::new(Settings { config: config.clone(), bugs });
         cast.seats(Self::ABOUT, &settings, &[Seat::<Self, FailureDetector>::new])
+    }
+
+    fn picture(world: &World<Self>) -> Option<Picture> {
+        picture::picture(world)
     }
 
     fn measure(world: &World<FailureDetection>, monitor: &Invariants) -> Vec<u64> {

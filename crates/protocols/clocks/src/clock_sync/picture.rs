@@ -1,0 +1,134 @@
+//! The picture of clock synchronisation: how far each clock is ahead or behind, over time.
+
+use super::soft::difference;
+use super::{Algorithm, ClockSync, Nanos, Settings, View};
+use netsplit_common::picture::{Gauge, Picture, Ruler, mention};
+use netsplit_sim::card::{Item, words};
+use netsplit_sim::{Bilingual, NodeId, Time, World, told};
+
+/// More nodes have no room for a lane each.
+const MOST: usize = 24;
+/// A smaller offset is written as none, in nanoseconds.
+const LEAST: u64 = 100_000;
+
+pub(super) fn picture(world: &World<ClockSync>) -> Option<Picture> {
+    let settings: &Settings = match world.ids().find_map(|node| world.view(node)).filter(|_| world.size() <= MOST)? {
+        View::Server(server) => &server.settings,
+        View::Client(client) => client.settings(),
+    };
+    let (now, period) = (world.now(), settings.config.period);
+    let mut ruler = Ruler::new(now, period.scale(6, 1), period.scale(3, 1));
+    (ruler.gauge, ruler.keeps_history, ruler.legend) = (Some(Gauge::Offset), true, legend(settings));
+    // The curve bends where a slowed clock has caught up, so its next points are close together.
+    let times = [0, 1, 2, 4, 8, 16, 64].map(|eighths| now + period.scale(eighths, 8));
+    let references = times.map(|time| reference(world, settings, time));
+    let mut clocks = Vec::new();
+    for node in world.ids() {
+        let lane = ruler.lane(node);
+        lane.arrivals = (!settings.servers.contains(&node)).then_some((None, node));
+        let Some(view) = world.view(node) else { continue };
+        let offsets = times.iter().zip(references).map(|(time, it)| (*time, difference(it, shown(world, node, *time))));
+        let curve: Vec<(Time, i64)> = offsets.collect();
+        lane.note =
+            [Item::word(offset(curve[0].1))].into_iter().chain(remark(view, world.clock(node).read(now))).collect();
+        clocks.push((curve[0].1, node));
+        lane.curves = vec![curve];
+    }
+    Some(Picture::new(ruler).captioned(caption(&clocks)))
+}
+
+/// What a node's clock will show if nothing happens. The machine's clock goes on while the node is down.
+fn shown(world: &World<ClockSync>, node: NodeId, time: Time) -> Nanos {
+    let machine = world.clock(node).read(time);
+    world.view(node).map_or(machine.0, |view| view.clock().at(machine))
+}
+
+/// What the clocks are compared with: the median of the time servers. Berkeley has none, so there it is true time.
+fn reference(world: &World<ClockSync>, settings: &Settings, time: Time) -> Nanos {
+    let servers = settings.servers.iter().filter(|_| settings.config.algorithm != Algorithm::Berkeley);
+    let mut clocks: Vec<Nanos> = servers.map(|server| shown(world, *server, time)).collect();
+    clocks.sort_unstable();
+    clocks.get(clocks.len().saturating_sub(1) / 2).copied().unwrap_or(time.0)
+}
+
+/// That a clock runs at half speed, or else the error of the measurement that it goes by.
+fn remark(view: View, machine: Time) -> Option<Item> {
+    let mut clock = *view.clock();
+    clock.look(machine);
+    if clock.ahead().0 >= LEAST {
+        return Some(Item::note(words("slowed", "已放慢")));
+    }
+    let View::Client(client) = view else { return None };
+    let best = client.samples.iter().find(|sample| Some(sample.nth) == client.goes_by())?;
+    let error = amount(best.round_trip.0 / 2);
+    Some(Item::note(told!("measured ±{error}", "测量误差 ±{error}")))
+}
+
+fn legend(settings: &Settings) -> Bilingual {
+    match settings.config.algorithm {
+        Algorithm::Berkeley => told!(
+            "Above its line, a clock is ahead of true time. Each tick is a message from the server.",
+            "曲线高于横线，表示时钟比真实时间快。每个刻度是服务器的一条消息。"
+        ),
+        Algorithm::Cristian | Algorithm::Ntp => told!(
+            "Above its line, a clock is ahead of the servers' time. Each tick is an answer from a server.",
+            "曲线高于横线，表示时钟比服务器的时间快。每个刻度是服务器的一次响应。"
+        ),
+    }
+}
+
+fn offset(nanos: i64) -> Bilingual {
+    let amount = amount(nanos.unsigned_abs());
+    match nanos {
+        _ if nanos.unsigned_abs() < LEAST => told!("on time", "准确"),
+        0.. => told!("{amount} ahead", "快 {amount}"),
+        _ => told!("{amount} behind", "慢 {amount}"),
+    }
+}
+
+/// With one decimal below 10 ms.
+fn amount(nanos: Nanos) -> String {
+    match nanos / 1_000_000 {
+        millis @ 0..10 => format!("{millis}.{} ms", nanos / 100_000 % 10),
+        millis => format!("{millis} ms"),
+    }
+}
+
+/// Names the two running clocks that are furthest apart.
+fn caption(clocks: &[(i64, NodeId)]) -> Bilingual {
+    match clocks.iter().max().zip(clocks.iter().min()) {
+        Some(((most, first), (least, last))) if most.abs_diff(*least) >= LEAST => {
+            let (first, last, apart) = (mention(*first), mention(*last), amount(most.abs_diff(*least)));
+            told!(
+                "The clock of {first} is {apart} ahead of the clock of {last}",
+                "{first} 的时钟比 {last} 的快 {apart}"
+            )
+        }
+        _ => told!("All running clocks show the same time", "所有运行中的时钟都显示相同的时间"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::{Config, Op};
+    use super::*;
+    use netsplit_lab::{Plan, constant, n};
+    use netsplit_sim::{Intervention, Span};
+
+    #[test]
+    fn an_offset_is_gone_with_the_answer_and_a_later_one_is_worked_off() {
+        let config = Config { period: Span::secs(3_600), ..Config::default() };
+        let mut lab = Plan::<ClockSync> { config, link: constant(10), ..Plan::of(&[1, 1]) }.start();
+        lab.apply(Intervention::Clock(n(2).into(), 700_000_000, 0)).ask(n(2), Op::Sync {}).run(15);
+        assert_eq!(
+            lab.picture(),
+            ["The clock of n2 is 700 ms ahead of the clock of n1", "n1: on time", "n2: 700 ms ahead"]
+        );
+        assert_eq!(
+            lab.run(15).picture(),
+            ["All running clocks show the same time", "n1: on time", "n2: on time measured ±10 ms"]
+        );
+        lab.apply(Intervention::Clock(n(2).into(), 100_000_000, 0)).ask(n(2), Op::Sync {}).run(60);
+        assert_eq!(lab.picture()[2], "n2: 80 ms ahead slowed");
+    }
+}

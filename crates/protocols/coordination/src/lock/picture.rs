@@ -1,0 +1,154 @@
+//! The picture of the lock: each lease as its holder and the servers see it, and the token of each write.
+
+use super::{Client, Lock, Resource, Settings, State, Timer, Token, View};
+use netsplit_common::picture::{Emphasis, Interval, Picture, Ruler, mention};
+use netsplit_sim::card::{Item, Value, words};
+use netsplit_sim::{Bilingual, NodeId, Time, World, told};
+
+/// More nodes have no room for a lane each.
+const MOST: usize = 24;
+
+pub(super) fn picture(world: &World<Lock>) -> Option<Picture> {
+    let settings: &Settings = match world.ids().find_map(|node| world.view(node)).filter(|_| world.size() <= MOST)? {
+        View::Server(server) => server.settings(),
+        View::Client(client) => &client.settings,
+        View::Resource(resource) => &resource.settings,
+    };
+    let (now, lease) = (world.now(), settings.config.lease);
+    let mut ruler = Ruler::new(now, lease.scale(5, 2), lease.scale(11, 10));
+    ruler.keeps_history = true;
+    ruler.legend = told!(
+        "A coloured bar is a lease, as that node sees it. Its dashed part is still to come.",
+        "彩色条是该节点眼中的租约，虚线部分是剩余的时间。"
+    );
+    let clients = world.ids().filter(|node| !settings.servers.contains(node) && settings.resource != Some(*node));
+    for node in settings.servers.iter().copied().chain(clients.collect::<Vec<_>>()) {
+        ruler.lane(node).requests = (!settings.servers.contains(&node)).then(Vec::new);
+    }
+    for node in world.ids() {
+        ruler.lane(node).bars = bars(world, node);
+    }
+    Some(Picture::new(ruler).captioned(caption(world, settings)))
+}
+
+/// Each token has its colour.
+fn token(token: Token) -> [Item; 2] {
+    [Item::note(words("token", "令牌")), Value::new(token.number).into()]
+}
+
+fn due(world: &World<Lock>, node: NodeId, timer: Timer) -> Time {
+    world.timers(node).find(|(armed, ..)| *armed == timer).map_or(Time::NEVER, |(.., due)| due)
+}
+
+fn bars(world: &World<Lock>, node: NodeId) -> Vec<Interval> {
+    let now = world.now();
+    let (first, held, until) = match world.view(node) {
+        Some(View::Server(server)) => {
+            let Some(held) = server.leased() else { return Vec::new() };
+            let to = Item::group([Item::note(words("leased to", "出租给")), Item::Node(held.client)]);
+            (to, held, due(world, node, Timer::Expire))
+        }
+        Some(View::Client(client)) => {
+            let Some((held, timer)) = client.holds().zip(client.lease()) else { return Vec::new() };
+            (Item::note(words("holds", "持有")), held, due(world, node, timer))
+        }
+        Some(View::Resource(resource)) => {
+            let Some(write) = resource.writes().last() else { return Vec::new() };
+            (Item::group([Item::note(words("has", "存有")), Value::new(&write.value).into()]), write.token, Time::NEVER)
+        }
+        None => return Vec::new(),
+    };
+    // A paused node does not notice that its timer has run out.
+    if until < now {
+        let label = [Item::note(words("has not noticed", "尚未察觉")), Item::no(words("expired", "已到期"))];
+        return vec![Interval::new(until, now, label).with(Emphasis::Alarm)];
+    }
+    vec![Interval::new(now, until, [first].into_iter().chain(token(held)))]
+}
+
+fn caption(world: &World<Lock>, settings: &Settings) -> Bilingual {
+    let client = |node| if let Some(View::Client(client)) = world.view(node) { Some((node, client)) } else { None };
+    let clients: Vec<(NodeId, &Client)> = world.ids().filter_map(client).collect();
+    if let Some(node) = settings.resource
+        && let Some(View::Resource(resource)) = world.view(node)
+        && let Some(late) = late_write(node, resource, &clients)
+    {
+        return late;
+    }
+    let holders: Vec<Token> = clients.iter().filter_map(|(_, client)| client.holds()).collect();
+    let asking = clients.iter().find(|(_, client)| matches!(client.state(), State::Asking { .. }));
+    let leased = |node| if let Some(View::Server(server)) = world.view(node) { server.leased() } else { None };
+    match (&holders[..], asking, world.ids().find_map(leased)) {
+        ([one, other, ..], ..) => {
+            let (one, other) = (mention(one.client), mention(other.client));
+            told!("{one} and {other} both believe that they hold the lock", "{one} 和 {other} 都以为自己持有锁")
+        }
+        ([held], _, lease) => {
+            let who = mention(held.client);
+            match lease {
+                Some(_) if world.ids().any(|node| leased(node) == Some(*held)) => {
+                    told!("{who} holds the lock with token {held}", "{who} 持有锁，令牌为 {held}")
+                }
+                _ => told!(
+                    "{who} believes in a lease that no server keeps",
+                    "{who} 以为租约仍有效，但已没有服务器保留它"
+                ),
+            }
+        }
+        (_, Some((node, _)), _) => told!("{} asks the servers for a lease", "{} 向服务器申请租约", mention(*node)),
+        (_, _, Some(lease)) => {
+            let who = mention(lease.client);
+            told!("The lease of {who} has not ended at every server yet", "{who} 的租约尚未在所有服务器上结束")
+        }
+        _ => told!("The lock is free", "锁是空闲的"),
+    }
+}
+
+/// A write with a lower token than the one before it: accepted, or on its way.
+fn late_write(node: NodeId, resource: &Resource, clients: &[(NodeId, &Client)]) -> Option<Bilingual> {
+    let (name, highest) = (mention(node), resource.writes().last()?.token);
+    if let [.., before, last] = resource.writes()
+        && last.token < before.token
+    {
+        let before = before.token;
+        return Some(told!(
+            "{name} has accepted token {highest} after token {before}",
+            "{name} 在令牌 {before} 之后接受了令牌 {highest}"
+        ));
+    }
+    let (old, _) = clients.iter().flat_map(|(_, client)| client.sent.values()).find(|(token, _)| *token < highest)?;
+    let who = mention(old.client);
+    Some(told!(
+        "{who} writes with token {old}, but {name} has already seen token {highest}",
+        "{who} 用令牌 {old} 写入，但 {name} 已见过令牌 {highest}"
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::Op;
+    use super::*;
+    use netsplit_lab::{Plan, constant, n};
+
+    #[test]
+    fn a_lease_ends_at_its_holder_first_unless_that_is_paused() {
+        let mut lab = Plan::<Lock> { link: constant(10), ..Plan::of(&[1, 2, 1]) }.start();
+        assert_eq!(
+            lab.ask(n(2), Op::TryLock {}).run(50).picture(),
+            [
+                "n2 holds the lock with token 1",
+                "n1: leased to n2 token 1 (50 to 310 ms)",
+                "n2: holds token 1 (50 to 200 ms)"
+            ]
+        );
+        assert_eq!(
+            lab.pause(n(2)).run(350).ask(n(3), Op::TryLock {}).run(50).picture(),
+            [
+                "n2 and n3 both believe that they hold the lock",
+                "n1: leased to n3 token 2 (450 to 710 ms)",
+                "n2: has not noticed expired (200 to 450 ms)",
+                "n3: holds token 2 (450 to 600 ms)"
+            ]
+        );
+    }
+}

@@ -1,0 +1,158 @@
+//! Adds to a ruler what only the recorded run knows: requests, arrivals, outages, and the bars and curves of earlier moments.
+
+use super::plain;
+use netsplit_protocols::any::{AnyRecording, Invoked};
+use netsplit_protocols::picture::{Body, Emphasis, Interval, Lane, Picture, Ruler, mention};
+use netsplit_run::state::tree;
+use netsplit_sim::card::{Item, words};
+use netsplit_sim::trace::What;
+use netsplit_sim::{Bilingual, EventId, InterventionKind, NodeId, Time, told};
+
+/// Events times lanes that are replayed for one picture. A busier run shows a shorter history.
+const MOST_REPLAYED: u32 = 2_000;
+/// Ticks are looked for among so many of the latest events.
+const MOST_SCANNED: u32 = 20_000;
+/// No more of one node's requests can be told apart.
+const MOST_REQUESTS: usize = 12;
+
+/// Completes a picture of the cursor's moment, if it is a ruler.
+pub(super) fn complete(picture: &mut Picture, recording: &dyn AnyRecording, names: &[String]) {
+    let Body::Ruler(ruler) = &mut picture.body else { return };
+    if ruler.keeps_history {
+        add_earlier_moments(ruler, recording);
+    }
+    add_ticks(ruler, recording);
+    add_outages(ruler, recording);
+    if let Some(wrong) = add_requests(ruler, recording, names) {
+        picture.caption = wrong;
+    }
+}
+
+/// Each moment's bars and curves count until the next event.
+fn add_earlier_moments(ruler: &mut Ruler, recording: &dyn AnyRecording) {
+    let (trace, events) = (recording.trace(), recording.world().events());
+    let affordable = MOST_REPLAYED / ruler.lanes.len().max(1) as u32;
+    let first = trace.first_after(ruler.start()).saturating_sub(1).max(events.saturating_sub(affordable));
+    let mut all = Ruler::new(ruler.now, ruler.past, ruler.future);
+    recording.watch(first.min(events)..events, &mut |event, world| {
+        let next = trace.event(EventId(event.0 + 1)).filter(|_| event.0 + 1 < events).map_or(all.now, |row| row.at);
+        if trace.event(event).is_some_and(|row| row.at < next)
+            && let Some(Body::Ruler(then)) = world.picture().map(|picture| picture.body)
+        {
+            then.lanes.iter().for_each(|lane| append(all.lane(lane.node), lane, then.now, next));
+        }
+    });
+    for lane in &mut ruler.lanes {
+        let whole = all.lane(lane.node);
+        append(whole, lane, ruler.now, Time::NEVER);
+        (lane.bars, lane.curves) = (std::mem::take(&mut whole.bars), std::mem::take(&mut whole.curves));
+    }
+}
+
+/// Adds what a lane showed from one time until another, and joins it to what it continues.
+fn append(whole: &mut Lane, lane: &Lane, from: Time, until: Time) {
+    for bar in lane.bars.iter().filter(|bar| bar.from < until) {
+        let end = bar.until.min(until);
+        match whole.bars.iter_mut().rev().find(|old| old.label == bar.label && old.until >= bar.from) {
+            Some(old) => old.until = old.until.max(end),
+            None => whole.bars.push(Interval::new(bar.from, end, bar.label.clone()).with(bar.emphasis)),
+        }
+    }
+    for curve in &lane.curves {
+        let edge = |time: Time| Some((time, value_at(curve, time)?));
+        let inner = curve.iter().copied().filter(|(time, _)| from < *time && *time < until);
+        let points = edge(from).into_iter().chain(inner).chain(edge(until));
+        match whole.curves.last_mut().filter(|old| old.last().is_some_and(|(end, _)| *end == from)) {
+            Some(old) => old.extend(points),
+            None => whole.curves.push(points.collect()),
+        }
+    }
+}
+
+/// Nothing outside the curve's ends.
+fn value_at(curve: &[(Time, i64)], time: Time) -> Option<i64> {
+    let pair = curve.windows(2).find(|pair| pair[0].0 <= time && time <= pair[1].0)?;
+    let ((start, first), (end, last)) = (pair[0], pair[1]);
+    let share = time.since(start).0 as f64 / end.since(start).0.max(1) as f64;
+    Some((first as f64 + (last as f64 - first as f64) * share).round() as i64)
+}
+
+fn add_ticks(ruler: &mut Ruler, recording: &dyn AnyRecording) {
+    let (trace, events) = (recording.trace(), recording.world().events());
+    let first = trace.first_after(ruler.start()).max(events.saturating_sub(MOST_SCANNED));
+    for (_, row) in trace.events_in(first..events) {
+        let What::Deliver(id) = row.what else { continue };
+        let Some(name) = trace.message(id).map(|message| message.name) else { continue };
+        let is_meant = |(from, to): (Option<NodeId>, NodeId)| to == name.to && from.is_none_or(|it| it == name.from);
+        for lane in ruler.lanes.iter_mut().filter(|lane| lane.arrivals.is_some_and(is_meant)) {
+            lane.ticks.push(row.at);
+        }
+    }
+}
+
+fn add_outages(ruler: &mut Ruler, recording: &dyn AnyRecording) {
+    let (trace, events, start) = (recording.trace(), recording.world().events(), ruler.start());
+    let (crashed, paused) = (Item::note(words("crashed", "已崩溃")), Item::note(words("paused", "已暂停")));
+    for fault in trace.faults().iter().take_while(|fault| fault.event.0 < events) {
+        let Some(at) = trace.event(fault.event).map(|row| row.at) else { continue };
+        for lane in ruler.lanes.iter_mut().filter(|lane| fault.aim.nodes.contains(&lane.node)) {
+            let open = lane.outages.last_mut().filter(|outage| outage.until == Time::NEVER);
+            let is_down = open.as_ref().is_some_and(|outage| outage.label.contains(&crashed));
+            let begins = match fault.kind {
+                InterventionKind::Crash | InterventionKind::Wipe if !is_down => Some(&crashed),
+                InterventionKind::Pause if open.is_none() => Some(&paused),
+                InterventionKind::Restart if is_down => None,
+                InterventionKind::Resume if !is_down => None,
+                _ => continue,
+            };
+            if let Some(outage) = open {
+                outage.until = at;
+            }
+            lane.outages.extend(begins.map(|word| Interval::new(at, Time::NEVER, [word.clone()])));
+        }
+    }
+    ruler.lanes.iter_mut().for_each(|lane| lane.outages.retain(|outage| outage.until >= start));
+}
+
+/// An answer that violated an invariant is marked. Returns what is wrong with it, if one fact says that.
+fn add_requests(ruler: &mut Ruler, recording: &dyn AnyRecording, names: &[String]) -> Option<Bilingual> {
+    let (events, start, mut wrong) = (recording.world().events(), ruler.start(), None);
+    let trace = recording.trace();
+    let crash_after = |node: NodeId, event: EventId| {
+        let later = trace.faults().iter().filter(|fault| event < fault.event && fault.event.0 < events);
+        let mut crashes = later.filter(|fault| matches!(fault.kind, InterventionKind::Crash | InterventionKind::Wipe));
+        Some(trace.event(crashes.find(|fault| fault.aim.nodes.contains(&node))?.event)?.at)
+    };
+    recording.operations(&mut |Invoked { id, node, op, invoked: (invoked, from), answer }| {
+        let lane = ruler.lanes.iter_mut().find(|lane| lane.node == node && invoked.0 < events);
+        let Some(requests) = lane.and_then(|lane| lane.requests.as_mut()) else { return };
+        let answer = answer.filter(|(event, ..)| event.0 < events);
+        let until = answer.map(|(_, at, _)| at).or_else(|| crash_after(node, invoked)).unwrap_or(Time::NEVER);
+        if until < start {
+            return;
+        }
+        let (asked, answered) = recording.operation(id);
+        // Where the protocol does not describe a request, its name says enough.
+        let label = match asked {
+            Some(row) => [vec![Item::Note(row.label)], row.items].concat(),
+            None => vec![Item::Note(plain::request(&tree(op, names)).label)],
+        };
+        let mut bar = Interval::new(from, until, [Item::Group(label)]);
+        if let Some((event, _, body)) = answer {
+            bar.label.push(Item::Group(answered.unwrap_or_else(|| plain::brief_answer(&tree(body, names)))));
+            if let Some(violation) = recording.violations().iter().find(|violation| violation.event == event) {
+                bar.label.push(Item::no(words("wrong", "错误")));
+                bar.emphasis = Emphasis::Alarm;
+                if let [fact] = &violation.evidence[..] {
+                    let (who, what) = (mention(fact.node), Bilingual { en: fact.text.clone(), zh: fact.zh.clone() });
+                    wrong = Some(told!([what], "{who} {what}", "{who} {what}"));
+                }
+            }
+        }
+        if requests.len() == MOST_REQUESTS {
+            requests.remove(0);
+        }
+        requests.push(bar);
+    });
+    wrong
+}

@@ -1,0 +1,268 @@
+//! Lays out one lane of a ruler. Its first track has the clock and the bars, and its second the wait and the requests. Curves
+//! take both.
+
+use super::labels::{Labels, PADDING};
+use super::scale::TimeScale;
+use crate::draw::geometry::{Point, Rect, point};
+use crate::draw::metrics::Font;
+use crate::draw::phrase::{HEIGHT, Phrase};
+use crate::draw::scene::{Colour, Pen, Setting, Shape};
+use crate::draw::surface::Align;
+use netsplit_protocols::picture::{Emphasis, Gauge, Interval, Lane, Ruler};
+use netsplit_sim::card::Item;
+use netsplit_sim::{Time, told};
+use netsplit_study::picture::tone;
+
+/// The height of a bar where there is room, in pixels.
+const BAR: f64 = 26.0;
+/// The height of a tick.
+const TICK: f64 = 9.0;
+/// The offset that is drawn half way to a lane's edge, in nanoseconds. No offset reaches the edge.
+const HALF_OFFSET: f64 = 40e6;
+/// The tones of clocks and curves, and of what is wrong.
+const BLUE: usize = 2;
+const RED: usize = 7;
+
+/// How many tracks a lane has. That must not change during a run.
+pub(super) fn tracks(ruler: &Ruler, lane: &Lane) -> f64 {
+    let has_curves = ruler.gauge == Some(Gauge::Offset) || ruler.gauge.is_some() && lane.arrivals.is_some();
+    if has_curves || lane.doubt.is_some() || lane.requests.is_some() { 2.0 } else { 1.0 }
+}
+
+pub(super) struct LaneLayout<'a> {
+    pub ruler: &'a Ruler,
+    pub lane: &'a Lane,
+    pub rect: Rect,
+    pub scale: &'a TimeScale,
+    pub setting: &'a Setting<'a>,
+}
+
+impl LaneLayout<'_> {
+    pub fn add(&self, labels: &mut Labels, shapes: &mut Vec<Shape>) {
+        let (lane, first) = (self.lane, self.track(0));
+        let outages: Vec<_> = self.spans(&lane.outages, self.rect.grown(-1.0)).collect();
+        shapes.extend(outages.iter().map(|(_, rect)| Shape::filled(*rect, 0.0, Colour::Well)));
+        let y = self.baseline();
+        shapes.push(self.level_line(y, Pen::solid(Colour::StrongLine, 1.0)));
+        self.add_curves(shapes);
+        self.add_clock(labels, shapes);
+        self.add_wait(labels, shapes);
+        let is_tall = self.ruler.gauge == Some(Gauge::Limit) && lane.arrivals.is_some();
+        self.add_bars(&lane.bars, if is_tall { self.gauge_rect() } else { first }, labels, shapes);
+        self.add_bars(lane.requests.as_deref().unwrap_or_default(), self.track(1), labels, shapes);
+        for x in lane.ticks.iter().map(|time| self.scale.x(*time)) {
+            let half = TICK.min(self.rect.size.y / 4.0) / 2.0;
+            shapes.push(Shape::line(point(x, y - half), point(x, y + half), Pen::solid(Colour::Text, 2.0)));
+        }
+        let now = Rect { middle: point(self.scale.x(self.ruler.now), self.rect.middle.y), size: point(4.0, 0.0) };
+        let note = self.setting.phrase(&lane.note, self.rect.size.x - 2.0 * PADDING);
+        let _ = self.beside(&note, now, &[], labels)
+            || self.holds_labels()
+                && labels.place_near(
+                    &Shape::phrase(note, now.middle, Align::Start),
+                    now.middle.x,
+                    Some(Colour::Surface),
+                );
+        for (outage, rect) in outages {
+            let phrase = self.setting.phrase(&outage.label, f64::INFINITY);
+            let mut places = [rect.middle.y, first.middle.y, self.track(1).middle.y].into_iter();
+            places
+                .any(|y| self.inside(&phrase, Rect { middle: point(rect.middle.x, y), ..rect }, Colour::Well, labels));
+        }
+    }
+
+    /// The box that bars fill on the first or the second track.
+    pub fn track(&self, nth: usize) -> Rect {
+        let count = tracks(self.ruler, self.lane);
+        let height = (self.rect.size.y / count - 1.0).clamp(0.0, BAR);
+        let shift = if count > 1.0 { (nth as f64 - 0.5) * (self.rect.size.y / count).min(BAR + 3.0) } else { 0.0 };
+        Rect { middle: self.rect.middle.plus(point(0.0, shift)), size: point(self.rect.size.x, height) }
+    }
+
+    fn gauge_rect(&self) -> Rect {
+        Rect { size: point(self.rect.size.x, self.rect.size.y * 0.7), ..self.rect }
+    }
+    fn baseline(&self) -> f64 {
+        match self.ruler.gauge {
+            Some(Gauge::Offset) => self.rect.middle.y,
+            Some(_) if self.lane.arrivals.is_some() => self.gauge_rect().at(0.0, 1.0).y,
+            _ => self.track(0).middle.y,
+        }
+    }
+    fn level_line(&self, y: f64, pen: Pen) -> Shape {
+        Shape::line(point(self.rect.corner().x, y), point(self.rect.at(1.0, 0.0).x, y), pen)
+    }
+    /// A lower lane's labels would reach into its neighbours.
+    fn holds_labels(&self) -> bool {
+        self.rect.size.y >= HEIGHT - 4.0
+    }
+
+    /// The past of a curve is filled. Where it rises to a limit, its future is dashed.
+    fn add_curves(&self, shapes: &mut Vec<Shape>) {
+        let Some(gauge) = self.ruler.gauge.filter(|_| tracks(self.ruler, self.lane) > 1.0) else { return };
+        let (base, limit) = (self.baseline(), self.gauge_rect().corner().y);
+        let place = |(time, value): &(Time, i64)| {
+            let value = *value as f64;
+            let y = match gauge {
+                Gauge::Offset => base - 0.48 * self.rect.size.y * value / (value.abs() + HALF_OFFSET),
+                _ => base + (limit - base) * (value / 1_000.0).clamp(0.0, 1.0),
+            };
+            point(self.rect.at(self.scale.share(time.0 as f64), 0.0).x, y)
+        };
+        let (left, now, right) = (self.rect.corner().x, self.scale.x(self.ruler.now), self.rect.at(1.0, 0.0).x);
+        if gauge == Gauge::Limit {
+            shapes.push(self.level_line(limit, Pen::dashed(Colour::Danger, 1.0)));
+        }
+        for curve in &self.lane.curves {
+            let points: Vec<Point> = curve.iter().map(place).collect();
+            let (past, future) = (between(&points, left, now), between(&points, now, right));
+            let Some((first, last)) = past.first().copied().zip(past.last().copied()) else { continue };
+            let area = [&[point(first.x, base)][..], &past[..], &[point(last.x, base)][..]].concat();
+            shapes.push(Shape::Path { points: area, fill: Some(Colour::PaleTone(BLUE)), pen: None });
+            shapes.push(Shape::Path { points: past, fill: None, pen: Some(Pen::solid(Colour::Tone(BLUE), 2.0)) });
+            if gauge == Gauge::Limit {
+                shapes.push(Shape::Path {
+                    points: future,
+                    fill: None,
+                    pen: Some(Pen::dashed(Colour::Tone(BLUE), 1.25)),
+                });
+            }
+        }
+    }
+
+    /// The range of a clock is red if true time lies outside it.
+    fn add_clock(&self, labels: &mut Labels, shapes: &mut Vec<Shape>) {
+        let Some((earliest, latest)) = self.lane.range() else { return };
+        let is_wrong = earliest < latest && !(earliest..=latest).contains(&(self.ruler.now.0 as i64));
+        let hue = if is_wrong { RED } else { BLUE };
+        let (ink, ground) = (Colour::Tone(hue), Colour::PaleTone(hue));
+        let rect = stretch(self.track(0), self.scale.x_of_nanos(earliest as f64), self.scale.x_of_nanos(latest as f64));
+        shapes.push(Shape::Box { rect, corner: 6.0, fill: Some(ground), pen: Some(Pen::solid(ink, 1.25)) });
+
+        let (first, last) = (earliest.div_euclid(1_000_000), latest / 1_000_000);
+        let lang = self.setting.lang;
+        let ends =
+            [lang.pick(told!("earliest {first}", "最早 {first}")), lang.pick(told!("latest {last}", "最晚 {last}"))];
+        let needed: f64 = ends.iter().map(|end| Font::SmallStrong.width(end) + 2.0 * PADDING + 2.0).sum();
+        if needed <= rect.size.x && self.holds_labels() {
+            for (text, (side, align)) in ends.into_iter().zip([(0.0, Align::Start), (1.0, Align::End)]) {
+                let at = rect.at(side, 0.5).plus(point((1.0 - 2.0 * side) * (PADDING + 2.0), 0.0));
+                labels.place(Shape::text(text, at, align, Font::SmallStrong, ink), Some(ground));
+            }
+            return;
+        }
+        let range = if first == last {
+            told!("clock {last}", "时钟 {last}")
+        } else {
+            told!("clock {first} to {last}", "时钟 {first} 至 {last}")
+        };
+        let phrase = self.setting.phrase(&[Item::Note(range)], f64::INFINITY);
+        let _ = self.inside(&phrase, rect, ground, labels) || self.beside(&phrase, rect, &[], labels);
+    }
+
+    /// An arrow from the earliest time that it can be to the time that must have passed.
+    fn add_wait(&self, labels: &mut Labels, shapes: &mut Vec<Shape>) {
+        let Some((until, left)) = self.lane.waits_for.zip(self.lane.left_to_wait(self.ruler.now)) else { return };
+        let rect = stretch(self.track(1), self.scale.x_of_nanos(until.0 as f64 - left.0 as f64), self.scale.x(until));
+        if rect.size.x > 10.0 {
+            shapes.push(Shape::arrow(rect.at(0.0, 0.5), rect.at(1.0, 0.5), Pen::solid(Colour::Tone(BLUE), 2.0)));
+        }
+        let left = left.0.div_ceil(1_000_000);
+        let text = self.setting.lang.pick(told!("{left} ms left to wait", "还要等 {left} ms"));
+        let mut places = sides(rect).into_iter().filter(|_| self.holds_labels());
+        places.any(|(at, align)| {
+            let label = Shape::text(text.clone(), at, align, Font::SmallStrong, Colour::Tone(BLUE));
+            labels.place(label, Some(Colour::Surface))
+        });
+    }
+
+    /// The boxes of those intervals that can be seen. One without an end reaches up to now.
+    fn spans<'b>(&self, all: &'b [Interval], track: Rect) -> impl Iterator<Item = (&'b Interval, Rect)> {
+        let (scale, now) = (self.scale, self.ruler.now);
+        let end = move |it: &Interval| if it.until == Time::NEVER { now.max(it.from) } else { it.until };
+        let seen =
+            all.iter().filter(move |it| scale.share(end(it).0 as f64) >= 0.0 && scale.share(it.from.0 as f64) <= 1.0);
+        seen.map(move |it| (it, stretch(track, scale.x(it.from), scale.x(end(it)))))
+    }
+
+    fn add_bars(&self, bars: &[Interval], track: Rect, labels: &mut Labels, shapes: &mut Vec<Shape>) {
+        let spans: Vec<_> = self.spans(bars, track).collect();
+        let (rects, now): (Vec<Rect>, f64) =
+            (spans.iter().map(|(_, rect)| *rect).collect(), self.scale.x(self.ruler.now));
+        for (bar, rect) in &spans {
+            let (ink, fill) = colours(bar);
+            let (left, right) = (rect.corner().x, rect.at(1.0, 0.0).x);
+            if bar.until > self.ruler.now && bar.until != Time::NEVER {
+                shapes.push(Shape::Box {
+                    rect: *rect,
+                    corner: 5.0,
+                    fill: Some(fill),
+                    pen: Some(Pen::dashed(ink, 1.25)),
+                });
+            }
+            if bar.from <= self.ruler.now {
+                let rect = stretch(*rect, left, right.min(now));
+                shapes.push(Shape::Box { rect, corner: 5.0, fill: Some(fill), pen: Some(Pen::solid(ink, 1.25)) });
+            }
+        }
+        // The latest come first, and so get the room.
+        for (bar, rect) in spans.iter().rev() {
+            (0..bar.label.len()).any(|skipped| {
+                let parts: Vec<Item> = bar.label[skipped..].iter().flat_map(Item::parts).cloned().collect();
+                let phrase = self.setting.phrase(&parts, f64::INFINITY);
+                self.inside(&phrase, *rect, colours(bar).1, labels) || self.beside(&phrase, *rect, &rects, labels)
+            });
+        }
+    }
+
+    fn inside(&self, phrase: &Phrase, rect: Rect, ground: Colour, labels: &mut Labels) -> bool {
+        let at = rect.at(0.0, 0.5).plus(point(PADDING + 2.0, 0.0));
+        self.holds_labels()
+            && phrase.width + 2.0 * PADDING + 4.0 <= rect.size.x
+            && labels.place(Shape::phrase(phrase.clone(), at, Align::Start), Some(ground))
+    }
+
+    /// Puts a label to the right or the left of a box, where it covers none of the `others`.
+    fn beside(&self, phrase: &Phrase, rect: Rect, others: &[Rect], labels: &mut Labels) -> bool {
+        sides(rect).into_iter().any(|(at, align)| {
+            let label = Shape::phrase(phrase.clone(), at, align);
+            let is_free = label.label_rect().is_some_and(|it| others.iter().all(|other| !other.overlaps(it)));
+            self.holds_labels() && is_free && labels.place(label, Some(Colour::Surface))
+        })
+    }
+}
+
+/// The edge and the fill of a bar.
+fn colours(bar: &Interval) -> (Colour, Colour) {
+    let values = bar.label.iter().filter_map(|item| if let Item::Value(value) = item { Some(value) } else { None });
+    let hue = match bar.emphasis {
+        Emphasis::Alarm => RED,
+        Emphasis::Warning => return (Colour::Warning, Colour::PaleWarning),
+        _ => values.map(tone).next_back().unwrap_or(0),
+    };
+    (Colour::Tone(hue), Colour::PaleTone(hue))
+}
+
+/// The part of a track from one place to another. It is always wide enough to be seen.
+fn stretch(track: Rect, left: f64, right: f64) -> Rect {
+    Rect { middle: point((left + right) / 2.0, track.middle.y), size: point((right - left).max(3.0), track.size.y) }
+}
+
+/// Where a label stands to the right of a box, and to its left.
+fn sides(rect: Rect) -> [(Point, Align); 2] {
+    let gap = point(PADDING + 2.0, 0.0);
+    [(rect.at(1.0, 0.5).plus(gap), Align::Start), (rect.at(0.0, 0.5).minus(gap), Align::End)]
+}
+
+/// The part of a line, whose points go from left to right, between two places.
+fn between(points: &[Point], left: f64, right: f64) -> Vec<Point> {
+    let cut = |pair: &[Point]| {
+        let (start, end) = (pair[0], pair[1]);
+        let at = |x: f64| start.toward(end, (x - start.x) / (end.x - start.x));
+        let ends = || [if start.x < left { at(left) } else { start }, if end.x > right { at(right) } else { end }];
+        (end.x >= left && start.x <= right).then(ends)
+    };
+    let mut part: Vec<Point> = points.windows(2).filter_map(cut).flatten().collect();
+    part.dedup();
+    part
+}
