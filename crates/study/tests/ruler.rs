@@ -32,7 +32,7 @@ fn spanner_shows_the_ranges_the_stamp_and_the_wait() {
             "s1 waits until 150 is certainly in the past",
             "s1: earliest 100, latest 180; 51 ms left to wait; x=90 (pending) at 150",
             "s2: earliest 70, latest 150",
-            "c1: earliest 70, latest 150; transfer (from 40 ms)",
+            "c1: earliest 70, latest 150; transfer x y 10 (from 40 ms)",
             "c2: earliest 40, latest 120",
         ]
     );

@@ -49,14 +49,16 @@ pub fn card_of(session: &dyn Session, node: NodeId) -> Card {
 pub fn card(session: &dyn Session, world: &dyn AnyWorld, node: NodeId) -> Card {
     let mut card = world.card(node).unwrap_or_else(|| plain::card(world, node, session.names()));
     card.rows.iter_mut().for_each(|row| pad_vectors(&mut row.items, session));
-    // A script knows only the names of its variables. The catalogue has the Chinese for those of its own scripts.
-    let labels = systems::find(session.about().name).map_or(&[][..], |system| system.labels);
-    for row in &mut card.rows {
-        if let Some(label) = labels.iter().find(|label| label.en == row.label.en) {
-            row.label.zh = label.zh.to_owned();
-        }
-    }
+    card.rows.iter_mut().for_each(|row| translate_label(row, session));
     card
+}
+
+/// A script knows only the names of its variables and requests. The catalogue has the Chinese for those of its own scripts.
+fn translate_label(row: &mut Row, session: &dyn Session) {
+    let labels = systems::find(session.about().name).map_or(&[][..], |system| system.labels);
+    if let Some(label) = labels.iter().find(|label| label.en == row.label.en) {
+        row.label.zh = label.zh.to_owned();
+    }
 }
 
 /// The logical clock of a card, if its protocol keeps one.

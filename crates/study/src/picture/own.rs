@@ -59,7 +59,7 @@ pub fn symbols(session: &dyn Session) -> Vec<Symbol> {
 fn at_cursor(session: &dyn Session) -> Option<Picture> {
     let recording = recording(session)?;
     let mut picture = recording.world().picture()?;
-    ruler_history::complete(&mut picture, recording, session.names());
+    ruler_history::complete(&mut picture, recording, session);
     Some(picture)
 }
 

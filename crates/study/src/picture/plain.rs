@@ -74,13 +74,6 @@ pub(super) fn answer(ret: &Json) -> Vec<Item> {
     }
 }
 
-/// The same, but of an answer with several fields only those that are plain values.
-pub(super) fn brief_answer(ret: &Json) -> Vec<Item> {
-    let fields = ret.as_object().into_iter().flatten();
-    let values: Vec<Item> = fields.filter_map(|(key, value)| Some(Value::keyed(key, scalar(value)?).into())).collect();
-    if values.len() > 1 { values } else { answer(ret) }
-}
-
 fn row(name: &str, value: &Json) -> Row {
     match value {
         Json::Array(entries) if name == "log" => {

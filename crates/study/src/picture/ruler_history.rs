@@ -1,8 +1,9 @@
 //! Adds to a ruler what only the recorded run knows: requests, arrivals, outages, and the bars and curves of earlier moments.
 
-use super::plain;
+use super::{plain, translate_label};
 use netsplit_protocols::any::{AnyRecording, Invoked};
 use netsplit_protocols::picture::{Body, Emphasis, Interval, Lane, Picture, Ruler, mention};
+use netsplit_run::Session;
 use netsplit_run::state::tree;
 use netsplit_sim::card::{Item, words};
 use netsplit_sim::trace::What;
@@ -16,14 +17,14 @@ const MOST_SCANNED: u32 = 20_000;
 const MOST_REQUESTS: usize = 12;
 
 /// Completes a picture of the cursor's moment, if it is a ruler.
-pub(super) fn complete(picture: &mut Picture, recording: &dyn AnyRecording, names: &[String]) {
+pub(super) fn complete(picture: &mut Picture, recording: &dyn AnyRecording, session: &dyn Session) {
     let Body::Ruler(ruler) = &mut picture.body else { return };
     if ruler.keeps_history {
         add_earlier_moments(ruler, recording);
     }
     add_ticks(ruler, recording);
     add_outages(ruler, recording);
-    if let Some(wrong) = add_requests(ruler, recording, names) {
+    if let Some(wrong) = add_requests(ruler, recording, session) {
         picture.caption = wrong;
     }
 }
@@ -115,7 +116,7 @@ fn add_outages(ruler: &mut Ruler, recording: &dyn AnyRecording) {
 }
 
 /// An answer that violated an invariant is marked. Returns what is wrong with it, if one fact says that.
-fn add_requests(ruler: &mut Ruler, recording: &dyn AnyRecording, names: &[String]) -> Option<Bilingual> {
+fn add_requests(ruler: &mut Ruler, recording: &dyn AnyRecording, session: &dyn Session) -> Option<Bilingual> {
     let (events, start, mut wrong) = (recording.world().events(), ruler.start(), None);
     let trace = recording.trace();
     let crash_after = |node: NodeId, event: EventId| {
@@ -132,14 +133,18 @@ fn add_requests(ruler: &mut Ruler, recording: &dyn AnyRecording, names: &[String
             return;
         }
         let (asked, answered) = recording.operation(id);
-        // Where the protocol does not describe a request, its name says enough.
-        let label = match asked {
-            Some(row) => [vec![Item::Note(row.label)], row.items].concat(),
-            None => vec![Item::Note(plain::request(&tree(op, names)).label)],
-        };
-        let mut bar = Interval::new(from, until, [Item::Group(label)]);
-        if let Some((event, _, body)) = answer {
-            bar.label.push(Item::Group(answered.unwrap_or_else(|| plain::brief_answer(&tree(body, names)))));
+        let mut asked = asked.unwrap_or_else(|| plain::request(&tree(op, session.names())));
+        translate_label(&mut asked, session);
+        let answer = answer
+            .map(|(event, _, body)| (event, answered.unwrap_or_else(|| plain::answer(&tree(body, session.names())))));
+        // A bar has no room for the names of arguments, nor for arguments beside the values that were answered.
+        let has_values = answer.iter().flat_map(|(_, items)| items).any(|item| matches!(item, Item::Value(_)));
+        let arguments =
+            asked.items.iter().flat_map(Item::parts).filter(|it| !has_values && !matches!(it, Item::Note(_)));
+        let label = Item::group([Item::Note(asked.label.clone())].into_iter().chain(arguments.cloned()));
+        let mut bar = Interval::new(from, until, [label]);
+        if let Some((event, items)) = answer {
+            bar.label.push(Item::Group(items));
             if let Some(violation) = recording.violations().iter().find(|violation| violation.event == event) {
                 bar.label.push(Item::no(words("wrong", "错误")));
                 bar.emphasis = Emphasis::Alarm;

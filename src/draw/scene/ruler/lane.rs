@@ -15,6 +15,8 @@ use netsplit_study::picture::tone;
 
 /// The height of a bar where there is room, in pixels.
 const BAR: f64 = 26.0;
+/// The distance between a label and the edge of its box.
+const INSET: f64 = PADDING + 2.0;
 /// The height of a tick.
 const TICK: f64 = 9.0;
 /// The offset that is drawn half way to a lane's edge, in nanoseconds. No offset reaches the edge.
@@ -54,20 +56,35 @@ impl LaneLayout<'_> {
             let half = TICK.min(self.rect.size.y / 4.0) / 2.0;
             shapes.push(Shape::line(point(x, y - half), point(x, y + half), Pen::solid(Colour::Text, 2.0)));
         }
-        let now = Rect { middle: point(self.scale.x(self.ruler.now), self.rect.middle.y), size: point(4.0, 0.0) };
-        let note = self.setting.phrase(&lane.note, self.rect.size.x - 2.0 * PADDING);
-        let _ = self.beside(&note, now, &[], labels)
-            || self.holds_labels()
-                && labels.place_near(
-                    &Shape::phrase(note, now.middle, Align::Start),
-                    now.middle.x,
-                    Some(Colour::Surface),
-                );
+        self.add_note(labels);
         for (outage, rect) in outages {
             let phrase = self.setting.phrase(&outage.label, f64::INFINITY);
-            let mut places = [rect.middle.y, first.middle.y, self.track(1).middle.y].into_iter();
-            places
-                .any(|y| self.inside(&phrase, Rect { middle: point(rect.middle.x, y), ..rect }, Colour::Well, labels));
+            let width = rect.size.x.min(phrase.width + 2.0 * INSET + 1.0);
+            let mut places = [0.0, rect.size.x - width].into_iter().flat_map(|shift| {
+                let heights = [rect.middle.y, first.middle.y, self.track(1).middle.y];
+                heights
+                    .map(|y| Rect { middle: point(rect.corner().x + shift + width / 2.0, y), size: point(width, 0.0) })
+            });
+            places.any(|place| self.inside(&phrase, place, Colour::Well, labels));
+        }
+    }
+
+    /// The note stands to the right of now, in as many lines as fit. It goes to the left only if its first item does not fit.
+    fn add_note(&self, labels: &mut Labels) {
+        let now = Rect { middle: point(self.scale.x(self.ruler.now), self.rect.middle.y), size: point(4.0, 0.0) };
+        let room = self.rect.at(1.0, 0.0).x - now.at(1.0, 0.0).x - INSET - PADDING;
+        let mut lines: Vec<Phrase> = Vec::new();
+        for item in self.lane.note.chunks(1).map(|item| self.setting.phrase(item, f64::INFINITY)) {
+            match lines.last_mut() {
+                Some(line) if line.width + INSET + item.width <= room => line.append(item),
+                Some(_) if item.width > room => break,
+                _ => lines.push(item),
+            }
+        }
+        lines.truncate((self.rect.size.y / HEIGHT).max(1.0) as usize);
+        for (nth, line) in lines.iter().enumerate() {
+            let shift = HEIGHT * (nth as f64 - (lines.len() - 1) as f64 / 2.0);
+            self.beside(line, Rect { middle: now.middle.plus(point(0.0, shift)), ..now }, &[], labels);
         }
     }
 
@@ -146,7 +163,7 @@ impl LaneLayout<'_> {
         let needed: f64 = ends.iter().map(|end| Font::SmallStrong.width(end) + 2.0 * PADDING + 2.0).sum();
         if needed <= rect.size.x && self.holds_labels() {
             for (text, (side, align)) in ends.into_iter().zip([(0.0, Align::Start), (1.0, Align::End)]) {
-                let at = rect.at(side, 0.5).plus(point((1.0 - 2.0 * side) * (PADDING + 2.0), 0.0));
+                let at = rect.at(side, 0.5).plus(point((1.0 - 2.0 * side) * INSET, 0.0));
                 labels.place(Shape::text(text, at, align, Font::SmallStrong, ink), Some(ground));
             }
             return;
@@ -207,24 +224,38 @@ impl LaneLayout<'_> {
         }
         // The latest come first, and so get the room.
         for (bar, rect) in spans.iter().rev() {
-            (0..bar.label.len()).any(|skipped| {
-                let parts: Vec<Item> = bar.label[skipped..].iter().flat_map(Item::parts).cloned().collect();
-                let phrase = self.setting.phrase(&parts, f64::INFINITY);
-                self.inside(&phrase, *rect, colours(bar).1, labels) || self.beside(&phrase, *rect, &rects, labels)
-            });
+            self.add_label(bar, *rect, &rects, labels);
+        }
+    }
+
+    /// A label that stands beside its bar could be taken for a later one's. So one without its first item is tried first.
+    fn add_label(&self, bar: &Interval, rect: Rect, others: &[Rect], labels: &mut Labels) {
+        let without = |skipped: usize| {
+            let parts: Vec<Item> = bar.label[skipped..].iter().flat_map(Item::parts).cloned().collect();
+            self.setting.phrase(&parts, f64::INFINITY)
+        };
+        let (phrases, fill): (Vec<Phrase>, Colour) = ((0..bar.label.len()).map(without).collect(), colours(bar).1);
+        let preferred = if phrases.len() > 2 { 2 } else { 1 };
+        if !phrases.iter().take(preferred).any(|phrase| self.inside(phrase, rect, fill, labels)) {
+            phrases.iter().any(|it| self.inside(it, rect, fill, labels) || self.beside(it, rect, others, labels));
         }
     }
 
     fn inside(&self, phrase: &Phrase, rect: Rect, ground: Colour, labels: &mut Labels) -> bool {
-        let at = rect.at(0.0, 0.5).plus(point(PADDING + 2.0, 0.0));
+        let at = rect.at(0.0, 0.5).plus(point(INSET, 0.0));
         self.holds_labels()
-            && phrase.width + 2.0 * PADDING + 4.0 <= rect.size.x
+            && phrase.width + 2.0 * INSET <= rect.size.x
             && labels.place(Shape::phrase(phrase.clone(), at, Align::Start), Some(ground))
     }
 
-    /// Puts a label to the right or the left of a box, where it covers none of the `others`.
+    /// Puts a label to the right or the left of a box, where it covers none of the `others`. That of a box in the past stays
+    /// in the past if it can.
     fn beside(&self, phrase: &Phrase, rect: Rect, others: &[Rect], labels: &mut Labels) -> bool {
-        sides(rect).into_iter().any(|(at, align)| {
+        let (mut sides, gap) = (sides(rect), self.scale.x(self.ruler.now) - rect.at(1.0, 0.0).x);
+        if (INSET..phrase.width + INSET).contains(&gap) {
+            sides.reverse();
+        }
+        sides.into_iter().any(|(at, align)| {
             let label = Shape::phrase(phrase.clone(), at, align);
             let is_free = label.label_rect().is_some_and(|it| others.iter().all(|other| !other.overlaps(it)));
             self.holds_labels() && is_free && labels.place(label, Some(Colour::Surface))
@@ -250,7 +281,7 @@ fn stretch(track: Rect, left: f64, right: f64) -> Rect {
 
 /// Where a label stands to the right of a box, and to its left.
 fn sides(rect: Rect) -> [(Point, Align); 2] {
-    let gap = point(PADDING + 2.0, 0.0);
+    let gap = point(INSET, 0.0);
     [(rect.at(1.0, 0.5).plus(gap), Align::Start), (rect.at(0.0, 0.5).minus(gap), Align::End)]
 }
 

@@ -6,7 +6,7 @@ use netsplit_protocols::picture::Ruler;
 use netsplit_sim::Time;
 
 /// Marks are at least so many pixels apart.
-const APART: f64 = 70.0;
+const APART: f64 = 60.0;
 const MILLISECOND: f64 = 1e6;
 
 pub(super) struct TimeScale {

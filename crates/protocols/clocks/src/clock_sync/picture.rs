@@ -29,8 +29,7 @@ pub(super) fn picture(world: &World<ClockSync>) -> Option<Picture> {
         let Some(view) = world.view(node) else { continue };
         let offsets = times.iter().zip(references).map(|(time, it)| (*time, difference(it, shown(world, node, *time))));
         let curve: Vec<(Time, i64)> = offsets.collect();
-        lane.note =
-            [Item::word(offset(curve[0].1))].into_iter().chain(remark(view, world.clock(node).read(now))).collect();
+        lane.note = offset(curve[0].1).into_iter().chain(remark(view, world.clock(node).read(now))).collect();
         clocks.push((curve[0].1, node));
         lane.curves = vec![curve];
     }
@@ -77,13 +76,13 @@ fn legend(settings: &Settings) -> Bilingual {
     }
 }
 
-fn offset(nanos: i64) -> Bilingual {
-    let amount = amount(nanos.unsigned_abs());
-    match nanos {
-        _ if nanos.unsigned_abs() < LEAST => told!("on time", "准确"),
-        0.. => told!("{amount} ahead", "快 {amount}"),
-        _ => told!("{amount} behind", "慢 {amount}"),
-    }
+fn offset(nanos: i64) -> Vec<Item> {
+    let side = match nanos {
+        _ if nanos.unsigned_abs() < LEAST => return vec![Item::word(words("on time", "准确"))],
+        0.. => words("ahead", "偏快"),
+        _ => words("behind", "偏慢"),
+    };
+    vec![Item::number(amount(nanos.unsigned_abs())), Item::note(side)]
 }
 
 /// With one decimal below 10 ms.

@@ -54,7 +54,9 @@ fn bars(world: &World<Lock>, node: NodeId) -> Vec<Interval> {
         }
         Some(View::Resource(resource)) => {
             let Some(write) = resource.writes().last() else { return Vec::new() };
-            (Item::group([Item::note(words("has", "存有")), Value::new(&write.value).into()]), write.token, Time::NEVER)
+            let [word, number] = token(write.token);
+            let written = Item::group([Value::new(&write.value).into(), word]);
+            return vec![Interval::new(now, Time::NEVER, [Item::note(words("has", "存有")), written, number])];
         }
         None => return Vec::new(),
     };
@@ -69,34 +71,38 @@ fn bars(world: &World<Lock>, node: NodeId) -> Vec<Interval> {
 fn caption(world: &World<Lock>, settings: &Settings) -> Bilingual {
     let client = |node| if let Some(View::Client(client)) = world.view(node) { Some((node, client)) } else { None };
     let clients: Vec<(NodeId, &Client)> = world.ids().filter_map(client).collect();
-    if let Some(node) = settings.resource
-        && let Some(View::Resource(resource)) = world.view(node)
-        && let Some(late) = late_write(node, resource, &clients)
-    {
+    let resource = settings.resource.and_then(|node| match world.view(node)? {
+        View::Resource(resource) => Some((node, resource)),
+        _ => None,
+    });
+    if let Some(late) = resource.and_then(|(node, resource)| late_write(node, resource, &clients)) {
         return late;
     }
+    let refused = resource.filter(|(_, it)| it.rejected() > 0).map(|(node, it)| (mention(node), it.rejected()));
     let holders: Vec<Token> = clients.iter().filter_map(|(_, client)| client.holds()).collect();
     let asking = clients.iter().find(|(_, client)| matches!(client.state(), State::Asking { .. }));
     let leased = |node| if let Some(View::Server(server)) = world.view(node) { server.leased() } else { None };
-    match (&holders[..], asking, world.ids().find_map(leased)) {
+    match (&holders[..], asking, refused, world.ids().find_map(leased)) {
         ([one, other, ..], ..) => {
             let (one, other) = (mention(one.client), mention(other.client));
             told!("{one} and {other} both believe that they hold the lock", "{one} 和 {other} 都以为自己持有锁")
         }
-        ([held], _, lease) => {
-            let who = mention(held.client);
-            match lease {
-                Some(_) if world.ids().any(|node| leased(node) == Some(*held)) => {
-                    told!("{who} holds the lock with token {held}", "{who} 持有锁，令牌为 {held}")
-                }
-                _ => told!(
-                    "{who} believes in a lease that no server keeps",
-                    "{who} 以为租约仍有效，但已没有服务器保留它"
-                ),
-            }
+        ([held], ..) if world.ids().any(|node| leased(node) == Some(*held)) => {
+            told!("{} holds the lock with token {held}", "{} 持有锁，令牌为 {held}", mention(held.client))
         }
-        (_, Some((node, _)), _) => told!("{} asks the servers for a lease", "{} 向服务器申请租约", mention(*node)),
-        (_, _, Some(lease)) => {
+        ([held], ..) => {
+            let who = mention(held.client);
+            told!(
+                "{who} believes in a lease that no running server keeps",
+                "{who} 以为租约仍有效，但运行中的服务器都没有保留它"
+            )
+        }
+        (_, Some((node, _)), ..) => told!("{} asks the servers for a lease", "{} 向服务器申请租约", mention(*node)),
+        (_, _, Some((name, count)), _) => {
+            let writes = if count == 1 { "write" } else { "writes" };
+            told!("{name} has refused {count} late {writes}", "{name} 已拒绝 {count} 次迟到的写入")
+        }
+        (.., Some(lease)) => {
             let who = mention(lease.client);
             told!("The lease of {who} has not ended at every server yet", "{who} 的租约尚未在所有服务器上结束")
         }

@@ -31,7 +31,7 @@ pub(super) fn picture(world: &World<FailureDetection>) -> Option<Picture> {
         lane.arrivals = Some((Some(node), watcher));
         lane.note = vec![Item::note(words("silent", "静默")), Item::Span(silence)];
         if peer.suspected {
-            let label = [Item::Node(watcher), Item::no(words("suspects it", "怀疑它"))];
+            let label = [Item::no(words("suspected", "被怀疑"))];
             lane.bars = vec![Interval::new(now, Time::NEVER, label).with(Emphasis::Alarm)];
         } else if let Some((.., due)) = world.timers(watcher).find(|(timer, ..)| *timer == Timer::Silence(node)) {
             let heard = Time(now.0.saturating_sub(clock.world_span(silence).0));
@@ -90,7 +90,7 @@ mod tests {
             [
                 "n2 has crashed, and n1 suspects it",
                 "n1: listens to the others",
-                "n2: silent 400 ms; n1 suspects it (from 405 ms)"
+                "n2: silent 400 ms; suspected (from 405 ms)"
             ]
         );
     }
