@@ -18,6 +18,7 @@ mod exercise_runner;
 mod failure;
 mod file_errors;
 mod finder;
+mod first_visit;
 mod frames;
 mod handle;
 mod hunt_state;

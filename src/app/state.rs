@@ -7,6 +7,7 @@ use super::drafts::Drafts;
 use super::editor_state::EditorState;
 use super::exercise_runner::ExerciseRunner;
 use super::finder::Finder;
+use super::first_visit;
 use super::hunt_state::HuntState;
 use super::lab::Lab;
 use super::lesson_end::LessonEnd;
@@ -144,7 +145,7 @@ impl State {
         self.lesson_end.follow(self.lesson.as_ref().map(|open| (&**open.lesson(), open.file.aids())));
         let direction = match &self.lesson {
             Some(lesson) => lesson.direction().clone(),
-            None if self.ui.welcome => Direction::without_figures(),
+            None if self.ui.welcome => first_visit::direction(self.lab.session()),
             None => Direction::default(),
         };
         self.lab.direct(direction, self.ui.language);

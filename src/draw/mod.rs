@@ -164,8 +164,7 @@ impl Now {
         }
         self.seen = seen;
         self.nodes = session.nodes();
-        self.mail = session.in_flight();
-        self.mail.retain(|mail| self.direction.shows_message(mail));
+        self.mail = self.direction.mail(session);
         for face in self.nodes.iter_mut().filter_map(|node| node.face.as_mut()) {
             face.headline = face.headline.filter(|_| self.direction.shows_figures());
             face.ring = face.ring.filter(|_| self.direction.shows_timers());

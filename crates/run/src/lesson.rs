@@ -99,6 +99,8 @@ pub struct Show {
     pub hides_figures: bool,
     /// Whether the bars of timers are left out.
     pub hides_timers: bool,
+    /// Whether messages that say nothing new are left out.
+    pub hides_heartbeats: bool,
     /// Whether the words for roles are left out.
     pub hides_roles: bool,
     /// What nodes are called.

@@ -82,8 +82,8 @@ fn shown(session: &dyn Session, direction: &Direction) -> Vec<String> {
     let names = session.names();
     let cards = (0..).zip(picture::cards(session)).filter(|(node, _)| direction.shows_node(NodeId(*node)));
     let mut texts: Vec<_> = cards.map(|(_, card)| card::Card::new(direction.rows(&card.rows)).text(names)).collect();
-    let mail = session.in_flight();
-    let is_shown = |id| mail.iter().any(|mail| mail.id == id && direction.shows_message(mail));
+    let mail = direction.mail(session);
+    let is_shown = |id| mail.iter().any(|mail| mail.id == id);
     texts.extend(picture::in_flight(session, &is_shown).iter().map(|(_, content)| content.text(names)));
     for request in picture::requests(session).into_iter().filter(|request| direction.shows_node(request.node)) {
         texts.push(request.asked.text(names));

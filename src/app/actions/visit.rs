@@ -5,12 +5,11 @@ use crate::app::handle::App;
 use crate::app::lab::Lab;
 use crate::app::programs::WantedRun;
 use crate::app::ui::{Dialog, Middle, Place, Shelf, Ui};
-use crate::app::{address, browser};
+use crate::app::{address, browser, first_visit};
 use crate::locale::{ErrorMessage, word};
 use netsplit_protocols::About;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::{catalogue, file, gallery};
-use netsplit_sim::{Span, Time};
 
 /// Whether somebody comes for the first time, and with no link.
 pub(crate) fn is_first() -> bool {
@@ -38,17 +37,10 @@ pub(crate) fn load_scenarios() {
 
 /// What the page begins with: a newcomer's run, the first run of the gallery, or whatever else there is to play.
 pub(crate) fn first_run() -> Option<Lab> {
-    let welcome = is_first().then(welcome_run).flatten();
+    let welcome = is_first().then(first_visit::run).flatten();
     let first = welcome.or_else(|| gallery::entries().find_map(|entry| run::begin(entry.scenario().ok()?).ok()));
     let bare = |about: &&About| Some(Lab::around(file::open(&format!("protocol = {:?}", about.name)).ok()?));
     first.or_else(|| catalogue::protocols().iter().find_map(bare))
-}
-
-/// A newcomer's run, at a moment when the servers have data and the leader has just sent them a write.
-fn welcome_run() -> Option<Lab> {
-    let mut lab = Lab::start(file::parse(include_str!("welcome.toml")).ok()?).ok()?;
-    lab.reach(Time::ZERO + Span::millis(672), u32::MAX);
-    Some(lab)
 }
 
 /// Opens what the address asks for, if that is not what is open.

@@ -168,8 +168,7 @@ fn sides(lab: &Lab) -> Option<String> {
 }
 
 fn mail(app: &App, lab: &Lab, language: Language) -> Html {
-    let mut mail = lab.session().in_flight();
-    mail.retain(|mail| lab.direction().shows_message(mail));
+    let mail = lab.direction().mail(lab.session());
     let now = lab.cursor().time;
     let count = mail.len().min(MOST_MAIL);
     let contents = Contents::of(lab, language).in_flight(&mail[..count]);

@@ -2,6 +2,7 @@
 //! is shown and what it is called, so that they agree.
 
 use super::{Aids, Bilingual, Show, filled, nodes};
+use crate::picture;
 use netsplit_run::{MailNow, Session};
 use netsplit_sim::NodeId;
 use netsplit_sim::card::{Item, Quorum, Row};
@@ -26,12 +27,6 @@ impl Direction {
         let hidden = all.filter(|node| !shown.is_empty() && !shown.contains(node)).collect();
         Direction { show: aids.show.clone(), hidden, has_caption: aids.caption.is_some() }
     }
-    /// Leaves out only the figures, for somebody who has not been told what they mean.
-    pub fn without_figures() -> Direction {
-        let mut direction = Direction::default();
-        direction.show.hides_figures = true;
-        direction
-    }
 
     /// Whether the step has a caption, so that the picture needs none of its own.
     pub fn has_caption(&self) -> bool {
@@ -49,9 +44,15 @@ impl Direction {
     pub fn shows_type(&self, name: &str) -> bool {
         allows(&self.show.messages, name)
     }
-    /// Whether a message is shown: its type and both its ends are.
-    pub fn shows_message(&self, mail: &MailNow) -> bool {
-        self.shows_type(mail.tag.name) && self.shows_node(mail.name.from) && self.shows_node(mail.name.to)
+    /// The messages in flight that are shown. A message is hidden with either of its ends.
+    pub fn mail(&self, session: &dyn Session) -> Vec<MailNow> {
+        let mut mail = session.in_flight();
+        mail.retain(|it| self.shows_type(it.tag.name) && self.shows_node(it.name.from) && self.shows_node(it.name.to));
+        if self.show.hides_heartbeats {
+            let contents = picture::in_flight(session, &|_| true);
+            mail.retain(|it| !contents.iter().any(|(id, content)| *id == it.id && content.is_heartbeat));
+        }
+        mail
     }
     /// Whether the rows with a label are shown.
     pub fn shows_row(&self, label: &Bilingual) -> bool {

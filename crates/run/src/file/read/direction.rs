@@ -32,6 +32,7 @@ impl Reader<'_> {
             nodes: fields.read("nodes", |value| self.shown_nodes(value))?.unwrap_or(usual.nodes),
             hides_figures: fields.read("figures", Value::bool)?.map_or(usual.hides_figures, |shown| !shown),
             hides_timers: fields.read("timers", Value::bool)?.map_or(usual.hides_timers, |shown| !shown),
+            hides_heartbeats: fields.read("heartbeats", Value::bool)?.map_or(usual.hides_heartbeats, |shown| !shown),
             hides_roles: fields.read("roles", Value::bool)?.map_or(usual.hides_roles, |shown| !shown),
             names: self.labels(fields.get("names"), usual.names)?,
             places: self.labels(fields.get("places"), usual.places)?,
