@@ -82,3 +82,11 @@ fn the_cure_of_stale_reads_works() {
         |place| Attempt::begin_with_aids(lesson.clone(), &aids, place).expect("it plays").1.violations().len();
     assert_eq!((violations(cure), violations(usize::MAX)), (1, 0));
 }
+
+#[test]
+fn places_are_sites_only_if_all_nodes_have_one() {
+    let (lesson, aids) = read("[[step]]\ntext = 'A'\nshow.places = { n1 = 'Paris', n2 = 'Tokyo', n3 = 'Paris' }");
+    let direction = Direction::of(&aids[0], &*lesson::begin(&lesson).expect("it plays"));
+    assert_eq!((direction.sites(3), direction.sites(4)), (Some(vec![0, 1, 0]), None));
+    assert_eq!(direction.place(&[0, 1, 2].map(NodeId)), Some(told!("Paris, Tokyo", "Paris、Tokyo")));
+}

@@ -66,7 +66,7 @@ pub struct ClusterView {
     scene: Option<Scene>,
     /// For each node, the site that it is at.
     sites: Vec<u16>,
-    /// Whether those are the scenario's, which are shown in every layout.
+    /// Whether those are a lesson's or the scenario's, which are shown in every layout.
     has_planned_sites: bool,
     /// For each node, its side of the partition; empty while there is none.
     partition: Vec<u16>,
@@ -141,7 +141,7 @@ impl ClusterView {
         }
     }
 
-    /// Reads everything anew if a lesson shows something else, and seats everyone anew if it shows other nodes.
+    /// Reads everything anew if a lesson shows something else, and seats everyone anew if it shows other nodes or places.
     fn follow_direction(&mut self, glance: &Glance) {
         let direction = glance.now.direction();
         if self.direction == *direction {
@@ -149,7 +149,9 @@ impl ClusterView {
         }
         let before = std::mem::replace(&mut self.direction, direction.clone());
         self.another_future();
-        if before.hidden() != direction.hidden() {
+        let nodes = self.nodes.len();
+        if before.hidden() != direction.hidden() || before.sites(nodes) != direction.sites(nodes) {
+            self.find_sites(glance.session);
             self.links = Links::of(glance.session, direction);
             self.seat(None);
         }

@@ -28,15 +28,8 @@ impl ClusterView {
         self.size = point(width, height).times(1.0 / self.scale);
         if self.nodes.len() != parts.len() || self.arrived.is_some() {
             self.nodes.resize(parts.len(), NodeBox::default());
-            (self.outside, self.sites) = places(session);
+            self.find_sites(session);
             self.symbols = symbols(session);
-            // The scenario's sites take the place of those that a protocol has of its own.
-            let plan = session.scenario().sites();
-            self.has_planned_sites = !plan.groups.is_empty();
-            if self.has_planned_sites {
-                let sites = plan.build();
-                self.sites = self.ids().map(|node| sites.site(node).unwrap_or(NO_SITE)).collect();
-            }
             self.links = Links::of(session, &self.direction);
             if self.planned.is_empty() {
                 self.planned = planned::of_scenario(session);
@@ -47,6 +40,20 @@ impl ClusterView {
             self.seat(None);
         }
         self.read = None;
+    }
+
+    /// Finds who sits beside the group, and who at which site. A lesson's places come before the scenario's sites, and those
+    /// before the sites that a protocol has of its own.
+    pub(super) fn find_sites(&mut self, session: &dyn Session) {
+        let (outside, own) = places(session);
+        let plan = session.scenario().sites();
+        let of_scenario = (!plan.groups.is_empty()).then(|| {
+            let sites = plan.build();
+            self.ids().map(|node| sites.site(node).unwrap_or(NO_SITE)).collect()
+        });
+        let planned = self.direction.sites(self.nodes.len()).or(of_scenario);
+        (self.outside, self.has_planned_sites) = (outside, planned.is_some());
+        self.sites = planned.unwrap_or(own);
     }
 
     /// Fits the texts into the boxes, and makes the boxes larger first if the data needs that. The `first` data moves the

@@ -58,6 +58,8 @@ impl Sides {
             let elsewhere = members().filter(|(_, rect)| !cells.iter().any(|cell| cell.contains(rect.middle)));
             let elsewhere: Vec<String> = elsewhere.map(|(node, _)| glance.names()[node.index()].clone()).collect();
             let place = glance.now.direction().place(&members().map(|(node, _)| *node).collect::<Vec<_>>());
+            // Places that are sites have frames with their names.
+            let place = place.filter(|_| glance.now.direction().sites(self.of.len()).is_none());
             let mut phrase = Phrase::default();
             for (text, look) in place.map(|it| (it, Look::Name)).into_iter().chain(self.standing(*side, data, glance)) {
                 phrase.append(Phrase::of(glance.lang.pick(text), look, false));

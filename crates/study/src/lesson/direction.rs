@@ -102,6 +102,15 @@ impl Direction {
         let name = |(id, own): (u16, &String)| self.name(NodeId(id)).map_or(own.as_str(), &pick).to_owned();
         (!self.show.names.is_empty()).then(|| (0..).zip(session.names()).map(name).collect())
     }
+    /// For each of so many nodes, a number for its place. Nothing unless all have a place.
+    pub fn sites(&self, nodes: usize) -> Option<Vec<u16>> {
+        let place = |node: usize| self.show.places.iter().find(|(at, _)| at.index() == node).map(|(_, name)| name);
+        let site = |node: usize| {
+            let own = place(node)?;
+            (0..nodes).position(|other| place(other) == Some(own)).map(|first| first as u16)
+        };
+        (0..nodes).map(site).collect()
+    }
     /// What the site or side with these nodes is called: the names of their places, each once.
     pub fn place(&self, members: &[NodeId]) -> Option<Bilingual> {
         let (mut en, mut zh) = (Vec::new(), Vec::new());

@@ -72,6 +72,8 @@ impl Seen {
         recording.watch(0..session.cursor().events, &mut |event, world| {
             if let Some(node) = trace.event(event).and_then(|row| row.somewhere()) {
                 self.rows.extend(picture::card(session, world, node).rows.into_iter().map(|row| row.label.en));
+                let arrows = world.arrows(None);
+                self.rows.extend(arrows.as_ref().and_then(|it| it.figure(node)).map(|row| row.label.en.clone()));
             }
             self.quorums.extend(world.quorums().iter().flat_map(quorum_words));
         });
