@@ -9,6 +9,7 @@ mod hostile;
 mod link;
 mod old_links;
 mod picture;
+mod ring_pictures;
 mod script;
 mod script_language;
 mod sites;

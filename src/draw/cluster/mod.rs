@@ -29,8 +29,8 @@ use lanes::Lane;
 use layout::{Demand, Detail};
 use links::Links;
 use messages::MessageLayer;
-use netsplit_protocols::{Arrows, HashRing};
-use netsplit_scenario::{Cursor, Recorded, Selection};
+use netsplit_protocols::Arrows;
+use netsplit_scenario::{Cursor, Selection};
 use netsplit_sim::card::Quorum;
 use netsplit_sim::{NodeId, Topology};
 use netsplit_study::lesson::internal::Direction;
@@ -74,8 +74,6 @@ pub struct ClusterView {
     planned: Vec<Vec<NodeId>>,
     /// The part of the picture that each site has to itself.
     grounds: Vec<(u16, Rect)>,
-    /// The circle that says which keys belong to which node.
-    ring: Option<HashRing>,
     /// For each node of a changed network, which one it was: those who stay go gently to their new seats.
     arrived: Option<Vec<Option<NodeId>>>,
     /// Where people dragged nodes to, as shares of width and height.
@@ -241,10 +239,6 @@ impl ClusterView {
         }
         let own = || picture::quorums(session).into_iter().filter(|it| self.direction.shows_quorum(it)).collect();
         let quorums: Vec<Quorum> = if self.picked.is_empty() { own() } else { self.picked.clone() };
-        self.ring = match session.recorded() {
-            Recorded::Run(recording) => recording.world().ring(),
-            Recorded::Log(_) => None,
-        };
         let sides = &session.network().sides;
         self.partition = if sides.windows(2).any(|pair| pair[0] != pair[1]) { sides.clone() } else { Vec::new() };
         self.seat_used_services(glance, first);

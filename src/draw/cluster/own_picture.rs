@@ -26,6 +26,7 @@ impl ClusterView {
             symbols: &self.symbols,
             nodes: glance.now.nodes(),
             summaries: (0..self.nodes.len()).map(summary).collect(),
+            selected: self.subject,
             lang: glance.lang,
             has_caption: !self.direction.has_caption(),
         };

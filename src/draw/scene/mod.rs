@@ -3,6 +3,7 @@
 
 mod grid;
 mod paint;
+mod ring;
 mod ruler;
 mod setting;
 mod shape;
@@ -16,6 +17,7 @@ use super::phrase::HEIGHT;
 use super::surface::Align;
 use netsplit_protocols::picture::{Body, Picture};
 use netsplit_sim::NodeId;
+use std::collections::BTreeMap;
 
 /// The room round everything, in pixels.
 const MARGIN: f64 = 12.0;
@@ -35,6 +37,8 @@ pub(crate) struct Scene {
     pub gutter: f64,
     /// Whether there is room for pills. Otherwise only the message that is pointed at gets one.
     pub has_pills: bool,
+    /// The bends of the links that follow a drawn curve, by sender and receiver.
+    pub bends: BTreeMap<(NodeId, NodeId), f64>,
 }
 
 /// Where a node is, and what it looks like.
@@ -60,6 +64,7 @@ impl Scene {
         match &picture.body {
             Body::Grid(grid) => grid::lay_out(grid, room, setting, &mut scene),
             Body::Ruler(ruler) => ruler::lay_out(ruler, room, setting, &mut scene),
+            Body::Ring(ring) => ring::lay_out(ring, room, setting, &mut scene),
             _ => {}
         }
         scene
@@ -100,6 +105,9 @@ impl Scene {
 
     /// The bend of the link from one node to another, to its right. Within a column it goes round the nodes between them.
     pub fn bend(&self, from: NodeId, to: NodeId) -> f64 {
+        if let Some(bend) = self.bends.get(&(from, to)) {
+            return *bend;
+        }
         let Some((from, to)) = self.rect(from).zip(self.rect(to)) else { return 0.0 };
         let way = to.middle.minus(from.middle);
         if way.x.abs() > 1.0 {

@@ -21,6 +21,8 @@ pub(crate) struct Setting<'a> {
     pub nodes: &'a [NodeNow],
     /// The row that says most about each node: for a client, its request or the answer.
     pub summaries: Vec<Option<&'a Row>>,
+    /// The node that is selected.
+    pub selected: Option<NodeId>,
     pub lang: Language,
     /// Whether the picture writes its own caption.
     pub has_caption: bool,

@@ -68,6 +68,10 @@ pub trait AnyRecording {
     fn arrows(&self, _subject: Option<NodeId>) -> Option<crate::Arrows> {
         None
     }
+    /// The protocol's own picture at the cursor, which may show the latest request.
+    fn picture(&self) -> Option<Picture> {
+        self.world().picture()
+    }
     /// The range from the latest checkpoint before `events` up to `events`. Replaying it needs no other events.
     fn stretch(&self, events: u32) -> Range<u32>;
     /// Prepares the first `events` events for replaying subsets of them.

@@ -3,7 +3,7 @@
 use crate::about::{About, Bugs, Words, words};
 use crate::arrows::Arrows;
 use crate::impossible::Impossible;
-use crate::picture::Picture;
+use crate::picture::{LatestRequest, Picture};
 use netsplit_consistency::Level;
 use netsplit_sim::card::{Content, Quorum};
 use netsplit_sim::{Monitor, Node, NodeId, Protocol, World};
@@ -87,7 +87,12 @@ pub trait Entry: Protocol {
         None
     }
 
-    /// The hash ring that assigns keys to nodes, if it has one.
+    /// The same once there has been a request, for a picture that shows the latest one.
+    fn picture_with_request(world: &World<Self>, _latest: &LatestRequest<Self>) -> Option<Picture> {
+        Self::picture(world)
+    }
+
+    /// The hash ring that assigns keys to nodes, if it has one. It is the picture of a protocol that has no other.
     fn ring(_world: &World<Self>) -> Option<HashRing> {
         None
     }

@@ -2,12 +2,13 @@
 
 mod given;
 mod grid;
+mod ring;
 mod ruler;
 
 pub(crate) use given::Given;
 
 use crate::mistake::Wrong;
-use netsplit_common::picture::{Body, Grid, Picture, PictureKind};
+use netsplit_common::picture::{Body, Grid, Picture, PictureKind, Ring};
 
 /// Something that `draw` can add to a picture.
 #[derive(Debug)]
@@ -26,6 +27,7 @@ fn blank(kind: PictureKind) -> Option<(Body, &'static [Mark])> {
     match kind {
         PictureKind::Grid => Some((Grid::default().into(), grid::MARKS)),
         PictureKind::Ruler => Some((ruler::blank().into(), ruler::MARKS)),
+        PictureKind::Ring => Some((Ring::default().into(), ring::MARKS)),
         _ => None,
     }
 }
@@ -54,6 +56,7 @@ pub(crate) fn draw(picture: &mut Picture, given: &Given) -> Result<(), Wrong> {
     match &mut picture.body {
         Body::Grid(body) => grid::draw(body, given),
         Body::Ruler(body) => ruler::draw(body, given),
+        Body::Ring(body) => ring::draw(body, given),
         _ => Ok(()),
     }
 }

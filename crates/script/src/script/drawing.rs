@@ -1,21 +1,23 @@
 //! Runs a script's `picture` block. It only looks, and runs outside the run's events, so it changes no hash.
 
+use super::observer::request_fields;
 use crate::machine::{Act, Host, Machine, State};
 use crate::node::{Deployment, list_of};
 use crate::picture::{self, Given};
 use crate::program::Known;
 use crate::{Script, Value, Wrong};
-use netsplit_common::picture::{Body, Picture};
+use netsplit_common::picture::{Body, LatestRequest, Picture};
+use netsplit_sim::trace::MessageRow;
 use netsplit_sim::{NodeId, Time, World, told};
 
 /// A picture has at most so many marks.
 const MOST_MARKS: usize = 2_000;
 
 /// The picture of this moment. After a mistake it has what was drawn before, and its caption names the mistake.
-pub(super) fn picture(world: &World<Script>) -> Option<Picture> {
+pub(super) fn picture(world: &World<Script>, latest: Option<&LatestRequest<Script>>) -> Option<Picture> {
     let deployment = &*world.ids().find_map(|node| world.view(node))?.deployment;
     let ((kind, handler), program) = (deployment.design.picture.as_ref()?, &deployment.design.program);
-    let mut drawing = Drawing { world, deployment, picture: picture::empty(*kind)?, marks: 0 };
+    let mut drawing = Drawing { world, deployment, latest, picture: picture::empty(*kind)?, marks: 0 };
     if let Body::Ruler(ruler) = &mut drawing.picture.body {
         ruler.now = world.now();
     }
@@ -28,6 +30,7 @@ pub(super) fn picture(world: &World<Script>) -> Option<Picture> {
 struct Drawing<'a> {
     world: &'a World<Script>,
     deployment: &'a Deployment,
+    latest: Option<&'a LatestRequest<'a, Script>>,
     picture: Picture,
     marks: usize,
 }
@@ -36,12 +39,30 @@ fn millis(time: Time) -> i64 {
     (time.0 / 1_000_000) as i64
 }
 
+/// The latest request, with the messages that it has set off.
+fn request(latest: &LatestRequest<Script>) -> Value {
+    let message = |row: &MessageRow| {
+        let fields = [
+            ("name", Value::text(row.tag.name)),
+            ("from", Value::Node(row.name.from)),
+            ("to", Value::Node(row.name.to)),
+        ];
+        Value::map(fields.into_iter().map(|(name, value)| (Value::text(name), value)).collect())
+    };
+    let mut fields = request_fields(latest.op, latest.node, latest.answer);
+    fields.insert(Value::text("messages"), Value::list(latest.messages().into_iter().map(message).collect()));
+    Value::map(fields)
+}
+
 /// Lists of nodes have the crashed ones too, so that these keep their places.
 impl Host for Drawing<'_> {
     fn known(&self, known: Known) -> Value {
         match known {
             Known::Nodes => list_of(self.world.ids()),
-            Known::Asked | Known::Answered => Value::list(Vec::new()),
+            Known::Asked => Value::list(self.latest.map(request).into_iter().collect()),
+            Known::Answered => {
+                Value::list(self.latest.filter(|it| it.answer.is_some()).map(request).into_iter().collect())
+            }
             Known::Calm | Known::Me | Known::Peers | Known::Request => Value::None,
         }
     }

@@ -31,7 +31,7 @@ use crate::node::{Deployed, Deployment};
 use crate::{Mistake, Value};
 use netsplit_common::about::{About, Bugs, words};
 use netsplit_common::any::AnyProtocol;
-use netsplit_common::picture::Picture;
+use netsplit_common::picture::{LatestRequest, Picture};
 use netsplit_common::{Cast, Entry, HashRing, Impossible};
 use netsplit_consistency::Level;
 use netsplit_sim::{Node, Seat, World};
@@ -140,7 +140,11 @@ impl Entry for Script {
     }
 
     fn picture(world: &World<Script>) -> Option<Picture> {
-        drawing::picture(world)
+        drawing::picture(world, None)
+    }
+
+    fn picture_with_request(world: &World<Script>, latest: &LatestRequest<Script>) -> Option<Picture> {
+        drawing::picture(world, Some(latest))
     }
 
     /// The running nodes, each where the variable that `ring` names says.

@@ -75,17 +75,23 @@ impl<'a, 's> Observer<'a, 's> {
     }
 
     fn operation(&self, operation: &Operation<Script>, answered: bool) -> Value {
-        let Request { name, given } = &operation.op;
-        let mut all: Map<Value, Value> = given.iter().map(|(name, value)| (Value::text(name), value.clone())).collect();
-        all.insert(Value::text("request"), Value::text(name));
-        all.insert(Value::text("node"), Value::Node(operation.node));
-        if let Some((.., answer)) = operation.answer.as_ref().filter(|_| answered) {
-            let refused = matches!(answer, Answer::Refused { .. } | Answer::Unsupported);
-            all.insert(Value::text("refused"), Value::Bool(refused));
-            all.insert(Value::text("answer"), said(answer));
-        }
-        Value::map(all)
+        let answer = operation.answer.as_ref().filter(|_| answered).map(|(.., answer)| answer);
+        Value::map(request_fields(&operation.op, operation.node, answer))
     }
+}
+
+/// A request as `asked` and `answered` list it.
+pub(super) fn request_fields(request: &Request, node: NodeId, answer: Option<&Answer>) -> Map<Value, Value> {
+    let Request { name, given } = request;
+    let mut all: Map<Value, Value> = given.iter().map(|(name, value)| (Value::text(name), value.clone())).collect();
+    all.insert(Value::text("request"), Value::text(name));
+    all.insert(Value::text("node"), Value::Node(node));
+    if let Some(answer) = answer {
+        let refused = matches!(answer, Answer::Refused { .. } | Answer::Unsupported);
+        all.insert(Value::text("refused"), Value::Bool(refused));
+        all.insert(Value::text("answer"), said(answer));
+    }
+    all
 }
 
 /// What `fail` says: a map `{en: ..., zh: ...}` has both languages, and any other value is the same in both.

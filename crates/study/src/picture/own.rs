@@ -58,7 +58,7 @@ pub fn symbols(session: &dyn Session) -> Vec<Symbol> {
 
 fn at_cursor(session: &dyn Session) -> Option<Picture> {
     let recording = recording(session)?;
-    let mut picture = recording.world().picture()?;
+    let mut picture = recording.picture()?;
     ruler_history::complete(&mut picture, recording, session);
     Some(picture)
 }

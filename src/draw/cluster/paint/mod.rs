@@ -8,7 +8,6 @@ mod figures;
 mod messages;
 mod network;
 mod outlines;
-mod ring;
 mod scene;
 mod sides;
 mod sites;
@@ -35,7 +34,6 @@ impl ClusterView {
         painter.areas();
         painter.links();
         painter.arrows();
-        painter.ring();
         painter.streams();
         painter.chosen_link();
         painter.marks();

@@ -3,7 +3,7 @@
 use super::begin::{Misunderstood, typed, typed_all};
 use super::shown::{ContentReader, Described, LastRequest, SeeSent, last_requests};
 use super::{AnyExcerpts, AnyRecording, AnyWorld, Invoked, MailNow, Seen};
-use crate::picture::Picture;
+use crate::picture::{LatestRequest, Picture};
 use crate::{Entry, HashRing};
 use netsplit_sim::card::{Card, Content, Item, Quorum, Row};
 use netsplit_sim::process::ErasedSerialize;
@@ -107,6 +107,14 @@ impl<P: Entry> AnyRecording for Recording<P, P::Monitor> {
         let found = self.history().operations().get(id.0 as usize);
         let answer = found.and_then(|found| P::answer(&found.op, &found.answer.as_ref()?.2));
         (found.and_then(|found| P::request(&found.op)), answer)
+    }
+    fn picture(&self) -> Option<Picture> {
+        let world = self.world();
+        let own = match LatestRequest::after(world.events(), self.history(), self.trace()) {
+            Some(latest) => P::picture_with_request(world, &latest),
+            None => P::picture(world),
+        };
+        own.or_else(|| P::ring(world).map(Picture::from))
     }
     fn stretch(&self, events: u32) -> Range<u32> {
         self.stretch(events)

@@ -18,10 +18,14 @@
 //! ```
 
 mod grid;
+mod latest;
+mod ring;
 mod ruler;
 mod snapshot;
 
 pub use grid::{Cell, Emphasis, Grid};
+pub use latest::LatestRequest;
+pub use ring::{ArcStyle, Ring, RingArc, RingArrow, RingKey, RingMember, RingSection, Tint};
 pub use ruler::{Gauge, Interval, Lane, Ruler, Stamp};
 pub use snapshot::Snapshot;
 
@@ -94,6 +98,8 @@ pub enum Body {
     Grid(Grid),
     /// A lane for each node, along a scale of time.
     Ruler(Ruler),
+    /// Nodes and keys on a circle.
+    Ring(Ring),
 }
 
 impl Picture {
@@ -111,6 +117,7 @@ impl Picture {
         match self.body {
             Body::Grid(_) => PictureKind::Grid,
             Body::Ruler(_) => PictureKind::Ruler,
+            Body::Ring(_) => PictureKind::Ring,
         }
     }
     /// The caption, with the nodes' names in place of their mentions. `names` are by id.
@@ -122,6 +129,7 @@ impl Picture {
         let body = match &self.body {
             Body::Grid(grid) => grid.text(names),
             Body::Ruler(ruler) => ruler.text(names),
+            Body::Ring(ring) => ring.text(names),
         };
         Some(self.caption(names)).filter(|caption| !caption.en.is_empty()).into_iter().chain(body).collect()
     }

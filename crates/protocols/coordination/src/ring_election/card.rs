@@ -17,7 +17,7 @@ pub(super) fn node(node: &RingNode, sent: impl Iterator<Item = (Token, NodeId)>)
     Card::new([Row::new(words("leader", "领导者"), leader), Row::new(words("passes on", "传递"), sent)]).with_requests()
 }
 
-fn token(token: Token) -> Item {
+pub(super) fn token(token: Token) -> Item {
     match token {
         Token::Election(id) => Value::new(id).settled(false).into(),
         Token::Elected(id) => Value::new(id).into(),

@@ -18,6 +18,7 @@ mod config;
 mod invariants;
 mod lines;
 mod node;
+mod picture;
 #[cfg(test)]
 mod tests;
 
@@ -30,6 +31,7 @@ pub use node::{Disk, RingNode, Token};
 pub use netsplit_common::shared::election::Op;
 
 use netsplit_common::about::{About, Bugs};
+use netsplit_common::picture::Picture;
 use netsplit_common::shared::election;
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Row};
@@ -148,6 +150,10 @@ impl netsplit_common::Entry for RingElection {
     fn processes(config: &Config, bugs: Bugs, cast: &Cast) -> Result<Vec<Rc<dyn Node<Self>>>, Impossible> {
         let settings = Arc::new(Settings::new(config, bugs, cast)?);
         cast.seats(Self::ABOUT, &settings, &[Seat::<Self, RingNode>::new])
+    }
+
+    fn picture(world: &World<Self>) -> Option<Picture> {
+        picture::picture(world)
     }
 
     fn measure(world: &World<Self>, _monitor: &Invariants) -> Vec<u64> {

@@ -381,7 +381,7 @@ fn node_name(node: NodeId) -> String {
     format!("n{}", node.0 + 1)
 }
 
-fn nodes(world: &World<ShardedKv>) -> impl Iterator<Item = (NodeId, &StoreNode)> {
+pub(super) fn nodes(world: &World<ShardedKv>) -> impl Iterator<Item = (NodeId, &StoreNode)> {
     world.ids().filter_map(|at| match world.view(at) {
         Some(View::Node(node)) => Some((at, node)),
         _ => None,

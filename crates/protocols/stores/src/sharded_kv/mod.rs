@@ -22,6 +22,7 @@ mod handover;
 mod invariants;
 mod lines;
 mod node;
+mod picture;
 mod read;
 mod ring;
 #[cfg(test)]
@@ -38,6 +39,7 @@ pub use ring::{Members, Ring};
 pub use netsplit_common::shared::kv::Text;
 
 use netsplit_common::about::{About, Bugs};
+use netsplit_common::picture::{LatestRequest, Picture};
 use netsplit_common::shared::kv;
 use netsplit_common::{Cast, HashRing, Impossible};
 use netsplit_consistency::Level;
@@ -333,6 +335,14 @@ impl netsplit_common::Entry for ShardedKv {
 
     fn measure(world: &World<ShardedKv>, monitor: &Invariants) -> Vec<u64> {
         vec![invariants::misplaced(world), monitor.moved()]
+    }
+
+    fn picture(world: &World<ShardedKv>) -> Option<Picture> {
+        picture::picture(world, None)
+    }
+
+    fn picture_with_request(world: &World<ShardedKv>, latest: &LatestRequest<ShardedKv>) -> Option<Picture> {
+        picture::picture(world, Some(latest.op))
     }
 
     fn ring(world: &World<ShardedKv>) -> Option<HashRing> {

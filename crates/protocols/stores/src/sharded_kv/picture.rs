@@ -1,0 +1,225 @@
+//! The picture of the sharded store: whose each arc is, where the keys are, and what has moved since the start. It shows the
+//! members as the node sees them that knows of most joins and leaves.
+
+use super::invariants::nodes;
+use super::{Bug, Members, Op, Ring, Settings, ShardedKv, Stored, Text, View};
+use crate::card::value;
+use netsplit_common::picture::{self, ArcStyle, Picture, Tint, mention};
+use netsplit_sim::card::{Item, Value};
+use netsplit_sim::digest::digest;
+use netsplit_sim::ordered::{Map, Set};
+use netsplit_sim::{Bilingual, NodeId, World, told};
+
+/// The positions of the circle.
+const SIZE: u64 = 1 << 16;
+/// So many keys are drawn.
+const MOST_KEYS: usize = 200;
+
+/// `asked` is the latest request.
+pub(super) fn picture(world: &World<ShardedKv>, asked: Option<&Op>) -> Option<Picture> {
+    let (_, best) = nodes(world).max_by_key(|(_, node)| node.disk().members.changes())?;
+    let (settings, members) = (best.settings(), &best.disk().members);
+    let founders = Members::founded_by(settings.founders());
+    let mut newest: Map<&Text, &Stored> = Map::new();
+    for (key, stored) in nodes(world).flat_map(|(_, node)| node.disk().store.iter()) {
+        let known = newest.entry(key).or_insert(stored);
+        if stored.version > known.version {
+            *known = stored;
+        }
+    }
+    let asked = if let Some(Op::Key(op)) = asked { Some(op.key()) } else { None };
+    let (now, before) = (best.ring(), Ring::of(&founders, settings));
+    let store = Store { world, settings, members, founders, now, before, newest, asked };
+    Some(Picture::new(store.ring()).captioned(store.caption()))
+}
+
+struct Store<'a> {
+    world: &'a World<ShardedKv>,
+    settings: &'a Settings,
+    members: &'a Members,
+    founders: Members,
+    now: Ring,
+    /// The ring of the founders.
+    before: Ring,
+    /// The newest version of each key that a running node has.
+    newest: Map<&'a Text, &'a Stored>,
+    /// The key of the latest request.
+    asked: Option<&'a Text>,
+}
+
+impl Store<'_> {
+    fn ring(&self) -> picture::Ring {
+        let mut ring = picture::Ring::new(SIZE);
+        ring.labels_messages = true;
+        let has_one_point = self.settings.config.points == 1 && !self.settings.broken(Bug::ModuloPlacement);
+        let everybody = has_one_point.then(|| Ring::of(&Members::founded_by(&self.settings.nodes), self.settings));
+        let places = everybody.map(|ring| points(&ring, self.members)).unwrap_or_default();
+        for node in &self.settings.nodes {
+            let place = places.iter().find(|(_, it)| it == node).map(|(place, _)| *place);
+            ring.add_member(*node, place).tint = if self.members.has(*node) { self.tint(*node) } else { Tint::Plain };
+        }
+        self.add_arcs(&mut ring);
+        for (key, stored) in self.newest.iter().take(MOST_KEYS) {
+            let name = value(Some(*key), stored.value.as_ref()).to_string();
+            let drawn = ring.add_key(self.position(key), Bilingual { zh: name.clone(), en: name });
+            drawn.detail = self.copies(key);
+            if self.has_moved(key) {
+                drawn.tint = Tint::Marked;
+            }
+            if self.asked == Some(*key) {
+                drawn.owners = self.now.owners(key);
+            }
+        }
+        ring
+    }
+
+    /// An arc is thick if it had another primary at the start.
+    fn add_arcs(&self, ring: &mut picture::Ring) {
+        let (now, before) = (points(&self.now, self.members), points(&self.before, &self.founders));
+        let owner = |points: &[(u64, NodeId)], end: u64| {
+            points.get(points.partition_point(|(point, _)| *point < end)).or(points.first()).map(|(_, node)| *node)
+        };
+        let ends: Set<u64> = now.iter().chain(&before).map(|(point, _)| *point).collect();
+        for (from, to) in ends.last().into_iter().chain(ends.iter()).zip(ends.iter()) {
+            let Some(node) = owner(&now, *to) else { continue };
+            let style = if owner(&before, *to) == Some(node) { ArcStyle::Share } else { ArcStyle::Thick };
+            ring.add_arc(*from, *to, self.tint(node), style);
+        }
+    }
+
+    /// With modulo placement, a key stands in the arc of its remainder.
+    fn position(&self, key: &str) -> u64 {
+        let (hash, count) = (digest(key), self.members.all().count().max(1) as u64);
+        if self.settings.broken(Bug::ModuloPlacement) {
+            (hash % count * SIZE + (hash >> 48)) / count
+        } else {
+            hash >> 48
+        }
+    }
+
+    /// The owners, dashed if they lack the newest version, and then in grey the others that still hold the key.
+    fn copies(&self, key: &Text) -> Vec<Item> {
+        let owners = self.now.owners(key);
+        let owner = |node: &NodeId| match self.has_newest(*node, key) {
+            Some(has) => Item::from(self.name(*node).settled(has)),
+            None => Item::no(Bilingual { en: self.settings.name(*node), zh: self.settings.name(*node) }),
+        };
+        let others = nodes(self.world).filter(|(at, node)| !owners.contains(at) && node.disk().store.contains_key(key));
+        owners.iter().map(owner).chain(others.map(|(at, _)| self.name(at).neutral().into())).collect()
+    }
+
+    /// Nothing if the node is down.
+    fn has_newest(&self, node: NodeId, key: &Text) -> Option<bool> {
+        let Some(View::Node(node)) = self.world.view(node) else { return None };
+        Some(node.disk().store.get(key) == self.newest.get(key).copied())
+    }
+    fn has_moved(&self, key: &str) -> bool {
+        let owners = self.now.owners(key);
+        !self.now.gains(&self.before, key).is_empty() || owners.len() != self.before.owners(key).len()
+    }
+    fn name(&self, node: NodeId) -> Value {
+        Value::new(self.settings.name(node))
+    }
+    fn tint(&self, node: NodeId) -> Tint {
+        Tint::Value(self.name(node))
+    }
+
+    fn caption(&self) -> Bilingual {
+        let keys = || self.newest.keys().copied();
+        let all = self.newest.len();
+        if let Some(change) = self.change() {
+            let moved = keys().filter(|key| self.has_moved(key)).count();
+            let lacking = |key: &Text| self.now.owners(key).iter().any(|at| self.has_newest(*at, key) == Some(false));
+            return match keys().filter(|key| lacking(key)).count() {
+                0 => told!(
+                    [change],
+                    "{change}: {moved} of {all} keys change owners",
+                    "{change}：{all} 个键中有 {moved} 个更换拥有者"
+                ),
+                left => told!(
+                    [change],
+                    "{change}: {left} of {all} keys lack a copy",
+                    "{change}：{all} 个键中有 {left} 个缺少副本"
+                ),
+            };
+        }
+        if let Some(down) = self.members.all().find(|node| self.world.view(*node).is_none()) {
+            let (name, owned) = (mention(down), keys().filter(|key| self.now.owners(key).contains(&down)).count());
+            return told!(
+                "{name} is down, and owns {owned} of {all} keys",
+                "{name} 已停机，它拥有 {all} 个键中的 {owned} 个"
+            );
+        }
+        let Some(key) = self.asked.filter(|key| self.newest.contains_key(key)) else {
+            return told!("A key belongs to the nodes whose arcs come next", "键属于其后各段弧所对应的节点");
+        };
+        let owners = self.now.owners(key);
+        let names = |nodes: &[NodeId]| Bilingual::list(&nodes.iter().map(|node| mention(*node)).collect::<Vec<_>>());
+        let (count, having) =
+            (owners.len(), owners.iter().filter(|at| self.has_newest(**at, key) == Some(true)).count());
+        let owners = names(&owners);
+        match having == count {
+            true => told!([owners], "The hash of {key} puts it on {owners}", "{key} 的哈希值把它放在 {owners} 上"),
+            false => told!(
+                "{having} of the {count} owners of {key} have this value",
+                "{key} 的 {count} 个拥有者中有 {having} 个持有此值"
+            ),
+        }
+    }
+
+    /// Who has joined or left since the start.
+    fn change(&self) -> Option<Bilingual> {
+        let changed = |node: &&NodeId| self.members.has(**node) != self.founders.has(**node);
+        let changed: Vec<NodeId> = self.settings.nodes.iter().filter(changed).copied().collect();
+        let (name, count) = (mention(*changed.first()?), changed.len());
+        Some(match (count, self.members.has(changed[0])) {
+            (1, true) => told!("{name} has joined", "{name} 已加入"),
+            (1, false) => told!("{name} has left", "{name} 已离开"),
+            _ => told!("{count} nodes have joined or left", "{count} 个节点已加入或离开"),
+        })
+    }
+}
+
+/// The ends of the arcs, in ascending order. With modulo placement each member has one arc, all of the same length.
+fn points(ring: &Ring, members: &Members) -> Vec<(u64, NodeId)> {
+    let Some(drawn) = ring.drawn(std::iter::empty()) else {
+        let count = members.all().count() as u64;
+        return (1..).zip(members.all()).map(|(nth, node): (u64, NodeId)| (nth * SIZE / count - 1, node)).collect();
+    };
+    drawn.nodes.into_iter().map(|(point, node)| (u64::from(point), node)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::{Config, Whole};
+    use super::*;
+    use netsplit_common::picture::Body;
+    use netsplit_common::shared::kv;
+    use netsplit_lab::{Plan, n};
+
+    #[test]
+    fn the_keys_on_the_thick_arcs_move_to_a_node_that_joins() {
+        let mut lab =
+            Plan::<ShardedKv>::of(&[3, 1]).config(Config { spares: 1, replicas: 1, ..Config::default() }).start();
+        let keys = ["a", "b", "c", "d", "e", "f", "g", "h"];
+        for key in keys {
+            lab.ask(n(4), Op::Key(kv::Op::Put { key: key.into(), value: "1".into() })).run(200);
+        }
+        lab.ask(n(3), Op::Whole(Whole::Join {})).run(1_000);
+        let holder = |key: &str| {
+            let holds = |at: &NodeId| matches!(lab.view(*at), View::Node(node) if node.disk().store.contains_key(key));
+            (1..=3).map(n).find(holds).expect("somebody holds it")
+        };
+        let moved = keys.iter().filter(|key| holder(key) == n(3)).count();
+        let mut expected = vec![format!("n3 has joined: {moved} of 8 keys change owners")];
+        expected.extend(keys.map(|key| format!("{key}=1: n{}", holder(key).0 + 1)));
+        assert!(moved > 0);
+        assert_eq!(lab.picture(), expected);
+
+        let Some(Body::Ring(ring)) = picture(lab.world(), None).map(|it| it.body) else { panic!("it is a ring") };
+        for (key, drawn) in keys.into_iter().zip(&ring.keys) {
+            let arc = ring.arcs.iter().find(|arc| (drawn.position + SIZE - arc.from - 1) % SIZE < arc.length);
+            assert_eq!(arc.expect("arcs cover the circle").style == ArcStyle::Thick, holder(key) == n(3), "{key}");
+        }
+    }
+}
