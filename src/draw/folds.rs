@@ -11,14 +11,18 @@ const LONG: f64 = 1.0 / 3.0;
 const REST: f64 = 14.0;
 /// Less than this is never left unfolded, in nanoseconds.
 const LEAST: f64 = 1_000.0;
-/// Folding is worth its breaks if it shows the rest so many times as large...
-const GAIN: f64 = 6.0;
-/// ...or so many times, if events are crowded without it.
+/// Any number of breaks is worth it if the rest is then shown so many times as large.
+const GREAT_GAIN: f64 = 12.0;
+/// Otherwise there is one break at most for so many pixels...
+const BREAK_ROOM: f64 = 200.0;
+/// ...and the rest must be shown so many times as large...
+const GAIN: f64 = 4.0;
+/// ...or so many times, if events are crowded without folds.
 const CROWDED_GAIN: f64 = 1.5;
 /// Events are crowded if each has less than this, in pixels.
 const CROWDED: f64 = 14.0;
 
-/// A stretch of time without events, and without messages in flight.
+/// A stretch of time without events, and without a message of the usual latency in flight.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Idle {
     pub from: Time,
@@ -41,21 +45,19 @@ pub struct Folds {
 }
 
 impl Folds {
-    /// The folds that make a run readable at `room` pixels for each event. `idle` has its longest idle stretches, the longest
-    /// first. It is busy until `end`, and idle from there to `now`.
-    pub fn choose(idle: &[Idle], end: Time, now: Time, room: f64) -> Folds {
-        let whole = end.0 as f64;
+    /// The folds that make a run of so many `events` readable on `width` pixels. `idle` has its longest idle stretches, the
+    /// longest first. It is busy until `end`, and idle from there to `now`.
+    pub fn choose(idle: &[Idle], end: Time, now: Time, events: u32, width: f64) -> Folds {
+        let (whole, room) = (end.0 as f64, width / f64::from(events.max(1)));
         let (mut count, mut rest, mut left) = (0, whole, whole);
-        for (nth, stretch) in idle.iter().enumerate() {
+        for (folded, stretch) in (1_usize..).zip(idle) {
             left -= stretch.length().0 as f64;
-            if left >= LEAST && stretch.length().0 as f64 >= LONG * left {
-                (count, rest) = (nth + 1, left);
+            let gain = whole / left.max(LEAST);
+            let usual = if room / gain < CROWDED { CROWDED_GAIN } else { GAIN };
+            let wanted = if folded as f64 * BREAK_ROOM > width { GREAT_GAIN } else { usual };
+            if left >= LEAST && stretch.length().0 as f64 >= LONG * left && gain >= wanted {
+                (count, rest) = (folded, left);
             }
-        }
-        let gain = whole / rest.max(1.0);
-        let wanted = if room / gain < CROWDED { CROWDED_GAIN } else { GAIN };
-        if gain < wanted {
-            (count, rest) = (0, whole);
         }
         let length = rest.max(LEAST) / (REST + count as f64 / 2.0);
         let mut folds = Folds { all: Vec::new(), length };
@@ -170,7 +172,7 @@ mod tests {
     }
     /// 23 ms of work, ten idle seconds, and 7 ms more.
     fn story() -> Folds {
-        Folds::choose(&[idle(23, 10_023), idle(5, 6)], Time(10_030 * MS), Time(10_030 * MS), 30.0)
+        Folds::choose(&[idle(23, 10_023), idle(5, 6)], Time(10_030 * MS), Time(10_030 * MS), 30, 900.0)
     }
 
     #[test]
@@ -183,7 +185,7 @@ mod tests {
 
     #[test]
     fn places_grow_with_time_and_lead_back_to_it() {
-        let folds = Folds::choose(&[idle(500, 9_000), idle(10, 490)], Time(9_010 * MS), Time(20_000 * MS), 30.0);
+        let folds = Folds::choose(&[idle(500, 9_000), idle(10, 490)], Time(9_010 * MS), Time(20_000 * MS), 30, 900.0);
         assert_eq!(folds.stretches().collect::<Vec<_>>(), [idle(10, 490), idle(500, 9_000), idle(9_010, 20_000)]);
         let times: Vec<f64> = (-10..21_000).map(|ms| f64::from(ms) * 1e6).collect();
         assert!(times.windows(2).all(|pair| folds.place(pair[0]) < folds.place(pair[1])));
@@ -193,8 +195,9 @@ mod tests {
 
     #[test]
     fn a_run_that_can_be_read_has_no_breaks() {
-        let choose = |room| Folds::choose(&[idle(100, 200), idle(0, 50)], Time(200 * MS), Time(200 * MS), room);
-        assert_eq!((choose(90.0).stretches().count(), choose(20.0).stretches().count()), (0, 2));
+        let choose =
+            |events| Folds::choose(&[idle(100, 200), idle(0, 40)], Time(200 * MS), Time(200 * MS), events, 800.0);
+        assert_eq!((choose(9).stretches().count(), choose(40).stretches().count()), (0, 2));
     }
 
     #[test]

@@ -340,7 +340,10 @@ impl Stage {
                 let plain = state.compared.is_some().then(Showing::default);
                 let showing = plain.unwrap_or_else(|| lab.showing.directed(lab.direction(), self.spacetime.kinds()));
                 self.spacetime.show(&showing, glance.session);
-                self.spacetime.frame(&glance)
+                let is_moving = self.spacetime.frame(&glance);
+                // The time line shows its range.
+                self.stale |= is_moving;
+                is_moving
             }
             Board::Operations => self.operations.frame(&glance),
             Board::Timeline => {

@@ -3,12 +3,14 @@
 use crate::draw::folds::Idle;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::{Progress, Session};
-use netsplit_sim::{Fork, Time, Trace};
+use netsplit_sim::{Fork, Span, Time, Trace};
 
 /// A run of at most so many events is short: the diagram shows it whole.
 pub const SHORT: u32 = 140;
 /// So many of the longest idle stretches are kept, so no axis has more folds.
 const MOST_IDLE: usize = 24;
+/// A message keeps the run busy for at most so many times the mean latency. One that is held back can cross a fold.
+const SLOW: u64 = 2;
 
 /// A summary of the first events of a trace.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -21,6 +23,8 @@ pub struct Activity {
     pub lamport: u32,
     /// The longest idle stretches, the longest first.
     pub idle: Vec<Idle>,
+    /// How many messages were sent, and for how long they kept the run busy together, in nanoseconds.
+    messages: (u64, u64),
 }
 
 impl Activity {
@@ -33,7 +37,16 @@ impl Activity {
                 self.idle.insert(self.idle.partition_point(|it| it.length() >= stretch.length()), stretch);
                 self.idle.truncate(MOST_IDLE);
             }
-            self.end = trace.sent_by(id).map(|(_, message)| message.ends).fold(self.end.max(row.at), Time::max);
+            self.end = self.end.max(row.at);
+            for (_, message) in trace.sent_by(id) {
+                let (count, sum) = self.messages;
+                let longest = sum.checked_div(count).map_or(u64::MAX, |mean| mean.saturating_mul(SLOW));
+                let latency = message.ends.since(row.at).0.min(longest);
+                self.end = self.end.max(row.at + Span(latency));
+                if latency > 0 {
+                    self.messages = (count + 1, sum.saturating_add(latency));
+                }
+            }
             self.lamport = self.lamport.max(row.lamport);
         }
         self.events = trace.len();
@@ -47,6 +60,8 @@ pub struct Forecast {
     pub activity: Activity,
     /// Whether the run is short, and `activity` is all of it.
     pub is_short: bool,
+    /// Whether it ends early at a violation, where playing stops.
+    pub stops_early: bool,
 }
 
 impl Forecast {
@@ -59,17 +74,22 @@ impl Forecast {
         // A copy knows nothing of interventions after the cursor.
         let is_behind = session.interventions().last().is_some_and(|it| it.when.at > session.cursor().time);
         let capabilities = Capabilities::of(session.scenario());
-        let is_known = !capabilities.can_replay || is_behind || session.recorded_until() >= horizon;
+        let is_known =
+            is_violated(session) || !capabilities.can_replay || is_behind || session.recorded_until() >= horizon;
         let can_copy = !is_known && !capabilities.needs_runtime;
         let mut copy = if can_copy { session.fork(Fork::default()) } else { None };
         let is_over = is_known || copy.as_mut().is_some_and(|copy| plays_to(&mut **copy, horizon));
         let mut activity = Activity::default();
         activity.read(copy.as_ref().map_or(session.trace(), |copy| copy.trace()));
-        if !is_known {
-            activity.end = activity.end.min(horizon);
-        }
-        Forecast { activity, is_short: is_over }
+        activity.end = activity.end.min(horizon.max(session.recorded_until()));
+        let stops_early = copy.as_ref().map_or(is_violated(session), |copy| is_violated(&**copy));
+        Forecast { activity, is_short: is_over, stops_early }
     }
+}
+
+/// Whether the last recorded event violates an invariant.
+fn is_violated(session: &dyn Session) -> bool {
+    session.violations().iter().any(|violation| violation.event.0 + 1 == session.trace().len())
 }
 
 /// The end of the scenario. An intervention after it gets as much time again.
@@ -79,13 +99,13 @@ pub fn horizon(session: &dyn Session) -> Time {
     late.map_or(end, |at| at + end.since(Time::ZERO))
 }
 
-/// Whether the run gets to a time within [`SHORT`] events.
+/// Whether the run gets to a time, or to a violation, within [`SHORT`] events.
 fn plays_to(session: &mut dyn Session, time: Time) -> bool {
     while session.trace().len() <= SHORT {
         match session.advance(time, SHORT + 1 - session.trace().len()) {
-            Progress::Reached => return session.trace().len() <= SHORT,
+            Progress::Reached | Progress::Violated => return session.trace().len() <= SHORT,
             Progress::Full => return false,
-            Progress::Paused | Progress::Violated => {}
+            Progress::Paused => {}
         }
     }
     false

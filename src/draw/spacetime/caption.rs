@@ -75,11 +75,20 @@ impl SpaceTimeView {
         });
     }
 
+    /// How many entries the clocks in view have, if the protocol keeps any.
+    pub(super) fn entries(&self) -> Option<usize> {
+        self.rows
+            .dots
+            .iter()
+            .filter_map(|dot| self.readings.stamp(dot.id))
+            .map(|it| it.entries)
+            .find(|count| *count > 0)
+    }
+
     /// The lines of the caption, unless two events are compared. Each is at most `room` pixels wide.
     pub(super) fn caption(&self, glance: &Glance, room: f64) -> Vec<Phrase> {
         let Some(snapshot) = &self.snapshots.latest else {
-            let entries = self.rows.dots.iter().find_map(|dot| self.readings.stamp(dot.id)).map(|it| it.entries);
-            let legend = entries.filter(|count| *count > 0).map(|count| if count == 1 { LAMPORT } else { VECTOR });
+            let legend = self.entries().map(|count| if count == 1 { LAMPORT } else { VECTOR });
             return Vec::from_iter(legend.map(|it| Phrase::of(glance.lang.of(it).to_owned(), Look::Note, false)));
         };
         let setter = Typesetter { names: glance.names(), lang: glance.lang };

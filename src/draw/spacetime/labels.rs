@@ -9,7 +9,7 @@ use crate::draw::metrics::Font;
 use crate::draw::phrase::{HEIGHT, Look, Phrase, name_beside};
 use netsplit_scenario::Selection;
 use netsplit_scenario::internal::Capabilities;
-use netsplit_sim::{EventId, MsgId};
+use netsplit_sim::{EventId, MsgId, Shape};
 use netsplit_text::internal::SharedSort;
 
 /// With more events or messages than this in view, nothing is labelled.
@@ -26,8 +26,10 @@ const AWAY: f64 = 6.0;
 const LARGE_AWAY: f64 = 12.0;
 /// The height of the names above the entries of a vector.
 pub const NAMES: f64 = 14.0;
-/// With more events than this in view, the entries of a vector have their names only if it is selected.
-const NAMED: usize = 40;
+/// With less of the axis than this for each event, only the first vector of a lane has names, and messages repeat no stamps.
+const ROOM: f64 = 32.0;
+/// The height of the line that says how long folds are.
+const FOLD_LENGTHS: f64 = 18.0;
 /// In lower lanes, a stamp above or below its event would seem to belong to the next lane.
 const ROOMY_LANE: f64 = 34.0;
 
@@ -138,7 +140,10 @@ impl SpaceTimeView {
         let is_logical = !Capabilities::of(glance.session.scenario()).has_physical_time;
         let shows_all = is_logical && dots.len() <= STAMPED && trace.len() <= SWEPT && !self.playing;
         let in_view = dots.iter().map(|dot| dot.id).filter(|_| shows_all);
-        let unstamped = in_view.chain(chosen.iter().copied()).filter(|event| self.readings.stamp(*event).is_none());
+        let is_asked = |_: &EventId| !self.is_large || is_logical;
+        let unstamped = in_view
+            .chain(chosen.iter().copied().filter(is_asked))
+            .filter(|event| self.readings.stamp(*event).is_none());
         self.readings.read_vectors(glance, &unstamped.collect::<Vec<_>>());
         self.labels = self.placed(glance, &chosen, is_sparse);
         has_read
@@ -155,18 +160,24 @@ impl SpaceTimeView {
             let places = stamp(*event).zip(field.place(*event)).map(|(stamp, at)| beside(stamp, at, true));
             wanted.extend(places.map(|places| (Rank::Selected, Subject::Event(*event), places)));
         }
+        let (is_roomy, is_busy) = (self.size.x >= ROOM * self.rows.dots.len() as f64, self.is_busy());
         // A dot that stands for several events has no one stamp.
         for dot in self.rows.dots.iter().filter(|dot| is_sparse && dot.count == 1 && !chosen.contains(&dot.id)) {
             let Some(stamp) = stamp(dot.id) else { continue };
             let rank = if stamp.is_news { Rank::ChangedStamp } else { Rank::UnchangedStamp };
-            wanted.push((rank, Subject::Event(dot.id), beside(stamp, dot.at, self.rows.dots.len() <= NAMED)));
+            let is_first = || self.rows.dots.iter().find(|it| it.at.y == dot.at.y).is_some_and(|it| it.id == dot.id);
+            let mut places = beside(stamp, dot.at, is_roomy || is_first());
+            // Among many arrows, changes are easier to follow if they all stand above their lanes.
+            places.retain(|place| place.covers_arrows || stamp.entries > 0 || !is_busy);
+            wanted.push((rank, Subject::Event(dot.id), places));
         }
         for bar in self.requests.bars.iter().filter(|_| is_sparse) {
             let middle = point((bar.from.x.max(self.gutter) + bar.to.x.min(self.size.x)) / 2.0, bar.from.y);
             let places = bar.phrases.iter().flat_map(|phrase| self.around(phrase, middle, false));
             wanted.push((Rank::Request, Subject::Request(bar.event), places.filter(|it| it.covers_arrows).collect()));
         }
-        let messages = if is_sparse { self.messages(glance) } else { Vec::new() };
+        let has_room = is_roomy || !self.is_large || self.entries().is_none_or(|count| count == 1);
+        let messages = if is_sparse && has_room { self.messages(glance) } else { Vec::new() };
         for (rank, flight, phrases) in &messages {
             let mut places = Vec::new();
             for (nth, phrase) in phrases.iter().enumerate() {
@@ -198,19 +209,31 @@ impl SpaceTimeView {
         labels
     }
 
+    /// Whether the large diagram has too many messages to label each.
+    pub(super) fn is_busy(&self) -> bool {
+        self.is_large && self.rows.flights.len() > QUIET
+    }
+
     /// The messages to be labelled, each with its name and content, and with its content alone. A broadcast has one label,
-    /// on its longest arrow.
+    /// on its longest arrow. In a busy figure the lanes show what came of a message, so a yes and a repetition have none.
     fn messages(&self, glance: &Glance) -> Vec<(Rank, &Flight, Vec<Phrase>)> {
         let flights = &self.rows.flights;
         let row = |flight: &Flight| glance.session.trace().message(flight.id);
         let said = |flight: &Flight| {
             Some((row(flight)?.cause, row(flight)?.tag.name, &self.readings.content(flight.id)?.phrase))
         };
-        let mut messages = Vec::new();
+        let (mut messages, mut told) = (Vec::new(), Vec::new());
         for copies in flights.chunk_by(|one, other| said(one) == said(other)) {
             let longest = copies.iter().max_by(|a, b| a.from.distance(a.to).total_cmp(&b.from.distance(b.to)));
             let Some(flight) = longest else { continue };
             let Some((row, carried)) = row(flight).zip(self.readings.content(flight.id)) else { continue };
+            if self.is_busy() && carried.agrees != Some(false) {
+                let words = (row.name.from, row.tag.name, &carried.phrase);
+                if flight.shape == Shape::Reply || told.contains(&words) {
+                    continue;
+                }
+                told.push(words);
+            }
             if !carried.is_heartbeat || (flights.len() <= QUIET && !self.is_large) {
                 let has_data = carried.has_data();
                 let rank = if has_data { Rank::Data } else { Rank::Message };
@@ -282,7 +305,9 @@ impl SpaceTimeView {
 
     /// Whether a place is in the picture, and covers no event and no arrow that it must not.
     fn is_clear(&self, place: &Place, covers_events: bool) -> bool {
-        let field = Area { least: self.turned(point(self.gutter, self.lanes.top)), most: self.turned(self.size) };
+        let is_folded = self.is_large && self.folds.stretches().next().is_some();
+        let size = self.size.minus(point(0.0, if is_folded { FOLD_LENGTHS } else { 0.0 }));
+        let field = Area { least: self.turned(point(self.gutter, self.lanes.top)), most: self.turned(size) };
         let area = |beside, above| Area::of(place.at, place.phrase.width, beside, above).named(place.has_names);
         let (area, around) = (area(1.0, 0.0), area(4.0, 3.0));
         let crosses = |flight: &Flight| area.is_crossed(self.turned(flight.from), self.turned(flight.to));

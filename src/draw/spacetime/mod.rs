@@ -248,7 +248,9 @@ impl SpaceTimeView {
         let trace = session.trace();
         self.way.find(glance);
         self.find_pair(glance);
-        let lit = Cone::wanted(glance, self.playing).filter(|_| self.pair.is_none());
+        // A violation selects its event. A figure that is not about clocks is not veiled for that.
+        let is_wanted = !self.is_large || self.entries().is_some() || matches!(glance.hover, Some(Thing::Event(_)));
+        let lit = Cone::wanted(glance, self.playing).filter(|_| is_wanted && self.pair.is_none());
         self.cone = lit.map(|event| Cone::of(event, trace, self.cone.take()));
         self.crossing.find(glance);
         gliding || has_read

@@ -14,7 +14,7 @@ use netsplit_sim::{EventId, Time};
 /// How wide the columns of a logical axis are at first, in pixels.
 const TICKS: f64 = 22.0;
 /// In the large diagram, an event of a long run has at first about so many pixels of the axis...
-const ROOM: f64 = 22.0;
+const ROOM: f64 = 13.0;
 /// ...unless less than so many seconds of watching would be in view.
 const LEAST_WATCHED: f64 = 1.5;
 /// The room beside a whole run, in pixels: half a stamp...
@@ -98,7 +98,8 @@ impl SpaceTimeView {
         let is_first = self.fit.basis.is_none() && self.fit.forecast == Forecast::default();
         let is_recorded = session.recorded_until() >= horizon(session);
         let basis = Some((done.len(), done.last().map(|it| it.when.at), is_recorded));
-        if self.fit.basis != basis {
+        let goes_on = self.fit.forecast.stops_early && session.trace().len() > self.fit.forecast.activity.events;
+        if self.fit.basis != basis || goes_on {
             (self.fit.basis, self.fit.forecast) = (basis, Forecast::of(session));
         }
         self.fit.forecast.is_short &= session.trace().len() <= self.fit.forecast.activity.events;
@@ -126,7 +127,7 @@ impl SpaceTimeView {
         let end = if end == Time::ZERO { Time(session.scenario().pace.0) } else { end };
         let last = match self.showing.axis {
             Axis::Physical => {
-                self.folds = Folds::choose(&activity.idle, end, now, width / f64::from(activity.events.max(1)));
+                self.folds = Folds::choose(&activity.idle, end, now, activity.events, width);
                 let with_tail = self.folds.place(end.0 as f64) + self.folds.length();
                 if self.fit.is_whole() { with_tail } else { self.folds.place(now.max(end).0 as f64) }
             }

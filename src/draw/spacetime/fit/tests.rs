@@ -95,6 +95,17 @@ fn a_fold_opens_when_something_happens_in_it() {
 }
 
 #[test]
+fn a_run_fills_the_width_up_to_its_violation_and_stays_whole_when_it_goes_on() {
+    let (mut session, mut view) = start("abd/no-write-back");
+    view.frame(&glance(&*session, &look(&*session), 0.0));
+    assert_eq!(session.advance(Time(500 * MS), 1_000), netsplit_scenario::Progress::Violated);
+    view.frame(&glance(&*session, &look(&*session), 0.0));
+    assert!(view.x_of(session.cursor().time) > 600.0, "a message that is held back takes no room");
+    play(&mut *session, &mut view, 500);
+    assert!(view.fit.is_whole() && view.visible().1 >= Time(500 * MS));
+}
+
+#[test]
 fn the_cut_of_a_snapshot_is_crossed_by_the_money_that_it_counts() {
     let (mut session, mut view) = start("chandy-lamport/on-its-way");
     play(&mut *session, &mut view, 400);

@@ -53,7 +53,7 @@ impl Painter<'_> {
             let has_value = self.view.readings.content(flight.id).is_some_and(|it| it.has_data());
             has_value && trace.message(flight.id).is_some_and(|row| snapshots.is_crossed_by(row))
         };
-        self.flight_lines(self.view.rows.flights.iter().filter(in_transit), ink, 2.5);
+        self.flight_lines(self.view.rows.flights.iter().filter(in_transit), &self.palette.text, 3.0);
         let (at, font) = (self.view.turned(point(first.x + 6.0, first.y - reach + 7.0)), &self.palette.fonts.name);
         let name = self.glance.lang.of(CUT);
         self.surface.upright(|| self.surface.haloed(name, at.x, at.y, font, ink, &self.palette.surface));

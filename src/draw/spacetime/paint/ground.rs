@@ -11,7 +11,7 @@ use crate::draw::spacetime::history::Stretch;
 use crate::draw::spacetime::rows::COLUMN;
 use crate::draw::surface::Align;
 use netsplit_scenario::Selection;
-use netsplit_sim::{Condition, NodeId, Time};
+use netsplit_sim::{Condition, NodeId, Span, Time};
 
 /// Words fill no more of the column that they head than this leaves, in pixels.
 const BESIDE: f64 = 26.0;
@@ -207,7 +207,12 @@ impl Painter<'_> {
     pub(super) fn veil(&self) {
         let session = self.glance.session;
         if self.view.showing.axis == Axis::Physical {
-            return self.ruler().veil(self.view.folded(self.view.cursor), self.view.folded(session.recorded_until()));
+            // The dot at the cursor is not cut in half.
+            let beyond = if self.view.is_large { self.dot_size() * self.view.window.scale.per_pixel } else { 0.0 };
+            return self.ruler().veil(
+                self.view.folded(self.view.cursor) + Span(beyond as u64),
+                self.view.folded(session.recorded_until()),
+            );
         }
         if self.view.done < session.trace().len() {
             self.surface.context().begin_path();

@@ -31,10 +31,10 @@ impl SpaceTimeView {
             painter.lanes();
             painter.requests();
             painter.breaks();
-            painter.snapshot();
             painter.density();
             painter.bridges();
             painter.flights();
+            painter.snapshot();
             painter.dots();
             painter.contrast();
             painter.chosen();

@@ -39,14 +39,16 @@ impl Painter<'_> {
         let headed = flights.len() <= HEADS && !hint;
         // The more there are, the fainter each.
         let strength = (150.0 / flights.len().max(1) as f64).sqrt().clamp(0.12, if hint { 0.3 } else { 0.8 });
-        let width = if self.is_figure() { 1.5 } else { 1.0 };
+        let width = if self.is_figure() && !self.view.is_busy() { 1.5 } else { 1.0 };
         for shape in [Shape::Reply, Shape::Request, Shape::Client] {
-            let ink = if self.is_figure() && shape != Shape::Reply { &self.palette.text } else { &self.palette.muted };
+            let is_bold = width > 1.0 && shape != Shape::Reply;
+            let ink = if is_bold { &self.palette.text } else { &self.palette.muted };
             let these = || flights.iter().filter(move |flight| flight.shape == shape && flight.end != End::Cross);
-            self.surface.opacity(strength);
+            let is_minor = self.view.is_busy() && shape == Shape::Reply;
+            self.surface.opacity(if is_minor { strength.min(0.55) } else { strength });
             // Answers are dashed where there is room to see it.
             self.surface.dashes(if shape == Shape::Reply && headed { &[4.0, 2.5] } else { &[] });
-            self.flight_lines(these(), ink, if shape == Shape::Reply { 1.0 } else { width });
+            self.flight_lines(these(), ink, if is_bold { width } else { 1.0 });
             self.surface.dashes(&[]);
             if headed {
                 self.surface.opacity(strength.max(0.7));
@@ -75,7 +77,8 @@ impl Painter<'_> {
     pub(super) fn heads<'f>(&self, flights: impl Iterator<Item = &'f Flight>, ink: &Ink) {
         self.surface.context().begin_path();
         let mut open: Vec<Point> = Vec::new();
-        let (short, size) = if self.is_figure() { (self.dot_size() + 1.0, 9.0) } else { (3.5, 6.5) };
+        let (short, size) =
+            if self.is_figure() && !self.view.is_busy() { (self.dot_size() + 1.0, 9.0) } else { (3.5, 6.5) };
         for flight in flights {
             let along = flight.to.minus(flight.from).unit();
             match flight.end {
