@@ -28,8 +28,8 @@ const LARGE_AWAY: f64 = 12.0;
 pub const NAMES: f64 = 14.0;
 /// With less of the axis than this for each event, only the first vector of a lane has names, and messages repeat no stamps.
 const ROOM: f64 = 32.0;
-/// The height of the line that says how long folds are.
-const FOLD_LENGTHS: f64 = 18.0;
+/// The room for the words at the end of a break, which say how long its fold is.
+const FOLD_LENGTH: Point = point(80.0, 18.0);
 /// In lower lanes, a stamp above or below its event would seem to belong to the next lane.
 const ROOMY_LANE: f64 = 34.0;
 
@@ -305,13 +305,16 @@ impl SpaceTimeView {
 
     /// Whether a place is in the picture, and covers no event and no arrow that it must not.
     fn is_clear(&self, place: &Place, covers_events: bool) -> bool {
-        let is_folded = self.is_large && self.folds.stretches().next().is_some();
-        let size = self.size.minus(point(0.0, if is_folded { FOLD_LENGTHS } else { 0.0 }));
-        let field = Area { least: self.turned(point(self.gutter, self.lanes.top)), most: self.turned(size) };
+        let field = Area { least: self.turned(point(self.gutter, self.lanes.top)), most: self.turned(self.size) };
         let area = |beside, above| Area::of(place.at, place.phrase.width, beside, above).named(place.has_names);
         let (area, around) = (area(1.0, 0.0), area(4.0, 3.0));
+        let fold_length = |x: f64| Area {
+            least: self.turned(point(x - FOLD_LENGTH.x / 2.0, self.size.y - FOLD_LENGTH.y)),
+            most: self.turned(point(x + FOLD_LENGTH.x / 2.0, self.size.y)),
+        };
         let crosses = |flight: &Flight| area.is_crossed(self.turned(flight.from), self.turned(flight.to));
         [area.least, area.most, place.anchor].into_iter().all(|corner| field.holds(corner))
+            && !(self.is_large && self.scale().breaks().any(|(_, x)| area.meets(fold_length(x))))
             && (covers_events || !self.rows.dots.iter().any(|dot| around.holds(self.turned(dot.at))))
             && (place.covers_arrows || !self.rows.flights.iter().any(crosses))
     }
