@@ -1,6 +1,7 @@
 //! Places the stamps of events and the labels of messages where they cover nothing. All places here are on the screen.
 
 use super::SpaceTimeView;
+use super::area::{Area, NAMES};
 use super::flight::Flight;
 use super::readings::{Carried, Stamp};
 use crate::draw::Glance;
@@ -24,8 +25,6 @@ const SWEPT: u32 = 20_000;
 const AWAY: f64 = 6.0;
 /// The same for an event of the large diagram.
 const LARGE_AWAY: f64 = 12.0;
-/// The height of the names above the entries of a vector.
-pub const NAMES: f64 = 14.0;
 /// With less of the axis than this for each event, only the first vector of a lane has names, and messages repeat no stamps.
 const ROOM: f64 = 32.0;
 /// The room for the words at the end of a break, which say how long its fold is.
@@ -84,40 +83,6 @@ struct Place<'a> {
     /// Whether it may lie on arrows.
     covers_arrows: bool,
     has_names: bool,
-}
-
-#[derive(Clone, Copy)]
-struct Area {
-    least: Point,
-    most: Point,
-}
-
-impl Area {
-    /// The area of a phrase, with margins at its ends, and above and below.
-    fn of(at: Point, width: f64, beside: f64, above: f64) -> Area {
-        let half = HEIGHT / 2.0 + above;
-        Area { least: point(at.x - beside, at.y - half), most: point(at.x + width + beside, at.y + half) }
-    }
-    /// The same with room for names above it, if it has them.
-    fn named(self, has_names: bool) -> Area {
-        Area { least: self.least.minus(point(0.0, if has_names { NAMES } else { 0.0 })), ..self }
-    }
-    fn meets(self, other: Area) -> bool {
-        let (a, b) = (self, other);
-        a.least.x < b.most.x && b.least.x < a.most.x && a.least.y < b.most.y && b.least.y < a.most.y
-    }
-    fn holds(self, at: Point) -> bool {
-        (self.least.x..=self.most.x).contains(&at.x) && (self.least.y..=self.most.y).contains(&at.y)
-    }
-    fn is_crossed(self, from: Point, to: Point) -> bool {
-        let least = point(from.x.min(to.x), from.y.min(to.y));
-        if !self.meets(Area { least, most: point(from.x.max(to.x), from.y.max(to.y)) }) {
-            return false;
-        }
-        let corners = [self.least, self.most, point(self.least.x, self.most.y), point(self.most.x, self.least.y)];
-        let left = corners.iter().filter(|corner| to.minus(from).cross(corner.minus(from)) < 0.0).count();
-        left % 4 != 0
-    }
 }
 
 impl SpaceTimeView {

@@ -2,6 +2,7 @@
 //! right. For a vertical diagram, coordinates are swapped at the screen.
 
 mod activity;
+mod area;
 mod bridges;
 mod caption;
 mod cone;
@@ -15,6 +16,7 @@ mod labels;
 mod leaving;
 mod lit;
 mod paint;
+mod pointing;
 mod readings;
 mod requests;
 mod rows;
@@ -108,8 +110,6 @@ const LANE_WITH_CAPTION: f64 = 56.0;
 const ENLARGED: f64 = 1.3;
 /// ...if each event then has so many pixels of the axis, and each lane so many of the height.
 const ENLARGED_ROOM: Point = point(26.0, 110.0);
-/// How near the pointer must be to an event or a message, in pixels.
-const NEAR: f64 = 7.0;
 
 impl SpaceTimeView {
     /// An empty drawing.
@@ -289,53 +289,6 @@ impl SpaceTimeView {
         let place = lines.filter_map(|line| line.place_of_latest(events)).max().unwrap_or(Time::ZERO);
         self.scale().x(Time(place.0 + TICK.0 / 2))
     }
-    /// The moment that somebody means who points into a lane: on a logical axis, that of the lane's latest event there.
-    fn moment_at(&self, pointer: Point) -> Time {
-        let place = self.scale().time(pointer.x.max(self.gutter));
-        let column = Time(place.0 + TICK.0 / 2);
-        let nodes = self.lanes.at(pointer.y).filter(|_| self.showing.axis == Axis::Logical);
-        let nodes = nodes.map_or(&[][..], |lane| self.tracks.nodes_in(lane));
-        let times = nodes.iter().filter_map(|node| self.index.line(*node)?.time_at(column));
-        times.max().unwrap_or_else(|| self.time_on_axis(place))
-    }
-    /// The moment of a node at a place on the screen, for dragging a cut.
-    pub fn moment_of(&self, node: NodeId, x: f64, y: f64) -> Time {
-        let place = self.scale().time(self.turned(point(x, y)).x.max(self.gutter));
-        match self.showing.axis {
-            Axis::Physical => place,
-            Axis::Logical => self.index.line(node).and_then(|line| line.time_at(place)).unwrap_or(Time::ZERO),
-        }
-    }
-
-    /// What is at a place: an event, a message, a node (its name), or a moment.
-    pub fn hit(&self, x: f64, y: f64) -> Option<Thing> {
-        let pointer = self.turned(point(x, y));
-        if pointer.x < self.gutter {
-            return self.lanes.at(pointer.y).and_then(|lane| self.tracks.alone(lane)).map(Thing::Node);
-        }
-        if let Some(node) = self.handle_at(pointer) {
-            return Some(Thing::Handle(node));
-        }
-        let moment = (pointer.x <= self.size.x).then(|| Thing::Moment(self.moment_at(pointer)));
-        self.event_at(pointer).or_else(|| self.message_at(pointer)).or(moment)
-    }
-    fn event_at(&self, pointer: Point) -> Option<Thing> {
-        if pointer.y < self.lanes.top {
-            let near = self.rows.marks.iter().map(|mark| (mark.id, (mark.x - pointer.x).abs()));
-            return nearest(near).map(Thing::Event);
-        }
-        // Of events at the same place, the last.
-        let near = self.rows.dots.iter().rev().map(|dot| (dot.id, dot.at.distance(pointer)));
-        nearest(near).map(Thing::Event)
-    }
-    fn message_at(&self, pointer: Point) -> Option<Thing> {
-        let near = self
-            .rows
-            .flights
-            .iter()
-            .map(|flight| ((flight.id, flight.name), pointer.distance_to_stretch(flight.from, flight.to) * 1.4));
-        nearest(near).map(|(id, name)| Thing::Message(id, name))
-    }
 
     /// Drags the picture by so many pixels; along the axis, it no longer follows the cursor.
     pub fn pan(&mut self, dx: f64, dy: f64) {
@@ -396,11 +349,6 @@ impl SpaceTimeView {
             Axis::Logical => logical().unwrap_or(Time::ZERO),
         })
     }
-}
-
-/// What is near enough, and nearest.
-fn nearest<T>(candidates: impl Iterator<Item = (T, f64)>) -> Option<T> {
-    candidates.filter(|(_, away)| *away <= NEAR).min_by(|a, b| a.1.total_cmp(&b.1)).map(|(what, _)| what)
 }
 
 #[cfg(test)]
