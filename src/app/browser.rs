@@ -277,21 +277,38 @@ pub fn save_png(name: String, svg: &str) {
         if wasm_bindgen_futures::JsFuture::from(picture.decode()).await.is_err() {
             return;
         }
-        let canvas = document().create_element("canvas").ok().and_then(|it| it.dyn_into::<HtmlCanvasElement>().ok());
-        let Some(canvas) = canvas else { return };
         let (width, height) = (f64::from(picture.natural_width()), f64::from(picture.natural_height()));
         let scale = (LONGEST_SIDE / width.max(height)).min(2.0);
         let (width, height) = (scale * width, scale * height);
-        canvas.set_width(width as u32);
-        canvas.set_height(height as u32);
-        let context =
-            canvas.get_context("2d").ok().flatten().and_then(|it| it.dyn_into::<CanvasRenderingContext2d>().ok());
-        let drawn = context
-            .map(|context| context.draw_image_with_html_image_element_and_dw_and_dh(&picture, 0.0, 0.0, width, height));
-        if let (Some(Ok(())), Ok(address)) = (drawn, canvas.to_data_url()) {
-            save_from(&name, &address);
-        }
+        save_painted(&name, (width as u32, height as u32), |context| {
+            context.draw_image_with_html_image_element_and_dw_and_dh(&picture, 0.0, 0.0, width, height).is_ok()
+        });
     });
+}
+
+/// Lets the browser save a canvas of the page as a PNG file, on a ground of this colour. False if it is not in the page.
+pub fn save_canvas(name: &str, id: &str, ground: &str) -> bool {
+    let Some(shown) = element(id).and_then(|it| it.dyn_into::<HtmlCanvasElement>().ok()) else { return false };
+    save_painted(name, (shown.width(), shown.height()), |context| {
+        context.set_fill_style_str(ground);
+        context.fill_rect(0.0, 0.0, shown.width().into(), shown.height().into());
+        context.draw_image_with_html_canvas_element(&shown, 0.0, 0.0).is_ok()
+    })
+}
+
+/// Saves what `paint` paints on a canvas of this size, unless it returns false.
+fn save_painted(
+    name: &str,
+    (width, height): (u32, u32),
+    paint: impl FnOnce(&CanvasRenderingContext2d) -> bool,
+) -> bool {
+    let painted = || {
+        let canvas: HtmlCanvasElement = document().create_element("canvas").ok()?.dyn_into().ok()?;
+        canvas.set_width(width);
+        canvas.set_height(height);
+        paint(&canvas.get_context("2d").ok()??.dyn_into().ok()?).then(|| canvas.to_data_url().ok())?
+    };
+    painted().map(|address| save_from(name, &address)).is_some()
 }
 
 /// Sets a custom property of the page's style; through the object model, which the Content-Security-Policy allows.

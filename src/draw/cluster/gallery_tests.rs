@@ -13,7 +13,7 @@ use netsplit_study::{lesson, moments::go_to_key_moment};
 /// The least canvas of the cluster in a window of 1440x900, in present mode at 1280x720, and on a telephone of 390x844.
 /// Present mode enlarges the canvas; its size is the one before that. tests/e2e/room.spec.mjs reads these sizes, and holds
 /// that the page gives the cluster that much.
-const CANVASES: [(f64, f64); 3] = [(840.0, 517.0), (578.0, 400.0), (390.0, 440.0)];
+pub(super) const CANVASES: [(f64, f64); 3] = [(840.0, 517.0), (578.0, 400.0), (390.0, 440.0)];
 
 /// What is wrong with the picture of a run at its cursor.
 fn flaws(session: &dyn Session, direction: &Direction) -> Vec<String> {

@@ -377,4 +377,6 @@ impl ClusterView {
 #[cfg(test)]
 mod gallery_tests;
 #[cfg(test)]
+mod own_picture_tests;
+#[cfg(test)]
 mod tests;

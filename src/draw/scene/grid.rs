@@ -42,8 +42,11 @@ pub(super) fn lay_out(grid: &Grid, room: Rect, setting: &Setting, scene: &mut Sc
         Rect::from_corner(at, point(cell.x * columns as f64, cell.y)).grown(-gap / 2.0)
     };
 
-    let title = Font::Small.shortened(setting.lang.either(&grid.title), size.x - left);
-    let title_at = rect(0, 0, places).at(0.5, 0.0).minus(point(0.0, 1.6 * HEAD));
+    let title = Font::Small.shortened(
+        setting.lang.either(&grid.title),
+        (size.x - left).min(cell.x * (grid.columns.len() - first) as f64 + left),
+    );
+    let title_at = rect(0, 0, grid.columns.len() - first).at(0.5, 0.0).minus(point(0.0, 1.6 * HEAD));
     scene.shapes.push(Shape::text(title, title_at, Align::Middle, Font::Small, Colour::Muted));
     for (column, head) in grid.columns[first..].iter().enumerate() {
         let at = rect(0, column, 1).at(0.5, 0.0).minus(point(0.0, 0.6 * HEAD));

@@ -100,3 +100,64 @@ impl Host for Drawing<'_> {
         picture::draw(&mut self.picture, &Given { mark, values, names: &self.deployment.names })
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::script::Config;
+    use crate::{Script, design};
+    use netsplit_lab::{Lab, Plan, n};
+
+    const COUNTER: &str = "memory count = 0\non start { start timer tick in 10ms }\non timer tick { count += 1 }\n";
+    const GRID: &str = "picture grid {
+        draw title(\"has\")
+        for node in nodes { if node.up { draw cell(node, \"count\", {value: node.count}) } }
+        draw caption(nodes[0] + \" counts\")
+    }\n";
+
+    fn start(script: String) -> Lab<Script> {
+        Plan::of(&[2]).config(Config { script, exam: String::new() }).start()
+    }
+    fn first_mistake(script: &str) -> String {
+        design(&format!("{COUNTER}{script}")).unwrap_err()[0].what.en.clone()
+    }
+
+    #[test]
+    fn a_picture_shows_the_variables_of_the_moment() {
+        let mut lab = start(format!("{COUNTER}{GRID}"));
+        assert_eq!(lab.run(5).picture(), ["n1 counts", "n1 has count: 0", "n2 has count: 0"]);
+        assert_eq!(lab.run(10).crash(n(1)).picture(), ["n1 counts", "n2 has count: 1"]);
+    }
+
+    #[test]
+    fn a_picture_changes_no_hash_and_no_line() {
+        let hash = |script: String| start(script).run(50).world().hash();
+        assert_eq!(hash(format!("{GRID}{COUNTER}")), hash(COUNTER.to_owned()));
+        let lines = |script: &str| design(script).unwrap().program.lines.len();
+        assert_eq!(lines(&format!("{GRID}{COUNTER}")), lines(COUNTER));
+    }
+
+    #[test]
+    fn its_words_stay_free_as_names() {
+        let script = "memory picture = 1\nmemory draw = 2\nfunction cell() { draw = picture\npicture = draw }";
+        assert!(design(script).is_ok());
+        assert!(design("function draw(x) { }\non start { draw(1) }").is_ok());
+    }
+
+    #[test]
+    fn a_mistake_is_named_before_the_run_if_it_can_be() {
+        assert_eq!(first_mistake("picture gird { }"), "there is no picture `gird`: did you mean `grid`?");
+        assert_eq!(first_mistake("picture grid { draw cel(1) }"), "there is no mark `cel`: did you mean `cell`?");
+        assert_eq!(first_mistake("picture grid { draw cell(1) }"), "write `draw cell(node, column, label, emphasis)`");
+        assert_eq!(first_mistake("function f() { draw cell(1) }"), "only a `picture` can draw");
+        assert!(first_mistake("picture grid { }\npicture grid { }").starts_with("a script has one `picture`"));
+        assert!(first_mistake("ghost g = 1\npicture grid { g = 2 }").starts_with("a picture does not know `g`"));
+    }
+
+    #[test]
+    fn a_mistake_in_drawing_is_the_caption_and_stops_no_node() {
+        let caption = |steps: &str| start(format!("{COUNTER}picture grid {{ {steps} }}")).run(20).picture()[0].clone();
+        assert_eq!(caption("draw cell(7, 1, 1)"), "Line 4 of the script: `node` of `cell` must be a node, not 7");
+        assert!(caption("while true { }").starts_with("Line 4 of the script: this takes too long"));
+        assert!(caption("for i in 0..9999 { draw cell(nodes[0], i, i) }").ends_with("a picture can have 2000 marks"));
+    }
+}

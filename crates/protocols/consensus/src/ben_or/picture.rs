@@ -35,12 +35,16 @@ pub(super) fn picture(world: &World<BenOr>) -> Picture {
     for (node, record) in world.ids().zip(&records) {
         grid.add_row(node, record.iter().flat_map(|record| rounds.clone().map(|round| cell(record, round))));
     }
+    let votes = |bit| running().filter(|record| record.said.get(last - 1).is_some_and(|it| it.report == bit)).count();
+    let (zeros, ones) = (votes(0), votes(1));
     let first = running().filter_map(|record| record.decided).min_by_key(|(_, round)| *round);
     Picture::new(grid).captioned(match first {
         Some((bit, round)) => told!("Round {round} has decided {bit}", "第 {round} 轮决定了 {bit}"),
-        None => {
-            told!("Without a majority for one bit, the processes toss coins", "没有一个比特得到多数票时，各进程掷硬币")
-        }
+        None if zeros + ones == 0 => told!("The processes must agree on one bit", "各进程须就一个比特达成共识"),
+        None => told!(
+            "No agreement yet: round {last} has {zeros} for 0 and {ones} for 1",
+            "尚无共识：第 {last} 轮 {zeros} 票投 0，{ones} 票投 1"
+        ),
     })
 }
 
@@ -51,16 +55,17 @@ mod tests {
     use netsplit_lab::Plan;
 
     #[test]
-    fn a_decision_ends_its_row_and_a_coin_follows_a_round_without_a_majority() {
+    fn a_decision_ends_its_row() {
         let mut lab = Plan::<BenOr>::of(&[3]).config(Config { inputs: vec![1], ..Config::default() }).start();
         assert_eq!(lab.run(1_000).picture()[..2], ["Round 1 has decided 1", "n1 votes in round 1: 1 decided"]);
-        let mut split =
-            Plan::<BenOr>::of(&[4]).config(Config { inputs: vec![0, 1, 0, 1], ..Config::default() }).start();
-        let row = &split.run(5_000).picture()[1];
-        assert!(row.starts_with("n1 votes in round 1: 0 (pending); round 2: "), "{row}");
-        assert!(
-            row.contains("coin toss") || row.contains("round 2: 0 decided") || row.contains("round 2: 1 decided"),
-            "{row}"
-        );
+    }
+
+    #[test]
+    fn a_bit_that_nobody_has_proposed_is_a_coin() {
+        // Any three of these reports lack a majority of all four.
+        let config = Config { inputs: vec![0, 1, 0, 1], ..Config::default() };
+        let rows = Plan::<BenOr>::of(&[4]).config(config).start().run(5_000).picture();
+        let second = rows[1].strip_prefix("n1 votes in round 1: 0 (pending); round 2: ").unwrap();
+        assert!(second[1..].starts_with(" (pending) coin toss"), "{second}");
     }
 }

@@ -14,7 +14,11 @@ pub(super) fn picture(world: &World<Membership>) -> Option<Picture> {
     }
     let mut grid = Grid::new(words("thinks of", "如何看待"), world.ids().map(|node| vec![Item::Node(node)]));
     for node in world.ids() {
-        grid.add_row(node, world.ids().map(|other| cell(opinion(world, node, other))));
+        if world.view(node).is_some_and(|member| member.phase() == Phase::Outside) {
+            grid.add_row(node, [Cell::new([Item::note(words("is no member", "不是成员"))]).spanning(world.size())]);
+        } else {
+            grid.add_row(node, world.ids().map(|other| cell(opinion(world, node, other))));
+        }
     }
     Some(Picture::new(grid).captioned(caption(world)))
 }

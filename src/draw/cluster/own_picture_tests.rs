@@ -1,0 +1,85 @@
+//! Lays out the own picture of every scenario that has one, at several moments, on each screen and in both languages.
+
+use super::gallery_tests::CANVASES;
+use super::*;
+use crate::draw::fixture::{glance, look};
+use crate::draw::scene::Shape;
+use netsplit_scenario::{Session, gallery, open_unhashed};
+use netsplit_sim::Time;
+use netsplit_study::moments::go_to_key_moment;
+use netsplit_study::picture::internal::{own, own_kind};
+
+fn laid_out(session: &dyn Session, (width, height): (f64, f64), lang: Language) -> ClusterView {
+    let (mut view, now) = (ClusterView::new(), look(session));
+    view.show(own_kind(session).unwrap());
+    view.layout(width, height, session);
+    view.frame(&Glance { lang, calm: true, ..glance(session, &now, 0.0) });
+    view
+}
+
+/// What is wrong with a picture that is laid out.
+pub(super) fn flaws(view: &ClusterView) -> Vec<String> {
+    let scene = view.scene.as_ref().unwrap();
+    let words = |shape: &Shape| match shape {
+        Shape::Text { text, .. } => text.clone(),
+        Shape::Phrase { phrase, .. } => phrase.pieces.iter().map(|it| it.text.as_str()).collect::<Vec<_>>().join(" "),
+        _ => String::new(),
+    };
+    let labels = scene.shapes.iter().filter_map(|shape| Some((format!("{:?}", words(shape)), shape.label_rect()?)));
+    // The box of a disc has empty corners.
+    let solid =
+        |seat: &crate::draw::scene::Seat| seat.rect.grown(seat.disc.as_ref().map_or(0.0, |_| -0.15 * seat.rect.size.y));
+    let seats =
+        scene.seats.iter().enumerate().filter_map(|(node, seat)| Some((format!("node {node}"), solid(seat.as_ref()?))));
+    let boxes: Vec<(String, Rect)> = labels.chain(seats).collect();
+    let picture = Rect::from_corner(Point::default(), view.size).grown(0.5);
+    let mut found = Vec::new();
+    for (nth, (name, rect)) in boxes.iter().enumerate() {
+        if !picture.contains(rect.corner()) || !picture.contains(rect.at(1.0, 1.0)) {
+            found.push(format!("{name} leaves the picture"));
+        }
+        if name.ends_with("…\"") && name.chars().count() > 12 {
+            found.push(format!("{name} is cut"));
+        }
+        let covered = boxes[nth + 1..].iter().filter(|(_, other)| rect.grown(-0.5).overlaps(other.grown(-0.5)));
+        found.extend(covered.map(|(other, _)| format!("{name} overlaps {other}")));
+    }
+    found
+}
+
+/// A node is selected where it is drawn.
+fn unreachable_nodes(view: &ClusterView) -> impl Iterator<Item = String> {
+    let is_hit = |node: &NodeId| {
+        view.rect(*node).is_some_and(|it| view.hit(it.middle.x, it.middle.y) == Some(Thing::Node(*node)))
+    };
+    view.ids().filter(move |node| !is_hit(node)).map(|node| format!("{node:?} cannot be selected"))
+}
+
+#[test]
+fn every_own_picture_is_laid_out_without_overlaps_and_keeps_its_kind() {
+    let (mut found, mut kinds) = (Vec::new(), Vec::new());
+    for entry in gallery::entries() {
+        let mut session = open_unhashed(entry.scenario().unwrap()).unwrap();
+        let Some(kind) = own_kind(&*session) else { continue };
+        kinds.extend(Some(kind).filter(|kind| !kinds.contains(kind)));
+        let mut check = |session: &dyn Session| {
+            let at = format!("{} at {} ms", entry.full_name(), session.cursor().time.0 / 1_000_000);
+            let Some(picture) = own(session) else { return };
+            assert_eq!(picture.kind(), kind, "{at}");
+            assert!(!picture.caption.en.starts_with("Line "), "{at}: {}", picture.caption.en);
+            for (size, lang) in CANVASES.into_iter().flat_map(|it| [(it, Language::En), (it, Language::Zh)]) {
+                let view = laid_out(session, size, lang);
+                let first = flaws(&view).into_iter().chain(unreachable_nodes(&view)).next();
+                found.extend(first.map(|flaw| format!("{at}, {size:?} {lang:?}: {flaw}")));
+            }
+        };
+        check(&*session);
+        go_to_key_moment(&mut *session);
+        check(&*session);
+        let (key, end) = (session.cursor().time, session.scenario().until);
+        session.advance(Time(key.0.midpoint(end.0)), 5_000);
+        check(&*session);
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+    assert_eq!(kinds.len(), 4, "the gallery has only {kinds:?}");
+}
