@@ -327,7 +327,8 @@ impl ClusterView {
         if from < to { bend } else { -bend }
     }
     fn lane(&self, from: NodeId, to: NodeId) -> Option<Lane> {
-        Some(Lane::between(self.rect(from)?, self.rect(to)?, self.bend(from, to)))
+        let end = |node| self.scene.as_ref().map_or_else(|| self.rect(node), |scene| scene.link_end(node));
+        Some(Lane::between(end(from)?, end(to)?, self.bend(from, to)))
     }
 
     /// What is at a place.

@@ -2,7 +2,7 @@
 
 use super::ClusterView;
 use crate::draw::Glance;
-use crate::draw::scene::{Scene, Setting};
+use crate::draw::scene::{Past, Scene, Setting};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_study::picture::internal::own;
 
@@ -20,6 +20,7 @@ impl ClusterView {
     /// Lays the picture out at the cursor. The cards must have been read.
     pub(super) fn read_scene(&mut self, glance: &Glance) {
         let summary = |node: usize| Some(&self.cards.nodes.get(node)?.summary()?.row);
+        let picture = own(glance.session);
         let setting = Setting {
             names: glance.names(),
             hidden: self.direction.hidden(),
@@ -29,7 +30,8 @@ impl ClusterView {
             selected: self.subject,
             lang: glance.lang,
             has_caption: !self.direction.has_caption(),
+            past: Past::of(picture.as_ref(), glance),
         };
-        self.scene = Some(Scene::of(own(glance.session).as_ref(), self.size, &setting));
+        self.scene = Some(Scene::of(picture.as_ref(), self.size, &setting));
     }
 }

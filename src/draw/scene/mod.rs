@@ -3,11 +3,14 @@
 
 mod grid;
 mod paint;
+mod past;
+mod pipeline;
 mod ring;
 mod ruler;
 mod setting;
 mod shape;
 
+pub(crate) use past::Past;
 pub(crate) use setting::{SEAT, Setting};
 pub(crate) use shape::{Colour, Pen, Shape};
 
@@ -39,6 +42,8 @@ pub(crate) struct Scene {
     pub has_pills: bool,
     /// The bends of the links that follow a drawn curve, by sender and receiver.
     pub bends: BTreeMap<(NodeId, NodeId), f64>,
+    /// Where the messages of a node arrive and leave, if not at its seat: at the end of its queue.
+    pub inlets: Vec<(NodeId, Rect)>,
 }
 
 /// Where a node is, and what it looks like.
@@ -65,6 +70,7 @@ impl Scene {
             Body::Grid(grid) => grid::lay_out(grid, room, setting, &mut scene),
             Body::Ruler(ruler) => ruler::lay_out(ruler, room, setting, &mut scene),
             Body::Ring(ring) => ring::lay_out(ring, room, setting, &mut scene),
+            Body::Pipeline(pipeline) => pipeline::lay_out(pipeline, room, setting, &mut scene),
             _ => {}
         }
         scene
@@ -120,6 +126,16 @@ impl Scene {
     /// The box of a node.
     pub fn rect(&self, node: NodeId) -> Option<Rect> {
         Some(self.seats.get(node.index())?.as_ref()?.rect)
+    }
+
+    /// The box at which the links of a node end.
+    pub fn link_end(&self, node: NodeId) -> Option<Rect> {
+        self.inlets.iter().find(|(owner, _)| *owner == node).map(|(_, rect)| *rect).or_else(|| self.rect(node))
+    }
+
+    /// Whether a box covers no label and no seat.
+    pub fn is_free(&self, rect: Rect) -> bool {
+        !self.labels().chain(self.seats.iter().flatten().map(|seat| seat.rect)).any(|taken| taken.overlaps(rect))
     }
 
     /// The boxes of all words and values. Nothing should cover them.

@@ -1,5 +1,6 @@
 //! What a layout needs to know beside the protocol's picture.
 
+use super::Past;
 use crate::draw::Language;
 use crate::draw::geometry::{Point, point};
 use crate::draw::metrics::Font;
@@ -24,6 +25,7 @@ pub(crate) struct Setting<'a> {
     /// The node that is selected.
     pub selected: Option<NodeId>,
     pub lang: Language,
+    pub past: Past,
     /// Whether the picture writes its own caption.
     pub has_caption: bool,
 }

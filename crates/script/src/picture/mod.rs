@@ -2,13 +2,14 @@
 
 mod given;
 mod grid;
+mod pipeline;
 mod ring;
 mod ruler;
 
 pub(crate) use given::Given;
 
 use crate::mistake::Wrong;
-use netsplit_common::picture::{Body, Grid, Picture, PictureKind, Ring};
+use netsplit_common::picture::{Body, Grid, Picture, PictureKind, Pipeline, Ring};
 
 /// Something that `draw` can add to a picture.
 #[derive(Debug)]
@@ -28,6 +29,7 @@ fn blank(kind: PictureKind) -> Option<(Body, &'static [Mark])> {
         PictureKind::Grid => Some((Grid::default().into(), grid::MARKS)),
         PictureKind::Ruler => Some((ruler::blank().into(), ruler::MARKS)),
         PictureKind::Ring => Some((Ring::default().into(), ring::MARKS)),
+        PictureKind::Pipeline => Some((Pipeline::default().into(), pipeline::MARKS)),
         _ => None,
     }
 }
@@ -57,6 +59,7 @@ pub(crate) fn draw(picture: &mut Picture, given: &Given) -> Result<(), Wrong> {
         Body::Grid(body) => grid::draw(body, given),
         Body::Ruler(body) => ruler::draw(body, given),
         Body::Ring(body) => ring::draw(body, given),
+        Body::Pipeline(body) => pipeline::draw(body, given),
         _ => Ok(()),
     }
 }

@@ -5,10 +5,12 @@ use crate::machine::{Act, Host, Machine, State};
 use crate::node::{Deployment, list_of};
 use crate::picture::{self, Given};
 use crate::program::Known;
+use crate::read::DURABLE;
 use crate::{Script, Value, Wrong};
 use netsplit_common::picture::{Body, LatestRequest, Picture};
 use netsplit_sim::trace::MessageRow;
 use netsplit_sim::{NodeId, Time, World, told};
+use serde_json::Value as Json;
 
 /// A picture has at most so many marks.
 const MOST_MARKS: usize = 2_000;
@@ -54,6 +56,22 @@ fn request(latest: &LatestRequest<Script>) -> Value {
     Value::map(fields)
 }
 
+/// A variable on the disk of a crashed node. The engine shows that disk only serialised, so a node in it is a number.
+fn kept(world: &World<Script>, node: NodeId, name: &str) -> Value {
+    fn value(json: &Json) -> Value {
+        match json {
+            Json::Null => Value::None,
+            Json::Bool(is) => Value::Bool(*is),
+            Json::Number(number) => number.as_i64().map_or(Value::None, Value::Number),
+            Json::String(text) => Value::text(text),
+            Json::Array(items) => Value::list(items.iter().map(value).collect()),
+            Json::Object(pairs) => Value::map(pairs.iter().map(|(key, it)| (Value::text(key), value(it))).collect()),
+        }
+    }
+    let disk = serde_json::to_value(world.node(node).disk()).unwrap_or_default();
+    disk.get(name).map_or(Value::None, value)
+}
+
 /// Lists of nodes have the crashed ones too, so that these keep their places.
 impl Host for Drawing<'_> {
     fn known(&self, known: Known) -> Value {
@@ -82,6 +100,9 @@ impl Host for Drawing<'_> {
         millis(self.world.now())
     }
     fn look(&self, node: NodeId, name: &str) -> Result<Value, Wrong> {
+        if let Some(name) = name.strip_prefix(DURABLE).filter(|_| self.world.has(node)) {
+            return self.world.view(node).map_or_else(|| Ok(kept(self.world, node, name)), |view| view.look(name));
+        }
         match (self.world.has(node).then(|| self.world.view(node)).flatten(), name) {
             (view, "up") => Ok(Value::Bool(view.is_some())),
             (None, _) => Ok(Value::None),

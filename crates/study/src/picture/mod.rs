@@ -4,6 +4,7 @@
 mod arrows;
 mod current_request;
 mod diagram;
+mod history;
 mod own;
 mod plain;
 mod replicas;
@@ -29,6 +30,7 @@ pub mod internal {
     pub mod diagram {
         pub use super::super::diagram::{changes, is_client, lines, recordings, snapshots};
     }
+    pub use super::history::{INTERVALS, Throughput, previous_requests, throughput};
     pub use super::own::{Symbol, opening, own, own_kind, symbols};
 }
 
@@ -130,9 +132,15 @@ impl Request {
 /// For each node that has had a request by the cursor: the one that it has just answered, or else the one that it works on,
 /// or else its last.
 pub fn requests(session: &dyn Session) -> Vec<Request> {
+    let Some(recording) = recording(session) else { return Vec::new() };
+    requests_at(session, &current_request::by_node(recording, session.names().len()))
+}
+
+/// The requests with these numbers, by node, as they stand at the cursor.
+fn requests_at(session: &dyn Session, current: &[Option<OpId>]) -> Vec<Request> {
     let (mut all, names) = (Vec::new(), session.names());
     let Some(recording) = recording(session) else { return all };
-    let (current, events) = (current_request::by_node(recording, names.len()), recording.world().events());
+    let events = recording.world().events();
     recording.operations(&mut |Invoked { id, node, op, invoked: (_, invoked), answer }| {
         if current.get(node.index()) != Some(&Some(id)) {
             return;

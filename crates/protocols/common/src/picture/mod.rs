@@ -19,12 +19,14 @@
 
 mod grid;
 mod latest;
+mod pipeline;
 mod ring;
 mod ruler;
 mod snapshot;
 
 pub use grid::{Cell, Emphasis, Grid};
 pub use latest::LatestRequest;
+pub use pipeline::{Arrow, Entries, Pipeline, Queue, Station};
 pub use ring::{ArcStyle, Ring, RingArc, RingArrow, RingKey, RingMember, RingSection, Tint};
 pub use ruler::{Gauge, Interval, Lane, Ruler, Stamp};
 pub use snapshot::Snapshot;
@@ -100,6 +102,8 @@ pub enum Body {
     Ruler(Ruler),
     /// Nodes and keys on a circle.
     Ring(Ring),
+    /// Roles from left to right.
+    Pipeline(Pipeline),
 }
 
 impl Picture {
@@ -118,6 +122,7 @@ impl Picture {
             Body::Grid(_) => PictureKind::Grid,
             Body::Ruler(_) => PictureKind::Ruler,
             Body::Ring(_) => PictureKind::Ring,
+            Body::Pipeline(_) => PictureKind::Pipeline,
         }
     }
     /// The caption, with the nodes' names in place of their mentions. `names` are by id.
@@ -130,6 +135,7 @@ impl Picture {
             Body::Grid(grid) => grid.text(names),
             Body::Ruler(ruler) => ruler.text(names),
             Body::Ring(ring) => ring.text(names),
+            Body::Pipeline(pipeline) => pipeline.text(names),
         };
         Some(self.caption(names)).filter(|caption| !caption.en.is_empty()).into_iter().chain(body).collect()
     }

@@ -239,7 +239,7 @@ impl Balancer {
         }
     }
 
-    fn is_usable(&self, member: &Member) -> bool {
+    pub(super) fn is_usable(&self, member: &Member) -> bool {
         is_up(member, self.round, &self.settings) && member.breaker.lets_through()
     }
 

@@ -78,7 +78,7 @@ pub struct Settings {
     bugs: Bugs,
     /// The servers, in ascending order.
     pub servers: Vec<NodeId>,
-    balancers: Vec<NodeId>,
+    pub(super) balancers: Vec<NodeId>,
 }
 
 impl Settings {

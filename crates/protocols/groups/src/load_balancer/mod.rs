@@ -17,6 +17,7 @@ mod client;
 mod config;
 mod invariants;
 mod lines;
+mod picture;
 mod policy;
 mod server;
 #[cfg(test)]
@@ -33,6 +34,7 @@ pub use policy::Policy;
 pub use server::{Job, Server};
 
 use netsplit_common::about::{About, Bugs};
+use netsplit_common::picture::Picture;
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::{Cx, Forger, Node, NodeId, OpId, Protocol, Seat, Shape, Span, Tag, World};
@@ -209,6 +211,10 @@ impl netsplit_common::Entry for LoadBalancer {
         };
         let [longest, spread, retries] = monitor.figures();
         vec![world.ids().map(queue).sum(), longest, spread, retries]
+    }
+
+    fn picture(world: &World<Self>) -> Option<Picture> {
+        picture::picture(world)
     }
 }
 

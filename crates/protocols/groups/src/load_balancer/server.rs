@@ -20,8 +20,8 @@ pub struct Server {
 pub struct Job {
     /// The operation.
     pub id: OpId,
-    balancer: NodeId,
-    attempt: u64,
+    pub(super) balancer: NodeId,
+    pub(super) attempt: u64,
 }
 
 impl Process<LoadBalancer> for Server {

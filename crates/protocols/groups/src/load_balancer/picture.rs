@@ -1,0 +1,185 @@
+//! The picture of the load balancer: each server's queue, and the ways that the balancer still uses.
+
+use super::{Balancer, Breaker, Job, LoadBalancer, Member, Policy, Server, Settings, View};
+use netsplit_common::picture::{Emphasis, Picture, Pipeline, Queue, mention};
+use netsplit_sim::card::{Item, words};
+use netsplit_sim::{Bilingual, Condition, NodeId, World, told};
+
+pub(super) fn picture(world: &World<LoadBalancer>) -> Option<Picture> {
+    let settings = match world.ids().find_map(|node| world.view(node))? {
+        View::Server(server) => server.settings(),
+        View::Balancer(balancer) => balancer.settings(),
+        View::Client(client) => client.settings(),
+    };
+    let (servers, balancers) = (&settings.servers, &settings.balancers);
+    let clients: Vec<_> = world.ids().filter(|node| !servers.contains(node) && !balancers.contains(node)).collect();
+    let mut pipeline = Pipeline::new([clients.clone(), balancers.clone(), servers.clone()]);
+    pipeline.has_curve = true;
+    for client in clients {
+        if let Some(balancer) = settings.balancer(client) {
+            pipeline.add_arrow(client, balancer, words("", ""), Emphasis::Plain);
+        }
+    }
+    for node in balancers {
+        pipeline.station_mut(*node).role = told!("balancer", "负载均衡器");
+        if let Some(View::Balancer(balancer)) = world.view(*node) {
+            add_balancer(&mut pipeline, *node, balancer);
+        }
+    }
+    for node in servers {
+        let jobs = server(world, *node).map_or(&[][..], Server::queue);
+        let station = pipeline.station_mut(*node);
+        station.queue = Some(Queue::new(jobs.iter().map(|job| is_wanted(world, job)), settings.config.queue as usize));
+        station.note.extend(server_note(world, *node, settings));
+    }
+    let caption = queue_caption(&pipeline, true)
+        .or_else(|| servers.iter().find_map(|server| server_caption(world, *server, settings)))
+        .or_else(|| queue_caption(&pipeline, false))
+        .unwrap_or_else(|| policy_caption(settings.config.policy));
+    Some(Picture::new(pipeline).captioned(caption))
+}
+
+fn server(world: &World<LoadBalancer>, node: NodeId) -> Option<&Server> {
+    if let View::Server(server) = world.view(node)? { Some(server) } else { None }
+}
+
+/// After its timeout, the balancer ignores the answer to an attempt.
+fn is_wanted(world: &World<LoadBalancer>, job: &Job) -> bool {
+    matches!(world.view(job.balancer), Some(View::Balancer(balancer)) if balancer.open().get(&job.attempt).is_some())
+}
+
+fn add_balancer(pipeline: &mut Pipeline, node: NodeId, balancer: &Balancer) {
+    let (open, retries) = (balancer.open().len(), balancer.open().values().filter(|it| it.retries > 0).count());
+    if retries > 0 {
+        let note = told!("retries: {retries} of {open}", "重试：{retries}/{open}");
+        pipeline.station_mut(node).note.push(if 2 * retries > open { Item::no(note) } else { Item::note(note) });
+    }
+    for (server, member) in balancer.pool() {
+        let (label, emphasis) = match member.breaker {
+            Breaker::Open => (words("breaker open", "熔断"), Emphasis::Alarm),
+            Breaker::HalfOpen(_) => (words("one trial", "试探一次"), Emphasis::Warning),
+            Breaker::Closed(_) if !balancer.is_usable(member) => (words("taken out", "已摘除"), Emphasis::Alarm),
+            Breaker::Closed(_) => (words("", ""), Emphasis::Plain),
+        };
+        pipeline.add_arrow(node, *server, label, emphasis);
+    }
+}
+
+fn server_note(world: &World<LoadBalancer>, node: NodeId, settings: &Settings) -> Option<Item> {
+    let (length, speed) = (server(world, node)?.queue().len(), settings.speed(node));
+    if world.condition(node) == Condition::Paused {
+        Some(Item::no(words("paused", "已暂停")))
+    } else if length >= settings.config.queue as usize {
+        Some(Item::no(words("full", "已满")))
+    } else {
+        (speed != 100).then(|| Item::word(told!("speed {speed}%", "速度 {speed}%")))
+    }
+}
+
+/// What is wrong with the queues. If `is_grave`, only what matters more than the failure of a server.
+fn queue_caption(pipeline: &Pipeline, is_grave: bool) -> Option<Bilingual> {
+    let queues = || pipeline.stations.iter().filter_map(|station| Some((station.node, station.queue.as_ref()?)));
+    let all: usize = queues().map(|(_, queue)| queue.wanted.len()).sum();
+    let abandoned: usize = queues().map(|(_, queue)| queue.abandoned()).sum();
+    let (node, longest) = queues().max_by_key(|(_, queue)| queue.wanted.len())?;
+    let (name, length, limit) = (mention(node), longest.wanted.len(), longest.limit);
+    Some(if length > limit {
+        told!(
+            "{name} refuses nothing: {length} requests are in a queue for {limit}",
+            "{name} 从不拒绝：容量为 {limit} 的队列里有 {length} 个请求"
+        )
+    } else if queues().all(|(_, queue)| queue.wanted.first() == Some(&false)) {
+        told!("Every server works on a request that has already timed out", "每台服务器处理的都是已经超时的请求")
+    } else if is_grave {
+        return None;
+    } else if abandoned > 0 {
+        told!(
+            "Nobody waits any more for {abandoned} of the {all} queued requests",
+            "排队的 {all} 个请求中，有 {abandoned} 个已无人等待"
+        )
+    } else if length == limit {
+        told!("The queue of {name} is full, so it refuses more requests", "{name} 的队列已满，因此拒绝更多请求")
+    } else {
+        return None;
+    })
+}
+
+/// Compares what the first running balancer thinks of a server with the truth.
+fn server_caption(world: &World<LoadBalancer>, server: NodeId, settings: &Settings) -> Option<Bilingual> {
+    let (node, balancer) = settings.balancers.iter().find_map(|node| match world.view(*node)? {
+        View::Balancer(balancer) => Some((*node, balancer)),
+        _ => None,
+    })?;
+    let member: &Member = balancer.pool().get(&server)?;
+    let (name, who, counted) = (mention(server), mention(node), member.connections);
+    let open = balancer.open().values().filter(|attempt| attempt.server == server).count() as u64;
+    Some(match (member.breaker, world.condition(server)) {
+        (Breaker::Open, _) => {
+            told!(
+                "The circuit breaker is open: {who} sends nothing to {name}",
+                "熔断器已断开：{who} 不向 {name} 发送请求"
+            )
+        }
+        (Breaker::HalfOpen(_), _) => {
+            told!("{who} lets only one trial request through to {name}", "{who} 只向 {name} 放行一个试探请求")
+        }
+        _ if !balancer.is_usable(member) => told!(
+            "{name} has missed its health checks, so {who} sends it no requests",
+            "{name} 没有响应健康检查，所以 {who} 不向它发送请求"
+        ),
+        (_, Condition::Down) if world.latest(server).some().is_some() => {
+            told!("{name} has crashed, but {who} has not noticed", "{name} 已崩溃，但 {who} 还没有察觉")
+        }
+        (_, Condition::Paused) => {
+            told!("{name} is paused, but {who} has not noticed", "{name} 已暂停，但 {who} 还没有察觉")
+        }
+        _ if counted > open => told!(
+            "{who} counts {counted} connections to {name}, but uses {open}",
+            "{who} 记着 {counted} 个到 {name} 的连接，实际只用 {open} 个"
+        ),
+        _ => return None,
+    })
+}
+
+fn policy_caption(policy: Policy) -> Bilingual {
+    match policy {
+        Policy::Random => told!("Each request goes to a random server", "每个请求发给一台随机的服务器"),
+        Policy::RoundRobin => {
+            told!("The servers get requests in turn, however busy they are", "服务器轮流得到请求，无论多忙")
+        }
+        Policy::LeastConnections => {
+            told!("Each request goes to the server with the fewest open requests", "每个请求发给未完成请求最少的服务器")
+        }
+        Policy::TwoChoices => {
+            told!("Each request goes to the less busy of two random servers", "每个请求发给两台随机服务器中较闲的一台")
+        }
+        Policy::Weighted => told!("A faster server gets more of the requests", "越快的服务器得到的请求越多"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::{Config, LoadBalancer, Op};
+    use netsplit_lab::{Plan, constant, n};
+    use netsplit_sim::Span;
+
+    #[test]
+    fn a_request_that_times_out_stays_in_the_queue_and_is_abandoned() {
+        let config = Config { work: (Span::secs(1), Span::secs(1)), ..Config::default() };
+        let mut lab = Plan::<LoadBalancer> { link: constant(2), ..Plan::of(&[1, 1, 1]).config(config) }.start();
+        assert_eq!(
+            lab.run(10).ask(n(3), Op::Request {}).run(10).picture(),
+            [
+                "Each request goes to the less busy of two random servers",
+                "n3: to n2",
+                "n2: balancer; to n1",
+                "n1: queue 1 of 10"
+            ]
+        );
+        let picture = lab.run(300).picture();
+        assert_eq!(picture[0], "Every server works on a request that has already timed out");
+        assert_eq!(picture[3], "n1: queue 1 of 10, 1 abandoned");
+        assert_eq!(lab.crash(n(1)).picture()[0], "n1 has crashed, but n2 has not noticed");
+        assert_eq!(lab.run(500).picture()[2..], ["n2: balancer; not to n1", "n1: queue 0 of 10"]);
+    }
+}

@@ -1,0 +1,96 @@
+//! What a picture shows of the requests before the cursor: how many succeeded over time, and each client's previous one.
+
+use super::{Request, recording, requests_at};
+use netsplit_protocols::any::Invoked;
+use netsplit_run::Session;
+use netsplit_sim::card::Item;
+use netsplit_sim::{InterventionKind, OpId, Span, Time};
+
+/// The chart has so many intervals.
+pub const INTERVALS: usize = 30;
+/// The chart reads at most so many answers. In a busier run it covers less time.
+const MOST_ANSWERS: usize = 4_000;
+
+/// Requests and successful answers over time, up to the cursor.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Throughput {
+    /// When the first interval begins.
+    pub from: Time,
+    /// The length of an interval.
+    pub interval: Span,
+    /// For each interval that is over: how many requests began in it, and how many were answered with success.
+    pub counts: Vec<(u32, u32)>,
+    /// The times during which a node was down or paused, or the network was split, each with its first fault.
+    pub faults: Vec<(Time, Time, InterventionKind)>,
+}
+
+/// The chart at the cursor. It is as long as the scenario, and moves on after its end.
+pub fn throughput(session: &dyn Session) -> Throughput {
+    let Some(recording) = recording(session) else { return Throughput::default() };
+    let cursor = session.cursor();
+    let mut requests: Vec<(OpId, Time, Option<Time>)> = Vec::new();
+    recording.operations(&mut |Invoked { id, invoked: (event, at), answer, .. }| {
+        let answered = answer.filter(|(event, ..)| event.0 < cursor.events).map(|(_, at, _)| at);
+        requests.extend((event.0 < cursor.events).then_some((id, at, answered)));
+    });
+    let mut interval = (session.scenario().until.0 / INTERVALS as u64).max(1);
+    if let Some(oldest) = requests.len().checked_sub(MOST_ANSWERS) {
+        // Halving keeps the intervals steady from frame to frame.
+        while interval > 1 && interval * INTERVALS as u64 > cursor.time.since(requests[oldest].1).0 {
+            interval /= 2;
+        }
+    }
+    let over = cursor.time.0 / interval;
+    let first = over.saturating_sub(INTERVALS as u64);
+    let mut counts = vec![(0, 0); (over - first) as usize];
+    let place = |at: Time| (first..over).contains(&(at.0 / interval)).then(|| (at.0 / interval - first) as usize);
+    for (id, invoked, answered) in requests {
+        if let Some(place) = place(invoked) {
+            counts[place].0 += 1;
+        }
+        if let Some(place) = answered.and_then(place) {
+            let has_failed = recording.operation(id).1.iter().flatten().any(|item| matches!(item, Item::No(_)));
+            counts[place].1 += u32::from(!has_failed);
+        }
+    }
+    Throughput { from: Time(first * interval), interval: Span(interval), counts, faults: faulty_times(session) }
+}
+
+fn faulty_times(session: &dyn Session) -> Vec<(Time, Time, InterventionKind)> {
+    use InterventionKind::{Crash, Heal, Partition, Pause, Restart, Resume};
+    let (trace, cursor) = (session.trace(), session.cursor());
+    let (mut times, mut stopped, mut is_split) = (Vec::new(), Vec::<usize>::new(), false);
+    for fault in trace.faults().iter().take_while(|fault| fault.event.0 < cursor.events) {
+        let was_faulty = is_split || !stopped.is_empty();
+        match fault.kind {
+            Crash | Pause => stopped.extend(fault.aim.nodes.iter().map(|node| node.index())),
+            Restart | Resume => stopped.retain(|it| fault.aim.nodes.iter().all(|node| node.index() != *it)),
+            Partition | Heal => is_split = fault.kind == Partition,
+            _ => continue,
+        }
+        let Some(at) = trace.event(fault.event).map(|row| row.at) else { continue };
+        match (was_faulty, is_split || !stopped.is_empty()) {
+            (false, true) => times.push((at, cursor.time, fault.kind)),
+            (true, false) => times.last_mut().into_iter().for_each(|last| last.1 = at),
+            _ => {}
+        }
+    }
+    times
+}
+
+/// For each of these requests, the one that its node got before it.
+pub fn previous_requests(session: &dyn Session, current: &[Request]) -> Vec<Request> {
+    let Some(recording) = recording(session) else { return Vec::new() };
+    let mut before = vec![None; session.names().len()];
+    for request in current {
+        before[request.node.index()] = Some((request.id, None));
+    }
+    recording.operations(&mut |Invoked { id, node, .. }| {
+        if let Some(Some((current, previous))) = before.get_mut(node.index())
+            && id.0 < current.0
+        {
+            *previous = Some(id);
+        }
+    });
+    requests_at(session, &before.into_iter().map(|it| it?.1).collect::<Vec<_>>())
+}

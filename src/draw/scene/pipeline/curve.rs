@@ -1,0 +1,85 @@
+//! The chart below a pipeline: requests as a line, successful answers as bars, and faults as bands behind them.
+
+use super::between;
+use crate::draw::geometry::{Point, Rect, point};
+use crate::draw::metrics::Font;
+use crate::draw::scale::time_text;
+use crate::draw::scene::{Colour, Pen, Scene, Setting, Shape};
+use crate::draw::surface::Align;
+use netsplit_sim::card::words;
+use netsplit_sim::{InterventionKind, Time, told};
+use netsplit_study::picture::internal::{INTERVALS, Throughput};
+
+/// The height of the legend, and of the labels below the axis, in pixels.
+const STRIPS: (f64, f64) = (26.0, 14.0);
+/// The legend gives the mean of the last so many intervals: a single one flickers.
+const RECENT: usize = 3;
+
+const REQUESTS: Pen = Pen { colour: Colour::Text, width: 1.75, is_dashed: false };
+
+pub(super) fn lay_out(room: Rect, setting: &Setting, scene: &mut Scene) {
+    let chart = &setting.past.throughput;
+    let plot = Rect::from_corner(room.below(STRIPS.0).corner(), room.size.minus(point(0.0, STRIPS.0 + STRIPS.1)));
+    let length = chart.interval.0.max(1) * INTERVALS as u64;
+    let x = |time: Time| plot.at((time.0.saturating_sub(chart.from.0) as f64 / length as f64).min(1.0), 0.0).x;
+    let mut labels = Vec::new();
+    for (from, to, kind) in chart.faults.iter().filter(|(_, to, _)| *to > chart.from) {
+        let band = between(plot, x(*from), x(*to));
+        scene.shapes.push(Shape::filled(band, 0.0, Colour::PaleWarning));
+        let name = match kind {
+            InterventionKind::Crash => words("crash", "崩溃"),
+            InterventionKind::Pause => words("pause", "暂停"),
+            _ => words("partition", "分区"),
+        };
+        labels.push((setting.lang.of(name).to_owned(), band.middle.x, Colour::Warning));
+    }
+    labels.push((time_text(chart.from.0, 1), plot.corner().x, Colour::Muted));
+    labels.push((time_text(chart.from.0 + length, 1), plot.at(1.0, 0.0).x, Colour::Muted));
+    for (text, x, colour) in labels {
+        let half = Font::Small.width(&text) / 2.0;
+        let at = point(x.max(plot.corner().x + half).min(plot.at(1.0, 0.0).x - half), room.at(0.0, 1.0).y - 5.0);
+        let label = Shape::text(text, at, Align::Middle, Font::Small, colour);
+        if label.label_rect().is_some_and(|rect| scene.is_free(rect)) {
+            scene.shapes.push(label);
+        }
+    }
+
+    let most = f64::from(chart.counts.iter().map(|(asked, answered)| *asked.max(answered)).fold(1, u32::max));
+    let at = |place: f64, count: u32| plot.at(place / INTERVALS as f64, 1.0 - 0.94 * f64::from(count) / most);
+    for (nth, (_, answered)) in chart.counts.iter().enumerate() {
+        let (corner, end) = (at(nth as f64 + 0.08, *answered), at(nth as f64 + 0.92, 0));
+        scene.shapes.push(Shape::filled(Rect::from_corner(corner, end.minus(corner)), 0.0, Colour::Ok));
+    }
+    let points: Vec<Point> =
+        chart.counts.iter().enumerate().map(|(nth, (asked, _))| at(nth as f64 + 0.5, *asked)).collect();
+    scene.shapes.extend(points.windows(2).map(|ends| Shape::line(ends[0], ends[1], REQUESTS)));
+    scene.shapes.push(Shape::line(plot.at(0.0, 1.0), plot.at(1.0, 1.0), Pen::solid(Colour::StrongLine, 1.0)));
+    legend(chart, room, setting, scene);
+}
+
+fn legend(chart: &Throughput, room: Rect, setting: &Setting, scene: &mut Scene) {
+    let recent = &chart.counts[chart.counts.len().saturating_sub(RECENT)..];
+    let seconds = (chart.interval.0 as f64 * recent.len() as f64 / 1e9).max(1e-9);
+    let rate = |count: u32| (f64::from(count) / seconds).round();
+    let (asked, answered) = (rate(recent.iter().map(|it| it.0).sum()), rate(recent.iter().map(|it| it.1).sum()));
+    let texts = [
+        (told!("requests {asked}/s", "请求 {asked}/秒"), Colour::Text),
+        (told!("answered in time {answered}/s", "及时响应 {answered}/秒"), Colour::Ok),
+    ];
+    let first = (room.size.x * 0.42).min(170.0);
+    for ((text, colour), (left, width)) in texts.into_iter().zip([(0.0, first), (first, room.size.x - first)]) {
+        let key = Rect { middle: room.corner().plus(point(left + 6.0, STRIPS.0 - 11.0)), size: point(12.0, 11.0) };
+        scene.shapes.push(match colour {
+            Colour::Ok => Shape::filled(key, 0.0, colour),
+            _ => Shape::line(key.at(0.0, 0.5), key.at(1.0, 0.5), REQUESTS),
+        });
+        let text = Font::SmallStrong.shortened(setting.lang.either(&text), width - 20.0);
+        scene.shapes.push(Shape::text(
+            text,
+            key.middle.plus(point(11.0, 0.0)),
+            Align::Start,
+            Font::SmallStrong,
+            colour,
+        ));
+    }
+}

@@ -1,0 +1,215 @@
+//! Lays out a pipeline: a column of nodes for each stage, and beside those of the last stage their logs or queues.
+
+mod arrows;
+mod curve;
+mod entries;
+mod queues;
+
+use super::{Colour, SEAT, Scene, Setting, Shape};
+use crate::draw::geometry::{Point, Rect, point};
+use crate::draw::metrics::Font;
+use crate::draw::phrase::{HEIGHT, Phrase};
+use crate::draw::surface::Align;
+use netsplit_protocols::picture::{Pipeline, Station};
+use netsplit_sim::NodeId;
+use netsplit_sim::card::{Item, Row};
+
+/// In a narrower picture, labels stand below their nodes. All lengths are in pixels.
+const WIDE: f64 = 560.0;
+/// The distance between a node and its labels.
+const GAP: f64 = 8.0;
+/// The distance from one line of labels to the next.
+const LINE: f64 = HEIGHT + 2.0;
+/// The height of a node's row where there is room.
+const ROW: f64 = 112.0;
+/// The height of the strip for the name of the watermark, or the legend of the queues.
+const HEAD: f64 = 18.0;
+
+pub(super) fn lay_out(pipeline: &Pipeline, room: Rect, setting: &Setting, scene: &mut Scene) {
+    let shown = |nodes: &Vec<NodeId>| nodes.iter().copied().filter(|node| setting.shows(*node)).collect::<Vec<_>>();
+    let stages: Vec<Vec<NodeId>> = pipeline.stages.iter().map(shown).filter(|stage| !stage.is_empty()).collect();
+    let aside = shown(&pipeline.aside);
+    let others = setting.shown(|node| !stages.iter().flatten().chain(&aside).any(|seated| *seated == node));
+    let mut room = scene.seat_below(&others, room, setting);
+    let has_queues = pipeline.stations.iter().any(|station| station.queue.is_some());
+    // Requests that queue are many and alike, and their pills would hide the queues.
+    scene.has_pills = !has_queues;
+    for pair in stages.iter().flat_map(|stage| stage.windows(2)) {
+        scene.bends.insert((pair[0], pair[1]), 0.0);
+        scene.bends.insert((pair[1], pair[0]), 0.0);
+    }
+    scene.gutter = (room.size.x * 0.05).clamp(22.0, 36.0);
+    if pipeline.has_curve && room.size.y >= 220.0 {
+        curve::lay_out(take_bottom(&mut room, 0.3, 150.0), setting, scene);
+    }
+    let strip = (!aside.is_empty()).then(|| take_bottom(&mut room, 0.2, SEAT + GAP));
+    let mut layout = Layout { pipeline, setting, scene, is_wide: room.size.x >= WIDE };
+    let last = layout.stages(&stages, room.below(HEAD.min(room.size.y / 4.0)), has_queues);
+    if let Some(strip) = strip {
+        layout.aside(&aside, strip, last);
+    }
+    arrows::lay_out(&pipeline.arrows, setting, scene);
+}
+
+/// Cuts a strip off the bottom: a share of the height, and at most `most` pixels.
+fn take_bottom(room: &mut Rect, share: f64, most: f64) -> Rect {
+    let rest = room.size.y - (room.size.y * share).min(most);
+    let strip = room.below(rest);
+    *room = Rect::from_corner(room.corner(), point(room.size.x, rest));
+    strip
+}
+
+/// The part of a rectangle between two vertical lines.
+fn between(rect: Rect, left: f64, right: f64) -> Rect {
+    Rect::from_corner(point(left, rect.corner().y), point((right - left).max(0.0), rect.size.y))
+}
+
+/// So many rows, in the middle of `room`.
+fn rows(count: usize, room: Rect, most: f64) -> impl Iterator<Item = Rect> {
+    let height = (room.size.y / count as f64).min(most);
+    (0..count).map(move |nth| Rect {
+        middle: room.middle.plus(point(0.0, height * (nth as f64 - (count - 1) as f64 / 2.0))),
+        size: point(room.size.x, height),
+    })
+}
+
+struct Layout<'a> {
+    pipeline: &'a Pipeline,
+    setting: &'a Setting<'a>,
+    scene: &'a mut Scene,
+    is_wide: bool,
+}
+
+impl<'a> Layout<'a> {
+    /// Seats all stages. Returns where the last one begins.
+    fn stages(&mut self, stages: &[Vec<NodeId>], room: Rect, has_queues: bool) -> f64 {
+        let Some((last, earlier)) = stages.split_last() else { return room.middle.x };
+        let share = match (earlier.len(), self.is_wide) {
+            (0, _) => 0.15,
+            (_, true) if has_queues => 0.45,
+            _ if has_queues => 0.54,
+            (_, true) => 0.56,
+            _ => 0.45,
+        };
+        let (left, right) = (room.corner().x, room.at(1.0, 0.0).x);
+        let start = left + share * room.size.x;
+        if let [only] = earlier {
+            let width = if self.is_wide { 0.29 * room.size.x } else { 0.32 * room.size.x };
+            self.earlier_stage(only, between(room, left, left + width), self.is_wide);
+        } else if let Some((first, middle)) = earlier.split_first() {
+            let from = left + (self.widest(first) * if self.is_wide { 1.6 } else { 1.0 }).min((start - left) / 2.0);
+            self.earlier_stage(first, between(room, left, from), false);
+            let width = (start - from - GAP) / middle.len() as f64;
+            for (nth, stage) in middle.iter().enumerate() {
+                let from = from + width * nth as f64;
+                self.earlier_stage(stage, between(room, from, from + width), false);
+            }
+        }
+        let rows: Vec<(NodeId, Rect)> =
+            last.iter().copied().zip(rows(last.len(), between(room, start, right), 1.3 * ROW)).collect();
+        if has_queues {
+            self.queues(&rows, room);
+        } else {
+            self.entries(&rows);
+        }
+        start
+    }
+
+    /// The labels stand left of their nodes if `is_beside`, and otherwise below them.
+    fn earlier_stage(&mut self, nodes: &[NodeId], column: Rect, is_beside: bool) {
+        let seat = self.widest(nodes).min(column.size.x);
+        for (node, row) in nodes.iter().zip(rows(nodes.len(), column, ROW + LINE)) {
+            if is_beside {
+                self.seat(*node, row.at(1.0, 0.5).minus(point(seat / 2.0, 0.0)), row);
+                let lines = self.lines(*node, row.size.x - seat - GAP, row.size.y);
+                let top = row.at(1.0, 0.5).minus(point(seat + GAP, LINE * (lines.len() as f64 - 1.0) / 2.0));
+                self.write(lines, top, Align::End);
+            } else {
+                // The seat does not depend on how many labels there are, so nothing jumps.
+                let lift = if self.pipeline.has_curve { 0.0 } else { ((row.size.y - SEAT) / 2.0).clamp(0.0, LINE) };
+                let seat = self.seat(*node, row.middle.minus(point(0.0, lift)), row);
+                let lines = self.lines(*node, row.size.x, row.at(0.5, 1.0).y - seat.at(0.5, 1.0).y);
+                self.write(lines, seat.at(0.5, 1.0).plus(point(0.0, LINE / 2.0)), Align::Middle);
+            }
+        }
+    }
+
+    /// Left of the last stage if there is room, so that their messages cross no log.
+    fn aside(&mut self, nodes: &[NodeId], strip: Rect, last: f64) {
+        let start = if nodes.len() == 1 { (last - 2.6 * SEAT).max(strip.corner().x) } else { strip.corner().x };
+        let width = (strip.at(1.0, 0.0).x - start) / nodes.len() as f64;
+        for (nth, node) in nodes.iter().enumerate() {
+            let cell = between(strip, start + width * nth as f64, start + width * (nth + 1) as f64);
+            let half = self.widest(&[*node]).min(width) / 2.0;
+            let seat = self.seat(*node, cell.at(0.0, 0.5).plus(point(half, 0.0)), cell);
+            let lines = self.lines(*node, width - seat.size.x - GAP, cell.size.y);
+            let top = seat.at(1.0, 0.5).plus(point(GAP, -LINE * (lines.len() as f64 - 1.0) / 2.0));
+            self.write(lines, top, Align::Start);
+        }
+    }
+
+    fn station(&self, node: NodeId) -> Option<&'a Station> {
+        self.pipeline.station(node)
+    }
+
+    fn widest(&self, nodes: &[NodeId]) -> f64 {
+        nodes.iter().map(|node| self.setting.seat_size(*node).x).fold(0.0, f64::max)
+    }
+
+    /// Seats a node, no larger than its cell.
+    fn seat(&mut self, node: NodeId, middle: Point, cell: Rect) -> Rect {
+        let size = point(self.setting.seat_size(node).x.min(cell.size.x), SEAT.min(cell.size.y * 0.88));
+        self.scene.seat(node, Rect { middle, size });
+        Rect { middle, size }
+    }
+
+    /// What is written at a node outside the last stage: as many lines as fit. Its previous request is left out first.
+    fn lines(&self, node: NodeId, width: f64, height: f64) -> Vec<Phrase> {
+        let fitted = |items: &[Item]| self.setting.phrase(items, width);
+        let request = |row: &Row| {
+            let labelled = fitted(&[Item::group([Item::Note(row.label.clone())].into_iter().chain(row.items.clone()))]);
+            if labelled.is_cut { fitted(&row.items) } else { labelled }
+        };
+        let requests = self.setting.past.requests.get(node.index());
+        let [previous, current] = [0, 1].map(|nth| requests.and_then(|both| both[nth].as_ref()).map(request));
+        let station = self.station(node);
+        let role = station.filter(|it| !it.role.en.is_empty()).map(|it| fitted(&[Item::Note(it.role.clone())]));
+        let entries = station.and_then(|it| it.entries.as_ref());
+        let entries = entries.map(|it| fitted(&it.items.iter().flatten().cloned().collect::<Vec<_>>()));
+        let queue = station.and_then(|it| it.queue.as_ref());
+        let queue = queue.map(|it| fitted(&[Item::Bar { value: it.wanted.len() as u64, of: it.limit as u64 }]));
+        let note = station.map(|it| fitted(&it.note));
+        let mut lines: Vec<Phrase> =
+            [role, entries, queue, current, note].into_iter().flatten().filter(|it| it.width > 0.0).collect();
+        let most = (height / LINE) as usize;
+        if let Some(previous) = previous.filter(|it| lines.len() < most && !it.is_cut) {
+            lines.insert(0, previous);
+        }
+        lines.truncate(most);
+        lines
+    }
+
+    fn write(&mut self, lines: Vec<Phrase>, first: Point, align: Align) {
+        for (nth, line) in lines.into_iter().enumerate() {
+            self.scene.shapes.push(Shape::phrase(line, first.plus(point(0.0, LINE * nth as f64)), align));
+        }
+    }
+
+    /// A node's crown, role and note on one line from `at` on. A note that does not fit beside the role takes its place.
+    fn heading(&mut self, node: NodeId, mut at: Point, width: f64) {
+        let (Some(station), end) = (self.station(node), at.x + width) else { return };
+        if station.leads && width >= 18.0 {
+            self.scene.shapes.push(Shape::Crown { at: at.plus(point(7.0, 0.0)), colour: Colour::Text });
+            at.x += 18.0;
+        }
+        let (font, colour) = if station.leads { (Font::Name, Colour::Text) } else { (Font::Small, Colour::Muted) };
+        let role = font.shortened(self.setting.lang.either(&station.role), end - at.x);
+        let note = self.setting.phrase(&station.note, end - at.x);
+        if !role.is_empty() && (note.width == 0.0 || at.x + font.width(&role) + GAP + note.width <= end) {
+            let width = font.width(&role);
+            self.scene.shapes.push(Shape::text(role, at, Align::Start, font, colour));
+            at.x += width + GAP;
+        }
+        self.scene.shapes.push(Shape::phrase(note, at, Align::Start));
+    }
+}
