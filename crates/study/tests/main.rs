@@ -14,6 +14,7 @@ mod lessons;
 mod levels;
 mod liars;
 mod performance;
+mod pipelines;
 mod ruler;
 mod sweep;
 mod theory;

@@ -164,7 +164,7 @@ mod tests {
     use netsplit_sim::Span;
 
     #[test]
-    fn a_request_that_times_out_stays_in_the_queue_and_is_abandoned() {
+    fn a_request_that_times_out_stays_in_the_pipeline_and_is_abandoned() {
         let config = Config { work: (Span::secs(1), Span::secs(1)), ..Config::default() };
         let mut lab = Plan::<LoadBalancer> { link: constant(2), ..Plan::of(&[1, 1, 1]).config(config) }.start();
         assert_eq!(
