@@ -114,6 +114,11 @@ pub fn matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
+/// Whether the window is so narrow that tabs hold the panels.
+pub(crate) fn is_small() -> bool {
+    matches("(max-width: 860px)")
+}
+
 /// Whether the person asked for less motion: then nothing plays by itself.
 pub fn wants_calm() -> bool {
     matches("(prefers-reduced-motion: reduce)")

@@ -82,6 +82,7 @@ commands! {
     ZoomIn = ZOOM_IN, ["."];
     ZoomOut = ZOOM_OUT, [","];
     ShowAll = SHOW_ALL, ["0"];
+    Follow = FOLLOW_CURSOR, [];
     Palette = OPEN_PALETTE, ["^k"];
     Theory = OPEN_THEORY, ["y"];
     Present = PRESENT, ["6"];

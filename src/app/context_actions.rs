@@ -117,7 +117,7 @@ impl ContextActions<'_> {
     }
 }
 
-/// What can be done with a thing as it is now.
+/// What can be done with a thing as it is now, the most common first.
 pub(crate) fn actions(lab: &Lab, thing: Selection, language: Language) -> Vec<ContextAction> {
     let mut actions = ContextActions { lab, language, list: Vec::new() };
     if !lab.capabilities().can_branch {
@@ -167,17 +167,19 @@ fn of_node(actions: &mut ContextActions, node: NodeId) {
         Condition::Up => {
             actions.offer(Intervention::Crash(target()));
             actions.offer(Intervention::Pause(target()));
-            if !now.timers.is_empty() {
-                let ring = now.face.as_ref().and_then(|face| face.ring).map(str::to_owned);
-                let armed = ring.filter(|name| now.timers.iter().any(|timer| timer.name == name));
-                actions.offer(Intervention::Fire(target(), armed));
-            }
-            if !requests_at(actions.lab, node).is_empty() {
-                actions.ask(Form::Invoke(node));
-            }
         }
     }
     actions.put(word::CUT_OFF, Icon::Cut, Act::Do(Intervention::Partition(vec![vec![target()]])));
+    if now.condition == Condition::Up {
+        if !requests_at(actions.lab, node).is_empty() {
+            actions.ask(Form::Invoke(node));
+        }
+        if !now.timers.is_empty() {
+            let ring = now.face.as_ref().and_then(|face| face.ring).map(str::to_owned);
+            let armed = ring.filter(|name| now.timers.iter().any(|timer| timer.name == name));
+            actions.offer(Intervention::Fire(target(), armed));
+        }
+    }
     actions.ask(Form::Clock(node));
     actions.ask(Form::Disk(node));
     actions.offer(Intervention::Wipe(target()));
@@ -363,9 +365,14 @@ fn cut_in_two(lab: &Lab, language: Language) -> ContextAction {
     let count = lab.session().names().len();
     let first = lab.leader().map_or(0, NodeId::index);
     let fewer = count.saturating_sub(1).max(2) / 2;
-    let group = (0..fewer).map(|step| Target::Node(NodeId(((first + step) % count.max(1)) as u16))).collect();
-    let label = language.of(word::TRY_CUT).to_owned();
-    ContextAction::labelled(label, Intervention::Partition(vec![group]))
+    let group: Vec<_> = (0..fewer).map(|step| NodeId(((first + step) % count.max(1)) as u16)).collect();
+    let label = match group[..] {
+        [one] => word::try_cut_off(lab.name(one)),
+        [one, other] => word::try_cut_off(format!("{}, {}", lab.name(one), lab.name(other))),
+        _ => word::try_cut_off_many(fewer),
+    };
+    let group = group.into_iter().map(Target::Node).collect();
+    ContextAction::labelled(language.pick(label), Intervention::Partition(vec![group]))
 }
 
 /// As a sentence begins.

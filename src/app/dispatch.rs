@@ -7,6 +7,7 @@ use super::actions::{
 use super::command::Command;
 use super::handle::App;
 use super::lab::SPEEDS;
+use super::state::State;
 use super::ui::{Detail, Diagram, Dialog, Middle, Place, Shelf, Theme, Ui};
 use crate::draw::Axis;
 use crate::locale::{ErrorMessage, Language, word};
@@ -99,6 +100,7 @@ impl Command {
             | Command::Collapse
             | Command::Sift
             | Command::ShowAll
+            | Command::Follow
             | Command::Theme
             | Command::Language
             | Command::Gallery
@@ -112,7 +114,10 @@ impl Command {
             Command::Events => arrange(app, |ui| ui.show(Detail::Events)),
             Command::Clients => arrange(app, |ui| ui.show(Detail::Clients)),
             Command::FoldLeft => arrange(app, Ui::fold_left),
-            Command::FoldRight => arrange(app, Ui::fold_right),
+            Command::FoldRight => {
+                app.change(State::fold_inspector);
+                link::save(app);
+            }
             Command::FoldMeasures => arrange(app, Ui::fold_measures),
             Command::FillCluster => arrange(app, |ui| ui.fill(Middle::Cluster)),
             Command::FillSpaceTime => arrange(app, |ui| ui.fill(Middle::SpaceTime)),
@@ -172,6 +177,10 @@ impl Command {
                 app.change_ui(|ui| ui.sifting ^= true);
             }
             Command::ShowAll => app.stage().borrow_mut().show_all(app.state().lab.session()),
+            Command::Follow => {
+                app.stage().borrow_mut().follow(&app.state());
+                app.notify();
+            }
             Command::Theme => {
                 let worn = app.state().ui.theme;
                 view::set_theme(

@@ -138,7 +138,7 @@ fn measure(app: &App) -> bool {
     metrics.work();
     let measured = metrics.news && app.since_notified() > *BREATH.start();
     metrics.news &= !measured;
-    let inspected = state.ui.right_open && state.ui.detail == Detail::Performance;
+    let inspected = state.ui.detail == Detail::Performance && state.inspector().is_shown();
     let shown = inspected || state.ui.dialog == Some(Dialog::Performance);
     let language = state.ui.language;
     let other = state.compared.as_ref();

@@ -1,5 +1,6 @@
 //! The page's state: the current run, the state of each panel, and the UI settings.
 
+use super::browser;
 use super::builder::BuilderState;
 use super::comparison_state::{ComparisonState, Synced};
 use super::consistency_state::ConsistencyState;
@@ -14,7 +15,7 @@ use super::lesson_end::LessonEnd;
 use super::lesson_state::LessonState;
 use super::programs::ProgramState;
 use super::theory::Theory;
-use super::ui::{Diagram, Middle, Ui};
+use super::ui::{Detail, Diagram, Inspector, Middle, Place, Ui};
 use super::verdict_state::VerdictState;
 use super::why::WhyState;
 use crate::locale::word;
@@ -97,6 +98,35 @@ impl State {
             Middle::Both | Middle::SpaceTime if self.lesson.is_some() || has_table() => Middle::Both,
             _ => Middle::Cluster,
         }
+    }
+    /// How the inspector stands. Only in the laboratory on a large screen does it open and fold by itself.
+    pub fn inspector(&self) -> Inspector {
+        let ui = &self.ui;
+        let is_laboratory = self.lesson.is_none() && !ui.welcome && !ui.embedded && !ui.presenting;
+        match ui.right_open {
+            false => Inspector::Folded,
+            true if ui.right_pinned || !is_laboratory || browser::is_small() => Inspector::Open,
+            true if self.has_something_to_inspect() => Inspector::Inspecting,
+            true => Inspector::Waiting,
+        }
+    }
+    fn has_something_to_inspect(&self) -> bool {
+        let is_refused = matches!(self.ui.trouble, Some((Place::Intervention, _)));
+        let has_failure = self.lab.alarm().is_some() || self.why_state.why().is_some();
+        self.lab.selection.is_some() || self.lab.editing || self.is_comparing() || has_failure || is_refused
+    }
+    /// Folds the inspector, or unfolds it. Whoever folds it over a selection does not want selections to open it.
+    pub fn fold_inspector(&mut self) {
+        let to = match (self.inspector().is_shown(), self.has_something_to_inspect()) {
+            (false, true) => Inspector::Inspecting,
+            (false, false) => Inspector::Open,
+            (true, false) if self.lesson.is_none() => Inspector::Waiting,
+            (true, _) => Inspector::Folded,
+        };
+        if to == Inspector::Open && self.ui.detail == Detail::Thing {
+            self.ui.detail = Detail::Nodes;
+        }
+        self.ui.set_inspector(to);
     }
     /// Whether the editor has the whole window.
     pub fn editor_fills(&self) -> bool {

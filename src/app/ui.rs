@@ -39,6 +39,35 @@ pub(crate) enum Detail {
     Comparison,
 }
 
+/// How the inspector stands.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Inspector {
+    /// Somebody has folded it, and the picture has its room.
+    Folded,
+    /// It is folded until there is something to inspect. The picture leaves its room free, so that nothing moves then.
+    Waiting,
+    /// It has opened by itself.
+    Inspecting,
+    /// Somebody has opened it.
+    Open,
+}
+
+impl Inspector {
+    /// Whether its content is in view.
+    pub fn is_shown(self) -> bool {
+        matches!(self, Inspector::Inspecting | Inspector::Open)
+    }
+    /// Its name in the page's attributes and in the browser's storage.
+    pub fn name(self) -> &'static str {
+        match self {
+            Inspector::Folded => "folded",
+            Inspector::Waiting => "waiting",
+            Inspector::Inspecting => "inspecting",
+            Inspector::Open => "open",
+        }
+    }
+}
+
 /// What fills the middle.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Middle {
@@ -126,8 +155,11 @@ pub(crate) struct Ui {
     pub welcome: bool,
     pub left_open: bool,
     pub right_open: bool,
+    /// The inspector stays open when there is nothing to inspect.
+    pub right_pinned: bool,
     pub measures_open: bool,
-    pub text: Text,
+    /// The page of the left panel that somebody has chosen. Without one, the run decides.
+    pub text: Option<Text>,
     pub detail: Detail,
     pub middle: Middle,
     pub diagram: Diagram,
@@ -178,8 +210,9 @@ impl Ui {
             welcome: false,
             left_open: true,
             right_open: true,
+            right_pinned: false,
             measures_open: true,
-            text: Text::Code,
+            text: None,
             detail: Detail::Nodes,
             middle: Middle::Both,
             diagram: Diagram::SpaceTime,
@@ -204,10 +237,11 @@ impl Ui {
         ui
     }
 
-    /// Unfolds the panels that the person has left open. Measures begin folded.
+    /// Unfolds the panels that the person has left open. Measures and the inspector begin folded.
     pub fn restore(&mut self) {
         let open = |panel: &str| browser::recall(panel).as_deref() != Some("folded");
         (self.left_open, self.right_open) = (open("left"), open("right"));
+        self.right_pinned = browser::recall("right").as_deref() == Some("open");
         self.measures_open = browser::recall("measures").as_deref() == Some("open");
         (self.middle, self.small) = (Middle::Both, Small::SpaceTime);
     }
@@ -224,10 +258,10 @@ impl Ui {
         self.left_open ^= true;
         browser::remember("left", if self.left_open { "open" } else { "folded" });
     }
-    /// Folds the right panel, or unfolds it.
-    pub fn fold_right(&mut self) {
-        self.right_open ^= true;
-        browser::remember("right", if self.right_open { "open" } else { "folded" });
+    /// Sets the inspector up, also for the next visit.
+    pub fn set_inspector(&mut self, to: Inspector) {
+        (self.right_open, self.right_pinned) = (to != Inspector::Folded, to == Inspector::Open);
+        browser::remember("right", to.name());
     }
     /// Folds the measures, or unfolds them.
     pub fn fold_measures(&mut self) {
@@ -236,7 +270,7 @@ impl Ui {
     }
     /// What links say of the panels: bit 0 for a folded left one, bit 1 for a folded right one, bits 2 and 3 for what
     /// fills the middle, bit 4 for folded measures, bit 5 for the operations of clients in place of space-time,
-    /// bit 6 for the table of replicas.
+    /// bit 6 for the table of replicas, bit 7 for a right panel that opens only when there is something to inspect.
     pub fn folded(&self) -> u32 {
         let middle = match self.middle {
             Middle::Both => 0,
@@ -249,11 +283,13 @@ impl Ui {
             | u32::from(!self.measures_open) << 4
             | u32::from(self.diagram == Diagram::Operations) << 5
             | u32::from(self.diagram == Diagram::Replicas) << 6
+            | u32::from(!self.right_pinned) << 7
     }
     /// Sets the panels up as a link has them.
     pub fn set_folded(&mut self, folded: u32) {
         self.left_open = folded & 1 == 0;
         self.right_open = folded & 2 == 0;
+        self.right_pinned = folded & 128 == 0;
         self.measures_open = folded & 16 == 0;
         self.diagram = match folded >> 5 & 3 {
             1 => Diagram::Operations,
@@ -266,8 +302,9 @@ impl Ui {
             _ => Middle::Both,
         };
     }
-    /// Shows a page of the right panel.
+    /// Shows a page of the right panel. A list stays until somebody folds it; a selection or a comparison, while it lasts.
     pub fn show(&mut self, detail: Detail) {
+        self.right_pinned |= !matches!(detail, Detail::Thing | Detail::Comparison);
         self.detail = detail;
         self.small = Small::Inspector;
         self.right_open = true;

@@ -198,7 +198,7 @@ pub(crate) fn try_crash_role(node: impl Display, role: impl Display) -> Bilingua
 pub(crate) fn try_crash_node(node: impl Display) -> Bilingual { told!("Crash {node}", "让 {node} 崩溃") }
 pub(crate) fn try_restart(node: impl Display) -> Bilingual { told!("Restart {node}", "重启 {node}") }
 pub(crate) fn try_resume(node: impl Display) -> Bilingual { told!("Resume {node}", "让 {node} 继续") }
-pub(crate) const TRY_CUT: Words = words("Cut the network in two", "把网络一分为二");
+pub(crate) fn try_cut_off_many(count: impl Display) -> Bilingual { told!("Cut off {count} nodes", "隔离 {count} 个节点") }
 pub(crate) fn try_cut_off(nodes: impl Display) -> Bilingual { told!("Cut off {nodes}", "隔离 {nodes}") }
 pub(crate) const GATHER_HOW: Words = words("Click nodes, or draw a line around them", "点击节点，或画线圈住它们");
 pub(crate) const NOTHING_GATHERED: Words = words("No nodes are gathered: Shift-click some first", "没有选取节点：请先按住 Shift 点击");
@@ -384,7 +384,6 @@ pub(crate) fn cut_on(node: impl Display) -> Bilingual { told!("{node} one event 
 // What the space-time diagram shows, and how.
 pub(crate) const DIAGRAM_TOOLS: Words = words("Diagram", "图");
 pub(crate) const AXIS_LOGICAL: Words = words("Lamport time as the axis", "以 Lamport 时间为轴");
-pub(crate) const LAMPORT_SHORT: Words = words("Lamport", "Lamport");
 pub(crate) const TIME_DOWNWARD: Words = words("Time from top to bottom", "时间自上而下");
 pub(crate) const COLLAPSE_LOCAL: Words = words("Collapse runs of local events", "合并连续的本地事件");
 pub(crate) const SIFT_DIAGRAM: Words = words("Choose what the diagram shows", "选择图中显示的内容");

@@ -55,10 +55,9 @@ const STATES = {
   "the command palette": (page) => page.keyboard.press("Control+k"),
   "the rules": (page) => page.locator('.text-panel [role="tab"]').nth(1).click(),
   "the protocol's page": (page) => page.locator('.text-panel [role="tab"]').nth(2).click(),
-  "both panels folded": async (page) => {
-    await page.keyboard.press("[");
-    await page.keyboard.press("]");
-  },
+  "both panels folded": (page) => page.keyboard.press("["),
+  "the list of nodes": (page) => page.keyboard.press("]"),
+  "the menu of tools": (page) => page.locator("#more").click(),
 };
 
 test("a scan finds nothing in any state", async (context) => {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { buildScenario, field, newScenario, runBuilt } from "./builder.mjs";
-import { becomes, lab, stands, started } from "./lab.mjs";
+import { becomes, lab, stands, started, useTool } from "./lab.mjs";
 
 const { open } = lab();
 const CALM = { reducedMotion: "reduce" };
@@ -86,7 +86,7 @@ test("form and file stay in step, and comments outlast changes, a run and a relo
   await page.reload();
   await started(page);
   await command(page, "heal the network");
-  await page.getByRole("button", { name: "Edit this scenario" }).click();
+  await useTool(page, "edit-this-scenario");
   await fileBecomes(page, (now) => now.startsWith(text) && /heal = true/.test(now));
   assert.deepEqual(errors, []);
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { becomes, lab, play, pointAt } from "./lab.mjs";
+import { becomes, lab, play, pointAt, useTool } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -33,7 +33,7 @@ test("of two events that are ordered, the path between them is shown", async () 
 test("events of which neither could know the other are concurrent", async () => {
   const { page, errors } = await open("#raft/calm");
   await play(page, 150);
-  await page.locator('[data-action="Start"]').click();
+  await useTool(page, "Start");
   await page.keyboard.press("2");
   await page.locator('[data-event="0"]').click();
   await page.locator("[data-pin] button").click();

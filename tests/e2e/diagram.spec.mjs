@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, changed, lab, settled, picture, play, repainted } from "./lab.mjs";
+import { becomes, changed, lab, picture, play, repainted, settled, useTool } from "./lab.mjs";
 
 const { open } = lab();
 const SMALL = { width: 390, height: 844 };
@@ -18,7 +18,7 @@ test("Lamport time is the axis at a press of a button, and stays so after a relo
   await play(page, 150);
   await becomes(() => board(page).getAttribute("data-axis"), "physical");
   const before = await picture(page, canvas(page));
-  await tool(page, "logical").click();
+  await useTool(page, "logical");
   await becomes(() => board(page).getAttribute("data-axis"), "logical");
   await becomes(() => tool(page, "logical").getAttribute("aria-pressed"), "true");
   await repainted(page, canvas(page), before);
@@ -70,6 +70,7 @@ test("a node is hidden from its name's menu, and comes back", async () => {
   await page.mouse.click(first.x, first.y);
   await becomes(() => title(page).innerText(), /^n1/);
   await page.mouse.click(first.x, first.y, { button: "right" });
+  await page.getByRole("menuitem", { name: "More" }).click();
   await page.locator("[role=menuitem]", { hasText: "Hide in the diagram" }).click();
   await page.locator("[data-left-out]", { hasText: "1 nodes hidden" }).waitFor();
   await settled(page);
@@ -109,10 +110,10 @@ test("runs of local events collapse", async () => {
   await play(page, 150);
   await page.keyboard.press("0");
   const before = await picture(page, canvas(page));
-  await tool(page, "collapse").click();
+  await useTool(page, "collapse");
   await becomes(() => tool(page, "collapse").getAttribute("aria-pressed"), "true");
   await page.keyboard.press("z");
-  await becomes(() => tool(page, "collapse").getAttribute("aria-pressed"), "false");
+  await becomes(() => tool(page, "collapse").count(), 0);
   await becomes(() => picture(page, canvas(page)), before);
   assert.deepEqual(errors, []);
 });
@@ -120,7 +121,7 @@ test("runs of local events collapse", async () => {
 test("time may go down, with a column per node", async () => {
   const { page, errors } = await open("#raft/calm");
   await play(page, 150);
-  await tool(page, "downward").click();
+  await useTool(page, "downward");
   await becomes(() => board(page).getAttribute("data-time"), "down");
   await settled(page);
   const box = await canvas(page).boundingBox();
@@ -162,7 +163,7 @@ test("on a small screen the diagram and its tools stand beside each other", asyn
   const [bar, drawing] = [page.locator(".diagram-bar"), canvas(page)];
   const [above, below] = [await bar.boundingBox(), await drawing.boundingBox()];
   assert.ok(above.y + above.height <= below.y + 0.5, "no tool covers a lane");
-  for (const name of ["logical", "downward", "sift"]) await tool(page, name).click();
+  for (const name of ["logical", "downward", "sift"]) await useTool(page, name);
   await page.locator("#sieve").waitFor();
   assert.deepEqual(await violations(page), []);
   const width = await page.evaluate(() => document.documentElement.scrollWidth);

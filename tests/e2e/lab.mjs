@@ -208,3 +208,18 @@ export async function copyLink(page) {
   await page.locator("[data-action=copy-link]").click();
   return becomes(() => page.evaluate(() => navigator.clipboard.readText()), /#./);
 }
+
+/** Uses a tool of the top bar's menu, by its `data-action`. */
+export async function useTool(page, action) {
+  await page.locator("#more").click();
+  await page.locator(`.more [data-action="${action}"]`).click();
+  await page.locator(".more .menu").waitFor({ state: "detached" });
+}
+
+/** Opens a tab of the inspector, which may be folded. */
+export async function openInspector(page, name) {
+  await painted(page);
+  const folded = page.locator('[data-action="inspector"][aria-expanded="false"]');
+  if (await folded.count()) await folded.click();
+  await page.locator(".inspector").getByRole("tab", { name }).click();
+}

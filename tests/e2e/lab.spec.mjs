@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { becomes, changed, faster, lab, run, stands, stop } from "./lab.mjs";
+import { becomes, changed, faster, lab, run, stands, stop, useTool } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -224,6 +224,7 @@ test("a node loses its disk by the palette, and the run says so", async () => {
   await page.keyboard.press("Control+k");
   await page.keyboard.type("n1: lose the disk");
   await page.keyboard.press("Enter");
+  await page.keyboard.press("1");
   await page.locator('[data-condition="down"]').waitFor();
   assert.match(await page.locator("body").innerText(), /n1 stops and loses its disk/);
   assert.deepEqual(errors, []);
@@ -326,7 +327,7 @@ test("the page speaks Chinese to those who do, and remembers the choice", async 
   for (const told of ["[data-narration]", ".code-block h3", ".code-text"]) {
     await becomes(() => page.locator(told).first().innerText(), /\p{Script=Han}/u, `${told} is in Chinese`);
   }
-  await page.locator('[data-action="language"]').selectOption("en");
+  await useTool(page, "language");
   await becomes(() => page.locator('[data-action="copy-link"]').innerText(), /Copy link/);
   await page.reload();
   await page.locator(".lab").waitFor();

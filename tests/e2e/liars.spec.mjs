@@ -35,6 +35,7 @@ test("the inspector offers every kind of lie, and honesty to liars only", async 
   const actions = page.locator(".actions button");
   const lies = actions.filter({ hasText: "Lie:" });
   const honest = actions.filter({ hasText: "honest" });
+  await actions.filter({ hasText: "More" }).press("Enter");
   await lies.first().waitFor();
   await becomes(async () => [await lies.count(), await honest.count()], [5, 0]);
   await lies.filter({ hasText: "silent" }).focus();

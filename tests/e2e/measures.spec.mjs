@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { becomes, changed, lab, run, stands, stop } from "./lab.mjs";
+import { becomes, changed, lab, run, stands, stop, useTool } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -50,13 +50,15 @@ test("the curves have the axis of the time line, and clicking and dragging on th
 
 test("measures begin folded, open from the keyboard too, and the choice is remembered", async () => {
   const { page, errors } = await open("#gossip/calm");
+  await page.locator("#more").click();
   await page.locator('[data-action="measures"][aria-pressed="false"]').waitFor();
+  await page.keyboard.press("Escape");
   assert.equal(await page.locator("#measures").count(), 0);
   await page.keyboard.press("m");
   await page.locator("#measures").waitFor();
   await page.reload();
   await page.locator("#measures").waitFor();
-  await page.locator('[data-action="measures"]').click();
+  await useTool(page, "measures");
   await becomes(() => page.locator("#measures").count(), 0);
   assert.deepEqual(errors, []);
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { becomes, changed, faster, lab, run, stands, stop } from "./lab.mjs";
+import { becomes, changed, faster, lab, run, stands, stop, useTool } from "./lab.mjs";
 
 const { open } = lab();
 const PHONE = { viewport: { width: 390, height: 844 } };
@@ -242,7 +242,7 @@ test("all of it from the keyboard alone", async () => {
 
 test("on a telephone the same bar stands under the cluster", async () => {
   const { page, errors } = await open("#ping/hello", { ...PHONE, hasTouch: true });
-  await page.locator('[data-action="edit"]').click();
+  await useTool(page, "edit");
   await page.locator("[data-shape]").selectOption("star");
   await page.locator("[data-add]").first().click();
   await becomes(() => network(page), "star 5 4");

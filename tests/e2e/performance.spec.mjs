@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { becomes, faster, lab, stands } from "./lab.mjs";
+import { becomes, faster, lab, openInspector, stands, useTool } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -20,14 +20,14 @@ async function downloaded(page, name) {
 
 test("the figures of a run stand beside it, and are those of the moment that is shown", async () => {
   const { page, errors } = await open("#two-phase-commit/calm");
-  await page.getByRole("tab", { name: "Figures" }).click();
+  await openInspector(page, "Figures");
   await toTheEnd(page);
   const requests = page.locator("[data-requests]");
   await becomes(() => requests.innerText(), /100%\s+13 of 13/);
   await becomes(() => page.locator(".inspector .plot svg path").count(), (count) => count > 10);
   await page.locator('.inspector [data-action="limit"]').selectOption("20ms");
   await becomes(() => requests.innerText(), (told) => !told.includes("13 of 13"));
-  await page.getByRole("button", { name: "To the start" }).click();
+  await useTool(page, "Start");
   await becomes(() => requests.innerText(), /asked/);
   assert.deepEqual(errors, []);
 });

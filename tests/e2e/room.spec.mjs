@@ -5,7 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { DIST, LONG, becomes, changed, faster, lab, play, run, settled, stop } from "./lab.mjs";
+import { DIST, LONG, becomes, changed, faster, lab, openInspector, play, run, settled, stop } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -202,6 +202,7 @@ for (const [locale, options] of [["en", {}], ["zh-CN", LONG]]) {
 test("no tab of the inspector has text under 12 px", async () => {
   const { page } = await open("#raft/calm");
   await play(page, 150);
+  await openInspector(page, "Nodes");
   for (const tab of await page.locator('.inspector [role="tab"]').all()) {
     await tab.click();
     await settled(page);

@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { DIST, LONG, becomes, changed, lab, run, stands } from "./lab.mjs";
+import { DIST, LONG, becomes, changed, lab, openInspector, run, stands } from "./lab.mjs";
 
 const { open } = lab();
 const editor = (page) => page.locator("#script-editor");
@@ -258,6 +258,8 @@ test("a pasted scenario file runs, or shows its mistake, and Back returns to the
 
 test("a protocol of the catalogue opens in the editor as the same run, and replaces no earlier edit", async () => {
   const { page, errors } = await open("#mutual-exclusion/ricart-agrawala", { reducedMotion: "reduce" });
+  await page.getByRole("tab", { name: "Script" }).click();
+  await page.locator(".narration").click();
   for (let steps = 0; steps < 12; steps += 1) await changed(page, () => press(page, "ArrowRight"));
   const { hash, events } = await run(page);
   await becomes(() => page.locator(".script-source .lit").first().boundingBox(), ({ y }) => y > 200 && y < 840);
@@ -268,6 +270,8 @@ test("a protocol of the catalogue opens in the editor as the same run, and repla
   await becomes(() => focused(page), "script-editor");
   await changed(page, () => write(page, "// mine"));
   await page.goBack();
+  await page.getByRole("tab", { name: "Protocol", selected: true }).waitFor();
+  await page.getByRole("tab", { name: "Script" }).click();
   await page.getByRole("button", { name: "Edit this protocol" }).click();
   await holds(page, /on request enter/);
   await page.locator(".versions button").first().click();
@@ -303,7 +307,7 @@ test("a script's settings and bugs are in the tab Rules, its output is at its ev
   await page.keyboard.type("send a request");
   await becomes(() => page.locator(".palette-row").allInnerTexts(), (all) => all.length === 1 && all[0].startsWith("c1"));
   await press(page, "Escape");
-  await page.locator(".inspector").getByRole("tab", { name: "Events" }).click();
+  await openInspector(page, "Events");
   await becomes(() => page.locator(".rows .printed").allInnerTexts(), ["waits 70 true"]);
   await page.locator(".editor-output button").click();
   await becomes(() => page.locator(".thing .printed").allInnerTexts(), ["waits 70 true"]);

@@ -14,6 +14,7 @@ const texts = async (locator) => (await locator.allTextContents()).map((text) =>
 async function splitBrain(options) {
   const opened = await open("#raft/minority-partition", options);
   await stop(opened.page);
+  await opened.page.keyboard.press("1");
   const line = await opened.page.locator("#timeline").boundingBox();
   await opened.page.mouse.click(line.x + 8 + ((line.width - 16) * 1130) / 1700, line.y + line.height / 2);
   await becomes(() => run(opened.page), ({ time }) => time > 1.05e9 && time < 1.2e9);
@@ -68,7 +69,8 @@ test("the list, the table and the inspector show a node's values alike, and a cl
   await becomes(async () => (await last('.replica-table.log [data-replica="n1"]'))?.replace(/ term \d+/, ""), listed);
   assert.match((await texts(page.locator(`${row("c2")} .item-rows`)))[0], /write k\d=c2 \d+.*answer waiting [\d.]+ ms/);
   await page.locator('[data-node="n1"]').click();
-  await becomes(() => last('.thing > .item-rows > div:has(dt:text-is("log"))'), listed);
+  await page.locator('[data-fold="card"] summary').click();
+  await becomes(() => last('.thing .item-rows > div:has(dt:text-is("log"))'), listed);
   assert.deepEqual(errors, []);
 });
 

@@ -203,7 +203,7 @@ fn opened(app: &App) {
     } else {
         link::push(app);
     }
-    app.change_ui(|ui| ui.text = Text::Code);
+    app.change_ui(|ui| ui.text = Some(Text::Code));
     dialog::close(app, Dialog::Program);
 }
 

@@ -17,6 +17,8 @@ pub(crate) fn put(app: &App, lab: Lab, playing: bool) {
     // Before the run changes, so that the draft of the old one is not taken for an edit of the new one.
     app.change(|state| state.editor.open(&lab, &state.drafts));
     app.change_ui(|ui| ui.editor_fills &= lab.capabilities().can_edit_source);
+    // Whoever has read one protocol's code does not get the next one's script in place of its story.
+    app.change_ui(|ui| ui.text = ui.text.filter(|text| *text != Text::Code));
     replace(app, lab, playing);
     app.stage().borrow_mut().forget();
 }
@@ -75,7 +77,7 @@ pub(crate) fn show_log(app: &App, log: Box<dyn Session>) {
     lab.go_to(u32::MAX);
     put(app, lab, false);
     app.change_ui(|ui| {
-        ui.text = Text::Page;
+        ui.text = Some(Text::Page);
         ui.diagram = Diagram::SpaceTime;
     });
     app.stage().borrow_mut().show_whole();

@@ -28,7 +28,7 @@ pub(crate) fn open(app: &App) {
         }
     }
     app.change_ui(|ui| {
-        (ui.text, ui.small, ui.left_open) = (Text::Code, Small::Text, true);
+        (ui.text, ui.small, ui.left_open) = (Some(Text::Code), Small::Text, true);
     });
     browser::focus(FIELD);
     // The field may be missing or hidden until the next render.

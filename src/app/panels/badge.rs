@@ -72,7 +72,7 @@ fn open_rules(app: &App) -> Callback<MouseEvent> {
     let app = app.clone();
     Callback::from(move |_: MouseEvent| {
         let first = app.state().lab.session().violations().first().map(|violation| violation.event);
-        app.change_ui(|ui| (ui.text, ui.left_open, ui.small) = (Text::Rules, true, Small::Text));
+        app.change_ui(|ui| (ui.text, ui.left_open, ui.small) = (Some(Text::Rules), true, Small::Text));
         if let Some(event) = first {
             app.change(|state| state.lab.raise_alarms());
             go_to(&app, event);

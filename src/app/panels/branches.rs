@@ -10,8 +10,11 @@ use crate::draw::timeline;
 use crate::locale::{Language, word};
 use netsplit_scenario::branches::{Branch, LONGEST_NAME};
 use netsplit_sim::Time;
+use netsplit_text::{Words, words};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
+
+const COMPARE: Words = words("Compare", "比较");
 
 /// Nothing while there is only one.
 pub(crate) fn branches(app: &App) -> Html {
@@ -71,9 +74,9 @@ fn row(app: &App, branch: &Branch, on: bool, (from, to, span): (Time, Time, Time
                     maxlength={LONGEST_NAME.to_string()} aria-label={language.pick(word::name_of_branch(&usual))}
                     onchange={rename} />
                 if !on {
-                    <button type="button" class="button bare" aria-pressed={beside.to_string()} data-action="compare"
+                    <button type="button" class="button bare turn" aria-pressed={beside.to_string()} data-action="compare"
                         title={language.pick(word::compare_branch(&name))} onclick={compare}
-                        aria-label={language.pick(word::compare_branch(&name))}>{ icon(Icon::Compare) }</button>
+                        aria-label={language.pick(word::compare_branch(&name))}>{ icon(Icon::Compare) }{ language.of(COMPARE) }</button>
                 }
                 if !on { { icon_button(Icon::Close, language.of(word::REMOVE_BRANCH), remove) } }
             </span>

@@ -1,18 +1,23 @@
-//! The toolbar of the space-time diagram: axis, orientation and filters.
+//! The toolbar of the space-time diagram: its tabs, its options that are on, and its filters.
 
 use super::controls::{icon_button, run};
+use super::tools::{DIAGRAM as OPTIONS, Tool, is_on};
 use crate::app::actions::view;
 use crate::app::command::Command;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::ui::{Diagram, Middle};
-use crate::draw::{Axis, Group, Kind, Showing};
+use crate::draw::{Group, Kind, Showing};
 use crate::locale::{Language, word};
 use netsplit_sim::{NodeId, Shape};
 use netsplit_study::picture::has_replicas;
+use netsplit_text::{Words, words};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
+
+const NOW: Words = words("Now", "当前");
+const WHOLE_RUN: Words = words("Whole run", "整个运行");
 
 /// So many nodes can be chosen here; all on themselves.
 const MOST_NODES: usize = 120;
@@ -33,63 +38,35 @@ pub(crate) fn bar(app: &App, offered: &[Diagram], diagram: Diagram) -> Html {
             if offered.len() > 1 { { for offered.iter().map(|it| tab(app, *it, *it == diagram)) } }
             <span class="diagram-bar-rest"></span>
             if diagram == Diagram::SpaceTime {
-                { ways(app, lab, language) }
-                { toggle(app, Command::Cut, Icon::Snapshot, lab.cut.is_some(), "cut") }
+                { for OPTIONS.into_iter().filter_map(|tool| option(app, tool)) }
+                { left_out(app, &lab.showing, language) }
             }
             if diagram != Diagram::Replicas {
-                { icon_button(Icon::Target, language.of(word::FOLLOW_CURSOR), follow(app)) }
-                { icon_button(Icon::Fit, &Command::ShowAll.title(language), run(app, Command::ShowAll)) }
+                { worded(app, Command::Follow, Icon::Target, NOW) }
+                { worded(app, Command::ShowAll, Icon::Fit, WHOLE_RUN) }
             }
-            { fill(app, language) }
+            if state.ui.middle == Middle::SpaceTime {
+                <span class="large-only">
+                    { icon_button(Icon::Shrink, language.of(word::SHOW_BOTH), run(app, Command::FillSpaceTime)) }
+                </span>
+            }
         </div>
     }
 }
 
-/// Which way it is shown.
-fn ways(app: &App, lab: &Lab, language: Language) -> Html {
-    let showing = &lab.showing;
-    let logical = showing.axis == Axis::Logical;
-    let sifts = app.state().ui.sifting;
-    html! {
-        <>
-            <button type="button" class="button bare turn" aria-pressed={logical.to_string()} data-action="logical"
-                onclick={run(app, Command::Logical)} title={Command::Logical.title(language)}
-                aria-label={language.of(word::AXIS_LOGICAL)}>{ language.of(word::LAMPORT_SHORT) }</button>
-            { toggle(app, Command::Downward, Icon::Downward, showing.vertical, "downward") }
-            { toggle(app, Command::Collapse, Icon::Collapse, showing.collapsed, "collapse") }
-            <button type="button" class="button bare" aria-expanded={sifts.to_string()} aria-controls="sieve"
-                aria-pressed={sifts.to_string()} data-action="sift" onclick={run(app, Command::Sift)}
-                title={Command::Sift.title(language)} aria-label={language.of(word::SIFT_DIAGRAM)}>
-                { icon(Icon::Sift) }
-            </button>
-            { left_out(app, showing, language) }
-        </>
-    }
-}
-
-fn toggle(app: &App, command: Command, which: Icon, on: bool, action: &'static str) -> Html {
+/// An option of the menu of tools stands here while it is on, so that one sees why the diagram looks different.
+fn option(app: &App, (command, which, action): Tool) -> Option<Html> {
     let language = app.language();
-    html! {
-        <button type="button" class="button bare" aria-pressed={on.to_string()} data-action={action}
-            onclick={run(app, command)} title={command.title(language)} aria-label={language.of(command.word())}>
-            { icon(which) }
-        </button>
-    }
-}
-
-fn follow(app: &App) -> Callback<MouseEvent> {
-    let app = app.clone();
-    Callback::from(move |_: MouseEvent| {
-        app.stage().borrow_mut().follow(&app.state());
-        app.change_ui(|_| ());
+    (is_on(&app.state(), command) == Some(true)).then(|| html! {
+        <button type="button" class="button bare" aria-pressed="true" data-action={action} onclick={run(app, command)}
+            title={command.title(language)} aria-label={language.of(command.word())}>{ icon(which) }</button>
     })
 }
 
-fn fill(app: &App, language: Language) -> Html {
-    let fills = app.state().ui.middle == Middle::SpaceTime;
-    let (which, word) = if fills { (Icon::Shrink, word::SHOW_BOTH) } else { (Icon::Grow, word::FILL_SPACE_TIME) };
+fn worded(app: &App, command: Command, which: Icon, word: Words) -> Html {
     html! {
-        <span class="large-only">{ icon_button(which, language.of(word), run(app, Command::FillSpaceTime)) }</span>
+        <button type="button" class="button bare turn" onclick={run(app, command)} title={command.title(app.language())}
+            data-action={format!("{command:?}")}>{ icon(which) }<span>{ app.say(word) }</span></button>
     }
 }
 

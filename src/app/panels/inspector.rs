@@ -2,7 +2,7 @@
 
 use super::clients::clients;
 use super::comparison::differences;
-use super::controls::{Tab, icon_button, run, tabs};
+use super::controls::{Tab, run, tabs};
 use super::events::events;
 use super::find::Find;
 use super::lists::nodes;
@@ -12,18 +12,16 @@ use super::trouble;
 use super::why::why;
 use crate::app::command::Command;
 use crate::app::handle::App;
-use crate::app::icons::Icon;
-use crate::app::ui::{Detail, Place};
+use crate::app::icons::{Icon, icon};
+use crate::app::ui::{Detail, Inspector, Place};
 use crate::locale::{Words, word};
 use yew::prelude::*;
 
+/// Folded or not, it has the same button in the same place, which so keeps the focus.
 pub(crate) fn inspector(app: &App) -> Html {
     let state = app.state();
-    let (language, current) = (state.ui.language, state.ui.detail);
-    let fold = icon_button(Icon::PanelRight, &Command::FoldRight.title(language), run(app, Command::FoldRight));
-    if !state.ui.right_open {
-        return html! { <aside class="inspector folded" aria-label={language.of(word::INSPECTOR)}>{ fold }</aside> };
-    }
+    let (language, current, is_shown) = (state.ui.language, state.ui.detail, state.inspector().is_shown());
+    let title = Command::FoldRight.title(language);
     let tab = |id: Detail, word: Words| Tab { id, label: language.of(word).into(), panel: "inspector-page" };
     let mut choices =
         vec![tab(Detail::Thing, word::SELECTION), tab(Detail::Nodes, word::NODES), tab(Detail::Events, word::EVENTS)];
@@ -35,26 +33,42 @@ pub(crate) fn inspector(app: &App) -> Html {
         choices.insert(0, tab(Detail::Comparison, word::SIDE_BY_SIDE));
     }
     choices.push(tab(Detail::Find, word::FIND));
-    let current = if choices.iter().any(|tab| tab.id == current) { current } else { Detail::Thing };
+    let is_unasked = state.inspector() == Inspector::Inspecting;
+    let current = match current {
+        // The nodes are the keyboard's way to the links.
+        _ if is_unasked && state.lab.editing && state.lab.selection.is_none() => Detail::Nodes,
+        _ if is_unasked && current != Detail::Comparison => Detail::Thing,
+        _ if choices.iter().any(|tab| tab.id == current) => current,
+        _ => Detail::Thing,
+    };
     let choose = {
         let app = app.clone();
-        Callback::from(move |detail| app.change_ui(|ui| ui.detail = detail))
+        Callback::from(move |detail| app.change_ui(|ui| ui.show(detail)))
     };
+    let name = language.of(word::INSPECTOR);
     html! {
-        <aside class="inspector" id="panel-inspector" aria-label={language.of(word::INSPECTOR)}>
-            <div class="panel-head">{ tabs(language.of(word::INSPECTOR), &choices, current, choose) }{ fold }</div>
-            { trouble(app, Place::Intervention) }
-            <div class="panel-body" id="inspector-page" role="tabpanel" tabindex="0" aria-label={language.of(word::INSPECTOR)}>
-                { match current {
-                    Detail::Thing => html! { <>{ why(app) }{ selected(app) }</> },
-                    Detail::Nodes => nodes(app),
-                    Detail::Events => events(app),
-                    Detail::Clients => clients(app),
-                    Detail::Performance => performance(app),
-                    Detail::Find => html! { <Find /> },
-                    Detail::Comparison => differences(app),
-                } }
+        <aside class={classes!("inspector", (!is_shown).then_some("folded"))} id="panel-inspector" aria-label={name}>
+            <div class="panel-head">
+                if is_shown { { tabs(name, &choices, current, choose) } }
+                <button type="button" class="button bare" onclick={run(app, Command::FoldRight)} data-action="inspector"
+                    aria-expanded={is_shown.to_string()} title={title.clone()} aria-label={title}>{ icon(Icon::PanelRight) }</button>
             </div>
+            if is_shown {
+                { trouble(app, Place::Intervention) }
+                <div class="panel-body" id="inspector-page" role="tabpanel" tabindex="0" aria-label={name}>{ page(app, current) }</div>
+            }
         </aside>
+    }
+}
+
+fn page(app: &App, detail: Detail) -> Html {
+    match detail {
+        Detail::Thing => html! { <>{ why(app) }{ selected(app) }</> },
+        Detail::Nodes => nodes(app),
+        Detail::Events => events(app),
+        Detail::Clients => clients(app),
+        Detail::Performance => performance(app),
+        Detail::Find => html! { <Find /> },
+        Detail::Comparison => differences(app),
     }
 }

@@ -1,9 +1,7 @@
 //! The context menu of a node, message or link.
 
-use super::controls::roving;
+use super::action_list::ActionList;
 use super::use_app;
-use crate::app::actions::interventions;
-use crate::app::icons::icon;
 use crate::app::ui::Menu as At;
 use crate::app::{browser, context_actions, describe, lesson_action};
 use crate::locale::Language;
@@ -31,7 +29,7 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
         let body = body.clone();
         use_effect_with((at.x as i64, at.y as i64), move |_| {
             if let Some(menu) = body.cast::<HtmlElement>() {
-                compare_with(&menu, at);
+                place(&menu, at);
                 let first = menu.query_selector("[role=menuitem]").ok().flatten();
                 if let Some(first) = first.and_then(|first| first.dyn_into::<HtmlElement>().ok()) {
                     let _ = first.focus();
@@ -41,21 +39,15 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
     }
     let awaited = lesson_action::awaited(&state, at.thing);
     let actions = awaited.map_or_else(|| context_actions::actions(lab, at.thing, language), |action| vec![action]);
-    let count = actions.len();
-    let item = |(row, action): (usize, context_actions::ContextAction)| {
-        let app = app.clone();
-        let onclick = Callback::from(move |_: MouseEvent| interventions::act(&app, &action.act));
-        html! {
-            <button type="button" role="menuitem" class="menu-item" {onclick} onkeydown={roving(row, count)}>
-                { icon(action.icon) }<span>{ action.label }</span>
-            </button>
-        }
+    let ongrow = {
+        let body = body.clone();
+        Callback::from(move |()| body.cast::<HtmlElement>().iter().for_each(|menu| place(menu, at)))
     };
     let title = title(lab, at.thing, language);
     html! {
         <div ref={body} class="menu" role="menu" aria-label={title.clone()} data-menu="">
-            <p class="menu-title" role="presentation">{ title }</p>
-            { for actions.into_iter().enumerate().map(item) }
+            <p key="title" class="menu-title" role="presentation">{ title }</p>
+            <ActionList key={format!("{:?}", at.thing)} {actions} is_menu=true {ongrow} />
         </div>
     }
 }
@@ -70,7 +62,7 @@ fn title(lab: &crate::app::lab::Lab, thing: Selection, language: Language) -> St
 }
 
 /// Beside its place, but within the window.
-fn compare_with(menu: &HtmlElement, at: At) {
+fn place(menu: &HtmlElement, at: At) {
     let window = browser::window();
     let size = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|value| value.as_f64()).unwrap_or(0.0);
     let (width, height) = (size(window.inner_width()), size(window.inner_height()));

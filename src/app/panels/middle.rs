@@ -27,10 +27,15 @@ use netsplit_protocols::picture::PictureKind;
 use netsplit_scenario::Selection;
 use netsplit_sim::NodeId;
 use netsplit_study::internal::TEST_PASSES;
+use netsplit_text::{Words, words};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{AddEventListenerOptions, HtmlElement, WheelEvent};
 use yew::prelude::*;
+
+const UNDO: Words = words("Undo", "撤销");
+const CLICK_TO_INSPECT: Words =
+    words("Or click a node or a message to inspect it and break it.", "也可以点击节点或消息，查看状态或注入故障。");
 
 /// So many nodes can be moved by buttons; all by dragging.
 const MOST_CUT: usize = 12;
@@ -115,26 +120,20 @@ fn chosen(lab: &Lab, language: Language) -> Html {
     html! { <p class="small-only chosen" role="status" data-chosen="">{ said }</p> }
 }
 
+/// The switch between pictures, and the ways back: from a change, and from a cluster that fills the middle.
 fn cluster_tools(app: &App, lab: &Lab, language: Language) -> Html {
-    let fills = app.state().ui.middle == Middle::Cluster;
-    let fill = if fills { (Icon::Shrink, word::SHOW_BOTH) } else { (Icon::Grow, word::FILL_CLUSTER) };
     html! {
-        <div class="tools" role="toolbar" aria-label={language.of(word::CLUSTER)}>
-            { picture_switch::switch(app) }
-            if lab.capabilities().can_branch {
-            <button type="button" class="button bare" aria-pressed={lab.editing.to_string()} data-action="edit"
-                onclick={run(app, Command::EditNetwork)} title={Command::EditNetwork.title(language)}
-                aria-label={language.of(word::EDIT_NETWORK)}>{ icon(Icon::Network) }</button>
-            <button type="button" class="button bare" aria-pressed={lab.gathering.to_string()} data-action="gather"
-                onclick={run(app, Command::Gather)} title={Command::Gather.title(language)}
-                aria-label={language.of(word::GATHER_NODES)}>{ icon(Icon::Gather) }</button>
-            <button type="button" class="button bare" onclick={run(app, Command::Undo)} data-action="undo"
-                disabled={!edit::can_undo(app)} title={Command::Undo.title(language)}
-                aria-label={language.of(word::UNDO)}>{ icon(Icon::Undo) }</button>
+        <div class="tools">
+            if lab.capabilities().can_branch && edit::can_undo(app) {
+                <button type="button" class="button bare turn" onclick={run(app, Command::Undo)} data-action="undo"
+                    title={Command::Undo.title(language)}>{ icon(Icon::Undo) }{ language.of(UNDO) }</button>
             }
-            <span class="large-only">
-                { icon_button(fill.0, language.of(fill.1), run(app, Command::FillCluster)) }
-            </span>
+            if app.state().ui.middle == Middle::Cluster {
+                <span class="large-only">
+                    { icon_button(Icon::Shrink, language.of(word::SHOW_BOTH), run(app, Command::FillCluster)) }
+                </span>
+            }
+            { picture_switch::switch(app) }
         </div>
     }
 }
@@ -245,6 +244,7 @@ fn to_try(app: &App, lab: &Lab, language: Language) -> Html {
         <div class="to-try" role="group" aria-label={language.of(word::TRY)}>
             <span class="to-try-label" aria-hidden="true">{ language.of(word::TRY) }</span>
             { for actions.into_iter().map(one) }
+            <p class="to-try-hint">{ language.of(CLICK_TO_INSPECT) }</p>
         </div>
     }
 }

@@ -1,5 +1,6 @@
 //! The page's root component, and the panels around the drawings.
 
+mod action_list;
 mod badge;
 mod bands;
 mod branches;
@@ -36,7 +37,6 @@ mod markdown;
 mod measures;
 mod menu;
 mod middle;
-mod more;
 mod network;
 mod other_release;
 mod palette;
@@ -54,6 +54,7 @@ mod selection;
 mod text;
 mod theory;
 mod theory_cards;
+mod tools;
 mod top;
 mod transport;
 mod tree;
@@ -157,7 +158,7 @@ fn frame(app: &App, onpointerdown: Callback<PointerEvent>) -> Html {
         <div class="lab" {onpointerdown} data-small-fills={(ui.small_fills && !quiet).then_some("")}
             data-editor-fills={state.editor_fills().then_some("")}
             data-left={if ui.left_open { "open" } else { "folded" }}
-            data-right={if ui.right_open { "open" } else { "folded" }}
+            data-right={state.inspector().name()}
             data-welcome={ui.welcome.then_some("")} data-bare={bare.then_some("")} data-small={small} data-middle={middle} data-standing={standing} data-verdict={verdict}
             data-hash={format!("{:016x}", lab.session().hash())} data-events={cursor.events.to_string()}
             data-time={cursor.time.0.to_string()} data-playing={lab.playing().to_string()}
@@ -170,7 +171,8 @@ fn frame(app: &App, onpointerdown: Callback<PointerEvent>) -> Html {
             if state.lesson.is_none() { { middle::alarm(app, lab, ui.language) } }
             if state.compared.is_some() { { comparison::comparison(app) } } else { { middle::middle(app) } }
             if !bare { { small_tabs(app) } }
-            if !quiet || (ui.welcome && lab.selection.is_some()) { { inspector::inspector(app) } }
+            // A first visit keeps no room free for it, so it would push the node from under its menu.
+            if !quiet || (ui.welcome && lab.selection.is_some() && ui.menu.is_none()) { { inspector::inspector(app) } }
             if !quiet {
                 { measures::measures(app) }
                 { branches::branches(app) }

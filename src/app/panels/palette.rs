@@ -39,6 +39,22 @@ struct Entry {
     effect: Effect,
 }
 
+/// An entry, and the other words that find it: its label in the other language, and synonyms.
+type Indexed = (Entry, String);
+
+/// A part of an English label in lower case, and what else people type for it.
+const SYNONYMS: [(&str, &str); 9] = [
+    ("crash", "kill stop fail 宕机 故障 杀死"),
+    ("restart", "recover reboot 恢复"),
+    ("pause", "freeze hang 卡住 挂起"),
+    ("cut ", "partition isolate disconnect split sever 切断 断开 断网 分区 脑裂"),
+    ("heal", "reconnect repair mend 恢复 修复 重连"),
+    ("lose the disk", "wipe erase format amnesia 清空 擦除 格式化"),
+    ("lie:", "byzantine malicious 拜占庭 作恶"),
+    ("drop", "lose 丢包"),
+    ("theme", "dark light 深色 浅色 暗色"),
+];
+
 /// So many entries are shown at a time.
 const SHOWN: usize = 12;
 /// Clusters larger than this are searched by selecting first.
@@ -52,7 +68,7 @@ pub(crate) fn Palette() -> Html {
     let open = app.state().ui.dialog == Some(Dialog::Palette);
     let query = use_state(String::new);
     let at = use_state(|| 0usize);
-    let all = use_memo(open, |open| if *open { entries(&app) } else { Vec::new() });
+    let all = use_memo(open, |open| if *open { index(&app) } else { Vec::new() });
     let onclose = {
         let (query, at) = (query.clone(), at.clone());
         Callback::from(move |()| {
@@ -79,7 +95,7 @@ pub(crate) fn Palette() -> Html {
                 "Enter" => {
                     let written = event.target_unchecked_into::<HtmlInputElement>().value();
                     let row = if written == *drawn { current } else { 0 };
-                    let all = entries(&app);
+                    let all = index(&app);
                     search(&all, &written).nth(row).into_iter().for_each(|entry| run(&app, entry));
                 }
                 _ => return,
@@ -112,9 +128,23 @@ pub(crate) fn Palette() -> Html {
     }
 }
 
-/// What a query finds, as many as are shown.
-fn search<'a>(all: &'a [Entry], query: &'a str) -> impl Iterator<Item = &'a Entry> {
-    all.iter().filter(move |entry| matches(&entry.label, query)).take(SHOWN)
+/// All entries in the page's language.
+fn index(app: &App) -> Vec<Indexed> {
+    let (english, chinese) = (entries(app, Language::En), entries(app, Language::Zh));
+    let indexed = |(english, chinese): (Entry, Entry)| {
+        let label = english.label.to_ascii_lowercase();
+        let synonyms = SYNONYMS.iter().filter(|(part, _)| label.contains(part)).map(|(_, others)| *others);
+        let terms = [label.as_str(), chinese.label.as_str()].into_iter().chain(synonyms).collect::<Vec<_>>().join(" ");
+        (if app.language() == Language::Zh { chinese } else { english }, terms)
+    };
+    english.into_iter().zip(chinese).map(indexed).collect()
+}
+
+/// What a query finds, as many as are shown: first by label, then by other words.
+fn search<'a>(all: &'a [Indexed], query: &'a str) -> impl Iterator<Item = &'a Entry> {
+    let by_label = all.iter().filter(move |(entry, _)| matches(&entry.label, query));
+    let by_terms = all.iter().filter(move |(entry, terms)| !matches(&entry.label, query) && matches(terms, query));
+    by_label.chain(by_terms).map(|(entry, _)| entry).take(SHOWN)
 }
 
 /// Whether every word of the query is in the label.
@@ -136,9 +166,9 @@ fn run(app: &App, entry: &Entry) {
 }
 
 /// Everything that can be done now: first with what is selected, then with the page, with every node, with the gallery.
-fn entries(app: &App) -> Vec<Entry> {
+fn entries(app: &App, language: Language) -> Vec<Entry> {
     let state = app.state();
-    let (lab, language) = (&state.lab, state.ui.language);
+    let lab = &state.lab;
     if app.state().has_theory() {
         return commands(language, Command::is_of_theory).chain(places(language)).collect();
     }

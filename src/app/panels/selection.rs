@@ -1,5 +1,6 @@
-//! The inspector's view of the selection: its actions, its details, and what the latest step changed.
+//! The inspector's view of the selection: its state, what the latest step changed, and its actions.
 
+use super::action_list::ActionList;
 use super::clocks::compared;
 use super::contents::Contents;
 use super::controls::button;
@@ -9,13 +10,13 @@ use super::markdown::inline;
 use super::network::linked;
 use super::tree::tree;
 use super::why::WhyButton;
-use crate::app::actions::{interventions, run};
+use crate::app::actions::run;
 use crate::app::handle::App;
-use crate::app::icons::{Icon, icon};
+use crate::app::icons::Icon;
 use crate::app::lab::Lab;
 use crate::app::{context_actions, describe};
 use crate::locale::{Language, Localise, Words, word};
-use netsplit_protocols::label;
+use netsplit_protocols::{label, words};
 use netsplit_scenario::{Selection, StateNow, script};
 use netsplit_sim::causality::{Relation, path, relation};
 use netsplit_sim::trace::{Fate, MessageRow, What};
@@ -42,13 +43,14 @@ pub(crate) fn selected(app: &App) -> Html {
     html! {
         <div class="thing">
             { look.head(thing) }
-            { look.data(thing) }
             { look.actions(thing) }
             if let Some(form) = form { <Asking key={format!("{form:?}")} {form} /> }
             { body }
         </div>
     }
 }
+
+const WHOLE_CARD: Words = words("All values of the card", "卡片上的全部值");
 
 /// More links than this are picked in the cluster.
 const MOST_LINKS: usize = 60;
@@ -108,17 +110,12 @@ impl Look<'_> {
         html! { <h2 class="thing-title">{ title }<span class="thing-remark">{ remark }</span></h2> }
     }
 
-    /// What the picture shows of a node or a message.
-    fn data(&self, thing: Selection) -> Html {
-        let contents = Contents::of(self.lab, self.language);
-        match thing {
-            Selection::Node(node) if node.index() < self.lab.session().names().len() => {
-                let state = self.app.state();
-                contents.node(node, &picture::requests(self.lab.session()), state.consistency.as_promised(), usize::MAX)
-            }
-            Selection::Message(name) => contents.message(name),
-            _ => Html::default(),
-        }
+    /// A node's card with all its values. It is folded, because the picture shows most of them.
+    fn card(&self, node: NodeId) -> Html {
+        let (state, requests) = (self.app.state(), picture::requests(self.lab.session()));
+        let rows =
+            Contents::of(self.lab, self.language).node(node, &requests, state.consistency.as_promised(), usize::MAX);
+        html! { <details class="part" data-fold="card"><summary>{ self.say(WHOLE_CARD) }</summary>{ rows }</details> }
     }
 
     fn node_remark(&self, node: NodeId) -> String {
@@ -140,15 +137,15 @@ impl Look<'_> {
 
     fn actions(&self, thing: Selection) -> Html {
         let actions = context_actions::actions(self.lab, thing, self.language);
-        if actions.is_empty() {
+        // The menu beside the thing has them.
+        if actions.is_empty() || self.app.state().ui.menu.is_some() {
             return Html::default();
         }
-        let one = |action: context_actions::ContextAction| {
-            let app = self.app.clone();
-            let onclick = Callback::from(move |_: MouseEvent| interventions::act(&app, &action.act));
-            html! { <button type="button" class="button act" {onclick}>{ icon(action.icon) }<span>{ action.label }</span></button> }
-        };
-        html! { <div class="actions" role="group" aria-label={self.say(word::ACTIONS)}>{ for actions.into_iter().map(one) }</div> }
+        html! {
+            <div class="actions" role="group" aria-label={self.say(word::ACTIONS)}>
+                <ActionList key={format!("{thing:?}")} {actions} />
+            </div>
+        }
     }
 
     fn at(&self, time: Time) -> String {
@@ -179,11 +176,12 @@ impl Look<'_> {
         let before = if news { self.lab.session().state_before(node) } else { None };
         html! {
             <>
-                { self.timers(node) }
                 { self.state(node, &state, before.as_ref()) }
+                { self.timers(node) }
                 { self.clocks(&state, before.as_ref()) }
                 { self.disk(node, &state) }
                 { self.links(node) }
+                { self.card(node) }
             </>
         }
     }
@@ -410,6 +408,7 @@ impl Look<'_> {
         let link = Selection::Link(name.from, name.to);
         html! {
             <>
+                { Contents::of(self.lab, self.language).message(name) }
                 <p class="said">{ self.fate(row) }</p>
                 if Contents::of(self.lab, self.language).is_damaged(name) { <p class="said" data-lie="">{ self.say(word::IS_DAMAGED) }</p> }
                 if self.lab.session().trace().is_lie(id) { <p class="said" data-lie="">{ self.say(word::IS_A_LIE) }</p> }

@@ -2,7 +2,7 @@
 
 use super::badge::badge;
 use super::controls::{icon_button, run};
-use super::more::More;
+use super::tools::Tools;
 use super::trouble;
 use crate::app::actions::{interventions, view};
 use crate::app::command::Command;
@@ -39,21 +39,12 @@ pub(crate) fn top_bar(app: &App) -> Html {
                 title={Command::CopyLink.title(language)} aria-label={language.of(word::COPY_LINK)}>
                 { icon(Icon::Link) }<span class="wide">{ language.of(word::COPY_LINK) }</span>
             </button>
-            <button type="button" class="button bare large-only" onclick={run(app, Command::SaveRun)} data-action="save"
-                title={Command::SaveRun.title(language)} aria-label={language.of(word::SAVE_RUN)} aria-haspopup="dialog">
-                { icon(Icon::Save) }
-            </button>
-            <button type="button" class="button bare large-only" onclick={run(app, Command::Palette)}
-                title={Command::Palette.title(language)} aria-label={Command::Palette.title(language)}>
-                { icon(Icon::Search) }
-            </button>
-            <span class="top-settings">{ setting(app) }</span>
-            <More />
+            <Tools />
         </header>
     }
 }
 
-/// How the page is set up, and help.
+/// How the page is set up, and help, for a page without the menu of tools.
 pub(crate) fn setting(app: &App) -> Html {
     let language = app.language();
     let theme = match app.state().ui.theme {
@@ -105,8 +96,6 @@ fn seed(app: &App) -> Html {
             <label for="seed">{ language.of(word::SEED) }</label>
             <input id="seed" class="field" inputmode="numeric" autocomplete="off" maxlength="20" size="10"
                 value={seed.to_string()} {onchange} />
-            <button type="button" class="button bare large-only" onclick={run(app, Command::NewSeed)} data-action="new-seed"
-                title={Command::NewSeed.title(language)} aria-label={language.of(word::NEW_SEED)}>{ icon(Icon::Die) }</button>
             { trouble(app, Place::Seed) }
         </div>
     }

@@ -30,22 +30,22 @@ pub(crate) fn transport(app: &App) -> Html {
     html! {
         <footer class="transport" aria-label={language.of(word::TRANSPORT)}>
             <div class="controls">
-            { keys(app, lab.playing()) }
+            { buttons(app, lab.playing(), state.ui.presenting) }
             { speed(app, lab, language) }
             { position(app, lab, language) }
-            if !lab.about().measures.is_empty() {
-                <button type="button" class="button bare large-only" aria-pressed={state.ui.measures_open.to_string()}
-                    onclick={run(app, Command::FoldMeasures)} title={Command::FoldMeasures.title(language)}
-                    aria-label={language.of(word::MEASURES)} data-action="measures">{ icon(Icon::Curve) }</button>
-            }
             </div>
             { timeline(app) }
         </footer>
     }
 }
 
-/// Playing and stepping.
+/// Playing, stepping, and the ways to both ends.
 pub(crate) fn keys(app: &App, playing: bool) -> Html {
+    buttons(app, playing, true)
+}
+
+/// Where there is a menu of tools, that leads to both ends.
+fn buttons(app: &App, playing: bool, has_ends: bool) -> Html {
     let language = app.language();
     let play = if playing { (Icon::Pause, word::PAUSE) } else { (Icon::Play, word::PLAY) };
     let key = |command: Command, which: Icon| {
@@ -57,13 +57,13 @@ pub(crate) fn keys(app: &App, playing: bool) -> Html {
     };
     html! {
         <div class="keys" role="group" aria-label={language.of(word::TRANSPORT)}>
-                { key(Command::Start, Icon::First) }
+                if has_ends { { key(Command::Start, Icon::First) } }
                 { key(Command::StepBack, Icon::StepBack) }
                 <button type="button" class="button play" onclick={run(app, Command::PlayPause)} data-action="play"
                     title={Command::PlayPause.title(language)} aria-label={language.of(play.1)}
                     aria-keyshortcuts="Space">{ icon(play.0) }</button>
                 { key(Command::StepOn, Icon::StepOn) }
-                { key(Command::End, Icon::Last) }
+                if has_ends { { key(Command::End, Icon::Last) } }
             </div>
     }
 }

@@ -20,8 +20,6 @@ use netsplit_text::grouped;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// Where the callout of a violation lies over the panels, as lab.css has it.
-const SMALL: &str = "(max-width: 860px)";
 /// Longer lists are cut off.
 const MOST: usize = 200;
 
@@ -262,7 +260,7 @@ pub(super) fn open_why(app: &App, name: &'static str) -> Callback<MouseEvent> {
             (ui.detail, ui.small, ui.right_open) = (Detail::Thing, Small::Inspector, true);
             ui.editor_fills = false;
             // There the callout would lie over the reasons.
-            if browser::matches(SMALL) {
+            if browser::is_small() {
                 lab.dismiss(name);
             }
         });

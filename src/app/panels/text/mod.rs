@@ -23,12 +23,15 @@ use yew::prelude::*;
 
 pub(crate) fn text_panel(app: &App) -> Html {
     let state = app.state();
-    let (lab, language, current) = (&state.lab, state.ui.language, state.ui.text);
+    let (lab, language) = (&state.lab, state.ui.language);
     let fold = icon_button(Icon::PanelLeft, &Command::FoldLeft.title(language), run(app, Command::FoldLeft));
     if !state.ui.left_open {
         return html! { <aside class="text-panel folded" aria-label={language.of(word::TEXT)}>{ fold }</aside> };
     }
     let writes = design(lab.session().scenario()).is_some();
+    // A protocol of the catalogue is there to be understood, and one's own script to be written.
+    let usual = if writes && !lab.capabilities().can_edit_source { Text::Page } else { Text::Code };
+    let current = state.ui.text.unwrap_or(usual);
     let has_result = lab.capabilities().is_maelstrom_test;
     let tab = |id: Text, word: Words| Tab { id, label: language.of(word).into(), panel: "text-page" };
     let mut choices = vec![
@@ -51,7 +54,7 @@ pub(crate) fn text_panel(app: &App) -> Html {
             if let Some(body) = browser::element("text-page").filter(|_| text != current) {
                 body.set_scroll_top(0);
             }
-            app.change_ui(|ui| ui.text = text);
+            app.change_ui(|ui| ui.text = Some(text));
         })
     };
     let scenario = lab.session().scenario();
@@ -61,7 +64,6 @@ pub(crate) fn text_panel(app: &App) -> Html {
             <div class="story">
                 <div class="story-head">
                     <h2>{ describe::title(scenario, language) }</h2>
-                    if lab.capabilities().can_replay { { icon_button(Icon::Edit, language.of(word::EDIT_SCENARIO), run(app, Command::EditScenario)) } }
                     { fold }
                 </div>
                 <p>{ describe::watch(scenario, language) }</p>

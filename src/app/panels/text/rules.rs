@@ -1,13 +1,17 @@
 //! The tab with the scenario's expectations, and the protocol's invariants, settings and bugs.
 
 use crate::app::actions::{interventions, run};
+use crate::app::context_actions::Act;
+use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::panels::script_settings::settings;
+use crate::app::panels::use_app;
 use crate::locale::{Language, word};
 use netsplit_protocols::{Bug, Invariant};
-use netsplit_scenario::{Expectation, Outcome};
+use netsplit_scenario::{Expectation, Outcome, Scenario, gallery};
+use netsplit_text::told;
 use yew::prelude::*;
 
 pub(super) fn rules(app: &App, lab: &Lab, language: Language) -> Html {
@@ -74,9 +78,7 @@ fn bug(app: &App, lab: &Lab, bug: &'static Bug, language: Language) -> Html {
                     scenario.bugs.push(bug.name.to_owned());
                 } else {
                     // Or the mended run would fail for not showing the bug.
-                    scenario
-                        .expect
-                        .retain(|it| !matches!(it, Expectation::Violated(_) | Expectation::Consistent(_, false)));
+                    scenario.expect.retain(|it| !is_failure(it));
                 }
             });
         })
@@ -87,6 +89,48 @@ fn bug(app: &App, lab: &Lab, bug: &'static Bug, language: Language) -> Html {
             <span><strong>{ bug.name }</strong>{ " " }{ language.of(bug.what) }
                 <span class="faint">{ " " }{ language.pick(word::breaks(bug.breaks)) }</span>
             </span>
-        </label></li>
+        </label>
+        // A bug of one's own script only has the name of one in the gallery.
+        if !lab.capabilities().can_edit_source { <BugScenario protocol={lab.about().name} bug={bug.name} /> }
+        </li>
+    }
+}
+
+fn is_failure(expectation: &Expectation) -> bool {
+    matches!(expectation, Expectation::Violated(_) | Expectation::Consistent(_, false))
+}
+
+/// The scenario of the gallery that shows a bug: one that has it, and fails if any of them does.
+fn showing(protocol: &str, bug: &str) -> Option<Scenario> {
+    let named = gallery::entries().filter(|entry| entry.about.name == protocol && entry.text.contains(bug));
+    let with_bug = named.filter_map(|entry| entry.scenario().ok()).filter(|it| it.bugs.iter().any(|name| name == bug));
+    with_bug.min_by_key(|scenario| (!scenario.expect.iter().any(is_failure), scenario.bugs.len()))
+}
+
+#[derive(Properties, PartialEq)]
+struct BugScenarioProps {
+    protocol: &'static str,
+    bug: &'static str,
+}
+
+/// The link to that scenario. Most runs never meet the fault that a bug needs, so its switch alone shows nothing.
+#[component]
+fn BugScenario(&BugScenarioProps { protocol, bug }: &BugScenarioProps) -> Html {
+    let app = use_app();
+    let found = use_memo((protocol, bug), |(protocol, bug)| showing(protocol, bug));
+    let (state, language) = (app.state(), app.language());
+    let open = state.lab.session().scenario();
+    let Some(scenario) = Option::as_ref(&found).filter(|it| it.name != open.name || it.bugs != open.bugs) else {
+        return Html::default();
+    };
+    let onclick = {
+        let (app, act) = (app.clone(), Act::Open(scenario.name.clone()));
+        Callback::from(move |_: MouseEvent| interventions::act(&app, &act))
+    };
+    let title = describe::title(scenario, language);
+    html! {
+        <button type="button" class="link" {onclick} data-shows-bug={bug}>
+            { language.pick(told!("See it happen: {title}", "查看示例：{title}")) }
+        </button>
     }
 }

@@ -1,0 +1,68 @@
+//! The actions of a selection: the first four, and "More" for the others.
+
+use super::controls::roving;
+use super::use_app;
+use crate::app::actions::interventions;
+use crate::app::context_actions::ContextAction;
+use crate::app::icons::{Icon, icon};
+use crate::locale::word;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// So many actions are shown at first.
+const FIRST: usize = 4;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct ActionListProps {
+    /// The most common ones first.
+    pub actions: Vec<ContextAction>,
+    /// They are the items of a menu, and not buttons in a panel.
+    #[prop_or_default]
+    pub is_menu: bool,
+    /// Called when the other actions have appeared.
+    #[prop_or_default]
+    pub ongrow: Callback<()>,
+}
+
+#[component]
+pub(super) fn ActionList(props: &ActionListProps) -> Html {
+    let (app, shows_all, first_revealed) = (use_app(), use_state(|| false), use_node_ref());
+    use_effect_with(*shows_all, {
+        let (first_revealed, ongrow) = (first_revealed.clone(), props.ongrow.clone());
+        move |shows_all| {
+            if let Some(button) = first_revealed.cast::<HtmlElement>().filter(|_| *shows_all) {
+                ongrow.emit(());
+                let _ = button.focus();
+            }
+        }
+    });
+    // "More" for a single action would save nothing.
+    let has_more = !*shows_all && props.actions.len() > FIRST + 1;
+    let shown = if has_more { FIRST } else { props.actions.len() };
+    let (class, role) = if props.is_menu { ("menu-item", Some("menuitem")) } else { ("button act", None) };
+    let keys = |row: usize| props.is_menu.then(|| roving(row, shown + usize::from(has_more)));
+    let item = |(row, action): (usize, &ContextAction)| {
+        let (app, act) = (app.clone(), action.act.clone());
+        let onclick = Callback::from(move |_: MouseEvent| interventions::act(&app, &act));
+        let node = if row == FIRST { first_revealed.clone() } else { NodeRef::default() };
+        html! {
+            <button type="button" ref={node} {class} {role} {onclick} onkeydown={keys(row)}>
+                { icon(action.icon) }<span>{ &action.label }</span>
+            </button>
+        }
+    };
+    let onclick = {
+        let shows_all = shows_all.clone();
+        Callback::from(move |_: MouseEvent| shows_all.set(true))
+    };
+    html! {
+        <>
+            { for props.actions.iter().take(shown).enumerate().map(item) }
+            if has_more {
+                <button type="button" {class} {role} {onclick} onkeydown={keys(FIRST)} data-action="more-actions">
+                    { icon(Icon::Down) }<span>{ app.say(word::MORE_CONTROLS) }</span>
+                </button>
+            }
+        </>
+    }
+}

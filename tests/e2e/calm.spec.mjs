@@ -1,0 +1,147 @@
+// The laboratory shows few controls at a time, and the others are a click or a key away.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { violations } from "./axe.mjs";
+import { becomes, copyLink, faster, lab, play, pointAt, settled, stands, stop, useTool } from "./lab.mjs";
+
+const { open } = lab();
+
+/** The controls of which somebody sees at least a part, by their names. */
+function controls(page) {
+  return page.evaluate(async () => {
+    const kinds = "button, a[href], input, select, textarea, summary, [role=tab], [role=slider], [role=menuitem]";
+    const all = [...document.querySelectorAll(kinds)].filter((it) => it.checkVisibility({ opacityProperty: true, visibilityProperty: true }));
+    const entries = await new Promise((done) => {
+      const observer = new IntersectionObserver(done);
+      all.forEach((it) => observer.observe(it));
+    });
+    return entries.filter((it) => it.intersectionRatio > 0).map(({ target }) => target.ariaLabel ?? (target.textContent || target.id));
+  });
+}
+
+async function atMost(page, most) {
+  await settled(page);
+  const names = await controls(page);
+  assert.ok(names.length > 20 && names.length <= most, `${names.length} controls: ${names.join(" | ")}`);
+}
+
+/** Clicks the node at the top right, which an inspector would displace first. */
+async function clickNode(page) {
+  const canvas = page.locator("#cluster");
+  const box = await canvas.boundingBox();
+  const y = box.y + box.height * 0.15;
+  const x = await pointAt(page, canvas, y, box.x + box.width - 4, box.x, -8);
+  await page.mouse.click(x - 24, y);
+  await becomes(() => page.locator("[data-menu] .menu-title").innerText(), /^n\d$/);
+}
+
+const boxes = (page) => Promise.all(["#cluster", "#space-time"].map((id) => page.locator(id).boundingBox()));
+
+test("the laboratory opens with at most 35 controls, and a click on a node makes them at most 45", async () => {
+  const { page, errors } = await open("#raft/calm");
+  await play(page, 150);
+  await atMost(page, 35);
+  await clickNode(page);
+  await page.locator('[data-state="durable"]').waitFor();
+  await atMost(page, 45);
+  await page.keyboard.press("Escape");
+  await page.locator(".actions").waitFor();
+  await atMost(page, 45);
+  assert.deepEqual(errors, []);
+});
+
+test("a selection opens the inspector, moves no picture, and has its actions once", async () => {
+  const { page, errors } = await open("#raft/calm");
+  await play(page, 150);
+  await page.locator(".inspector.folded").waitFor();
+  const before = await boxes(page);
+  await clickNode(page);
+  await page.locator('[data-state="durable"]').waitFor();
+  assert.deepEqual(await boxes(page), before);
+  const items = page.getByRole("menuitem");
+  const first = await items.allInnerTexts();
+  assert.deepEqual([first.length, first[0], first[4], await page.locator(".actions").count()], [5, "Crash", "More", 0]);
+  await page.keyboard.press("ArrowUp");
+  await page.keyboard.press("Enter");
+  await becomes(() => items.count(), 14);
+  await becomes(() => items.nth(4).evaluate((it) => it === document.activeElement), true);
+  assert.deepEqual(await violations(page), []);
+  await page.keyboard.press("Escape");
+  await becomes(() => page.locator(".actions button").allInnerTexts(), first);
+  await page.keyboard.press("Escape");
+  await page.locator(".inspector.folded").waitFor();
+  assert.deepEqual([await boxes(page), errors], [before, []]);
+});
+
+test("the inspector stays as somebody has put it, also in a link", async () => {
+  const { page } = await open("#raft/calm", { permissions: ["clipboard-read", "clipboard-write"] });
+  await play(page, 50);
+  const holds = async (right) => {
+    await stands(page, { right });
+    const other = await open(new URL(await copyLink(page)).hash);
+    await stands(other.page, { right });
+    await other.context.close();
+  };
+  await holds("waiting");
+  await page.locator('[data-action="inspector"]').press("Enter");
+  await page.locator('[data-node="n1"]').waitFor();
+  assert.equal(await page.evaluate(() => document.activeElement.dataset.action), "inspector");
+  await holds("open");
+  await page.locator('[data-node="n1"]').click();
+  await page.keyboard.press("]");
+  await holds("folded");
+  await page.keyboard.press("]");
+  await holds("inspecting");
+});
+
+test("the menu of tools works from the keyboard, and an option that is on stays in view", async () => {
+  const { page, errors } = await open("#raft/calm");
+  await play(page, 50);
+  await page.locator("#more").press("Enter");
+  await page.locator(".more .menu").waitFor();
+  await page.keyboard.press("ArrowDown");
+  await page.keyboard.press("Enter");
+  await stands(page, { events: "0" });
+  await useTool(page, "logical");
+  await page.locator('.diagram-bar [data-action="logical"]').click();
+  await page.locator('.board[data-axis="physical"]').waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test("a scripted protocol opens on its story, and one's own script in the editor", async () => {
+  const { page, errors } = await open("#chord/fingers");
+  const tab = () => page.locator('.text-panel [aria-selected="true"]').innerText();
+  await becomes(tab, "Protocol");
+  await page.getByRole("tab", { name: "Script" }).click();
+  await page.locator(".script-source").waitFor();
+  await page.evaluate(() => (location.hash = "#raft/calm"));
+  await becomes(tab, "Pseudo-code");
+  await page.evaluate(() => (location.hash = "#chord/fingers"));
+  await becomes(tab, "Protocol");
+  await page.evaluate(() => (location.hash = "#script/echo"));
+  await page.locator("#script-editor").waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test("a bug's switch leads to the scenario that shows it", async () => {
+  const { page, errors } = await open("#raft/calm");
+  await page.getByRole("tab", { name: "Rules" }).click();
+  const link = page.locator('[data-shows-bug="vote-not-durable"]');
+  await link.click();
+  await stands(page, { scenario: "raft/vote-not-durable" });
+  await link.waitFor({ state: "detached" });
+  await faster(page, 5);
+  await stands(page, { verdict: "violated" });
+  assert.deepEqual(errors, []);
+});
+
+test("the palette finds an action by other words, and in the other language", async () => {
+  const { page } = await open("#raft/calm");
+  await stop(page);
+  await page.keyboard.press("Control+k");
+  for (const [typed, first] of [["n2 wipe", "n2: Lose the disk"], ["n2 切断", "n2: Cut off"], ["n3 崩溃", "n3: Crash"]]) {
+    await page.locator(".palette-input").fill(typed);
+    await becomes(async () => (await page.locator(".palette-row").allInnerTexts()).slice(0, 2).map((it) => it.trim()), (all) => all.includes(first));
+  }
+});
