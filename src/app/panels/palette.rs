@@ -18,6 +18,7 @@ use crate::locale::{Language, word};
 use netsplit_scenario::{Selection, gallery};
 use netsplit_sim::NodeId;
 use netsplit_study::theory::{PAGES, Page};
+use netsplit_text::{Words, words};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -43,16 +44,16 @@ struct Entry {
 type Indexed = (Entry, String);
 
 /// A part of an English label in lower case, and what else people type for it.
-const SYNONYMS: [(&str, &str); 9] = [
-    ("crash", "kill stop fail 宕机 故障 杀死"),
-    ("restart", "recover reboot 恢复"),
-    ("pause", "freeze hang 卡住 挂起"),
-    ("cut ", "partition isolate disconnect split sever 切断 断开 断网 分区 脑裂"),
-    ("heal", "reconnect repair mend 恢复 修复 重连"),
-    ("lose the disk", "wipe erase format amnesia 清空 擦除 格式化"),
-    ("lie:", "byzantine malicious 拜占庭 作恶"),
-    ("drop", "lose 丢包"),
-    ("theme", "dark light 深色 浅色 暗色"),
+const SYNONYMS: [(&str, Words); 9] = [
+    ("crash", words("kill stop fail", "宕机 故障 杀死")),
+    ("restart", words("recover reboot", "恢复")),
+    ("pause", words("freeze hang", "卡住 挂起")),
+    ("cut ", words("partition isolate disconnect split sever", "切断 断开 断网 分区 脑裂")),
+    ("heal", words("reconnect repair mend", "恢复 修复 重连")),
+    ("lose the disk", words("wipe erase format amnesia", "清空 擦除 格式化")),
+    ("lie:", words("byzantine malicious", "拜占庭 作恶")),
+    ("drop", words("lose", "丢包")),
+    ("theme", words("dark light", "深色 浅色 暗色")),
 ];
 
 /// So many entries are shown at a time.
@@ -133,7 +134,8 @@ fn index(app: &App) -> Vec<Indexed> {
     let (english, chinese) = (entries(app, Language::En), entries(app, Language::Zh));
     let indexed = |(english, chinese): (Entry, Entry)| {
         let label = english.label.to_ascii_lowercase();
-        let synonyms = SYNONYMS.iter().filter(|(part, _)| label.contains(part)).map(|(_, others)| *others);
+        let synonyms =
+            SYNONYMS.iter().filter(|(part, _)| label.contains(part)).flat_map(|(_, others)| [others.en, others.zh]);
         let terms = [label.as_str(), chinese.label.as_str()].into_iter().chain(synonyms).collect::<Vec<_>>().join(" ");
         (if app.language() == Language::Zh { chinese } else { english }, terms)
     };
