@@ -124,7 +124,9 @@ pub(crate) enum Dialog {
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Menu {
     pub thing: Selection,
-    pub x: f64,
+    /// The edges of the thing in the window, in pixels.
+    pub left: f64,
+    pub right: f64,
     pub y: f64,
 }
 

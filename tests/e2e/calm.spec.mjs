@@ -59,6 +59,8 @@ test("a selection opens the inspector, moves no picture, and has its actions onc
   await clickNode(page);
   await page.locator('[data-state="durable"]').waitFor();
   assert.deepEqual(await boxes(page), before);
+  const menu = await page.locator("[data-menu]").boundingBox();
+  assert.ok(menu.x + menu.width <= before[0].x + before[0].width, "the menu does not cover the state");
   const items = page.getByRole("menuitem");
   const first = await items.allInnerTexts();
   assert.deepEqual([first.length, first[0], first[4], await page.locator(".actions").count()], [5, "Crash", "More", 0]);
@@ -100,7 +102,7 @@ test("the menu of tools works from the keyboard, and an option that is on stays 
   await play(page, 50);
   await page.locator("#more").press("Enter");
   await page.locator(".more .menu").waitFor();
-  await page.keyboard.press("ArrowDown");
+  for (let presses = 0; presses < 5; presses += 1) await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
   await stands(page, { events: "0" });
   await useTool(page, "logical");

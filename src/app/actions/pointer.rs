@@ -149,7 +149,8 @@ fn open_menu(app: &App, thing: Thing, event: &MouseEvent) {
         Selection::Node(node) => app.stage().borrow().place_of(node),
         _ => None,
     };
-    let (x, y) = beside.unwrap_or((f64::from(event.client_x()), f64::from(event.client_y())));
+    let x = f64::from(event.client_x());
+    let (left, right, y) = beside.unwrap_or((x, x, f64::from(event.client_y())));
     // A selection would open the inspector, with all its actions.
     if lesson_action::awaited(&app.state(), thing).is_none() {
         run::select(app, Some(thing));
@@ -158,7 +159,7 @@ fn open_menu(app: &App, thing: Thing, event: &MouseEvent) {
         app.change(|state| {
             // A message would be gone before one has chosen what to do with it.
             state.lab.hold(matches!(thing, Selection::Message(_)));
-            state.ui.menu = Some(Menu { thing, x: x + 8.0, y });
+            state.ui.menu = Some(Menu { thing, left, right, y });
         });
     }
 }

@@ -27,7 +27,7 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
     let body = use_node_ref();
     {
         let body = body.clone();
-        use_effect_with((at.x as i64, at.y as i64), move |_| {
+        use_effect_with((at.right as i64, at.y as i64), move |_| {
             if let Some(menu) = body.cast::<HtmlElement>() {
                 place(&menu, at);
                 let first = menu.query_selector("[role=menuitem]").ok().flatten();
@@ -61,13 +61,17 @@ fn title(lab: &crate::app::lab::Lab, thing: Selection, language: Language) -> St
     }
 }
 
-/// Beside its place, but within the window.
+/// Puts it to the right of its thing, or to the left if it would cover the inspector, but within the window.
 fn place(menu: &HtmlElement, at: At) {
     let window = browser::window();
     let size = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|value| value.as_f64()).unwrap_or(0.0);
     let (width, height) = (size(window.inner_width()), size(window.inner_height()));
     let (own_width, own_height) = (f64::from(menu.offset_width()), f64::from(menu.offset_height()));
-    let left = at.x.min(width - own_width - MARGIN).max(MARGIN);
+    let inspector = browser::element("panel-inspector").filter(|_| !browser::is_small());
+    let limit = inspector.map_or(width, |panel| panel.get_bounding_client_rect().left());
+    let (before, after) = (at.left - MARGIN - own_width, at.right + MARGIN);
+    let left = if after + own_width > limit && before >= MARGIN { before } else { after };
+    let left = left.min(width - own_width - MARGIN).max(MARGIN);
     let top = (at.y - own_height / 3.0).min(height - own_height - MARGIN).max(MARGIN);
     let _ = menu.style().set_property("left", &format!("{left}px"));
     let _ = menu.style().set_property("top", &format!("{top}px"));

@@ -270,7 +270,7 @@ impl Look<'_> {
         let neighbours = self.lab.session().neighbours(node);
         let one = |to: &NodeId| self.to_thing(Selection::Link(node, *to), format!("→ {}", self.lab.name(*to)));
         let links = neighbours.iter().take(MOST_LINKS).map(one);
-        section(self.say(word::LINKS), "", html! { <p class="links">{ for links }</p> })
+        html! { <details class="part"><summary>{ self.say(word::LINKS) }</summary><p class="links">{ for links }</p></details> }
     }
 
     // --- events ---

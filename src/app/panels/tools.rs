@@ -38,6 +38,15 @@ pub(super) const DIAGRAM: [Tool; 5] = [
 
 const GROUPS: [(Words, &[Tool]); 5] = [
     (
+        THIS_PAGE,
+        &[
+            (Command::Palette, Icon::Search, "palette"),
+            (Command::Theme, Icon::System, "theme"),
+            (Command::Language, Icon::Language, "language"),
+            (Command::Help, Icon::Help, "help"),
+        ],
+    ),
+    (
         THIS_RUN,
         &[
             (Command::Start, Icon::First, "Start"),
@@ -59,15 +68,6 @@ const GROUPS: [(Words, &[Tool]); 5] = [
             (Command::FillCluster, Icon::Grow, "fill-cluster"),
             (Command::FillSpaceTime, Icon::Grow, "fill-space-time"),
             (Command::Present, Icon::Play, "present"),
-        ],
-    ),
-    (
-        THIS_PAGE,
-        &[
-            (Command::Palette, Icon::Search, "palette"),
-            (Command::Theme, Icon::System, "theme"),
-            (Command::Language, Icon::Language, "language"),
-            (Command::Help, Icon::Help, "help"),
         ],
     ),
 ];

@@ -165,13 +165,13 @@ impl Stage {
         let (width, height) = (surface.canvas().client_width(), surface.canvas().client_height());
         self.diagram_enlarged = Some(self.spacetime.enlargement(width.into(), height.into()));
     }
-    /// Where a node is on the page.
-    pub fn place_of(&self, node: NodeId) -> Option<(f64, f64)> {
+    /// Where a node is on the page: its left edge, its right edge, and the height of its middle.
+    pub fn place_of(&self, node: NodeId) -> Option<(f64, f64, f64)> {
         let canvas = self.surfaces[Board::Cluster as usize].as_ref()?.canvas().get_bounding_client_rect();
-        let (x, y) = self.cluster.position(node);
-        let (x, y) = self.cluster.on_canvas(x + self.cluster.radius(), y);
+        let ((x, y), radius) = (self.cluster.position(node), self.cluster.radius());
+        let [(left, y), (right, _)] = [x - radius, x + radius].map(|x| self.cluster.on_canvas(x, y));
         let larger = self.larger();
-        Some((canvas.left() + x * larger, canvas.top() + y * larger))
+        Some((canvas.left() + left * larger, canvas.left() + right * larger, canvas.top() + y * larger))
     }
     /// Shows all of the run in the diagram.
     pub fn show_all(&mut self, session: &dyn Session) {

@@ -11,8 +11,10 @@ use crate::app::panels::use_app;
 use crate::locale::{Language, word};
 use netsplit_protocols::{Bug, Invariant};
 use netsplit_scenario::{Expectation, Outcome, Scenario, gallery};
-use netsplit_text::told;
+use netsplit_text::{Words, words};
 use yew::prelude::*;
+
+const SEE_IT: Words = words("See it happen", "查看示例");
 
 pub(super) fn rules(app: &App, lab: &Lab, language: Language) -> Html {
     let about = lab.about();
@@ -127,10 +129,8 @@ fn BugScenario(&BugScenarioProps { protocol, bug }: &BugScenarioProps) -> Html {
         let (app, act) = (app.clone(), Act::Open(scenario.name.clone()));
         Callback::from(move |_: MouseEvent| interventions::act(&app, &act))
     };
-    let title = describe::title(scenario, language);
+    let (text, title) = (language.of(SEE_IT), describe::title(scenario, language));
     html! {
-        <button type="button" class="link" {onclick} data-shows-bug={bug}>
-            { language.pick(told!("See it happen: {title}", "查看示例：{title}")) }
-        </button>
+        <button type="button" class="link" {onclick} data-shows-bug={bug} title={title.to_owned()}>{ text }</button>
     }
 }
