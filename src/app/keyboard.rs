@@ -59,7 +59,8 @@ fn heard(app: &App, event: &KeyboardEvent, by_pointer: bool) -> Option<Command> 
         return None;
     }
     let key = event.key();
-    let typing = browser::is_field(event.target());
+    // The field of a dialog that has just closed keeps the focus until the next frame.
+    let typing = browser::is_field(event.target()) && !operates(event, "dialog:not([open]) *");
     let ctrl = event.ctrl_key() || event.meta_key();
     let spelled = if ctrl { format!("^{}", key.to_ascii_lowercase()) } else { letter(&key) };
     let command = *Command::ALL.iter().find(|command| command.keys().contains(&spelled.as_str()))?;

@@ -177,7 +177,7 @@ test("Tab reaches every part of the page, and what has the focus shows it", asyn
     const place = await page.evaluate(() => {
       const element = document.activeElement;
       const outlined = element === document.body || getComputedStyle(element).outlineStyle !== "none";
-      return { part: element.closest("header, aside, [role=complementary], main, footer")?.className ?? "", outlined };
+      return { part: element.closest("header, aside, [role=complementary], main, footer")?.classList[0] ?? "", outlined };
     });
     assert.ok(place.outlined, `nothing shows the focus in ${place.part}`);
     places.add(place.part);

@@ -1,5 +1,6 @@
 //! The settings that a script declares, as fields in the tab Rules.
 
+use super::markdown::inline;
 use super::use_app;
 use crate::app::actions::script;
 use crate::app::lab::Lab;
@@ -105,7 +106,7 @@ fn Field(FieldProps { setting, value }: &FieldProps) -> Html {
     let is_changed = *value != default;
     html! {
         <li>
-            <label for={id}><strong>{ setting.name }</strong>{ " " }{ language.of(setting.meaning) }</label>
+            <label for={id}><strong>{ setting.name }</strong>{ " " }{ for inline(language.of(setting.meaning)) }</label>
             { field }
             if let Some(reason) = &*wrong { <p class="wrong" role="alert">{ reason.told(language) }</p> }
             if is_changed { <button type="button" class="link" onclick={set.reform(move |_| default.clone())}>{ back }</button> }
