@@ -69,11 +69,13 @@ impl Seen {
         let trace = session.trace();
         self.messages.extend(trace.messages_in(0..trace.sent()).map(|(_, row)| row.tag.name.to_owned()));
         self.rows.extend(picture::cards(session).into_iter().flat_map(|card| card.rows).map(|row| row.label.en));
+        if let Some(arrows) = picture::arrows(session, None) {
+            let figures = session.nodes().into_iter().filter_map(|node| arrows.figure(node.id));
+            self.rows.extend(figures.map(|row| row.label.en.clone()));
+        }
         recording.watch(0..session.cursor().events, &mut |event, world| {
             if let Some(node) = trace.event(event).and_then(|row| row.somewhere()) {
                 self.rows.extend(picture::card(session, world, node).rows.into_iter().map(|row| row.label.en));
-                let arrows = world.arrows(None);
-                self.rows.extend(arrows.as_ref().and_then(|it| it.figure(node)).map(|row| row.label.en.clone()));
             }
             self.quorums.extend(world.quorums().iter().flat_map(quorum_words));
         });
