@@ -7,7 +7,7 @@ use super::{ClusterView, NO_SITE, quorums};
 use crate::draw::Glance;
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::phrase::Typesetter;
-use netsplit_sim::card::Quorum;
+use netsplit_sim::card::{Item, Quorum};
 use netsplit_sim::{NodeId, Topology};
 
 /// The room that the name of a site takes on its ground, in pixels.
@@ -29,19 +29,32 @@ impl ClusterView {
         let caption = self.arrows.as_ref().map(|arrows| &arrows.caption).filter(|items| !items.is_empty());
         let phrase = caption.map(|items| typesetter.fitted(items, 0, false, None, room.size.x - 24.0));
         self.arrows_caption = phrase.and_then(|phrase| placer.in_corner(phrase, &[room]));
-        self.areas = quorums::areas(quorums, &boxes, room, &mut placer, glance);
+        // Far from its area, a caption would seem to be about another side.
+        let reach = if self.partition.is_empty() { room.size.length() } else { 10.0 };
+        self.areas = quorums::areas(quorums, &boxes, (room, reach), &mut placer, glance);
+    }
+
+    /// Whether a quorum has one member, whose card counts votes itself.
+    pub(super) fn is_on_a_card(&self, quorum: &Quorum) -> bool {
+        let [only] = quorum.members[..] else { return false };
+        let rows = self.cards.nodes.get(only.index()).into_iter().flat_map(|data| &data.rows);
+        rows.flat_map(|shown| &shown.row.items).any(|it| matches!(it, Item::Votes { from, .. } if from[..] == [only]))
     }
 
     /// The whole links that are drawn although nothing is on them. In a mesh everybody has a link to everybody, so there it
-    /// is only those of the node that is `pointed` at, and those that join a scattered side.
+    /// is only those of the node that is `pointed` at, and those that join a scattered side. An arrow takes the place of
+    /// its link.
     pub(super) fn idle_links(&self, pointed: Option<NodeId>) -> Vec<(NodeId, NodeId)> {
         let is_subject = self.editing || self.topology != Topology::Mesh;
         let joins = |a: NodeId| !self.partition.is_empty() && self.sides.is_scattered(a);
         let is_drawn = |(a, b): &(NodeId, NodeId)| is_subject || [Some(*a), Some(*b)].contains(&pointed) || joins(*a);
+        let arrows = || self.arrows.iter().flat_map(|arrows| &arrows.all);
+        let has_arrow = |a, b| arrows().any(|it| [(a, b), (b, a)].contains(&(it.from, it.to)));
         self.links
             .which_are(State::Whole)
             .filter(|(a, b)| self.is_shown(*a) && self.is_shown(*b))
             .filter(is_drawn)
+            .filter(|(a, b)| !has_arrow(*a, *b))
             .collect()
     }
 

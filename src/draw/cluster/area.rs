@@ -4,7 +4,7 @@ use crate::draw::geometry::{Point, Rect, point};
 use netsplit_text::internal::SharedSort;
 
 /// A notch leaves no strip narrower than this beside it, in pixels.
-const NARROWEST: f64 = 70.0;
+const NARROWEST: f64 = 140.0;
 /// The least and the most room between a notch's edge and the box in it.
 const CLEAR: (f64, f64) = (3.0, 24.0);
 

@@ -166,7 +166,7 @@ fn the_sides_of_a_planned_partition_sit_together_and_have_captions() {
         let view = picture_at(&mut *open_unhashed(scenario).unwrap(), Time(at.0 + 1));
         if view.topology == Topology::Mesh && view.grounds.is_empty() && !view.partition.is_empty() {
             assert!(!view.ids().any(|node| view.sides.is_scattered(node)), "{}", entry.full_name());
-            assert!(!view.sides.captions.is_empty(), "{}", entry.full_name());
+            assert!(view.sides.captions.len() + view.sides.tabs.len() > 0, "{}", entry.full_name());
             seen += 1;
         }
     }

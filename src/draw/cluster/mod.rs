@@ -110,6 +110,8 @@ pub struct ClusterView {
 
 /// The site of nodes that have none, such as clients.
 const NO_SITE: u16 = u16::MAX;
+/// A picture below this height, in pixels, is low.
+const LOW: f64 = 260.0;
 /// How near the pointer must be to a link, in pixels.
 const NEAR: f64 = 8.0;
 /// How near a finger must be to a message.
@@ -206,6 +208,7 @@ impl ClusterView {
             _ if self.scene.as_ref().is_some_and(|scene| scene.has_pills) => Labelled::Samples,
             _ if self.scene.is_some() => Labelled::Chosen,
             Detail::Discs => Labelled::Chosen,
+            _ if self.is_low() => Labelled::Samples,
             _ if mail.spots.len() <= 3 * self.nodes.len().clamp(4, 12) => Labelled::All,
             Detail::Cards(_) => Labelled::Samples,
             Detail::Lines => Labelled::Chosen,
@@ -237,7 +240,8 @@ impl ClusterView {
             self.read_scene(glance);
             return true;
         }
-        let own = || picture::quorums(session).into_iter().filter(|it| self.direction.shows_quorum(it)).collect();
+        let matters = |it: &Quorum| self.direction.shows_quorum(it) && !self.is_low() && !self.is_on_a_card(it);
+        let own = || picture::quorums(session).into_iter().filter(matters).collect();
         let quorums: Vec<Quorum> = if self.picked.is_empty() { own() } else { self.picked.clone() };
         let sides = &session.network().sides;
         self.partition = if sides.windows(2).any(|pair| pair[0] != pair[1]) { sides.clone() } else { Vec::new() };
@@ -265,6 +269,11 @@ impl ClusterView {
     /// How a node is drawn, if there is room for cards.
     fn form(&self, node: NodeId) -> Option<Form> {
         self.cards.nodes.get(node.index()).map(|data| data.form).filter(|_| matches!(self.detail, Detail::Cards(_)))
+    }
+
+    /// Whether the picture is too low for more than the nodes and a few pills.
+    fn is_low(&self) -> bool {
+        self.size.y < LOW
     }
 
     fn scale(&self) -> f64 {
@@ -327,8 +336,18 @@ impl ClusterView {
         if from < to { bend } else { -bend }
     }
     fn lane(&self, from: NodeId, to: NodeId) -> Option<Lane> {
-        let end = |node| self.scene.as_ref().map_or_else(|| self.rect(node), |scene| scene.link_end(node));
-        Some(Lane::between(end(from)?, end(to)?, self.bend(from, to)))
+        Some(Lane::between(self.port(from, to)?, self.port(to, from)?, self.bend(from, to)))
+    }
+    /// The box at which a link to `other` ends: a figure's symbol, unless the link would cross the lines below that.
+    fn port(&self, node: NodeId, other: NodeId) -> Option<Rect> {
+        let rect = self.rect(node)?;
+        if self.scene.is_some() || self.form(node) != Some(Form::Figure) {
+            return Some(rect);
+        }
+        let way = self.nodes.get(other.index())?.at.minus(self.nodes[node.index()].at);
+        let size = point(self.texts.get(node.index())?.symbol_width, typeset::SYMBOL);
+        let symbol = Rect { middle: rect.at(0.5, 0.0).plus(point(0.0, size.y / 2.0)), size };
+        Some(if way.y > 0.3 * way.x.abs() { rect } else { symbol.grown(3.0) })
     }
 
     /// What is at a place.

@@ -26,11 +26,12 @@ pub struct Area {
     pub caption: Caption,
 }
 
-/// The areas of up to two quorums among `boxes`. One without members, or without room for its caption, is left out.
+/// The areas of up to two quorums among `boxes`. One without members, or without room for its caption within `reach`
+/// pixels, is left out.
 pub fn areas(
     quorums: &[Quorum],
     boxes: &[(NodeId, Rect)],
-    room: Rect,
+    (room, reach): (Rect, f64),
     placer: &mut Placer,
     glance: &Glance,
 ) -> Vec<Area> {
@@ -44,7 +45,7 @@ pub fn areas(
         let items = [Item::group(quorum.label.iter().cloned().chain([count]))];
         let phrase = typesetter.fitted(&items, 0, false, None, room.size.x - 24.0);
         let spots = on_edges(&outline, Placer::size(&phrase));
-        let far = spots.first().map(|spot| (*spot, room.size.length(), room));
+        let far = spots.first().map(|spot| (*spot, reach, room));
         let caption = placer.place(phrase, spots.iter().map(|spot| (*spot, 1.0, room)).chain(far))?;
         let value = first_value(&quorum.label);
         let is_settled = quorum.members.len() >= quorum.needed && value.is_none_or(|value| value.settled);

@@ -75,8 +75,8 @@ impl ClusterView {
                 Detail::Discs => false,
             };
         let votes = self.cards.nodes.iter().any(|data| data.quorum_size.is_some());
-        let needs_captions =
-            self.needs_captions || has_quorums || votes || self.arrows.is_some() || !self.planned.is_empty();
+        let is_planned = !self.planned.is_empty();
+        let needs_captions = self.needs_captions || has_quorums || votes || self.arrows.is_some() || is_planned;
         let moves = outgrown || needs_captions != self.needs_captions;
         (self.demand, self.needs_captions) = (demand, needs_captions);
         if let Some(before) = self.arrived.take() {
@@ -111,8 +111,15 @@ impl ClusterView {
         let whole = Rect::from_corner(Point::default(), self.size);
         let sites: Vec<u16> = shown.iter().filter_map(|node| self.sites.get(node.index()).copied()).collect();
         let outside: Vec<bool> = shown.iter().filter_map(|node| self.outside.get(node.index()).copied()).collect();
-        let mut plan =
-            Plan { room: whole, topology: &self.topology, outside: &outside, sites: &sites, demand: self.demand };
+        let skips_lines = self.arrows.as_ref().is_some_and(|arrows| arrows.figures.is_empty());
+        let mut plan = Plan {
+            room: whole,
+            topology: &self.topology,
+            outside: &outside,
+            sites: &sites,
+            demand: self.demand,
+            skips_lines,
+        };
         let mut seated = layout::seats(&plan);
         // Sites have a strip each, and the cards matter more than a strip.
         if self.needs_captions && seated.grounds.is_empty() && self.size.y > 8.0 * captions::STRIP {

@@ -4,13 +4,15 @@ use super::captions::{Caption, Placer};
 use super::cards::NodeData;
 use super::division::Division;
 use crate::draw::Glance;
-use crate::draw::geometry::{EASE_MS, Point, Rect, ease};
+use crate::draw::geometry::{EASE_MS, Point, Rect, ease, point};
 use crate::draw::phrase::{Look, Phrase};
 use netsplit_sim::{Bilingual, Condition, NodeId, told};
 use netsplit_text::internal::SharedSort;
 
 /// With more patches than this, none has a caption.
 const MOST_CAPTIONS: usize = 8;
+/// How much narrower and lower than a ground the room for its caption is, in pixels.
+const INSET: Point = point(16.0, 2.0);
 /// A caption names at most so many nodes of its side that sit elsewhere.
 const MOST_NAMES: usize = 3;
 
@@ -26,6 +28,8 @@ pub struct Sides {
     patches: Vec<(u16, Vec<Rect>)>,
     /// `2 of 5: no majority`.
     pub captions: Vec<Caption>,
+    /// The captions that have no room, each for the edge of a card.
+    pub tabs: Vec<(NodeId, String)>,
     /// From 0 to 1.
     pub strength: f64,
     /// The room and the boxes that were divided.
@@ -53,6 +57,7 @@ impl Sides {
 
     /// Gives each patch its caption.
     pub fn explain(&mut self, boxes: &[(NodeId, Rect)], data: &[NodeData], placer: &mut Placer, glance: &Glance) {
+        let mut tabs = Vec::new();
         let caption = |(side, cells): &(u16, Vec<Rect>)| {
             let members = || boxes.iter().filter(|(node, _)| self.of[node.index()] == *side);
             let elsewhere = members().filter(|(_, rect)| !cells.iter().any(|cell| cell.contains(rect.middle)));
@@ -67,17 +72,23 @@ impl Sides {
             if phrase.pieces.is_empty() {
                 return None;
             }
-            let mut rooms: Vec<Rect> = cells.iter().map(|cell| cell.grown(-1.0)).collect();
+            let mut rooms: Vec<Rect> =
+                cells.iter().map(|cell| Rect { size: cell.size.minus(INSET), ..*cell }).collect();
             rooms.shared_sort_by(|a, b| a.corner().y.total_cmp(&b.corner().y));
             let short = phrase.clone();
             if (1..=MOST_NAMES).contains(&elsewhere.len()) {
                 let with = told!("with {}", "与 {} 同侧", elsewhere.join(", "));
                 phrase.append(Phrase::of(glance.lang.pick(with), Look::Note, false));
             }
-            placer.in_corner(phrase, &rooms).or_else(|| placer.in_corner(short, &rooms))
+            let text = short.pieces.iter().map(|piece| piece.text.as_str()).collect::<Vec<_>>().join(" ");
+            let caption = placer.in_corner(phrase, &rooms).or_else(|| placer.in_corner(short, &rooms));
+            let first = members().find(|(_, rect)| cells.iter().any(|cell| cell.contains(rect.middle)));
+            tabs.extend(first.filter(|_| caption.is_none()).map(|(node, _)| (*node, text)));
+            caption
         };
         let few = self.patches.iter().filter(|_| self.patches.len() <= MOST_CAPTIONS);
         self.captions = few.filter_map(caption).collect();
+        self.tabs = tabs;
     }
 
     /// Whether a side has a quorum. Where there are no quorums, all but the largest side are cut off.

@@ -51,7 +51,7 @@ pub fn participant<D: Doubt, R: Record>(holdings: &Holdings<D>, log: &[R], last:
     let data = data.into_iter().map(|(key, value, settled)| Value::keyed(key, value).settled(settled));
     let doubt = holdings.in_doubt.keys().next_back().copied();
     let vote = match doubt {
-        Some(txn) => vec![Item::yes(words("yes", "赞成")), name(txn)],
+        Some(_) => vec![Item::yes(words("yes", "赞成"))],
         None if holdings.refuses() => vec![Item::no(words("next time", "下次反对"))],
         None => Vec::new(),
     };

@@ -72,6 +72,8 @@ pub struct Plan<'a> {
     /// For each node, its site; empty if there are none.
     pub sites: &'a [u16],
     pub demand: Demand,
+    /// Whether arrows say more than single lines, which would hide them.
+    pub skips_lines: bool,
 }
 
 /// A seat for every node.
@@ -105,7 +107,7 @@ pub fn seats(plan: &Plan) -> Layout {
     let cards = choices.into_iter().flat_map(|(shown, gap, least)| {
         widths(WIDEST, card.max(least)).map(move |width| (Detail::Cards(shown), point(width, card_height(shown)), gap))
     });
-    let lines = [point(24.0, 24.0), point(6.0, 6.0)].into_iter().filter(|_| count <= MOST_LINES);
+    let lines = [point(24.0, 24.0), point(6.0, 6.0)].into_iter().filter(|_| count <= MOST_LINES && !plan.skips_lines);
     let lines = lines.flat_map(|gap| widths(150.0, line).map(move |width| (Detail::Lines, point(width, LINE), gap)));
     let roomy = cards.clone().filter(|(_, size, gap)| *gap != TIGHT && size.y >= card_height(rows.min(3)));
     let usual_cards = plan.usual(point(190.0, card_height(3)), GAPS[1].0);

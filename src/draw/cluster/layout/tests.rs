@@ -6,7 +6,7 @@ use netsplit_sim::NodeId;
 const DEMAND: Demand = Demand { rows: 3, card: 150.0, line: 70.0 };
 
 fn plan<'a>(topology: &'a Topology, outside: &'a [bool], sites: &'a [u16]) -> Plan<'a> {
-    Plan { room: room(820.0, 540.0), topology, outside, sites, demand: DEMAND }
+    Plan { room: room(820.0, 540.0), topology, outside, sites, demand: DEMAND, skips_lines: false }
 }
 fn room(width: f64, height: f64) -> Rect {
     Rect::from_corner(Point::default(), point(width, height))
@@ -92,8 +92,14 @@ fn each_site_has_one_ground_with_its_clients() {
 fn discs_sit_on_the_ground_of_their_site() {
     let sites: Vec<u16> = (0..100).map(|node| node % 3).collect();
     let room = Rect::from_corner(Point::default(), point(840.0, 520.0));
-    let plan =
-        Plan { room, topology: &Topology::Mesh, outside: &[false; 100], sites: &sites, demand: Demand::default() };
+    let plan = Plan {
+        room,
+        topology: &Topology::Mesh,
+        outside: &[false; 100],
+        sites: &sites,
+        demand: Demand::default(),
+        skips_lines: false,
+    };
     let Layout { at, grounds, .. } = by_site(&plan);
     for (seat, site) in at.iter().zip(&sites) {
         let under: Vec<u16> = grounds.iter().filter(|(_, ground)| ground.contains(*seat)).map(|(it, _)| *it).collect();

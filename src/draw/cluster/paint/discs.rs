@@ -49,7 +49,9 @@ impl Painter<'_> {
             let at = self.at(node);
             match self.view.nodes[node.index()].standing {
                 _ if self.symbol(node) == Symbol::Person => signs::person(self.surface, at, radius),
-                Standing::Outside => context.rect(at.x - radius, at.y - radius, 2.0 * radius, 2.0 * radius),
+                Standing::Outside if self.view.outside[node.index()] => {
+                    context.rect(at.x - radius, at.y - radius, 2.0 * radius, 2.0 * radius)
+                }
                 Standing::Striving if has_candidates => {
                     signs::diamond(self.surface, at, radius * 1.3);
                     context.line_to(at.x, at.y - radius * 1.3);

@@ -75,7 +75,9 @@ impl Painter<'_> {
     /// The way of a message in the colour of its value. It ends in a head, or in a cross.
     fn arrow(&self, spot: &Spot) {
         let Some(lane) = self.way(spot) else { return };
-        let ink = self.view.pills.tone(spot.id).map_or(&self.palette.muted, |tone| &self.palette.tones[tone]);
+        // Beside the protocol's own arrows it is grey.
+        let tone = self.view.pills.tone(spot.id).filter(|_| self.view.arrows.is_none());
+        let ink = tone.map_or(&self.palette.muted, |tone| &self.palette.tones[tone]);
         self.surface.context().begin_path();
         self.add_lane(lane);
         self.surface.stroke(ink, 1.25);

@@ -66,7 +66,8 @@ impl Painter<'_> {
     }
 
     fn link(&self, a: NodeId, b: NodeId) -> Lane {
-        Lane::middle_line(self.rect(a), self.rect(b), self.view.bend(a, b))
+        let port = |node, other| self.view.port(node, other).unwrap_or_default();
+        Lane::middle_line(port(a, b), port(b, a), self.view.bend(a, b))
     }
 
     /// Links that somebody cut: both ways, broken with a gap; one way, a barrier on that lane.

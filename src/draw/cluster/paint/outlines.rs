@@ -16,10 +16,10 @@ use netsplit_sim::told;
 impl Painter<'_> {
     /// A halo round each node that a lesson speaks of.
     pub(super) fn marks(&self) {
-        self.surface.opacity(0.3);
+        self.surface.opacity(0.22);
         for node in self.glance.marked {
-            self.view.outline(self.surface, *node, 3.0);
-            self.surface.stroke(&self.palette.accent, 10.0);
+            self.view.outline(self.surface, *node, 8.0);
+            self.surface.fill(&self.palette.accent);
         }
         self.surface.opacity(1.0);
     }
@@ -66,12 +66,15 @@ impl Painter<'_> {
         self.surface.dashes(&[]);
     }
 
-    /// Labels the cards that two quorums share, and names the timer of the card that is pointed at or selected.
+    /// Labels the cards that two quorums share and the sides without room for a caption, and names the timer of the card that is pointed at or selected.
     pub(super) fn tabs(&self) {
         let Detail::Cards(_) = self.view.detail else { return };
         let word = self.glance.lang.of(words("in both", "两组共有"));
         let in_both = shared(&self.view.areas).filter_map(|node| self.view.rect(node));
         in_both.for_each(|rect| self.tab(word, rect.at(1.0, 1.0), 3.0));
+        for (node, text) in self.view.sides.tabs.iter().filter(|_| !self.view.partition.is_empty()) {
+            self.view.rect(*node).into_iter().for_each(|rect| self.tab(text, rect.at(1.0, 1.0), 5.0));
+        }
         for now in self.glance.now.nodes().iter().filter(|now| self.is_hovered(now.id) || self.is_selected(now.id)) {
             let shown = now.face.as_ref().and_then(|face| face.ring);
             let Some(timer) = now.timers.iter().find(|timer| Some(timer.name) == shown) else { continue };

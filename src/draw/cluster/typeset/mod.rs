@@ -150,8 +150,10 @@ impl Fitter<'_> {
 
     /// How many values of a list fit on one line, if not all do.
     fn wraps_after(&self, row: &Row, room: f64) -> Option<usize> {
-        let is_list = row.kind != RowKind::Log && row.items.iter().all(|item| matches!(item, Item::Value(_)));
-        let is_too_wide = |count: &usize| self.typesetter().phrase(&row.items[..*count], None).width > room;
+        let is_list =
+            row.kind != RowKind::Log && row.items.iter().all(|it| matches!(it.parts().first(), Some(Item::Value(_))));
+        let is_too_wide =
+            |count: &usize| self.typesetter().fitted(&row.items[..*count], 0, false, None, f64::MAX).width > room;
         (2..=row.items.len()).filter(|_| is_list).find(is_too_wide).map(|count| count - 1)
     }
 
@@ -207,9 +209,20 @@ impl Fitter<'_> {
             (_, Some(_)) if !self.glance.now.direction().shows_roles() => "",
             (_, Some(face)) => role(face.role).map_or(face.role, |role| lang.of(role.word)),
             _ if self.now.latest.is_none() => wording::say(lang, Term::NotStarted),
-            _ => wording::say(lang, Term::Down),
+            _ => return self.down(),
         };
         word.to_owned()
+    }
+
+    /// That it is down, and what it was, where there are several parts beside the clients.
+    fn down(&self) -> String {
+        let (about, lang) = (self.glance.session.about(), self.glance.lang);
+        let part = about.parts.get(self.glance.session.parts()[self.now.id.index()]).map(|part| part.name);
+        let has_parts = about.parts.iter().filter(|part| part.name != "client").count() > 1;
+        let role = about.roles.iter().find(|role| has_parts && self.symbol == Symbol::Plain && Some(role.name) == part);
+        let down = wording::say(lang, Term::Down);
+        let named = role.filter(|_| self.glance.now.direction().shows_roles());
+        named.map_or_else(|| down.to_owned(), |role| format!("{down}: {}", lang.of(role.word)))
     }
 
     /// The forms of the headline, the longest first.
@@ -232,6 +245,7 @@ impl Fitter<'_> {
                 let says =
                     |row: &Row, what: &str| row.label.en == what || (row.kind == RowKind::Keys && what == "keys");
                 let own = face.headline.filter(|(what, _)| !self.data.rows.iter().any(|it| says(&it.row, what)));
+                let own = own.filter(|(_, figure)| *figure > 0);
                 Vec::from_iter(own.map(|(what, figure)| format!("{} {figure}", lang.of(label(what)))))
             }
         }

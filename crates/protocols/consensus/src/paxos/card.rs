@@ -105,7 +105,7 @@ pub(super) fn answer(_op: &Op, ret: &Ret) -> Vec<Item> {
 }
 
 /// The servers that hold the most widely accepted proposal, and those that have promised the highest ballot after it.
-/// A server in both reports the value in its promise.
+/// A server in both reports the value in its promise. Nothing once all know the value and nobody asks again.
 pub(super) fn quorums(world: &World<Paxos>) -> Vec<Quorum> {
     let servers: Vec<&Server> = world.ids().filter_map(|id| world.view(id)).collect();
     let Some(needed) = servers.first().map(|server| server.settings.quorum()) else { return Vec::new() };
@@ -116,6 +116,9 @@ pub(super) fn quorums(world: &World<Paxos>) -> Vec<Quorum> {
     let widest = acceptors.into_iter().max_by_key(|(_, members)| members.len());
     let highest = servers.iter().filter_map(|server| server.promised).max();
     let later = highest.filter(|highest| widest.as_ref().is_none_or(|(it, _)| it.ballot < *highest));
+    if later.is_none() && servers.iter().all(|server| server.learned().is_some()) {
+        return Vec::new();
+    }
     let with_kept = |running: Vec<NodeId>, kept: Row| with_crashed(world, running, &|row| *row == kept);
     let accepted = widest.map(|(it, members)| {
         let members = with_kept(members, Row::new(ACCEPTED, proposal(it, false)));

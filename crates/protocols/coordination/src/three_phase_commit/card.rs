@@ -85,9 +85,6 @@ mod tests {
         lab.crash(n(1)).crash(n(3)).run(1_000);
         assert_eq!(lab.card(n(1)), "decision none");
         assert_eq!(lab.card(n(2)), "data x=1; decision commit transaction 0; vote none; takeover none");
-        assert_eq!(
-            lab.card(n(3)),
-            "data x=1 (pending); decision unknown transaction 0; vote yes transaction 0; stage pre-committed"
-        );
+        assert_eq!(lab.card(n(3)), "data x=1 (pending); decision unknown transaction 0; vote yes; stage pre-committed");
     }
 }

@@ -62,13 +62,10 @@ mod tests {
         lab.ask(n(1), Op::Commit { key: "x".into(), value: "1".into() }).run(15);
         assert_eq!(lab.contents(), ["Yes yes, transaction 0"; 2]);
         assert_eq!(lab.card(n(1)), "decision not yet transaction 0; yes votes 0 of 2; acks none");
-        assert_eq!(
-            lab.card(n(2)),
-            "data x=1 (pending); decision unknown transaction 0; vote yes transaction 0; locked x 5 ms"
-        );
+        assert_eq!(lab.card(n(2)), "data x=1 (pending); decision unknown transaction 0; vote yes; locked x 5 ms");
         lab.crash(n(3)).run(30);
         assert_eq!(lab.card(n(1)), "decision commit transaction 0; yes votes 2 of 2 (n2, n3); acks 1 of 2 (n2)");
-        assert_eq!(lab.card(n(3)), "data x=1 (pending); decision unknown transaction 0; vote yes transaction 0");
+        assert_eq!(lab.card(n(3)), "data x=1 (pending); decision unknown transaction 0; vote yes");
         assert_eq!(lab.crash(n(2)).card(n(2)), "data x=1; decision commit transaction 0; vote none");
         assert_eq!(lab.crash(n(1)).card(n(1)), "decision commit transaction 0");
     }

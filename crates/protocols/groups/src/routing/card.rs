@@ -38,7 +38,7 @@ pub(super) fn router(router: &Router, me: NodeId) -> Card {
 pub(super) fn routes_to(world: &World<Routing>, to: NodeId) -> Arrows {
     let route = |id: NodeId| world.view(id).and_then(|router| router.table.get(&to).filter(|it| router.works(it)));
     let figure = |id: NodeId| match route(id) {
-        _ if id == to => vec![Item::word(words("destination", "目的地"))],
+        _ if id == to => vec![Item::note(words("destination", "目的地"))],
         Some(Route { distance: 1, .. }) => vec![Item::number(1), Item::note(words("hop", "跳"))],
         Some(route) => vec![Item::number(route.distance), Item::note(words("hops", "跳"))],
         None if world.view(id).is_none() => Vec::new(),

@@ -10,6 +10,8 @@ const BALANCE: Words = words("balance", "余额");
 pub(super) fn replica(settings: &Settings, state: &State) -> Card {
     let State { count, balance, set, register } = state;
     let row = |kind: &Type| match kind {
+        Type::GCounter if count.value() == 0 => Row::new(COUNT, []),
+        Type::PnCounter if balance.up.value() == 0 && balance.down.value() == 0 => Row::new(BALANCE, []),
         Type::GCounter => Row::new(COUNT, [Value::new(count.value()).into(), vector(count)]),
         Type::PnCounter => {
             let parts = Item::note(told!("+{} −{}", "+{} −{}", balance.up.value(), balance.down.value()));
@@ -86,7 +88,7 @@ mod tests {
     fn a_replica_shows_the_merged_state_and_who_counted_what() {
         let mut lab = Plan::<Crdt>::of(&[2]).start();
         lab.ask(n(1), Op::Count { by: 2 }).ask(n(2), Op::Count { by: 3 }).ask(n(2), Op::Add { element: "milk".into() });
-        assert_eq!(lab.card(n(1)), "set none; count 2 [2]; balance 0 +0 −0; register none");
-        assert_eq!(lab.run(300).crash(n(1)).card(n(1)), "set milk; count 5 [2 3]; balance 0 +0 −0; register none");
+        assert_eq!(lab.card(n(1)), "set none; count 2 [2]; balance none; register none");
+        assert_eq!(lab.run(300).crash(n(1)).card(n(1)), "set milk; count 5 [2 3]; balance none; register none");
     }
 }
