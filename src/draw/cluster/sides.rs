@@ -116,8 +116,9 @@ impl Sides {
             (self.whole, self.changed) = (whole, if gently { wall_ms } else { wall_ms - EASE_MS });
         }
         let t = ease((wall_ms - self.changed) / EASE_MS);
-        self.strength = if whole { 1.0 - t } else { t };
-        let fading = !self.of.is_empty() && (t < 1.0 || whole);
+        let before = std::mem::replace(&mut self.strength, if whole { 1.0 - t } else { t });
+        // The frame that ends the fade is painted too, however late it comes.
+        let fading = !self.of.is_empty() && (t < 1.0 || whole || before != self.strength);
         if whole && t >= 1.0 {
             *self = Sides { whole, changed: self.changed, ..Sides::default() };
         }

@@ -73,16 +73,16 @@ fn a_partition_moves_nobody_and_each_side_has_its_ground() {
         let now = look(&*session);
         view.another_future();
         assert!(view.frame(&glance(&*session, &now, 2_000.0)));
-        view.frame(&glance(&*session, &now, 2_160.0));
+        assert!(view.frame(&glance(&*session, &now, 9_000.0)), "a late frame ends the fade");
         assert_eq!((seats(&view), view.sides.strength), (before.clone(), 1.0), "{}", session.about().name);
         let on_ground = |id: &NodeId| view.sides.division.side_at(view.nodes[id.index()].at) == Some(1);
         assert_eq!(view.ids().filter(on_ground).collect::<Vec<_>>(), [NodeId(0), NodeId(2)]);
         assert!(!view.sides.borders.is_empty());
         session.intervene(Intervention::Heal).expect("healing always works");
         let now = look(&*session);
-        view.frame(&glance(&*session, &now, 3_000.0));
+        view.frame(&glance(&*session, &now, 10_000.0));
         assert!(!view.sides.borders.is_empty(), "it fades");
-        view.frame(&glance(&*session, &now, 3_200.0));
+        view.frame(&glance(&*session, &now, 10_200.0));
         assert_eq!((seats(&view), view.sides.borders.len()), (before, 0));
     }
 }
