@@ -1,7 +1,7 @@
 //! Writes the items of messages and clocks as SVG, with the look that they have on the page in its light theme.
 
 use netsplit_sim::card::{self, Item};
-use netsplit_study::picture::tone;
+use netsplit_study::picture::{tone, value_text};
 use netsplit_text::markup;
 
 /// How high a phrase is, in pixels.
@@ -25,12 +25,12 @@ impl Phrase {
     pub fn item(&mut self, item: &Item, names: &[String]) {
         match item {
             Item::Value(value) if value.settled => {
-                self.boxed(&value.to_string(), &format!("rx=\"5\" fill=\"{}\"", TONES[tone(value)]), "#ffffff", 4);
+                self.boxed(&value_text(value).en, &format!("rx=\"5\" fill=\"{}\"", TONES[tone(value)]), "#ffffff", 4);
             }
             Item::Value(value) => {
                 let ink = TONES[tone(value)];
                 let frame = format!("rx=\"5\" fill=\"#ffffff\" stroke=\"{ink}\" stroke-dasharray=\"3 2\"");
-                self.boxed(&value.to_string(), &frame, ink, 4);
+                self.boxed(&value_text(value).en, &frame, ink, 4);
             }
             Item::Vector(entries) => self.vector(entries, entries),
             Item::Group(items) => items.iter().for_each(|item| self.item(item, names)),

@@ -2,6 +2,7 @@
 
 mod annotations;
 mod area;
+mod boxes;
 mod captions;
 mod cards;
 mod division;
@@ -24,7 +25,7 @@ use super::geometry::{Point, Rect, point};
 use super::scene::{SEAT, Scene};
 use super::{Glance, Language, Shown, Thing};
 use captions::Caption;
-use cards::{CardLayer, Form};
+use cards::CardLayer;
 use lanes::Lane;
 use layout::{Demand, Detail};
 use links::Links;
@@ -266,10 +267,6 @@ impl ClusterView {
         let fitted = self.fitters(glance).filter(|_| self.detail != Detail::Discs);
         self.texts = fitted.map(|fitter| fitter.fit(self.detail, self.node_size.x)).collect();
     }
-    /// How a node is drawn, if there is room for cards.
-    fn form(&self, node: NodeId) -> Option<Form> {
-        self.cards.nodes.get(node.index()).map(|data| data.form).filter(|_| matches!(self.detail, Detail::Cards(_)))
-    }
 
     /// Whether the picture is too low for more than the nodes and a few pills.
     fn is_low(&self) -> bool {
@@ -280,37 +277,6 @@ impl ClusterView {
         self.scale.max(1.0)
     }
 
-    /// The box of a node that has its seat there. A low card hangs from the top of its seat, so that heads stand in line
-    /// and stay where they are when a row is added. A dragged one has its middle under the pointer.
-    fn box_at(&self, node: NodeId, middle: Point) -> Rect {
-        let seat = Rect { middle, size: self.node_size };
-        let (Some(form), Some(text)) = (self.form(node), self.texts.get(node.index())) else { return seat };
-        let size = text.size.min(seat.size);
-        match form {
-            _ if self.dragged.contains_key(&node) => Rect { middle, size },
-            Form::Figure => Rect { middle: seat.at(0.5, 0.0).plus(point(0.0, size.y / 2.0)), size },
-            Form::Card | Form::Person => Rect::from_corner(seat.corner(), size),
-        }
-    }
-    /// The room that a node may fill, whatever it shows at the moment. A figure seldom fills its seat's width.
-    fn seat_of(&self, node: NodeId) -> Rect {
-        let share = if self.form(node) == Some(Form::Figure) { 0.5 } else { 1.0 };
-        Rect { middle: self.nodes[node.index()].to, size: point(self.node_size.x * share, self.node_size.y) }
-    }
-    /// After which share of its way a lane meets the break of a partition, if it does.
-    fn break_on(&self, lane: Lane) -> Option<f64> {
-        let side = |share: f64| self.sides.division.side_at(lane.at(share));
-        let start = side(0.0).filter(|start| self.scene.is_none() && side(1.0) != Some(*start))?;
-        (1..=40).map(|step| f64::from(step) / 40.0).find(|share| side(*share) != Some(start))
-    }
-    /// The box of a node, unless it is hidden.
-    fn rect(&self, node: NodeId) -> Option<Rect> {
-        match &self.scene {
-            _ if !self.is_shown(node) => None,
-            Some(scene) => scene.rect(node),
-            None => Some(self.box_at(node, self.nodes.get(node.index())?.at)),
-        }
-    }
     /// The nodes that have a seat.
     fn shown(&self) -> impl Iterator<Item = NodeId> {
         self.ids().filter(|node| self.is_shown(*node))
@@ -327,27 +293,6 @@ impl ClusterView {
     }
     fn captions(&self) -> impl Iterator<Item = &Caption> {
         self.areas.iter().map(|area| &area.caption).chain(&self.sides.captions).chain(&self.arrows_caption)
-    }
-    fn bend(&self, from: NodeId, to: NodeId) -> f64 {
-        if let Some(scene) = &self.scene {
-            return scene.bend(from, to);
-        }
-        let bend = self.bends.get(&(from.min(to), from.max(to))).copied().unwrap_or(0.0);
-        if from < to { bend } else { -bend }
-    }
-    fn lane(&self, from: NodeId, to: NodeId) -> Option<Lane> {
-        Some(Lane::between(self.port(from, to)?, self.port(to, from)?, self.bend(from, to)))
-    }
-    /// The box at which a link to `other` ends: a figure's symbol, unless the link would cross the lines below that.
-    fn port(&self, node: NodeId, other: NodeId) -> Option<Rect> {
-        let rect = self.rect(node)?;
-        if self.scene.is_some() || self.form(node) != Some(Form::Figure) {
-            return Some(rect);
-        }
-        let way = self.nodes.get(other.index())?.at.minus(self.nodes[node.index()].at);
-        let size = point(self.texts.get(node.index())?.symbol_width, typeset::SYMBOL);
-        let symbol = Rect { middle: rect.at(0.5, 0.0).plus(point(0.0, size.y / 2.0)), size };
-        Some(if way.y > 0.3 * way.x.abs() { rect } else { symbol.grown(3.0) })
     }
 
     /// What is at a place.
