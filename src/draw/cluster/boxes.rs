@@ -37,7 +37,7 @@ impl ClusterView {
     }
     /// The box at which a link to `other` ends: a figure's symbol, unless the link would cross the lines below that.
     pub(super) fn port(&self, node: NodeId, other: NodeId) -> Option<Rect> {
-        let rect = self.rect(node)?;
+        let rect = self.scene.as_ref().map_or_else(|| self.rect(node), |scene| scene.link_end(node))?;
         if self.scene.is_some() || self.form(node) != Some(Form::Figure) {
             return Some(rect);
         }

@@ -176,7 +176,7 @@ fn the_sides_of_a_planned_partition_sit_together_and_have_captions() {
 
 #[test]
 fn siblings_stand_one_below_the_other_and_clients_are_people() {
-    let entry = gallery::entries().into_iter().find(|entry| entry.full_name().ends_with("/siblings")).unwrap();
+    let entry = gallery::entries().find(|entry| entry.full_name().ends_with("/siblings")).unwrap();
     let mut session = open_unhashed(entry.scenario().unwrap()).unwrap();
     let view = picture_at(&mut *session, Time(400_000_000));
     let lines: Vec<String> = view.texts[0].lines.iter().take(2).map(|line| written(&line.phrase)).collect();
