@@ -53,7 +53,7 @@ fn leases_that_have_ended_stay_in_the_picture() {
     let lines = lines(&*played("lock/paused-holder", 600));
     assert_eq!(lines[1], "s1: leased to c1 token 1 (110 to 410 ms); leased to c2 token 2 (510 to 810 ms)");
     assert!(
-        lines[4].starts_with("c1: holds token 1 (120 to 300 ms); has not noticed expired (300 to 600 ms)"),
+        lines[4].starts_with("c1: holds token 1 (120 to 300 ms); has not noticed expired (from 300 ms)"),
         "{lines:?}"
     );
     assert!(lines[4].ends_with("paused (from 140 ms)"), "{lines:?}");

@@ -144,7 +144,7 @@ fn add_requests(ruler: &mut Ruler, recording: &dyn AnyRecording, session: &dyn S
         let label = Item::group([Item::Note(asked.label.clone())].into_iter().chain(arguments.cloned()));
         let mut bar = Interval::new(from, until, [label]);
         if let Some((event, items)) = answer {
-            bar.label.push(Item::Group(items));
+            bar.label.extend(if has_values { items } else { vec![Item::Group(items)] });
             if let Some(violation) = recording.violations().iter().find(|violation| violation.event == event) {
                 bar.label.push(Item::no(words("wrong", "错误")));
                 bar.emphasis = Emphasis::Alarm;

@@ -49,6 +49,7 @@ impl LaneLayout<'_> {
         self.add_curves(shapes);
         self.add_clock(labels, shapes);
         self.add_wait(labels, shapes);
+        self.add_note(labels);
         let is_tall = self.ruler.gauge == Some(Gauge::Limit) && lane.arrivals.is_some();
         self.add_bars(&lane.bars, if is_tall { self.gauge_rect() } else { first }, labels, shapes);
         self.add_bars(lane.requests.as_deref().unwrap_or_default(), self.track(1), labels, shapes);
@@ -56,7 +57,6 @@ impl LaneLayout<'_> {
             let half = TICK.min(self.rect.size.y / 4.0) / 2.0;
             shapes.push(Shape::line(point(x, y - half), point(x, y + half), Pen::solid(Colour::Text, 2.0)));
         }
-        self.add_note(labels);
         for (outage, rect) in outages {
             let phrase = self.setting.phrase(&outage.label, f64::INFINITY);
             let width = rect.size.x.min(phrase.width + 2.0 * INSET + 1.0);

@@ -63,7 +63,7 @@ pub(super) fn lay_out(ruler: &Ruler, room: Rect, setting: &Setting, scene: &mut 
     }
     let now = scale.x(ruler.now);
     let (top, bottom) = (point(now, plot.corner().y), point(now, plot.at(0.0, 1.0).y + 2.0));
-    scene.shapes.push(Shape::line(top, bottom, Pen::solid(Colour::Text, 1.5)));
+    scene.shapes.push(Shape::line(top, bottom, Pen::dashed(Colour::Text, 1.25)));
     scene.shapes.extend(labels.into_shapes());
 }
 

@@ -55,12 +55,12 @@ fn remark(view: View, machine: Time) -> Option<Item> {
     let mut clock = *view.clock();
     clock.look(machine);
     if clock.ahead().0 >= LEAST {
-        return Some(Item::note(words("slowed", "已放慢")));
+        return Some(Item::note(words("(at half speed)", "（半速运行）")));
     }
     let View::Client(client) = view else { return None };
     let best = client.samples.iter().find(|sample| Some(sample.nth) == client.goes_by())?;
     let error = amount(best.round_trip.0 / 2);
-    Some(Item::note(told!("measured ±{error}", "测量误差 ±{error}")))
+    Some(Item::note(told!("(measured ±{error})", "（测量误差 ±{error}）")))
 }
 
 fn legend(settings: &Settings) -> Bilingual {
@@ -125,9 +125,9 @@ mod tests {
         );
         assert_eq!(
             lab.run(15).picture(),
-            ["All running clocks show the same time", "n1: on time", "n2: on time measured ±10 ms"]
+            ["All running clocks show the same time", "n1: on time", "n2: on time (measured ±10 ms)"]
         );
         lab.apply(Intervention::Clock(n(2).into(), 100_000_000, 0)).ask(n(2), Op::Sync {}).run(60);
-        assert_eq!(lab.picture()[2], "n2: 80 ms ahead slowed");
+        assert_eq!(lab.picture()[2], "n2: 80 ms ahead (at half speed)");
     }
 }

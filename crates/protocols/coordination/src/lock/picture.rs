@@ -63,7 +63,7 @@ fn bars(world: &World<Lock>, node: NodeId) -> Vec<Interval> {
     // A paused node does not notice that its timer has run out.
     if until < now {
         let label = [Item::note(words("has not noticed", "尚未察觉")), Item::no(words("expired", "已到期"))];
-        return vec![Interval::new(until, now, label).with(Emphasis::Alarm)];
+        return vec![Interval::new(until, Time::NEVER, label).with(Emphasis::Alarm)];
     }
     vec![Interval::new(now, until, [first].into_iter().chain(token(held)))]
 }
@@ -152,7 +152,7 @@ mod tests {
             [
                 "n2 and n3 both believe that they hold the lock",
                 "n1: leased to n3 token 2 (450 to 710 ms)",
-                "n2: has not noticed expired (200 to 450 ms)",
+                "n2: has not noticed expired (from 200 ms)",
                 "n3: holds token 2 (450 to 600 ms)"
             ]
         );
