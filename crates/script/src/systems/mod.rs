@@ -21,7 +21,7 @@ pub struct System {
     pub source: &'static str,
     /// The script.
     pub script: &'static str,
-    /// The Chinese for its roles, requests, timers and shown variables.
+    /// The Chinese for its roles, requests, timers, shown variables, and the fields of messages.
     pub labels: &'static [Words],
     /// As [`About::scenarios`].
     pub scenarios: &'static [(&'static str, &'static str)],

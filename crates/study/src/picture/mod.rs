@@ -5,6 +5,7 @@ mod arrows;
 mod current_request;
 mod diagram;
 mod history;
+mod labels;
 mod own;
 mod plain;
 mod replicas;
@@ -13,7 +14,6 @@ mod tone;
 
 pub use arrows::arrows;
 use netsplit_protocols::any::{AnyRecording, AnyWorld, Described, Invoked};
-use netsplit_protocols::script::systems;
 use netsplit_run::state::tree;
 use netsplit_run::{MailNow, OpNow, Recorded, Session};
 use netsplit_sim::card::{Card, Content, Item, Quorum, Row, RowKind, words};
@@ -51,16 +51,8 @@ pub fn card_of(session: &dyn Session, node: NodeId) -> Card {
 pub fn card(session: &dyn Session, world: &dyn AnyWorld, node: NodeId) -> Card {
     let mut card = world.card(node).unwrap_or_else(|| plain::card(world, node, session.names()));
     card.rows.iter_mut().for_each(|row| pad_vectors(&mut row.items, session));
-    card.rows.iter_mut().for_each(|row| translate_label(row, session));
+    card.rows.iter_mut().for_each(|row| labels::translate_row(row, session));
     card
-}
-
-/// A script knows only the names of its variables and requests. The catalogue has the Chinese for those of its own scripts.
-fn translate_label(row: &mut Row, session: &dyn Session) {
-    let labels = systems::find(session.about().name).map_or(&[][..], |system| system.labels);
-    if let Some(label) = labels.iter().find(|label| label.en == row.label.en) {
-        row.label.zh = label.zh.to_owned();
-    }
 }
 
 /// The logical clock of a card, if its protocol keeps one.
@@ -146,10 +138,11 @@ fn requests_at(session: &dyn Session, current: &[Option<OpId>]) -> Vec<Request> 
             return;
         }
         let (asked, answered) = recording.operation(id);
-        let asked = asked.unwrap_or_else(|| plain::request(&tree(op, names)));
+        let mut asked = asked.unwrap_or_else(|| plain::request(&tree(op, names)));
+        labels::translate_row(&mut asked, session);
         let answer = answer.filter(|(event, ..)| event.0 < events).map(|(_, at, body)| {
             let mut items = answered.unwrap_or_else(|| plain::answer(&tree(body, names)));
-            pad_vectors(&mut items, session);
+            complete(&mut items, session);
             (items, at.since(invoked))
         });
         all.push(Request { id, node, invoked, asked, answer });
@@ -162,8 +155,10 @@ fn requests_at(session: &dyn Session, current: &[Option<OpId>]) -> Vec<Request> 
 pub fn operation(session: &dyn Session, now: &OpNow) -> (Row, Option<Vec<Item>>) {
     let (asked, answer) = recording(session).map_or((None, None), |recording| recording.operation(now.id));
     let mut answer = now.answer.as_ref().map(|(.., ret)| answer.unwrap_or_else(|| plain::answer(ret)));
-    answer.iter_mut().for_each(|items| pad_vectors(items, session));
-    (asked.unwrap_or_else(|| plain::request(&now.op)), answer)
+    answer.iter_mut().for_each(|items| complete(items, session));
+    let mut asked = asked.unwrap_or_else(|| plain::request(&now.op));
+    labels::translate_row(&mut asked, session);
+    (asked, answer)
 }
 
 /// The content of the messages in flight at the cursor for which `wanted` is true.
@@ -209,8 +204,14 @@ pub fn has_leaders(session: &dyn Session) -> bool {
 
 fn content(session: &dyn Session, message: Described<Content>) -> Content {
     let mut content = message.description.unwrap_or_else(|| plain::content(&tree(message.body, session.names())));
-    pad_vectors(&mut content.items, session);
+    complete(&mut content.items, session);
     content
+}
+
+/// Adds what a protocol's description of a message or an answer cannot know.
+fn complete(items: &mut [Item], session: &dyn Session) {
+    pad_vectors(items, session);
+    labels::translate(items, session);
 }
 
 /// Gives every vector an entry for each node of the first part, unless the names of its entries follow it.

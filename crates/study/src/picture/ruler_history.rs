@@ -1,6 +1,6 @@
 //! Adds to a ruler what only the recorded run knows: requests, arrivals, outages, and the bars and curves of earlier moments.
 
-use super::{plain, translate_label};
+use super::{labels, plain};
 use netsplit_protocols::any::{AnyRecording, Invoked};
 use netsplit_protocols::picture::{Body, Emphasis, Interval, Lane, Picture, Ruler, mention};
 use netsplit_run::Session;
@@ -134,7 +134,7 @@ fn add_requests(ruler: &mut Ruler, recording: &dyn AnyRecording, session: &dyn S
         }
         let (asked, answered) = recording.operation(id);
         let mut asked = asked.unwrap_or_else(|| plain::request(&tree(op, session.names())));
-        translate_label(&mut asked, session);
+        labels::translate_row(&mut asked, session);
         let answer = answer
             .map(|(event, _, body)| (event, answered.unwrap_or_else(|| plain::answer(&tree(body, session.names())))));
         // A bar has no room for the names of arguments, nor for arguments beside the values that were answered.

@@ -26,6 +26,10 @@ pub static SYSTEM: System = System {
         words("tail", "读日志"),
         words("expire", "过期"),
         words("resend", "重发"),
+        words("id", "编号"),
+        words("lease", "租约"),
+        words("commit", "提交号"),
+        words("count", "次数"),
     ],
     scenarios: &[
         scenario!("calm"),

@@ -31,6 +31,12 @@ pub static SYSTEM: System = System {
         words("tick", "心跳"),
         words("check", "检查"),
         words("retry", "重试"),
+        words("id", "编号"),
+        words("after", "起点"),
+        words("count", "条数"),
+        words("has_history", "已有历史"),
+        words("sent", "发送时间"),
+        words("v", "视图"),
     ],
     scenarios: &[
         scenario!("calm"),

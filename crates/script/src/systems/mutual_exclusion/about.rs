@@ -25,6 +25,8 @@ pub static SYSTEM: System = System {
         words("leave", "离开"),
         words("resend", "重发"),
         words("rest", "停留"),
+        words("count", "次数"),
+        words("time", "时间戳"),
     ],
     scenarios: &[
         scenario!("ricart-agrawala"),

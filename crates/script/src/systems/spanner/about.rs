@@ -27,6 +27,13 @@ pub static SYSTEM: System = System {
         words("expire", "过期"),
         words("commit_wait", "提交等待"),
         words("resend", "重发"),
+        words("id", "编号"),
+        words("amount", "金额"),
+        words("born", "开始时间"),
+        words("source", "转出"),
+        words("target", "转入"),
+        words("time", "时间戳"),
+        words("version", "版本"),
     ],
     scenarios: &[
         scenario!("calm"),
