@@ -338,3 +338,8 @@ pub fn is_field(target: Option<EventTarget>) -> bool {
     matches!(element.tag_name().as_str(), "INPUT" | "TEXTAREA" | "SELECT")
         && !matches!(element.get_attribute("type").as_deref(), Some("range" | "checkbox"))
 }
+
+/// The file of a lesson that comes with Netsplit. The page loads it when somebody wants it.
+pub async fn fetch_lesson(name: &str) -> Option<String> {
+    fetch(&format!("lessons/{name}.toml")).await
+}

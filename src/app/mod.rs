@@ -35,6 +35,7 @@ mod programs;
 mod progress;
 mod releases;
 mod replaced_run;
+mod run_picture;
 mod settings;
 mod site_files;
 mod stage;

@@ -5,7 +5,8 @@ use super::command::Command;
 use super::lab::{LONGEST_FRAME, NORMAL, SPEEDS};
 use netsplit_scenario::{Session, Unplayable};
 use netsplit_sim::{NodeId, Span, Time};
-use netsplit_study::theory::{Game, Page};
+use netsplit_study::internal::request_times;
+use netsplit_study::theory::{Count, Game, Page};
 
 /// A frame's budget for playing, in milliseconds; drawing needs the rest.
 const BUDGET: f64 = 6.0;
@@ -33,7 +34,12 @@ pub(crate) struct Theory {
 impl Theory {
     /// Begins a page, in one of its set-ups.
     pub fn open(page: &'static Page, variant: usize) -> Result<Theory, Unplayable> {
-        let game = Game::open(page, variant)?;
+        let mut game = Game::open(page, variant)?;
+        // A page that measures one request begins just before it.
+        let measured = game.runs().next().and_then(request_times).filter(|_| page.counts.contains(&Count::Latency));
+        if let Some(times) = measured {
+            game.advance(times.start, &mut || false);
+        }
         // Where people deliver the messages, nothing happens until they do.
         let playing = page.schedule.is_none() && !browser::wants_calm();
         Ok(Theory { game, speed: NORMAL, picked: Vec::new(), playing, past_end: false, owed: 0.0, unseen: false })

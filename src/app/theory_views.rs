@@ -1,10 +1,14 @@
-//! The drawings of a theory page: one canvas with a cluster for each run.
+//! The drawings of a theory page: one canvas for each run.
 
 use super::browser;
+use super::run_picture::{Frame, RunPicture};
 use super::theory::Theory;
-use crate::draw::{Asked, ClusterView, Glance, Language, Now, Palette, Surface, Thing};
+use crate::draw::{Language, Palette, Surface, Thing};
 use netsplit_scenario::Session;
 use netsplit_sim::NodeId;
+use netsplit_study::internal::{request_times, theory_aids, wrong_nodes};
+use netsplit_study::lesson::internal::Direction;
+use netsplit_study::theory::Page;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlCanvasElement;
 
@@ -23,14 +27,12 @@ pub(crate) struct FrameContext<'a> {
     pub stale: bool,
 }
 
-#[derive(Default)]
 struct TheoryView {
-    cluster: ClusterView,
-    now: Now,
+    picture: RunPicture,
     surface: Option<Surface>,
     hover: Option<Thing>,
-    /// What clients asked is not drawn here.
-    asked: Asked,
+    /// After how many events, with which hash and in which language the wrong nodes were last looked for.
+    judged: Option<(u32, u64, Language)>,
 }
 
 /// The canvas of a run.
@@ -46,7 +48,8 @@ impl TheoryViews {
 
     /// Draws what has changed or still moves.
     pub fn frame(&mut self, theory: &Theory, context: &FrameContext) {
-        self.theory_views.resize_with(theory.game.runs().len(), TheoryView::default);
+        let new = theory.game.runs().enumerate().skip(self.theory_views.len());
+        self.theory_views.extend(new.map(|(place, run)| TheoryView::new(theory.game.page(), place, run)));
         for (place, (view, run)) in self.theory_views.iter_mut().zip(theory.game.runs()).enumerate() {
             view.frame(place, run, theory, context);
         }
@@ -54,10 +57,7 @@ impl TheoryViews {
 
     /// The node at a place of a drawing.
     pub fn node_at(&self, run: usize, at: (f64, f64)) -> Option<NodeId> {
-        match self.theory_views.get(run)?.cluster.hit(at.0, at.1) {
-            Some(Thing::Node(node)) => Some(node),
-            _ => None,
-        }
+        self.theory_views.get(run)?.picture.node_at(at)
     }
     /// The pointer is there.
     pub fn point(&mut self, run: usize, at: Option<(f64, f64)>) {
@@ -71,34 +71,35 @@ impl TheoryViews {
 }
 
 impl TheoryView {
-    fn frame(&mut self, place: usize, run: &dyn Session, theory: &Theory, context: &FrameContext) {
-        let Some((mut surface, new)) = self.surface(place) else { return };
-        self.now.look(run);
-        let resized = surface.fit() || new;
-        if !surface.is_empty() {
-            if resized {
-                let deeds: Vec<_> = theory.game.page().deeds.iter().map(|deed| (deed.what)()).collect();
-                self.cluster.layout(surface.width(), surface.height(), run);
-                self.cluster.prepare_for(&deeds);
-            }
-            self.paint(&surface, run, theory, context, resized);
-        }
-        self.surface = Some(surface);
+    fn new(page: &Page, place: usize, run: &dyn Session) -> TheoryView {
+        let aids = theory_aids(page, place, run).unwrap_or_default();
+        let mut picture = RunPicture::new(aids.show.picture, Direction::of(&aids, run));
+        picture.times = request_times(run);
+        picture.deeds = page.deeds.iter().map(|deed| (deed.what)()).collect();
+        TheoryView { picture, surface: None, hover: None, judged: None }
     }
 
-    fn paint(&mut self, surface: &Surface, run: &dyn Session, theory: &Theory, context: &FrameContext, resized: bool) {
-        let glance = Glance {
-            hover: self.hover,
-            group: &theory.picked_in(run),
-            wall_ms: context.wall_ms,
-            pace: if theory.playing() { theory.pace().0 as f64 / 1000.0 } else { 0.0 },
-            calm: context.calm,
-            lang: context.language,
-            ..Glance::bare(run, &self.now, &self.asked)
-        };
-        if self.cluster.frame(&glance) || context.stale || resized {
-            self.cluster.paint(surface, context.palette, &glance);
+    fn frame(&mut self, place: usize, run: &dyn Session, theory: &Theory, context: &FrameContext) {
+        let Some((mut surface, new)) = self.surface(place) else { return };
+        let (resized, lang) = (surface.fit() || new, context.language);
+        let now = Some((run.cursor().events, run.hash(), lang));
+        if std::mem::replace(&mut self.judged, now) != now {
+            let wrong = wrong_nodes(theory.game.page(), run).into_iter();
+            self.picture.wrong = wrong.map(|(node, word)| (node, lang.of(word).to_owned())).collect();
         }
+        if !surface.is_empty() {
+            let frame = Frame {
+                hover: self.hover,
+                group: &theory.picked_in(run),
+                wall_ms: context.wall_ms,
+                pace: if theory.playing() { theory.pace().0 as f64 / 1000.0 } else { 0.0 },
+                calm: context.calm,
+                stale: context.stale || resized,
+                ..Frame::still(context.palette, lang)
+            };
+            self.picture.paint(&surface, run, &frame);
+        }
+        self.surface = Some(surface);
     }
 
     /// The surface of the canvas, if it is in the page, and whether the canvas is new.

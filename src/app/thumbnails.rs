@@ -1,12 +1,17 @@
-//! Thumbnails of scenarios. Each shows the cluster soon after the scenario's key moment, with text of the usual size and as
-//! much detail as its room allows. They are drawn when they become visible, one per frame.
+//! Thumbnails of scenarios and lessons: the picture that each opens on, at a telling moment and scaled down. They are drawn
+//! when they become visible, one per frame.
 
 use super::browser;
-use crate::draw::{Asked, ClusterView, Glance, Language, Now, Palette, Surface};
+use super::run_picture::{Frame, RunPicture};
+use crate::draw::{Language, Palette, Surface};
 use netsplit_scenario::{Session, gallery, open_unhashed};
 use netsplit_sim::{InterventionKind, Time};
+use netsplit_study::lesson;
+use netsplit_study::lesson::internal::Direction;
 use netsplit_study::moments::go_to_key_moment;
+use netsplit_study::picture::internal::opening;
 use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlCanvasElement;
 
 /// Those that have not been drawn yet.
@@ -15,6 +20,12 @@ const BLANK: &str = "canvas[data-thumbnail]:not([data-drawn])";
 /// A thumbnail plays at most so many events beyond the key moment.
 const BEYOND: u32 = 1_500;
 
+/// The width for which a picture is laid out, in CSS pixels. With less, cards would lose their rows.
+const WIDTH: f64 = 600.0;
+
+/// A run at the moment to show, and its picture.
+type Subject = (Box<dyn Session>, RunPicture);
+
 /// Draws the next one that is in sight.
 pub(crate) fn frame(palette: &Palette, lang: Language) {
     let Ok(blank) = browser::document().query_selector_all(BLANK) else { return };
@@ -22,16 +33,45 @@ pub(crate) fn frame(palette: &Palette, lang: Language) {
     let Some(canvas) = canvases.into_iter().find(browser::is_in_sight) else { return };
     let _ = canvas.set_attribute("data-drawn", "");
     let name = canvas.get_attribute("data-thumbnail").unwrap_or_default();
-    let session = gallery::find(&name).and_then(|scenario| open_unhashed(scenario).ok());
-    if let (Some(mut session), Some(surface)) = (session, Surface::new(canvas)) {
-        go_to_consequences(&mut *session);
-        let (mut cluster, mut now, asked) = (ClusterView::default(), Now::default(), Asked::default());
-        cluster.layout(surface.width(), surface.height(), &*session);
-        now.look(&*session);
-        let glance = Glance { lang, ..Glance::bare(&*session, &now, &asked) };
-        cluster.frame(&glance);
-        cluster.paint(&surface, palette, &glance);
+    match name.strip_prefix("lesson/").map(str::to_owned) {
+        None => paint(canvas, of_scenario(&name), palette, lang),
+        Some(name) => {
+            let palette = palette.clone();
+            spawn_local(async move {
+                let text = browser::fetch_lesson(&name).await;
+                paint(canvas, text.and_then(|text| of_lesson(&text)), &palette, lang);
+            });
+        }
     }
+}
+
+fn paint(canvas: HtmlCanvasElement, subject: Option<Subject>, palette: &Palette, lang: Language) {
+    let (Some((run, mut picture)), Some(mut surface)) = (subject, Surface::new(canvas)) else { return };
+    // The gallery may have closed while a lesson loaded.
+    if !surface.is_empty() {
+        surface.enlarge((surface.width() / WIDTH).min(1.0));
+        surface.fit();
+        picture.paint(&surface, &*run, &Frame::still(palette, lang));
+    }
+}
+
+fn of_scenario(name: &str) -> Option<Subject> {
+    let mut run = open_unhashed(gallery::find(name)?).ok()?;
+    let kind = opening(&*run);
+    go_to_consequences(&mut *run);
+    Some((run, RunPicture::new(kind, Direction::default())))
+}
+
+/// A lesson is shown at the first step that marks something as wrong, or else after two thirds of its steps.
+fn of_lesson(text: &str) -> Option<Subject> {
+    let (read, aids) = lesson::read_with_aids(text).ok()?;
+    let shown = aids.iter().position(|aids| !aids.wrong.is_empty()).unwrap_or(aids.len() * 2 / 3);
+    let mut run = lesson::begin(&read).ok()?;
+    for (step, aids) in read.steps.iter().zip(&aids).take(shown) {
+        lesson::play_with_aids(step, aids, &mut run, read.scenario.until).ok()?;
+    }
+    let picture = RunPicture::new(aids[shown].show.picture, Direction::of(&aids[shown], &*run));
+    Some((run, picture))
 }
 
 /// Plays to a violation, or else beyond the key moment: when a leader is elected or a fault strikes, the data does not show

@@ -137,7 +137,7 @@ test("everything that matters can be done from the keyboard", async () => {
   await stop(page);
   // The gallery, by its search field.
   await page.keyboard.press("g");
-  await page.keyboard.type("takes over");
+  await page.keyboard.type("follower takes over");
   const first = page.locator("[data-scenario-card]").first();
   await becomes(() => first.getAttribute("data-scenario-card"), "raft/leader-crash");
   await page.keyboard.press("Tab");

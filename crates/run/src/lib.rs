@@ -49,6 +49,18 @@ pub mod internal {
 
     pub use capabilities::{Capabilities, LOG};
 
+    /// Reads the table `name` of a file as a lesson's `[show]` for a scenario.
+    ///
+    /// # Errors
+    /// What is wrong with it, and where.
+    pub fn read_show(
+        text: &str,
+        name: &'static str,
+        scenario: &crate::Scenario,
+    ) -> Result<crate::lesson::Show, crate::file::FileError> {
+        crate::file::show_of(text, name, scenario)
+    }
+
     /// The table of faults.
     pub mod faults {
         pub use crate::faults::*;

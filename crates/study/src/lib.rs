@@ -28,6 +28,9 @@ pub use synonyms as search;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::conclusion::Conclusion;
+    pub use crate::synonyms::documents::Document;
+    pub use crate::synonyms::rank::ranked;
+    pub use crate::theory::pictures::{aids as theory_aids, request_times, wrong_nodes};
 
     /// The invariant of a recording of real processes that stands for its test.
     pub const TEST_PASSES: &str = crate::flaws::TEST_PASSES;

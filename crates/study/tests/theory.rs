@@ -1,7 +1,8 @@
 //! Theory to play: every page begins, what it invites to can be done, and the wrong thing does not pass for it.
 
 use netsplit_run::{Link, link, open};
-use netsplit_sim::{Manner, Span, Time};
+use netsplit_sim::{Manner, NodeId, Span, Time};
+use netsplit_study::internal::{theory_aids, wrong_nodes};
 use netsplit_study::theory::{Act, Count, Game, PAGES, Page, find};
 
 fn game(name: &str) -> Game {
@@ -49,6 +50,16 @@ fn every_page_begins_and_its_runs_go_together() {
     }
 }
 
+#[test]
+fn every_run_has_a_direction_for_its_picture() {
+    for page in PAGES {
+        for (place, run) in game(page.name).runs().enumerate() {
+            let aids = theory_aids(page, place, run).unwrap_or_else(|error| panic!("{}: {error}", page.runs[place]));
+            assert!(aids.show.rows.is_some() || aids.show.messages.is_some(), "{} shows all", page.runs[place]);
+        }
+    }
+}
+
 /// To press play and do nothing is not what a page asks for (but for the first goal of a page with nothing to do).
 #[test]
 fn doing_nothing_wins_nothing() {
@@ -69,7 +80,9 @@ fn a_partition_makes_the_one_wait_and_the_other_tell_old_tales() {
     play(&mut game, 1_400);
     assert_eq!(game.check(), [true, true, false]);
     assert_eq!(number(&game, 0, Count::Stale), 0);
-    assert_eq!(number(&game, 1, Count::CutOff), 3);
+    assert_eq!(number(&game, 1, Count::CutOff), 2);
+    let marked = |run| wrong_nodes(game.page(), run).into_iter().map(|(node, _)| node).collect::<Vec<_>>();
+    assert_eq!(game.runs().map(marked).collect::<Vec<_>>(), [vec![], vec![NodeId(4)]]);
     deed(&mut game, 1);
     play(&mut game, 1_500);
     play(&mut game, 2_000);

@@ -14,14 +14,9 @@ use netsplit_study::lesson::Picking;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
-/// The file of a lesson. The page loads it when somebody wants it.
-pub(crate) async fn load(name: &str) -> Option<String> {
-    browser::fetch(&format!("lessons/{name}.toml")).await
-}
-
 /// A lesson that comes with Netsplit, ready to be played.
 async fn read(name: &str) -> Result<Rc<LessonFile>, ErrorMessage> {
-    let text = load(name).await.ok_or_else(|| ErrorMessage::from(word::LESSON_UNREACHABLE))?;
+    let text = browser::fetch_lesson(name).await.ok_or_else(|| ErrorMessage::from(word::LESSON_UNREACHABLE))?;
     Ok(LessonFile::read(address::of_built_in(name), text)?)
 }
 

@@ -2,8 +2,8 @@
 
 use super::use_app;
 use crate::app::actions::dialog::close;
-use crate::app::actions::lesson;
 use crate::app::address::{self, Route};
+use crate::app::browser;
 use crate::app::editor_state::key_of;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
@@ -152,7 +152,7 @@ async fn item(course: &SitePath, written: &str) -> Result<Item, ErrorMessage> {
             Ok(Item { address: path.address(), title, about: Bilingual::default(), goal: Goal::Open(RUN) })
         }
         Route::Lesson(name, _) => {
-            let text = lesson::load(name).await.ok_or_else(|| ErrorMessage::from(word::LESSON_UNREACHABLE))?;
+            let text = browser::fetch_lesson(name).await.ok_or_else(|| ErrorMessage::from(word::LESSON_UNREACHABLE))?;
             Ok(Item::of_lesson(address::of_built_in(name), &text)?)
         }
         Route::OwnLesson(text, _) => Ok(Item::of_lesson(netsplit_scenario::link::lesson::encode(&text), &text)?),

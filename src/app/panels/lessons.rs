@@ -4,94 +4,93 @@ use super::controls::button;
 use super::use_app;
 use crate::app::actions::dialog::close;
 use crate::app::actions::lesson;
+use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::ui::Dialog;
-use crate::app::{address, progress};
+use crate::app::{address, browser, progress};
 use crate::locale::{Language, word};
 use netsplit_scenario::file;
 use netsplit_scenario::lesson::{Lesson, Written};
+use netsplit_study::internal::Document;
 use netsplit_study::lesson::NAMES;
-use netsplit_study::search::Search;
+use std::cell::OnceCell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-type Shelf = Vec<(&'static str, Lesson<Written>)>;
+/// A lesson that comes with Netsplit.
+pub(super) struct Listed {
+    name: &'static str,
+    lesson: Lesson<Written>,
+    document: OnceCell<Document>,
+}
 
-#[derive(Properties, PartialEq)]
-pub(super) struct LessonsProps {
-    /// Only those that answer this.
-    #[prop_or_default]
-    pub search: Option<Search>,
-    /// Nothing else answers the search: if no lesson does either, the list says so.
-    #[prop_or_default]
-    pub alone: bool,
+impl Listed {
+    /// What a search looks at. It is prepared at the first search.
+    pub fn document(&self) -> &Document {
+        self.document.get_or_init(|| Document::of_lesson(self.name, &self.lesson))
+    }
+}
+
+/// The lessons, which load when they are first `needed`, and a callback that loads them again.
+#[hook]
+pub(super) fn use_lessons(needed: bool) -> (Option<Rc<[Listed]>>, Callback<MouseEvent>) {
+    let all = use_state(|| None::<Rc<[Listed]>>);
+    let tries = use_state(|| 0);
+    {
+        let all = all.clone();
+        use_effect_with((needed, *tries), move |_| {
+            if needed && all.as_ref().is_none_or(|all| all.is_empty()) {
+                spawn_local(async move { all.set(Some(load().await.into())) });
+            }
+        });
+    }
+    ((*all).clone(), Callback::from(move |_| tries.set(*tries + 1)))
 }
 
 #[component]
-pub(super) fn Lessons(props: &LessonsProps) -> Html {
+pub(super) fn Lessons() -> Html {
     let app = use_app();
     let language = app.language();
-    let shelf = use_state(|| None::<Rc<Shelf>>);
-    let tries = use_state(|| 0);
-    {
-        let shelf = shelf.clone();
-        use_effect_with(*tries, move |_| {
-            spawn_local(async move { shelf.set(Some(Rc::new(load().await))) });
-        });
-    }
-    let found = |(_, (_, of)): &(usize, &(&str, Lesson<Written>))| {
-        props.search.as_ref().is_none_or(|search| search.fits(&texts(of)))
-    };
-    if props.search.is_some() && !shelf.iter().any(|shelf| shelf.iter().enumerate().any(|it| found(&it))) {
-        return html! { if props.alone && shelf.is_some() { <p class="empty">{ language.of(word::NOTHING_FOUND) }</p> } };
-    }
-    let Some(lessons) = &*shelf else { return html! { <p class="empty">{ language.of(word::LOADING) }</p> } };
-    if lessons.is_empty() {
-        let again = {
-            let tries = tries.clone();
-            Callback::from(move |_: MouseEvent| tries.set(*tries + 1))
-        };
-        return html! {
+    let (all, again) = use_lessons(true);
+    match all {
+        None => html! { <p class="empty">{ language.of(word::LOADING) }</p> },
+        Some(all) if all.is_empty() => html! {
             <div class="empty">
                 <p>{ language.of(word::LESSON_UNREACHABLE) }</p>
                 { button(Some(Icon::Restart), language.of(word::TRY_AGAIN), again) }
             </div>
-        };
+        },
+        Some(all) => html! { <ol class="cards">{ for (0..all.len()).map(|place| card(&app, &all, place)) }</ol> },
     }
-    let card = |(place, (name, of)): (usize, &(&'static str, Lesson<Written>))| {
-        let onclick = {
-            let (app, name) = (app.clone(), *name);
-            Callback::from(move |_: MouseEvent| {
-                close(&app, Dialog::Gallery);
-                lesson::open(&app, name, 0);
-            })
-        };
-        html! {
-            <li><button type="button" class="card" {onclick} data-lesson-card={*name}>
-                <span class="card-title">{ format!("{}. {}", place + 1, language.either(&of.title)) }</span>
-                <span class="card-watch">{ language.either(&of.about) }</span>
-                { note(of, lessons, progress::is_taken(&address::of_built_in(name)), language) }
-            </button></li>
-        }
-    };
-    let cards = html! { <ol class="cards">{ for lessons.iter().enumerate().filter(found).map(card) }</ol> };
-    if props.search.is_none() {
-        return cards;
-    }
-    html! { <section class="gallery-group"><h3>{ language.of(word::LESSONS) }</h3>{ cards }</section> }
 }
 
-/// All that a search looks at, in both languages.
-fn texts(lesson: &Lesson<Written>) -> String {
-    let texts = [&lesson.title, &lesson.about].into_iter().chain(lesson.steps.iter().map(|step| &step.text));
-    texts.map(|text| format!("{} {}", text.en, text.zh)).collect::<Vec<_>>().join("\n")
+/// The card of one of `all`.
+pub(super) fn card(app: &App, all: &[Listed], place: usize) -> Html {
+    let (language, name, of) = (app.language(), all[place].name, &all[place].lesson);
+    let onclick = {
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| {
+            close(&app, Dialog::Gallery);
+            lesson::open(&app, name, 0);
+        })
+    };
+    html! {
+        <li key={name}><button type="button" class="card pictured" {onclick} data-lesson-card={name}>
+            <canvas class="thumbnail" aria-hidden="true" data-thumbnail={format!("lesson/{name}")} />
+            <span class="card-text">
+                <span class="card-title">{ format!("{}. {}", place + 1, language.either(&of.title)) }</span>
+                <span class="card-watch">{ language.either(&of.about) }</span>
+                { note(of, all, progress::is_taken(&address::of_built_in(name)), language) }
+            </span>
+        </button></li>
+    }
 }
 
 /// How long a lesson takes, what should come before it, and whether somebody has taken it.
-fn note(of: &Lesson<Written>, all: &Shelf, taken: bool, language: Language) -> Html {
+fn note(of: &Lesson<Written>, all: &[Listed], taken: bool, language: Language) -> Html {
     let minutes = language.pick(word::minutes(of.minutes));
-    let before = all.iter().enumerate().filter(|(_, (name, _))| of.after.iter().any(|it| it == name));
+    let before = all.iter().enumerate().filter(|(_, other)| of.after.iter().any(|it| it == other.name));
     let before: Vec<String> = before.map(|(place, _)| (place + 1).to_string()).collect();
     let after = (!before.is_empty()).then(|| language.pick(word::after_lesson(before.join(", "))));
     html! {
@@ -102,11 +101,11 @@ fn note(of: &Lesson<Written>, all: &Shelf, taken: bool, language: Language) -> H
     }
 }
 
-async fn load() -> Shelf {
+async fn load() -> Vec<Listed> {
     let mut shelf = Vec::new();
     for name in NAMES {
-        let read = lesson::load(name).await.and_then(|text| file::lesson(&text).ok());
-        shelf.extend(read.map(|lesson| (*name, lesson)));
+        let read = browser::fetch_lesson(name).await.and_then(|text| file::lesson(&text).ok());
+        shelf.extend(read.map(|lesson| Listed { name, lesson, document: OnceCell::new() }));
     }
     shelf
 }

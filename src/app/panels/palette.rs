@@ -162,7 +162,7 @@ fn run(app: &App, entry: &Entry) {
         Effect::Act(act) => interventions::act(app, act),
         Effect::Compare(branch) => compare::begin(app, *branch),
         Effect::Select(thing) => run::select(app, Some(*thing)),
-        Effect::Open(name) => super::scenarios::open_named(app, name),
+        Effect::Open(name) => super::scenario_cards::open_named(app, name),
         Effect::Theory(page) => theory::go_to(app, page),
     }
 }

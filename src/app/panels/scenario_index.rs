@@ -1,4 +1,4 @@
-//! What the gallery opens on: the protocols by subject.
+//! What the gallery opens on: the protocols by subject, each with the picture of its first scenario.
 
 use crate::locale::Language;
 use netsplit_protocols::subjects::subjects;
@@ -14,6 +14,7 @@ pub(super) fn index(language: Language, current: &str, choose: &Callback<&'stati
         html! {
             <li><button type="button" class="index-entry" id={entry_id(name)} data-protocol={name} title={language.of(about.summary)}
                 aria-current={(name == current).then_some("true")} onclick={choose.reform(move |_| name)}>
+                <canvas class="thumbnail" aria-hidden="true" data-thumbnail={about.scenarios.first().map(|(first, _)| format!("{name}/{first}"))} />
                 <span>{ language.of(about.title) }</span>
                 <span class="faint">{ about.scenarios.len() }<span class="hidden">{ " " }{ language.of(SCENARIOS) }</span></span>
             </button></li>

@@ -1,35 +1,24 @@
-//! The gallery's scenarios: an index at first, then cards with their thumbnails, and other search results.
+//! The gallery's scenarios: an index at first, then the cards of a protocol or the results of a search.
 
 use super::controls::{button, run as give};
-use super::lessons::Lessons;
+use super::lessons::use_lessons;
+use super::scenario_cards::{Entry, entries, group};
 use super::scenario_index::{entry_id, index};
-use super::theory_cards;
+use super::search_results::results;
 use super::use_app;
 use crate::app::actions::dialog::close;
-use crate::app::actions::run;
 use crate::app::browser;
 use crate::app::command::Command;
-use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
-use crate::app::ui::{Dialog, Place};
-use crate::locale::{Language, word};
-use netsplit_protocols::{About, Words, words};
-use netsplit_scenario::{Scenario, catalogue, gallery};
+use crate::app::ui::Dialog;
+use crate::locale::word;
+use netsplit_protocols::{Words, words};
+use netsplit_scenario::gallery;
 use netsplit_study::search::Search;
 use netsplit_study::tag::Tag;
-use netsplit_study::theory::PAGES;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-
-/// A scenario on its shelf.
-struct Entry {
-    about: &'static About,
-    scenario: Scenario,
-    tags: Vec<Tag>,
-    /// Whether it is the one to begin with in its protocol.
-    first: bool,
-}
 
 /// What is shown while nobody searches.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -55,6 +44,7 @@ pub(super) fn Scenarios() -> Html {
     let asked = !query.trim().is_empty();
     let is_index = *showing == Showing::Index && !asked && wanted.is_none();
     let all = use_memo(open && !is_index, |needed| if *needed { entries() } else { Vec::new() });
+    let (lessons, _) = use_lessons(asked);
     use_focus_on_turn(*showing);
     {
         let (query, wanted, showing) = (query.clone(), wanted.clone(), showing.clone());
@@ -70,25 +60,10 @@ pub(super) fn Scenarios() -> Html {
         let query = query.clone();
         Callback::from(move |event: InputEvent| query.set(event.target_unchecked_into::<HtmlInputElement>().value()))
     };
-    let search = Search::new(&query);
-    let fits = |it: &&Entry| wanted.is_none_or(|tag| it.tags.contains(&tag)) && search.fits(&texts(it));
     // A search looks through all protocols.
     let is_shown = |it: &&Entry| asked || !matches!(*showing, Showing::Protocol(name) if name != it.about.name);
-    let found: Vec<&Entry> = all.iter().filter(is_shown).filter(fits).collect();
-    let current = app.state().lab.session().scenario().name.clone();
-    let group = |about: &&'static About| {
-        let here = found.iter().filter(|entry| entry.about.name == about.name);
-        let cards: Vec<Html> = here.map(|entry| card(&app, entry, entry.scenario.name == current, language)).collect();
-        if cards.is_empty() {
-            return Html::default();
-        }
-        html! {
-            <section class="gallery-group">
-                <h3>{ language.of(about.title) }<span class="gallery-summary">{ language.of(about.summary) }</span></h3>
-                <ul class="cards">{ for cards }</ul>
-            </section>
-        }
-    };
+    let has_tag = |it: &&Entry| wanted.is_none_or(|tag| it.tags.contains(&tag));
+    let shown: Vec<&Entry> = all.iter().filter(is_shown).filter(has_tag).collect();
     let tag = |tag: Tag| {
         let (on, choose) = (*wanted == Some(tag), wanted.clone());
         let onclick = Callback::from(move |_: MouseEvent| choose.set(if on { None } else { Some(tag) }));
@@ -113,12 +88,13 @@ pub(super) fn Scenarios() -> Html {
             <div class="tags" role="group" aria-label={language.of(word::ONLY_WITH)}>{ for Tag::ALL.into_iter().map(tag) }</div>
             <input class="field gallery-search" type="search" {oninput} value={(*query).clone()} autofocus={!app.state().ui.embedded}
                 aria-label={language.of(word::SEARCH)} placeholder={language.of(word::SEARCH_HINT)} />
-            if asked { { elsewhere(&app, &search, found.is_empty(), language) } }
-            if is_index {
+            if asked {
+                { results(&app, &Search::new(&query), &shown, lessons.as_deref()) }
+            } else if is_index {
                 { index(language, app.state().lab.about().name, &show.reform(Showing::Protocol)) }
             } else {
-                { for catalogue::protocols().iter().map(group) }
-                if found.is_empty() && !asked { <p class="empty">{ language.of(word::NOTHING_FOUND) }</p> }
+                { for shown.chunk_by(|one, other| one.about.name == other.about.name).map(|of_one| group(&app, of_one)) }
+                if shown.is_empty() { <p class="empty">{ language.of(word::NOTHING_FOUND) }</p> }
             }
         </>
     }
@@ -162,75 +138,5 @@ fn actions(app: &App, is_index: bool, show: &Callback<Showing>) -> Html {
                 { label }
             </button>
         </div>
-    }
-}
-
-fn entries() -> Vec<Entry> {
-    let entry = |entry: gallery::Entry| {
-        let scenario = entry.scenario().ok()?;
-        let first = entry.about.scenarios.first().is_some_and(|(name, _)| *name == entry.name);
-        Some(Entry { about: entry.about, tags: Tag::of(&scenario), scenario, first })
-    };
-    gallery::entries().filter_map(entry).collect()
-}
-
-/// All that a search looks at, in both languages.
-fn texts(entry: &Entry) -> String {
-    let Entry { about, scenario, tags, .. } = entry;
-    let zh = scenario.prose_zh.iter().flat_map(|prose| [&*prose.title, &*prose.watch]);
-    let own = [about.title, about.summary].into_iter().chain(tags.iter().map(|tag| tag.word()));
-    let own = own.flat_map(|words| [words.en, words.chinese()]);
-    let prose = [&*scenario.name, &*scenario.prose.title, &*scenario.prose.watch];
-    prose.into_iter().chain(zh).chain(own).collect::<Vec<_>>().join("\n")
-}
-
-/// Lessons and pages of theory that answer a search. `alone` says that no scenario does.
-fn elsewhere(app: &App, search: &Search, alone: bool, language: Language) -> Html {
-    let fits = |page: &&netsplit_study::theory::Page| {
-        let words = [page.title, page.short, page.invitation()];
-        search.fits(&words.map(|words| format!("{} {}", words.en, words.chinese())).join("\n"))
-    };
-    let pages: Vec<Html> = PAGES.iter().filter(fits).map(|page| theory_cards::card(app, page)).collect();
-    html! {
-        <>
-            <Lessons search={search.clone()} alone={alone && pages.is_empty()} />
-            if !pages.is_empty() {
-                <section class="gallery-group">
-                    <h3>{ language.of(word::THEORY) }</h3><ul class="cards">{ for pages }</ul>
-                </section>
-            }
-        </>
-    }
-}
-
-fn card(app: &App, entry: &Entry, current: bool, language: Language) -> Html {
-    let Entry { scenario, tags, first, .. } = entry;
-    let onclick = {
-        let (app, name) = (app.clone(), scenario.name.clone());
-        Callback::from(move |_: MouseEvent| {
-            close(&app, Dialog::Gallery);
-            open_named(&app, &name);
-        })
-    };
-    let begin = first.then(|| language.of(word::START_HERE)).into_iter();
-    let notes: Vec<&str> = begin.chain(tags.iter().map(|tag| language.of(tag.word()))).collect();
-    html! {
-        <li key={scenario.name.clone()}><button type="button" class="card pictured" {onclick} aria-current={current.then_some("true")} data-scenario-card={scenario.name.clone()}>
-            <canvas class="thumbnail" aria-hidden="true" data-thumbnail={scenario.name.clone()} />
-            <span class="card-text">
-                <span class="card-title">{ describe::title(scenario, language) }</span>
-                <span class="card-watch brief">{ describe::watch(scenario, language) }</span>
-                <span class="card-note">{ notes.join(" · ") }</span>
-            </span>
-        </button></li>
-    }
-}
-
-/// Starts a scenario of the gallery by its full name.
-pub(super) fn open_named(app: &App, name: &str) {
-    if let Some(scenario) = gallery::find(name)
-        && let Err(reason) = run::start(app, scenario)
-    {
-        app.show_error(Place::Intervention, reason);
     }
 }

@@ -2,6 +2,7 @@
 
 use super::clients;
 use super::controls::run;
+use super::theory_tools::{main_tools, other_tools};
 use super::top::{brand, setting};
 use super::transport::{keys, speed_slider};
 use super::trouble;
@@ -15,13 +16,9 @@ use crate::app::theory_views::canvas_id;
 use crate::app::ui::Place;
 use crate::locale::{Language, Localise, word};
 use netsplit_scenario::Session;
-use netsplit_scenario::internal::faults;
-use netsplit_sim::{Intervention, Manner, NodeId, Span};
-use netsplit_study::theory::{
-    Act, Ask, Choice, Count, CountUnit, Counted, Deed, Game, Goal, PAGES, Page, Reach, Scheduler, Variant,
-};
+use netsplit_sim::Span;
+use netsplit_study::theory::{Choice, Count, CountUnit, Counted, Game, Goal, PAGES, Page, Reach, Scheduler};
 use serde_json::Value;
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// The whole page.
@@ -38,9 +35,10 @@ pub(crate) fn page(app: &App) -> Html {
                 { opening(theory, language) }
                 { trouble(app, Place::Intervention) }
                 { trouble(app, Place::Address) }
+                { main_tools(app, theory, language) }
                 <div class="runs" data-runs={game.runs().len().to_string()}>{ for runs }</div>
                 { choices(app, theory, language) }
-                { tools(app, theory, language) }
+                { other_tools(app, theory, language) }
                 { reason(game.page(), language) }
             </main>
             { transport(app, theory, language) }
@@ -227,7 +225,7 @@ fn choices(app: &App, theory: &Theory, language: Language) -> Html {
         return Html::default();
     }
     let (Some(scheduler), Some(run)) = (theory.game.scheduler(), theory.game.runs().next()) else {
-        return html! { <section class="choices"><p>{ language.of(word::STILL_UNKNOWN) }</p></section> };
+        return html! { <section class="deliveries"><p>{ language.of(word::STILL_UNKNOWN) }</p></section> };
     };
     let (hint, mail) = (scheduler.hint(), run.in_flight());
     let useful = || scheduler.choices().iter().filter(|choice| !choice.idle);
@@ -257,7 +255,7 @@ fn choices(app: &App, theory: &Theory, language: Language) -> Html {
     };
     let rows: Vec<Html> = useful().filter(|_| scheduler.decision().is_none()).map(row).collect();
     html! {
-        <section class="choices">
+        <section class="deliveries">
             <h3>{ language.of(word::DELIVER) }{ valency(scheduler, language) }</h3>
             <ul class="choice-list">{ for rows }</ul>
             <p class="faint">
@@ -299,112 +297,6 @@ fn value_of(decision: &str) -> &str {
 fn values(reach: &Reach) -> String {
     let values: Vec<_> = reach.decisions.iter().map(|decision| value_of(decision)).collect();
     if values.is_empty() { "–".to_owned() } else { values.join(" / ") }
-}
-
-/// What can be done: to all runs at the push of a button, or to the nodes that are chosen.
-fn tools(app: &App, theory: &Theory, language: Language) -> Html {
-    let page = theory.game.page();
-    let set_up = (!page.variants.is_empty()).then(|| variants(app, &theory.game, language));
-    if page.deeds.is_empty() && page.lies.is_empty() {
-        return set_up
-            .map_or_else(Html::default, |set_up| html! { <section class="theory-tools">{ set_up }</section> });
-    }
-    let names = theory.game.names().into_iter().map(|name| {
-        let (app, told, picked) = (app.clone(), name.to_owned(), theory.picked.iter().any(|it| it == name));
-        let onclick = Callback::from(move |_: MouseEvent| theory::change(&app, |theory| theory.pick(&told)).unwrap_or_default());
-        html! {
-            <button type="button" class="button pick" aria-pressed={picked.to_string()} {onclick} data-pick={name.to_owned()}>
-                { name }
-            </button>
-        }
-    });
-    let deed = |deed: &'static Deed| {
-        let act = app.clone();
-        let onclick = Callback::from(move |_: MouseEvent| theory::intervene(&act, deed));
-        html! {
-            <button type="button" class="button" {onclick} data-deed={deed.title.en}>{ language.of(deed.title) }</button>
-        }
-    };
-    let disabled = theory.picked.is_empty();
-    let ask = |ask: &'static Ask| {
-        let asking = app.clone();
-        let onclick = Callback::from(move |_: MouseEvent| theory::ask(&asking, ask));
-        html! {
-            <button type="button" class="button" {onclick} {disabled} data-ask={ask.title.en}>{ language.of(ask.title) }</button>
-        }
-    };
-    let acts = acts(page).into_iter().map(|act| one_act(app, act, disabled, language));
-    html! {
-        <section class="theory-tools" aria-label={language.of(word::ALL_RUNS)}>
-            { for set_up }
-            if !page.deeds.is_empty() {
-                <div class="tool-row">
-                    <span class="tool-label">{ language.of(word::ALL_RUNS) }</span>
-                    { for page.deeds.iter().map(deed) }
-                </div>
-            }
-            <div class="tool-row" role="group" aria-label={language.of(word::CHOOSE_NODES)}>
-                <span class="tool-label">{ language.of(word::NODES_CHOSEN) }</span>
-                { for names }
-                <span class="faint">{ language.of(word::CHOOSE_NODES) }</span>
-            </div>
-            if !page.asks.is_empty() {
-                <div class="tool-row">
-                    <span class="tool-label">{ language.of(word::CLIENTS_ASK) }</span>
-                    { for page.asks.iter().map(ask) }
-                </div>
-            }
-            <div class="tool-row">
-                <span class="tool-label">{ language.of(word::DO_TO_CHOSEN) }</span>
-                { for acts }
-            </div>
-        </section>
-    }
-}
-
-/// What can be done to nodes on a page.
-fn acts(page: &Page) -> Vec<Act> {
-    let honest = (!page.lies.is_empty()).then_some(Manner::Honest);
-    let lies = page.lies.iter().copied().chain(honest).map(Act::Turn);
-    lies.chain([Act::CutOff, Act::Crash, Act::Restart]).collect()
-}
-
-fn one_act(app: &App, act: Act, disabled: bool, language: Language) -> Html {
-    let fault = match act {
-        Act::Crash => faults::CRASH,
-        Act::Restart => faults::RESTART,
-        Act::CutOff => faults::PARTITION,
-        Act::Turn(manner) => faults::of(&Intervention::Turn(NodeId(0).into(), manner)),
-    };
-    let name = if matches!(act, Act::CutOff) { language.of(word::CUT_OFF) } else { language.of(fault.name) };
-    let onclick = {
-        let app = app.clone();
-        Callback::from(move |_: MouseEvent| theory::act(&app, act))
-    };
-    html! {
-        <button type="button" class="button" {onclick} {disabled} data-act={format!("{act:?}")}>
-            { icon(fault.icon.into()) }<span>{ name }</span>
-        </button>
-    }
-}
-
-/// The other set-ups of the page.
-fn variants(app: &App, game: &Game, language: Language) -> Html {
-    let onchange = {
-        let app = app.clone();
-        Callback::from(move |event: Event| {
-            let field: HtmlSelectElement = event.target_unchecked_into();
-            theory::restart(&app, usize::try_from(field.selected_index()).unwrap_or(0));
-        })
-    };
-    let option = |(place, variant): (usize, &Variant)| {
-        html! { <option selected={place == game.variant()}>{ language.of(variant.title) }</option> }
-    };
-    html! {
-        <label class="tool-row"><span class="tool-label">{ language.of(word::MESSAGES_TAKE) }</span>
-            <select class="field" {onchange} data-action="variant">{ for game.page().variants.iter().enumerate().map(option) }</select>
-        </label>
-    }
 }
 
 /// The theorem, for whoever wants to know.

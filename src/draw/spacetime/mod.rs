@@ -315,6 +315,12 @@ impl SpaceTimeView {
         self.fit.release();
         self.window.zoom(factor, x, self.folds.place(longest));
     }
+    /// Shows these times, wherever the cursor goes.
+    pub(crate) fn hold_times(&mut self, times: &std::ops::Range<Time>) {
+        self.unfold(|_| false);
+        self.show_times(times.start.0 as f64, times.end.0 as f64);
+        self.window.follows = false;
+    }
     /// Keeps the cursor in view.
     pub fn follow(&mut self) {
         self.window.follow();

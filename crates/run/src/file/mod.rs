@@ -15,7 +15,7 @@ pub use print::{print, text as quoted};
 use crate::catalogue::SCRIPT;
 use crate::check::{Step, Unplayable};
 use crate::course::Course;
-use crate::lesson::{Aids, Lesson, Written};
+use crate::lesson::{Aids, Lesson, Show, Written};
 use crate::model::Scenario;
 use crate::session::Session;
 use crate::start::open as start;
@@ -122,6 +122,11 @@ pub fn lesson(text: &str) -> Result<Lesson<Written>, FileError> {
 /// What is wrong with it, and where.
 pub fn lesson_with_aids(text: &str) -> Result<(Lesson<Written>, Vec<Aids>), FileError> {
     read::lesson(&document(text)?).map_err(|bad| at(text, bad.span, *bad.misread))
+}
+
+/// Reads the table `name` of a file as a lesson's `[show]` for a scenario.
+pub(crate) fn show_of(text: &str, name: &'static str, scenario: &Scenario) -> Result<Show, FileError> {
+    read::show_of(&document(text)?, name, scenario).map_err(|bad| at(text, bad.span, *bad.misread))
 }
 
 /// Reads a course file.

@@ -4,7 +4,7 @@ use netsplit_check::verdict::Level;
 use netsplit_protocols::shared::kv::{Op, Ret};
 use netsplit_protocols::{Words, about::words};
 use netsplit_run::session::{NodeNow, OpNow, Session};
-use netsplit_sim::{EventId, Manner, MsgId, Prominence, Span};
+use netsplit_sim::{EventId, Manner, MsgId, NodeId, Prominence, Span};
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -21,7 +21,7 @@ pub enum Count {
     Waiting,
     /// Reads that returned what had been overwritten before they began.
     Stale,
-    /// Articles sold in a shop that had so many: money for one was transferred, or there is one less than before.
+    /// Articles sold in a shop that had so many: one was transferred out of `stock`, or there is one less than before.
     Sold(u64),
     /// Those of them that it did not have.
     Oversold(u64),
@@ -75,7 +75,7 @@ impl Count {
     pub fn title(self) -> Words {
         match self {
             Count::Asked => words("requests", "请求"),
-            Count::Served => words("served", "已满足"),
+            Count::Served => words("served", "已完成"),
             Count::Refused => words("refused", "被拒绝"),
             Count::Waiting => words("without an answer", "尚无响应"),
             Count::Stale => words("stale reads", "过期读"),
@@ -195,7 +195,7 @@ fn sold(history: &[OpNow], stock: u64) -> u64 {
         Ok(Op::Put { value, .. }) => {
             answer(op).is_some_and(|said| said == "ok") && value.parse().is_ok_and(|left: u64| left < stock)
         }
-        _ => answer(op).is_some_and(|said| said.get("done").is_some()),
+        _ => op.op["transfer"]["from"] == "stock" && answer(op).is_some_and(|said| said.get("done").is_some()),
     };
     history.iter().filter(sale).count() as u64
 }
@@ -213,6 +213,18 @@ struct Write {
 fn stale_reads(history: &[OpNow]) -> usize {
     let writes: Vec<Write> = history.iter().filter_map(write).collect();
     history.iter().filter(|op| is_stale(op, &writes)).count()
+}
+
+/// The clients whose latest answer is a stale read.
+pub(super) fn stale_readers(history: &[OpNow]) -> Vec<NodeId> {
+    let writes: Vec<Write> = history.iter().filter_map(write).collect();
+    let mut latest: Vec<&OpNow> = Vec::new();
+    for op in history.iter().rev().filter(|op| op.answer.is_some()) {
+        if latest.iter().all(|later| later.node != op.node) {
+            latest.push(op);
+        }
+    }
+    latest.into_iter().filter(|op| is_stale(op, &writes)).map(|op| op.node).collect()
 }
 
 fn write(op: &OpNow) -> Option<Write> {
@@ -243,7 +255,7 @@ fn is_stale(op: &OpNow, writes: &[Write]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_sim::{NodeId, OpId, Time};
+    use netsplit_sim::{OpId, Time};
     use serde_json::json;
 
     /// An operation on x, invoked and answered at these events.

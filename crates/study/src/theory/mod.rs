@@ -4,6 +4,7 @@
 mod counts;
 mod game;
 mod pages;
+pub(crate) mod pictures;
 mod schedule;
 mod texts;
 mod valency;

@@ -16,9 +16,9 @@ const fn deed(title: netsplit_protocols::Words, what: fn() -> Intervention<netsp
 
 const HEAL: Deed = deed(faults::HEAL.name, || Intervention::Heal);
 
-/// The fourth and the fifth server, and the second client.
+/// The third server, and the second client.
 fn smaller_side() -> Intervention<netsplit_run::tree::Tree> {
-    Intervention::Partition(vec![[3, 4, 6].map(|node| Target::Node(NodeId(node))).to_vec()])
+    Intervention::Partition(vec![[2, 4].map(|node| Target::Node(NodeId(node))).to_vec()])
 }
 
 const CAP: Page = Page {
@@ -28,8 +28,8 @@ const CAP: Page = Page {
     source: "Gilbert, Lynch: Brewer's Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services, 2002",
     runs: &["cap-refuses.toml", "cap-answers.toml"],
     variants: &[],
-    counts: &[Count::Asked, Count::Served, Count::Refused, Count::Waiting, Count::Stale, Count::Messages],
-    deeds: &[deed(words("Cut off n4, n5 and c2", "隔离 n4、n5 和 c2"), smaller_side), HEAL],
+    counts: &[Count::Served, Count::Waiting, Count::Stale],
+    deeds: &[deed(words("Cut off n3 and c2", "隔离 n3 和 c2"), smaller_side), HEAL],
     schedule: None,
     asks: &[],
     lies: &[],
@@ -70,7 +70,7 @@ const ACID: Page = Page {
     source: "Härder, Reuter: Principles of Transaction-Oriented Database Recovery, 1983; Pritchett: BASE: An ACID Alternative, 2008",
     runs: &["acid-transactions.toml", "acid-eventual.toml"],
     variants: &[],
-    counts: &[Count::Sold(STOCK), Count::Oversold(STOCK), Count::Asked, Count::Waiting, Count::Messages],
+    counts: &[Count::Sold(STOCK), Count::Oversold(STOCK), Count::Waiting],
     deeds: &[
         // The third store and the second client.
         deed(words("Cut off n3 and c2", "隔离 n3 和 c2"), || {
@@ -128,7 +128,7 @@ const TIMING: Page = Page {
     source: "Dwork, Lynch, Stockmeyer: Consensus in the Presence of Partial Synchrony, 1988",
     runs: &["timing-synchronous.toml", "timing-partial.toml", "timing-asynchronous.toml"],
     variants: &[],
-    counts: &[Count::Served, Count::Waiting, Count::Leaders, Count::Highest, Count::Messages],
+    counts: &[Count::Served, Count::Waiting, Count::Highest],
     deeds: &[
         deed(words("Make the network slow", "让网络变慢"), drag),
         deed(words("Make the network fast again", "恢复网络速度"), || Intervention::Network(Link::default())),
@@ -173,7 +173,7 @@ const BYZANTINE: Page = Page {
     source: "Pease, Shostak, Lamport: Reaching Agreement in the Presence of Faults, 1980; Castro, Liskov: Practical Byzantine Fault Tolerance, 1999",
     runs: &["byzantine-3.toml", "byzantine-4.toml"],
     variants: &[],
-    counts: &[Count::Asked, Count::Served, Count::Waiting, Count::Liars, Count::Broken, Count::Messages],
+    counts: &[Count::Served, Count::Waiting, Count::Liars, Count::Broken],
     deeds: &[],
     schedule: None,
     asks: &[],
@@ -233,7 +233,7 @@ const LATENCY: Page = Page {
             change: |scenario| with_latency(scenario, Latency::HeavyTail(Span::micros(3_500), Span::secs(1))),
         },
     ],
-    counts: &[Count::Latency, Count::RoundTrips(ROUND_TRIP), Count::Messages, Count::Drawn(500), Count::Drawn(990)],
+    counts: &[Count::Latency, Count::RoundTrips(ROUND_TRIP), Count::Drawn(500), Count::Drawn(990)],
     deeds: &[],
     schedule: None,
     asks: &[],
@@ -266,7 +266,7 @@ const FLP: Page = Page {
     source: "Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty Process, 1985; Ben-Or 1983",
     runs: &["flp-deterministic.toml", "flp-random.toml", "flp-synchronous.toml"],
     variants: &[],
-    counts: &[Count::Lowest, Count::Decided(DECIDED), Count::Messages],
+    counts: &[Count::Lowest, Count::Decided(DECIDED)],
     deeds: &[],
     schedule: Some((2, Schedule { decided: "decided", rounds: 1 })),
     asks: &[],

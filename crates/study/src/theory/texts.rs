@@ -22,6 +22,7 @@ pub fn text(name: &str) -> &'static str {
 }
 
 texts! {
+    "pictures.toml"
     "acid.txt"
     "cap.txt"
     "timing.txt"

@@ -99,6 +99,13 @@ fn scenario(value: Value<'_, '_>) -> Read<Scenario> {
     }
 }
 
+/// The `show` table that a document has under `name`.
+pub(in crate::file) fn show_of(document: &Spanned<DeTable<'_>>, name: &'static str, scenario: &Scenario) -> Read<Show> {
+    let table = Fields::document(document).need(name)?;
+    let Ok(about) = crate::check::protocol(scenario) else { return table.bad(catalogue::unknown(&scenario.protocol)) };
+    Reader { about, scenario, doubts: &RefCell::default() }.show(table, &Show::default())
+}
+
 impl Reader<'_> {
     fn step(&self, mut fields: Fields<'_, '_>, usual: &Show) -> Read<(Step<Written>, Aids)> {
         let text = text(&mut fields)?;

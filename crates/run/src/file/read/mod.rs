@@ -23,7 +23,7 @@ use crate::tolerance::TOLERATES;
 use crate::tree::Tree;
 use crate::{catalogue, names};
 pub(super) use course::course;
-pub(super) use lesson::lesson;
+pub(super) use lesson::{lesson, show_of};
 use netsplit_check::verdict::Level;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_protocols::{About, Impossible, words};

@@ -1,0 +1,121 @@
+//! The gallery's search, in English and Chinese. It knows word forms, synonyms, and words that add nothing to a term.
+
+pub(crate) mod documents;
+pub(crate) mod rank;
+mod words;
+
+use documents::Document;
+use netsplit_text::internal::SharedSort;
+use std::sync::LazyLock;
+use words::{is_chinese, pattern, stem, stems, words};
+
+/// Words that surround a term, as in "the Raft algorithm". They count only if nothing else was typed.
+const FILLERS: &str = "a algorithm an and are based do does example explain explained for how in is mechanism model of on \
+    pattern problem protocol the theorem theory to tutorial versus vs what why with work \
+    为什么 什么是 是什么 分布式 怎么样 算法 协议 理论 定理 原理 机制 问题 模型 模式 策略 方案 系统 架构 特性 实现 设计 \
+    过程 流程 详解 示例 例子 演示 区别 如何 怎么 怎样 什么 的 与 和";
+
+/// Last characters that make a noun of a Chinese word, as "-ity" does in English.
+const NOUN_ENDINGS: [char; 3] = ['性', '化', '器'];
+
+/// Each phrase of `table.txt` with all that may stand for it, as patterns. Longer phrases come first.
+static SYNONYMS: LazyLock<Vec<(String, Vec<String>)>> = LazyLock::new(|| {
+    let rows = include_str!("table.txt").lines().filter(|line| !line.starts_with('#'));
+    let mut all = Vec::new();
+    for (said, meant) in rows.filter_map(|row| row.split_once('=')) {
+        let meant: Vec<String> = meant.split(',').map(pattern).collect();
+        all.extend(said.split(',').map(pattern).map(|said| (said.clone(), [&[said], &meant[..]].concat())));
+    }
+    all.shared_sort_by_key(|(said, _)| std::cmp::Reverse(said.len()));
+    all
+});
+
+/// A search, ready to be held against texts.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Search {
+    /// Of each of these lists of patterns, a text must have one.
+    wanted: Vec<Vec<String>>,
+    /// All that was typed but the fillers, as one pattern. A text that has it ranks higher.
+    phrase: String,
+}
+
+impl Search {
+    /// Reads what somebody typed.
+    pub fn new(typed: &str) -> Search {
+        let (mut rest, mut wanted) = (stems(typed), Vec::new());
+        for (said, meant) in SYNONYMS.iter() {
+            if rest.contains(said) {
+                rest = rest.replace(said, " ");
+                wanted.push(meant.clone());
+            }
+        }
+        let essential = without_fillers(&rest);
+        let is_alone = wanted.is_empty() && essential.split_whitespace().count() <= 1;
+        let rest = if is_alone && essential.trim().is_empty() { rest } else { essential };
+        let typed_words = words(typed);
+        for word in rest.split_whitespace() {
+            if word.starts_with(is_chinese) {
+                wanted.extend(chinese(word, is_alone));
+            } else {
+                // The word may not be complete yet.
+                let begun = typed_words.iter().filter(|typed| stem(typed) == word).map(|typed| format!("\n{typed}"));
+                wanted.push(begun.chain([format!(" {word} ")]).collect());
+            }
+        }
+        // Punctuation alone is in no text.
+        wanted.extend((typed_words.is_empty() && !typed.trim().is_empty()).then(Vec::new));
+        let phrase = without_fillers(&stems(typed)).split_whitespace().fold(String::new(), |all, it| all + " " + it);
+        Search { wanted, phrase: phrase.trim_start().to_owned() }
+    }
+
+    /// Whether a text has all that is wanted.
+    pub fn fits(&self, text: &str) -> bool {
+        self.score(&Document::of_text(text)).is_some()
+    }
+
+    /// Higher for a better answer. Nothing if the document lacks something that is wanted.
+    fn score(&self, document: &Document) -> Option<u32> {
+        let found = self.wanted.iter().map(|any| Some(document.weight_of(any)).filter(|weight| *weight > 0));
+        let mean = found.sum::<Option<u32>>()? / self.wanted.len().max(1) as u32;
+        Some(mean + if self.phrase.is_empty() { 0 } else { document.weight_of(std::slice::from_ref(&self.phrase)) })
+    }
+}
+
+fn without_fillers(stems: &str) -> String {
+    FILLERS.split_whitespace().fold(stems.to_owned(), |rest, filler| rest.replace(&pattern(filler), " "))
+}
+
+/// What a text must have of a run of Chinese characters. Nobody knows where its words end, so each character must occur
+/// together with one of its neighbours. A single character counts only if it is all that was typed.
+fn chinese(run: &str, is_alone: bool) -> Vec<Vec<String>> {
+    let mut letters: Vec<char> = run.chars().collect();
+    letters.pop_if(|last| run.chars().count() > 2 && NOUN_ENDINGS.contains(last));
+    if letters.len() == 1 {
+        return Vec::from_iter(is_alone.then(|| vec![run.to_owned()]));
+    }
+    let pairs: Vec<String> = letters.windows(2).map(String::from_iter).collect();
+    (0..letters.len()).map(|at| pairs[at.saturating_sub(1)..pairs.len().min(at + 1)].to_vec()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_known_phrase_is_a_whole_word_and_any_other_may_be_a_beginning() {
+        assert!(!Search::new("cap").fits("capacity") && !Search::new("lock").fits("clock"));
+        assert!(Search::new("capac").fits("capacity") && Search::new("electi").fits("an election"));
+        assert!(Search::new("").fits("anything") && !Search::new("xyzzy").fits("anything"));
+    }
+
+    #[test]
+    fn fillers_count_only_alone() {
+        assert!(Search::new("什么是Raft算法").fits("Raft") && Search::new("the Raft protocol").fits("Raft"));
+        assert!(!Search::new("算法").fits("Raft") && !Search::new("protocol").fits("Raft"));
+    }
+
+    #[test]
+    fn chinese_words_may_stand_apart() {
+        assert!(Search::new("磁盘丢失").fits("丢失了它的磁盘") && !Search::new("磁盘丢失").fits("丢失了消息"));
+    }
+}

@@ -1,0 +1,85 @@
+//! The gallery's cards for scenarios, grouped by protocol.
+
+use crate::app::actions::dialog::close;
+use crate::app::actions::run;
+use crate::app::describe;
+use crate::app::handle::App;
+use crate::app::ui::{Dialog, Place};
+use crate::locale::word;
+use netsplit_protocols::About;
+use netsplit_scenario::{Scenario, gallery};
+use netsplit_study::internal::Document;
+use netsplit_study::tag::Tag;
+use std::cell::OnceCell;
+use yew::prelude::*;
+
+/// A scenario of the gallery.
+pub(super) struct Entry {
+    pub about: &'static About,
+    pub tags: Vec<Tag>,
+    scenario: Scenario,
+    /// Whether it is the one to begin with in its protocol.
+    first: bool,
+    document: OnceCell<Document>,
+}
+
+impl Entry {
+    /// What a search looks at. It is prepared at the first search.
+    pub fn document(&self) -> &Document {
+        self.document.get_or_init(|| Document::of_scenario(self.about, &self.scenario, &self.tags))
+    }
+}
+
+/// Reads all scenarios, so keep the result.
+pub(super) fn entries() -> Vec<Entry> {
+    let entry = |entry: gallery::Entry| {
+        let scenario = entry.scenario().ok()?;
+        let first = entry.about.scenarios.first().is_some_and(|(name, _)| *name == entry.name);
+        Some(Entry { about: entry.about, tags: Tag::of(&scenario), scenario, first, document: OnceCell::new() })
+    };
+    gallery::entries().filter_map(entry).collect()
+}
+
+/// The cards of some scenarios of one protocol, under its title.
+pub(super) fn group(app: &App, entries: &[&Entry]) -> Html {
+    let (language, Some(Entry { about, .. })) = (app.language(), entries.first()) else { return Html::default() };
+    html! {
+        <section class="gallery-group" key={about.name}>
+            <h3>{ language.of(about.title) }<span class="gallery-summary">{ language.of(about.summary) }</span></h3>
+            <ul class="cards">{ for entries.iter().map(|entry| card(app, entry)) }</ul>
+        </section>
+    }
+}
+
+fn card(app: &App, entry: &Entry) -> Html {
+    let Entry { scenario, tags, first, .. } = entry;
+    let (language, current) = (app.language(), app.state().lab.session().scenario().name == scenario.name);
+    let onclick = {
+        let (app, name) = (app.clone(), scenario.name.clone());
+        Callback::from(move |_: MouseEvent| {
+            close(&app, Dialog::Gallery);
+            open_named(&app, &name);
+        })
+    };
+    let begin = first.then(|| language.of(word::START_HERE)).into_iter();
+    let notes: Vec<&str> = begin.chain(tags.iter().map(|tag| language.of(tag.word()))).collect();
+    html! {
+        <li key={scenario.name.clone()}><button type="button" class="card pictured" {onclick} aria-current={current.then_some("true")} data-scenario-card={scenario.name.clone()}>
+            <canvas class="thumbnail" aria-hidden="true" data-thumbnail={scenario.name.clone()} />
+            <span class="card-text">
+                <span class="card-title">{ describe::title(scenario, language) }</span>
+                <span class="card-watch brief">{ describe::watch(scenario, language) }</span>
+                <span class="card-note">{ notes.join(" · ") }</span>
+            </span>
+        </button></li>
+    }
+}
+
+/// Starts a scenario of the gallery by its full name.
+pub(super) fn open_named(app: &App, name: &str) {
+    if let Some(scenario) = gallery::find(name)
+        && let Err(reason) = run::start(app, scenario)
+    {
+        app.show_error(Place::Intervention, reason);
+    }
+}
