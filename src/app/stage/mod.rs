@@ -26,6 +26,8 @@ use web_sys::HtmlCanvasElement;
 const READABLE: f64 = 850.0;
 /// Enlarging leaves the cluster this height, in its own pixels, so that it still has room for cards.
 const LOWEST_CLUSTER: f64 = 400.0;
+/// From this height on, the diagram of a lesson is drawn as a large picture, in pixels.
+const LARGE_DIAGRAM: i32 = 320;
 
 /// A drawing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -160,9 +162,10 @@ impl Stage {
     }
     /// Tells the diagram whether it is the large picture, and enlarges it if it has room.
     fn size_diagram(&mut self, surface: &Surface, state: &State) {
-        let is_large = state.middle() == Middle::SpaceTime && !state.is_comparing();
-        self.spacetime.set_large(is_large, state.lab.session());
         let (width, height) = (surface.canvas().client_width(), surface.canvas().client_height());
+        // On a telephone, the diagram of a lesson takes the cluster's place.
+        let is_large = state.middle() == Middle::SpaceTime || (state.lesson.is_some() && height >= LARGE_DIAGRAM);
+        self.spacetime.set_large(is_large && !state.is_comparing(), state.lab.session());
         self.diagram_enlarged = Some(self.spacetime.enlargement(width.into(), height.into()));
     }
     /// Where a node is on the page: its left edge, its right edge, and the height of its middle.

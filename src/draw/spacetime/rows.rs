@@ -143,9 +143,11 @@ impl Field<'_> {
 
     /// Which share of its way a message has gone.
     fn gone(&self, row: &MessageRow) -> f64 {
+        // In pixels, because it may cross a fold.
+        let far = |time: Time| self.scale.x(time) - self.scale.x(row.sent);
         match self.axis {
-            Axis::Physical if row.ends <= row.sent => 1.0,
-            Axis::Physical => (self.now.since(row.sent).0 as f64 / row.ends.since(row.sent).0 as f64).clamp(0.0, 1.0),
+            Axis::Physical if far(row.ends) <= 0.0 => 1.0,
+            Axis::Physical => (far(self.now) / far(row.ends)).clamp(0.0, 1.0),
             Axis::Logical => UNDER_WAY,
         }
     }

@@ -102,6 +102,8 @@ fn a_run_fills_the_width_up_to_its_violation_and_stays_whole_when_it_goes_on() {
     view.frame(&glance(&*session, &look(&*session), 0.0));
     assert!(view.x_of(session.cursor().time) > 600.0, "a message that is held back takes no room");
     play(&mut *session, &mut view, 500);
+    let now = view.x_of(session.cursor().time);
+    assert!(view.rows.flights.iter().all(|it| it.to.x <= now + 0.01), "no arrow is ahead of the cursor");
     assert!(view.fit.is_whole() && view.visible().1 >= Time(500 * MS));
 }
 

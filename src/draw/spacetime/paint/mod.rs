@@ -38,8 +38,7 @@ impl SpaceTimeView {
             painter.dots();
             painter.contrast();
             painter.chosen();
-            // Beside another run, what is yet to come is compared as well.
-            if glance.contrast.is_none() {
+            if painter.fades_future() {
                 painter.veil();
             }
             painter.cone();
@@ -75,6 +74,10 @@ struct Painter<'a> {
 }
 
 impl Painter<'_> {
+    /// Beside another run, or between two events, what is yet to come is compared as well.
+    fn fades_future(&self) -> bool {
+        self.glance.contrast.is_none() && self.view.pair.is_none()
+    }
     fn left(&self) -> f64 {
         self.view.gutter
     }

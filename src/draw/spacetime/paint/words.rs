@@ -84,7 +84,7 @@ impl Painter<'_> {
                 Subject::Event(event) | Subject::Request(event) => Some(event),
                 Subject::Message(id) => trace.message(id).map(|row| row.cause),
             };
-            let is_past = event.is_some_and(|event| event.0 < self.view.done) || self.glance.contrast.is_some();
+            let is_past = event.is_some_and(|event| event.0 < self.view.done) || !self.fades_future();
             surface.opacity(if is_past { 1.0 } else { 0.45 });
             let is_message = matches!(label.subject, Subject::Message(_));
             let to = point(label.anchor.x.clamp(at.x, at.x + width), at.y);
