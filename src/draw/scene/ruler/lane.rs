@@ -61,7 +61,7 @@ impl LaneLayout<'_> {
             let phrase = self.setting.phrase(&outage.label, f64::INFINITY);
             let width = rect.size.x.min(phrase.width + 2.0 * INSET + 1.0);
             let mut places = [0.0, rect.size.x - width].into_iter().flat_map(|shift| {
-                let heights = [rect.middle.y, first.middle.y, self.track(1).middle.y];
+                let heights = [self.track(1).middle.y, first.middle.y, rect.middle.y];
                 heights
                     .map(|y| Rect { middle: point(rect.corner().x + shift + width / 2.0, y), size: point(width, 0.0) })
             });
