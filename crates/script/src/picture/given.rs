@@ -15,6 +15,8 @@ pub(crate) struct Given<'a> {
     pub values: &'a [Value],
     /// The nodes' names, by id.
     pub names: &'a [Value],
+    /// How many nodes there are. A script without kinds has no names.
+    pub nodes: usize,
 }
 
 impl Given<'_> {

@@ -30,7 +30,7 @@ const MOST_NODES: usize = 64;
 
 pub(super) fn draw(ring: &mut Ring, given: &Given) -> Result<(), Wrong> {
     if ring.size == 0 {
-        ring.size = STEP * given.names.len().max(1) as u64;
+        ring.size = STEP * given.nodes.max(1) as u64;
     }
     match given.mark.name {
         "positions" => match given.value(0) {
@@ -82,7 +82,7 @@ fn position(ring: &Ring, given: &Given, nth: usize) -> Result<u64, Wrong> {
         Value::Number(number) => Ok(number.rem_euclid(ring.size as i64) as u64),
         Value::Node(node) => {
             let drawn = ring.members.iter().find(|member| member.node == *node).and_then(|member| member.position);
-            Ok(drawn.unwrap_or(node.index() as u64 * ring.size / given.names.len().max(1) as u64) % ring.size)
+            Ok(drawn.unwrap_or(node.index() as u64 * ring.size / given.nodes.max(1) as u64) % ring.size)
         }
         _ => Err(given.expected(nth, "a number or a node", "数或节点")),
     }

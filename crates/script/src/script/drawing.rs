@@ -118,7 +118,10 @@ impl Host for Drawing<'_> {
             return Err(Wrong(told!("a picture can have {MOST_MARKS} marks", "一幅图最多 {MOST_MARKS} 个图形")));
         }
         let mark = picture::marks(self.picture.kind()).nth(mark).expect("the reader has numbered this kind's marks");
-        picture::draw(&mut self.picture, &Given { mark, values, names: &self.deployment.names })
+        picture::draw(
+            &mut self.picture,
+            &Given { mark, values, names: &self.deployment.names, nodes: self.world.size() },
+        )
     }
 }
 

@@ -3,12 +3,12 @@
 use super::{Layout, colour, direction};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
-use crate::draw::phrase::HEIGHT;
+use crate::draw::phrase::{HEIGHT, first_value};
 use crate::draw::scene::{Colour, Pen, Shape};
 use crate::draw::surface::Align;
 use netsplit_protocols::picture::{ArcStyle, RingKey, RingMember, Tint};
 use netsplit_sim::Bilingual;
-use netsplit_sim::card::Item;
+use netsplit_sim::card::{Item, text};
 use netsplit_text::internal::SharedSort;
 
 /// The widest label, in pixels.
@@ -57,17 +57,24 @@ impl Layout<'_> {
         for arc in &ring.arcs {
             let ArcStyle::Trail(lane, token) = &arc.style else { continue };
             let (radius, end) = (self.lane(*lane), self.angle(arc.from) + self.sweep(arc.length.min(ring.size)));
-            let phrase = self.setting.phrase(std::slice::from_ref(token), WIDEST);
-            let (size, pen) =
-                (point(phrase.width, HEIGHT), Pen::solid(colour(&arc.tint).unwrap_or(Colour::StrongLine), 3.0));
+            let items = std::slice::from_ref(token);
+            let pen = Pen::solid(colour(&arc.tint).unwrap_or(Colour::StrongLine), 3.0);
+            // A value has its own look. Words get the colour of the trail.
+            let phrase = first_value(items).map(|_| self.setting.phrase(items, WIDEST));
+            let name = Font::Name.shortened(&self.setting.lang.pick(text(items, self.setting.names)), WIDEST);
+            let size = point(phrase.as_ref().map_or(Font::Name.width(&name) + 10.0, |it| it.width), HEIGHT);
             let tip = self.at(end, radius).plus(direction(end).right().times(6.0));
             self.scene.shapes.push(Shape::arrow(tip.minus(direction(end).right().times(12.0)), tip, pen));
             let behind = |step: i32| self.at(end - (size.x / 2.0 + 8.0 + STEP * f64::from(step)) / radius, radius);
             let inward = |step: i32| self.at(end, radius - size.x / 2.0 - STEP * f64::from(step));
             let mut places = (0..3).map(behind).chain((1..3).map(inward));
-            if let Some(middle) = places.find(|middle| self.is_free(Rect { middle: *middle, size })) {
-                self.add_if_free(Shape::phrase(phrase, middle, Align::Middle));
-            }
+            let Some(middle) = places.find(|middle| self.is_free(Rect { middle: *middle, size })) else { continue };
+            let (ground, label) = match phrase {
+                Some(phrase) => (Colour::Surface, Shape::phrase(phrase, middle, Align::Middle)),
+                None => (pen.colour, Shape::text(name, middle, Align::Middle, Font::Name, Colour::Surface)),
+            };
+            self.scene.shapes.extend([Shape::filled(Rect { middle, size }, 6.0, ground), label]);
+            self.taken.push(Rect { middle, size });
         }
     }
 

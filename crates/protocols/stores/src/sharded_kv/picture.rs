@@ -14,6 +14,8 @@ use netsplit_sim::{Bilingual, NodeId, World, told};
 const SIZE: u64 = 1 << 16;
 /// So many keys are drawn.
 const MOST_KEYS: usize = 200;
+/// The labels of more messages would hide the keys.
+const MOST_LABELLED: usize = 1;
 
 /// `asked` is the latest request.
 pub(super) fn picture(world: &World<ShardedKv>, asked: Option<&Op>) -> Option<Picture> {
@@ -50,7 +52,8 @@ struct Store<'a> {
 impl Store<'_> {
     fn ring(&self) -> picture::Ring {
         let mut ring = picture::Ring::new(SIZE);
-        ring.labels_messages = true;
+        ring.labels_messages = self.world.in_flight().count() <= MOST_LABELLED;
+        let has_changed = self.change().is_some();
         let has_one_point = self.settings.config.points == 1 && !self.settings.broken(Bug::ModuloPlacement);
         let everybody = has_one_point.then(|| Ring::of(&Members::founded_by(&self.settings.nodes), self.settings));
         let places = everybody.map(|ring| points(&ring, self.members)).unwrap_or_default();
@@ -62,11 +65,14 @@ impl Store<'_> {
         for (key, stored) in self.newest.iter().take(MOST_KEYS) {
             let name = value(Some(*key), stored.value.as_ref()).to_string();
             let drawn = ring.add_key(self.position(key), Bilingual { zh: name.clone(), en: name });
-            drawn.detail = self.copies(key);
-            if self.has_moved(key) {
-                drawn.tint = Tint::Marked;
+            // After a join or a leave, the keys that it concerns are the subject.
+            if !has_changed || self.has_moved(key) || self.lacks_copy(key) {
+                drawn.detail = self.copies(key);
             }
-            if self.asked == Some(*key) {
+            if let Some(node) = self.now.gains(&self.before, key).first() {
+                drawn.tint = self.tint(*node);
+            }
+            if self.asked == Some(*key) && !has_changed {
                 drawn.owners = self.now.owners(key);
             }
         }
@@ -113,6 +119,9 @@ impl Store<'_> {
         let Some(View::Node(node)) = self.world.view(node) else { return None };
         Some(node.disk().store.get(key) == self.newest.get(key).copied())
     }
+    fn lacks_copy(&self, key: &Text) -> bool {
+        self.now.owners(key).iter().any(|owner| self.has_newest(*owner, key) == Some(false))
+    }
     fn has_moved(&self, key: &str) -> bool {
         let owners = self.now.owners(key);
         !self.now.gains(&self.before, key).is_empty() || owners.len() != self.before.owners(key).len()
@@ -129,8 +138,7 @@ impl Store<'_> {
         let all = self.newest.len();
         if let Some(change) = self.change() {
             let moved = keys().filter(|key| self.has_moved(key)).count();
-            let lacking = |key: &Text| self.now.owners(key).iter().any(|at| self.has_newest(*at, key) == Some(false));
-            return match keys().filter(|key| lacking(key)).count() {
+            return match keys().filter(|key| self.lacks_copy(key)).count() {
                 0 => told!(
                     [change],
                     "{change}: {moved} of {all} keys change owners",
@@ -212,7 +220,7 @@ mod tests {
         };
         let moved = keys.iter().filter(|key| holder(key) == n(3)).count();
         let mut expected = vec![format!("n3 has joined: {moved} of 8 keys change owners")];
-        expected.extend(keys.map(|key| format!("{key}=1: n{}", holder(key).0 + 1)));
+        expected.extend(keys.map(|key| format!("{key}=1{}", if holder(key) == n(3) { ": n3" } else { "" })));
         assert!(moved > 0);
         assert_eq!(lab.picture(), expected);
 
