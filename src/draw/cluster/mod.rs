@@ -206,6 +206,7 @@ impl ClusterView {
             None => self.obstacles(),
         };
         let labelled = match self.detail {
+            _ if self.scene.as_ref().is_some_and(|scene| scene.has_pills && scene.has_short_pills) => Labelled::Values,
             _ if self.scene.as_ref().is_some_and(|scene| scene.has_pills) => Labelled::Samples,
             _ if self.scene.is_some() => Labelled::Chosen,
             Detail::Discs => Labelled::Chosen,

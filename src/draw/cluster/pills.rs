@@ -40,6 +40,8 @@ pub enum Labelled {
     All,
     /// A few that say different things, and the chosen one.
     Samples,
+    /// The same without heartbeats, and with values alone.
+    Values,
     /// The one that is selected or pointed at.
     Chosen,
 }
@@ -96,7 +98,7 @@ impl PillLayer {
         let before = std::mem::take(&mut self.pills);
         self.alike.clear();
         let quiet = |spot: &Spot| !spot.lie && self.said[&spot.id].content.is_heartbeat;
-        let only_heartbeats = known.iter().all(|spot| quiet(spot));
+        let only_heartbeats = which != Labelled::Values && known.iter().all(|spot| quiet(spot));
         let mut wanted = known.clone();
         wanted.retain(|spot| chosen(spot) || (which != Labelled::Chosen && (only_heartbeats || !quiet(spot))));
         // Those that have a pill keep it, so that pills do not flicker.
@@ -105,7 +107,7 @@ impl PillLayer {
             (was(spot).unwrap_or(MOST).max(usize::from(!spot.lie)), !chosen(spot), spot.doomed)
         });
         let say_the_same = |a: &Spot, b: &Spot| a.tag == b.tag && self.said[&a.id].content == self.said[&b.id].content;
-        if which == Labelled::Samples {
+        if matches!(which, Labelled::Samples | Labelled::Values) {
             let mut samples: Vec<&Spot> = Vec::new();
             for spot in wanted {
                 if chosen(spot) || (samples.len() < SAMPLES && !samples.iter().any(|it| say_the_same(it, spot))) {
@@ -127,8 +129,10 @@ impl PillLayer {
             // The head of its arrow stays in view.
             obstacles.push(Rect { middle: spot.end, size: point(14.0, 14.0) });
             let last = was(spot).map(|nth| before[nth].rect.middle);
+            let has_figures = which != Labelled::Values || chosen(spot);
             let placed = |long: bool, reach: f64, obstacles: &[Rect]| {
-                let phrase = Some(said.phrase(spot, glance, long)).filter(|phrase| long || !phrase.is_cut)?;
+                let phrase =
+                    Some(said.phrase(spot, glance, long, has_figures)).filter(|phrase| long || !phrase.is_cut)?;
                 let size = point(phrase.width + 2.0 * PADDING + ARROW, HEIGHT);
                 let middle = nearest_free(size, spot.at, reach, last, room, obstacles)?;
                 Some(Pill { spot: *spot, rect: Rect { middle, size }, phrase, agrees: said.content.agrees })
@@ -169,7 +173,7 @@ impl PillLayer {
 
 impl Said {
     /// The name and the content. The short form has only the data, or else only the name.
-    fn phrase(&self, spot: &Spot, glance: &Glance, long: bool) -> Phrase {
+    fn phrase(&self, spot: &Spot, glance: &Glance, long: bool, has_figures: bool) -> Phrase {
         let typesetter = Typesetter { names: glance.names(), lang: glance.lang };
         let room = if long { ROOM.0 } else { ROOM.1 };
         let sign =
@@ -179,9 +183,13 @@ impl Said {
         // Of a lie, show the items that are forged.
         let honest = |item: &&_| self.truth.as_ref().is_some_and(|truth| truth.items.contains(item));
         let forged: Vec<_> = self.content.items.iter().filter(|item| !honest(item)).cloned().collect();
-        let shown = if forged.is_empty() { &self.content.items } else { &forged };
-        let content =
-            if long || !named || self.lie { typesetter.fitted(shown, 0, false, None, room) } else { Phrase::default() };
+        let mut shown = if forged.is_empty() { self.content.items.clone() } else { forged };
+        shown.retain(|item| has_figures || self.lie || item.parts().iter().any(is_data));
+        let content = if long || !named || self.lie {
+            typesetter.fitted(&shown, 0, false, None, room)
+        } else {
+            Phrase::default()
+        };
         let name = if named { in_words(name_beside(spot.tag.name, &content)) } else { String::new() };
         let name = Font::SmallStrong.shortened(&name, ROOM.0);
         let mut phrase = match self.content.agrees {

@@ -40,6 +40,8 @@ pub(crate) struct Scene {
     pub gutter: f64,
     /// Whether there is room for pills. Otherwise only the message that is pointed at gets one.
     pub has_pills: bool,
+    /// Whether pills show only values, and heartbeats have none.
+    pub has_short_pills: bool,
     /// The bends of the links that follow a drawn curve, by sender and receiver.
     pub bends: BTreeMap<(NodeId, NodeId), f64>,
     /// Where the messages of a node arrive and leave, if not at its seat: at the end of its queue.

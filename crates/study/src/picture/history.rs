@@ -6,8 +6,8 @@ use netsplit_run::Session;
 use netsplit_sim::card::Item;
 use netsplit_sim::{InterventionKind, OpId, Span, Time};
 
-/// The chart has so many intervals.
-pub const INTERVALS: usize = 30;
+/// The chart has at most so many intervals.
+const MOST_INTERVALS: u64 = 36;
 /// The chart reads at most so many answers. In a busier run it covers less time.
 const MOST_ANSWERS: usize = 4_000;
 
@@ -18,6 +18,8 @@ pub struct Throughput {
     pub from: Time,
     /// The length of an interval.
     pub interval: Span,
+    /// How many intervals the chart has room for.
+    pub intervals: usize,
     /// For each interval that is over: how many requests began in it, and how many were answered with success.
     pub counts: Vec<(u32, u32)>,
     /// The times during which a node was down or paused, or the network was split, each with its first fault.
@@ -33,15 +35,14 @@ pub fn throughput(session: &dyn Session) -> Throughput {
         let answered = answer.filter(|(event, ..)| event.0 < cursor.events).map(|(_, at, _)| at);
         requests.extend((event.0 < cursor.events).then_some((id, at, answered)));
     });
-    let mut interval = (session.scenario().until.0 / INTERVALS as u64).max(1);
-    if let Some(oldest) = requests.len().checked_sub(MOST_ANSWERS) {
-        // Halving keeps the intervals steady from frame to frame.
-        while interval > 1 && interval * INTERVALS as u64 > cursor.time.since(requests[oldest].1).0 {
-            interval /= 2;
-        }
-    }
+    let busy = requests.len().checked_sub(MOST_ANSWERS).map(|oldest| cursor.time.since(requests[oldest].1).0);
+    let length = session.scenario().until.0.min(busy.unwrap_or(u64::MAX));
+    // A round interval stays the same from frame to frame, and a steady load gives a flat line.
+    let mut round = (0..19).flat_map(|power| [1_u64, 2, 5].map(|digit| digit * 10_u64.pow(power)));
+    let interval = round.find(|interval| length.div_ceil(*interval) <= MOST_INTERVALS).unwrap_or(length);
+    let intervals = length.div_ceil(interval).max(1);
     let over = cursor.time.0 / interval;
-    let first = over.saturating_sub(INTERVALS as u64);
+    let first = over.saturating_sub(intervals);
     let mut counts = vec![(0, 0); (over - first) as usize];
     let place = |at: Time| (first..over).contains(&(at.0 / interval)).then(|| (at.0 / interval - first) as usize);
     for (id, invoked, answered) in requests {
@@ -53,7 +54,13 @@ pub fn throughput(session: &dyn Session) -> Throughput {
             counts[place].1 += u32::from(!has_failed);
         }
     }
-    Throughput { from: Time(first * interval), interval: Span(interval), counts, faults: faulty_times(session) }
+    Throughput {
+        from: Time(first * interval),
+        interval: Span(interval),
+        intervals: intervals as usize,
+        counts,
+        faults: faulty_times(session),
+    }
 }
 
 fn faulty_times(session: &dyn Session) -> Vec<(Time, Time, InterventionKind)> {

@@ -30,7 +30,7 @@ pub mod internal {
     pub mod diagram {
         pub use super::super::diagram::{changes, is_client, lines, recordings, snapshots};
     }
-    pub use super::history::{INTERVALS, Throughput, previous_requests, throughput};
+    pub use super::history::{Throughput, previous_requests, throughput};
     pub use super::own::{Symbol, opening, own, own_kind, symbols};
 }
 

@@ -8,7 +8,7 @@ use crate::draw::scene::{Colour, Pen, Scene, Setting, Shape};
 use crate::draw::surface::Align;
 use netsplit_sim::card::words;
 use netsplit_sim::{InterventionKind, Time, told};
-use netsplit_study::picture::internal::{INTERVALS, Throughput};
+use netsplit_study::picture::internal::Throughput;
 
 /// The height of the legend, and of the labels below the axis, in pixels.
 const STRIPS: (f64, f64) = (26.0, 14.0);
@@ -20,7 +20,8 @@ const REQUESTS: Pen = Pen { colour: Colour::Text, width: 1.75, is_dashed: false 
 pub(super) fn lay_out(room: Rect, setting: &Setting, scene: &mut Scene) {
     let chart = &setting.past.throughput;
     let plot = Rect::from_corner(room.below(STRIPS.0).corner(), room.size.minus(point(0.0, STRIPS.0 + STRIPS.1)));
-    let length = chart.interval.0.max(1) * INTERVALS as u64;
+    let intervals = chart.intervals.max(1);
+    let length = chart.interval.0.max(1).saturating_mul(intervals as u64);
     let x = |time: Time| plot.at((time.0.saturating_sub(chart.from.0) as f64 / length as f64).min(1.0), 0.0).x;
     let mut labels = Vec::new();
     for (from, to, kind) in chart.faults.iter().filter(|(_, to, _)| *to > chart.from) {
@@ -34,7 +35,7 @@ pub(super) fn lay_out(room: Rect, setting: &Setting, scene: &mut Scene) {
         labels.push((setting.lang.of(name).to_owned(), band.middle.x, Colour::Warning));
     }
     labels.push((time_text(chart.from.0, 1), plot.corner().x, Colour::Muted));
-    labels.push((time_text(chart.from.0 + length, 1), plot.at(1.0, 0.0).x, Colour::Muted));
+    labels.push((time_text(chart.from.0.saturating_add(length), 1), plot.at(1.0, 0.0).x, Colour::Muted));
     for (text, x, colour) in labels {
         let half = Font::Small.width(&text) / 2.0;
         let at = point(x.max(plot.corner().x + half).min(plot.at(1.0, 0.0).x - half), room.at(0.0, 1.0).y - 5.0);
@@ -45,7 +46,7 @@ pub(super) fn lay_out(room: Rect, setting: &Setting, scene: &mut Scene) {
     }
 
     let most = f64::from(chart.counts.iter().map(|(asked, answered)| *asked.max(answered)).fold(1, u32::max));
-    let at = |place: f64, count: u32| plot.at(place / INTERVALS as f64, 1.0 - 0.94 * f64::from(count) / most);
+    let at = |place: f64, count: u32| plot.at(place / intervals as f64, 1.0 - 0.9 * f64::from(count) / most);
     for (nth, (_, answered)) in chart.counts.iter().enumerate() {
         let (corner, end) = (at(nth as f64 + 0.08, *answered), at(nth as f64 + 0.92, 0));
         scene.shapes.push(Shape::filled(Rect::from_corner(corner, end.minus(corner)), 0.0, Colour::Ok));

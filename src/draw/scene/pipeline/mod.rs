@@ -12,7 +12,7 @@ use crate::draw::phrase::{HEIGHT, Phrase};
 use crate::draw::surface::Align;
 use netsplit_protocols::picture::{Pipeline, Station};
 use netsplit_sim::NodeId;
-use netsplit_sim::card::{Item, Row};
+use netsplit_sim::card::{Item, Row, words};
 
 /// In a narrower picture, labels stand below their nodes. All lengths are in pixels.
 const WIDE: f64 = 560.0;
@@ -34,6 +34,7 @@ pub(super) fn lay_out(pipeline: &Pipeline, room: Rect, setting: &Setting, scene:
     let has_queues = pipeline.stations.iter().any(|station| station.queue.is_some());
     // Requests that queue are many and alike, and their pills would hide the queues.
     scene.has_pills = !has_queues;
+    scene.has_short_pills = true;
     for pair in stages.iter().flat_map(|stage| stage.windows(2)) {
         scene.bends.insert((pair[0], pair[1]), 0.0);
         scene.bends.insert((pair[1], pair[0]), 0.0);
@@ -167,6 +168,9 @@ impl<'a> Layout<'a> {
     fn lines(&self, node: NodeId, width: f64, height: f64) -> Vec<Phrase> {
         let fitted = |items: &[Item]| self.setting.phrase(items, width);
         let request = |row: &Row| {
+            if row.items.is_empty() {
+                return fitted(&[Item::Note(row.label.clone()), Item::word(words("nothing", "无"))]);
+            }
             let labelled = fitted(&[Item::group([Item::Note(row.label.clone())].into_iter().chain(row.items.clone()))]);
             if labelled.is_cut { fitted(&row.items) } else { labelled }
         };
@@ -191,7 +195,10 @@ impl<'a> Layout<'a> {
 
     fn write(&mut self, lines: Vec<Phrase>, first: Point, align: Align) {
         for (nth, line) in lines.into_iter().enumerate() {
-            self.scene.shapes.push(Shape::phrase(line, first.plus(point(0.0, LINE * nth as f64)), align));
+            let label = Shape::phrase(line, first.plus(point(0.0, LINE * nth as f64)), align);
+            // An arrow may pass behind it.
+            self.scene.shapes.extend(label.label_rect().map(|rect| Shape::filled(rect, 4.0, Colour::Surface)));
+            self.scene.shapes.push(label);
         }
     }
 

@@ -1,6 +1,6 @@
 //! The picture of the load balancer: each server's queue, and the ways that the balancer still uses.
 
-use super::{Balancer, Breaker, Job, LoadBalancer, Member, Policy, Server, Settings, View};
+use super::{Balancer, Breaker, Bug, Job, LoadBalancer, Member, Policy, Server, Settings, View};
 use netsplit_common::picture::{Emphasis, Picture, Pipeline, Queue, mention};
 use netsplit_sim::card::{Item, words};
 use netsplit_sim::{Bilingual, Condition, NodeId, World, told};
@@ -32,9 +32,9 @@ pub(super) fn picture(world: &World<LoadBalancer>) -> Option<Picture> {
         station.queue = Some(Queue::new(jobs.iter().map(|job| is_wanted(world, job)), settings.config.queue as usize));
         station.note.extend(server_note(world, *node, settings));
     }
-    let caption = queue_caption(&pipeline, true)
+    let caption = overload_caption(&pipeline)
         .or_else(|| servers.iter().find_map(|server| server_caption(world, *server, settings)))
-        .or_else(|| queue_caption(&pipeline, false))
+        .or_else(|| queue_caption(&pipeline, settings))
         .unwrap_or_else(|| policy_caption(settings.config.policy));
     Some(Picture::new(pipeline).captioned(caption))
 }
@@ -52,7 +52,7 @@ fn add_balancer(pipeline: &mut Pipeline, node: NodeId, balancer: &Balancer) {
     let (open, retries) = (balancer.open().len(), balancer.open().values().filter(|it| it.retries > 0).count());
     if retries > 0 {
         let note = told!("retries: {retries} of {open}", "重试：{retries}/{open}");
-        pipeline.station_mut(node).note.push(if 2 * retries > open { Item::no(note) } else { Item::note(note) });
+        pipeline.station_mut(node).note.push(if 3 * retries > open { Item::no(note) } else { Item::note(note) });
     }
     for (server, member) in balancer.pool() {
         let (label, emphasis) = match member.breaker {
@@ -76,31 +76,41 @@ fn server_note(world: &World<LoadBalancer>, node: NodeId, settings: &Settings) -
     }
 }
 
-/// What is wrong with the queues. If `is_grave`, only what matters more than the failure of a server.
-fn queue_caption(pipeline: &Pipeline, is_grave: bool) -> Option<Bilingual> {
-    let queues = || pipeline.stations.iter().filter_map(|station| Some((station.node, station.queue.as_ref()?)));
-    let all: usize = queues().map(|(_, queue)| queue.wanted.len()).sum();
-    let abandoned: usize = queues().map(|(_, queue)| queue.abandoned()).sum();
-    let (node, longest) = queues().max_by_key(|(_, queue)| queue.wanted.len())?;
+fn queues(pipeline: &Pipeline) -> impl Iterator<Item = (NodeId, &Queue)> {
+    pipeline.stations.iter().filter_map(|station| Some((station.node, station.queue.as_ref()?)))
+}
+
+/// What matters more than the failure of a single server.
+fn overload_caption(pipeline: &Pipeline) -> Option<Bilingual> {
+    let (node, longest) = queues(pipeline).max_by_key(|(_, queue)| queue.wanted.len())?;
     let (name, length, limit) = (mention(node), longest.wanted.len(), longest.limit);
-    Some(if length > limit {
-        told!(
+    if length > limit {
+        return Some(told!(
             "{name} refuses nothing: {length} requests are in a queue for {limit}",
             "{name} 从不拒绝：容量为 {limit} 的队列里有 {length} 个请求"
-        )
-    } else if queues().all(|(_, queue)| queue.wanted.first() == Some(&false)) {
-        told!("Every server works on a request that has already timed out", "每台服务器处理的都是已经超时的请求")
-    } else if is_grave {
-        return None;
-    } else if abandoned > 0 {
-        told!(
+        ));
+    }
+    let is_wasted = queues(pipeline).all(|(_, queue)| queue.wanted.first() == Some(&false));
+    is_wasted.then(|| told!("Every server works on a request that has timed out", "每台服务器处理的都是已经超时的请求"))
+}
+
+/// A queue is full only for moments, so the caption comes a little earlier, and does not flicker.
+fn queue_caption(pipeline: &Pipeline, settings: &Settings) -> Option<Bilingual> {
+    let all: usize = queues(pipeline).map(|(_, queue)| queue.wanted.len()).sum();
+    let abandoned: usize = queues(pipeline).map(|(_, queue)| queue.abandoned()).sum();
+    if abandoned > 0 {
+        return Some(told!(
             "Nobody waits any more for {abandoned} of the {all} queued requests",
             "排队的 {all} 个请求中，有 {abandoned} 个已无人等待"
+        ));
+    }
+    let limit = settings.config.queue;
+    let is_long = queues(pipeline).any(|(_, queue)| 5 * queue.wanted.len() as u64 >= 4 * u64::from(limit));
+    (is_long && !settings.broken(Bug::NoBackPressure)).then(|| {
+        told!(
+            "A queue holds at most {limit}, and a full one refuses requests",
+            "队列最多容纳 {limit} 个请求，满了就拒绝"
         )
-    } else if length == limit {
-        told!("The queue of {name} is full, so it refuses more requests", "{name} 的队列已满，因此拒绝更多请求")
-    } else {
-        return None;
     })
 }
 
@@ -128,10 +138,10 @@ fn server_caption(world: &World<LoadBalancer>, server: NodeId, settings: &Settin
             "{name} 没有响应健康检查，所以 {who} 不向它发送请求"
         ),
         (_, Condition::Down) if world.latest(server).some().is_some() => {
-            told!("{name} has crashed, but {who} has not noticed", "{name} 已崩溃，但 {who} 还没有察觉")
+            told!("{name} has crashed, but {who} still sends it requests", "{name} 已崩溃，但 {who} 仍向它发送请求")
         }
         (_, Condition::Paused) => {
-            told!("{name} is paused, but {who} has not noticed", "{name} 已暂停，但 {who} 还没有察觉")
+            told!("{name} is paused, but {who} still sends it requests", "{name} 已暂停，但 {who} 仍向它发送请求")
         }
         _ if counted > open => told!(
             "{who} counts {counted} connections to {name}, but uses {open}",
@@ -177,9 +187,9 @@ mod tests {
             ]
         );
         let picture = lab.run(300).picture();
-        assert_eq!(picture[0], "Every server works on a request that has already timed out");
+        assert_eq!(picture[0], "Every server works on a request that has timed out");
         assert_eq!(picture[3], "n1: queue 1 of 10, 1 abandoned");
-        assert_eq!(lab.crash(n(1)).picture()[0], "n1 has crashed, but n2 has not noticed");
+        assert_eq!(lab.crash(n(1)).picture()[0], "n1 has crashed, but n2 still sends it requests");
         assert_eq!(lab.run(500).picture()[2..], ["n2: balancer; not to n1", "n1: queue 0 of 10"]);
     }
 }
