@@ -178,7 +178,9 @@ impl CardLayer {
             let nodes = || self.nodes.iter().zip(glance.now.nodes()).filter(|(_, now)| parts[now.id.index()] == part);
             let most = nodes().map(|(data, _)| data.rows.len() - usize::from(data.ends_with_request)).max();
             let is_any_up = nodes().any(|(_, now)| now.condition != Condition::Down);
-            *count = most.unwrap_or(0).max(if is_any_up { 0 } else { *count });
+            // A row that a lesson names may come and go.
+            let may_shrink = is_any_up && glance.now.direction().named_rows().is_none();
+            *count = most.unwrap_or(0).max(if may_shrink { 0 } else { *count });
         }
         for ((data, symbol), part) in self.nodes.iter_mut().zip(symbols).zip(parts) {
             data.form = match symbol {

@@ -150,6 +150,9 @@ impl ClusterView {
         }
         let before = std::mem::replace(&mut self.direction, direction.clone());
         self.another_future();
+        if before.named_rows() != direction.named_rows() {
+            self.cards = CardLayer::default();
+        }
         let nodes = self.nodes.len();
         if before.hidden() != direction.hidden() || before.sites(nodes) != direction.sites(nodes) {
             self.find_sites(glance.session);

@@ -54,6 +54,10 @@ impl Direction {
         }
         mail
     }
+    /// The labels of the only rows that are shown, if the lesson names some.
+    pub fn named_rows(&self) -> Option<&[String]> {
+        self.show.rows.as_deref()
+    }
     /// Whether the rows with a label are shown.
     pub fn shows_row(&self, label: &Bilingual) -> bool {
         allows(&self.show.rows, &label.en)
