@@ -11,7 +11,10 @@ pub(super) fn paint(surface: &Surface, palette: &Palette, node: Rect, word: &str
     surface.stroke(&palette.danger, 2.5);
     let size = point(Font::SmallStrong.width(word) + 29.0, 18.0);
     let corner = node.at(1.0, 1.0);
-    let tag = Rect { middle: point((corner.x - size.x / 2.0 - 6.0).max(size.x / 2.0), corner.y + 7.0), size };
+    let tag = Rect {
+        middle: point((corner.x - size.x / 2.0 - 6.0).max(node.middle.x).max(size.x / 2.0), corner.y + 7.0),
+        size,
+    };
     surface.round_rect(tag, 9.0);
     surface.fill(&palette.danger);
     let left = tag.at(0.0, 0.5);

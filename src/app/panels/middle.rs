@@ -94,7 +94,6 @@ fn below(app: &App, lab: &Lab, language: Language) -> Html {
         <section class="board space-time" id="panel-space-time" aria-label={language.of(word::SPACE_TIME)}
             data-axis={if lab.showing.axis == Axis::Logical { "logical" } else { "physical" }}
             data-time={if lab.showing.vertical { "down" } else { "onward" }}>
-            if app.state().middle() == Middle::SpaceTime && lab.direction().has_caption() { { narration(app) } }
             { diagram::bar(app, &offered, shown) }
             if shown == Diagram::SpaceTime {
                 { diagram::sieve(app) }
