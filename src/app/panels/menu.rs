@@ -4,7 +4,7 @@ use super::action_list::ActionList;
 use super::use_app;
 use crate::app::ui::Menu as At;
 use crate::app::{browser, context_actions, describe, lesson_action};
-use crate::locale::Language;
+use crate::locale::{Language, word};
 use netsplit_scenario::Selection;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -45,10 +45,12 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
     };
     let title = title(lab, at.thing, language);
     html! {
-        <div ref={body} class="menu" role="menu" aria-label={title.clone()} data-menu="">
-            <p key="title" class="menu-title" role="presentation">{ title }</p>
-            <ActionList key={format!("{:?}", at.thing)} {actions} is_menu=true {ongrow} />
-        </div>
+        <section aria-label={language.of(word::ACTIONS)}>
+            <div ref={body} class="menu" role="menu" aria-label={title.clone()} data-menu="">
+                <p key="title" class="menu-title" role="presentation">{ title }</p>
+                <ActionList key={format!("{:?}", at.thing)} {actions} is_menu=true {ongrow} />
+            </div>
+        </section>
     }
 }
 
