@@ -29,9 +29,8 @@ impl ClusterView {
         let caption = self.arrows.as_ref().map(|arrows| &arrows.caption).filter(|items| !items.is_empty());
         let phrase = caption.map(|items| typesetter.fitted(items, 0, false, None, room.size.x - 24.0));
         self.arrows_caption = phrase.and_then(|phrase| placer.in_corner(phrase, &[room]));
-        // Far from its area, a caption would seem to be about another side.
-        let reach = if self.partition.is_empty() { room.size.length() } else { 10.0 };
-        self.areas = quorums::areas(quorums, &boxes, (room, reach), &mut placer, glance);
+        let grounds = if self.partition.is_empty() { &[][..] } else { &self.sides.division.cells[..] };
+        self.areas = quorums::areas(quorums, &boxes, grounds, room, &mut placer, glance);
     }
 
     /// Whether a quorum has one member, whose card counts votes itself.

@@ -26,12 +26,13 @@ pub struct Area {
     pub caption: Caption,
 }
 
-/// The areas of up to two quorums among `boxes`. One without members, or without room for its caption within `reach`
-/// pixels, is left out.
+/// The areas of up to two quorums among `boxes`. One without members, or without room for its caption, is left out.
+/// An area keeps off the `grounds` of a partition's sides on which it has no member.
 pub fn areas(
     quorums: &[Quorum],
     boxes: &[(NodeId, Rect)],
-    (room, reach): (Rect, f64),
+    grounds: &[(u16, Rect)],
+    room: Rect,
     placer: &mut Placer,
     glance: &Glance,
 ) -> Vec<Area> {
@@ -40,11 +41,18 @@ pub fn areas(
         let those = |wanted: bool| -> Vec<Rect> {
             boxes.iter().filter(|(node, _)| quorum.members.contains(node) == wanted).map(|(_, rect)| *rect).collect()
         };
-        let outline = area::outline(&those(true), &those(false), apart, room.grown(-1.5));
+        let (members, mut others) = (those(true), those(false));
+        let has_member = |side: u16| {
+            grounds.iter().any(|(of, cell)| *of == side && members.iter().any(|member| cell.contains(member.middle)))
+        };
+        others.extend(grounds.iter().filter(|(side, _)| !has_member(*side)).map(|(_, cell)| *cell));
+        let outline = area::outline(&members, &others, apart, room.grown(-1.5));
         let count = Item::votes(quorum.members.clone(), quorum.needed);
         let items = [Item::group(quorum.label.iter().cloned().chain([count]))];
         let phrase = typesetter.fitted(&items, 0, false, None, room.size.x - 24.0);
         let spots = on_edges(&outline, Placer::size(&phrase));
+        // Far from its area, a caption would seem to be about another side.
+        let reach = if grounds.is_empty() { room.size.length() } else { 10.0 };
         let far = spots.first().map(|spot| (*spot, reach, room));
         let caption = placer.place(phrase, spots.iter().map(|spot| (*spot, 1.0, room)).chain(far))?;
         let value = first_value(&quorum.label);

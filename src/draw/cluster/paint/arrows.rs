@@ -14,7 +14,8 @@ impl Painter<'_> {
     pub(super) fn arrows(&self) {
         let Some(arrows) = &self.view.arrows else { return };
         let usual = first_value(&arrows.caption).map_or(&self.palette.accent, |it| &self.palette.tones[tone(it)]);
-        let size = (self.view.node_size.y * 0.45).clamp(5.0, 14.0);
+        // Many arrows cross each other, so they are thinner.
+        let size = (self.view.node_size.y * 0.45).clamp(5.0, if arrows.all.len() > 24 { 8.0 } else { 14.0 });
         for (is_in_loop, ink, width) in [(false, usual, size / 5.5), (true, &self.palette.danger, size / 3.5)] {
             let those = arrows.all.iter().filter(|arrow| arrow.is_in_loop == is_in_loop);
             let lanes: Vec<_> = those.filter_map(|arrow| self.arrow_lane(arrow)).collect();

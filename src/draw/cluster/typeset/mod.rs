@@ -117,7 +117,9 @@ impl Fitter<'_> {
             let phrase = |room| self.typesetter().row(&self.deciding_first(shown, room), shown.before.as_deref(), room);
             // A value speaks for itself. A name or a figure needs its label, if that fits.
             let mut labelled = Phrase::of(self.label(shown), Look::Note, false);
-            labelled.append(phrase(room - labelled.width - GAP));
+            let rest = phrase(room - labelled.width - GAP);
+            labelled.is_cut = rest.is_cut;
+            labelled.append(rest);
             let needs_label = !self.data.is_client && !self.data.is_large && first_value(&shown.row.items).is_none();
             let phrase =
                 if needs_label && !labelled.is_cut && labelled.width <= room { labelled } else { phrase(room) };
