@@ -13,7 +13,7 @@ use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::icons::Icon;
 use crate::app::ui::Text;
-use crate::locale::word;
+use crate::locale::{Language, word};
 use code::code;
 use netsplit_protocols::Words;
 use netsplit_scenario::script::design;
@@ -30,7 +30,12 @@ pub(crate) fn text_panel(app: &App) -> Html {
     }
     let writes = design(lab.session().scenario()).is_some();
     // A protocol of the catalogue is there to be understood, and one's own script to be written.
-    let usual = if writes && !lab.capabilities().can_edit_source { Text::Page } else { Text::Code };
+    let usual = match language {
+        _ if !writes || lab.capabilities().can_edit_source => Text::Code,
+        Language::En => Text::Page,
+        // The protocols' pages are in English only.
+        Language::Zh => Text::Rules,
+    };
     let current = state.ui.text.unwrap_or(usual);
     let has_result = lab.capabilities().is_maelstrom_test;
     let tab = |id: Text, word: Words| Tab { id, label: language.of(word).into(), panel: "text-page" };
