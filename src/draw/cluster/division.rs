@@ -84,9 +84,14 @@ fn best_cut(boxes: &mut [(u16, Rect)], upright: bool) -> Option<Cut> {
     sort(boxes, upright);
     let ahead = mixture(boxes.iter().map(|(side, _)| *side));
     let behind = mixture(boxes.iter().rev().map(|(side, _)| *side));
+    // Boxes differ in size, so the one that reaches farthest need not be the nearest.
+    let mut ends: Vec<f64> = boxes.iter().map(|(_, rect)| along(rect.at(1.0, 1.0), upright)).collect();
+    let mut starts: Vec<f64> = boxes.iter().map(|(_, rect)| along(rect.corner(), upright)).collect();
+    (1..boxes.len()).for_each(|nth| ends[nth] = ends[nth].max(ends[nth - 1]));
+    (1..boxes.len()).rev().for_each(|nth| starts[nth - 1] = starts[nth - 1].min(starts[nth]));
     let cut = |before: usize| {
         let ((_, last), (_, next)) = (boxes[before - 1], boxes[before]);
-        let (end, start) = (along(last.at(1.0, 1.0), upright), along(next.corner(), upright));
+        let (end, start) = (ends[before - 1], starts[before]);
         let middles = (along(last.middle, upright), along(next.middle, upright));
         let at = if start >= end { (start + end) / 2.0 } else { (middles.0 + middles.1) / 2.0 };
         let mixed = ahead[before - 1] + behind[boxes.len() - before - 1];
