@@ -65,6 +65,7 @@ commands! {
     FoldLeft = FOLD_LEFT, ["["];
     FoldRight = FOLD_RIGHT, ["]"];
     FoldMeasures = FOLD_MEASURES, ["m"];
+    NextPicture = NEXT_PICTURE, ["\\"];
     FillCluster = FILL_CLUSTER, ["q"];
     FillSpaceTime = FILL_SPACE_TIME, ["d"];
     Operations = TURN_DIAGRAM, ["o"];

@@ -119,6 +119,10 @@ impl Command {
                 link::save(app);
             }
             Command::FoldMeasures => arrange(app, Ui::fold_measures),
+            Command::NextPicture => {
+                app.change(|state| state.lab.next_picture());
+                link::save(app);
+            }
             Command::FillCluster => arrange(app, |ui| ui.fill(Middle::Cluster)),
             Command::FillSpaceTime => arrange(app, |ui| ui.fill(Middle::SpaceTime)),
             Command::Operations => arrange(app, |ui| ui.turn_diagram(Diagram::Operations)),

@@ -119,6 +119,7 @@ pub(crate) const SHOW_PERFORMANCE: Words = words("Plot performance, and vary set
 pub(crate) const FOLD_LEFT: Words = words("Fold or unfold the text", "折叠或展开文本");
 pub(crate) const FOLD_RIGHT: Words = words("Fold or unfold the inspector", "折叠或展开检视面板");
 pub(crate) const FOLD_MEASURES: Words = words("Fold or unfold the measures", "折叠或展开度量");
+pub(crate) const NEXT_PICTURE: Words = words("Next picture", "换一种图");
 pub(crate) const FILL_CLUSTER: Words = words("Only the cluster", "仅显示集群");
 pub(crate) const FILL_SPACE_TIME: Words = words("Only space-time", "仅显示时空图");
 pub(crate) const GROW_PANEL: Words = words("Enlarge this panel", "放大此面板");

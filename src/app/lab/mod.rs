@@ -179,6 +179,12 @@ impl Lab {
         std::iter::once(self.opening).chain(others).collect()
     }
 
+    /// Shows the next of those pictures, and after the last one the first.
+    pub fn next_picture(&mut self) {
+        let all = self.pictures();
+        self.picture = all[all.iter().position(|kind| *kind == self.picture).map_or(0, |nth| (nth + 1) % all.len())];
+    }
+
     /// What a link says of the picture, among the bits of its panels.
     pub fn picture_bits(&self) -> u32 {
         let chosen = PictureKind::ALL.iter().position(|kind| *kind == self.picture && *kind != self.opening);

@@ -161,6 +161,18 @@ mod tests {
     }
 
     #[test]
+    fn the_manual_has_every_mark_and_an_example_that_is_read() {
+        let manual = std::fs::read_to_string("../../docs/protocols/script.md").unwrap().replace('\r', "");
+        let section = manual.split("\n## ").find(|section| section.starts_with("Pictures")).unwrap();
+        let plain = section.replace(['[', ']'], "");
+        for mark in crate::picture::kinds().flat_map(crate::picture::marks) {
+            assert!(plain.contains(&format!("`{}({})`", mark.name, mark.takes.join(", "))), "{mark:?}");
+        }
+        let example: Vec<&str> = section.lines().filter(|line| line.starts_with("    ")).collect();
+        assert_eq!(start(example.join("\n").replace("{}", "{me}")).run(1).picture()[0], "n1 has heard of n1: yes");
+    }
+
+    #[test]
     fn its_words_stay_free_as_names() {
         let script = "memory picture = 1\nmemory draw = 2\nfunction cell() { draw = picture\npicture = draw }";
         assert!(design(script).is_ok());
