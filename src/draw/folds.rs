@@ -16,7 +16,7 @@ const GREAT_GAIN: f64 = 12.0;
 /// Otherwise there is one break at most for so many pixels...
 const BREAK_ROOM: f64 = 200.0;
 /// ...and the rest must be shown so many times as large...
-const GAIN: f64 = 4.0;
+const GAIN: f64 = 5.0;
 /// ...or so many times, if events are crowded without folds.
 const CROWDED_GAIN: f64 = 1.5;
 /// Events are crowded if each has less than this, in pixels.

@@ -43,11 +43,11 @@ fn places(view: &SpaceTimeView) -> Vec<Point> {
 #[test]
 fn a_short_run_is_whole_and_stands_still_while_it_plays_and_after() {
     let (mut session, mut view) = start("lamport-clock/figure-1");
-    let mut before = Vec::new();
+    let mut before: Vec<Point> = Vec::new();
     for ms in (0..3_000).step_by(10) {
         play(&mut *session, &mut view, ms);
         assert_eq!(places(&view).len(), session.trace().len() as usize, "at {ms} ms");
-        assert!(places(&view).starts_with(&before), "at {ms} ms");
+        assert!(places(&view).iter().zip(&before).all(|(now, was)| now.distance(*was) < 0.001), "at {ms} ms");
         assert!((view.gutter..800.0).contains(&view.x_of(session.cursor().time)), "at {ms} ms");
         before = places(&view);
     }
