@@ -5,6 +5,8 @@ use netsplit_text::internal::SharedSort;
 
 /// A notch leaves no strip narrower than this beside it, in pixels.
 const NARROWEST: f64 = 140.0;
+/// How much further an area may reach to get round a box.
+const DETOURS: [f64; 2] = [44.0, 100.0];
 /// The least and the most room between a notch's edge and the box in it.
 const CLEAR: (f64, f64) = (3.0, 24.0);
 
@@ -12,9 +14,21 @@ const CLEAR: (f64, f64) = (3.0, 24.0);
 pub fn outline(members: &[Rect], others: &[Rect], apart: f64, room: Rect) -> Vec<Vec<Point>> {
     let Some(all) = members.iter().copied().reduce(Rect::union) else { return Vec::new() };
     let all = all.grown(apart);
-    let whole = Rect::between(all.corner().max(room.corner()), all.at(1.0, 1.0).min(room.at(1.0, 1.0)));
-    let intruders = others.iter().filter(|other| other.overlaps(whole));
-    let notches: Vec<Rect> = intruders.map(|other| notch(*other, members, apart, whole)).collect();
+    let round = |whole: Rect, narrowest: f64| {
+        let whole = Rect::between(whole.corner().max(room.corner()), whole.at(1.0, 1.0).min(room.at(1.0, 1.0)));
+        let intruders = others.iter().filter(|other| other.overlaps(whole));
+        notched(whole, &intruders.map(|other| notch(*other, members, apart, whole, narrowest)).collect::<Vec<_>>())
+    };
+    // A box between two members would cut the area in two. The area then reaches round it.
+    let ways = [point(0.0, 1.0), point(0.0, -1.0), point(1.0, 0.0), point(-1.0, 0.0)];
+    let shifts = DETOURS.into_iter().flat_map(|far| ways.map(|way| way.times(far)));
+    let detours = shifts.map(|shift| round(all.union(Rect { middle: all.middle.plus(shift), ..all }), 0.0));
+    let mut tries = [NARROWEST, 0.0].into_iter().map(|narrowest| round(all, narrowest)).chain(detours);
+    tries.find(|paths| paths.len() == 1).unwrap_or_else(|| round(all, NARROWEST))
+}
+
+/// The paths round a rectangle without its notches.
+fn notched(whole: Rect, notches: &[Rect]) -> Vec<Vec<Point>> {
     let edges = |axis: fn(Point) -> f64| {
         let ends = notches.iter().chain([&whole]).flat_map(|rect| [rect.corner(), rect.at(1.0, 1.0)]);
         let mut all: Vec<f64> = ends.map(|at| axis(at.max(whole.corner()).min(whole.at(1.0, 1.0))).round()).collect();
@@ -32,8 +46,9 @@ pub fn outline(members: &[Rect], others: &[Rect], apart: f64, room: Rect) -> Vec
     paths.into_iter().map(|path| path.into_iter().map(|(x, y)| point(xs[x], ys[y])).collect()).collect()
 }
 
-/// The room round a box that is no member, opened to the nearest edge of `whole` where no member is in the way.
-fn notch(other: Rect, members: &[Rect], apart: f64, whole: Rect) -> Rect {
+/// The room round a box that is no member, opened to the nearest edge of `whole` where no member is in the way, and to
+/// others that are nearer than `narrowest`.
+fn notch(other: Rect, members: &[Rect], apart: f64, whole: Rect, narrowest: f64) -> Rect {
     let nearest = members.iter().map(|member| member.gap(other)).map(|gap| gap.x.max(gap.y)).fold(f64::MAX, f64::min);
     let mut notch = other.grown((nearest - apart).clamp(CLEAR.0, CLEAR.1));
     let (start, end, middle) = (whole.corner(), whole.at(1.0, 1.0), other.middle);
@@ -44,7 +59,7 @@ fn notch(other: Rect, members: &[Rect], apart: f64, whole: Rect) -> Rect {
     let mut is_open = false;
     for exit in exits {
         let wider = notch.union(Rect { middle: exit, size: point(2.0, 2.0) });
-        if (!is_open || way(&exit) < NARROWEST) && !members.iter().any(|member| member.overlaps(wider)) {
+        if (!is_open || way(&exit) < narrowest) && !members.iter().any(|member| member.overlaps(wider)) {
             (notch, is_open) = (wider, true);
         }
     }

@@ -82,7 +82,7 @@ fn cut_texts(view: &ClusterView) -> Vec<String> {
 /// Empty rows, and a second pill for one broadcast.
 fn needless(view: &ClusterView) -> Vec<String> {
     let lines = view.texts.iter().flat_map(|text| &text.lines);
-    let empty = lines.filter(|line| matches!(written(&line.phrase).as_str(), "" | "–"));
+    let empty = lines.filter(|line| line.phrase.pieces.iter().all(|piece| piece.text == "–"));
     let pills = &view.pills.pills;
     let said =
         |pill: &pills::Pill| (pill.spot.name.from, pill.spot.tag, pill.spot.lie, view.pills.content(pill.spot.id));
@@ -101,19 +101,23 @@ fn wrong_areas(view: &ClusterView) -> Vec<String> {
     view.ids().filter(is_wrong).map(|node| format!("{node:?} is in the wrong area")).collect()
 }
 
-/// Cards that do not show both of two values of one key.
+/// Rows with two values of one key that show no such pair.
 fn folded_siblings(view: &ClusterView) -> Vec<String> {
     let mut found = Vec::new();
     for (data, text) in view.cards.nodes.iter().zip(&view.texts).filter(|_| matches!(view.detail, Detail::Cards(2..))) {
-        let shown: Vec<&str> = text.lines.iter().flat_map(|line| &line.phrase.pieces).map(|it| &*it.text).collect();
-        let rows = data.rows.iter().filter(|shown| shown.row.kind == RowKind::Keys);
-        let mut pairs = rows.flat_map(|shown| shown.row.items.windows(2));
-        let siblings = pairs.find_map(|pair| match pair {
-            [Item::Value(a), Item::Value(b)] if a.key == b.key => Some([a, b].map(|it| picture::value_text(it).en)),
-            _ => None,
-        });
-        let folded = siblings.into_iter().flatten().filter(|value| !shown.contains(&value.as_str()));
-        found.extend(folded.map(|value| format!("the sibling {value} is folded")));
+        for (number, shown) in data.rows.iter().enumerate().filter(|(_, shown)| shown.row.kind == RowKind::Keys) {
+            let lines = text.lines.iter().filter(|line| line.row == Some(number));
+            let written: Vec<&String> = lines.flat_map(|line| &line.phrase.pieces).map(|piece| &piece.text).collect();
+            let siblings = |pair: &[Item]| match pair {
+                [Item::Value(a), Item::Value(b)] if a.key == b.key => Some([a, b].map(|it| picture::value_text(it).en)),
+                _ => None,
+            };
+            let pairs: Vec<[String; 2]> = shown.row.items.windows(2).filter_map(siblings).collect();
+            let is_shown = |pair: &[String; 2]| pair.iter().all(|value| written.contains(&value));
+            if !written.is_empty() && !pairs.is_empty() && !pairs.iter().any(is_shown) {
+                found.push(format!("the siblings {pairs:?} are folded"));
+            }
+        }
     }
     found
 }

@@ -27,7 +27,9 @@ impl Fitter<'_> {
 
     /// The room for a person. The bubble has no head, so it holds one line more than a card.
     pub(super) fn person_demand(&self) -> Demand {
-        let rows = (0..self.data.rows.len()).map(|row| self.lead(row).width + GAP + self.first_width(row));
+        // Only the request needs its label.
+        let lead = |row: usize| if row == 0 { self.lead(row).width + GAP } else { 0.0 };
+        let rows = (0..self.data.rows.len()).map(|row| lead(row) + self.first_width(row));
         let card = self.symbol_width() + TIP + rows.fold(0.0, f64::max) + 2.0 * PADDING;
         Demand { rows: self.data.rows.len().saturating_sub(1).max(1), card, line: 0.0 }
     }
@@ -65,12 +67,15 @@ impl Fitter<'_> {
         BoxText { name, has_sign, symbol_width: self.symbol_width(), size, lines, ..BoxText::default() }
     }
 
-    /// At most so many lines, each with its label right before its items.
+    /// At most so many lines, each with its label right before its items, if that leaves room for the first.
     fn inline(&self, most: usize, room: f64) -> Vec<Line> {
-        let mut lines = self.lines(most, &|row| room - self.lead(row).width - GAP);
+        let lead = |row: usize| {
+            Some(self.lead(row)).filter(|it| it.width > 0.0 && it.width + GAP + self.first_width(row) <= room)
+        };
+        let mut lines = self.lines(most, &|row| room - lead(row).map_or(0.0, |lead| lead.width + GAP));
         for line in &mut lines {
             let Some(row) = line.row else { continue };
-            let mut whole = if line.label.is_empty() { Phrase::default() } else { self.lead(row) };
+            let mut whole = lead(row).filter(|_| !line.label.is_empty()).unwrap_or_default();
             whole.append(std::mem::take(&mut line.phrase));
             let scale = if self.data.is_large && row == 0 { LARGE.min(room / whole.width) } else { 1.0 };
             *line = Line { label: String::new(), phrase: whole, row: Some(row), scale };

@@ -135,12 +135,13 @@ impl Fitter<'_> {
         let has_siblings = |shown: &ShownRow| shown.row.items.iter().any(|item| is_sibling(item, &shown.row));
         let rows = self.data.shown(most - usize::from(most > 1 && self.data.rows.iter().any(has_siblings)));
         let (mut spare, mut lines) = (most - rows.len(), Vec::new());
-        for number in rows {
+        for (nth, &number) in rows.iter().enumerate() {
+            let kept = usize::from(rows[nth + 1..].iter().any(|later| has_siblings(&self.data.rows[*later])));
             let (shown, room) = (&self.data.rows[number], room(number));
             let (mut row, mut label) = (self.deciding_first(shown, room), self.label(shown));
             let mut add =
                 |phrase| lines.push(Line { label: std::mem::take(&mut label), phrase, row: Some(number), scale: 1.0 });
-            while let Some(fitting) = self.wraps_after(&row, room).filter(|_| spare > 0) {
+            while let Some(fitting) = self.wraps_after(&row, room).filter(|_| spare > kept) {
                 let first: Vec<Item> = row.items.drain(..fitting).collect();
                 add(self.typesetter().fitted(&first, 0, false, shown.before.as_deref(), room));
                 spare -= 1;
