@@ -122,3 +122,12 @@ test("a saved picture shows values in the page's colours, and clocks", async () 
   const entries = (await saved(clocks.page)).match(/rx="3"/g).length;
   assert.ok(entries >= 3 * Math.min(events, 8), `${entries} entries`);
 });
+
+test("the list says where the arrows point, as the cluster does", async () => {
+  const { page, errors } = await open("#routing/calm");
+  await faster(page, 3);
+  await becomes(() => run(page), ({ time }) => Number(time) > 2e8);
+  await page.keyboard.press("1");
+  await becomes(async () => (await texts(page.locator("[data-arrows] :is(h3, li)"))).slice(0, 2).join("; "), "next hop to n4; n1 → n2 3 hops");
+  assert.deepEqual([await violations(page), errors], [[], []]);
+});
