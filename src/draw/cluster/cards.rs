@@ -5,7 +5,7 @@ use crate::draw::phrase::first_value;
 use crate::draw::requests::{client_rows, request_row};
 use netsplit_protocols::Arrows;
 use netsplit_scenario::{NodeNow, Recorded, Session};
-use netsplit_sim::card::{Card, Item, Row, RowKind, Value};
+use netsplit_sim::card::{Card, Item, Row, RowKind, Value, words};
 use netsplit_sim::{Condition, EventId, Span};
 use netsplit_study::picture::{self, internal::Symbol};
 use netsplit_text::internal::SharedSort;
@@ -148,7 +148,8 @@ impl CardLayer {
             let latency = request.and_then(|it| Some((it.invoked, it.answer.as_ref()?.1))).filter(|_| data.is_client);
             let latency = latency.filter(|_| direction.shows_figures());
             data.answered = latency.map(|(invoked, took)| (took, time.since(invoked + took)));
-            let first = data.is_client.then(|| client_rows(request, time, glance.asked)).into_iter().flatten();
+            let first = data.is_client.then(|| client_rows(request, time, glance.asked));
+            let first = first.into_iter().flatten().map(|row| if request.is_some() { never_empty(row) } else { row });
             let last = request.filter(|_| data.ends_with_request).map(|it| request_row(it, time, glance.asked));
             let large = arrows.and_then(|arrows| arrows.figure(now.id)).filter(|row| direction.shows_row(&row.label));
             (data.is_large, data.shows_requests) =
@@ -197,6 +198,11 @@ impl CardLayer {
         let earlier = Glance { wall_ms: glance.wall_ms - 50.0, ..*glance };
         self.nodes.iter().flat_map(|node| &node.rows).any(|row| row.mark(&earlier) > 0.0)
     }
+}
+
+/// A request without arguments, such as `read`, has its name as its item. An empty row would be left out.
+fn never_empty(row: Row) -> Row {
+    if row.items.is_empty() { Row::new(words("", ""), [Item::Note(row.label)]) } else { row }
 }
 
 /// Rows that differ from the `old` ones are marked as changed at `wall_ms`, if that is given.
