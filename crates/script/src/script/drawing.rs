@@ -109,6 +109,10 @@ impl Host for Drawing<'_> {
             (Some(view), "clock") if view.value(name).is_none() => {
                 Ok(Value::Number(millis(self.world.clock(node).read(self.world.now()))))
             }
+            (Some(view), "sending") if view.value(name).is_none() => {
+                let own = self.world.in_flight().filter(|(_, mail)| mail.name.from == node);
+                Ok(Value::list(own.map(|(_, mail)| Value::text(mail.body.name)).collect()))
+            }
             (Some(view), _) => view.look(name),
         }
     }

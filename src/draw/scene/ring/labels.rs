@@ -109,8 +109,10 @@ impl Layout<'_> {
                 size,
             }
         };
-        let mut places =
-            [3.0, 6.0, 10.0].map(outward).into_iter().chain([-1.0, 1.0].map(stacked).into_iter().filter(|_| is_named));
+        let mut places = [3.0, 6.0, 10.0]
+            .map(outward)
+            .into_iter()
+            .chain([way.y.signum(), -way.y.signum()].map(stacked).into_iter().filter(|_| is_named));
         let Some(rect) = places.find(|rect| size.x > 0.0 && self.is_free(*rect)) else { return };
         self.taken.push(rect.grown(1.0));
         self.scene.shapes.push(Shape::filled(rect, 4.0, Colour::Surface));
