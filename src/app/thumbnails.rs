@@ -1,5 +1,5 @@
 //! Thumbnails of scenarios and lessons: the picture that each opens on, at a telling moment and scaled down. They are drawn
-//! when they become visible, one per frame.
+//! when they become visible, one in every other frame.
 
 use super::browser;
 use super::run_picture::{Frame, RunPicture};
@@ -31,6 +31,10 @@ pub(crate) fn frame(palette: &Palette, lang: Language) {
     let Ok(blank) = browser::document().query_selector_all(BLANK) else { return };
     let canvases = (0..blank.length()).filter_map(|at| blank.item(at)?.dyn_into::<HtmlCanvasElement>().ok());
     let Some(canvas) = canvases.into_iter().find(browser::is_in_sight) else { return };
+    // A frame without work comes first, so that the dialog and what is typed appear at once.
+    if canvas.toggle_attribute("data-next") == Ok(true) {
+        return;
+    }
     let _ = canvas.set_attribute("data-drawn", "");
     let name = canvas.get_attribute("data-thumbnail").unwrap_or_default();
     match name.strip_prefix("lesson/").map(str::to_owned) {
@@ -62,10 +66,10 @@ fn of_scenario(name: &str) -> Option<Subject> {
     Some((run, RunPicture::new(kind, Direction::default())))
 }
 
-/// A lesson is shown at the first step that marks something as wrong, or else after two thirds of its steps.
+/// A lesson is shown at its middle step: its subject is there by then, and its outcome is not yet.
 fn of_lesson(text: &str) -> Option<Subject> {
     let (read, aids) = lesson::read_with_aids(text).ok()?;
-    let shown = aids.iter().position(|aids| !aids.wrong.is_empty()).unwrap_or(aids.len() * 2 / 3);
+    let shown = aids.len() / 2;
     let mut run = lesson::begin(&read).ok()?;
     for (step, aids) in read.steps.iter().zip(&aids).take(shown) {
         lesson::play_with_aids(step, aids, &mut run, read.scenario.until).ok()?;

@@ -15,7 +15,8 @@ use netsplit_study::internal::Document;
 use netsplit_study::lesson::NAMES;
 use std::cell::OnceCell;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
 use yew::prelude::*;
 
 /// A lesson that comes with Netsplit.
@@ -102,9 +103,14 @@ fn note(of: &Lesson<Written>, all: &[Listed], taken: bool, language: Language) -
 }
 
 async fn load() -> Vec<Listed> {
+    // A promise starts at once, so all files load together.
+    let start =
+        |name: &'static str| future_to_promise(async move { Ok(JsValue::from(browser::fetch_lesson(name).await)) });
+    let loading: Vec<_> = NAMES.iter().copied().map(|name| (name, start(name))).collect();
     let mut shelf = Vec::new();
-    for name in NAMES {
-        let read = browser::fetch_lesson(name).await.and_then(|text| file::lesson(&text).ok());
+    for (name, file) in loading {
+        let text = JsFuture::from(file).await.ok().and_then(|text| text.as_string());
+        let read = text.and_then(|text| file::lesson(&text).ok());
         shelf.extend(read.map(|lesson| Listed { name, lesson, document: OnceCell::new() }));
     }
     shelf

@@ -215,11 +215,11 @@ fn stale_reads(history: &[OpNow]) -> usize {
     history.iter().filter(|op| is_stale(op, &writes)).count()
 }
 
-/// The clients whose latest answer is a stale read.
+/// The clients whose latest request is a stale read.
 pub(super) fn stale_readers(history: &[OpNow]) -> Vec<NodeId> {
     let writes: Vec<Write> = history.iter().filter_map(write).collect();
     let mut latest: Vec<&OpNow> = Vec::new();
-    for op in history.iter().rev().filter(|op| op.answer.is_some()) {
+    for op in history.iter().rev() {
         if latest.iter().all(|later| later.node != op.node) {
             latest.push(op);
         }
