@@ -2,11 +2,13 @@
 
 use super::geometry::{Rect, point};
 use super::metrics::Font;
+use super::scene::Scene;
 use super::surface::Align;
 use super::{Palette, Surface, signs};
 
-/// A red outline round a node's box, and on its lower edge a tag with a cross and a word.
-pub(super) fn paint(surface: &Surface, palette: &Palette, node: Rect, word: &str) {
+/// A red outline round a node's box, and on its lower edge a tag with a cross and a word. In a scene, the tag takes a free
+/// place beside the node if there is one.
+pub(super) fn paint(surface: &Surface, palette: &Palette, node: Rect, word: &str, scene: Option<&Scene>) {
     surface.round_rect(node.grown(2.0), 9.0);
     surface.stroke(&palette.danger, 2.5);
     let size = point(Font::SmallStrong.width(word) + 29.0, 18.0);
@@ -15,6 +17,11 @@ pub(super) fn paint(surface: &Surface, palette: &Palette, node: Rect, word: &str
         middle: point((corner.x - size.x / 2.0 - 6.0).max(node.middle.x).max(size.x / 2.0), corner.y + 7.0),
         size,
     };
+    let apart = point((size.x - node.size.x) / 2.0, (node.size.y + size.y) / 2.0 + 2.0);
+    let places = [(0.0, -1.0), (1.0, -1.0), (-1.0, -1.0), (0.0, 1.0), (1.0, 1.0), (-1.0, 1.0)];
+    let places = places.map(|(x, y)| Rect { middle: node.middle.plus(point(x * apart.x, y * apart.y)), size });
+    let is_free = |it: &Rect| it.corner().x.min(it.corner().y) >= 0.0 && scene.is_some_and(|scene| scene.is_free(*it));
+    let tag = places.into_iter().find(is_free).unwrap_or(tag);
     surface.round_rect(tag, 9.0);
     surface.fill(&palette.danger);
     let left = tag.at(0.0, 0.5);

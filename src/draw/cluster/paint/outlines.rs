@@ -88,7 +88,9 @@ impl Painter<'_> {
     /// Marks the nodes that a lesson says are wrong.
     pub(super) fn wrong_nodes(&self) {
         for (node, word) in &self.glance.now.wrong {
-            self.view.rect(*node).into_iter().for_each(|rect| wrong::paint(self.surface, self.palette, rect, word));
+            if let Some(rect) = self.view.rect(*node) {
+                wrong::paint(self.surface, self.palette, rect, word, self.view.scene.as_ref());
+            }
         }
     }
 

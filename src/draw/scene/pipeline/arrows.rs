@@ -8,52 +8,88 @@ use netsplit_protocols::picture::{Arrow, Emphasis};
 
 /// The distance that an arrow keeps from its nodes, in pixels.
 const CLEAR: f64 = 4.0;
+/// So many points of an arrow are kept clear of the labels of others.
+const POINTS: u32 = 24;
+/// A shorter arrow has no label.
+const SHORTEST: f64 = 56.0;
+
+/// An arrow that is laid out: a quadratic Bézier curve.
+struct Path<'a> {
+    arrow: &'a Arrow,
+    start: Point,
+    control: Point,
+    end: Point,
+    pen: Pen,
+    is_severed: bool,
+}
 
 /// Call it last: the arrows go behind all other shapes, and their labels where room is left.
 pub(super) fn lay_out(arrows: &[Arrow], setting: &Setting, scene: &mut Scene) {
-    let (mut lines, mut named) = (Vec::new(), Vec::new());
-    let is_severed = |arrow: &&Arrow| setting.past.severed.contains(&(arrow.from, arrow.to));
-    // Severed arrows come first, so that no label hides a cross.
-    let ordered = arrows.iter().filter(is_severed).chain(arrows.iter().filter(|arrow| !is_severed(arrow)));
-    let mut crosses: Vec<Point> = Vec::new();
-    for arrow in ordered.filter(|arrow| arrow.from != arrow.to) {
-        let Some((from, to)) = scene.link_end(arrow.from).zip(scene.link_end(arrow.to)) else { continue };
+    let paths: Vec<Path> = arrows.iter().filter_map(|arrow| Path::of(arrow, setting, scene)).collect();
+    let mut named: Vec<&str> = Vec::new();
+    for path in paths.iter().filter(|path| !path.is_severed) {
+        // Plain arrows with the same label share it.
+        let text = setting.lang.either(&path.arrow.label);
+        let is_spare = path.arrow.emphasis == Emphasis::Plain && (named.contains(&text) || path.pen.is_dashed);
+        if text.is_empty() || is_spare {
+            continue;
+        }
+        if let Some((ground, label)) = path.label(text, &paths, scene) {
+            scene.shapes.extend([Shape::filled(ground, 4.0, Colour::Surface), label]);
+            named.push(text);
+        }
+    }
+    let curves = paths.iter().map(|&Path { start, control, end, pen, .. }| Shape::Curve {
+        start,
+        control,
+        end,
+        pen,
+        is_arrow: true,
+    });
+    let crosses = paths.iter().filter(|path| path.is_severed).flat_map(|path| cross(path.at(0.5)));
+    let mut shapes: Vec<Shape> = curves.chain(crosses).collect();
+    shapes.append(&mut scene.shapes);
+    scene.shapes = shapes;
+}
+
+impl<'a> Path<'a> {
+    fn of(arrow: &'a Arrow, setting: &Setting, scene: &Scene) -> Option<Path<'a>> {
+        let (from, to) = scene.link_end(arrow.from).zip(scene.link_end(arrow.to)).filter(|_| arrow.from != arrow.to)?;
         let right = to.middle.minus(from.middle).unit().right();
         let control = from.middle.toward(to.middle, 0.5).plus(right.times(scene.bend(arrow.from, arrow.to)));
         let (start, end) = (from.grown(CLEAR).edge_toward(control), to.grown(CLEAR).edge_toward(control));
-        let at = |share: f64| start.toward(control, share).toward(control.toward(end, share), share);
-        let is_severed = is_severed(&arrow);
+        let is_severed = setting.past.severed.contains(&(arrow.from, arrow.to));
         let pen = match arrow.emphasis {
             Emphasis::Alarm => Pen::dashed(Colour::Danger, 1.5),
             Emphasis::Warning => Pen::dashed(Colour::Warning, 1.5),
             _ if is_severed || setting.is_down(arrow.to) => Pen::dashed(Colour::StrongLine, 1.25),
             _ => Pen::solid(Colour::StrongLine, 1.75),
         };
-        lines.push(Shape::Curve { start, control, end, pen, is_arrow: true });
-        if is_severed {
-            crosses.push(at(0.5));
-            continue;
-        }
-        // Plain arrows with the same label share it.
-        let text = setting.lang.either(&arrow.label);
-        if text.is_empty()
-            || (arrow.emphasis == Emphasis::Plain && (named.contains(&text) || setting.is_down(arrow.to)))
-        {
-            continue;
-        }
-        let colour = if arrow.emphasis == Emphasis::Plain { Colour::Muted } else { pen.colour };
-        let label = |share| Shape::text(text.to_owned(), at(share), Align::Middle, Font::Small, colour);
-        let is_free = |rect: &Rect| scene.is_free(*rect) && !crosses.iter().any(|at| rect.grown(6.0).contains(*at));
-        let free = |label: Shape| Some((label.label_rect().map(|it| it.grown(2.0)).filter(is_free)?, label));
-        let is_long = start.distance(end) >= 56.0 && Font::Small.width(text) <= (end.x - start.x).abs().max(64.0);
-        if let Some((ground, label)) = [0.5, 0.7, 0.3].map(label).into_iter().find_map(free).filter(|_| is_long) {
-            scene.shapes.extend([Shape::filled(ground, 4.0, Colour::Surface), label]);
-            named.push(text);
-        }
+        Some(Path { arrow, start, control, end, pen, is_severed })
     }
-    lines.extend(crosses.into_iter().flat_map(cross));
-    lines.append(&mut scene.shapes);
-    scene.shapes = lines;
+
+    fn at(&self, share: f64) -> Point {
+        self.start.toward(self.control, share).toward(self.control.toward(self.end, share), share)
+    }
+
+    /// Its label and the ground behind that, if there is room. A plain one lies on no other arrow, so it is clear whose it is.
+    fn label(&self, text: &str, all: &[Path], scene: &Scene) -> Option<(Rect, Shape)> {
+        let way = self.end.minus(self.start);
+        if way.length() < SHORTEST || Font::Small.width(text) > way.x.abs().max(SHORTEST + 8.0) {
+            return None;
+        }
+        let is_plain = self.arrow.emphasis == Emphasis::Plain;
+        let is_crossed = |rect: Rect| {
+            let mut others = all.iter().filter(|other| (other.start, other.end) != (self.start, self.end));
+            others.any(|other| (0..=POINTS).any(|nth| rect.contains(other.at(f64::from(nth) / f64::from(POINTS)))))
+        };
+        [0.5, 0.7, 0.3].into_iter().find_map(|share| {
+            let colour = if is_plain { Colour::Muted } else { self.pen.colour };
+            let label = Shape::text(text.to_owned(), self.at(share), Align::Middle, Font::Small, colour);
+            let ground = label.label_rect()?.grown(2.0);
+            (scene.is_free(ground) && !(is_plain && is_crossed(ground))).then_some((ground, label))
+        })
+    }
 }
 
 fn cross(at: Point) -> [Shape; 2] {

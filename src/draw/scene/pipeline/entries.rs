@@ -141,7 +141,7 @@ impl Layout<'_> {
         // The name stands on the side of what it names, if there is room.
         let name = Font::SmallStrong.shortened(self.setting.lang.either(name), first.size.x);
         let width = Font::SmallStrong.width(&name);
-        let fits_left = x - 6.0 - width >= first.corner().x - 6.0 * GAP;
+        let fits_left = x - 6.0 - width >= GAP;
         let at = point(if fits_left { x - 6.0 - width } else { (x + 6.0).min(first.at(1.0, 0.0).x - width) }, top);
         let label = Shape::text(name, at, Align::Start, Font::SmallStrong, Colour::Ok);
         if label.label_rect().is_some_and(|rect| self.scene.is_free(rect)) {

@@ -21,7 +21,7 @@ const GAP: f64 = 8.0;
 /// The distance from one line of labels to the next.
 const LINE: f64 = HEIGHT + 2.0;
 /// The height of a node's row where there is room.
-const ROW: f64 = 112.0;
+const ROW: f64 = 144.0;
 /// The height of the strip for the name of the watermark, or the legend of the queues.
 const HEAD: f64 = 18.0;
 
@@ -65,8 +65,9 @@ fn between(rect: Rect, left: f64, right: f64) -> Rect {
     Rect::from_corner(point(left, rect.corner().y), point((right - left).max(0.0), rect.size.y))
 }
 
-/// So many rows, in the middle of `room`.
-fn rows(count: usize, room: Rect, most: f64) -> impl Iterator<Item = Rect> {
+/// So many rows, in the middle of `room`. Two stand further apart, and leave room for the messages between them.
+fn rows(count: usize, room: Rect) -> impl Iterator<Item = Rect> {
+    let most = if count == 2 { 1.3 * ROW } else { ROW };
     let height = (room.size.y / count as f64).min(most);
     (0..count).map(move |nth| Rect {
         middle: room.middle.plus(point(0.0, height * (nth as f64 - (count - 1) as f64 / 2.0))),
@@ -90,7 +91,7 @@ impl<'a> Layout<'a> {
             (_, true) if has_queues => 0.45,
             _ if has_queues => 0.54,
             (_, true) => 0.56,
-            _ => 0.45,
+            _ => 0.41,
         };
         let (left, right) = (room.corner().x, room.at(1.0, 0.0).x);
         let start = left + share * room.size.x;
@@ -107,7 +108,7 @@ impl<'a> Layout<'a> {
             }
         }
         let rows: Vec<(NodeId, Rect)> =
-            last.iter().copied().zip(rows(last.len(), between(room, start, right), 1.3 * ROW)).collect();
+            last.iter().copied().zip(rows(last.len(), between(room, start, right))).collect();
         if has_queues {
             self.queues(&rows, room);
         } else {
@@ -119,7 +120,7 @@ impl<'a> Layout<'a> {
     /// The labels stand left of their nodes if `is_beside`, and otherwise below them.
     fn earlier_stage(&mut self, nodes: &[NodeId], column: Rect, is_beside: bool) {
         let seat = self.widest(nodes).min(column.size.x);
-        for (node, row) in nodes.iter().zip(rows(nodes.len(), column, ROW + LINE)) {
+        for (node, row) in nodes.iter().zip(rows(nodes.len(), column)) {
             if is_beside {
                 self.seat(*node, row.at(1.0, 0.5).minus(point(seat / 2.0, 0.0)), row);
                 let lines = self.lines(*node, row.size.x - seat - GAP, row.size.y);
