@@ -1,0 +1,88 @@
+// The ruler, the ring, the pipeline and the grid: a run opens on its picture, and all that cards allow works there.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { violations } from "./axe.mjs";
+import { becomes, changed, copyLink, lab, picture, play, repainted, settled, started, stop } from "./lab.mjs";
+
+const { open } = lab();
+
+const SCENARIOS = { ruler: "lock/calm", ring: "chord/fingers", pipeline: "chain-replication/calm", grid: "membership/calm" };
+const PHONE = { width: 390, height: 844 };
+
+const chosen = (page) => page.locator('[data-picture][aria-pressed="true"]').getAttribute("data-picture");
+const twin = (page) => page.locator("[data-picture-text] li").allTextContents();
+
+/** Clicks on things in the picture until a menu offers this action, and resolves with its entry. */
+async function offered(page, action) {
+  await settled(page);
+  const places = await page.locator("#cluster").evaluate((canvas) => {
+    const [{ left, top, right, bottom }, found] = [canvas.getBoundingClientRect(), []];
+    for (let y = top + 6; y < bottom; y += 18) {
+      for (let x = left + 6; x < right; x += 18) {
+        canvas.dispatchEvent(new PointerEvent("pointermove", { clientX: x, clientY: y, bubbles: true }));
+        if (canvas.classList.contains("pointing")) found.push([x, y]);
+      }
+    }
+    return found;
+  });
+  for (const [x, y] of places) {
+    await page.mouse.click(x, y);
+    await settled(page);
+    const entry = page.getByRole("menuitem", { name: action, exact: true });
+    if (await entry.count()) return entry;
+    await page.keyboard.press("Escape");
+  }
+  return assert.fail(`nothing in the picture offers ${action}`);
+}
+
+for (const [kind, scenario] of Object.entries(SCENARIOS)) {
+  test(`${scenario} opens on its ${kind}, where a node can be crashed, and the cards are one click away`, async () => {
+    const { page, errors } = await open(`#${scenario}`, { permissions: ["clipboard-read", "clipboard-write"] });
+    await play(page, 60);
+    assert.equal(await chosen(page), kind);
+    await becomes(() => twin(page), (lines) => lines.length > 1);
+    assert.deepEqual(await violations(page), []);
+
+    const canvas = page.locator("#cluster");
+    const crash = await offered(page, "Crash");
+    const before = await picture(page, canvas);
+    await changed(page, () => crash.click());
+    await stop(page);
+    const crashed = await repainted(page, canvas, before);
+
+    await page.locator('[data-picture="cards"]').click();
+    await repainted(page, canvas, crashed);
+    await becomes(() => twin(page), []);
+    const link = await copyLink(page);
+    await page.goto("about:blank");
+    await page.goto(link);
+    await started(page);
+    await becomes(() => chosen(page), "cards");
+    await page.keyboard.press("\\");
+    await becomes(() => chosen(page), kind);
+    assert.deepEqual(errors, []);
+  });
+}
+
+test("an embedded run and a telephone show the same picture, in Chinese too", async () => {
+  for (const [fragment, options] of [["?embed#chord/fingers", {}], ["#spanner/calm", { viewport: PHONE, colorScheme: "dark" }]]) {
+    const { page, errors } = await open(fragment, { locale: "zh-CN", ...options });
+    await becomes(async () => (await twin(page))[0] ?? "", /\p{Script=Han}/u);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+    assert.deepEqual(errors, []);
+  }
+});
+
+test("the large picture is saved as it is shown", async () => {
+  const { page, errors } = await open("#membership/calm");
+  await stop(page);
+  await page.keyboard.press("s");
+  const [download] = await Promise.all([page.waitForEvent("download"), page.locator('[data-save="picture"]').click()]);
+  const png = await readFile(await download.path());
+  const size = await page.locator("#cluster").evaluate((canvas) => [canvas.width, canvas.height]);
+  assert.deepEqual([png.toString("latin1", 1, 4), png.readUInt32BE(16), png.readUInt32BE(20)], ["PNG", ...size]);
+  assert.ok(png.length > 10_000, "it is not blank");
+  assert.deepEqual(errors, []);
+});
