@@ -41,3 +41,6 @@ mod tests {
         assert_eq!(Language::of_tag("fr"), None);
     }
 }
+
+/// Each language has its own name, so that a reader finds it on a page in the other.
+pub(crate) const LANGUAGES: Words = Words { en: "English / 中文", zh: "中文 / English" };

@@ -255,7 +255,7 @@ test("the first screen tells of an election and a write without terms", async ()
   await page.locator(".board.space-time").waitFor();
   await stepUntil(told, /asks the others for votes/);
   await stepUntil(told, /it is the leader/);
-  await becomes(written, /^on its disk$/m);
+  await becomes(written, /^\(its disk\)$/m);
   assert.doesNotMatch(await written(), /term|\bk\d/);
   await page.getByRole("button", { name: "Show everything" }).click();
   await becomes(written, /^term \d$/m);

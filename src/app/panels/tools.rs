@@ -22,7 +22,6 @@ const THIS_RUN: Words = words("Run", "运行");
 const THIS_PAGE: Words = words("Page", "页面");
 const PANELS: Words = words("Panels", "面板");
 /// Whoever looks for their language may not read this one.
-const LANGUAGES: Words = words("English / 中文", "中文 / English");
 
 /// A command, its icon, and its `data-action`.
 pub(super) type Tool = (Command, Icon, &'static str);
@@ -158,7 +157,7 @@ fn item(app: &App, (command, which, action): Tool, set_open: &Callback<bool>) ->
         (Command::Theme, Theme::System) => (Icon::System, word::THEME_SYSTEM),
         (Command::Theme, Theme::Light) => (Icon::Sun, word::THEME_LIGHT),
         (Command::Theme, Theme::Dark) => (Icon::Moon, word::THEME_DARK),
-        (Command::Language, _) => (which, LANGUAGES),
+        (Command::Language, _) => (which, crate::locale::LANGUAGES),
         _ => (which, command.word()),
     };
     let onclick = {

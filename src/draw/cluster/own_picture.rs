@@ -24,7 +24,6 @@ impl ClusterView {
         let setting = Setting {
             names: glance.names(),
             hidden: self.direction.hidden(),
-            symbols: &self.symbols,
             nodes: glance.now.nodes(),
             summaries: (0..self.nodes.len()).map(summary).collect(),
             selected: self.subject,

@@ -8,7 +8,6 @@ use crate::draw::phrase::{Phrase, Typesetter};
 use netsplit_scenario::NodeNow;
 use netsplit_sim::card::{Item, Row};
 use netsplit_sim::{Condition, NodeId};
-use netsplit_study::picture::internal::Symbol;
 
 /// The height of a node with its symbol, and its least width, in pixels.
 pub const SEAT: f64 = 44.0;
@@ -18,7 +17,6 @@ pub(crate) struct Setting<'a> {
     pub names: &'a [String],
     /// The nodes that a lesson leaves out. It is not by node.
     pub hidden: &'a [NodeId],
-    pub symbols: &'a [Symbol],
     pub nodes: &'a [NodeNow],
     /// The row that says most about each node: for a client, its request or the answer.
     pub summaries: Vec<Option<&'a Row>>,
@@ -41,9 +39,6 @@ impl Setting<'_> {
     }
     pub fn name(&self, node: NodeId) -> &str {
         self.names.get(node.index()).map_or("?", String::as_str)
-    }
-    pub fn symbol(&self, node: NodeId) -> Symbol {
-        self.symbols.get(node.index()).copied().unwrap_or_default()
     }
     pub fn is_down(&self, node: NodeId) -> bool {
         self.nodes.get(node.index()).is_some_and(|now| now.condition == Condition::Down && now.latest.is_some())

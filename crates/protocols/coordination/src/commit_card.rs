@@ -9,7 +9,7 @@ const DECISION: Words = words("decision", "决定");
 
 /// The number of a transaction.
 pub fn name(txn: Txn) -> Item {
-    Item::note(told!("transaction {}", "事务 {}", txn.0))
+    Item::note(told!("(txn {})", "（事务 {}）", txn.0))
 }
 
 fn outcome(outcome: Outcome) -> Item {

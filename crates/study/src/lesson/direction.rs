@@ -93,7 +93,10 @@ impl Direction {
     }
     /// Takes the figures out of a row or a message, unless they are shown.
     pub fn trim(&self, items: &mut Vec<Item>) {
-        let is_figure = |item: &Item| item.parts().iter().all(|part| matches!(part, Item::Text(_) | Item::Note(_)));
+        let is_figure = |item: &Item| match item.parts() {
+            [Item::Vector(_), ..] => true,
+            parts => parts.iter().all(|part| matches!(part, Item::Text(_) | Item::Note(_))),
+        };
         items.retain(|item| self.shows_figures() || !is_figure(item));
     }
 

@@ -49,8 +49,8 @@ pub fn symbols(session: &dyn Session) -> Vec<Symbol> {
     };
     let by_part = session.about().parts.iter().enumerate().map(|(number, part)| match part.name {
         "client" => Symbol::Person,
-        // What a leader proposes looks like a log, but others store it.
-        "leader" => Symbol::Plain,
+        // Their lists look like logs, but the data is stored by others.
+        "leader" | "master" | "controller" => Symbol::Plain,
         _ if keeps_data(number) => Symbol::Store,
         _ => Symbol::Plain,
     });

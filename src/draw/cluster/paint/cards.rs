@@ -164,11 +164,15 @@ impl Painter<'_> {
         let (whole, left) = (timer.due.since(timer.armed).0.max(1), timer.due.since(self.glance.now.cursor().time));
         let (palette, start) = (self.palette, head.at(0.0, 1.0).plus(point(1.0, -2.0)));
         let bar = Rect::from_corner(start, point((head.size.x - 2.0) * (left.0 as f64 / whole as f64).min(1.0), 2.5));
+        if !has_clock {
+            // A short bar says little without its whole length.
+            self.surface.round_rect(Rect::from_corner(start, point(head.size.x - 2.0, 4.0)), 2.0);
+            self.surface.fill(&palette.line);
+            self.surface.round_rect(Rect::from_corner(start, point(bar.size.x, 4.0)), 2.0);
+            return self.surface.fill(&palette.muted);
+        }
         self.surface.round_rect(bar, 1.0);
         self.surface.fill(&palette.line_strong);
-        if !has_clock {
-            return;
-        }
         let at = point(bar.at(1.0, 0.0).x.max(start.x + CLOCK).min(head.at(1.0, 0.0).x - CLOCK - 1.0), start.y + 1.0);
         self.surface.disc(at.x, at.y, CLOCK);
         self.surface.fill(&palette.raised);

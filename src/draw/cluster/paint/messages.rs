@@ -17,7 +17,8 @@ const WITH_LINKS: usize = 60;
 impl Painter<'_> {
     pub(super) fn messages(&self) {
         let (spots, size) = (&self.view.mail.spots, self.marker_size());
-        if self.view.scene.is_none() && spots.len() <= WITH_LINKS {
+        // A marker without its way looks like a speck.
+        if spots.len() <= WITH_LINKS {
             self.surface.context().begin_path();
             spots.iter().filter_map(|spot| self.way(spot)).for_each(|lane| self.add_lane(lane));
             self.surface.opacity(0.35);

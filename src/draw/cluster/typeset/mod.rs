@@ -234,8 +234,8 @@ impl Fitter<'_> {
         let say = |forms: &[Words]| forms.iter().map(|form| lang.of(*form).to_owned()).collect();
         match (self.data.answered, &self.now.face) {
             (_, None) if self.now.latest.is_none() || self.data.is_client => Vec::new(),
-            (_, None) if self.data.rows.iter().all(ShownRow::is_empty) => say(&[words("keeps nothing", "无持久数据")]),
-            (_, None) => say(&[words("on its disk", "磁盘上"), words("disk", "磁盘")]),
+            (_, None) if self.data.rows.iter().all(ShownRow::is_empty) => say(&[words("(empty disk)", "（磁盘为空）")]),
+            (_, None) => say(&[words("(its disk)", "（磁盘内容）"), words("(disk)", "（磁盘）")]),
             // An old answer must not look like a fresh one.
             (Some((latency, age)), _) if age > latency => {
                 vec![lang.pick(told!("{} ago", "{}前", span_text(age)))]

@@ -71,7 +71,7 @@ pub(super) fn acceptor(settings: &Settings, vows: &Vows) -> Card {
 }
 
 fn accepted_in(it: &Command, ballot: Ballot) -> Value {
-    command(it, false).detailed(told!("in {ballot}", "于 {ballot}"))
+    command(it, false).detailed(told!("ballot {ballot}", "轮次 {ballot}"))
 }
 
 fn ballot(ballot: Ballot) -> Item {

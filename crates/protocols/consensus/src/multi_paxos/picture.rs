@@ -67,8 +67,8 @@ mod tests {
             lab.run(100).crash(n(3)).picture(),
             [
                 "Slot 1 is chosen: 2 of 3 acceptors agree",
-                "n3 has accepted for slot 1: x=1 in 1.1",
-                "n4 has accepted for slot 1: x=1 in 1.1",
+                "n3 has accepted for slot 1: x=1 ballot 1.1",
+                "n4 has accepted for slot 1: x=1 ballot 1.1",
                 "n5 has accepted for slot 1: –"
             ]
         );

@@ -59,8 +59,8 @@ fn caption(world: &World<Membership>) -> Bilingual {
             false if failed < all => (
                 1,
                 told!(
-                    "{name} has crashed, and {failed} of {all} know it",
-                    "{name} 已崩溃，{all} 个成员中有 {failed} 个知道"
+                    "{name} has crashed: {suspect} of {all} suspect it, and {failed} are sure",
+                    "{name} 已崩溃：{all} 个成员中 {suspect} 个怀疑，{failed} 个确定"
                 ),
             ),
             false if all > 0 => {
@@ -87,7 +87,7 @@ mod tests {
         assert_eq!(
             lab.run(100).crash(n(3)).picture(),
             [
-                "n3 has crashed, and 0 of 2 know it",
+                "n3 has crashed: 0 of 2 suspect it, and 0 are sure",
                 "n1 thinks of n2: active; n3: active",
                 "n2 thinks of n1: active; n3: active"
             ]
