@@ -30,6 +30,11 @@ pub static SYSTEM: System = System {
         words("lease", "租约"),
         words("commit", "提交号"),
         words("count", "次数"),
+        words("applied", "已应用"),
+        words("commits", "提交数"),
+        words("current", "当前"),
+        words("issued", "已发放"),
+        words("log", "日志"),
     ],
     scenarios: &[
         scenario!("calm"),

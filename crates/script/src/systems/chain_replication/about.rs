@@ -37,6 +37,8 @@ pub static SYSTEM: System = System {
         words("has_history", "已有历史"),
         words("sent", "发送时间"),
         words("v", "视图"),
+        words("ready", "就绪"),
+        words("serial", "序号"),
     ],
     scenarios: &[
         scenario!("calm"),

@@ -39,6 +39,9 @@ pub static SYSTEM: System = System {
         words("node", "节点"),
         words("offset", "偏移"),
         words("v", "版本"),
+        words("proposed", "已提议"),
+        words("serial", "序号"),
+        words("version", "版本"),
     ],
     scenarios: &[
         scenario!("calm"),

@@ -27,6 +27,9 @@ pub static SYSTEM: System = System {
         words("rest", "停留"),
         words("count", "次数"),
         words("time", "时间戳"),
+        words("highest", "最高"),
+        words("seen", "已看到"),
+        words("unconfirmed", "未确认"),
     ],
     scenarios: &[
         scenario!("ricart-agrawala"),

@@ -37,6 +37,9 @@ pub static SYSTEM: System = System {
         words("line", "时间线"),
         words("node", "节点"),
         words("seen", "已看到"),
+        words("applied", "已应用"),
+        words("serial", "序号"),
+        words("timeline", "时间线"),
     ],
     scenarios: &[
         scenario!("calm"),

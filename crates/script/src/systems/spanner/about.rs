@@ -34,6 +34,10 @@ pub static SYSTEM: System = System {
         words("target", "转入"),
         words("time", "时间戳"),
         words("version", "版本"),
+        words("attempts", "尝试次数"),
+        words("ended", "已结束"),
+        words("highest", "最高"),
+        words("lock", "锁"),
     ],
     scenarios: &[
         scenario!("calm"),
