@@ -1,4 +1,4 @@
-// How long frames are in Chromium: while a thousand nodes play at normal speed, and during searches.
+// How long frames are in Chromium: in each picture, while a thousand nodes play at normal speed, and during searches.
 //
 //     trunk build --release && node tests/bench/frames.mjs [CASE...]
 
@@ -64,7 +64,15 @@ async function search(page, button) {
   await page.getByRole("button", { name: button }).click();
 }
 
+/** Opens a scenario of the gallery, which then plays. */
+const runNamed = (name) => (page) => page.evaluate((hash) => location.assign(hash), `#${name}`);
+
 const CASES = {
+  ruler: runNamed("failure-detector/jitter-phi"),
+  ring: runNamed("chord/calm"),
+  pipeline: runNamed("load-balancer/metastable"),
+  grid: runNamed("region-kv/split"),
+  diagram: runNamed("vector-clock/calm"),
   gossip: (page) => runFile(page, RUNS.gossip),
   membership: (page) => runFile(page, RUNS.membership),
   hunt: (page) => search(page, "Search other runs"),
