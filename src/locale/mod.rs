@@ -30,6 +30,9 @@ impl Language {
     }
 }
 
+/// Each language has its own name, so that a reader finds it on a page in the other.
+pub(crate) const LANGUAGES: Words = Words { en: "English / 中文", zh: "中文 / English" };
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -41,6 +44,3 @@ mod tests {
         assert_eq!(Language::of_tag("fr"), None);
     }
 }
-
-/// Each language has its own name, so that a reader finds it on a page in the other.
-pub(crate) const LANGUAGES: Words = Words { en: "English / 中文", zh: "中文 / English" };

@@ -21,7 +21,6 @@ const TOOLS: Words = words("Tools", "工具");
 const THIS_RUN: Words = words("Run", "运行");
 const THIS_PAGE: Words = words("Page", "页面");
 const PANELS: Words = words("Panels", "面板");
-/// Whoever looks for their language may not read this one.
 
 /// A command, its icon, and its `data-action`.
 pub(super) type Tool = (Command, Icon, &'static str);
