@@ -56,8 +56,8 @@ for (const [kind, scenario] of Object.entries(SCENARIOS)) {
     await repainted(page, canvas, crashed);
     await becomes(() => twin(page), []);
     const link = await copyLink(page);
-    await page.goto("about:blank");
     await page.goto(link);
+    await page.reload();
     await started(page);
     await becomes(() => chosen(page), "cards");
     await page.keyboard.press("\\");

@@ -29,7 +29,8 @@ async function tooSmall(page, least) {
   const size = await page.evaluate(async () => {
     await new Promise((done) => requestAnimationFrame(done));
     const larger = document.querySelector("#timeline").getContext("2d").getTransform().a / devicePixelRatio;
-    const { clientWidth, clientHeight } = document.querySelector("#cluster");
+    // A step of a lesson may show the diagram or the table in the cluster's place.
+    const { clientWidth, clientHeight } = [...document.querySelectorAll(".middle canvas, .middle .replicas")].find((it) => it.checkVisibility());
     return [clientWidth, clientHeight].map((length) => Math.round(length / larger));
   });
   return size.some((length, at) => length < least[at]) ? [size.join(" x ")] : [];

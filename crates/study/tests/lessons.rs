@@ -100,6 +100,7 @@ fn values(text: &str) -> Vec<Value> {
 /// The last step is left out: it suggests values to try.
 #[test]
 fn every_value_that_a_step_names_is_in_its_picture() {
+    let mut missing = Vec::new();
     for (name, lesson, aids) in lessons() {
         let mut session = lesson::begin(&lesson).expect("it can be played");
         for (number, (step, aids)) in (1..).zip(lesson.steps[..lesson.steps.len() - 1].iter().zip(&aids)) {
@@ -110,10 +111,11 @@ fn every_value_that_a_step_names_is_in_its_picture() {
             let texts = aids.caption.iter().chain([&step.text]);
             for value in texts.flat_map(|text| [&text.en, &text.zh]).flat_map(|text| values(text)) {
                 let is_shown = words.iter().any(|word| word.trim_end_matches('?') == value.to_string());
-                assert!(is_shown, "{name}, step {number}: {value} is not among {words:?}");
+                missing.extend((!is_shown).then(|| format!("{name}, step {number}: {value} is not among {words:?}")));
             }
         }
     }
+    assert!(missing.is_empty(), "{}", missing.join("\n"));
 }
 
 #[test]

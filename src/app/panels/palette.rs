@@ -44,11 +44,12 @@ struct Entry {
 type Indexed = (Entry, String);
 
 /// A part of an English label in lower case, and what else people type for it.
-const SYNONYMS: [(&str, Words); 9] = [
+const SYNONYMS: [(&str, Words); 10] = [
     ("crash", words("kill stop fail", "宕机 故障 杀死")),
     ("restart", words("recover reboot", "恢复")),
     ("pause", words("freeze hang", "卡住 挂起")),
     ("cut ", words("partition isolate disconnect split sever", "切断 断开 断网 分区 脑裂")),
+    ("cut off", words("the network in two", "把网络一分为二")),
     ("heal", words("reconnect repair mend", "恢复 修复 重连")),
     ("lose the disk", words("wipe erase format amnesia", "清空 擦除 格式化")),
     ("lie:", words("byzantine malicious", "拜占庭 作恶")),

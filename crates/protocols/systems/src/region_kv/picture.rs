@@ -59,11 +59,11 @@ mod tests {
     use netsplit_lab::{Plan, n};
 
     #[test]
-    fn one_store_leads_the_first_region_and_all_have_its_data() {
+    fn one_store_leads_the_region_of_a_key_and_all_have_its_value() {
         let mut lab = Plan::<RegionKv>::of(&[3, 3, 1]).start();
         lab.run(1_000).ask(n(7), Op::Key(kv::Op::Put { key: "x".into(), value: "1".into() }));
         let rows = lab.run(1_000).picture();
         let count = |end: &str| rows.iter().filter(|row| row.ends_with(end)).count();
-        assert_eq!((count("all keys: leader x=1"), count("all keys: follower x=1")), (1, 2), "{rows:?}");
+        assert_eq!((count("[k6…): leader x=1"), count("[k6…): follower x=1")), (1, 2), "{rows:?}");
     }
 }
