@@ -369,6 +369,12 @@ pub struct HuntArgs {
     /// Add only these faults to a run: crash=2,lost is up to two crashes and any number of dropped messages
     #[arg(long, value_name = "KIND[=N],...")]
     pub only: Option<FaultBudget>,
+    /// Stop at the first find, once it is shrunk
+    #[arg(long)]
+    pub first: bool,
+    /// Save the first find as NAME.toml, or with its program as NAME.netsplit
+    #[arg(long, value_name = "FILE")]
+    pub save: Option<std::path::PathBuf>,
     /// Print a JSON object for each find, then one with the totals
     #[arg(long)]
     pub json: bool,
@@ -379,7 +385,7 @@ pub struct HuntArgs {
     #[arg(long, value_name = "N")]
     pub threads: Option<std::num::NonZeroUsize>,
     /// Add up what several shares wrote with --json, instead of searching
-    #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["run", "bug", "part", "threads"])]
+    #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["run", "bug", "part", "threads", "first", "save"])]
     pub merge: Vec<String>,
 }
 

@@ -6,7 +6,7 @@ use crate::input::{self, InputError};
 use crate::patience::{self, Patience};
 use crate::progress::{self, ShrinkingReport};
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, only, remark};
+use crate::{CommandError, ExitStatus, hunt_needs, hunt_save, only, remark};
 use netsplit_explore::hunt::{Catch, Covered, FaultBudget, Hunter, Shrinking, Small, Tally, Wanted};
 use netsplit_scenario::{Scenario, Unplayable, check::check};
 use netsplit_study::sweep::link_to;
@@ -38,6 +38,7 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
     check(&base).map_err(InputError::Unplayable)?;
     // A mistake in it is told before anything else happens.
     how.find.as_deref().map(|text| condition(text, &base)).transpose()?;
+    how.save.iter().try_for_each(|path| hunt_save::check(path, run, &base))?;
     let only = how.only.map(|asked| only::tolerated(asked, &base));
     let (started, patience) = (Instant::now(), patience::until_interrupted(how.duration()));
     let (tell, news) = channel();
@@ -53,12 +54,12 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
             // Two parts have no turn in common, even on machines with different numbers of threads.
             let share = (part - 1 + thread * of, of * threads);
             scope.spawn(move || {
-                let last = go_on(base, how.find.as_deref(), only, share, &patience, &tell);
+                let last = go_on(base, how, only, share, &patience, &tell);
                 let _nobody_hears = tell.send(last.unwrap_or_else(News::Refused));
             });
         }
         drop(tell);
-        hear(news, how.json, started, &mut summary, out).inspect_err(|_| patience.end())
+        hear(news, how, &base, (started, &patience), &mut summary, out).inspect_err(|_| patience.end())
     });
     match heard {
         // Whoever was reading has seen enough, and it was no good news.
@@ -79,13 +80,13 @@ fn condition(text: &str, base: &Scenario) -> Result<Wanted, CommandError> {
 /// One thread's part of a hunt. Returns its last news.
 fn go_on(
     base: Scenario,
-    wanted: Option<&str>,
+    how: &HuntArgs,
     only: Option<FaultBudget>,
     (part, of): (u64, u64),
     patience: &Patience,
     tell: &Sender<News>,
 ) -> Result<News, Unplayable> {
-    let query = wanted.and_then(|text| condition(text, &base).ok());
+    let query = how.find.as_deref().and_then(|text| condition(text, &base).ok());
     let hunter = Hunter::new(base, query, part, of)?;
     let mut hunter = match only {
         Some(budget) => hunter.with_only(budget),
@@ -109,6 +110,9 @@ fn go_on(
             !is_enough
         })?;
         tell(News::Caught((caught, small).into()));
+        if how.first {
+            break;
+        }
     }
     Ok(News::Over(hunter.done, hunter.covered()))
 }
@@ -117,16 +121,21 @@ fn go_on(
 /// that goes to standard error, so that programs read finds alone.
 fn hear(
     news: Receiver<News>,
-    json: bool,
-    started: Instant,
+    how: &HuntArgs,
+    base: &Scenario,
+    (started, patience): (Instant, &Patience),
     summary: &mut Summary,
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
     // Of each kind that was announced, the events of the shortest run that was printed.
     let mut shortest = BTreeMap::new();
     let mut report = ShrinkingReport::also_in_logs();
+    // What was printed first. Only a shorter run of the same replaces it in the saved file.
+    let mut first = None;
     for news in news {
         match news {
+            // Other threads were stopped in the middle of their shrinking.
+            News::First(..) | News::Shrinking(..) | News::Caught(_) if how.first && first.is_some() => {}
             News::First(what, run, events) if !shortest.contains_key(&what) => {
                 progress::clear();
                 remark(&format!(
@@ -145,12 +154,19 @@ fn hear(
                 let shortest = shortest.entry(what.clone()).or_insert(u32::MAX);
                 if let Some(small) = small.filter(|small| small.events < *shortest / 2) {
                     *shortest = small.events;
-                    let find = json!({
+                    let mut find = json!({
                         "find": what, "run": caught.number, "events": small.events, "seconds": seconds(started.elapsed()),
                         "link": small.link,
                     });
+                    hunt_needs::add_to(&mut find, &small.scenario, base);
                     progress::clear();
-                    tell(&find, json, out)?;
+                    tell(&find, how.json, out)?;
+                    if *first.get_or_insert_with(|| what.clone()) == what {
+                        how.save.iter().try_for_each(|path| hunt_save::write(path, &small))?;
+                    }
+                    if how.first {
+                        patience.end();
+                    }
                 }
             }
             News::Over(done, covered) => {

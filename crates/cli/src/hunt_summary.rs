@@ -1,9 +1,9 @@
 //! What a hunt prints: its finds, and its totals. `--merge` prints the same for several parts.
 
 use crate::args::Part;
-use crate::{ExitStatus, never_ran};
+use crate::{ExitStatus, hunt_needs, never_ran};
 use netsplit_explore::hunt::Covered;
-use netsplit_scenario::Scenario;
+use netsplit_scenario::{Scenario, check, gallery};
 use netsplit_text::line;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -17,6 +17,7 @@ pub fn tell(find: &Value, json: bool, out: &mut impl Write) -> std::io::Result<(
         let text = |key: &str| line(find[key].as_str().unwrap_or_default());
         let (run, events) = (&find["run"], &find["events"]);
         writeln!(out, "found: {} (run {run}, {events} events)\n  {}", text("find"), text("link"))?;
+        hunt_needs::in_words(find).iter().try_for_each(|needs| writeln!(out, "  {needs}"))?;
     }
     out.flush()
 }
@@ -60,6 +61,9 @@ impl Summary {
         if finds.is_empty() {
             self.scenario.iter().try_for_each(|scenario| never_ran::tell(scenario, covered, out))?;
         }
+        for (bug, name) in self.missed_bugs() {
+            writeln!(out, "a scenario shows the bug {bug}: netsplit run {name}")?;
+        }
         let walks = if *walks > 0 { format!("{walks} random orders of events, ") } else { String::new() };
         let each: Vec<String> = finds.iter().map(|(what, times)| format!("{what} in {times}")).collect();
         let found = if each.is_empty() { "nothing found".to_owned() } else { each.join(", ") };
@@ -70,6 +74,18 @@ impl Summary {
             first_without_verdict.iter().try_for_each(|reason| write!(out, ": {}", line(reason)))?;
         }
         writeln!(out)
+    }
+
+    /// If no broken promise was found: the known bugs that are switched on, each with a scenario of the gallery that shows it.
+    fn missed_bugs(&self) -> BTreeMap<&str, String> {
+        let searched = self.scenario.as_ref().filter(|_| self.finds.is_empty() && self.condition.is_none());
+        let bugs = searched.into_iter().flat_map(|scenario| scenario.bugs.iter().map(move |bug| (scenario, bug)));
+        let shown = bugs.filter_map(|(scenario, bug)| {
+            let showing = gallery::of(check::protocol(scenario).ok()?)
+                .filter(|entry| entry.scenario().is_ok_and(|it| it.bugs.contains(bug)));
+            Some((bug.as_str(), showing.min_by_key(|entry| entry.name != bug)?.full_name()))
+        });
+        shown.collect()
     }
 
     fn in_json(&self) -> Value {
@@ -83,6 +99,7 @@ impl Summary {
         if let Some(scenario) = &self.scenario {
             totals["reached"] = json!({ "lines": covered.lines, "branches": covered.branches });
             never_ran::add_to(&mut totals, scenario, covered);
+            totals["bugs-shown-by"] = json!(self.missed_bugs());
         }
         totals
     }

@@ -7,7 +7,8 @@ use netsplit_scenario::{Progress, Prose, Scenario, Session, Unplayable, open, op
 use netsplit_sim::Time;
 use netsplit_study::find::{Lexicon, Pursued, Pursuit, Way};
 use netsplit_study::flaws::Flaw;
-use netsplit_study::sweep::{Replay, SHRINK_BUDGET, Shrinking, fails_at, link_to, shrink_with, smallest_with};
+use netsplit_study::internal::{Leeway, open_branch, shrink_within, smallest_within};
+use netsplit_study::sweep::{Replay, SHRINK_BUDGET, Shrinking, fails_at, link_to};
 
 /// A condition that is looked for.
 #[derive(Clone, Debug)]
@@ -89,15 +90,25 @@ impl Catch {
     /// # Errors
     /// The scenario cannot be played.
     pub fn shrink_with(&self, progress: &mut dyn FnMut(Shrinking) -> bool) -> Result<Small, Unplayable> {
+        self.shrink_towards(&self.scenario, progress)
+    }
+
+    /// The same, on the network of the searched scenario if it shows there too.
+    pub(super) fn shrink_towards(
+        &self,
+        base: &Scenario,
+        progress: &mut dyn FnMut(Shrinking) -> bool,
+    ) -> Result<Small, Unplayable> {
         if let Some(branch) = self.trunk.as_ref().and_then(|trunk| self.small_branch(trunk, progress)) {
             return Ok(branch);
         }
         let title = self.subject();
         let prose = Prose { title, watch: String::new() };
         let whole = Scenario { name: String::new(), prose, prose_zh: None, ..self.scenario.clone() };
+        let mut replay = |scenario: &Scenario| self.replay(open_to_judge(scenario.clone()).ok());
         let scenario = match &self.flaw {
-            Some(flaw) => shrink_with(whole, flaw, progress),
-            None => smallest_with(whole, true, &mut |it| self.replay(open_to_judge(it.clone()).ok()), progress),
+            Some(flaw) => shrink_within(whole, flaw, Leeway::Any(base), progress),
+            None => smallest_within(whole, true, Leeway::Any(base), &mut replay, progress),
         };
         let mut session = open(scenario.clone())?;
         session.advance(scenario.until, u32::MAX);
@@ -106,15 +117,12 @@ impl Catch {
 
     /// The trunk with the fewest interventions that lead to the same. Nothing if they do that only as a part of the timeline.
     fn small_branch(&self, trunk: &Scenario, progress: &mut dyn FnMut(Shrinking) -> bool) -> Option<Small> {
-        let branch = |added: &Scenario| {
-            let scenario = Scenario { until: added.until, expect: added.expect.clone(), ..trunk.clone() };
-            let mut session = open_to_judge(scenario).ok()?;
-            session.plan(&added.timeline).ok().map(|()| session)
-        };
+        let branch = |added: &Scenario| open_branch(trunk, added);
         let timeline = self.scenario.timeline.get(trunk.timeline.len()..)?.to_vec();
         let added = Scenario { timeline, workload: Vec::new(), ..self.scenario.clone() };
         let settled = self.flaw.as_ref().is_none_or(Flaw::is_final);
-        let added = smallest_with(added, settled, &mut |added| self.replay(branch(added)), progress);
+        let added =
+            smallest_within(added, settled, Leeway::Branch(trunk), &mut |added| self.replay(branch(added)), progress);
         let moment = self.shows_at(&mut *branch(&added)?)?;
         let mut session = open(trunk.clone()).ok()?;
         session.plan(&added.timeline).ok()?;

@@ -232,7 +232,7 @@ impl Hunter {
             return Ok(None);
         }
         let (shorter, before) = self.shorten(catch.clone(), progress)?;
-        let small = shorter.shrink_with(&mut |mut it| {
+        let small = shorter.shrink_towards(&self.base, &mut |mut it| {
             (it.spent, it.budget) = (it.spent + before, it.budget + before);
             progress(it)
         })?;

@@ -5,9 +5,10 @@ mod allowance;
 mod anything;
 mod bug_rates;
 mod draw;
+pub(crate) mod early_timeouts;
 mod replay;
 mod request_rate;
-mod shrink;
+pub(crate) mod shrink;
 mod storm;
 
 pub use allowance::Allowance;

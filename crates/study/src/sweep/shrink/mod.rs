@@ -3,15 +3,22 @@
 //! in the same way. Then it shortens the pauses between the remaining faults.
 //!
 //! In a long run, removing any one fault changes the timing of everything after it. So the shrinker also removes whole
-//! kinds of fault, and cuts whole time ranges out of the run.
+//! kinds of fault, and cuts whole time ranges out of the run. Then it tries random variants of what is left
+//! (`variants.rs`), and at last fewer nodes (`nodes.rs`).
+
+mod nodes;
+mod steps;
+mod variants;
 
 use super::cut_short;
+use super::early_timeouts::early_timeouts;
 use super::replay::{Replay, fails_at};
 use super::request_rate::count_too_close;
 use crate::flaws::Flaw;
 use netsplit_run::model::{Prose, Scenario};
 use netsplit_run::open::open_to_judge;
 use netsplit_run::program;
+use netsplit_run::session::Session;
 use netsplit_run::tree::Tree;
 use netsplit_sim::intervention::DEEDS;
 use netsplit_sim::{Intervention, Link, Moment, Planned, Ratio, Span, Time, in_order};
@@ -27,6 +34,37 @@ const FEW: usize = 12;
 const MOST_REQUESTS: usize = 200;
 /// The same for a program's test, whose requests cannot be left out in any other way.
 const MOST_TEST_REQUESTS: usize = 1_000;
+
+/// What shrinking may change, besides leaving out workloads and moving or leaving out entries of the timeline.
+#[derive(Clone, Copy, Debug)]
+pub enum Leeway<'a> {
+    /// Nothing: only the caller knows how the scenario is played.
+    None,
+    /// The timeline holds interventions in this trunk. They may come to name other messages.
+    Branch(&'a Scenario),
+    /// The messages that entries name, and the number of nodes.
+    SameSeed,
+    /// Also the seed, and the network and disks may become those of this scenario.
+    Any(&'a Scenario),
+}
+
+impl Leeway<'_> {
+    /// The run that a scenario stands for.
+    fn open(self, scenario: &Scenario) -> Option<Box<dyn Session>> {
+        match self {
+            Leeway::None => None,
+            Leeway::Branch(trunk) => open_branch(trunk, scenario),
+            Leeway::SameSeed | Leeway::Any(_) => open_to_judge(scenario.clone()).ok(),
+        }
+    }
+}
+
+/// A trunk with the end and the expectations of `added`, and with its timeline as interventions.
+pub fn open_branch(trunk: &Scenario, added: &Scenario) -> Option<Box<dyn Session>> {
+    let scenario = Scenario { until: added.until, expect: added.expect.clone(), ..trunk.clone() };
+    let mut session = open_to_judge(scenario).ok()?;
+    session.plan(&added.timeline).ok().map(|()| session)
+}
 
 /// How far shrinking has come.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -57,12 +95,22 @@ pub fn shrink(scenario: Scenario, flaw: &Flaw) -> Scenario {
 
 /// Like [`shrink`]. `progress` is called after every replay, and says whether to go on.
 pub fn shrink_with(scenario: Scenario, flaw: &Flaw, progress: &mut dyn FnMut(Shrinking) -> bool) -> Scenario {
+    shrink_within(scenario, flaw, Leeway::SameSeed, progress)
+}
+
+/// Like [`shrink_with`], with another leeway.
+pub fn shrink_within(
+    scenario: Scenario,
+    flaw: &Flaw,
+    leeway: Leeway,
+    progress: &mut dyn FnMut(Shrinking) -> bool,
+) -> Scenario {
     let mut replay = |scenario: &Scenario| {
         let Ok(mut session) = open_to_judge(scenario.clone()) else { return Replay::default() };
         let at = fails_at(&mut *session, flaw, &mut { SHRINK_BUDGET });
         Replay::of(&*session, at)
     };
-    let scenario = smallest_with(scenario, flaw.is_final(), &mut replay, progress);
+    let scenario = smallest_within(scenario, flaw.is_final(), leeway, &mut replay, progress);
     let (bugs, bugs_zh) = match scenario.bugs.join(", ") {
         none if none.is_empty() => Default::default(),
         bugs => (format!(" Switched-on bug: {bugs}."), format!("已开启的缺陷：{bugs}。")),
@@ -95,26 +143,40 @@ pub fn smallest_with(
     replay: &mut dyn FnMut(&Scenario) -> Replay,
     progress: &mut dyn FnMut(Shrinking) -> bool,
 ) -> Scenario {
+    smallest_within(scenario, settled, Leeway::None, replay, progress)
+}
+
+/// Like [`smallest_with`], with more leeway.
+pub fn smallest_within(
+    scenario: Scenario,
+    settled: bool,
+    leeway: Leeway,
+    replay: &mut dyn FnMut(&Scenario) -> Replay,
+    progress: &mut dyn FnMut(Shrinking) -> bool,
+) -> Scenario {
     let first = replay(&scenario);
     // Without its restart, a node stays down while others fail.
     let most_down = scenario.tolerates().down.map_or(usize::MAX, |most| first.down.max(most.into()));
     let state = Shrinking { spent: first.work, ..Shrinking::of(&scenario, first.events) };
-    let mut smaller = Smaller { scenario, settled, most_down, state, stopped: false, replay, progress };
-    if let Some(end) = first.at {
-        smaller.accept(smaller.scenario.clone(), end, first.events);
-        smaller.drop_workloads();
-        smaller.list_requests();
-        smaller.drop_kinds();
-        smaller.drop_faults();
-        while smaller.drop_kinds() | smaller.cut_beginning() {
-            smaller.drop_faults();
-        }
-        while smaller.simplify() | smaller.cut_pauses() {
-            smaller.drop_faults();
-        }
-        smaller.end_test_early();
-        smaller.try_changed(|scenario| *scenario = program::with_clients_beside_nodes(scenario.clone()));
+    let Some(end) = first.at else { return scenario };
+    let mut smaller = Smaller {
+        scenario: scenario.clone(),
+        end,
+        settled,
+        leeway,
+        most_down,
+        most_early: None,
+        state,
+        limit: 0,
+        stopped: false,
+        replay,
+        progress,
+    };
+    smaller.accept(scenario, end, first.events);
+    if fires_at_resume(&smaller.scenario) {
+        smaller.most_early = smaller.early_timeouts(smaller.scenario.clone());
     }
+    smaller.run();
     smaller.scenario
 }
 
@@ -156,23 +218,78 @@ fn drop_repeats(op: &mut Tree) {
     }
 }
 
+/// Whether a timer is made to expire in the instant in which its node resumes.
+fn fires_at_resume(scenario: &Scenario) -> bool {
+    scenario.timeline.iter().any(|fire| {
+        let Intervention::Fire(node, _) = &fire.what else { return false };
+        scenario.timeline.iter().any(|it| it.when.at == fire.when.at && it.what == Intervention::Resume(node.clone()))
+    })
+}
+
 struct Smaller<'a> {
-    /// The smallest in which it is known to happen.
+    /// The smallest in which it is known to happen...
     scenario: Scenario,
+    /// ...and when it does.
+    end: Time,
     settled: bool,
+    leeway: Leeway<'a>,
     most_down: usize,
+    /// The early timeouts of the first run, if it has late ones too. A shorter pause would make those early.
+    most_early: Option<usize>,
     state: Shrinking,
+    /// The current stage ends at this much work.
+    limit: u64,
     stopped: bool,
     replay: &'a mut dyn FnMut(&Scenario) -> Replay,
     progress: &'a mut dyn FnMut(Shrinking) -> bool,
 }
 
 impl Smaller<'_> {
+    /// All stages. The first ones leave some of the budget to the later ones.
+    fn run(&mut self) {
+        let budget = self.state.budget;
+        self.limit = budget / 2;
+        self.drop_workloads();
+        self.list_requests();
+        self.reduce();
+        let was_cut_off = self.is_over();
+        self.limit = budget - budget / 8;
+        // A program's test has a time limit that its timeline must fit, and each of its variants would be executed anew.
+        let can_vary = !matches!(self.leeway, Leeway::None) && self.time_limit().is_none();
+        let has_varied = can_vary && self.try_variants();
+        self.limit = budget;
+        if has_varied || was_cut_off {
+            self.drop_workloads();
+            self.reduce();
+        }
+        self.end_early();
+        if matches!(self.leeway, Leeway::SameSeed | Leeway::Any(_)) {
+            self.drop_nodes();
+        }
+        self.try_changed(|scenario| *scenario = program::with_clients_beside_nodes(scenario.clone()));
+    }
+
+    /// Delta debugging, until no entry and no pause can go.
+    fn reduce(&mut self) {
+        self.drop_kinds();
+        self.drop_faults();
+        while self.drop_kinds() | self.cut_beginning() {
+            self.drop_faults();
+        }
+        while self.simplify() | self.cut_pauses() {
+            self.drop_faults();
+        }
+    }
+
+    fn is_over(&self) -> bool {
+        self.stopped || self.state.spent >= self.limit
+    }
+
     fn drop_workloads(&mut self) {
         for at in (0..self.scenario.workload.len()).rev() {
             self.try_changed(|scenario| drop(scenario.workload.remove(at)));
         }
-        if !self.stopped
+        if !self.is_over()
             && !self.scenario.workload.is_empty()
             && let Some(other) = without_workloads(&self.scenario)
         {
@@ -190,8 +307,13 @@ impl Smaller<'_> {
         }
     }
 
-    /// Lets the time limit of a program's test come right after the last entry of the timeline.
-    fn end_test_early(&mut self) {
+    /// Lets the time limit of a program's test come right after the last entry of the timeline. A run that is judged at its
+    /// end, ends when its failure shows.
+    fn end_early(&mut self) {
+        let end = Time::ZERO + Span::millis(self.end.0 / 1_000_000 + 1);
+        if !self.settled && end < self.scenario.until {
+            self.try_changed(|scenario| scenario.until = end);
+        }
         let last = self.scenario.timeline.iter().map(|planned| planned.when.at).max().unwrap_or_default();
         let limit = Span::millis(last.0 / 1_000_000 + 1);
         if self.time_limit().is_some_and(|own| limit < own) {
@@ -207,7 +329,7 @@ impl Smaller<'_> {
         self.try_changed(|scenario| *scenario = program::with_time_limit(scenario.clone(), limit))
     }
 
-    /// Tries a network without random faults, and requests without repeats; says whether anything has changed.
+    /// Tries the searched network, one without random faults, and requests without repeats; says whether anything has changed.
     fn simplify(&mut self) -> bool {
         let plain = Link { loss: Ratio::ZERO, duplicate: Ratio::ZERO, reorder: Ratio::ZERO, ..self.scenario.link };
         let once = |planned: &mut Planned<Tree>| {
@@ -215,7 +337,15 @@ impl Smaller<'_> {
                 drop_repeats(op);
             }
         };
-        self.try_changed(|scenario| scenario.link = plain)
+        let (link, disk) = match self.leeway {
+            Leeway::Any(base) => (base.link, base.disk),
+            _ => (self.scenario.link, self.scenario.disk),
+        };
+        // The searched network may have random faults itself, and must not come back once they are gone.
+        let is_searched = plain == Link { loss: Ratio::ZERO, duplicate: Ratio::ZERO, reorder: Ratio::ZERO, ..link };
+        (!is_searched && self.try_changed(|scenario| scenario.link = link)
+            || self.try_changed(|scenario| scenario.link = plain))
+            | self.try_changed(|scenario| scenario.disk = disk)
             | self.try_changed(|scenario| scenario.timeline.iter_mut().for_each(once))
     }
 
@@ -285,23 +415,35 @@ impl Smaller<'_> {
 
     /// Keeps a change if it still happens after it; says whether it did.
     fn try_changed(&mut self, change: impl FnOnce(&mut Scenario)) -> bool {
-        if self.stopped {
+        if self.is_over() {
             return false;
         }
         let mut other = self.scenario.clone();
         change(&mut other);
+        self.admitted(&other).map(|(end, events)| self.accept(other, end, events)).is_some()
+    }
+
+    /// Like [`Smaller::happens`], for a run that differs and is as tolerable as the smallest one.
+    fn admitted(&mut self, other: &Scenario) -> Option<(Time, u32)> {
         // Shorter pauses bring requests closer together.
         let tolerance = other.tolerates();
-        let keeps_rate = count_too_close(&tolerance, &other) <= count_too_close(&tolerance, &self.scenario);
-        let found = (other != self.scenario && keeps_rate).then(|| self.happens(&other)).flatten();
-        found.map(|(end, events)| self.accept(other, end, events)).is_some()
+        let keeps_rate = count_too_close(&tolerance, other) <= count_too_close(&tolerance, &self.scenario);
+        let found = (*other != self.scenario && keeps_rate && !self.is_over()).then(|| self.happens(other))??;
+        self.most_early.is_none_or(|most| self.early_timeouts(other.clone()) <= Some(most)).then_some(found)
+    }
+
+    fn early_timeouts(&mut self, scenario: Scenario) -> Option<usize> {
+        let mut session = self.leeway.open(&scenario)?;
+        session.advance(scenario.until, SHRINK_BUDGET);
+        self.state.spent += 2 * super::work(&*session);
+        Some(early_timeouts(&mut *session))
     }
 
     /// When it happens in a scenario, and the events of that run.
     fn happens(&mut self, scenario: &Scenario) -> Option<(Time, u32)> {
         let replay = (self.replay)(scenario);
         self.state.spent += replay.work;
-        self.stopped |= !(self.progress)(self.state) || self.state.spent >= self.state.budget;
+        self.stopped |= !(self.progress)(self.state);
         Some((replay.at.filter(|_| replay.down <= self.most_down)?, replay.events))
     }
 
@@ -311,7 +453,8 @@ impl Smaller<'_> {
         cut_short(&mut shorter, end);
         let cut = if self.settled || shorter == other { Some((end, events)) } else { self.happens(&shorter) };
         self.scenario = if cut.is_some() { shorter } else { other };
-        self.state.events = cut.map_or(events, |(_, events)| events).into();
+        let (end, events) = cut.unwrap_or((end, events));
+        (self.end, self.state.events) = (end, events.into());
         self.state.entries = self.scenario.timeline.len() as u64;
     }
 }

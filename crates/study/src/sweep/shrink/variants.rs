@@ -1,0 +1,114 @@
+//! Looks for a shorter run among random variants of a find. Delta debugging tries each change once, and gives up on it if the
+//! timing then falls otherwise. Here a change gets many tries, each with other luck.
+
+use super::steps::{Step, carry_out, steps_of};
+use super::{Leeway, Smaller};
+use crate::sweep::{Draw, work};
+use netsplit_run::model::Scenario;
+use netsplit_sim::{Span, Time};
+
+/// An entry of the timeline is as much to read as so many events.
+const ENTRY: u64 = 4;
+/// The search ends after so many variants without a gain, or after as many as the run is long.
+const MOST_MISSES: u64 = 600;
+
+impl Smaller<'_> {
+    /// Says whether a variant has replaced the run.
+    pub(super) fn try_variants(&mut self) -> bool {
+        let (mut draw, mut misses, first) = (Draw::new(self.state.events), 0, self.size());
+        let mut steps = self.steps();
+        while misses < self.size().min(MOST_MISSES) && !self.is_over() {
+            let before = self.size();
+            misses += 1;
+            let Some(other) = self.variant(&steps, &mut draw) else { continue };
+            let Some((end, events)) = self.admitted(&other) else { continue };
+            if self.size_of(&other, events.into()) < before {
+                self.accept(other, end, events);
+                steps = self.steps();
+                // Tiny gains must not keep the search alive.
+                misses -= misses * (before.saturating_sub(self.size()) * 10).min(before) / before;
+            }
+        }
+        self.size() < first
+    }
+
+    fn size(&self) -> u64 {
+        self.size_of(&self.scenario, self.state.events)
+    }
+
+    /// How much there is to read. Another network than the searched one adds a quarter.
+    fn size_of(&self, scenario: &Scenario, events: u64) -> u64 {
+        let size = events + ENTRY * scenario.timeline.len() as u64;
+        let is_other = |base: &Scenario| (base.link, base.disk) != (scenario.link, scenario.disk);
+        size + if matches!(self.leeway, Leeway::Any(base) if is_other(base)) { size / 4 } else { 0 }
+    }
+
+    fn steps(&mut self) -> Vec<Step> {
+        let Some(mut session) = self.leeway.open(&self.scenario) else { return Vec::new() };
+        session.advance(self.scenario.until, self.state.events as u32);
+        self.state.spent += work(&*session);
+        steps_of(&self.scenario.timeline, session.trace())
+    }
+
+    /// The run with a change or two. Nothing if it is no shorter.
+    fn variant(&mut self, steps: &[Step], draw: &mut Draw) -> Option<Scenario> {
+        let (mut other, mut steps) = (Scenario { timeline: Vec::new(), ..self.scenario.clone() }, steps.to_vec());
+        let last = |scenario: &Scenario| scenario.timeline.iter().map(|it| it.when.at).max().unwrap_or(Time::ZERO);
+        let tail = other.until.since(last(&self.scenario));
+        for _ in 0..draw.between(1, 2) {
+            change(&mut steps, draw);
+        }
+        if let Leeway::Any(base) = self.leeway {
+            if !draw.one_in(3) {
+                other.seed = draw.0.below(10_000);
+            }
+            if draw.one_in(4) {
+                (other.link, other.disk) = (base.link, base.disk);
+            }
+        }
+        if !other.workload.is_empty() && draw.one_in(4) {
+            other.workload.remove(draw.0.below(other.workload.len() as u64) as usize);
+        }
+        let mut session = self.leeway.open(&other)?;
+        let is_short = carry_out(&steps, &mut *session, self.size() as u32);
+        self.state.spent += work(&*session);
+        other.timeline = session.interventions().to_vec();
+        other.until = session.cursor().time + tail;
+        is_short.then_some(other)
+    }
+}
+
+/// Leaves out some steps, or shortens the time between them.
+fn change(steps: &mut Vec<Step>, draw: &mut Draw) {
+    let count = steps.len() as u64;
+    if count == 0 {
+        return;
+    }
+    // Few steps are as likely as many.
+    let most = 1 << draw.0.below(u64::from(count.ilog2()) + 1);
+    let length = draw.between(1, most);
+    let from = draw.0.below(count - length + 1) as usize;
+    let some = from..from + length as usize;
+    let (sixteenths, total) = (draw.between(1, 15), steps.iter().map(|step| step.gap.0).sum::<u64>());
+    // To a tenth of a millisecond, as searches draw them.
+    let shorten = |step: &mut Step| step.gap = Span::micros(step.gap.scale(sixteenths, 16).0.div_ceil(100_000) * 100);
+    match draw.0.below(8) {
+        0 => drop(steps.drain(..some.start)),
+        1 => drop(steps.drain(some)),
+        2 | 3 => {
+            // The later steps keep their times.
+            let gaps = steps.drain(some).fold(Span::ZERO, |sum, step| sum + step.gap);
+            steps.get_mut(from).into_iter().for_each(|next| next.gap = next.gap + gaps);
+        }
+        4 => steps[some].iter_mut().for_each(shorten),
+        _ => {
+            // The longer a gap, the likelier it is the one.
+            let (moment, mut passed) = (draw.0.below(total.max(1)), 0);
+            let mut ends = steps.iter().map(|step| {
+                passed += step.gap.0;
+                passed
+            });
+            ends.position(|end| end > moment).into_iter().for_each(|nth| shorten(&mut steps[nth]));
+        }
+    }
+}
