@@ -4,7 +4,7 @@ use netsplit_scenario::fault_budget::FaultKind;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::internal::faults::plural_of;
 use netsplit_scenario::{Scenario, open_to_judge};
-use netsplit_sim::Ratio;
+use netsplit_sim::{Intervention, Ratio};
 use netsplit_study::internal::early_timeouts;
 use serde_json::Value;
 
@@ -22,16 +22,19 @@ pub fn add_to(find: &mut Value, found: &Scenario, base: &Scenario) {
     }
 }
 
-/// Whether a run has faults of a kind. A network or a disk is slow if it differs from that of `base`.
+/// Whether a run has faults of a kind. A network or a disk counts as slow if it differs from that of `base`.
 fn has(run: &Scenario, kind: FaultKind, base: &Scenario) -> bool {
     let is_planned = run.timeline.iter().any(|planned| FaultKind::of(&planned.what) == Some(kind));
-    let timing = |it: &Scenario| (it.link.latency, it.link.fifo);
+    let mut links = std::iter::once(run.link).chain(run.timeline.iter().filter_map(|planned| match planned.what {
+        Intervention::Network(link) | Intervention::Relink(_, _, link) => Some(link),
+        _ => None,
+    }));
     match kind {
         FaultKind::Fire => is_planned && has_early_timeouts(run),
-        FaultKind::Lose => is_planned || run.link.loss != Ratio::ZERO,
-        FaultKind::Again => is_planned || run.link.duplicate != Ratio::ZERO,
-        FaultKind::Hold => is_planned || run.link.reorder != Ratio::ZERO,
-        FaultKind::Slow => is_planned || timing(run) != timing(base),
+        FaultKind::Lose => is_planned || links.any(|link| link.loss != Ratio::ZERO),
+        FaultKind::Again => is_planned || links.any(|link| link.duplicate != Ratio::ZERO),
+        FaultKind::Hold => is_planned || links.any(|link| link.reorder != Ratio::ZERO),
+        FaultKind::Slow => links.any(|link| (link.latency, link.fifo) != (base.link.latency, base.link.fifo)),
         FaultKind::Disk => is_planned || run.disk != base.disk,
         _ => is_planned,
     }

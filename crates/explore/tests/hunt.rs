@@ -1,9 +1,10 @@
 //! Hunts find what is broken, and what they find can be opened.
 
-use netsplit_explore::hunt::{Catch, FaultKind, Hunter, Wanted, effort_to_find};
+use netsplit_explore::hunt::{Catch, FaultKind, Hunter, Small, Wanted, effort_to_find};
 use netsplit_scenario::link::decode;
 use netsplit_scenario::{Scenario, Verdict, catalogue, open, open_link};
-use netsplit_sim::{Fork, Seed};
+use netsplit_sim::trace::{Fate, MessageRow};
+use netsplit_sim::{Fork, Seed, Target};
 use netsplit_study::find::{Lexicon, Query};
 use netsplit_study::flaws::Flaw;
 use netsplit_study::sweep;
@@ -216,4 +217,113 @@ fn removed_servers_that_still_stand_for_election_raise_no_false_alarm() {
     let opened = open_link(&decode(include_str!("removed-servers.link").trim()).unwrap()).unwrap();
     assert_eq!(opened.verdict, Verdict::Verified);
     assert!(opened.session.violations().is_empty());
+}
+
+fn scripted(script: &str, more: &str) -> Scenario {
+    netsplit_scenario::file::parse(&format!("{more}\n[protocol]\nscript = '''{script}'''")).unwrap()
+}
+
+fn shrunk(scenario: Scenario, invariant: &'static str) -> Small {
+    let flaw = Some(Flaw::Invariant(invariant));
+    Catch { number: 0, flaw, scenario, events: 0, wanted: None, trunk: None }.shrink().unwrap()
+}
+
+#[test]
+fn a_find_loses_the_idle_polls_before_a_message_that_it_names() {
+    let script = "memory sent = 0 memory got = 0
+        on start { if me == nodes[0] { start timer poll in 10ms } }
+        on timer poll { sent += 1  send poll(sent) to nodes[1]  start timer poll in 20ms }
+        on poll(number) { assert number == got + 1, \"misses a poll\"  got = number }";
+    let lost = "timeline = [{ at = '10010ms', after = 1, drop = { from = 'n1', to = 'n2', nth = 500 } }]";
+    let late = scripted(script, &format!("until = '11s'\nnodes = {{ node = 2 }}\n{lost}"));
+    let mut session = open(late.clone()).unwrap();
+    session.advance(late.until, u32::MAX);
+    assert!(session.cursor().events > 1_000);
+    let small = shrunk(late, session.violations()[0].invariant);
+    assert!(small.scenario.timeline.len() == 1 && small.events < 20, "{} events", small.events);
+}
+
+#[test]
+fn a_find_loses_the_nodes_that_play_no_part_unless_their_number_matters() {
+    let nodes_left = |needed: u16| {
+        let script = format!(
+            "disk starts = 0
+            memory size = len(nodes)
+            on start {{ starts += 1 }}
+            invariant enough {{
+                for node in nodes {{ if node.starts > 1 or node.size < {needed} {{ fail \"is wrong\" }} }}
+            }}"
+        );
+        let restart = "timeline = [{ at = '1ms', crash = 'n2' }, { at = '2ms', restart = 'n2' }]";
+        let small = shrunk(scripted(&script, &format!("nodes = {{ node = 5 }}\n{restart}")), "enough");
+        assert_eq!(small.scenario.timeline.len(), 2);
+        small.scenario.nodes["node"]
+    };
+    assert_eq!(nodes_left(0), 2);
+    assert_eq!(nodes_left(5), 5, "four nodes break the promise too, but for another reason");
+}
+
+#[test]
+fn one_fault_can_outlast_many_others() {
+    let script = "disk heard = 0
+        on start { start timer beat in 500ms }
+        on timer beat { send beat() to peers  start timer beat in 500ms }
+        on beat() { heard = clock() }";
+    let base = scripted(script, "nodes = { node = 2 }\ntolerates = { faults = 'crash,cut' }");
+    let mut hunt = hunt_for("time >= 20s", base);
+    let outlasts = |caught: &Catch| {
+        let mut cuts = caught.scenario.timeline.iter().filter(|it| it.what.name() == "cut");
+        let restarts = caught.scenario.timeline.iter().filter(|it| it.what.name() == "restart").count();
+        let mut session = open(caught.scenario.clone()).unwrap();
+        session.advance(caught.scenario.until, u32::MAX);
+        restarts > 1
+            && cuts.next().is_some_and(|cut| {
+                let ends = cut.what.targets();
+                let is_on_link = |it: &MessageRow| [&Target::Node(it.name.from), &Target::Node(it.name.to)] == ends[..];
+                let later =
+                    session.trace().messages_in(0..u32::MAX).map(|(_, it)| it).filter(|it| it.sent > cut.when.at);
+                let later: Vec<_> = later.filter(|it| is_on_link(it)).collect();
+                later.len() > 20 && later.iter().all(|it| !matches!(it.fate, Fate::Delivered(_)))
+            })
+    };
+    assert!(catches(&mut hunt, 200_000).any(|caught| outlasts(&caught)));
+}
+
+#[test]
+fn a_node_that_resumes_gets_its_timers_and_its_messages_in_either_order() {
+    let holder = "kind holder {
+        memory valid = true
+        memory ends = clock() + 200ms
+        on start { start timer expiry in 200ms }
+        on timer expiry { valid = false }
+        on read() { CHECK }
+    }
+    kind reader {
+        on start { start timer ask in FIRST }
+        on timer ask { send read() to holder }
+    }";
+    for (first, check, entry) in [
+        ("250ms", "if valid { assert clock() <= ends, \"serves a read after its lease\" }", "fire"),
+        ("100ms", "assert valid, \"is overtaken by its timer\"", "deliver"),
+    ] {
+        let script = holder.replace("FIRST", first).replace("CHECK", check);
+        let hunt = Hunter::new(scripted(&script, "tolerates = { faults = 'pause' }"), None, 0, 1).unwrap();
+        let small = self::first(hunt, 5_000).shrink().unwrap();
+        let entries: Vec<_> = small.scenario.timeline.iter().map(|it| it.what.name()).collect();
+        assert_eq!(entries, ["pause", "resume", entry]);
+    }
+}
+
+#[test]
+fn shrinking_never_makes_a_late_timer_an_early_one() {
+    let script = "on start { start timer expiry in 200ms }
+        on timer expiry { assert clock() == 200ms, \"expires at another time\" }";
+    let timeline =
+        "timeline = [{ at = '190ms', pause = 'n1' }, { at = '300ms', resume = 'n1' }, { at = '300ms', fire = 'n1' }]";
+    let late = scripted(script, &format!("nodes = {{ node = 1 }}\n{timeline}"));
+    let mut session = open(late.clone()).unwrap();
+    session.advance(late.until, u32::MAX);
+    let small = shrunk(late, session.violations()[0].invariant);
+    let entries: Vec<_> = small.scenario.timeline.iter().map(|it| it.what.name()).collect();
+    assert_eq!(entries, ["pause", "resume"]);
 }

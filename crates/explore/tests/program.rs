@@ -3,7 +3,7 @@
 #[path = "../../maelstrom/tests/programs/built.rs"]
 mod switches;
 
-use netsplit_explore::hunt::Hunter;
+use netsplit_explore::hunt::{Hunter, Wanted};
 use netsplit_scenario::flaws::{Flaw, flaws};
 use netsplit_scenario::program::maelstrom::{Test, Workload};
 use netsplit_scenario::program::{self, Digest, Instance, Interpreter, Loaded, Nemesis, Options, executions, wasi};
@@ -283,4 +283,40 @@ fn searches_find_nothing_in_right_programs() {
     let right = sweep("broadcast");
     assert_eq!((right.done.failed, right.undecided), (0, Vec::new()));
     assert!(sweep("broadcast no-pull").done.failed > 0);
+}
+
+/// The runs of a hunt, each up to its first event after a time.
+fn hunted(base: Scenario, after: &str, turns: usize) -> Vec<Scenario> {
+    let wanted = Wanted::read(&format!("time >= {after}"), &base).expect("a run").expect("a condition");
+    let mut hunter = Hunter::new(base, Some(wanted), 0, 1).expect("a hunt");
+    (0..turns).filter_map(|_| hunter.turn().expect("a turn")).map(|catch| catch.scenario).collect()
+}
+
+#[test]
+fn a_hunt_repeats_the_test_with_other_seeds_and_their_faults() {
+    let mut options = Options::new(Test::new(Workload::Echo));
+    (options.test.time_limit, options.nemesis) = (3_000_000, vec![Nemesis::Partition]);
+    let test = |options: &Options| program::scenario("node.wasm", add("echo", "any"), options).expect("a scenario");
+    let is_repeat = |run: &&Scenario| {
+        let mut options = options.clone();
+        options.seed = run.seed;
+        let repeated = test(&options);
+        run.seed != 1 && (&run.config, &run.timeline) == (&repeated.config, &repeated.timeline)
+    };
+    assert!(hunted(test(&options), "1s", 24).iter().filter(is_repeat).count() >= 2);
+}
+
+#[test]
+fn a_hunt_has_faults_that_outlast_the_test_it_was_given() {
+    let is_long = |run: &Scenario| matches!(&run.timeline[..], [fault] if fault.when.at <= Time::ZERO + Span::secs(2));
+    assert!(hunted(written("echo", ""), "16s", 24).iter().any(is_long));
+}
+
+#[test]
+fn messages_of_services_can_be_late_but_are_never_lost_and_those_of_clients_are_neither() {
+    let runs = hunted(written("lin-kv", ""), "500ms", 60);
+    let entries = runs.iter().flat_map(|run| &run.timeline).filter(|it| it.what.kind().is_fault());
+    let struck: Vec<_> = entries.filter_map(|it| Some((it.what.name(), it.what.message()?))).collect();
+    // Three nodes and three clients come before the services.
+    assert!(!struck.is_empty() && struck.iter().all(|(name, it)| *name == "delay" && it.from.0.max(it.to.0) >= 6));
 }

@@ -177,3 +177,19 @@ fn wrong_input_names_what_is_wrong() {
     refused(&["run", &bin], &["netsplit test"]);
     refused(&["run", "raft/calm", "--program", &bin], &["--program is for"]);
 }
+
+#[test]
+fn a_find_is_saved_with_its_program_and_says_whether_the_test_asked_for_its_faults() {
+    let bin = node("hunted.wasm", "broadcast no-pull");
+    let (tested, found) = (file("hunted.netsplit", b""), file("found.netsplit", b""));
+    let hunt = |nemesis: &str| {
+        let options = format!("-w broadcast --node-count 3 --time-limit 2 --recovery 2{nemesis} --save");
+        run(&[&["test", "--bin", &bin][..], &options.split(' ').collect::<Vec<_>>(), &[&tested]].concat());
+        out(&run(&["hunt", &tested, "--first", "--only", "partition", "--threads", "1", "--save", &found]))
+    };
+    assert!(hunt("").contains("needs partitions, which the test did not ask for"));
+    assert!(hunt(" --nemesis partition").contains("needs partitions, which the test asked for"));
+    let again = run(&["run", &found, "--quiet"]);
+    assert!(code(&again) == 1 && err(&again).contains("verified"), "{}", err(&again));
+    refused(&["hunt", &tested, "--save", "find.toml"], &["NAME.netsplit"]);
+}

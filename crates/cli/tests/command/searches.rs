@@ -1,6 +1,6 @@
 //! `netsplit hunt` and `explore`: what they print, and how several parts of a hunt are added up.
 
-use super::{code, err, file, out, refused, run};
+use super::{code, err, file, hash, out, refused, run};
 use serde_json::{Value, json};
 
 const FOUND: &str = r#"{"find":"agreement is violated","run":3,"events":9,"seconds":0.1,"link":"1abc"}"#;
@@ -138,4 +138,29 @@ fn merging_keeps_the_shortest_run_and_refuses_parts_with_other_budgets() {
     assert!(merged.contains("of80") && !merged.contains("of900"), "{merged}");
     let second = file("budget.json", totals("2/2", "1x", "").replacen('{', r#"{"only":"lost","#, 1).as_bytes());
     assert!(err(&run(&["hunt", "--merge", &first, &second])).contains("not parts of one hunt"));
+}
+
+#[test]
+fn a_hunt_can_end_at_its_first_find_and_save_it() {
+    let saved = file("saved-find.toml", b"");
+    let hunt = ["hunt", "raft/calm", "--bug", "vote-not-durable", "--for", "0s", "--first", "--threads", "2"];
+    let output = run(&[&hunt[..], &["--save", &saved]].concat());
+    let told = out(&output);
+    assert_eq!((code(&output), told.matches("found: ").count()), (1, 1), "{told}");
+    assert!(told.contains("\n  needs crashes"), "{told}");
+    let link = told.lines().nth(1).unwrap().trim();
+    assert_eq!(hash(&run(&["run", &saved, "--quiet"])), hash(&run(&["run", link, "--quiet"])));
+    assert!(out(&run(&["why", &saved])).contains("election-safety"));
+
+    refused(&["hunt", "raft/calm", "--save", "find.netsplit"], &["NAME.toml"]);
+    refused(&["hunt", "raft/calm", "--save", "absent/find.toml"], &["no such folder"]);
+    refused(&["hunt", &saved, "--save", &saved], &["overwrite"]);
+}
+
+#[test]
+fn a_fruitless_hunt_names_the_scenario_that_shows_its_bug() {
+    let hunt = ["hunt", "raft/calm", "--bug", "commit-older-terms", "--only", "", "--for", "1ms", "--threads", "1"];
+    let told = out(&run(&hunt));
+    let (_, name) = told.split_once("shows the bug commit-older-terms: netsplit run ").expect(&told);
+    assert!(out(&run(&["run", name.lines().next().unwrap(), "--quiet"])).contains("leader-completeness"));
 }

@@ -4,18 +4,17 @@ mod client_load;
 mod exam_load;
 mod exam_steps;
 mod interventions;
+mod lasting;
 mod phase;
+mod resume;
 mod rounds;
 mod triggers;
 
 pub use exam_load::ExamLoad;
 pub use phase::{Phase, Tactic};
 
-use super::checkpoints::Checkpoint;
 use super::coverage::{Coverage, Shown, leads};
 use super::fault_rule::{Action, FaultRule, Trigger};
-use super::features::Feature;
-use super::summary::Field;
 use super::{FaultKind, network_profile};
 use interventions::Steps;
 use netsplit_protocols::About;
@@ -24,7 +23,10 @@ use netsplit_query::Watch;
 use netsplit_scenario::check::TimelineSize;
 use netsplit_scenario::session::Recorded;
 use netsplit_scenario::{Progress, Scenario, Session, Tree, names, script};
-use netsplit_sim::{Condition, EventId, Fork, Intervention, Link, Manner, MsgId, MsgName, NodeId, Span, Time};
+use netsplit_sim::trace::Fate;
+use netsplit_sim::{
+    Condition, EventId, Intervention, InterventionKind, Link, Manner, MsgId, MsgName, NodeId, Span, Time,
+};
 use netsplit_study::find::sight;
 use netsplit_study::sweep::{Allowance, Draw, work};
 
@@ -36,10 +38,8 @@ pub struct Attack {
     pub matched: Option<EventId>,
     /// What this and earlier runs have reached.
     pub coverage: Coverage,
-    /// Up to so many events, the run is kept wherever it reaches something new...
-    pub horizon: u32,
-    /// ...in these checkpoints.
-    pub kept: Vec<Checkpoint<Attack>>,
+    /// Whether it is a short run, whose events count apart.
+    pub is_short: bool,
     /// About how long a message takes.
     pub mean_latency: Span,
     /// Whether the network stays as slow as it is when all else is repaired.
@@ -54,6 +54,10 @@ pub struct Attack {
     pub is_too_busy: bool,
     /// What goes wrong at the moment.
     pub phase: Phase,
+    /// Whether a node that resumes may get its timers and messages in another order.
+    pub reorders: bool,
+    /// The fault that repairs leave in place.
+    lasting: Vec<Intervention<Tree>>,
     /// What may still go wrong.
     allowance: Allowance,
     watch: Option<Watch>,
@@ -63,8 +67,6 @@ pub struct Attack {
     agenda: Vec<(Time, Steps, bool)>,
     /// What each node shows; nothing while it is down.
     shown: Vec<Option<Shown>>,
-    /// The variables of the first nodes.
-    summaries: Vec<Vec<Field>>,
     clients: Vec<NodeId>,
     /// So many nodes play the protocol's first part. In a script, the order of the parts says nothing, so all nodes count.
     servers: u64,
@@ -79,26 +81,10 @@ pub struct Attack {
     full: bool,
     /// So many events were looked at.
     seen: u32,
-    /// What the next checkpoint is kept for.
-    news: Option<Feature>,
-    /// The session's work at the checkpoint that this run goes on from.
-    inherited: u64,
-    /// Its events there.
-    first: u32,
-    /// So many features were looked up.
-    observed: u64,
     /// Kept between events so that none has to allocate.
     marks: Vec<u64>,
 }
 
-/// Abstract states are about so many nodes at most.
-const MOST_SUMMARIES: usize = 12;
-/// Two checkpoints of a run are at least so many events apart.
-const SPACING: u32 = 4;
-/// A run is copied so much faster than its [size](Attack::size) in events is played.
-const COPYING: u64 = 8;
-/// Looking up so many features is about as much work as an event.
-const LOOK_UPS: u64 = 8;
 /// Interventions are possible for an hour of simulated time. Some of it is left for the quiet at the end.
 const LATEST: Time = Time(Span::secs(3_000).0);
 
@@ -117,7 +103,6 @@ impl Attack {
             full,
             about: session.about(),
             shown: vec![None; nodes],
-            summaries: vec![Vec::new(); nodes.min(MOST_SUMMARIES)],
             clients: names::clients(session.about(), session.scenario()).collect(),
             servers: match script::design(session.scenario()) {
                 Some(_) => nodes as u64,
@@ -127,14 +112,15 @@ impl Attack {
             session,
             matched: None,
             coverage: Coverage::default(),
-            horizon: 0,
-            kept: Vec::new(),
+            is_short: false,
             slow: false,
             changes: false,
             requests_left: u32::MAX,
             exam_load: None,
             is_too_busy: false,
             phase: Phase::default(),
+            reorders: false,
+            lasting: Vec::new(),
             allowance,
             watch,
             draw,
@@ -143,55 +129,13 @@ impl Attack {
             values: 1_000, // above those of the scenario's own clients
             keys: 1,
             seen: 0,
-            news: None,
-            inherited: 0,
-            first: 0,
-            observed: 0,
             marks: Vec::new(),
         }
     }
 
-    /// A copy that goes on with other draws. It has no coverage and no checkpoints.
-    pub fn fork(&self, draw: Draw) -> Option<Attack> {
-        let inherited = work(&*self.session);
-        Some(Attack {
-            session: self.session.fork(Fork::default())?,
-            coverage: Coverage::default(),
-            kept: Vec::new(),
-            exam_load: self.exam_load.clone(),
-            phase: self.phase.clone(),
-            allowance: self.allowance.clone(),
-            watch: self.watch.clone(),
-            draw,
-            agenda: self.agenda.clone(),
-            shown: self.shown.clone(),
-            summaries: self.summaries.clone(),
-            clients: self.clients.clone(),
-            late: self.late.clone(),
-            entries: self.entries.clone(),
-            news: None,
-            inherited,
-            first: self.seen,
-            observed: 0,
-            marks: Vec::new(),
-            ..*self
-        })
-    }
-
-    /// The events of this run since its beginning or its checkpoint.
-    pub fn played(&self) -> u32 {
-        self.session.cursor().events - self.first
-    }
-    /// The work of this run since its beginning or its checkpoint, with that of looking at it and copying it.
+    /// The work of this run so far.
     pub fn work(&self) -> u64 {
-        // Its checkpoint is copied, and all of its history is judged.
-        let copied = 2 * self.size() + self.kept.iter().map(|kept| kept.size).sum::<u64>();
-        work(&*self.session) - self.inherited + copied / COPYING + self.observed / LOOK_UPS
-    }
-    /// The memory that a copy takes, in events of about 150 bytes. Large variables of a script show in its work.
-    fn size(&self) -> u64 {
-        let entries = self.session.scenario().timeline.len() + self.session.interventions().len();
-        100 + u64::from(self.seen) + 8 * entries as u64 + work(&*self.session) / 16
+        work(&*self.session)
     }
 
     /// Plays a phase, as a rule with a liar if there may be one. It has so many events, or fewer if little happens.
@@ -319,11 +263,10 @@ impl Attack {
             }
             let Some(here) = self.session.trace().event(event).and_then(|row| row.somewhere()) else { continue };
             triggers.clear();
-            let (sort, now) = (self.classify(event, here, &mut triggers), self.now());
-            if event.0 < self.horizon {
-                let news = self.reach(event, here, sort);
-                self.news = self.news.into_iter().chain(news).min();
-                self.keep();
+            self.classify(event, here, &mut triggers);
+            let (trace, now) = (self.session.trace(), self.now());
+            if self.is_short {
+                self.late.retain(|(_, id)| trace.message(*id).is_some_and(|message| message.fate == Fate::InFlight));
             }
             for at in 0..self.phase.rules.len() {
                 let rule = &mut self.phase.rules[at];
@@ -337,23 +280,14 @@ impl Attack {
                     self.fire(Some(event), here, &actions);
                 }
             }
+            let latest = self.session.trace().faults().last();
+            if self.reorders && latest.is_some_and(|it| it.event == event && it.kind == InterventionKind::Resume) {
+                self.reorder_waiting(here);
+            }
         }
     }
 
-    /// Keeps a checkpoint, if something new was reached since the last one.
-    fn keep(&mut self) {
-        let events = self.session.cursor().events;
-        let is_due = self.seen == events && self.kept.last().is_none_or(|last| last.events + SPACING <= events);
-        if let Some(feature) = self.news.take_if(|_| is_due)
-            && !self.full
-            && self.session.limit_reached().is_none()
-            && let Some(run) = self.fork(self.draw.clone())
-        {
-            self.kept.push(Checkpoint { feature, events, size: self.size(), run, tried: 0 });
-        }
-    }
-
-    /// Faults right after the latest event: what is new is often half done.
+    /// Faults right after the latest event.
     pub fn inject_faults(&mut self) {
         let Some(event) = self.seen.checked_sub(1).map(EventId) else { return };
         let Some(here) = self.session.trace().event(event).and_then(|row| row.somewhere()) else { return };
@@ -366,13 +300,17 @@ impl Attack {
     }
 
     fn intervene(&mut self, what: Intervention<Tree>) {
-        if self.is_found() {
+        if self.is_found() || self.ends_lasting_fault(&what) {
             return;
         }
+        let heals = what == Intervention::Heal;
         // Each counts twice, which leaves room for the repairs at the end.
         self.full |= self.entries.add(&what, 2).is_err();
         // What cannot be done here is left undone.
         let _refusal = self.session.intervene(what);
         self.look();
+        if heals {
+            self.renew_lasting_fault();
+        }
     }
 }

@@ -1,13 +1,10 @@
-//! The coverage of a hunt. It tells where checkpoints are worth keeping, and which events a fault rule can wait for.
+//! The coverage of a hunt. It tells which strategies reach something new, and which events a fault rule can wait for.
 
 use super::fault_rule::Trigger;
-use super::features::{Feature, Scope};
 use netsplit_protocols::About;
-use netsplit_sim::digest::StateHasher;
 use netsplit_sim::{Face, Prominence, Trace};
 use serde::{Deserialize, Serialize};
-use std::collections::{BTreeMap, BTreeSet, HashMap};
-use std::hash::BuildHasherDefault;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// How far a hunt has looked.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -53,11 +50,10 @@ pub struct Coverage {
     pub covered: Covered,
     /// Whether some node has ever been in charge.
     pub has_leaders: bool,
-    /// How many features were reached, without those of whole clusters, which hardly ever run out.
+    /// How many sorts of events were new when they came.
     pub news: u64,
     /// Events of the same sort have the same input and take the same branches at a node of the same role.
     sorts: BTreeMap<u64, Sort>,
-    features: HashMap<u64, Reached, BuildHasherDefault<StateHasher>>,
     /// The events of long runs, and of short ones.
     events: [u64; 2],
     /// The triggers with their frequencies, as they were after so many events.
@@ -88,16 +84,8 @@ impl Sort {
 
 /// After so many events of a sort that changed nothing, the next ones are taken to change nothing either.
 const ROUTINE: u64 = 32;
-/// More features or sorts than this are not remembered.
-const MOST_FEATURES: usize = 400_000;
+/// More sorts than this are not remembered.
 const MOST_SORTS: usize = 20_000;
-
-#[derive(Clone, Copy, Debug)]
-struct Reached {
-    times: u32,
-    /// The events of the shortest run that was kept for it.
-    events: u32,
-}
 
 /// What a hunt sees of a node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -132,29 +120,9 @@ impl Coverage {
         sort
     }
 
-    /// Counts a feature that a run has reached after so many events. True if the run is worth keeping for it: it is the first,
-    /// or much shorter than the others, or one of a few that give a rare feature some variety.
-    pub fn reach(&mut self, (scope, feature): Feature, events: u32) -> bool {
-        if self.features.len() >= MOST_FEATURES && !self.features.contains_key(&feature) {
-            return false;
-        }
-        let reached = self.features.entry(feature).or_insert(Reached { times: 0, events });
-        reached.times = reached.times.saturating_add(1);
-        let (new, small) = (reached.times == 1, scope != Scope::Cluster);
-        self.news += u64::from(new && small);
-        let keep = new || events < reached.events / 2 || (small && matches!(reached.times, 4 | 16));
-        if keep {
-            reached.events = reached.events.min(events);
-        }
-        keep
-    }
-    /// How often a feature was reached.
-    pub fn times(&self, (_, feature): Feature) -> u32 {
-        self.features.get(&feature).map_or(0, |reached| reached.times)
-    }
     /// How many different things were reached.
     pub fn count(&self) -> usize {
-        self.sorts.len() + self.features.len()
+        self.sorts.len()
     }
 
     /// The triggers there are, each with about how often it comes in a thousand events.

@@ -2,21 +2,17 @@
 //! what is tried next.
 //!
 //! A hunt shares its work between the strategies of `strategy.rs`, and `turns.rs` plays them. Runs begin short and grow
-//! with the work that was done. Wherever one reaches a new abstract state (`features.rs`), it is kept
-//! (`checkpoints.rs`), and later turns go on from there. Work is counted, not timed, so a hunt comes out the same every
-//! time.
+//! with the work that was done. Work is counted, not timed, so a hunt comes out the same every time.
 
 mod attack;
 mod catch;
-mod checkpoints;
 mod coverage;
 mod effort;
 mod fault_rule;
-mod features;
 mod network_profile;
 mod program;
+mod shorten;
 mod strategy;
-mod summary;
 mod turns;
 mod walk_room;
 
@@ -27,8 +23,7 @@ pub use netsplit_scenario::fault_budget::{BudgetError, FaultBudget, FaultKind};
 pub use netsplit_study::sweep::Shrinking;
 
 use crate::space::{MOST_NODES, Walker, any_requests};
-use attack::{Attack, Phase};
-use checkpoints::Checkpoints;
+use attack::Phase;
 use coverage::Coverage;
 use netsplit_protocols::About;
 use netsplit_scenario::internal::Capabilities;
@@ -57,7 +52,6 @@ pub struct Hunter {
     /// Whether runs differ from the scenario by interventions alone.
     branches: bool,
     coverage: Coverage,
-    checkpoints: Checkpoints<Attack>,
     shares: Shares,
     /// The [work](netsplit_study::sweep::work) so far.
     work: u64,
@@ -103,6 +97,7 @@ impl Hunter {
     /// The scenario cannot be played.
     pub fn new(base: Scenario, wanted: Option<Wanted>, part: u64, of: u64) -> Result<Hunter, Unplayable> {
         let about = check(&base)?;
+        let is_test = Capabilities::of(&base).is_maelstrom_test;
         let mut hunt = Hunter {
             done: Tally::default(),
             about,
@@ -114,8 +109,7 @@ impl Hunter {
             exam: None,
             branches: false,
             coverage: Coverage::default(),
-            checkpoints: Checkpoints::default(),
-            shares: Shares::new(),
+            shares: if is_test { Shares::of_program() } else { Shares::new() },
             work: 0,
             short_work: (0, 0),
             walker: None,
@@ -147,7 +141,6 @@ impl Hunter {
         // An exercise is graded by a number of runs, so all of them must be long.
         if self.base.exam().is_some() {
             self.shares.remove(Strategy::Short);
-            self.shares.remove(Strategy::Resume);
         }
         Hunter { allowance: Allowance::new(self.about, &self.base, Some(budget)), only: true, ..self }
     }
@@ -177,19 +170,21 @@ impl Hunter {
         self.next += self.step;
         self.latest = None;
         let draw = Draw::new(number ^ HUNTING);
-        if Capabilities::of(&self.base).is_maelstrom_test {
-            return self.test(draw, number);
-        }
-        if self.only && number == 0 && self.wanted.is_none() {
-            return self.as_written(draw);
+        let is_test = Capabilities::of(&self.base).is_maelstrom_test;
+        if number == 0 && (is_test || self.only && self.wanted.is_none()) {
+            return self.as_written(self.base.clone(), draw, number);
         }
         if let Some(exam) = self.exam.clone() {
             return self.graded(&exam, draw, number);
         }
-        let ((strategy, nth), work, news) = (self.shares.next(self.done.events), self.work, self.coverage.news);
+        // No turn of a program is cheap, so none has to wait for the others.
+        let (strategy, nth) = self.shares.next(if is_test { u64::MAX } else { self.done.events });
+        let (work, news) = (self.work, self.coverage.news);
         let caught = match strategy {
+            Strategy::Repeat => self.own_test(draw, number),
+            Strategy::Short if is_test => self.short_test(draw, number),
+            Strategy::Long if is_test => self.long_test(draw, number),
             Strategy::Short => self.short(draw, number),
-            Strategy::Resume => self.resume(draw, number),
             Strategy::Sweep => self.sweep(draw, number, nth * self.step + number % self.step),
             Strategy::Long if self.only => self.trial(draw, number),
             Strategy::Long => self.long(draw, number, nth),
@@ -231,11 +226,7 @@ impl Hunter {
         if smallest <= SHORT || catch.events >= shortest - shortest / 4 {
             return Ok(None);
         }
-        let (shorter, before) = self.shorten(catch.clone(), progress)?;
-        let small = shorter.shrink_towards(&self.base, &mut |mut it| {
-            (it.spent, it.budget) = (it.spent + before, it.budget + before);
-            progress(it)
-        })?;
+        let small = self.smallest(catch, progress)?;
         let is_news = small.events < smallest / 2;
         self.told.insert(catch.subject(), (catch.events, if is_news { small.events } else { smallest }));
         Ok(is_news.then_some(small))

@@ -1,39 +1,102 @@
 //! The turns of a hunt in somebody's program. Its test has its own requests, and is judged only after a recovery. So each
-//! turn is a whole, short test: faults until its time limit, then repairs, and then the rest of it.
+//! turn is a whole test: faults until its time limit, then repairs, and then the rest of it.
 
 use super::attack::{Phase, Tactic};
 use super::strategy::Theme;
 use super::turns::Turn;
-use super::{Hunter, MOST_EVENTS};
+use super::{FaultKind, Hunter, MOST_EVENTS};
 use netsplit_scenario::Scenario;
-use netsplit_scenario::program::{with_requests, with_time_limit};
-use netsplit_sim::{Span, Time};
+use netsplit_scenario::program::{self, Nemesis, Options, with_requests, with_time_limit};
+use netsplit_sim::{Intervention, Span, Time, in_order};
 use netsplit_study::sweep::Draw;
 
+/// The setting with the times after which a test reads again.
+const REPAIRS: &str = "repairs";
+
 impl Hunter {
-    /// First the test as it stands, and then storms and tactics in turn.
-    pub(super) fn test(&mut self, mut draw: Draw, number: u64) -> Turn {
-        if number == 0 {
-            return self.as_written(draw);
-        }
-        if !self.only && draw.one_in(2) {
-            return self.sweep(draw, number, number);
-        }
+    /// A short test with one phase.
+    pub(super) fn short_test(&mut self, mut draw: Draw, number: u64) -> Turn {
         // Few requests make a find short, and a short time limit makes them overlap.
-        let (limit, requests) = (draw.any_millis(50, 6_400), 12 << draw.0.below(4));
-        let rate = (Span::secs(requests).0 / limit.0).max(1) as u32;
-        let calm = Scenario { seed: number, timeline: Vec::new(), expect: Vec::new(), ..self.base.clone() };
-        let scenario = with_time_limit(with_requests(Scenario { workload: Vec::new(), ..calm }, rate), limit);
-        let mut attack = self.begin(&scenario, 0, &mut draw)?;
-        let tactic = match draw.0.below(4) {
-            0 => Tactic::Scatter,
-            1 => Theme::Crashes.tactic(1, &mut draw),
-            _ => Theme::ManyFaults.tactic(1, &mut draw),
+        let limit = draw.any_millis(50, 6_400);
+        let scenario = self.calm_test(limit, &mut draw, number);
+        let mut attack = self.begin(&scenario, &mut draw)?;
+        let phase = match draw.0.below(6) {
+            0 => attack.phase(Tactic::Scatter),
+            1 => attack.phase(Theme::Crashes.tactic(1, &mut draw)),
+            // Nodes race where a step of one is late, and others go on with their requests.
+            2 | 3 => attack.stragglers(limit.scale(1, draw.between(3, 12))),
+            _ => attack.phase(Theme::ManyFaults.tactic(1, &mut draw)),
         };
-        let phase = Phase { pace: None, ..attack.phase(tactic) };
+        let phase = Phase { pace: None, ..phase };
         attack.play_until(phase, Time::ZERO + limit, MOST_EVENTS);
         attack.repair(&scenario);
         attack.play_until(Phase::default(), scenario.until, MOST_EVENTS);
-        Ok(self.judge(number, attack, &mut draw))
+        Ok(self.judge(number, attack))
     }
+
+    /// A test of up to a minute, with one fault for most of it.
+    pub(super) fn long_test(&mut self, mut draw: Draw, number: u64) -> Turn {
+        let limit = draw.any_millis(4_000, 60_000);
+        let scenario = self.calm_test(limit, &mut draw, number);
+        let mut attack = self.begin(&scenario, &mut draw)?;
+        attack.play_until(Phase::default(), Time::ZERO + draw.any_millis(1, 2_000), MOST_EVENTS);
+        attack.begin_lasting_fault();
+        attack.play_until(Phase::default(), Time::ZERO + limit, MOST_EVENTS);
+        attack.end_lasting_fault();
+        attack.repair(&scenario);
+        attack.play_until(Phase::default(), scenario.until, MOST_EVENTS);
+        Ok(self.judge(number, attack))
+    }
+
+    /// The person's own test with another seed. Three times in four, its nemesis draws other faults.
+    pub(super) fn own_test(&mut self, mut draw: Draw, number: u64) -> Turn {
+        let scenario = Scenario { seed: self.base.seed.wrapping_add(number), ..self.base.clone() };
+        let is_allowed = |other: &Scenario| {
+            let mut allowance = self.allowance.clone();
+            allowance.tolerance().down.is_none() && other.timeline.iter().all(|it| allowance.admit(&it.what, &[], 0))
+        };
+        let redrawn = with_other_faults(&scenario).filter(|other| !draw.one_in(4) && is_allowed(other));
+        self.as_written(redrawn.unwrap_or(scenario), draw, number)
+    }
+
+    /// The test with a time limit, about so many requests, and no faults.
+    fn calm_test(&self, limit: Span, draw: &mut Draw, seed: u64) -> Scenario {
+        let rate = (Span::secs(12 << draw.0.below(4)).0 / limit.0).max(1) as u32;
+        let calm =
+            Scenario { seed, timeline: Vec::new(), workload: Vec::new(), expect: Vec::new(), ..self.base.clone() };
+        with_time_limit(with_requests(calm, rate), limit)
+    }
+}
+
+/// The test with the faults that a nemesis draws from its seed. A scenario holds the faults and not the nemesis, so its kinds and
+/// its interval are read from them. Nothing if the timeline has entries that no nemesis makes, or none.
+fn with_other_faults(scenario: &Scenario) -> Option<Scenario> {
+    let mut options = Options::new(program::test_of(scenario)?);
+    let limit = Time::ZERO + Span::micros(options.test.time_limit);
+    let (mut begun, mut lengths) = ([None; Nemesis::ALL.len()], Vec::new());
+    for planned in in_order(scenario.timeline.clone()) {
+        let nemesis = match planned.what {
+            Intervention::Partition(_) | Intervention::Cut(..) | Intervention::Heal => Nemesis::Partition,
+            Intervention::Crash(_) | Intervention::Restart(_) => Nemesis::Kill,
+            Intervention::Pause(_) | Intervention::Resume(_) => Nemesis::Pause,
+            _ => return None,
+        };
+        let (begun, at) = (&mut begun[nemesis as usize], planned.when.at);
+        if FaultKind::of(&planned.what).is_some() {
+            options.nemesis.push(nemesis);
+            *begun = begun.or(Some(at));
+        } else if let Some(begun) = begun.take().filter(|_| at < limit) {
+            lengths.push(at.since(begun).0 / 1_000);
+        }
+    }
+    // If the time limit has ended every fault, the usual interval stays.
+    let mean = lengths.iter().sum::<u64>().checked_div(lengths.len() as u64);
+    options.nemesis_interval = mean.unwrap_or(options.nemesis_interval);
+    (options.seed, options.test.repairs) = (scenario.seed, Vec::new());
+    let named = program::named(scenario).filter(|_| !options.nemesis.is_empty())?;
+    let mut drawn = program::scenario(&named.name, named.digest?, &options).ok()?;
+    let mut other = Scenario { timeline: drawn.timeline, until: drawn.until, ..scenario.clone() };
+    other.config.remove(REPAIRS);
+    other.config.extend(drawn.config.remove_entry(REPAIRS));
+    Some(other)
 }

@@ -9,25 +9,25 @@ use netsplit_study::sweep::Draw;
 pub enum Strategy {
     /// A short run with one phase.
     Short,
-    /// A few more events from a checkpoint.
-    Resume,
     /// The next seed of a sweep.
     Sweep,
     /// A long run with one phase after the other.
     Long,
     /// Random orders of events outside time.
     Walk,
+    /// A program's own test with another seed.
+    Repeat,
 }
 
 impl Strategy {
     /// Its share of the work, and after how many events of the hunt it begins: cheap turns come first.
     fn terms(self) -> (u64, u64) {
         match self {
-            Strategy::Short => (4, 0),
-            Strategy::Resume => (4, 1_000),
+            Strategy::Short => (8, 0),
             Strategy::Sweep => (6, 4_000),
             Strategy::Long => (6, 16_000),
             Strategy::Walk => (1, 16_000),
+            Strategy::Repeat => (4, 0),
         }
     }
 }
@@ -43,7 +43,13 @@ struct Account {
 
 impl Shares {
     pub fn new() -> Shares {
-        let all = [Strategy::Short, Strategy::Resume, Strategy::Sweep, Strategy::Long, Strategy::Walk];
+        let all = [Strategy::Short, Strategy::Sweep, Strategy::Long, Strategy::Walk];
+        Shares(all.map(|strategy| Account { strategy, turns: 0, charged: 0 }).into())
+    }
+
+    /// The strategies for a program.
+    pub fn of_program() -> Shares {
+        let all = [Strategy::Short, Strategy::Repeat, Strategy::Sweep, Strategy::Long];
         Shares(all.map(|strategy| Account { strategy, turns: 0, charged: 0 }).into())
     }
 

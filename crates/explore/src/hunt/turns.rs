@@ -3,7 +3,7 @@
 use super::attack::{Attack, ExamLoad, Phase, Tactic};
 use super::strategy::Theme;
 use super::walk_room::WALKED;
-use super::{Catch, FaultKind, Hunter, MOST_EVENTS, Shrinking, network_profile};
+use super::{Catch, FaultKind, Hunter, MOST_EVENTS, network_profile};
 use crate::space::Walker;
 use netsplit_query::Watch;
 use netsplit_scenario::internal::exam::recovery;
@@ -17,8 +17,11 @@ pub(super) type Turn = Result<Option<Catch>, Unplayable>;
 /// A long run has phases until it has so many events, or so many phases.
 const LONG_RUN: u32 = 16_000;
 const MOST_PHASES: u32 = 32;
-/// At most this much work is spent on finding the same again in a shorter run.
-const SHORTENING: u64 = 1_000_000;
+/// One in so many long runs has a fault that outlasts its phases, and one in so many short ones.
+const LASTING: u64 = 4;
+const LASTING_IN_SHORT: u64 = 8;
+/// In a long run, it begins within so many events.
+const WARM_UP: u32 = 500;
 /// Until a hunt has played so many events, clients ask for nothing but ordinary requests: those finds are easier to follow.
 const ORDINARY: u64 = 20_000;
 /// A run of an exam ends its faults after so many requests. With more, a right solution that sends its whole log would reach
@@ -35,11 +38,12 @@ impl Hunter {
         (least + self.done.events.isqrt() / 4).min(LONG_RUN.into()) as u32
     }
 
-    /// The scenario as it stands.
-    pub(super) fn as_written(&mut self, mut draw: Draw) -> Turn {
-        let mut attack = self.attack(self.base.clone(), &mut draw)?;
-        attack.play_until(Phase::default(), self.base.until, MOST_EVENTS);
-        Ok(self.judge(0, attack, &mut draw))
+    /// A scenario as it stands.
+    pub(super) fn as_written(&mut self, scenario: Scenario, mut draw: Draw, number: u64) -> Turn {
+        let until = scenario.until;
+        let mut attack = self.attack(scenario, &mut draw)?;
+        attack.play_until(Phase::default(), until, MOST_EVENTS);
+        Ok(self.judge(number, attack))
     }
 
     /// A short run with one phase.
@@ -48,26 +52,15 @@ impl Hunter {
         if !draw.one_in(4) {
             scenario.workload.clear();
         }
-        let mut attack = self.begin(&scenario, self.horizon(), &mut draw)?;
-        let (phase, events) = (sparse_phase(&mut attack, 0, &mut draw), self.horizon() >> draw.0.below(3));
-        attack.play(phase, events);
-        Ok(self.conclude_short(number, attack, &mut draw))
-    }
-
-    /// A run that goes on in another way from a checkpoint.
-    pub(super) fn resume(&mut self, mut draw: Draw, number: u64) -> Turn {
-        let own = Draw::new(draw.0.below(u64::MAX));
-        let Some(mut attack) = self.checkpoints.choose(&self.coverage, &mut draw).and_then(|it| it.fork(own)) else {
-            return self.short(draw, number);
-        };
-        (attack.coverage, attack.horizon) = (std::mem::take(&mut self.coverage), self.horizon());
-        let phase = if draw.one_in(4) { attack.phase.clone() } else { sparse_phase(&mut attack, 1, &mut draw) };
-        if !draw.one_in(3) {
-            attack.inject_faults();
+        let mut attack = self.begin(&scenario, &mut draw)?;
+        attack.is_short = true;
+        if draw.one_in(LASTING_IN_SHORT) {
+            let events = self.horizon() >> draw.between(1, 4);
+            begin_lasting_fault(&mut attack, events, &mut draw);
         }
-        let events = attack.horizon >> draw.between(1, 4);
-        attack.play(phase, events.max(16));
-        Ok(self.conclude_short(number, attack, &mut draw))
+        let (phase, events) = (sparse_phase(&mut attack, &mut draw), self.horizon() >> draw.0.below(3));
+        attack.play(phase, events);
+        Ok(self.conclude_short(number, attack))
     }
 
     /// The run that a sweep has for a seed.
@@ -83,9 +76,10 @@ impl Hunter {
             let mut allowance = self.allowance.clone();
             scenario.timeline.retain(|planned| allowance.admit_request(&planned.what, planned.when.at, &self.base));
         }
-        let mut attack = self.begin(&scenario, 0, &mut draw)?;
+        let mut attack = self.begin(&scenario, &mut draw)?;
+        attack.reorders = false;
         attack.play_until(Phase::default(), scenario.until, MOST_EVENTS);
-        Ok(self.judge(number, attack, &mut draw))
+        Ok(self.judge(number, attack))
     }
 
     /// The hunt's nth long run: one phase after the other, and everything is repaired after each.
@@ -95,12 +89,20 @@ impl Hunter {
         if draw.one_in(2) {
             scenario.workload.clear(); // later requests often cover up what went wrong
         }
-        let mut attack = self.begin(&scenario, 0, &mut draw)?;
+        let mut attack = self.begin(&scenario, &mut draw)?;
         attack.slow = theme == Theme::SlowNetwork;
         let length = (64 * self.horizon()).min(LONG_RUN);
+        // Half of the lasting faults end before the run does, so that other faults meet a node that catches up.
+        let lasts_for = if draw.one_in(2) { MOST_PHASES } else { draw.between(1, 4) as u32 };
+        if !attack.slow && draw.one_in(LASTING) {
+            begin_lasting_fault(&mut attack, WARM_UP, &mut draw);
+        }
         for nth in 0..if attack.slow { 1 } else { MOST_PHASES } {
             if attack.is_found() || attack.session.cursor().events >= length {
                 break;
+            }
+            if nth == lasts_for {
+                attack.end_lasting_fault();
             }
             if nth > 0 {
                 attack.repair(&scenario);
@@ -110,21 +112,25 @@ impl Hunter {
             attack.play(phase, (draw.between(500, 2_500) as u32).min(length / 2));
         }
         self.heal(&mut attack);
-        Ok(self.judge(number, attack, &mut draw))
+        Ok(self.judge(number, attack))
     }
 
     /// A long run in which only some kinds of faults happen.
     pub(super) fn trial(&mut self, mut draw: Draw, number: u64) -> Turn {
-        let mut attack = self.begin(&network_profile::endless(&self.base, number), 0, &mut draw)?;
+        let mut attack = self.begin(&network_profile::endless(&self.base, number), &mut draw)?;
+        if draw.one_in(LASTING) {
+            begin_lasting_fault(&mut attack, WARM_UP, &mut draw);
+        }
         self.random_faults(&mut attack, &mut draw);
         self.heal(&mut attack);
-        Ok(self.judge(number, attack, &mut draw))
+        Ok(self.judge(number, attack))
     }
 
     /// A run of a grade: random faults, a long outage, restarts, or a slow network. Then every node is asked.
     pub(super) fn graded(&mut self, exam: &Design, mut draw: Draw, number: u64) -> Turn {
-        let mut attack = self.begin(&network_profile::endless(&self.base, number), 0, &mut draw)?;
-        attack.changes = false;
+        let mut attack = self.begin(&network_profile::endless(&self.base, number), &mut draw)?;
+        // Exercises are written for the order in which the engine resumes a node.
+        (attack.changes, attack.reorders) = (false, false);
         let outage = draw.0.pick(&attack.outages()).copied();
         match (draw.0.below(8), outage) {
             (0..2, Some(kind)) => {
@@ -140,7 +146,7 @@ impl Hunter {
         }
         attack.final_requests(&self.base, recovery(exam));
         let is_too_busy = attack.is_too_busy;
-        let caught = self.judge(number, attack, &mut draw);
+        let caught = self.judge(number, attack);
         if is_too_busy {
             let covered = &mut self.coverage.covered;
             (covered.without_verdict, covered.at_limit) = (covered.without_verdict + 1, covered.at_limit + 1);
@@ -193,34 +199,6 @@ impl Hunter {
         self.replay(number, &scenario)
     }
 
-    /// The same catch in a shorter run, if there is one, and the work that this took. Leaving out the earlier phases of a
-    /// long run would shift all that follows them. So its last phase is tried alone, with other luck each time.
-    pub(super) fn shorten(
-        &mut self,
-        mut catch: Catch,
-        progress: &mut dyn FnMut(Shrinking) -> bool,
-    ) -> Result<(Catch, u64), Unplayable> {
-        let Some((scenario, phase)) = self.latest.take() else { return Ok((catch, 0)) };
-        let (mut draw, begun) = (Draw::new(catch.number), self.work);
-        loop {
-            let mut state = Shrinking::of(&catch.scenario, catch.events);
-            // The more interventions a run has, the more replays it would take to shrink it.
-            let worth = SHORTENING.min(state.events * (state.entries / 4).max(50));
-            state.spent = self.work - begun;
-            state.budget += worth;
-            if state.spent >= worth || !progress(state) {
-                return Ok((catch, state.spent));
-            }
-            let mut attack = self.begin(&Scenario { seed: draw.0.below(1 << 20), ..scenario.clone() }, 0, &mut draw)?;
-            attack.play(phase.clone(), catch.events.min(250 << draw.0.below(5)));
-            if !catch.flaw.as_ref().is_some_and(|flaw| flaw.is_final()) || draw.one_in(2) {
-                self.heal(&mut attack);
-            }
-            let other = self.judge(catch.number, attack, &mut draw);
-            catch = other.filter(|other| other.flaw == catch.flaw && other.events < catch.events).unwrap_or(catch);
-        }
-    }
-
     /// The scenario on the network of a theme, as far as that is allowed.
     fn network(&self, theme: Theme, draw: &mut Draw, seed: u64) -> Scenario {
         let (link, disk) = match theme {
@@ -232,10 +210,10 @@ impl Hunter {
         Scenario { link, disk, ..network_profile::endless(&self.base, seed) }
     }
 
-    /// A run whose nodes have started. It is kept wherever it reaches something new within `horizon` events.
-    pub(super) fn begin(&mut self, scenario: &Scenario, horizon: u32, draw: &mut Draw) -> Result<Attack, Unplayable> {
+    /// A run whose nodes have started.
+    pub(super) fn begin(&mut self, scenario: &Scenario, draw: &mut Draw) -> Result<Attack, Unplayable> {
         let mut attack = self.attack(self.fitted(scenario), draw)?;
-        attack.horizon = horizon;
+        attack.reorders = true;
         attack.mean_latency = network_profile::mean_latency(&scenario.link);
         attack.changes = draw.one_in(3) && self.done.events >= ORDINARY;
         attack.play_until(Phase::default(), Time::ZERO, MOST_EVENTS);
@@ -252,18 +230,19 @@ impl Hunter {
     }
 
     /// Judges a short run. The quiet after it takes longer than the run itself, so only a fifth of the work goes there.
-    fn conclude_short(&mut self, number: u64, mut attack: Attack, draw: &mut Draw) -> Option<Catch> {
+    fn conclude_short(&mut self, number: u64, mut attack: Attack) -> Option<Catch> {
         let work = attack.work();
         self.short_work.0 += work;
         if 4 * self.short_work.1 < self.short_work.0 {
             self.heal(&mut attack);
             self.short_work.1 += attack.work() - work;
         }
-        self.judge(number, attack, draw)
+        self.judge(number, attack)
     }
 
     /// Repairs everything, and stays quiet for as long as the protocol may take to put things right.
-    fn heal(&self, attack: &mut Attack) {
+    pub(super) fn heal(&self, attack: &mut Attack) {
+        attack.end_lasting_fault();
         attack.repair(&self.base);
         let end = attack.session.cursor();
         let (mut quiet, mut events) = (Span::millis(500) + self.about.settles, end.events + 5_000);
@@ -276,17 +255,16 @@ impl Hunter {
         attack.play_until(Phase::quiet(quiet.scale(1, 4)), until, events.min(MOST_EVENTS));
     }
 
-    /// Counts a run and judges it. Its checkpoints are kept if nothing is wrong with it.
-    pub(super) fn judge(&mut self, number: u64, attack: Attack, draw: &mut Draw) -> Option<Catch> {
+    /// Counts a run and judges it.
+    pub(super) fn judge(&mut self, number: u64, attack: Attack) -> Option<Catch> {
         self.work += attack.work();
         self.done.runs += 1;
-        self.done.events += u64::from(attack.played());
-        let Attack { session, matched, kept, coverage, .. } = attack;
+        let Attack { session, matched, coverage, .. } = attack;
+        self.done.events += u64::from(session.cursor().events);
         self.coverage = coverage;
         self.done.reached = self.coverage.count() as u64;
         match self.verdict(number, &*session, matched) {
-            Ok(Some(catch)) => return Some(catch),
-            Ok(None) => kept.into_iter().for_each(|it| self.checkpoints.add(it, &self.coverage, draw)),
+            Ok(catch) => return catch,
             Err(reason) => {
                 self.coverage.covered.without_verdict += 1;
                 self.coverage.covered.at_limit += u64::from(session.limit_reached().is_some());
@@ -297,12 +275,19 @@ impl Hunter {
     }
 }
 
-/// The nth phase of a short run. It has fewer requests than in a long one, so that its few events go further.
-fn sparse_phase(attack: &mut Attack, nth: u32, draw: &mut Draw) -> Phase {
+/// Lets clients ask for some time or so many events, and then begins a fault that lasts.
+fn begin_lasting_fault(attack: &mut Attack, events: u32, draw: &mut Draw) {
+    let (pace, until) = (attack.mean_latency.scale(8 << draw.0.below(5), 1), attack.now() + draw.any_millis(8, 1_000));
+    attack.play_until(Phase::quiet(pace), until, events);
+    attack.begin_lasting_fault();
+}
+
+/// The phase of a short run. It has fewer requests than in a long one, so that its few events go further.
+fn sparse_phase(attack: &mut Attack, draw: &mut Draw) -> Phase {
     let tactic = match draw.0.below(8) {
         0..2 => Tactic::Scatter,
         2..5 => Tactic::Noise,
-        _ => Theme::ManyFaults.tactic(nth, draw),
+        _ => Theme::ManyFaults.tactic(0, draw),
     };
     let phase = attack.phase(tactic);
     Phase { pace: phase.pace.map(|pace| pace.scale(1 << draw.0.below(3), 1)), ..phase }

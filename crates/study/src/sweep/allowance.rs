@@ -25,6 +25,8 @@ pub struct Allowance {
     liars: Vec<NodeId>,
     /// If only the links and messages between the first nodes may fail: their number.
     networked: Option<u16>,
+    /// The first of a program's services. Their messages to and from nodes can be late, as in Maelstrom, and nothing else.
+    first_service: u16,
     /// How far each clock was set forward (true) and back. Both are bounded, so leaving out a jump keeps to the bound.
     jumped: BTreeMap<(NodeId, bool), u64>,
     /// The admitted requests whose rate is bounded.
@@ -35,18 +37,29 @@ impl Allowance {
     /// What the scenario tolerates; of that, no more than `only`.
     pub fn new(about: &'static About, scenario: &Scenario, only: Option<FaultBudget>) -> Allowance {
         let mut tolerance = scenario.tolerates();
-        let mut networked = None;
+        let (mut networked, mut first_service) = (None, u16::MAX);
         if Capabilities::of(scenario).is_maelstrom_test {
-            // As in Maelstrom, clients and services never fail, and neither do their links.
+            // As in Maelstrom, clients and services never fail, and their links lose nothing.
             let nodes = names::count(scenario, &about.parts[0]);
             tolerance.reliable.extend((nodes..names::total(about, scenario) as u16).map(NodeId));
             tolerance.faults = tolerance.faults.or(only).or(Some(program::usual_faults()));
             networked = Some(nodes);
+            first_service = nodes.saturating_add(names::count(scenario, &about.parts[1]));
         }
         let budget = tolerance.budget(only).unwrap_or_else(|| FaultBudget::usual(names::liars(about, scenario)));
         let of_links = tolerance.across(scenario.sites().build().farthest());
         let (jumped, requests) = Default::default();
-        Allowance { tolerance, of_links, budget, link: scenario.link, liars: Vec::new(), networked, jumped, requests }
+        Allowance {
+            tolerance,
+            of_links,
+            budget,
+            link: scenario.link,
+            liars: Vec::new(),
+            networked,
+            first_service,
+            jumped,
+            requests,
+        }
     }
 
     /// What the scenario states.
@@ -85,7 +98,10 @@ impl Allowance {
             Target::Node(node) => node.0 < nodes,
             Target::Role(role) => role == program::NODE,
         };
-        what.targets().into_iter().all(is_node) && what.message().is_none_or(|it| it.from.0.max(it.to.0) < nodes)
+        let is_delay = matches!(what, Intervention::Delay(..));
+        let is_exposed = |node: NodeId| node.0 < nodes || is_delay && node.0 >= self.first_service;
+        what.targets().into_iter().all(is_node)
+            && what.message().is_none_or(|it| is_exposed(it.from) && is_exposed(it.to))
     }
 
     /// Reduces the jump and the drift of a named node's clock to what is tolerated. Call it before [`admit`](Self::admit).

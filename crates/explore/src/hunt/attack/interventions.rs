@@ -62,7 +62,7 @@ impl Attack {
         self.intervene(what);
     }
 
-    fn admit(&mut self, what: &Intervention<Tree>) -> bool {
+    pub(super) fn admit(&mut self, what: &Intervention<Tree>) -> bool {
         let (mut down, mut reserved) = (Vec::new(), 0);
         if let Some(world) = self.world().filter(|_| self.allowance.tolerance().down.is_some()) {
             down.extend((0..self.shown.len() as u16).map(NodeId).filter(|it| world.condition(*it) != Condition::Up));

@@ -217,6 +217,20 @@ impl Attack {
         Phase { rules, pace: Some(self.hops(0..6)), ..plain }
     }
 
+    /// Single messages of some types are late by about this time, one after the other, while all others are on time.
+    pub fn stragglers(&mut self, late_by: Span) -> Phase {
+        let mut rules = Vec::new();
+        for (trigger, _) in self.coverage.triggers().to_vec() {
+            if let Trigger::Sent(name) = trigger
+                && self.draw.one_in(3)
+            {
+                let hold = Action::Hold(Share::Type(name, u64::MAX), late_by);
+                rules.push(FaultRule { rest: late_by, ..FaultRule::at(trigger, self.any([1, 2]), &[hold]) });
+            }
+        }
+        Phase { rules, ..Phase::default() }
+    }
+
     /// A rule that stops much of what is under way, and lets some node begin something else.
     pub(super) fn interruption(&mut self) -> FaultRule {
         let (share, long) = (Share::InFlight(self.any([4, 6, 8])), self.long(3..8));

@@ -3,11 +3,9 @@
 use super::Attack;
 use crate::hunt::coverage::{Shown, leads};
 use crate::hunt::fault_rule::Trigger;
-use crate::hunt::features::{Change, Feature};
-use crate::hunt::summary::summary;
 use netsplit_scenario::session::Recorded;
 use netsplit_sim::digest::digest;
-use netsplit_sim::trace::{Fate, What};
+use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, InterventionKind, NodeId, Prominence, Shape, Trace};
 
 /// Each sort of event counts as rare at most once in about so many events.
@@ -27,10 +25,10 @@ fn input(trace: &Trace, event: EventId) -> Option<Trigger> {
 }
 
 impl Attack {
-    /// Counts an event at a node, and returns its sort. If a rule waits, `triggers` gets what happens in it. A fault has no
+    /// Counts an event at a node. If a rule waits, `triggers` gets what happens in it. A fault has no
     /// triggers: faults that set off faults would keep time from passing.
-    pub(super) fn classify(&mut self, event: EventId, node: NodeId, triggers: &mut Vec<Trigger>) -> u64 {
-        let Recorded::Run(run) = self.session.recorded() else { return 0 };
+    pub(super) fn classify(&mut self, event: EventId, node: NodeId, triggers: &mut Vec<Trigger>) {
+        let Recorded::Run(run) = self.session.recorded() else { return };
         let (world, trace) = (run.world(), run.trace());
         let (input, before) = (input(trace, event), self.shown[node.index()]);
         let (role, prominence) = before.map(|shown| (shown.role, shown.prominence)).unzip();
@@ -47,7 +45,7 @@ impl Attack {
         self.marks.dedup();
         let key = digest(&(input, role, wrote, &self.marks));
 
-        let sort = self.coverage.count_in(key, self.horizon > 0);
+        let sort = self.coverage.count_in(key, self.is_short);
         let is_first = sort.triggers.is_empty();
         if is_first {
             let all = &mut sort.triggers;
@@ -80,37 +78,5 @@ impl Attack {
         if is_first {
             self.coverage.covered.add_path(trace.path_of(event));
         }
-        key
-    }
-
-    /// Counts the features that an event has reached. Returns the rarest for which the run is worth keeping.
-    pub(super) fn reach(&mut self, event: EventId, node: NodeId, sort: u64) -> Option<Feature> {
-        let Recorded::Run(run) = self.session.recorded() else { return None };
-        let (world, trace) = (run.world(), run.trace());
-        let before = std::mem::replace(self.summaries.get_mut(node.index())?, summary(world, node));
-        let arrived = match trace.event(event)?.what {
-            What::Deliver(id) => trace.message(id).map(|message| message.name),
-            _ => None,
-        };
-        let late = arrived.is_some_and(|name| self.late.iter().any(|(late, _)| *late == name));
-        self.late.retain(|(_, id)| trace.message(*id).is_some_and(|message| message.fate == Fate::InFlight));
-        let kinds = self.late.iter().filter_map(|(_, id)| trace.message(*id));
-        let change = Change {
-            sort,
-            nodes: &self.summaries,
-            before: &before,
-            after: &self.summaries[node.index()],
-            sender: arrived.and_then(|name| Some((&self.summaries.get(name.from.index())?[..], late))),
-            late: kinds.fold(0, |kinds, message| kinds | 1 << (digest(message.tag.name) % 64)),
-        };
-        let mut best: Option<(u32, Feature)> = None;
-        change.features(&mut |feature| {
-            self.observed += 1;
-            if self.coverage.reach(feature, event.0) {
-                let found = (self.coverage.times(feature), feature);
-                best = Some(best.map_or(found, |best| best.min(found)));
-            }
-        });
-        best.map(|(_, feature)| feature)
     }
 }

@@ -42,7 +42,7 @@ pub enum Leeway<'a> {
     None,
     /// The timeline holds interventions in this trunk. They may come to name other messages.
     Branch(&'a Scenario),
-    /// The messages that entries name, and the number of nodes.
+    /// The messages that entries name.
     SameSeed,
     /// Also the seed, and the network and disks may become those of this scenario.
     Any(&'a Scenario),
@@ -98,7 +98,7 @@ pub fn shrink_with(scenario: Scenario, flaw: &Flaw, progress: &mut dyn FnMut(Shr
     shrink_within(scenario, flaw, Leeway::SameSeed, progress)
 }
 
-/// Like [`shrink_with`], with another leeway.
+/// Like [`shrink_with`], with another leeway. It may also leave out nodes, so this is not for branches.
 pub fn shrink_within(
     scenario: Scenario,
     flaw: &Flaw,
@@ -110,7 +110,12 @@ pub fn shrink_within(
         let at = fails_at(&mut *session, flaw, &mut { SHRINK_BUDGET });
         Replay::of(&*session, at)
     };
-    let scenario = smallest_within(scenario, flaw.is_final(), leeway, &mut replay, progress);
+    let mut smaller = reduced(scenario, flaw.is_final(), leeway, &mut replay, progress);
+    // What a scenario expects, like a condition, can count its nodes.
+    if !matches!(flaw, Flaw::Expectation(_)) {
+        smaller.drop_nodes();
+    }
+    let scenario = smaller.finish();
     let (bugs, bugs_zh) = match scenario.bugs.join(", ") {
         none if none.is_empty() => Default::default(),
         bugs => (format!(" Switched-on bug: {bugs}."), format!("已开启的缺陷：{bugs}。")),
@@ -154,14 +159,23 @@ pub fn smallest_within(
     replay: &mut dyn FnMut(&Scenario) -> Replay,
     progress: &mut dyn FnMut(Shrinking) -> bool,
 ) -> Scenario {
+    reduced(scenario, settled, leeway, replay, progress).finish()
+}
+
+fn reduced<'a>(
+    scenario: Scenario,
+    settled: bool,
+    leeway: Leeway<'a>,
+    replay: &'a mut dyn FnMut(&Scenario) -> Replay,
+    progress: &'a mut dyn FnMut(Shrinking) -> bool,
+) -> Smaller<'a> {
     let first = replay(&scenario);
     // Without its restart, a node stays down while others fail.
     let most_down = scenario.tolerates().down.map_or(usize::MAX, |most| first.down.max(most.into()));
     let state = Shrinking { spent: first.work, ..Shrinking::of(&scenario, first.events) };
-    let Some(end) = first.at else { return scenario };
     let mut smaller = Smaller {
         scenario: scenario.clone(),
-        end,
+        end: Time::ZERO,
         settled,
         leeway,
         most_down,
@@ -172,12 +186,13 @@ pub fn smallest_within(
         replay,
         progress,
     };
+    let Some(end) = first.at else { return Smaller { stopped: true, ..smaller } };
     smaller.accept(scenario, end, first.events);
     if fires_at_resume(&smaller.scenario) {
         smaller.most_early = smaller.early_timeouts(smaller.scenario.clone());
     }
     smaller.run();
-    smaller.scenario
+    smaller
 }
 
 /// Lets all interventions from a time on come so much sooner.
@@ -248,25 +263,34 @@ impl Smaller<'_> {
     /// All stages. The first ones leave some of the budget to the later ones.
     fn run(&mut self) {
         let budget = self.state.budget;
+        // A program's test has a time limit that its timeline must fit, and each of its variants would be executed anew.
+        let can_vary = !matches!(self.leeway, Leeway::None) && self.time_limit().is_none();
         self.limit = budget / 2;
         self.drop_workloads();
+        self.halve_time_limit();
         self.list_requests();
+        if can_vary && self.is_large() {
+            // Most variants of a large run are far cheaper to play than the run itself.
+            self.limit = budget / 8;
+            self.try_variants();
+            self.limit = budget / 2;
+        }
         self.reduce();
         let was_cut_off = self.is_over();
         self.limit = budget - budget / 8;
-        // A program's test has a time limit that its timeline must fit, and each of its variants would be executed anew.
-        let can_vary = !matches!(self.leeway, Leeway::None) && self.time_limit().is_none();
         let has_varied = can_vary && self.try_variants();
         self.limit = budget;
         if has_varied || was_cut_off {
             self.drop_workloads();
             self.reduce();
         }
+        self.halve_time_limit();
         self.end_early();
-        if matches!(self.leeway, Leeway::SameSeed | Leeway::Any(_)) {
-            self.drop_nodes();
-        }
+    }
+
+    fn finish(mut self) -> Scenario {
         self.try_changed(|scenario| *scenario = program::with_clients_beside_nodes(scenario.clone()));
+        self.scenario
     }
 
     /// Delta debugging, until no entry and no pause can go.
@@ -297,11 +321,15 @@ impl Smaller<'_> {
         }
     }
 
-    /// Halves the time limit of a program's test while that works, and then puts its requests on the timeline.
-    fn list_requests(&mut self) {
+    /// Halves the time limit of a program's test while that works.
+    fn halve_time_limit(&mut self) {
         while let Some(half) = self.time_limit().map(|limit| limit.scale(1, 2)).filter(|half| *half >= PAUSE)
             && self.try_time_limit(half)
         {}
+    }
+
+    /// Puts the requests of a program's test on the timeline.
+    fn list_requests(&mut self) {
         if let Some(listed) = program::with_listed_requests(&self.scenario, MOST_TEST_REQUESTS) {
             self.try_changed(|scenario| *scenario = listed);
         }

@@ -97,7 +97,8 @@ fn wait(step: &Step, before: Time, session: &mut dyn Session, most: u32) -> Prog
     let left = most.saturating_sub(session.cursor().events);
     // Steps of one instant follow each other at once, but only after all nodes have started.
     if step.gap > Span::ZERO || session.cursor().events == 0 {
-        let progress = session.advance(before + (step.gap - sooner), left);
+        let due = before + (step.gap - sooner);
+        let progress = session.advance(if step.after.is_some() { due } else { rounded_up(due) }, left);
         if progress != Progress::Reached {
             return progress;
         }
@@ -114,6 +115,11 @@ fn wait(step: &Step, before: Time, session: &mut dyn Session, most: u32) -> Prog
         }
     }
     Progress::Paused
+}
+
+/// To a tenth of a millisecond, which people can read.
+pub fn rounded_up(time: Time) -> Time {
+    Time(time.0.next_multiple_of(Span::micros(100).0))
 }
 
 /// The same intervention on another message.

@@ -1,7 +1,7 @@
 //! Looks for a shorter run among random variants of a find. Delta debugging tries each change once, and gives up on it if the
 //! timing then falls otherwise. Here a change gets many tries, each with other luck.
 
-use super::steps::{Step, carry_out, steps_of};
+use super::steps::{Step, carry_out, rounded_up, steps_of};
 use super::{Leeway, Smaller};
 use crate::sweep::{Draw, work};
 use netsplit_run::model::Scenario;
@@ -11,25 +11,39 @@ use netsplit_sim::{Span, Time};
 const ENTRY: u64 = 4;
 /// The search ends after so many variants without a gain, or after as many as the run is long.
 const MOST_MISSES: u64 = 600;
+/// It also ends after so much work without a gain.
+const MOST_WORK: u64 = 750_000;
+/// The budget has room for only a few hundred replays of a run of this size. So its variants must save a third of its time,
+/// and often much more.
+const LARGE: u64 = 1_000;
 
 impl Smaller<'_> {
     /// Says whether a variant has replaced the run.
     pub(super) fn try_variants(&mut self) -> bool {
-        let (mut draw, mut misses, first) = (Draw::new(self.state.events), 0, self.size());
-        let mut steps = self.steps();
-        while misses < self.size().min(MOST_MISSES) && !self.is_over() {
-            let before = self.size();
+        let has_choices = !self.scenario.timeline.is_empty() || matches!(self.leeway, Leeway::Any(_));
+        if self.is_over() || !has_choices {
+            return false;
+        }
+        let (mut draw, mut steps, first) = (Draw::new(self.state.events), self.steps(), self.size());
+        // The size, the work and the variants since the run last lost a twentieth.
+        let (mut size, mut spent, mut misses) = (first, self.state.spent, 0);
+        while misses < size.min(MOST_MISSES) && self.state.spent - spent < MOST_WORK && !self.is_over() {
             misses += 1;
             let Some(other) = self.variant(&steps, &mut draw) else { continue };
             let Some((end, events)) = self.admitted(&other) else { continue };
-            if self.size_of(&other, events.into()) < before {
+            if self.size_of(&other, events.into()) < self.size() {
                 self.accept(other, end, events);
                 steps = self.steps();
-                // Tiny gains must not keep the search alive.
-                misses -= misses * (before.saturating_sub(self.size()) * 10).min(before) / before;
+            }
+            if self.size() < size - size / 20 {
+                (size, spent, misses) = (self.size(), self.state.spent, 0);
             }
         }
         self.size() < first
+    }
+
+    pub(super) fn is_large(&self) -> bool {
+        self.size() >= LARGE
     }
 
     fn size(&self) -> u64 {
@@ -55,8 +69,13 @@ impl Smaller<'_> {
         let (mut other, mut steps) = (Scenario { timeline: Vec::new(), ..self.scenario.clone() }, steps.to_vec());
         let last = |scenario: &Scenario| scenario.timeline.iter().map(|it| it.when.at).max().unwrap_or(Time::ZERO);
         let tail = other.until.since(last(&self.scenario));
+        let length = |steps: &[Step]| steps.iter().map(|step| step.gap.0).sum::<u64>();
+        let most = if self.is_large() { (length(&steps) / 3 * 2) >> draw.0.below(3) } else { u64::MAX };
         for _ in 0..draw.between(1, 2) {
             change(&mut steps, draw);
+        }
+        if length(&steps) > most {
+            return None;
         }
         if let Leeway::Any(base) = self.leeway {
             if !draw.one_in(3) {
@@ -73,7 +92,7 @@ impl Smaller<'_> {
         let is_short = carry_out(&steps, &mut *session, self.size() as u32);
         self.state.spent += work(&*session);
         other.timeline = session.interventions().to_vec();
-        other.until = session.cursor().time + tail;
+        other.until = rounded_up(session.cursor().time + tail);
         is_short.then_some(other)
     }
 }
@@ -90,8 +109,7 @@ fn change(steps: &mut Vec<Step>, draw: &mut Draw) {
     let from = draw.0.below(count - length + 1) as usize;
     let some = from..from + length as usize;
     let (sixteenths, total) = (draw.between(1, 15), steps.iter().map(|step| step.gap.0).sum::<u64>());
-    // To a tenth of a millisecond, as searches draw them.
-    let shorten = |step: &mut Step| step.gap = Span::micros(step.gap.scale(sixteenths, 16).0.div_ceil(100_000) * 100);
+    let shorten = |step: &mut Step| step.gap = step.gap.scale(sixteenths, 16);
     match draw.0.below(8) {
         0 => drop(steps.drain(..some.start)),
         1 => drop(steps.drain(some)),
@@ -101,6 +119,11 @@ fn change(steps: &mut Vec<Step>, draw: &mut Draw) {
             steps.get_mut(from).into_iter().for_each(|next| next.gap = next.gap + gaps);
         }
         4 => steps[some].iter_mut().for_each(shorten),
+        5 => {
+            let longest = steps.iter().map(|step| step.gap).max().unwrap_or_default();
+            let most = longest.scale(sixteenths, 16 << draw.0.below(4));
+            steps.iter_mut().for_each(|step| step.gap = step.gap.min(most));
+        }
         _ => {
             // The longer a gap, the likelier it is the one.
             let (moment, mut passed) = (draw.0.below(total.max(1)), 0);
