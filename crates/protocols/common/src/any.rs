@@ -147,7 +147,7 @@ pub trait AnyWorld {
     fn quorums(&self) -> Vec<Quorum> {
         Vec::new()
     }
-    /// As [`Entry::picture`](crate::Entry::picture).
+    /// As [`Entry::picture`](crate::Entry::picture), without a request.
     fn picture(&self) -> Option<Picture> {
         None
     }

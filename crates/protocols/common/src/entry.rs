@@ -82,14 +82,9 @@ pub trait Entry: Protocol {
     }
 
     /// Its own picture of this moment, if cards cannot show its idea. A run then opens on it. While any node runs, return
-    /// either always a picture of the same kind, or never one.
-    fn picture(_world: &World<Self>) -> Option<Picture> {
+    /// either always a picture of the same kind, or never one. `latest` is the run's latest request, if there is one.
+    fn picture(_world: &World<Self>, _latest: Option<&LatestRequest<Self>>) -> Option<Picture> {
         None
-    }
-
-    /// The same once there has been a request, for a picture that shows the latest one.
-    fn picture_with_request(world: &World<Self>, _latest: &LatestRequest<Self>) -> Option<Picture> {
-        Self::picture(world)
     }
 
     /// The hash ring that assigns keys to nodes, if it has one. It is the picture of a protocol that has no other.

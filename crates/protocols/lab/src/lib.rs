@@ -296,7 +296,7 @@ impl<E: Entry> Lab<E> {
     /// The protocol's own picture in English, line by line, with nodes named n1, n2 and so on. Panics if it has none.
     pub fn picture(&self) -> Vec<String> {
         let names: Vec<String> = (1..=self.world().size()).map(|number| format!("n{number}")).collect();
-        let picture = E::picture(self.world()).expect("the protocol has a picture");
+        let picture = E::picture(self.world(), None).expect("the protocol has a picture");
         picture.text(&names).into_iter().map(|line| line.en).collect()
     }
     /// The messages in flight in English, in the order of sending: `Promise yes, 2 red in 1`.

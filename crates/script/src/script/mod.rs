@@ -139,12 +139,8 @@ impl Entry for Script {
         exam.as_deref().and_then(level).or_else(|| level(&script))
     }
 
-    fn picture(world: &World<Script>) -> Option<Picture> {
-        drawing::picture(world, None)
-    }
-
-    fn picture_with_request(world: &World<Script>, latest: &LatestRequest<Script>) -> Option<Picture> {
-        drawing::picture(world, Some(latest))
+    fn picture(world: &World<Script>, latest: Option<&LatestRequest<Script>>) -> Option<Picture> {
+        drawing::picture(world, latest)
     }
 
     /// The running nodes, each where the variable that `ring` names says.

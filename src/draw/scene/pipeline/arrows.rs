@@ -4,7 +4,7 @@ use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::scene::{Colour, Pen, Scene, Setting, Shape};
 use crate::draw::surface::Align;
-use netsplit_protocols::picture::{Arrow, Emphasis};
+use netsplit_protocols::picture::{Emphasis, PipelineArrow};
 
 /// The distance that an arrow keeps from its nodes, in pixels.
 const CLEAR: f64 = 4.0;
@@ -15,7 +15,7 @@ const SHORTEST: f64 = 56.0;
 
 /// An arrow that is laid out: a quadratic Bézier curve.
 struct Path<'a> {
-    arrow: &'a Arrow,
+    arrow: &'a PipelineArrow,
     start: Point,
     control: Point,
     end: Point,
@@ -24,7 +24,7 @@ struct Path<'a> {
 }
 
 /// Call it last: the arrows go behind all other shapes, and their labels where room is left.
-pub(super) fn lay_out(arrows: &[Arrow], setting: &Setting, scene: &mut Scene) {
+pub(super) fn lay_out(arrows: &[PipelineArrow], setting: &Setting, scene: &mut Scene) {
     let paths: Vec<Path> = arrows.iter().filter_map(|arrow| Path::of(arrow, setting, scene)).collect();
     let mut named: Vec<&str> = Vec::new();
     for path in paths.iter().filter(|path| !path.is_severed) {
@@ -53,7 +53,7 @@ pub(super) fn lay_out(arrows: &[Arrow], setting: &Setting, scene: &mut Scene) {
 }
 
 impl<'a> Path<'a> {
-    fn of(arrow: &'a Arrow, setting: &Setting, scene: &Scene) -> Option<Path<'a>> {
+    fn of(arrow: &'a PipelineArrow, setting: &Setting, scene: &Scene) -> Option<Path<'a>> {
         let (from, to) = scene.link_end(arrow.from).zip(scene.link_end(arrow.to)).filter(|_| arrow.from != arrow.to)?;
         let right = to.middle.minus(from.middle).unit().right();
         let control = from.middle.toward(to.middle, 0.5).plus(right.times(scene.bend(arrow.from, arrow.to)));

@@ -33,7 +33,7 @@ pub use soft::{Nanos, SoftClock};
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::within;
-use netsplit_common::picture::Picture;
+use netsplit_common::picture::{LatestRequest, Picture};
 use netsplit_common::{Cast, Impossible, words};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::{Forger, Node, NodeId, Protocol, Seat, Shape, Span, Tag, World};
@@ -254,7 +254,7 @@ impl netsplit_common::Entry for ClockSync {
         cast.seats(Self::ABOUT, &settings, &[Seat::<Self, Server>::new, Seat::<Self, Client>::new])
     }
 
-    fn picture(world: &World<Self>) -> Option<Picture> {
+    fn picture(world: &World<Self>, _latest: Option<&LatestRequest<Self>>) -> Option<Picture> {
         picture::picture(world)
     }
 

@@ -110,11 +110,8 @@ impl<P: Entry> AnyRecording for Recording<P, P::Monitor> {
     }
     fn picture(&self) -> Option<Picture> {
         let world = self.world();
-        let own = match LatestRequest::after(world.events(), self.history(), self.trace()) {
-            Some(latest) => P::picture_with_request(world, &latest),
-            None => P::picture(world),
-        };
-        own.or_else(|| P::ring(world).map(Picture::from))
+        let latest = LatestRequest::after(world.events(), self.history(), self.trace());
+        P::picture(world, latest.as_ref()).or_else(|| P::ring(world).map(Picture::from))
     }
     fn stretch(&self, events: u32) -> Range<u32> {
         self.stretch(events)
@@ -235,7 +232,7 @@ impl<P: Entry> AnyWorld for World<P> {
         P::quorums(self)
     }
     fn picture(&self) -> Option<Picture> {
-        P::picture(self)
+        P::picture(self, None)
     }
     fn timers(&self, node: NodeId) -> Vec<(&'static str, EventId, Time)> {
         self.timers(node).map(|(timer, cause, due)| (P::timer_name(timer), cause, due)).collect()

@@ -26,7 +26,7 @@ mod snapshot;
 
 pub use grid::{Cell, Emphasis, Grid};
 pub use latest::LatestRequest;
-pub use pipeline::{Arrow, Entries, Pipeline, Queue, Station};
+pub use pipeline::{Entries, Pipeline, PipelineArrow, Queue, Station};
 pub use ring::{ArcStyle, Ring, RingArc, RingArrow, RingKey, RingMember, RingSection, Tint};
 pub use ruler::{Gauge, Interval, Lane, Ruler, Stamp};
 pub use snapshot::Snapshot;

@@ -15,7 +15,7 @@ pub struct Pipeline {
     /// What is shown with some of the nodes.
     pub stations: Vec<Station>,
     /// Who sends to whom.
-    pub arrows: Vec<Arrow>,
+    pub arrows: Vec<PipelineArrow>,
     /// A line through all logs after so many entries, and its name.
     pub watermark: Option<(usize, Bilingual)>,
     /// Whether a chart below shows the run's requests and how many of them succeeded. Otherwise each client shows its last two.
@@ -65,7 +65,7 @@ pub struct Queue {
 /// A way that requests or copies take.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub struct Arrow {
+pub struct PipelineArrow {
     /// The sender.
     pub from: NodeId,
     /// The receiver.
@@ -96,7 +96,7 @@ impl Pipeline {
     }
     /// Adds an arrow.
     pub fn add_arrow(&mut self, from: NodeId, to: NodeId, label: impl Localise, emphasis: Emphasis) {
-        self.arrows.push(Arrow { from, to, label: label.localise(), emphasis });
+        self.arrows.push(PipelineArrow { from, to, label: label.localise(), emphasis });
     }
 
     pub(super) fn text(&self, names: &[String]) -> Vec<Bilingual> {

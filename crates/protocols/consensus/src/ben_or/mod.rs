@@ -35,7 +35,7 @@ pub use lines::{LINES, Line};
 pub use process::{Record, Said, Voter};
 
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::picture::Picture;
+use netsplit_common::picture::{LatestRequest, Picture};
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::{Forger, Node, Protocol, Seat, Shape, Tag, World};
@@ -172,7 +172,7 @@ impl netsplit_common::Entry for BenOr {
         vec![round, voters().filter(|voter| voter.decided().is_some()).count() as u64]
     }
 
-    fn picture(world: &World<BenOr>) -> Option<Picture> {
+    fn picture(world: &World<BenOr>, _latest: Option<&LatestRequest<BenOr>>) -> Option<Picture> {
         Some(picture::picture(world))
     }
 }

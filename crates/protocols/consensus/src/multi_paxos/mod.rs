@@ -39,7 +39,7 @@ pub use replica::Replica;
 pub use slots::Slots;
 
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::picture::Picture;
+use netsplit_common::picture::{LatestRequest, Picture};
 pub use netsplit_common::shared::kv::{Op, Ret, Store};
 use netsplit_common::{Cast, Impossible};
 use netsplit_consistency::Level;
@@ -295,7 +295,7 @@ impl netsplit_common::Entry for MultiPaxos {
         vec![most, most - least.unwrap_or(most)]
     }
 
-    fn picture(world: &World<MultiPaxos>) -> Option<Picture> {
+    fn picture(world: &World<MultiPaxos>, _latest: Option<&LatestRequest<MultiPaxos>>) -> Option<Picture> {
         picture::picture(world)
     }
 }

@@ -37,7 +37,7 @@ pub use resource::{Resource, Write};
 pub use server::{Server, ServerDisk};
 
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::picture::Picture;
+use netsplit_common::picture::{LatestRequest, Picture};
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Quorum, Row};
 use netsplit_sim::{Forger, Node, NodeId, OpId, Protocol, Seat, Shape, Tag, World};
@@ -271,7 +271,7 @@ impl netsplit_common::Entry for Lock {
         card::quorums(world)
     }
 
-    fn picture(world: &World<Self>) -> Option<Picture> {
+    fn picture(world: &World<Self>, _latest: Option<&LatestRequest<Self>>) -> Option<Picture> {
         picture::picture(world)
     }
 

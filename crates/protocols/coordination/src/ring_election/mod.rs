@@ -31,7 +31,7 @@ pub use node::{Disk, RingNode, Token};
 pub use netsplit_common::shared::election::Op;
 
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::picture::Picture;
+use netsplit_common::picture::{LatestRequest, Picture};
 use netsplit_common::shared::election;
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Row};
@@ -152,7 +152,7 @@ impl netsplit_common::Entry for RingElection {
         cast.seats(Self::ABOUT, &settings, &[Seat::<Self, RingNode>::new])
     }
 
-    fn picture(world: &World<Self>) -> Option<Picture> {
+    fn picture(world: &World<Self>, _latest: Option<&LatestRequest<Self>>) -> Option<Picture> {
         picture::picture(world)
     }
 

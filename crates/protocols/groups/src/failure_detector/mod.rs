@@ -33,7 +33,7 @@ pub use patience::{Arrivals, phi_thousandths};
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::long_enough;
-use netsplit_common::picture::Picture;
+use netsplit_common::picture::{LatestRequest, Picture};
 use netsplit_common::{Cast, Impossible, words};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::{Condition, Forger, Node, NodeId, Protocol, Seat, Shape, Span, Tag, Time, World};
@@ -225,7 +225,7 @@ impl netsplit_common::Entry for FailureDetection {
         cast.seats(Self::ABOUT, &settings, &[Seat::<Self, FailureDetector>::new])
     }
 
-    fn picture(world: &World<Self>) -> Option<Picture> {
+    fn picture(world: &World<Self>, _latest: Option<&LatestRequest<Self>>) -> Option<Picture> {
         picture::picture(world)
     }
 

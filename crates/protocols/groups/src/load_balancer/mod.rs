@@ -34,7 +34,7 @@ pub use policy::Policy;
 pub use server::{Job, Server};
 
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::picture::Picture;
+use netsplit_common::picture::{LatestRequest, Picture};
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::{Cx, Forger, Node, NodeId, OpId, Protocol, Seat, Shape, Span, Tag, World};
@@ -213,7 +213,7 @@ impl netsplit_common::Entry for LoadBalancer {
         vec![world.ids().map(queue).sum(), longest, spread, retries]
     }
 
-    fn picture(world: &World<Self>) -> Option<Picture> {
+    fn picture(world: &World<Self>, _latest: Option<&LatestRequest<Self>>) -> Option<Picture> {
         picture::picture(world)
     }
 }

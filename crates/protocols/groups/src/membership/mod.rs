@@ -37,7 +37,7 @@ pub use record::{Incarnation, Record, Records, Status, Table};
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::long_enough;
-use netsplit_common::picture::Picture;
+use netsplit_common::picture::{LatestRequest, Picture};
 use netsplit_common::{Cast, Impossible, words};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::digest::StateHasher;
@@ -381,7 +381,7 @@ impl netsplit_common::Entry for Membership {
         vec![members, suspicions, false_failures]
     }
 
-    fn picture(world: &World<Membership>) -> Option<Picture> {
+    fn picture(world: &World<Membership>, _latest: Option<&LatestRequest<Membership>>) -> Option<Picture> {
         picture::picture(world)
     }
 }

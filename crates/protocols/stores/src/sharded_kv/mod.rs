@@ -337,12 +337,8 @@ impl netsplit_common::Entry for ShardedKv {
         vec![invariants::misplaced(world), monitor.moved()]
     }
 
-    fn picture(world: &World<ShardedKv>) -> Option<Picture> {
-        picture::picture(world, None)
-    }
-
-    fn picture_with_request(world: &World<ShardedKv>, latest: &LatestRequest<ShardedKv>) -> Option<Picture> {
-        picture::picture(world, Some(latest.op))
+    fn picture(world: &World<ShardedKv>, latest: Option<&LatestRequest<ShardedKv>>) -> Option<Picture> {
+        picture::picture(world, latest.map(|latest| latest.op))
     }
 
     fn ring(world: &World<ShardedKv>) -> Option<HashRing> {

@@ -56,7 +56,7 @@ pub use transaction::{Phase, Transaction};
 pub use netsplit_common::shared::kv::Text;
 
 use netsplit_common::about::{About, Bugs};
-use netsplit_common::picture::Picture;
+use netsplit_common::picture::{LatestRequest, Picture};
 use netsplit_common::{Cast, Impossible};
 use netsplit_consistency::Level;
 use netsplit_raft::raft::{self, Raft};
@@ -345,7 +345,7 @@ impl netsplit_common::Entry for RegionKv {
         vec![monitor.count(), busiest, average]
     }
 
-    fn picture(world: &World<RegionKv>) -> Option<Picture> {
+    fn picture(world: &World<RegionKv>, _latest: Option<&LatestRequest<RegionKv>>) -> Option<Picture> {
         picture::picture(world)
     }
 }
