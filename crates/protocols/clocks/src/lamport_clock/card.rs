@@ -50,7 +50,7 @@ pub(super) fn request(op: &Op) -> Row {
 pub(super) fn answer(ret: &Ret) -> Vec<Item> {
     match ret {
         Ret::At(clock) => vec![Item::note(CLOCK), Item::number(clock)],
-        Ret::Delivered(nth) => vec![Item::yes(told!("place {nth}", "第 {nth} 位"))],
+        Ret::Delivered(nth) => vec![Item::yes(told!("delivered as no. {nth}", "第 {nth} 个交付"))],
         Ret::NoLink => vec![no_link()],
     }
 }

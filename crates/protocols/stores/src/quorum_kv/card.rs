@@ -132,7 +132,10 @@ pub(super) fn answer(op: &Op, ret: &Ret) -> Vec<Item> {
 fn result(key: Option<&Text>, ret: &Ret) -> Vec<Item> {
     match ret {
         Ret::Key(ret) => kv_card::answer(key.map(|key| &**key), ret),
-        Ret::Trouble(Trouble::Disagree(values)) => values.iter().map(|it| value(key, Some(it)).into()).collect(),
+        Ret::Trouble(Trouble::Disagree(values)) => {
+            let values = values.iter().map(|it| value(key, Some(it)).into());
+            values.chain([Item::note(words("conflict", "冲突"))]).collect()
+        }
         Ret::Trouble(Trouble::Unavailable) => vec![Item::no(words("unavailable", "不可用"))],
     }
 }

@@ -14,6 +14,8 @@ use netsplit_sim::{Bilingual, NodeId, World, told};
 const SIZE: u64 = 1 << 16;
 /// So many keys are drawn.
 const MOST_KEYS: usize = 200;
+/// The colours of more arcs cannot be told apart.
+const MOST_COLOURED: usize = 24;
 /// The labels of more messages would hide the keys.
 const MOST_LABELLED: usize = 1;
 
@@ -79,17 +81,22 @@ impl Store<'_> {
         ring
     }
 
-    /// An arc is thick if it had another primary at the start.
+    /// An arc is thick if it had another primary at the start. Among many arcs, the others are grey, unless all is as at the
+    /// start and a key lies on them.
     fn add_arcs(&self, ring: &mut picture::Ring) {
         let (now, before) = (points(&self.now, self.members), points(&self.before, &self.founders));
         let owner = |points: &[(u64, NodeId)], end: u64| {
             points.get(points.partition_point(|(point, _)| *point < end)).or(points.first()).map(|(_, node)| *node)
         };
         let ends: Set<u64> = now.iter().chain(&before).map(|(point, _)| *point).collect();
+        let keys: Vec<u64> = self.newest.keys().take(MOST_KEYS).map(|key| self.position(key)).collect();
         for (from, to) in ends.last().into_iter().chain(ends.iter()).zip(ends.iter()) {
             let Some(node) = owner(&now, *to) else { continue };
             let style = if owner(&before, *to) == Some(node) { ArcStyle::Share } else { ArcStyle::Thick };
-            ring.add_arc(*from, *to, self.tint(node), style);
+            let holds = |at: u64| if from < to { *from < at && at <= *to } else { *from < at || at <= *to };
+            let matters = style == ArcStyle::Thick || (now == before && keys.iter().any(|at| holds(*at)));
+            let tint = if matters || ends.len() <= MOST_COLOURED { self.tint(node) } else { Tint::Plain };
+            ring.add_arc(*from, *to, tint, style);
         }
     }
 

@@ -46,7 +46,7 @@ fn slot(slot: &Slot) -> Value {
 }
 
 fn place(place: Place) -> Item {
-    Item::note(told!("place {place}", "位置 {place}"))
+    Item::note(told!("as no. {place}", "排第 {place}"))
 }
 
 /// The consensus protocol carries operations as writes to a store: show them as the operations that they are.

@@ -28,6 +28,7 @@ mod follow;
 mod invariants;
 mod lines;
 mod op;
+mod picture;
 mod state;
 #[cfg(test)]
 mod tests;
@@ -43,6 +44,7 @@ pub use op::{Named, Op, Ret, Slot};
 pub use state::{Outcome, State};
 
 use netsplit_common::about::{About, Bugs};
+use netsplit_common::picture::{LatestRequest, Picture};
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::{Forger, Node, Protocol, Seat, Shape, Tag, World};
@@ -173,5 +175,9 @@ impl netsplit_common::Entry for DeviceCoordinator {
 
     fn measure(_world: &World<Self>, monitor: &Invariants) -> Vec<u64> {
         vec![monitor.agreed(), monitor.behind(), monitor.forbidden()]
+    }
+
+    fn picture(world: &World<Self>, _latest: Option<&LatestRequest<Self>>) -> Option<Picture> {
+        picture::picture(world)
     }
 }

@@ -152,9 +152,10 @@ pub(super) fn request(op: &Op) -> Row {
     match op {
         Op::Key(op) => kv_card::request(op),
         Op::Deal(Deal::Scan { from, until }) => Row::new(words("scan", "扫描"), [span(from, Some(until))]),
-        Op::Deal(Deal::Transfer { from, to, amount }) => {
-            Row::new(words("transfer", "转账"), [Item::number(amount), Item::number(format!("{from}→{to}"))])
-        }
+        Op::Deal(Deal::Transfer { from, to, amount }) => Row::new(
+            words("transfer", "转账"),
+            [Item::group([Item::number(amount), Item::number(format!("{from}→{to}"))])],
+        ),
         Op::Deal(Deal::Withdraw { from, amount, .. }) => {
             Row::new(words("withdraw", "取款"), [Item::number(amount), Item::note(told!("from {from}", "从 {from}"))])
         }

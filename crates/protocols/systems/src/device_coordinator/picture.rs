@@ -1,0 +1,81 @@
+//! The picture of the devices: the agreed list, and beside each device the part of it that the device has executed.
+
+use super::{DeviceCoordinator, Settings};
+use netsplit_common::picture::{Entries, Picture, Pipeline, mention};
+use netsplit_sim::card::{Item, RowKind, words};
+use netsplit_sim::{Bilingual, NodeId, Prominence, Span, Time, World, told};
+
+pub(super) fn picture(world: &World<DeviceCoordinator>) -> Option<Picture> {
+    let running = world.ids().find_map(|node| world.view(node))?;
+    let settings = running.settings();
+    let mut pipeline = Pipeline::new([world.ids().collect()]);
+    let honest = settings.coordinators.iter().filter(|node| !world.has_lied(**node));
+    let agreed = honest.map(|node| list(world, *node)).max_by_key(Entries::end).unwrap_or_default();
+    for node in world.ids() {
+        let (station, mut entries) = (pipeline.station_mut(node), list(world, node));
+        let differs =
+            |index: &usize| text(&entries, *index).zip(text(&agreed, *index)).is_some_and(|(own, it)| own != it);
+        entries.wrong = (entries.first..entries.end()).filter(differs).map(|index| index as u32).collect();
+        station.entries = Some(entries);
+        station.leads = world.face(node).is_some_and(|face| face.prominence == Prominence::Leading);
+        station.role = match (settings.devices.contains(&node), world.view(node)) {
+            (false, _) => told!("coordinator", "协调者"),
+            (true, Some(_)) => told!("device", "设备"),
+            (true, None) => told!("device, switched off", "设备，已关闭"),
+        };
+        if let Some(super::View::Device(device)) = world.view(node) {
+            let level = device.level().map(|level| [Item::note(words("at level", "档位")), Item::number(level)]);
+            station.note = level.into_iter().flatten().collect();
+        }
+    }
+    let caption = caption(&pipeline, settings, agreed.end());
+    Some(Picture::new(pipeline).captioned(caption))
+}
+
+/// The log on a node's card, which a crashed node has too.
+fn list(world: &World<DeviceCoordinator>, node: NodeId) -> Entries {
+    let mut rows = world.node(node).card(node, Time::ZERO, Span::ZERO).into_iter().flat_map(|card| card.rows);
+    let Some(log) = rows.find(|row| row.kind == RowKind::Log) else { return Entries::default() };
+    let first = log.more as usize;
+    Entries::new(first + log.items.len(), |index| log.items.get(index.checked_sub(first)?).cloned())
+}
+
+/// An operation without effect is grey at a device, so only the texts can be compared.
+fn text(entries: &Entries, index: usize) -> Option<&str> {
+    if let Item::Value(value) = entries.get(index)? { Some(&value.text) } else { None }
+}
+
+fn caption(pipeline: &Pipeline, settings: &Settings, agreed: usize) -> Bilingual {
+    let lists = || settings.devices.iter().filter_map(|node| Some((*node, pipeline.station(*node)?.entries.as_ref()?)));
+    if let Some((node, _)) = lists().find(|(_, list)| !list.wrong.is_empty() || list.end() > agreed) {
+        return told!("{} has not followed the agreed list", "{} 没有按商定的列表执行", mention(node));
+    }
+    match lists().min_by_key(|(_, list)| list.end()).filter(|(_, list)| list.end() < agreed) {
+        Some((node, list)) => {
+            let (who, done) = (mention(node), list.end());
+            told!(
+                "{who} is behind: it has executed {done} of {agreed}",
+                "{who} 落后了：{agreed} 个操作执行了 {done} 个"
+            )
+        }
+        None => told!("All devices execute the same list, in the same order", "所有设备按相同顺序执行同一个列表"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::Op;
+    use super::*;
+    use netsplit_lab::{Plan, n};
+
+    #[test]
+    fn a_device_that_is_off_keeps_its_part_of_the_list() {
+        let mut lab = Plan::<DeviceCoordinator>::of(&[3, 1]).start();
+        lab.run(1_000).ask(n(1), Op::Register { device: n(4) }).run(1_000);
+        assert_eq!(lab.picture()[0], "All devices execute the same list, in the same order");
+        lab.crash(n(4)).ask(n(1), Op::Set { devices: vec![n(4)], level: 3 }).run(1_000);
+        let picture = lab.picture();
+        assert!(picture[0].starts_with("n4 is behind"), "{picture:?}");
+        assert!(picture[1].ends_with("register, set 3") && picture[4].ends_with("register"), "{picture:?}");
+    }
+}
