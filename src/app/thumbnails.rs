@@ -5,20 +5,15 @@ use super::browser;
 use super::run_picture::{Frame, RunPicture};
 use crate::draw::{Language, Palette, Surface};
 use netsplit_scenario::{Session, gallery, open_unhashed};
-use netsplit_sim::{InterventionKind, Time};
 use netsplit_study::lesson;
 use netsplit_study::lesson::internal::Direction;
-use netsplit_study::moments::go_to_key_moment;
-use netsplit_study::picture::internal::opening;
+use netsplit_study::picture::internal::{go_to_telling_moment, opening};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlCanvasElement;
 
 /// Those that have not been drawn yet.
 const BLANK: &str = "canvas[data-thumbnail]:not([data-drawn])";
-
-/// A thumbnail plays at most so many events beyond the key moment.
-const BEYOND: u32 = 1_500;
 
 /// The width for which a picture is laid out, in CSS pixels. With less, cards would lose their rows.
 const WIDTH: f64 = 600.0;
@@ -62,7 +57,7 @@ fn paint(canvas: HtmlCanvasElement, subject: Option<Subject>, palette: &Palette,
 fn of_scenario(name: &str) -> Option<Subject> {
     let mut run = open_unhashed(gallery::find(name)?).ok()?;
     let kind = opening(&*run);
-    go_to_consequences(&mut *run);
+    go_to_telling_moment(&mut *run);
     Some((run, RunPicture::new(kind, Direction::default())))
 }
 
@@ -76,22 +71,6 @@ fn of_lesson(text: &str) -> Option<Subject> {
     }
     let picture = RunPicture::new(aids[shown].show.picture, Direction::of(&aids[shown], &*run));
     Some((run, picture))
-}
-
-/// Plays to a violation, or else beyond the key moment: when a leader is elected or a fault strikes, the data does not show
-/// it yet. It stops three quarters of the way to the next fault, or to the end. A run without a key moment is shown before its
-/// middle, while its nodes still differ.
-fn go_to_consequences(session: &mut dyn Session) {
-    if go_to_key_moment(session).is_none() {
-        return session.seek(session.cursor().events * 3 / 7);
-    }
-    if !session.violations().is_empty() {
-        return;
-    }
-    let (now, scenario) = (session.cursor().time, session.scenario());
-    let faults = scenario.timeline.iter().filter(|planned| planned.what.kind() != InterventionKind::Invoke);
-    let next = faults.map(|planned| planned.when.at).filter(|at| *at > now).min().unwrap_or(scenario.until);
-    session.advance(Time(now.0 + next.since(now).0 / 4 * 3), BEYOND);
 }
 
 /// All are to be drawn anew, in other colours.

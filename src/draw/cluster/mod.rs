@@ -35,7 +35,7 @@ use netsplit_scenario::{Cursor, Selection};
 use netsplit_sim::card::Quorum;
 use netsplit_sim::{NodeId, Topology};
 use netsplit_study::lesson::internal::Direction;
-use netsplit_study::picture::{self, internal::Symbol};
+use netsplit_study::picture::{self, internal::RulerHistory, internal::Symbol};
 use node_box::NodeBox;
 use pills::{Labelled, PillLayer};
 use sides::Sides;
@@ -65,6 +65,7 @@ pub struct ClusterView {
     symbols: Vec<Symbol>,
     /// The protocol's own picture, while it is shown in place of the cards.
     scene: Option<Scene>,
+    ruler_history: RulerHistory,
     /// For each node, the site that it is at.
     sites: Vec<u16>,
     /// Whether those are a lesson's or the scenario's, which are shown in every layout.
@@ -131,6 +132,7 @@ impl ClusterView {
     pub(crate) fn another_future(&mut self) {
         self.pills.forget();
         self.cards.forget();
+        self.ruler_history = RulerHistory::default();
         self.read = None;
     }
 
@@ -316,7 +318,8 @@ impl ClusterView {
     }
     fn message_at(&self, pointer: Point) -> Option<Thing> {
         let pill = self.pills.pills.iter().find(|pill| pill.rect.grown(3.0).contains(pointer)).map(|pill| &pill.spot);
-        let near = self.mail.spots.iter().map(|spot| (spot, spot.at.distance(pointer)));
+        let near =
+            self.mail.spots.iter().filter(|spot| !spot.has_arrived).map(|spot| (spot, spot.at.distance(pointer)));
         let near = near.filter(|(_, away)| *away <= FINGER).min_by(|a, b| a.1.total_cmp(&b.1));
         pill.or(near.map(|(spot, _)| spot)).map(|spot| Thing::Message(spot.id, spot.name))
     }

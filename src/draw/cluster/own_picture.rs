@@ -4,7 +4,7 @@ use super::ClusterView;
 use crate::draw::Glance;
 use crate::draw::scene::{Past, Scene, Setting};
 use netsplit_protocols::picture::PictureKind;
-use netsplit_study::picture::internal::own;
+use netsplit_study::picture::internal::own_with;
 
 impl ClusterView {
     /// Chooses between the cards and the protocol's own picture. Lay it out again if this returns true.
@@ -19,8 +19,8 @@ impl ClusterView {
 
     /// Lays the picture out at the cursor. The cards must have been read.
     pub(super) fn read_scene(&mut self, glance: &Glance) {
+        let picture = own_with(glance.session, &mut self.ruler_history);
         let summary = |node: usize| Some(&self.cards.nodes.get(node)?.summary()?.row);
-        let picture = own(glance.session);
         let setting = Setting {
             names: glance.names(),
             hidden: self.direction.hidden(),

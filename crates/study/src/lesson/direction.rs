@@ -44,6 +44,10 @@ impl Direction {
     pub fn shows_type(&self, name: &str) -> bool {
         allows(&self.show.messages, name)
     }
+    /// Whether heartbeats are shown.
+    pub fn shows_heartbeats(&self) -> bool {
+        !self.show.hides_heartbeats
+    }
     /// The messages in flight that are shown. A message is hidden with either of its ends.
     pub fn mail(&self, session: &dyn Session) -> Vec<MailNow> {
         let mut mail = session.in_flight();

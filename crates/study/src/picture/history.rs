@@ -4,7 +4,7 @@ use super::{Request, recording, requests_at};
 use netsplit_protocols::any::Invoked;
 use netsplit_run::Session;
 use netsplit_sim::card::Item;
-use netsplit_sim::{InterventionKind, OpId, Span, Time};
+use netsplit_sim::{Bilingual, InterventionKind, OpId, Span, Time, told};
 
 /// The chart has at most so many intervals.
 const MOST_INTERVALS: u64 = 36;
@@ -24,6 +24,25 @@ pub struct Throughput {
     pub counts: Vec<(u32, u32)>,
     /// The times during which a node was down or paused, or the network was split, each with its first fault.
     pub faults: Vec<(Time, Time, InterventionKind)>,
+}
+
+impl Throughput {
+    /// The chart in words: a line for each stretch of intervals in which about as many requests succeeded.
+    pub fn text(&self) -> Vec<Bilingual> {
+        let quarters = |(asked, answered): &(u32, u32)| ((4 * answered + asked / 2) / asked.max(&1)).min(4);
+        let mut end = self.from;
+        let line = |stretch: &[(u32, u32)]| {
+            let from = end;
+            end = from + self.interval.scale(stretch.len() as u64, 1);
+            let (asked, answered) = stretch.iter().fold((0, 0), |sum, it| (sum.0 + it.0, sum.1 + it.1));
+            let (from, to) = (from.0 / 1_000_000, end.0 / 1_000_000);
+            told!(
+                "{from} to {to} ms: requests {asked}, answered in time {answered}",
+                "{from} 至 {to} ms：请求 {asked}，及时响应 {answered}"
+            )
+        };
+        self.counts.chunk_by(|one, next| quarters(one) == quarters(next)).map(line).collect()
+    }
 }
 
 /// The chart at the cursor. It is as long as the scenario, and moves on after its end.

@@ -10,6 +10,7 @@ mod own;
 mod plain;
 mod replicas;
 mod ruler_history;
+mod telling;
 mod tone;
 
 pub use arrows::arrows;
@@ -31,7 +32,9 @@ pub mod internal {
         pub use super::super::diagram::{changes, is_client, lines, recordings, snapshots};
     }
     pub use super::history::{Throughput, previous_requests, throughput};
-    pub use super::own::{Symbol, opening, own, own_kind, symbols};
+    pub use super::own::{Symbol, opening, own, own_kind, own_with, symbols};
+    pub use super::ruler_history::RulerHistory;
+    pub use super::telling::{go_to_telling_moment, has_siblings};
 }
 
 /// The card of each node at the cursor, by id. A crashed node shows what its disk has kept.

@@ -1,6 +1,7 @@
 //! Which pictures a run has, its protocol's own picture, and the symbols of its nodes.
 
-use super::{card_of, recording, ruler_history};
+use super::ruler_history::{self, RulerHistory};
+use super::{card_of, recording};
 use netsplit_protocols::picture::{Picture, PictureKind};
 use netsplit_run::Session;
 use netsplit_run::open::open_unhashed;
@@ -9,13 +10,18 @@ use netsplit_sim::{NodeId, Time};
 
 /// The protocol's own picture at the cursor. Nothing if it has none, or if all nodes have crashed.
 pub fn own(session: &dyn Session) -> Option<Picture> {
+    own_with(session, &mut RulerHistory::default())
+}
+
+/// The same for every frame of a run that plays. Keep the `history` meanwhile.
+pub fn own_with(session: &dyn Session, history: &mut RulerHistory) -> Option<Picture> {
     let is_starting = session.cursor().time == Time::ZERO;
-    at_cursor(session).or_else(|| is_starting.then(|| when_started(session))?)
+    at_cursor(session, history).or_else(|| is_starting.then(|| when_started(session))?)
 }
 
 /// The kind of the protocol's own picture. It may start the run a second time, so keep the result.
 pub fn own_kind(session: &dyn Session) -> Option<PictureKind> {
-    at_cursor(session).or_else(|| when_started(session)).map(|picture| picture.kind())
+    recording(session)?.picture().or_else(|| when_started(session)).map(|picture| picture.kind())
 }
 
 /// The picture that a run opens on: the one that its scenario names, if the run has it; else its protocol's own, or the cards.
@@ -58,10 +64,10 @@ pub fn symbols(session: &dyn Session) -> Vec<Symbol> {
     parts.iter().map(|part| by_part.get(*part).copied().unwrap_or_default()).collect()
 }
 
-fn at_cursor(session: &dyn Session) -> Option<Picture> {
+fn at_cursor(session: &dyn Session, history: &mut RulerHistory) -> Option<Picture> {
     let recording = recording(session)?;
     let mut picture = recording.picture()?;
-    ruler_history::complete(&mut picture, recording, session);
+    ruler_history::complete(&mut picture, history, recording, session);
     Some(picture)
 }
 
@@ -69,7 +75,7 @@ fn at_cursor(session: &dyn Session) -> Option<Picture> {
 fn when_started(session: &dyn Session) -> Option<Picture> {
     let world = recording(session)?.world();
     let is_running = (0..world.size() as u16).any(|node| world.volatile(NodeId(node)).is_some());
-    if is_running { None } else { at_cursor(&*started(session)?) }
+    if is_running { None } else { at_cursor(&*started(session)?, &mut RulerHistory::default()) }
 }
 
 /// The same scenario at time zero, with its nodes started.

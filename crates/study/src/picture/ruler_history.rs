@@ -6,7 +6,7 @@ use netsplit_protocols::picture::{Body, Emphasis, Interval, Lane, Picture, Ruler
 use netsplit_run::Session;
 use netsplit_run::state::tree;
 use netsplit_sim::card::{Item, words};
-use netsplit_sim::trace::What;
+use netsplit_sim::trace::{EventRow, What};
 use netsplit_sim::{Bilingual, EventId, InterventionKind, NodeId, Time, told};
 
 /// Events times lanes that are replayed for one picture. A busier run shows a shorter history.
@@ -17,10 +17,15 @@ const MOST_SCANNED: u32 = 20_000;
 const MOST_REQUESTS: usize = 12;
 
 /// Completes a picture of the cursor's moment, if it is a ruler.
-pub(super) fn complete(picture: &mut Picture, recording: &dyn AnyRecording, session: &dyn Session) {
+pub(super) fn complete(
+    picture: &mut Picture,
+    history: &mut RulerHistory,
+    recording: &dyn AnyRecording,
+    session: &dyn Session,
+) {
     let Body::Ruler(ruler) = &mut picture.body else { return };
     if ruler.keeps_history {
-        add_earlier_moments(ruler, recording);
+        history.add_to(ruler, recording);
     }
     add_ticks(ruler, recording);
     add_outages(ruler, recording);
@@ -29,24 +34,64 @@ pub(super) fn complete(picture: &mut Picture, recording: &dyn AnyRecording, sess
     }
 }
 
-/// Each moment's bars and curves count until the next event.
-fn add_earlier_moments(ruler: &mut Ruler, recording: &dyn AnyRecording) {
-    let (trace, events) = (recording.trace(), recording.world().events());
-    let affordable = MOST_REPLAYED / ruler.lanes.len().max(1) as u32;
-    let first = trace.first_after(ruler.start()).saturating_sub(1).max(events.saturating_sub(affordable));
-    let mut all = Ruler::new(ruler.now, ruler.past, ruler.future);
-    recording.watch(first.min(events)..events, &mut |event, world| {
-        let next = trace.event(EventId(event.0 + 1)).filter(|_| event.0 + 1 < events).map_or(all.now, |row| row.at);
-        if trace.event(event).is_some_and(|row| row.at < next)
-            && let Some(Body::Ruler(then)) = world.picture().map(|picture| picture.body)
-        {
-            then.lanes.iter().for_each(|lane| append(all.lane(lane.node), lane, then.now, next));
+/// The bars and curves of earlier moments. It is kept from frame to frame, so that only new events are replayed.
+#[derive(Default)]
+pub struct RulerHistory {
+    /// How many events have been read, and the last of them. If that is another one, so is the run.
+    read: (u32, Option<EventRow>),
+    /// The moments that are over.
+    earlier: Option<Ruler>,
+    /// The picture right after the last event. It counts until the next.
+    latest: Option<Ruler>,
+}
+
+impl RulerHistory {
+    fn add_to(&mut self, ruler: &mut Ruler, recording: &dyn AnyRecording) {
+        self.catch_up(ruler, recording);
+        let mut all = self.earlier.clone().unwrap_or_else(|| Ruler::new(ruler.now, ruler.past, ruler.future));
+        self.latest.iter().for_each(|then| append_moment(&mut all, then, ruler.now));
+        for lane in &mut ruler.lanes {
+            let whole = all.lane(lane.node);
+            append(whole, lane, ruler.now, Time::NEVER);
+            (lane.bars, lane.curves) = (std::mem::take(&mut whole.bars), std::mem::take(&mut whole.curves));
         }
-    });
-    for lane in &mut ruler.lanes {
-        let whole = all.lane(lane.node);
-        append(whole, lane, ruler.now, Time::NEVER);
-        (lane.bars, lane.curves) = (std::mem::take(&mut whole.bars), std::mem::take(&mut whole.curves));
+    }
+
+    fn catch_up(&mut self, ruler: &Ruler, recording: &dyn AnyRecording) {
+        let (trace, events, start) = (recording.trace(), recording.world().events(), ruler.start());
+        let read = |count: u32| (count, count.checked_sub(1).and_then(|last| trace.event(EventId(last))).copied());
+        let affordable = MOST_REPLAYED / ruler.lanes.len().max(1) as u32;
+        let first = trace.first_after(start).saturating_sub(1).max(events.saturating_sub(affordable)).min(events);
+        if !(first..=events).contains(&self.read.0) || self.read != read(self.read.0) {
+            *self = RulerHistory { read: read(first), ..RulerHistory::default() };
+        }
+        if self.read.0 == events {
+            return;
+        }
+        let earlier = self.earlier.get_or_insert_with(|| Ruler::new(ruler.now, ruler.past, ruler.future));
+        let latest = &mut self.latest;
+        recording.watch(self.read.0..events, &mut |event, world| {
+            let Some(at) = trace.event(event).map(|row| row.at) else { return };
+            latest.take().iter().for_each(|then| append_moment(earlier, then, at));
+            let goes_on = event.0 + 1 < events && trace.event(EventId(event.0 + 1)).is_some_and(|next| next.at == at);
+            if !goes_on && let Some(Body::Ruler(then)) = world.picture().map(|picture| picture.body) {
+                *latest = Some(then);
+            }
+        });
+        self.read = read(events);
+        for lane in &mut earlier.lanes {
+            lane.bars.retain(|bar| bar.until >= start);
+            lane.curves.retain(|curve| curve.last().is_some_and(|(end, _)| *end >= start));
+            for curve in &mut lane.curves {
+                curve.drain(..curve.partition_point(|(time, _)| *time < start).saturating_sub(1));
+            }
+        }
+    }
+}
+
+fn append_moment(all: &mut Ruler, then: &Ruler, until: Time) {
+    for lane in then.lanes.iter().filter(|_| then.now < until) {
+        append(all.lane(lane.node), lane, then.now, until);
     }
 }
 
@@ -160,4 +205,23 @@ fn add_requests(ruler: &mut Ruler, recording: &dyn AnyRecording, session: &dyn S
         requests.push(bar);
     });
     wrong
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::own::{own, own_with};
+    use super::*;
+    use netsplit_run::{gallery, open_unhashed};
+
+    #[test]
+    fn a_history_that_is_kept_shows_what_a_fresh_one_does() {
+        let mut session = open_unhashed(gallery::find("lock/paused-holder").unwrap()).unwrap();
+        let mut history = RulerHistory::default();
+        for millis in (1..=70).map(|step| 10 * step) {
+            session.advance(Time(millis * 1_000_000), u32::MAX);
+            assert_eq!(own_with(&*session, &mut history), own(&*session), "at {millis} ms");
+        }
+        session.seek_time(Time(300_000_000));
+        assert_eq!(own_with(&*session, &mut history), own(&*session));
+    }
 }

@@ -45,12 +45,18 @@ fn place(text: &str) -> u64 {
 }
 
 /// The text of a value. Data is the same in both languages; the word for an entry that is no data is translated. A
-/// space between two digits is shown as a dot, so that `c2 1` reads as one value.
+/// workload's value `c2 1`, which c2 has written in its turn 1, is shown as `1 (c2)`.
 pub fn value_text(value: &Value) -> Bilingual {
-    let plain = value.to_string();
-    let is_digit = |at: usize| plain.as_bytes().get(at).is_some_and(u8::is_ascii_digit);
-    let joins = |at: usize| !value.neutral && at > 0 && is_digit(at - 1) && is_digit(at + 1);
-    let en: String = plain.char_indices().map(|(at, it)| if it == ' ' && joins(at) { '·' } else { it }).collect();
+    let is_number = |text: &str| !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
+    let is_name = |text: &str| text.strip_prefix(|it: char| it.is_ascii_lowercase()).is_some_and(is_number);
+    let en = match value.text.split_once(' ') {
+        Some((writer, turn)) if is_name(writer) && is_number(turn) => {
+            let mut shown = value.clone();
+            shown.text = format!("{turn} ({writer})");
+            shown.to_string()
+        }
+        _ => value.to_string(),
+    };
     let first = en.split(' ').next().filter(|_| value.neutral);
     let word = NEUTRAL_WORDS.iter().find(|(word, _)| Some(*word) == first);
     Bilingual { zh: word.map_or_else(|| en.clone(), |(word, zh)| en.replacen(word, zh, 1)), en }
@@ -84,8 +90,8 @@ mod tests {
     }
 
     #[test]
-    fn a_value_of_two_numbers_reads_as_one() {
-        assert_eq!(value_text(&Value::keyed("k1", "c2 1")).en, "k1=c2·1");
+    fn a_generated_value_names_its_writer_last() {
+        assert_eq!(value_text(&Value::keyed("k1", "c2 1")).en, "k1=1 (c2)");
         assert_eq!(value_text(&Value::keyed("cart", "2 books")).en, "cart=2 books");
     }
 }
