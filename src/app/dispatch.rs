@@ -11,6 +11,7 @@ use super::state::State;
 use super::ui::{Detail, Diagram, Dialog, Middle, Place, Shelf, Theme, Ui};
 use crate::draw::Axis;
 use crate::locale::{ErrorMessage, Language, word};
+use netsplit_protocols::picture::PictureKind;
 use netsplit_scenario::Selection;
 use netsplit_sim::{EventId, Intervention};
 use netsplit_study::picture::has_replicas;
@@ -122,6 +123,10 @@ impl Command {
             Command::NextPicture => {
                 app.change(|state| state.lab.next_picture());
                 link::save(app);
+            }
+            Command::FillCluster if app.state().picture() == PictureKind::Diagram => {
+                app.change(|state| state.lab.picture = PictureKind::Cards);
+                arrange(app, |ui| ui.middle = Middle::Cluster);
             }
             Command::FillCluster => arrange(app, |ui| ui.fill(Middle::Cluster)),
             Command::FillSpaceTime => arrange(app, |ui| ui.fill(Middle::SpaceTime)),

@@ -33,6 +33,14 @@ impl Point {
     pub fn toward(self, other: Point, t: f64) -> Point {
         self.plus(other.minus(self).times(t))
     }
+    /// The point at a share of the quadratic Bézier curve from here to `end`.
+    pub(crate) fn along_curve(self, control: Point, end: Point, share: f64) -> Point {
+        self.toward(control, share).toward(control.toward(end, share), share)
+    }
+    /// The control point of a curve from here to `end`, `bend` pixels to the right of the straight way.
+    pub(crate) fn control_toward(self, end: Point, bend: f64) -> Point {
+        self.toward(end, 0.5).plus(end.minus(self).unit().right().times(bend))
+    }
     /// The lesser of each coordinate.
     pub(crate) fn min(self, other: Point) -> Point {
         point(self.x.min(other.x), self.y.min(other.y))

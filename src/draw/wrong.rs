@@ -9,12 +9,12 @@ use super::{Palette, Surface, signs};
 /// A red outline round a node's box, and on its lower edge a tag with a cross and a word. In a scene, the tag takes a free
 /// place beside the node if there is one.
 pub(super) fn paint(surface: &Surface, palette: &Palette, node: Rect, word: &str, scene: Option<&Scene>) {
-    surface.round_rect(node.grown(2.0), 9.0);
+    surface.round_rect(node.grown(3.5), 9.0);
     surface.stroke(&palette.danger, 2.5);
     let size = point(Font::SmallStrong.width(word) + 29.0, 18.0);
     let corner = node.at(1.0, 1.0);
     let tag = Rect {
-        middle: point((corner.x - size.x / 2.0 - 6.0).max(node.middle.x).max(size.x / 2.0), corner.y + 7.0),
+        middle: point((corner.x - size.x / 2.0 - 6.0).max(node.middle.x).max(size.x / 2.0), corner.y + 10.0),
         size,
     };
     let apart = point((size.x - node.size.x) / 2.0, (node.size.y + size.y) / 2.0 + 2.0);

@@ -439,7 +439,7 @@ pub(crate) const STATES_SAME: Words = words("At this moment every node's state i
 pub(crate) const FIELD_NAME: Words = words("Field", "字段");
 pub(crate) const WHOLE_STATE: Words = words("whole value", "整体");
 pub(crate) const SIDE_BY_SIDE: Words = words("A / B", "A / B");
-pub(crate) fn fields_agree(count: impl Display) -> Bilingual { told!("{count} fields are the same", "{count} 个字段相同") }
+pub(crate) fn fields_agree(count: usize) -> Bilingual { if count == 1 { told!("1 field is the same", "1 个字段相同") } else { told!("{count} fields are the same", "{count} 个字段相同") } }
 pub(crate) const FIRST_DIFFERENCES: Words = words("First differences", "最早的差异");
 pub(crate) fn more_differences(count: impl Display) -> Bilingual { told!("and {count} more", "另有 {count} 项") }
 pub(crate) fn only_in(name: impl Display) -> Bilingual { told!("only in {name}", "仅在{name}") }

@@ -66,6 +66,17 @@ for (const [kind, scenario] of Object.entries(SCENARIOS)) {
   });
 }
 
+test("the chart of a pipeline has a text, and Q leads from the large diagram to the cards", async () => {
+  const { page, errors } = await open("#load-balancer/calm");
+  await play(page, 400);
+  await becomes(async () => (await twin(page)).join("\n"), /\d+ to \d+ ms: requests \d+, answered in time \d+/);
+  const other = await open("#vector-clock/calm");
+  await becomes(() => chosen(other.page), "diagram");
+  await other.page.keyboard.press("q");
+  await becomes(() => chosen(other.page), "cards");
+  assert.deepEqual([errors, other.errors], [[], []]);
+});
+
 test("an embedded run and a telephone show the same picture, in Chinese too", async () => {
   for (const [fragment, options] of [["?embed#chord/fingers", {}], ["#spanner/calm", { viewport: PHONE, colorScheme: "dark" }]]) {
     const { page, errors } = await open(fragment, { locale: "zh-CN", ...options });

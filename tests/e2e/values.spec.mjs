@@ -30,7 +30,7 @@ test("the table shows where logs differ, and which entry a quorum holds", async 
     const heads = await texts(log.locator("thead th"));
     assert.deepEqual(heads.slice(1, 5), ["index 1–2", "index 3 5 of 5 · quorum", "index 4 differ", "index 5 3 of 5 · quorum"]);
     const conflict = log.locator("tbody tr > :nth-child(4)");
-    const [old, current] = ["k1=c2·1 term 1 (pending)", "k1=2 term 2"];
+    const [old, current] = ["k1=1 (c2) term 1 (pending)", "k1=2 term 2"];
     assert.deepEqual(await texts(conflict), [`${old} 2 of 5 · no quorum`, old, `${current} 3 of 5 · quorum`, current, current]);
     const [names, cell] = [await log.locator("tbody th").first().boundingBox(), await conflict.first().boundingBox()];
     assert.ok(cell.x >= names.x + names.width, "the place where the logs part is in view");
@@ -67,7 +67,7 @@ test("the list, the table and the inspector show a node's values alike, and a cl
   const row = (name) => `.node-row:has([data-node="${name}"])`;
   const listed = await last(`${row("n1")} .item-rows > div:has(dt:text-is("log"))`);
   await becomes(async () => (await last('.replica-table.log [data-replica="n1"]'))?.replace(/ term \d+/, ""), listed);
-  assert.match((await texts(page.locator(`${row("c2")} .item-rows`)))[0], /write k\d=c2·\d+.*answer waiting [\d.]+ ms/);
+  assert.match((await texts(page.locator(`${row("c2")} .item-rows`)))[0], /write k\d=\d+ \(c2\).*answer waiting [\d.]+ ms/);
   await page.locator('[data-node="n1"]').click();
   await page.locator('[data-fold="card"] summary').click();
   await becomes(() => last('.thing .item-rows > div:has(dt:text-is("log"))'), listed);

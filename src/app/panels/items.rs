@@ -31,7 +31,11 @@ impl Items<'_> {
     fn row(&self, row: &Row, most: usize) -> Html {
         let cut = row.items.len().saturating_sub(most);
         let more = row.more + cut as u64;
-        let more = html! { if more > 0 { <span class="item-note">{ format!("+{more}") }</span> } };
+        let count = match row.kind {
+            RowKind::Log => netsplit_sim::told!("{more} earlier", "此前 {more} 项"),
+            _ => netsplit_sim::told!("and {more} more", "另有 {more} 项"),
+        };
+        let more = html! { if more > 0 { <span class="item-note">{ self.language.pick(count) }</span> } };
         match row.kind {
             _ if row.items.is_empty() && row.more == 0 => self.none(),
             RowKind::Log => html! { <>{ more }{ " " }{ self.all(&row.items[cut..]) }</> },

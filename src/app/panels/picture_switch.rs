@@ -2,9 +2,9 @@
 
 use crate::app::actions::link;
 use crate::app::handle::App;
-use netsplit_protocols::picture::PictureKind;
+use netsplit_protocols::picture::{Body, PictureKind};
 use netsplit_sim::card::{Words, words};
-use netsplit_study::picture::internal::{diagram, own};
+use netsplit_study::picture::internal::{diagram, own, throughput};
 use yew::prelude::*;
 
 const PICTURE: Words = words("Picture", "图");
@@ -39,9 +39,13 @@ pub(super) fn twin(app: &App) -> Html {
     let lines = match shown {
         PictureKind::Cards => return Html::default(),
         // It takes a replay, and nobody can listen to it while it changes.
-        PictureKind::Diagram if state.lab.moving() => return Html::default(),
+        _ if state.lab.moving() => return Html::default(),
         PictureKind::Diagram => diagram::lines(session, state.lab.names()),
-        _ => own(session).map_or_else(Vec::new, |picture| picture.text(state.lab.names())),
+        _ => own(session).map_or_else(Vec::new, |picture| {
+            let has_chart = matches!(&picture.body, Body::Pipeline(pipeline) if pipeline.has_curve);
+            let chart = if has_chart { throughput(session).text() } else { Vec::new() };
+            [picture.text(state.lab.names()), chart].concat()
+        }),
     };
     if lines.is_empty() {
         return Html::default();

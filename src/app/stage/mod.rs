@@ -341,7 +341,11 @@ impl Stage {
             Board::SpaceTime => {
                 // Two runs are laid beside each other along the time that passed, with every node.
                 let plain = state.compared.is_some().then(Showing::default);
-                let showing = plain.unwrap_or_else(|| lab.showing.directed(lab.direction(), self.spacetime.kinds()));
+                let showing = plain.unwrap_or_else(|| {
+                    let mut showing = lab.showing.directed(lab.direction(), self.spacetime.kinds());
+                    showing.hide(self.spacetime.unused_services(&glance));
+                    showing
+                });
                 self.spacetime.show(&showing, glance.session);
                 let is_moving = self.spacetime.frame(&glance);
                 // The time line shows its range.

@@ -4,7 +4,7 @@ use crate::draw::Glance;
 use crate::draw::phrase::first_value;
 use crate::draw::requests::{client_rows, request_row};
 use netsplit_protocols::Arrows;
-use netsplit_scenario::{NodeNow, Recorded, Session};
+use netsplit_scenario::{NodeNow, Recorded};
 use netsplit_sim::card::{Card, Item, Row, RowKind, Value, words};
 use netsplit_sim::{Condition, EventId, Span};
 use netsplit_study::picture::{self, internal::Symbol};
@@ -60,14 +60,25 @@ pub struct ShownRow {
     pub before: Option<Vec<Item>>,
     /// When it changed, by the browser's clock.
     changed: f64,
+    /// The event that changed it, if the run was paused there.
+    event: Option<EventId>,
 }
 
 impl ShownRow {
     pub fn is_empty(&self) -> bool {
         self.row.items.is_empty() && self.row.more == 0
     }
-    /// How strongly its change is marked, from 1 to 0. With reduced motion the mark does not fade.
+    /// Whether it is a store's data, and a key has several values.
+    pub fn has_conflict(&self) -> bool {
+        picture::internal::has_siblings(&self.row)
+    }
+    /// How strongly its change is marked, from 1 to 0. The mark stays while the run is paused at its event.
     pub fn mark(&self, glance: &Glance) -> f64 {
+        let stays = glance.pace == 0.0 && self.event.is_some() && self.event == glance.now.cursor().latest();
+        if stays { 1.0 } else { self.fading_mark(glance) }
+    }
+    /// With reduced motion the mark ends at once.
+    fn fading_mark(&self, glance: &Glance) -> f64 {
         let left = ((MARKED_MS.1 - (glance.wall_ms - self.changed)) / (MARKED_MS.1 - MARKED_MS.0)).clamp(0.0, 1.0);
         if glance.calm { left.ceil() } else { left }
     }
@@ -160,7 +171,7 @@ impl CardLayer {
             let changed = (moved && !jumped).then_some(glance.wall_ms);
             data.rows = with_changes(rows, std::mem::take(&mut data.rows), changed);
             if moved && glance.pace == 0.0 && nodes.len() <= TIMED {
-                mark_clock(&mut data.rows, session, now);
+                mark_latest_event(&mut data.rows, glance, now);
             }
         }
         let key = |item: &Item| match item {
@@ -196,7 +207,7 @@ impl CardLayer {
     pub fn is_marking(&self, glance: &Glance) -> bool {
         // One frame longer, so that the last mark is painted away.
         let earlier = Glance { wall_ms: glance.wall_ms - 50.0, ..*glance };
-        self.nodes.iter().flat_map(|node| &node.rows).any(|row| row.mark(&earlier) > 0.0)
+        self.nodes.iter().flat_map(|node| &node.rows).any(|row| row.fading_mark(&earlier) > 0.0)
     }
 }
 
@@ -210,18 +221,38 @@ fn with_changes(rows: Vec<Row>, old: Vec<ShownRow>, wall_ms: Option<f64>) -> Vec
     let mut old = old.into_iter();
     let compared = |row: Row| match (old.next(), wall_ms) {
         (Some(was), Some(changed)) if was.row.items != row.items => {
-            ShownRow { row, before: Some(was.row.items), changed }
+            ShownRow { row, before: Some(was.row.items), changed, event: None }
         }
         (Some(was), _) if was.row.items == row.items => ShownRow { row, ..was },
-        _ => ShownRow { row, before: None, changed: f64::MIN },
+        _ => ShownRow { row, before: None, changed: f64::MIN, event: None },
     };
     rows.into_iter().map(compared).collect()
 }
 
-/// Compares a clock with the one before the node's latest event. After a jump, the picture before says nothing about that.
-fn mark_clock(rows: &mut [ShownRow], session: &dyn Session, now: &NodeNow) {
-    let Some(shown) = rows.iter_mut().find(|shown| shown.row.kind == RowKind::Clock) else { return };
-    let (Recorded::Run(recording), Some(latest)) = (session.recorded(), now.latest) else { return };
-    let before = picture::card(session, &*recording.world_after(latest.0), now.id);
-    shown.before = picture::clock(&before).map(|stamp| vec![stamp.clone()]);
+/// Compares rows with those before the node's latest event: all if that is the run's latest, and else only a clock. After a
+/// jump, the picture before says nothing about that.
+fn mark_latest_event(rows: &mut [ShownRow], glance: &Glance, now: &NodeNow) {
+    let is_latest = now.latest == glance.now.cursor().latest() && now.condition == Condition::Up;
+    let is_compared = |shown: &ShownRow| is_latest || shown.row.kind == RowKind::Clock;
+    let latest = now.latest.filter(|_| rows.iter().any(is_compared));
+    let (Recorded::Run(recording), Some(latest)) = (glance.session.recorded(), latest) else { return };
+    let world = recording.world_after(latest.0);
+    let card = picture::card(glance.session, &*world, now.id);
+    let before = glance.now.direction().rows(&card.rows);
+    for shown in rows.iter_mut().filter(|shown| is_compared(shown)) {
+        let Some(was) = before.iter().find(|was| was.label == shown.row.label) else { continue };
+        shown.before = Some(was.items.clone());
+        // All is new on a node that starts.
+        shown.event = Some(latest).filter(|_| world.face(now.id).is_some());
+    }
+}
+
+pub fn key_of(item: &Item) -> Option<&String> {
+    if let Item::Value(value) = item { value.key.as_ref() } else { None }
+}
+
+/// Whether a row that is no log has another value of the same key.
+pub fn is_sibling(item: &Item, row: &Row) -> bool {
+    let key = key_of(item).filter(|_| row.kind != RowKind::Log);
+    key.is_some() && row.items.iter().filter(|other| key_of(other) == key).count() > 1
 }

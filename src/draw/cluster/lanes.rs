@@ -29,8 +29,7 @@ impl Lane {
     }
     /// The line between the two lanes of a link.
     pub fn middle_line(from: Rect, to: Rect, bend: f64) -> Lane {
-        let right = to.middle.minus(from.middle).unit().right();
-        let control = from.middle.toward(to.middle, 0.5).plus(right.times(bend));
+        let control = from.middle.control_toward(to.middle, bend);
         let (start, end) = (from.edge_toward(control), to.edge_toward(control));
         Lane { start, control: if bend == 0.0 { start.toward(end, 0.5) } else { control }, end }
     }
@@ -44,7 +43,7 @@ impl Lane {
     }
     /// The place after a share of the way.
     pub fn at(&self, share: f64) -> Point {
-        self.start.toward(self.control, share).toward(self.control.toward(self.end, share), share)
+        self.start.along_curve(self.control, self.end, share)
     }
     /// The direction after a share of the way, of length one.
     pub fn along(&self, share: f64) -> Point {

@@ -2,10 +2,10 @@
 //! fast to follow.
 
 use super::lanes::Lane;
+use crate::draw::Glance;
 use crate::draw::geometry::{EASE_MS, Point, ease};
-use crate::draw::{Glance, Now};
 use netsplit_scenario::MailNow;
-use netsplit_sim::trace::Fate;
+use netsplit_sim::trace::{Fate, What};
 use netsplit_sim::{MsgId, MsgName, NodeId, Tag, Time};
 use std::collections::BTreeMap;
 
@@ -26,6 +26,8 @@ pub struct Spot {
     pub lie: bool,
     /// It will be lost.
     pub doomed: bool,
+    /// The latest event has delivered it.
+    pub has_arrived: bool,
     /// Where it will arrive or be lost.
     pub end: Point,
     /// The share of its lane up to there.
@@ -52,6 +54,8 @@ const MOST: usize = 20_000;
 /// A message that will vanish does so after this share of its way, and up to as much more as `DOOM_SPREAD` says.
 const DOOM: f64 = 0.42;
 const DOOM_SPREAD: f64 = 0.2;
+/// A message that has just arrived stands at this share of its way, so that its pill has room beside the receiver.
+const ARRIVED: f64 = 0.7;
 
 /// All messages in the picture.
 #[derive(Default)]
@@ -95,7 +99,7 @@ impl MessageLayer {
     ) -> bool {
         self.hurry(glance);
         self.bury(glance);
-        self.place(glance.now, &lane, &barrier);
+        self.place(glance, &lane, &barrier);
         self.stream(glance);
         !self.lost_messages.is_empty() || (!self.streams.is_empty() && !glance.calm)
     }
@@ -130,7 +134,7 @@ impl MessageLayer {
 
     fn place(
         &mut self,
-        now: &Now,
+        glance: &Glance,
         lane: &impl Fn(NodeId, NodeId) -> Option<Lane>,
         barrier: &impl Fn(Lane) -> Option<f64>,
     ) {
@@ -138,11 +142,11 @@ impl MessageLayer {
         if self.hurried {
             return;
         }
-        let time = now.cursor().time;
-        let spot = |mail: &MailNow| {
+        let time = glance.now.cursor().time;
+        let spot = |mail: &MailNow, has_arrived: bool| {
             let lane = lane(mail.name.from, mail.name.to)?;
             let reach = if mail.doomed { barrier(lane).unwrap_or_else(|| doom(mail.id)) } else { 1.0 };
-            let share = progress(mail, time) * reach;
+            let share = if has_arrived { ARRIVED } else { progress(mail, time) * reach };
             let (along, end) = (lane.along(share), lane.at(reach));
             // A copy runs beside its original, a little further out.
             let at = lane.at(share).plus(along.right().times(7.0 * f64::from(mail.name.copy)));
@@ -154,11 +158,15 @@ impl MessageLayer {
                 along,
                 lie: mail.lie,
                 doomed: mail.doomed,
+                has_arrived,
                 end,
                 reach,
             })
         };
-        self.spots.extend(sample(now.mail()).filter_map(spot));
+        self.spots.extend(sample(glance.now.mail()).filter_map(|mail| spot(mail, false)));
+        if let Some(arrived) = just_arrived(glance).and_then(|mail| spot(&mail, true)) {
+            self.spots.insert(self.spots.partition_point(|it| it.id < arrived.id), arrived);
+        }
     }
 
     fn stream(&mut self, glance: &Glance) {
@@ -173,6 +181,24 @@ impl MessageLayer {
         }
         self.streams.retain(|_, strength| *strength > 0.01);
     }
+}
+
+/// The message that the latest event has delivered, while the run is paused. Without it, a still picture would show an effect
+/// and not its cause. Once time has passed, it gives way to messages in flight.
+pub fn just_arrived(glance: &Glance) -> Option<MailNow> {
+    let (trace, cursor, direction) = (glance.session.trace(), glance.now.cursor(), glance.now.direction());
+    let event = trace.event(cursor.latest()?).filter(|it| it.at == cursor.time || glance.now.mail().is_empty())?;
+    let What::Deliver(id) = event.what else { return None };
+    let row = trace.message(id).filter(|row| glance.pace == 0.0 && direction.shows_type(row.tag.name))?;
+    Some(MailNow {
+        id,
+        name: row.name,
+        tag: row.tag,
+        sent: row.sent,
+        due: row.ends,
+        doomed: false,
+        lie: trace.is_lie(id),
+    })
 }
 
 /// All messages or, when there are more than can be told apart, an even share, and the same ones in every frame.
@@ -242,6 +268,7 @@ mod tests {
             along: here,
             lie: false,
             doomed: true,
+            has_arrived: false,
             end: here,
             reach: 0.5,
         };

@@ -38,7 +38,8 @@ pub(super) fn flaws(view: &ClusterView) -> Vec<String> {
         if !picture.contains(rect.corner()) || !picture.contains(rect.at(1.0, 1.0)) {
             found.push(format!("{name} leaves the picture"));
         }
-        if name.ends_with("…\"") && name.chars().count() > 12 {
+        // An ellipsis by itself stands for whole items, as a count does.
+        if name.ends_with("…\"") && !name.ends_with(" …\"") && name.chars().count() > 12 {
             found.push(format!("{name} is cut"));
         }
         let covered = boxes[nth + 1..].iter().filter(|(_, other)| rect.grown(-0.5).overlaps(other.grown(-0.5)));

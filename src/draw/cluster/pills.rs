@@ -1,7 +1,7 @@
 //! The labels of messages in flight. Each is a pill with the message's name and content. It rides on its message, and gives
 //! way to nodes and to other pills.
 
-use super::messages::Spot;
+use super::messages::{Spot, just_arrived};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::phrase::{Look, Phrase, Typesetter, first_value, name_beside, tone};
@@ -100,11 +100,18 @@ impl PillLayer {
         let quiet = |spot: &Spot| !spot.lie && self.said[&spot.id].content.is_heartbeat;
         let only_heartbeats = which != Labelled::Values && known.iter().all(|spot| quiet(spot));
         let mut wanted = known.clone();
+        wanted.retain(|spot| !(spot.has_arrived && quiet(spot)));
         wanted.retain(|spot| chosen(spot) || (which != Labelled::Chosen && (only_heartbeats || !quiet(spot))));
+        // Beside a lie, only what it can be compared with has a pill: what its sender says, and what its receiver hears.
+        let lies: Vec<_> = wanted.iter().filter(|spot| spot.lie).map(|spot| (spot.tag, spot.name)).collect();
+        let is_compared = |spot: &Spot| {
+            lies.iter().any(|(tag, name)| *tag == spot.tag && (name.from == spot.name.from || name.to == spot.name.to))
+        };
+        wanted.retain(|spot| lies.is_empty() || chosen(spot) || is_compared(spot));
         // Those that have a pill keep it, so that pills do not flicker.
         let was = |spot: &Spot| before.iter().position(|pill| pill.spot.id == spot.id);
         wanted.shared_sort_by_key(|spot| {
-            (was(spot).unwrap_or(MOST).max(usize::from(!spot.lie)), !chosen(spot), spot.doomed)
+            (!spot.lie, was(spot).unwrap_or(MOST), !chosen(spot), spot.has_arrived, spot.doomed)
         });
         let say_the_same = |a: &Spot, b: &Spot| a.tag == b.tag && self.said[&a.id].content == self.said[&b.id].content;
         if matches!(which, Labelled::Samples | Labelled::Values) {
@@ -159,9 +166,16 @@ impl PillLayer {
         }
         let unread = |id: MsgId| spot(id).is_some() && !self.said.contains_key(&id);
         let mut contents = picture::in_flight(glance.session, &unread).collect_map();
+        let arrived = spots.iter().filter(|spot| spot.has_arrived && unread(spot.id));
+        for row in arrived.filter_map(|spot| glance.session.trace().message(spot.id)) {
+            picture::sent(glance.session, row.cause.0..row.cause.0 + 1, &mut |id, content| {
+                contents.entry(id).or_insert(content);
+            });
+        }
+        let arrived = just_arrived(glance);
         for spot in spots {
             self.said.entry(spot.id).or_insert_with(|| {
-                let mail = glance.now.mail().iter().find(|mail| spot.lie && mail.id == spot.id);
+                let mail = glance.now.mail().iter().chain(&arrived).find(|mail| spot.lie && mail.id == spot.id);
                 let truth = mail.and_then(|mail| picture::truth(glance.session, mail));
                 let mut content = contents.remove(&spot.id).unwrap_or_default();
                 glance.now.direction().trim(&mut content.items);
@@ -198,12 +212,15 @@ impl Said {
             None => Phrase::default(),
         };
         phrase.append(content);
+        let remark = |text, look| Phrase::of(glance.lang.of(text).to_owned(), look, false);
         if self.lie {
-            let caption =
-                if self.truth.is_some() { words("a lie; truly", "谎言，实为") } else { words("a lie", "谎言") };
-            phrase.append(Phrase::of(glance.lang.of(caption).to_owned(), Look::Warning, false));
+            let said = std::mem::replace(&mut phrase, remark(words("Lie:", "谎言："), Look::Warning));
+            phrase.append(said);
+        } else if spot.has_arrived && long {
+            phrase.append(remark(words("arrived", "已到达"), Look::Note));
         }
         if let Some(truth) = &self.truth {
+            phrase.append(remark(words("instead of", "实为"), Look::Warning));
             let differing: Vec<_> = truth.items.iter().filter(|it| !self.content.items.contains(it)).cloned().collect();
             truth
                 .agrees

@@ -100,10 +100,20 @@ impl ClusterView {
         };
         let unused: Vec<NodeId> = glance.now.nodes().iter().filter(is_unused).map(|now| now.id).collect();
         self.has_services |= glance.now.nodes().iter().any(is_service);
-        if unused != self.unused {
-            self.unused = unused;
-            self.seat((!first && !glance.calm).then_some(glance.wall_ms));
+        if unused == self.unused {
+            return;
         }
+        let before = std::mem::replace(&mut self.unused, unused);
+        let used: Vec<NodeId> = before.into_iter().filter(|node| !self.unused.contains(node)).collect();
+        // Where there is room, nobody else moves.
+        if let ([node], false) = (&used[..], first)
+            && let (at, 0.0..) = self.freest_place(node.index())
+        {
+            let node = &mut self.nodes[node.index()];
+            (node.at, node.from, node.to) = (at, at, at);
+            return self.bend_links();
+        }
+        self.seat((!first && !glance.calm).then_some(glance.wall_ms));
     }
 
     /// The seats that the room and the data allow.
@@ -207,20 +217,24 @@ impl ClusterView {
 
     /// Where people have arranged the nodes, a new one goes where there is most room.
     fn make_room(&mut self, new: usize) {
+        let (best, room) = self.freest_place(new);
+        if room > self.room_at(self.nodes[new].at, new) {
+            self.drag(NodeId(new as u16), best.x, best.y);
+        }
+    }
+    /// The place at which a node is furthest from the others, and [its room there](Self::room_at).
+    fn freest_place(&self, node: usize) -> (Point, f64) {
         const STEPS: u32 = 12;
-        let others: Vec<Point> =
-            self.nodes.iter().enumerate().filter(|(id, _)| *id != new).map(|(_, it)| it.at).collect();
-        let gap =
-            |a: Point, b: Point| Rect { middle: a, size: self.node_size }.gap(Rect { middle: b, size: self.node_size });
-        let room =
-            |at: Point| others.iter().map(|other| gap(at, *other)).map(|it| it.x.max(it.y)).fold(f64::MAX, f64::min);
         let step = |n: u32| f64::from(n) / f64::from(STEPS);
         let places = (0..=STEPS).flat_map(|x| (0..=STEPS).map(move |y| (x, y)));
         let places = places.map(|(x, y)| self.within(point(self.size.x * step(x), self.size.y * step(y))));
-        let Some(best) = places.max_by(|a, b| room(*a).total_cmp(&room(*b))) else { return };
-        if room(best) > room(self.nodes[new].at) {
-            self.drag(NodeId(new as u16), best.x, best.y);
-        }
+        places.map(|at| (at, self.room_at(at, node))).max_by(|a, b| a.1.total_cmp(&b.1)).unwrap_or_default()
+    }
+    /// The gap between a node at a place and the nearest other one, in pixels. It is negative if they overlap.
+    fn room_at(&self, at: Point, node: usize) -> f64 {
+        let seat = |middle: Point| Rect { middle, size: self.node_size };
+        let others = self.shown().filter(|other| other.index() != node).map(|other| self.nodes[other.index()].at);
+        others.map(|other| seat(at).gap(seat(other))).map(|it| it.x.max(it.y)).fold(f64::MAX, f64::min)
     }
 
     /// Drags a node to a place.

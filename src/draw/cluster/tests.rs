@@ -28,7 +28,7 @@ fn nodes_messages_and_links_are_found_where_they_are_drawn() {
             let (x, y) = view.position(id);
             assert_eq!(view.hit(x, y), Some(Thing::Node(id)));
         }
-        for spot in &view.mail.spots {
+        for spot in view.mail.spots.iter().filter(|spot| !spot.has_arrived) {
             assert!(matches!(view.hit(spot.at.x, spot.at.y), Some(Thing::Message(..) | Thing::Node(_))));
         }
         assert!(!view.mail.spots.is_empty());

@@ -62,6 +62,8 @@ pub struct OperationsView {
     phrases: BTreeMap<String, Vec<Phrase>>,
     lang: Language,
     opened: bool,
+    /// Whether somebody has chosen the range of time.
+    is_released: bool,
     cursor: Time,
     playing: bool,
 }
@@ -89,6 +91,10 @@ const LANE: std::ops::RangeInclusive<f64> = 28.0..=40.0;
 const THICKNESS: f64 = 0.84;
 /// A bar is at least so wide, in pixels.
 const SHORTEST: f64 = 3.0;
+/// So many operations are shown all at once...
+const FEW: usize = 24;
+/// ...in a range that grows by this factor.
+const GROWTH: f64 = 1.5;
 /// More bars than this are not drawn: one would not tell them apart.
 const MOST: usize = 4_000;
 
@@ -122,10 +128,23 @@ impl OperationsView {
         }
         let cursor = glance.now.cursor().time;
         (self.cursor, self.playing) = (cursor, glance.pace > 0.0);
-        let gliding = self.window.frame(cursor, self.playing, glance.wall_ms, glance.calm);
+        let gliding = !self.fit(glance) && self.window.frame(cursor, self.playing, glance.wall_ms, glance.calm);
         self.gather(glance);
         self.label(glance);
         gliding
+    }
+
+    /// Shows all operations while they are few, unless somebody has chosen another range. False if it does not. The range grows
+    /// in steps, so that bars seldom move.
+    fn fit(&mut self, glance: &Glance) -> bool {
+        let history = &glance.asked.history;
+        let Some(first) = history.first().filter(|_| !self.is_released && history.len() <= FEW) else { return false };
+        let ends = history.iter().map(|it| it.answer.as_ref().map_or(self.cursor, |(_, at, _)| *at));
+        let length = ends.max().unwrap_or(self.cursor).since(first.invoked.1).0 as f64;
+        let length = (1.15 * length).max(glance.session.scenario().pace.0 as f64).max(1.0);
+        let from = first.invoked.1.0 as f64;
+        self.window.show(from, from + GROWTH.powf(length.log(GROWTH).ceil()));
+        true
     }
 
     fn gather(&mut self, glance: &Glance) {
@@ -192,16 +211,19 @@ impl OperationsView {
     }
     /// Drags the picture by so many pixels.
     pub fn pan(&mut self, dx: f64, dy: f64) {
+        self.is_released |= dx != 0.0;
         self.window.pan(dx);
         self.lanes.scroll(-dy);
     }
     /// Shows `factor` times as much detail, with the time at `x` staying there.
     pub fn zoom(&mut self, factor: f64, x: f64) {
         let x = if self.window.follows && self.playing { self.window.scale.x(self.cursor) } else { x };
+        self.is_released = true;
         self.window.zoom(factor, x, self.cursor.0.max(1_000_000_000) as f64);
     }
     /// Shows all that is recorded.
     pub fn zoom_out(&mut self, session: &dyn Session) {
+        self.is_released = false;
         self.window.look_aside();
         self.window.show(0.0, session.recorded_until().0 as f64);
     }
@@ -217,6 +239,7 @@ impl OperationsView {
     }
     /// Shows a stretch of time, as far as it goes.
     pub fn show(&mut self, from: Time, to: Time) {
+        self.is_released = true;
         self.window.look_aside();
         self.window.show(from.0 as f64, to.0 as f64);
     }

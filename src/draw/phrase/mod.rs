@@ -147,15 +147,13 @@ impl Typesetter<'_> {
 
     /// As many of `items` as fit into `room` pixels, from the start or from the end. `more` others are counted as well.
     pub fn fitted(&self, items: &[Item], more: u64, from_end: bool, before: Option<&[Item]>, room: f64) -> Phrase {
-        // `+1` promises a value or more of the same, so the rest of a sentence is not counted.
+        // A count promises a value or more of the same, so the rest of a sentence is not counted.
         let left_out = |shown: usize| {
             let is_alike = |item: &Item| shown > 0 && discriminant(item) == discriminant(&items[shown - 1]);
             items[shown..].iter().filter(|item| from_end || matches!(item, Item::Value(_)) || is_alike(item)).count()
         };
-        let count = |shown: usize| match more + left_out(shown) as u64 {
-            0 => Phrase::default(),
-            others => Phrase::of(format!("+{others}"), Look::Note, false),
-        };
+        let others = |shown: usize| more + left_out(shown) as u64;
+        let ellipsis = Phrase::of("…".to_owned(), Look::Note, false);
         let (mut shown, mut width) = (Vec::new(), 0.0);
         for nth in 0..items.len() {
             let place = if from_end { items.len() - 1 - nth } else { nth };
@@ -164,14 +162,21 @@ impl Typesetter<'_> {
             let mut item = if listed { Phrase::of("·".to_owned(), Look::Note, false) } else { Phrase::default() };
             item.append(self.item(&items[place], before));
             width += item.width + GAP;
-            if nth > 0 && width + count(nth + 1).width > room + GAP * f64::from(u8::from(count(nth + 1).width == 0.0)) {
+            if nth > 0 && width + if others(nth + 1) > 0 { ellipsis.width } else { -GAP } > room {
                 break;
             }
             shown.push(item);
         }
-        // One whole item says more than a count.
-        let others = Some(count(shown.len())).filter(|it| shown.len() != 1 || shown[0].width + GAP + it.width <= room);
-        shown.extend(others);
+        // A whole item says more than a count, so the count has only the room that is left.
+        let (count, used) = (others(shown.len()), shown.iter().map(|it| it.width + GAP).sum::<f64>());
+        let words = match (shown.is_empty(), from_end) {
+            (true, _) if count == 1 => told!("1 entry", "1 项"),
+            (true, _) => told!("{count} entries", "{count} 项"),
+            (_, true) => told!("{count} earlier", "此前 {count} 项"),
+            (_, false) => told!("and {count} more", "另有 {count} 项"),
+        };
+        let forms = [Phrase::of(self.lang.pick(words), Look::Note, false), ellipsis];
+        shown.extend(forms.into_iter().find(|it| count > 0 && used + it.width <= room));
         if from_end {
             shown.reverse();
         }
@@ -292,9 +297,12 @@ mod tests {
     fn a_log_keeps_its_end_and_a_list_its_start() {
         let entry = |index| Value::keyed("x", index).into();
         let log = ENGLISH.row(&Row::log(words("log", ""), 1, 9, entry), None, 104.0);
-        assert_eq!(texts(&log), ["+7", "x=8", "x=9"]);
+        assert_eq!(texts(&log), ["…", "x=8", "x=9"]);
         let list = ENGLISH.row(&Row::new(words("all", ""), (1..=9).map(entry)), None, 104.0);
-        assert_eq!(texts(&list), ["x=1", "x=2", "+7"]);
+        assert_eq!(texts(&list), ["x=1", "x=2", "…"]);
+        let wide = |index| Value::keyed("a-long-key-name", index).into();
+        let counted = ENGLISH.row(&Row::log(words("log", ""), 1, 9, wide), None, 250.0);
+        assert_eq!(texts(&counted), ["8 earlier", "a-long-key-name=9"]);
         assert!(log.width <= 104.0 && !log.is_cut);
     }
 

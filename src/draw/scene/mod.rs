@@ -34,7 +34,7 @@ const ONE_LINE: f64 = 560.0;
 pub(crate) struct Scene {
     /// By node. One without a seat is not drawn, and neither are its messages.
     pub seats: Vec<Option<Seat>>,
-    /// From back to front. Messages and nodes are painted over them.
+    /// From back to front. Messages pass behind the labels, and over the other shapes.
     pub shapes: Vec<Shape>,
     /// How far to the left messages between nodes of one column may swing out, in pixels.
     pub gutter: f64,
@@ -121,7 +121,7 @@ impl Scene {
         if way.x.abs() > 1.0 {
             return 0.0;
         }
-        (from.size.x + 2.0 * self.gutter * (0.35 + way.y.abs() / 400.0).min(1.0)).min(4.0 * self.gutter)
+        (from.size.x + 2.0 * self.gutter * (0.35 + way.y.abs() / 400.0).min(1.0)).min(2.8 * self.gutter)
             * way.y.signum()
     }
 

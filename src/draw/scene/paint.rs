@@ -42,8 +42,9 @@ impl Pen {
 }
 
 impl Scene {
-    pub fn paint_shapes(&self, surface: &Surface, palette: &Palette) {
-        for shape in &self.shapes {
+    /// Paints its labels, or all else. Messages are painted between the two.
+    pub fn paint_shapes(&self, surface: &Surface, palette: &Palette, labels: bool) {
+        for shape in self.shapes.iter().filter(|shape| shape.is_label() == labels) {
             match shape {
                 Shape::Box { rect, corner, fill, pen } => {
                     surface.round_rect(*rect, *corner);
@@ -131,7 +132,7 @@ impl Seat {
         self.paint_faults(surface, palette, now, is_cut_off);
     }
 
-    /// A sign at the corner for a crash, a pause or a liar, and a red line round a node that is cut off.
+    /// A sign at the left corner, away from the labels, for a crash, a pause or a liar, and a red line round a node that is cut off.
     fn paint_faults(&self, surface: &Surface, palette: &Palette, now: &NodeNow, is_cut_off: bool) {
         if is_cut_off {
             surface.round_rect(self.rect.grown(3.0), if self.disc.is_some() { self.rect.size.y } else { 9.0 });
@@ -141,7 +142,7 @@ impl Seat {
         if !has_crashed && now.condition != Condition::Paused && now.manner == Manner::Honest {
             return;
         }
-        let (at, size) = (self.rect.at(0.92, 0.12), (self.rect.size.y * 0.2).clamp(4.0, 8.0));
+        let (at, size) = (self.rect.at(0.04, 0.08), (self.rect.size.y * 0.2).clamp(4.0, 8.0));
         surface.disc(at.x, at.y, size);
         surface.fill(&palette.danger);
         surface.context().begin_path();

@@ -91,6 +91,11 @@ impl Shape {
         Shape::Phrase { at: left_end(at, phrase.width, align), phrase }
     }
 
+    /// Whether it is there to be read, or is the plain ground of something that is.
+    pub fn is_label(&self) -> bool {
+        let is_ground = matches!(self, Shape::Box { fill: Some(Colour::Surface), pen: None, .. });
+        is_ground || matches!(self, Shape::Text { .. } | Shape::Phrase { .. } | Shape::Crown { .. })
+    }
     /// Its box, if it is there to be read.
     pub fn label_rect(&self) -> Option<Rect> {
         let (at, size) = match self {

@@ -22,6 +22,7 @@ const SMALLER: Words = words("So A has the smaller clock.", "所以 A 的时钟�
 const NOT_SHOWN: Words = words("The clocks do not show it.", "从时钟看不出这一点。");
 const LAMPORT: Words = words("A number is the node's logical clock.", "数字是节点的逻辑时钟。");
 const VECTOR: Words = words("A vector counts the known events of each node.", "向量记录已知的各节点的事件数。");
+const FAINT: Words = words("A faint message has changed nothing.", "浅色的消息没有改变任何状态。");
 
 /// The selected event and the one that it is compared with.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -89,6 +90,7 @@ impl SpaceTimeView {
     pub(super) fn caption(&self, glance: &Glance, room: f64) -> Vec<Phrase> {
         let Some(snapshot) = &self.snapshots.latest else {
             let legend = self.entries().map(|count| if count == 1 { LAMPORT } else { VECTOR });
+            let legend = legend.or((self.is_busy() && self.size.y < self.screen.y).then_some(FAINT));
             return Vec::from_iter(legend.map(|it| Phrase::of(glance.lang.of(it).to_owned(), Look::Note, false)));
         };
         let setter = Typesetter { names: glance.names(), lang: glance.lang };

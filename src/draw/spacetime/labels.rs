@@ -2,15 +2,17 @@
 
 use super::SpaceTimeView;
 use super::area::{Area, NAMES};
-use super::flight::Flight;
+use super::flight::{End, Flight};
 use super::readings::{Carried, Stamp};
 use crate::draw::Glance;
 use crate::draw::geometry::{Point, point};
 use crate::draw::metrics::Font;
 use crate::draw::phrase::{HEIGHT, Look, Phrase, name_beside};
+use crate::draw::wording::{self, Term};
 use netsplit_scenario::Selection;
 use netsplit_scenario::internal::Capabilities;
-use netsplit_sim::{EventId, MsgId, Shape};
+use netsplit_sim::trace::Fate;
+use netsplit_sim::{EventId, MsgId, Shape, Trace};
 use netsplit_text::internal::SharedSort;
 
 /// With more events or messages than this in view, nothing is labelled.
@@ -110,6 +112,18 @@ impl SpaceTimeView {
             .chain(chosen.iter().copied().filter(is_asked))
             .filter(|event| self.readings.stamp(*event).is_none());
         self.readings.read_vectors(glance, &unstamped.collect::<Vec<_>>());
+        if is_sparse && !glance.now.direction().shows_heartbeats() {
+            // What has not been read yet may be one.
+            let is_shown = |id: MsgId| self.readings.content(id).is_some_and(|it| !it.is_heartbeat);
+            self.rows.flights.retain(|flight| is_shown(flight.id));
+            self.rows.leaving.retain(|leaving| is_shown(leaving.id));
+        }
+        // The two limits differ, so that a figure does not keep changing its look while it plays.
+        self.has_many_messages =
+            self.rows.flights.len() > if self.has_many_messages && self.playing { QUIET / 4 } else { QUIET };
+        if self.is_busy() {
+            self.rows.leaving.clear();
+        }
         self.labels = self.placed(glance, &chosen, is_sparse);
         has_read
     }
@@ -176,7 +190,17 @@ impl SpaceTimeView {
 
     /// Whether the large diagram has too many messages to label each.
     pub(super) fn is_busy(&self) -> bool {
-        self.is_large && self.rows.flights.len() > QUIET
+        self.is_large && self.has_many_messages
+    }
+
+    /// Whether a message of a busy figure has changed nothing at its receiver so far. Such messages are faint, and have no label.
+    pub(super) fn is_minor(&self, flight: &Flight, trace: &Trace) -> bool {
+        let is_refusal = || self.readings.content(flight.id).is_none_or(|it| it.agrees == Some(false));
+        self.is_busy()
+            && match trace.message(flight.id).map(|row| row.fate) {
+                Some(Fate::Delivered(event)) => !is_refusal() && self.readings.stamp(event).is_none(),
+                fate => fate == Some(Fate::InFlight),
+            }
     }
 
     /// The messages to be labelled, each with its name and content, and with its content alone. A broadcast has one label,
@@ -189,12 +213,13 @@ impl SpaceTimeView {
         };
         let (mut messages, mut told) = (Vec::new(), Vec::new());
         for copies in flights.chunk_by(|one, other| said(one) == said(other)) {
-            let longest = copies.iter().max_by(|a, b| a.from.distance(a.to).total_cmp(&b.from.distance(b.to)));
+            let major = copies.iter().filter(|it| !self.is_minor(it, glance.session.trace()));
+            let longest = major.max_by(|a, b| a.from.distance(a.to).total_cmp(&b.from.distance(b.to)));
             let Some(flight) = longest else { continue };
             let Some((row, carried)) = row(flight).zip(self.readings.content(flight.id)) else { continue };
-            if self.is_busy() && carried.agrees != Some(false) {
-                let words = (row.name.from, row.tag.name, &carried.phrase);
-                if flight.shape == Shape::Reply || told.contains(&words) {
+            if self.is_busy() {
+                let words = (row.tag.name, &carried.phrase);
+                if (flight.shape == Shape::Reply && carried.agrees != Some(false)) || told.contains(&words) {
                     continue;
                 }
                 told.push(words);
@@ -202,7 +227,15 @@ impl SpaceTimeView {
             if !carried.is_heartbeat || (flights.len() <= QUIET && !self.is_large) {
                 let has_data = carried.has_data();
                 let rank = if has_data { Rank::Data } else { Rank::Message };
-                messages.push((rank, flight, phrases(row.tag.name, carried, has_data)));
+                let mut phrases = phrases(row.tag.name, carried, has_data);
+                if self.is_large && copies.iter().all(|it| it.end == End::Cross) {
+                    phrases[0].append(Phrase::of(
+                        wording::say(glance.lang, Term::Lost).to_owned(),
+                        Look::Warning,
+                        false,
+                    ));
+                }
+                messages.push((rank, flight, phrases));
             }
         }
         messages

@@ -82,6 +82,7 @@ pub struct SpaceTimeView {
     /// How many events are over at the cursor.
     done: u32,
     playing: bool,
+    has_many_messages: bool,
     readings: Readings,
     /// What a lesson calls the nodes, to make room for that.
     names: Vec<String>,
@@ -181,6 +182,11 @@ impl SpaceTimeView {
     /// The types of the messages that were sent.
     pub fn kinds(&self) -> &[Kind] {
         self.index.kinds()
+    }
+    /// The services that have only started.
+    pub(crate) fn unused_services<'a>(&'a self, glance: &'a Glance) -> impl Iterator<Item = NodeId> + 'a {
+        let services = glance.now.nodes().iter().filter(|now| now.face.as_ref().is_some_and(|it| it.role == "service"));
+        services.map(|now| now.id).filter(|node| self.index.line(*node).is_some_and(|line| line.dot(1).is_none()))
     }
     /// Lays the lanes out, for a run or a size that is new.
     pub fn layout(&mut self, width: f64, height: f64, session: &dyn Session) {

@@ -125,7 +125,8 @@ impl Field<'_> {
         let (begin, ends) = self.index.ends(self.trace, row);
         let from = point(self.scale.x(begin), y(row.name.from)?);
         let whole = point(self.scale.x(ends), y(row.name.to)?);
-        let lost = from.toward(whole, LOST_AT);
+        let lanes_apart = ((whole.y - from.y).abs() / self.lanes.height).max(1.0);
+        let lost = from.toward(whole, 1.0 - LOST_BEFORE / lanes_apart);
         let lost = if self.axis == Axis::Physical { point(whole.x, lost.y) } else { lost };
         let (ends, end) = match row.fate {
             Fate::Delivered(_) => (whole, End::Arrow),
@@ -261,7 +262,7 @@ fn sort(trace: &Trace, what: What) -> Sort {
     }
 }
 
-/// How far a lost message's line gets on its way to the receiver's lane.
-const LOST_AT: f64 = 0.55;
+/// A lost message's line ends so many lanes before its receiver's. On another lane, it would seem to have arrived there.
+const LOST_BEFORE: f64 = 0.45;
 /// How far the line of a message on its way gets where there is no telling how far it is.
 const UNDER_WAY: f64 = 0.7;

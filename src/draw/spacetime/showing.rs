@@ -60,12 +60,16 @@ impl Showing {
     pub fn hides(&self, node: NodeId) -> bool {
         self.hidden.binary_search(&node).is_ok()
     }
+    /// Leaves nodes out.
+    pub(crate) fn hide(&mut self, nodes: impl IntoIterator<Item = NodeId>) {
+        for node in nodes {
+            self.hidden.binary_search(&node).err().into_iter().for_each(|at| self.hidden.insert(at, node));
+        }
+    }
     /// The same without the nodes and the types of messages that a lesson leaves out.
     pub(crate) fn directed(&self, direction: &Direction, kinds: &[Kind]) -> Showing {
         let mut showing = self.clone();
-        for node in direction.hidden() {
-            showing.hidden.binary_search(node).err().into_iter().for_each(|at| showing.hidden.insert(at, *node));
-        }
+        showing.hide(direction.hidden().iter().copied());
         let left_out = kinds.iter().map(|kind| kind.name).filter(|name| !direction.shows_type(name));
         for name in left_out {
             showing.silent.binary_search(&name).err().into_iter().for_each(|at| showing.silent.insert(at, name));

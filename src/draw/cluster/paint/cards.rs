@@ -2,7 +2,7 @@
 
 use super::Painter;
 use crate::draw::cluster::Detail;
-use crate::draw::cluster::cards::Form;
+use crate::draw::cluster::cards::{Form, ShownRow};
 use crate::draw::cluster::layout::{HEAD, ROW};
 use crate::draw::cluster::typeset::{BoxText, GAP, Line, PADDING, SIGN};
 use crate::draw::geometry::{Point, Rect, point};
@@ -138,16 +138,20 @@ impl Painter<'_> {
         let first = if self.view.detail == Detail::Lines { rect.size.y / 2.0 } else { HEAD + 3.0 + ROW / 2.0 };
         for (nth, line) in text.lines.iter().enumerate() {
             let at = rect.corner().plus(point(0.0, first + ROW * nth as f64));
-            let (font, ink) = (&self.palette.fonts.small, &self.palette.muted);
-            self.surface.text(&line.label, at.x + PADDING, at.y, font, ink, Align::Start);
+            let is_conflict = self.row_of(now.id, line).is_some_and(ShownRow::has_conflict);
+            let ink = if is_conflict { &self.palette.danger } else { &self.palette.muted };
+            self.surface.text(&line.label, at.x + PADDING, at.y, &self.palette.fonts.small, ink, Align::Start);
             self.line(now.id, line, at.plus(point(text.indent, 0.0)));
         }
     }
 
+    fn row_of(&self, node: NodeId, line: &Line) -> Option<&ShownRow> {
+        self.view.cards.nodes.get(node.index())?.rows.get(line.row?)
+    }
+
     /// The phrase of a line, with the middle of its left end at `at`.
     pub(super) fn line(&self, node: NodeId, line: &Line, at: Point) {
-        let shown = line.row.and_then(|row| self.view.cards.nodes.get(node.index())?.rows.get(row));
-        let mark = shown.map_or(0.0, |shown| shown.mark(self.glance));
+        let mark = self.row_of(node, line).map_or(0.0, |shown| shown.mark(self.glance));
         if line.scale == 1.0 {
             return line.phrase.paint(self.surface, self.palette, at, mark);
         }

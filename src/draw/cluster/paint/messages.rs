@@ -20,7 +20,11 @@ impl Painter<'_> {
         // A marker without its way looks like a speck.
         if spots.len() <= WITH_LINKS {
             self.surface.context().begin_path();
-            spots.iter().filter_map(|spot| self.way(spot)).for_each(|lane| self.add_lane(lane));
+            spots
+                .iter()
+                .filter(|spot| !spot.has_arrived)
+                .filter_map(|spot| self.way(spot))
+                .for_each(|lane| self.add_lane(lane));
             self.surface.opacity(0.35);
             self.surface.stroke(&self.palette.line_strong, 1.0);
             self.surface.opacity(1.0);
@@ -28,6 +32,7 @@ impl Painter<'_> {
         self.view.pills.pills.iter().for_each(|pill| self.tie(pill));
         let labelled = self.view.pills.pills.iter().map(|pill| &pill.spot).chain(&self.view.pills.alike);
         labelled.for_each(|spot| self.arrow(spot));
+        let spots: Vec<&Spot> = spots.iter().filter(|spot| !spot.has_arrived).collect();
         if spots.len() > DETAILED {
             self.surface.context().begin_path();
             spots.iter().for_each(|spot| self.surface.context().rect(spot.at.x - 1.5, spot.at.y - 1.5, 3.0, 3.0));
@@ -103,8 +108,11 @@ impl Painter<'_> {
                 None => (&self.palette.muted, 1.0),
             };
             self.surface.round_rect(*rect, rect.size.y);
-            self.surface.fill(if hovered { &self.palette.hovered } else { &self.palette.raised });
+            let ground = if hovered { &self.palette.hovered } else { &self.palette.raised };
+            self.surface.fill(&ground.mix(&self.palette.danger, if spot.lie { 0.12 } else { 0.0 }));
+            self.surface.dashes(if spot.has_arrived { &[4.0, 3.0] } else { &[] });
             self.surface.stroke(ink, width);
+            self.surface.dashes(&[]);
             let (left, right) =
                 (rect.at(0.0, 0.5).plus(point(PADDING, 0.0)), rect.at(1.0, 0.5).minus(point(PADDING, 0.0)));
             let (arrow, text) = if spot.along.x >= 0.0 {

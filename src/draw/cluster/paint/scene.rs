@@ -5,12 +5,13 @@ use crate::draw::scene::Scene;
 
 impl Painter<'_> {
     pub(super) fn scene(&self, scene: &Scene) {
-        scene.paint_shapes(self.surface, self.palette);
+        scene.paint_shapes(self.surface, self.palette, false);
         self.cuts();
         self.streams();
         self.chosen_link();
         self.marks();
         self.messages();
+        scene.paint_shapes(self.surface, self.palette, true);
         let sides = &self.glance.session.network().sides;
         let size = |side: &&u16| sides.iter().filter(|other| other == side).count();
         let largest = sides.iter().rev().max_by_key(size);

@@ -86,6 +86,9 @@ impl Fitter<'_> {
     /// The label of a row, unless its items speak for themselves: a client's answer, the data of a store, a large figure.
     fn lead(&self, row: usize) -> Phrase {
         let shown = &self.data.rows[row];
+        if shown.has_conflict() {
+            return Phrase::of(self.label(shown), Look::Warning, false);
+        }
         let is_plain = match (self.data.form, row) {
             (Form::Person, 1) => self.data.is_client,
             (Form::Figure, 0) if self.data.is_large => true,

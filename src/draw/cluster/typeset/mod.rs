@@ -4,7 +4,7 @@ mod figures;
 
 pub use figures::{LEADING, SYMBOL, TIP};
 
-use super::cards::{Form, NodeData, ShownRow};
+use super::cards::{Form, NodeData, ShownRow, is_sibling, key_of};
 use super::layout::{Demand, Detail, LINE, card_height};
 use crate::draw::geometry::{Point, point};
 use crate::draw::metrics::Font;
@@ -184,7 +184,10 @@ impl Fitter<'_> {
         Font::Name.shortened(&self.glance.names()[self.now.id.index()], LONGEST_NAME)
     }
     fn label(&self, shown: &ShownRow) -> String {
-        Font::Small.shortened(self.glance.lang.either(&shown.row.label), LONGEST_LABEL)
+        let lang = self.glance.lang;
+        let label =
+            if shown.has_conflict() { lang.of(words("conflict", "冲突")) } else { lang.either(&shown.row.label) };
+        Font::Small.shortened(label, LONGEST_LABEL)
     }
     fn card_indent(&self) -> f64 {
         let labels =
@@ -209,6 +212,10 @@ impl Fitter<'_> {
         let word = match (self.now.condition, &self.now.face) {
             (Condition::Paused, _) => wording::say(lang, Term::Paused),
             _ if self.now.manner != Manner::Honest && !self.has_sign() => wording::say(lang, Term::Liar),
+            (_, Some(face)) if self.now.manner != Manner::Honest => {
+                let word = role(face.role).map_or(face.role, |role| lang.of(role.word));
+                return format!("{}: {word}", wording::say(lang, Term::Liar));
+            }
             (_, Some(_)) if !self.glance.now.direction().shows_roles() => "",
             (_, Some(face)) => role(face.role).map_or(face.role, |role| lang.of(role.word)),
             _ if self.now.latest.is_none() => wording::say(lang, Term::NotStarted),
@@ -253,14 +260,4 @@ impl Fitter<'_> {
             }
         }
     }
-}
-
-fn key_of(item: &Item) -> Option<&String> {
-    if let Item::Value(value) = item { value.key.as_ref() } else { None }
-}
-
-/// Whether a row that is no log has another value of the same key.
-fn is_sibling(item: &Item, row: &Row) -> bool {
-    let key = key_of(item).filter(|_| row.kind != RowKind::Log);
-    key.is_some() && row.items.iter().filter(|other| key_of(other) == key).count() > 1
 }

@@ -55,8 +55,7 @@ pub(super) fn lay_out(arrows: &[PipelineArrow], setting: &Setting, scene: &mut S
 impl<'a> Path<'a> {
     fn of(arrow: &'a PipelineArrow, setting: &Setting, scene: &Scene) -> Option<Path<'a>> {
         let (from, to) = scene.link_end(arrow.from).zip(scene.link_end(arrow.to)).filter(|_| arrow.from != arrow.to)?;
-        let right = to.middle.minus(from.middle).unit().right();
-        let control = from.middle.toward(to.middle, 0.5).plus(right.times(scene.bend(arrow.from, arrow.to)));
+        let control = from.middle.control_toward(to.middle, scene.bend(arrow.from, arrow.to));
         let (start, end) = (from.grown(CLEAR).edge_toward(control), to.grown(CLEAR).edge_toward(control));
         let is_severed = setting.past.severed.contains(&(arrow.from, arrow.to));
         let pen = match arrow.emphasis {
@@ -69,7 +68,7 @@ impl<'a> Path<'a> {
     }
 
     fn at(&self, share: f64) -> Point {
-        self.start.toward(self.control, share).toward(self.control.toward(self.end, share), share)
+        self.start.along_curve(self.control, self.end, share)
     }
 
     /// Its label and the ground behind that, if there is room. A plain one lies on no other arrow, so it is clear whose it is.

@@ -7,8 +7,8 @@ use crate::draw::phrase::{HEIGHT, Phrase, tone};
 use crate::draw::scene::{Colour, Pen, Shape};
 use crate::draw::surface::Align;
 use netsplit_protocols::picture::Entries;
-use netsplit_sim::NodeId;
 use netsplit_sim::card::{Item, words};
+use netsplit_sim::{NodeId, told};
 
 /// The distance between two columns, in pixels. It has room for the watermark and a red outline.
 const APART: f64 = 10.0;
@@ -16,6 +16,9 @@ const APART: f64 = 10.0;
 const WIDEST: f64 = 120.0;
 /// The height of the ground of a log.
 const TRACK: f64 = HEIGHT + 10.0;
+
+/// Stands for the entries before the first column.
+const EARLIER: &str = "…";
 
 /// The columns that are shown.
 struct Columns {
@@ -70,7 +73,7 @@ impl Layout<'_> {
             .map(|index| *index as usize)
             .filter(|index| (known..all).contains(index))
             .min();
-        let count = Font::Small.width(&format!("+{all}")) + APART;
+        let count = Font::Small.width(EARLIER) + APART;
         let width = |index: usize| {
             let widths = logs.iter().filter_map(|log| Some(self.entry(log.get(index)?, WIDEST).width));
             (widths.fold(HEIGHT, f64::max) + APART).min(right - left - if all > 1 { count } else { 0.0 })
@@ -98,7 +101,8 @@ impl Layout<'_> {
         let remark = match entries.end().min(columns.first) {
             0 if entries.items.iter().all(Option::is_none) => self.setting.lang.of(words("empty", "空")).to_owned(),
             0 => String::new(),
-            earlier => format!("+{earlier}"),
+            count if count == entries.end() => self.setting.lang.pick(told!("{count} earlier", "此前 {count} 项")),
+            _ => EARLIER.to_owned(),
         };
         if has_text && Font::Small.width(&remark) + APART <= track.size.x {
             let at = track.at(0.0, 0.5).plus(point(APART * 0.7, 0.0));

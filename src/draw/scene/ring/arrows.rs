@@ -94,7 +94,7 @@ impl Layout<'_> {
             let Some([start, control, end]) = self.add_curve(from, to, pen) else { continue };
             let bend = self.bend(from, to);
             self.scene.bends.insert((from, to), bend);
-            let along = |share: f64| start.toward(control, share).toward(control.toward(end, share), share);
+            let along = |share: f64| start.along_curve(control, end, share);
             let inward = |by: f64| along(0.5).plus(self.room.middle.minus(along(0.5)).unit().times(by));
             let places = [along(0.5), along(0.35), along(0.65), inward(12.0), inward(24.0)];
             let size = point(BADGE.max(Font::SmallStrong.width(&number.to_string()) + 4.0), BADGE);
@@ -117,8 +117,7 @@ impl Layout<'_> {
     /// Returns its start, control point and end.
     fn add_curve(&mut self, from: NodeId, to: NodeId, pen: Pen) -> Option<[Point; 3]> {
         let (a, b) = self.scene.rect(from).zip(self.scene.rect(to)).filter(|_| from != to)?;
-        let control =
-            a.middle.toward(b.middle, 0.5).plus(b.middle.minus(a.middle).unit().right().times(self.bend(from, to)));
+        let control = a.middle.control_toward(b.middle, self.bend(from, to));
         let edge = |disc: Rect| disc.middle.plus(control.minus(disc.middle).unit().times(disc.size.x / 2.0 + 1.0));
         let (start, end) = (edge(a), edge(b));
         self.scene.shapes.push(Shape::Curve { start, control, end, pen, is_arrow: true });

@@ -7,7 +7,6 @@ use crate::draw::phrase::{HEIGHT, first_value};
 use crate::draw::scene::{Colour, Pen, Shape};
 use crate::draw::surface::Align;
 use netsplit_protocols::picture::{ArcStyle, RingKey, RingMember, Tint};
-use netsplit_sim::Bilingual;
 use netsplit_sim::card::{Item, text};
 use netsplit_text::internal::SharedSort;
 
@@ -89,12 +88,7 @@ impl Layout<'_> {
     fn add_member_label(&mut self, member: &RingMember) {
         let Some(Some(seat)) = self.scene.seats.get(member.node.index()) else { return };
         let (disc, is_named) = (seat.rect, seat.disc.as_ref().is_some_and(|(text, _)| !text.is_empty()));
-        let name = (!is_named).then(|| {
-            Item::note(Bilingual {
-                en: self.setting.name(member.node).to_owned(),
-                zh: self.setting.name(member.node).to_owned(),
-            })
-        });
+        let name = (!is_named).then(|| Item::note(text(&[Item::Node(member.node)], self.setting.names)));
         let items: Vec<Item> = name.into_iter().chain(member.label.iter().cloned()).collect();
         let way = disc.middle.minus(self.room.middle);
         let (angle, crown) = (way.y.atan2(way.x), if member.leads { 17.0 } else { 0.0 });

@@ -1,7 +1,7 @@
 //! Places a ruler's labels so that none overlaps another. One that finds no room is left out.
 
-use crate::draw::geometry::{Rect, point};
-use crate::draw::scene::{Colour, Shape};
+use crate::draw::geometry::{Point, Rect, point};
+use crate::draw::scene::{Colour, Pen, Shape};
 
 /// The free room at each end of a label, in pixels.
 pub(super) const PADDING: f64 = 4.0;
@@ -45,6 +45,11 @@ impl Labels {
             }
             self.place(moved, ground)
         })
+    }
+
+    /// Joins a label to what it names.
+    pub fn tie(&mut self, from: Point, to: Point, ink: Colour) {
+        self.shapes.push(Shape::line(from, to.toward(from, 0.3), Pen::solid(ink, 2.0)));
     }
 
     /// They are painted last, over all lines.

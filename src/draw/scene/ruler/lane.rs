@@ -17,6 +17,8 @@ use netsplit_study::picture::tone;
 const BAR: f64 = 26.0;
 /// The distance between a label and the edge of its box.
 const INSET: f64 = PADDING + 2.0;
+/// A note keeps so much room for a figure, so that it does not wrap anew whenever the figure grows.
+const FIGURE: f64 = 52.0;
 /// The height of a tick.
 const TICK: f64 = 9.0;
 /// The offset that is drawn half way to a lane's edge, in nanoseconds. No offset reaches the edge.
@@ -76,7 +78,7 @@ impl LaneLayout<'_> {
         let mut lines: Vec<Phrase> = Vec::new();
         for item in self.lane.note.chunks(1).map(|item| self.setting.phrase(item, f64::INFINITY)) {
             match lines.last_mut() {
-                Some(line) if line.width + INSET + item.width <= room => line.append(item),
+                Some(line) if line.width + INSET + item.width.max(FIGURE) <= room => line.append(item),
                 Some(_) if item.width > room => break,
                 _ => lines.push(item),
             }
@@ -84,7 +86,7 @@ impl LaneLayout<'_> {
         lines.truncate((self.rect.size.y / HEIGHT).max(1.0) as usize);
         for (nth, line) in lines.iter().enumerate() {
             let shift = HEIGHT * (nth as f64 - (lines.len() - 1) as f64 / 2.0);
-            self.beside(line, Rect { middle: now.middle.plus(point(0.0, shift)), ..now }, &[], labels);
+            self.beside(line, Rect { middle: now.middle.plus(point(0.0, shift)), ..now }, &[], Colour::Surface, labels);
         }
     }
 
@@ -174,7 +176,7 @@ impl LaneLayout<'_> {
             told!("clock {first} to {last}", "时钟 {first} 至 {last}")
         };
         let phrase = self.setting.phrase(&[Item::Note(range)], f64::INFINITY);
-        let _ = self.inside(&phrase, rect, ground, labels) || self.beside(&phrase, rect, &[], labels);
+        let _ = self.inside(&phrase, rect, ground, labels) || self.beside(&phrase, rect, &[], ground, labels).is_some();
     }
 
     /// An arrow from the earliest time that it can be to the time that must have passed.
@@ -228,16 +230,24 @@ impl LaneLayout<'_> {
         }
     }
 
-    /// A label that stands beside its bar could be taken for a later one's. So one without its first item is tried first.
+    /// A label beside its bar could be taken for another's. So a shorter one inside comes first, and one beside it is tied to it.
     fn add_label(&self, bar: &Interval, rect: Rect, others: &[Rect], labels: &mut Labels) {
         let without = |skipped: usize| {
             let parts: Vec<Item> = bar.label[skipped..].iter().flat_map(Item::parts).cloned().collect();
             self.setting.phrase(&parts, f64::INFINITY)
         };
-        let (phrases, fill): (Vec<Phrase>, Colour) = ((0..bar.label.len()).map(without).collect(), colours(bar).1);
-        let preferred = if phrases.len() > 2 { 2 } else { 1 };
-        if !phrases.iter().take(preferred).any(|phrase| self.inside(phrase, rect, fill, labels)) {
-            phrases.iter().any(|it| self.inside(it, rect, fill, labels) || self.beside(it, rect, others, labels));
+        let (phrases, (ink, fill)): (Vec<Phrase>, _) = ((0..bar.label.len()).map(without).collect(), colours(bar));
+        let preferred = if phrases.len() > 2 || bar.emphasis == Emphasis::Alarm { 2 } else { 1 };
+        if phrases.iter().take(preferred).any(|phrase| self.inside(phrase, rect, fill, labels)) {
+            return;
+        }
+        for phrase in &phrases {
+            if self.inside(phrase, rect, fill, labels) {
+                return;
+            }
+            if let Some(end) = self.beside(phrase, rect, others, fill, labels) {
+                return labels.tie(rect.edge_toward(end), end, ink);
+            }
         }
     }
 
@@ -249,16 +259,23 @@ impl LaneLayout<'_> {
     }
 
     /// Puts a label to the right or the left of a box, where it covers none of the `others`. That of a box in the past stays
-    /// in the past if it can.
-    fn beside(&self, phrase: &Phrase, rect: Rect, others: &[Rect], labels: &mut Labels) -> bool {
+    /// in the past if it can. Returns its end that is next to the box.
+    fn beside(
+        &self,
+        phrase: &Phrase,
+        rect: Rect,
+        others: &[Rect],
+        ground: Colour,
+        labels: &mut Labels,
+    ) -> Option<Point> {
         let (mut sides, gap) = (sides(rect), self.scale.x(self.ruler.now) - rect.at(1.0, 0.0).x);
         if (INSET..phrase.width + INSET).contains(&gap) {
             sides.reverse();
         }
-        sides.into_iter().any(|(at, align)| {
+        sides.into_iter().find_map(|(at, align)| {
             let label = Shape::phrase(phrase.clone(), at, align);
             let is_free = label.label_rect().is_some_and(|it| others.iter().all(|other| !other.overlaps(it)));
-            self.holds_labels() && is_free && labels.place(label, Some(Colour::Surface))
+            (self.holds_labels() && is_free && labels.place(label, Some(ground))).then_some(at)
         })
     }
 }

@@ -7,6 +7,7 @@ use crate::draw::ruler::MARKS;
 use crate::draw::scale::time_text;
 use crate::draw::surface::Align;
 use netsplit_sim::told;
+use netsplit_text::internal::SharedSort;
 
 /// Half the width of a break, in pixels.
 const HALF: f64 = 3.5;
@@ -45,8 +46,10 @@ impl Painter<'_> {
     pub(super) fn break_lengths(&self) {
         let (font, (least, most)) = (&self.palette.fonts.small, self.ruler().field());
         let is_crowded = self.folds().count() as f64 * 130.0 > most.x - least.x && !self.view.showing.vertical;
-        let mut taken = [f64::MIN; 2];
-        for (stretch, x) in self.folds() {
+        let (mut folds, mut taken) = (self.folds().collect::<Vec<_>>(), Vec::<(usize, f64, f64)>::new());
+        // The longest gets its label first.
+        folds.shared_sort_by_key(|(stretch, _)| std::cmp::Reverse(stretch.length().0));
+        for (stretch, x) in folds {
             let length =
                 time_text(stretch.length().0, usize::from(!(10_000_000..1_000_000_000).contains(&stretch.length().0)));
             let text =
@@ -55,8 +58,11 @@ impl Painter<'_> {
             let mut at = self.ruler().screen(point(x, self.bottom() - 10.0));
             at.x = at.x.min(most.x - width / 2.0);
             if !self.view.showing.vertical {
-                let Some(line) = taken.iter().position(|end| *end <= at.x - width / 2.0) else { continue };
-                (taken[line], at.y) = (at.x + width / 2.0, at.y - 16.0 * line as f64);
+                let meets =
+                    |line: usize| taken.iter().any(|it| it.0 == line && (it.1 - at.x).abs() < (it.2 + width) / 2.0);
+                let Some(line) = (0..2).find(|line| !meets(*line)) else { continue };
+                taken.push((line, at.x, width));
+                at.y -= 16.0 * line as f64;
             }
             self.surface.upright(|| {
                 self.surface.rounded(at.x - width / 2.0, at.y - 8.0, width, 16.0, 4.0);

@@ -55,6 +55,7 @@ impl SpaceTimeView {
         painter.break_lengths();
         surface.upright(|| {
             painter.labels();
+            painter.wrong_nodes();
             if self.is_large {
                 painter.rings();
                 painter.caption();

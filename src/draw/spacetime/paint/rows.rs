@@ -40,12 +40,14 @@ impl Painter<'_> {
         // The more there are, the fainter each.
         let strength = (150.0 / flights.len().max(1) as f64).sqrt().clamp(0.12, if hint { 0.3 } else { 0.8 });
         let width = if self.is_figure() && !self.view.is_busy() { 1.5 } else { 1.0 };
+        let is_minor = |flight: &&Flight| self.view.is_minor(flight, self.field.trace);
+        self.surface.opacity(strength.min(0.22));
+        self.flight_lines(flights.iter().filter(is_minor), &self.palette.muted, 1.0);
         for shape in [Shape::Reply, Shape::Request, Shape::Client] {
             let is_bold = width > 1.0 && shape != Shape::Reply;
             let ink = if is_bold { &self.palette.text } else { &self.palette.muted };
-            let these = || flights.iter().filter(move |flight| flight.shape == shape && flight.end != End::Cross);
-            let is_minor = self.view.is_busy() && shape == Shape::Reply;
-            self.surface.opacity(if is_minor { strength.min(0.55) } else { strength });
+            let these = || flights.iter().filter(move |it| it.shape == shape && it.end != End::Cross && !is_minor(it));
+            self.surface.opacity(strength);
             // Answers are dashed where there is room to see it.
             self.surface.dashes(if shape == Shape::Reply && headed { &[4.0, 2.5] } else { &[] });
             self.flight_lines(these(), ink, if is_bold { width } else { 1.0 });

@@ -1,8 +1,7 @@
 //! Paints the label of the hovered item, the stamps of events, and the labels of messages.
 
 use super::Painter;
-use crate::draw::Thing;
-use crate::draw::geometry::point;
+use crate::draw::geometry::{Rect, point};
 use crate::draw::phrase::HEIGHT;
 use crate::draw::scale::time_text;
 use crate::draw::spacetime::area::NAMES;
@@ -10,6 +9,7 @@ use crate::draw::spacetime::flight::End;
 use crate::draw::spacetime::labels::{Label, Subject};
 use crate::draw::surface::Align;
 use crate::draw::wording::{self, Term};
+use crate::draw::{Thing, wrong};
 use netsplit_protocols::label;
 use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, MsgId, NodeId};
@@ -104,6 +104,18 @@ impl Painter<'_> {
             label.phrase.paint(surface, self.palette, at, 0.0);
         }
         surface.opacity(1.0);
+    }
+
+    /// Marks the names of the nodes that a lesson says are wrong.
+    pub(super) fn wrong_nodes(&self) {
+        let (view, lanes) = (self.view, &self.view.lanes);
+        for (node, word) in &self.glance.now.wrong {
+            let Some(lane) = view.tracks.lane(*node).filter(|lane| lanes.shows(*lane)) else { continue };
+            let across = if view.showing.vertical { lanes.height - 8.0 } else { HEIGHT.min(lanes.height) };
+            let (middle, size) = (point(self.left() / 2.0, lanes.y(lane)), point(self.left() - 10.0, across));
+            let name = Rect { middle: view.turned(middle), size: view.turned(size) };
+            wrong::paint(self.surface, self.palette, name, word, None);
+        }
     }
 
     /// The name of a node above each entry of a vector.
