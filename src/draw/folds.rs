@@ -3,7 +3,7 @@
 
 use super::axis::Axis;
 use super::scale::Scale;
-use netsplit_sim::{Span, Time};
+use netsplit_sim::{Span, Time, Trace};
 
 /// A stretch is folded if it is at least this share of all that stays unfolded.
 const LONG: f64 = 1.0 / 3.0;
@@ -22,7 +22,8 @@ const CROWDED_GAIN: f64 = 1.5;
 /// Events are crowded if each has less than this, in pixels.
 const CROWDED: f64 = 14.0;
 
-/// A stretch of time without events, and without a message of the usual latency in flight.
+/// A stretch of time without events, and without a message of the usual latency in flight. While a failure is explained,
+/// only its events count.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Idle {
     pub from: Time,
@@ -32,6 +33,10 @@ pub struct Idle {
 impl Idle {
     pub fn length(self) -> Span {
         self.to.since(self.from)
+    }
+    /// How many events are strictly inside it.
+    pub(crate) fn events(self, trace: &Trace) -> u32 {
+        trace.first_after(Time(self.to.0.saturating_sub(1))).saturating_sub(trace.first_after(self.from))
     }
 }
 

@@ -535,8 +535,8 @@ pub(crate) fn why_place(count: impl Display, of: impl Display) -> Bilingual { to
 pub(crate) const WHY_DEADLOCK: Words = words("Why the run ends in a deadlock", "运行为什么以死锁告终");
 pub(crate) const WHY_DECISIVE: Words = words("The decisive step", "决定性的一步");
 pub(crate) const WHY_EVIDENCE: Words = words("The evidence", "证据");
-pub(crate) const WHY_CHANCE: Words = words("The chance of failure", "失败的概率");
-pub(crate) const WHY_FUTURES: Words = words("From each point, the run was played on with other random draws and no more faults.", "从每个点起，用不同的随机数继续运行，且不再加入故障。");
+pub(crate) const WHY_NEIGHBOUR: Words = words("Compare with the run that holds", "与不出错的运行对比");
+pub(crate) const WHY_HOLDS: Words = words("Holds", "不出错");
 pub(crate) fn why_untold(count: impl Display) -> Bilingual { told!("{count} steps are left out of this list. The diagram shows them.", "此列表略去了 {count} 步。图中显示了全部。") }
 pub(crate) fn why_differing(event: impl Display) -> Bilingual { told!("These are the values when only the needed events happen. In the whole run some differ, first at {event}.", "这些是只发生必要事件时的值。在完整的运行中有些值不同，最早在 {event}。") }
 pub(crate) const WHY_UNEXPLAINED: Words = words("The page could not explain this run. Copy its link and give it to the command “netsplit why”.", "页面无法解释此运行。请复制链接，交给命令“netsplit why”。");

@@ -108,7 +108,7 @@ test("a failure is told as a story, and its decisive step leads to the event", a
   await page.locator('[data-why="violation"][aria-busy="false"]').waitFor();
   await becomes(() => page.locator("[data-why-story]").innerText(), /n3 votes for n4[^]*voteGranted = false/);
   const decisive = page.locator('[data-why-list="decisive"] [data-event]');
-  assert.match(await decisive.innerText(), /RequestVote\(.*lastLogIndex: 0[^]*votedFor: n1 → n4/);
+  assert.match(await decisive.innerText(), /RequestVote\(.*lastLogIndex: 0[^]*votedFor: none → n4/);
   await decisive.click();
   await stands(page, { events: `${Number(await decisive.getAttribute("data-event")) + 1}` });
   assert.deepEqual(await violations(page), []);
@@ -122,11 +122,27 @@ test("answers that are not linearizable are explained from the tab Clients", asy
   await page.getByRole("tab", { name: "Clients" }).click();
   await page.locator('[data-shown="linearizable"]').getByRole("button", { name: "Show why" }).click();
   await becomes(() => why(page).getAttribute("aria-label"), /linearizable/);
-  await page.locator("[data-why-chance]").waitFor();
+  await becomes(() => page.locator("[data-why-story]").innerText(), /A stale read[^]*comes from the request put x old/);
   await becomes(() => page.locator('[data-why-list="evidence"]').innerText(), /get x → value old[^]*The value new of x reaches/);
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(errors, []);
 });
+
+// A race adds an intervention to the run. Without a fault of its timeline, a scenario is another one.
+for (const [name, change] of [["raft/vote-not-durable", /n3 crashes, just before/], ["raft/lost-disk", /loses its disk. Without that/]]) {
+  test(`one click opens the run that holds beside the failing one: ${name}`, async () => {
+    const { page, errors } = await open(`#${name}`);
+    await faster(page, 5);
+    await becomes(() => page.locator("[data-why-story]").innerText(), change);
+    await page.getByRole("button", { name: "Compare with the run that holds" }).click();
+    await page.locator("#beside").waitFor();
+    await page.locator('.bad[data-chip="verdict"]').waitFor();
+    assert.deepEqual(await violations(page), []);
+    await page.locator("[data-branch]").nth(1).locator(".branch-lane").click();
+    await page.locator('.bad[data-chip="verdict"]').waitFor({ state: "detached" });
+    assert.deepEqual(errors, []);
+  });
+}
 
 test("on a phone the reasons of a violation are one touch away", async () => {
   const { page, errors } = await open("#raft/vote-not-durable", { viewport: { width: 390, height: 844 }, hasTouch: true });

@@ -151,8 +151,8 @@ pub enum Command {
     Vary(VaryArgs),
     /// Explain why a run failed, or why a field has its value
     ///
-    /// Prints the story of the failure, its decisive step, and the events that are enough to cause it. docs/why.md defines
-    /// them.
+    /// Prints the story of the failure, the steps that matter, and a link to the same run with one small change that holds.
+    /// docs/why.md defines them.
     Why(WhyArgs),
     /// Play a lesson as it is meant, and print what comes of each step
     ///

@@ -7,7 +7,7 @@ use crate::{CommandError, ExitStatus};
 use netsplit_scenario::Session;
 use netsplit_sim::{EventId, InterventionKind, NodeId, Time};
 use netsplit_study::why::{
-    Answer, Asked, Chain, Chance, DEADLOCK, Explanation, Failure, Needs, StateField, Step, WriteSearch, explain, steps,
+    Answer, Asked, Chain, DEADLOCK, Explanation, Failure, Needs, StateField, Step, WriteSearch, explain, steps,
 };
 use netsplit_text::line;
 use netsplit_text::words::Misspelt;
@@ -52,8 +52,10 @@ fn of_failure(
         writeln!(out, "\nthe evidence:")?;
         explanation.evidence.iter().try_for_each(|sentence| writeln!(out, "  {}", shown(&sentence.text.en)))?;
     }
-    print_chances(&explanation.chances, out)?;
     print_steps(&explanation, out)?;
+    if let Some(neighbour) = &explanation.neighbour {
+        writeln!(out, "\nthe run that holds, with this one as its other branch:\n{}", neighbour.link)?;
+    }
     if !others.is_empty() {
         writeln!(out, "\nalso violated: {}. `--violation NAME` explains one", line(&others.join(", ")))?;
     }
@@ -75,30 +77,13 @@ fn failure(session: &dyn Session, wanted: &str) -> Result<(Failure, Vec<&'static
     Ok((failure?, Vec::new()))
 }
 
-/// One bar for each moment at which the chance changes, and for the one before it.
-fn print_chances(chances: &[Chance], out: &mut impl Write) -> std::io::Result<()> {
-    if chances.iter().all(Chance::is_settled) {
-        return Ok(());
-    }
-    writeln!(out, "\nthe chance of failure after an event, if no more faults come:")?;
-    let failed = |at: Option<usize>| at.and_then(|at| chances.get(at)).map(|chance| chance.failed);
-    for (nth, chance) in chances.iter().enumerate() {
-        let (before, next) = (failed(nth.checked_sub(1)), failed(Some(nth + 1)));
-        if before != Some(chance.failed) || next.is_some_and(|next| next != chance.failed) {
-            let bar = format!("{:.<1$}", "#".repeat(chance.failed as usize), chance.of as usize);
-            writeln!(out, "{}  {bar}  {} of {}", place(chance.event, chance.at), chance.failed, chance.of)?;
-        }
-    }
-    Ok(())
-}
-
 fn print_steps(explanation: &Explanation, out: &mut impl Write) -> std::io::Result<()> {
     match &explanation.needed {
         Some(answer) => writeln!(out, "\n{}", counted(answer))?,
         None => writeln!(out, "\nit is about time, so no set of events is enough by itself; these show it:")?,
     }
     if explanation.untold > 0 {
-        writeln!(out, "  (this list shows only {} of them; `--steps N` shows more)", explanation.steps.len())?;
+        writeln!(out, "  ({} more steps are not in this list; `--steps N` shows them)", explanation.untold)?;
     }
     if let Some(first) = explanation.differing.first() {
         writeln!(
@@ -106,11 +91,10 @@ fn print_steps(explanation: &Explanation, out: &mut impl Write) -> std::io::Resu
             "  (this is a replay of the needed events alone; from {first} on, some values differ from the whole run)"
         )?;
     }
-    let decisive = explanation.decisive.as_ref().map(|step| step.event);
     for step in &explanation.steps {
-        print_step(step, if Some(step.event) == decisive { '>' } else { ' ' }, out)?;
+        print_step(step, if Some(step.event) == explanation.marked() { '>' } else { ' ' }, out)?;
     }
-    Ok(())
+    explanation.left_out.iter().try_for_each(|sentence| writeln!(out, "  {}", line(&sentence.text.en)))
 }
 
 fn print_step(step: &Step, mark: char, out: &mut impl Write) -> std::io::Result<()> {

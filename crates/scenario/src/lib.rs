@@ -88,8 +88,9 @@ pub mod theory {
 pub mod why {
     pub use netsplit_study::why::{
         Answer, Asked, BadField, Chain, ChainLink, Chance, DEADLOCK, Detail, Explanation, Failure, FieldChange,
-        FieldShape, FieldWrite, Needs, Passage, Reason, Sentence, StateField, TreeStep, USUAL_STEPS, Unanswered,
-        WriteSearch, contradiction_in_words, edge_in_words, explain, fault_in_words, passages, steps, writes,
+        FieldShape, FieldWrite, Needs, Neighbour, Passage, Reason, Sentence, StateField, TreeStep, USUAL_STEPS,
+        Unanswered, WriteSearch, contradiction_in_words, edge_in_words, explain, fault_in_words, passages, steps,
+        writes,
     };
     pub use netsplit_study::why::{
         ChainLink as Link, FieldChange as Change, FieldShape as Shape, FieldWrite as Write, StateField as Field,

@@ -280,6 +280,9 @@ impl ScriptNode {
         let mut names = self.disk.names.iter().chain(self.kind().memory);
         names.position(|known| *known == name && !name.is_empty()).map(|place| place as u16)
     }
+    pub(crate) fn name_at(&self, place: u16) -> Option<&'static str> {
+        self.disk.names.iter().chain(self.kind().memory).nth(usize::from(place)).copied()
+    }
     pub(crate) fn at(&self, place: u16) -> Option<&Value> {
         let place = usize::from(place);
         self.disk.values.get(place).or_else(|| self.memory.get(place - self.disk.values.len()))

@@ -1,8 +1,10 @@
 //! Explanations of every kind of failure name the step and the line at fault.
 
-use netsplit_run::{Progress, Scenario, Session, file, gallery, open};
+use netsplit_run::link::decode;
+use netsplit_run::{Progress, Scenario, Session, file, gallery, open, open_link};
 use netsplit_sim::EventId;
 use netsplit_sim::trace::What;
+use netsplit_study::flaws::flaws;
 use netsplit_study::why::{Explanation, Failure, Sentence, Step, USUAL_STEPS, explain, steps};
 
 fn played(scenario: Scenario) -> Box<dyn Session> {
@@ -20,13 +22,28 @@ fn explained(scenario: Scenario, name: &str) -> (Box<dyn Session>, Explanation) 
     let explanation = explain(&mut *session, &failure, USUAL_STEPS);
     assert_eq!((session.cursor(), session.hash()), before, "{name}");
     let Explanation { story, steps, decisive, evidence, events, .. } = &explanation;
-    assert!((3..=5).contains(&story.len()), "{}", english(story));
+    assert_eq!(story[0].event, Some(failure.event));
+    explanation.neighbour.iter().for_each(|it| has_a_failing_and_a_holding_branch(&it.link, name));
     for Sentence { text, event, .. } in story.iter().chain(evidence) {
         assert!(!text.zh.is_ascii(), "no Chinese: {text:?}");
         assert!(event.is_none_or(|event| events.contains(&event)), "the diagram lacks {text:?}");
     }
     assert!(steps.iter().chain(decisive).all(|step| events.contains(&step.event)), "{name}");
     (session, explanation)
+}
+
+fn has_a_failing_and_a_holding_branch(link: &str, name: &str) {
+    let link = decode(link).expect("it is a link");
+    let holding = open_link(&link).expect("it can be played").session;
+    assert_eq!((flaws(&*holding), holding.hash()), (Vec::new(), link.hash), "{name}");
+    assert!(holding.cursor().time >= link.scenario.until, "{name}");
+    let mut failing = link.branches.get(0).expect("it is the first").play(&*holding).expect("it can be played");
+    failing.seek_time(link.cursor.time);
+    assert!(Failure::named(&*failing, name).is_some(), "{name}");
+}
+
+fn change(why: &Explanation) -> &str {
+    &why.neighbour.as_ref().expect("a small change avoids it").change.text.en
 }
 
 fn of_gallery(name: &str) -> Scenario {
@@ -58,7 +75,7 @@ fn says(text: &str, parts: &[&str]) {
 fn with_a_bug_the_decisive_step_is_the_one_that_the_rule_would_have_prevented() {
     let (_, why) = explained(of_gallery("raft/no-up-to-date-check"), "leader-completeness");
     says(&english(&why.story), &["n3 votes for n4", "`no-up-to-date-check`", "voteGranted = false instead of true"]);
-    says(&told(&why.decisive.unwrap()), &["RequestVote(", "lastLogIndex: 0", "votedFor: n1 → n4"]);
+    says(&told(&why.decisive.unwrap()), &["RequestVote(", "lastLogIndex: 0", "votedFor: none → n4"]);
 }
 
 /// n2 counts a message twice only with the bug. The invariant is about the second tally.
@@ -99,44 +116,81 @@ fn an_earlier_harmless_use_of_the_bug_is_not_blamed() {
 }
 
 #[test]
-fn without_a_bug_the_chance_of_failure_jumps_at_the_decisive_fault() {
+fn a_duplicate_is_named_and_a_fault_that_does_not_matter_is_not() {
     let script = TALLY.replace("name in seen and not bug counts_again", "bug counts_again");
-    let faults = r#", { at = "50ms", crash = "n1" }, { at = "60ms", restart = "n1" },
-        { at = "105ms", duplicate = { from = "n1", to = "n2", nth = 0 } }"#;
-    let (session, why) = explained(of_script(&script, &(adds(&["b"]) + faults)), "once");
-    let duplicate = session.trace().faults().iter().find(|fault| fault.name() == "duplicate").unwrap().event;
-    assert_eq!(why.decisive.map(|step| step.event), Some(duplicate));
-    assert!(why.chances.len() > 2);
-    for chance in &why.chances {
-        assert_eq!(chance.failed, if chance.event < duplicate { 0 } else { chance.of }, "{chance:?}");
-    }
+    let faults = r#", { at = "105ms", duplicate = { from = "n1", to = "n2", nth = 0 } },
+        { at = "106ms", crash = "n1" }, { at = "107ms", restart = "n1" }"#;
+    let (_, why) = explained(of_script(&script, &(adds(&["b"]) + faults)), "once");
+    says(change(&why), &["add n1 → n2 is duplicated. Without that, the run would hold."]);
     says(&told(why.steps.last().unwrap()), &["(a duplicate)", "line 10: tally[name] += 1"]);
 }
 
-#[test]
-fn the_step_at_which_a_number_falls_is_suspected_and_quoted() {
-    let script = "\
+/// n1 owns a size, and n2 polls it. Nothing keeps an old answer from replacing a newer one.
+const POLLED: &str = "\
 memory size = 0
+memory copy = 0
 memory highest = 0
-on request add(name) { send set(len(name)) to peers
+on request add(name) { size = len(name)
     reply }
-on set(n) {
-    size = n
+on start { if me == nodes[1] { start timer poll in 30ms } }
+on timer poll { send fetch() to peers
+    start timer poll in 30ms }
+on fetch() from asker { send state(7, size) to asker }
+on state(other, n) {
+    copy = n
     highest = max(highest, n)
-    if n == 1 and highest > 1 { send ask() to peers }
 }
-on ask() { send answer() to peers }
-memory done = false
-on answer() { done = true }
-// The size never falls.
+// The copy never falls.
 invariant rises {
-    for node in nodes { if node.done and node.size < node.highest { fail \"has fallen\" at node } }
+    for node in nodes { if node.copy < node.highest { fail \"has fallen\" at node } }
 }
 ";
-    let (_, why) = explained(of_script(script, &adds(&["a", "bb", "c"])), "rises");
-    says(&english(&why.story), &["The most suspicious step (a guess", "size: 2 → 1", "`size` falls only here"]);
-    let suspect = why.steps.iter().map(told).find(|step| step.contains("size: 2 → 1")).unwrap();
-    says(&suspect, &["line 6: size = n", "a guess: "]);
+
+fn with_a_late_answer() -> Explanation {
+    let late = r#", { at = "165ms", delay = { from = "n1", to = "n2", nth = 4, by = "1s" } }"#;
+    explained(of_script(POLLED, &(adds(&["a", "bb"]) + late)), "rises").1
+}
+
+#[test]
+fn values_are_followed_back_to_their_requests_and_a_stale_one_is_called_stale() {
+    let why = with_a_late_answer();
+    let trail = |start| &why.story.iter().find(|it| it.text.en.starts_with(start)).expect("it was read").text.en;
+    let stale = "It is stale: n1.size was 1, and is 2 since #";
+    says(trail("n2.copy = 1"), &["the request `add a` at n1 → n1.size (#", "line 4) → `state` → n2.copy (#", stale]);
+    says(trail("n2.highest = 2"), &["the request `add bb` at n1 → n1.size", "line 12)"]);
+    assert!(!trail("n2.highest = 2").contains("stale"));
+    says(change(&why), &["n1's `state` to n2", "arrived late", "Had it come on time"]);
+}
+
+#[test]
+fn polls_are_told_with_the_step_that_they_lead_to_or_counted_in_one_line() {
+    let why = with_a_late_answer();
+    let steps: Vec<String> = why.steps.iter().map(told).collect();
+    assert_eq!(steps.len(), 3, "the newer request and two answers: {steps:#?}");
+    says(&steps[2], &["receives state(n: 1", "via: n2's timer `poll` (#", "n2's `fetch` to n1 (#", "lines 9)"]);
+    says(&why.left_out.unwrap().text.en, &["× `poll`", "× `fetch`", "× `state`"]);
+}
+
+#[test]
+fn equal_votes_are_one_step() {
+    let script = "\
+memory votes = {}
+memory voted = false
+on request add(name) { send ask() to peers
+    reply }
+on ask() from p { voted = true
+    send vote() to p }
+on vote() from p { votes += {p} }
+// Nobody has four votes.
+invariant few {
+    for node in nodes { if len(node.votes) > 3 { fail \"has four\" at node } }
+}
+";
+    let text = format!("timeline = [{}]\n[protocol]\nscript = '''\n{script}'''\n[nodes]\nnode = 5\n", adds(&["a"]));
+    let (_, why) = explained(file::parse(&text).unwrap(), "few");
+    let folded =
+        why.steps.iter().map(|step| told(step).split_once("likewise").map_or(0, |(_, it)| it.matches('#').count()));
+    assert_eq!((folded.collect::<Vec<_>>(), why.needed.unwrap().events.len()), (vec![0, 3, 2, 0], 9));
 }
 
 #[test]
@@ -168,12 +222,11 @@ fn a_bug_that_is_not_the_cause_is_not_blamed() {
     scenario.bugs.push("vote-not-durable".to_owned());
     let (_, why) = explained(scenario, "leader-completeness");
     assert!(!english(&why.story).contains("vote-not-durable"), "{}", english(&why.story));
-    says(&told(&why.decisive.unwrap()), &["loses its disk"]);
+    says(change(&why), &["n1's `AppendEntries` to n3", "for the request `put x 1`) was lost"]);
+    assert!(why.steps.iter().any(|step| step.text.en == "n2 stops and loses its disk"));
 }
 
-#[test]
-fn a_stale_read_is_told_with_its_operations_and_the_way_of_the_value() {
-    let script = "\
+const COPIED: &str = "\
 promise linearizable
 memory store = {}
 on request put(key, value) {
@@ -184,14 +237,58 @@ on request put(key, value) {
 on copy(key, value) { store[key] = value }
 on request get(key) { reply store[key] }
 ";
+const PUT_AND_GET: &str = r#"{ at = "100ms", invoke = "n1", op = { put = { key = "x", value = "7" } } },
+    { at = "300ms", invoke = "n2", op = { get = { key = "x" } } }"#;
+
+#[test]
+fn a_lost_message_is_named_whatever_lost_it() {
+    let losses = [
+        r#"{ at = "101ms", drop = { from = "n1", to = "n2", nth = 0 } }"#,
+        r#"{ at = "50ms", partition = [["n1"]] }"#,
+        r#"{ at = "105ms", partition = [["n1"]] }"#,
+        r#"{ at = "50ms", cut = ["n1", "n2"] }, { at = "200ms", heal = true }"#,
+        r#"{ at = "50ms", network = { loss = "100%" } }"#,
+    ];
+    for loss in losses {
+        let (_, why) = explained(of_script(COPIED, &format!("{PUT_AND_GET}, {loss}")), "linearizable");
+        says(change(&why), &["n1's `copy` to n2 (#", ") was lost, and n1 never sent to n2 again. Had it arrived"]);
+    }
+}
+
+#[test]
+fn no_change_is_named_that_only_postpones_the_failure_or_leaves_another() {
+    let script = COPIED.replace("on copy(key, value) { store[key] = value }", "on copy(key, value) { }");
+    let timeline = format!(r#"{PUT_AND_GET}, {{ at = "101ms", drop = {{ from = "n1", to = "n2", nth = 0 }} }}"#);
+    assert_eq!(explained(of_script(&script, &timeline), "linearizable").1.neighbour, None);
+}
+
+#[test]
+fn a_crash_can_come_a_step_later() {
+    let script = COPIED.replace("memory store", "disk store");
+    let timeline = format!(r#"{PUT_AND_GET}, {{ at = "50ms", crash = "n2" }}, {{ at = "200ms", restart = "n2" }}"#);
+    let (_, why) = explained(of_script(&script, &timeline), "linearizable");
+    says(change(&why), &["n2 crashes, just before n1's `copy` to n2. In the other order"]);
+}
+
+#[test]
+fn a_value_that_a_refused_request_wrote_is_not_said_to_come_from_nowhere() {
+    let script = COPIED.replace("    reply\n}", "    refuse \"timed out\"\n}");
+    let (_, why) = explained(of_script(&script, PUT_AND_GET), "linearizable");
+    says(&english(&why.story), &["which only a refused request wrote", "comes from the request `put x 7` at n1"]);
+}
+
+#[test]
+fn a_stale_read_is_told_with_its_operations_and_the_way_of_the_value() {
+    let script = COPIED;
     let timeline = r#"{ at = "10ms", invoke = "n1", op = { put = { key = "y", value = "5" } } },
         { at = "100ms", invoke = "n1", op = { put = { key = "x", value = "7" } } },
         { at = "105ms", invoke = "n2", op = { get = { key = "x" } } }"#;
     let (session, why) = explained(of_script(script, timeline), "linearizable");
-    says(&english(&why.story), &["n2 read absent although n1 had written 7"]);
+    says(&english(&why.story), &["A stale read: n2 read absent although n1 had written 7"]);
+    says(change(&why), &["the request `get x` at n2 (#5) came before n1's `copy` to n2"]);
     says(&english(&why.evidence), &["n1: put x 7", "n2: get x → absent", "The value 7 of x reaches n1 at #4."]);
     assert_eq!(why.needed.unwrap().events, [EventId(4), EventId(5)]);
-    says(&told(&why.steps[0]), &["line 4: store[key] = value", "copy(key: x, value: 7) to n2"]);
+    says(&told(&why.steps[0]), &["lines: 4-6", "copy(key: x, value: 7) to n2"]);
     says(&told(&steps(&*session, &[EventId(4)])[0]), &["lines: 4-6"]);
 }
 
@@ -213,7 +310,7 @@ const LOCK: &str = r#"{ at = "100ms", invoke = "n1", op = { lock = {} } }"#;
 #[test]
 fn a_deadlock_names_who_waits_for_whom() {
     let (_, why) = explained(of_script(POLITE, &format!("{LOCK}, {}", LOCK.replace("n1", "n2"))), "deadlock");
-    says(&english(&why.story), &["n1, n2 wait for each other", "n2 receives ask from n1"]);
+    says(&english(&why.story), &["n1, n2 wait for each other"]);
     says(&english(&why.evidence), &["n1 has not answered `lock` of #2: it sent ask to n2", "it sent ask to n1"]);
     assert!(why.steps.iter().any(|step| told(step).contains("`caller == none` is false")));
 }
@@ -224,8 +321,7 @@ fn an_unanswered_request_names_the_lost_message() {
         format!("{POLITE}on start {{ start timer tick in 100ms }}\non timer tick {{ start timer tick in 100ms }}\n");
     let timeline = format!(r#"{LOCK}, {{ at = "115ms", drop = {{ from = "n2", to = "n1", nth = 0 }} }}"#);
     let (session, why) = explained(of_script(&script, &timeline), "every-request-answered");
-    says(&english(&why.story), &["could have ended the wait is the grant that n2 sends to n1", "which is lost"]);
-    says(&told(&why.decisive.unwrap()), &["is dropped"]);
+    says(change(&why), &["n2's `grant` to n1 (#", "was lost, and n2 never sent to n1 again"]);
     assert_eq!(why.lost.iter().map(|id| session.trace().message(*id).unwrap().tag.name).collect::<Vec<_>>(), ["grant"]);
 }
 
@@ -243,9 +339,32 @@ eventually finishes {
 }
 ";
     let (session, why) = explained(of_script(script, ""), "finishes");
-    says(&english(&why.story), &["could have prevented it", "receives hello(n: 1)", "does nothing"]);
+    says(&english(&why.story), &["n1.done stays false from the start. n1 waits for line 5 (`on hello(n)`)"]);
     assert!(why.steps.len() < 8 && session.violations()[0].event.0 > 50);
     says(&why.steps.iter().map(told).collect::<String>(), &["more like it follow", "`n > 1` is false"]);
+}
+
+#[test]
+fn a_wait_is_told_by_the_nodes_whose_variables_the_promise_reads() {
+    let text = "[protocol]\nscript = '''
+kind boss {
+    memory paid = false
+    on start { send bill() to payer }
+    on money() { paid = true }
+}
+kind payer { on bill() { } }
+kind watch {
+    on start { start timer tick in 100ms }
+    on timer tick { start timer tick in 100ms }
+}
+eventually settled {
+    if not boss.paid { fail \"is not paid\" }
+}
+'''";
+    let (_, why) = explained(file::parse(text).unwrap(), "settled");
+    let all = english(&why.story) + &why.steps.iter().map(told).collect::<String>();
+    says(&all, &["b1 is not paid", "b1.paid stays false", "line 4", "p1 receives bill from b1"]);
+    assert!(!all.contains("w1"), "{all}");
 }
 
 #[test]
@@ -253,7 +372,7 @@ fn a_long_explanation_keeps_the_steps_of_its_story() {
     let mut session = played(of_gallery("raft-kv/stale-read"));
     let failure = Failure::all(&*session).remove(0);
     let why = explain(&mut *session, &failure, 10);
-    assert_eq!((why.steps.len(), why.steps.len() + why.untold), (10, why.needed.unwrap().events.len()));
+    assert_eq!((why.steps.len(), 10 + why.untold), (10, explain(&mut *session, &failure, 1_000).steps.len()));
     let decisive = why.decisive.unwrap().event;
     assert!(matches!(session.trace().event(decisive).unwrap().what, What::Deliver(_)));
     assert!([decisive, failure.event].iter().all(|event| why.steps.iter().any(|step| step.event == *event)));
@@ -267,7 +386,7 @@ fn values_that_are_not_those_of_the_run_are_marked() {
     let in_run = told(&steps(&*session, &[decisive.event])[0]);
     assert!(!in_run.contains("log: [] →"), "{in_run}");
     says(&told(&decisive), &["log: [] →", "values: those when only the needed events happen", "whole run: #"]);
-    let sentence = why.story.iter().find(|sentence| sentence.event == Some(decisive.event)).unwrap();
+    let sentence = why.story.iter().find(|sentence| sentence.text.en.starts_with("The decisive step")).unwrap();
     says(&sentence.text.en, &["log: [] →", "the whole run has other values"]);
 }
 

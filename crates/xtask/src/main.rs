@@ -8,6 +8,7 @@ mod bugs;
 mod compress;
 mod counts;
 mod dist;
+mod explained;
 mod filter;
 mod folders;
 mod histories;

@@ -1,4 +1,5 @@
-//! The first part of `cargo xtask bench search`: how soon `hunt` and `sweep` find bugs that nobody planted by hand.
+//! The first part of `cargo xtask bench search`: how soon `hunt` and `sweep` find bugs that nobody planted by hand,
+//! and how well `why` explains the finds.
 //!
 //! Many mutants are correct, and nobody can prove which. So a mutant counts once any search has shown it to fail, and
 //! `mutants/counted.tsv` lists those with the seed or link that did. Variables of the environment change what is measured:
@@ -16,13 +17,15 @@ use std::time::{Duration, Instant};
 use std::{env, fs, thread};
 
 use crate::Failure;
-use crate::mutants::mutants;
+use crate::explained::{self, Explained};
+use crate::mutants::{Site, mutants};
 use crate::project::{Project, entries};
 
 /// What `cargo xtask bench` calls it.
 pub const NAME: &str = "search";
 /// What is measured.
-pub const ABOUT: &str = "processor time until hunt and sweep print a small find, on mechanical mutants of scripts";
+pub const ABOUT: &str =
+    "processor time until hunt and sweep print a small find, on mechanical mutants of scripts; the steps of why";
 
 const OWN: &str = "crates/xtask/mutants";
 const STARTS: &str = "crates/script/src/script/starts";
@@ -38,6 +41,13 @@ struct Bench {
     command: PathBuf,
     /// The processor time for each search, in seconds.
     limit: f64,
+}
+
+/// A scenario file with a bug, and where that is, if it is known.
+struct Case {
+    name: String,
+    file: PathBuf,
+    site: Option<Site>,
 }
 
 /// The first find that a search has printed.
@@ -62,19 +72,20 @@ pub fn bench(project: &Project) -> Result<bool, Failure> {
     if let Some(folder) = chosen.as_ref().filter(|chosen| HALVES.iter().all(|(half, _)| half != chosen)) {
         let names =
             entries(Path::new(folder))?.into_iter().filter(|it| it.ends_with(".toml") && !it.ends_with(".ok.toml"));
-        bench.measure(folder, &names.map(|name| (name.clone(), Path::new(folder).join(name))).collect::<Vec<_>>())?;
+        let cases = names.map(|name| Case { file: Path::new(folder).join(&name), name, site: None });
+        bench.measure(folder, &cases.collect::<Vec<_>>())?;
         return Ok(true);
     }
     let list = project.root.join(OWN).join("counted.tsv");
     let mut counted = read(&list)?;
     for (half, protocols) in HALVES.iter().filter(|(half, _)| chosen.as_ref().is_none_or(|chosen| chosen == half)) {
         let mut files = write_mutants(project, protocols)?;
-        files.retain(|(name, _)| screen != counted.lines().any(|line| line.split('\t').next() == Some(name)));
+        files.retain(|Case { name, .. }| screen != counted.lines().any(|line| line.split('\t').next() == Some(name)));
         if !screen {
             bench.measure(half, &files)?;
             continue;
         }
-        for (name, file) in files {
+        for Case { name, file, .. } in files {
             if let Some(proof) = bench.proof(&file)? {
                 println!("counts: {name}");
                 counted += &format!("{name}\t{proof}\n");
@@ -102,7 +113,7 @@ fn target(project: &Project) -> PathBuf {
 }
 
 /// Writes the mutants of some protocols to files, and returns them with their names.
-fn write_mutants(project: &Project, protocols: &[(&str, &str)]) -> Result<Vec<(String, PathBuf)>, Failure> {
+fn write_mutants(project: &Project, protocols: &[(&str, &str)]) -> Result<Vec<Case>, Failure> {
     let (folder, mut all) = (target(project).join("mutants"), Vec::new());
     fs::create_dir_all(&folder).map_err(|error| format!("cannot create {}: {error}", folder.display()))?;
     for (home, protocol) in protocols {
@@ -110,7 +121,7 @@ fn write_mutants(project: &Project, protocols: &[(&str, &str)]) -> Result<Vec<(S
         for (nth, mutant) in mutants(&original).into_iter().enumerate() {
             let file = folder.join(format!("{protocol}.{nth}.toml"));
             write(&file, &mutant.file)?;
-            all.push((format!("{protocol}, {}", mutant.name), file));
+            all.push(Case { name: format!("{protocol}, {}", mutant.name), file, site: Some(mutant.site) });
         }
     }
     Ok(all)
@@ -127,15 +138,21 @@ fn write(path: &Path, text: &str) -> Result<(), Failure> {
 
 impl Bench {
     /// Prints a row for each file, and then the sums.
-    fn measure(&self, title: &str, files: &[(String, PathBuf)]) -> Result<(), Failure> {
-        println!("{title}: seconds of hunt, events of its find, seconds of sweep");
-        let (mut events, mut swept, mut both) = (Vec::new(), 0, Vec::new());
-        for (name, file) in files {
+    fn measure(&self, title: &str, files: &[Case]) -> Result<(), Failure> {
+        println!(
+            "{title}: seconds of hunt, events of its find, seconds of sweep, steps of why (? without the faulty handler)"
+        );
+        let (mut events, mut swept, mut both, mut explanations) = (Vec::new(), 0, Vec::new(), Vec::new());
+        for Case { name, file, site } in files {
             let (hunt, sweep) = (self.search(HUNT, file)?, self.search(SWEEP, file)?);
             let size: Option<u64> = hunt.as_ref().and_then(|find| find.value("events")?.parse().ok());
             let seconds = |find: &Option<Find>| find.as_ref().map_or("-".to_owned(), |it| format!("{:.2}", it.seconds));
             let size_shown = size.map_or("-".to_owned(), |size| size.to_string());
-            println!("{:>6} {size_shown:>6} {:>6}  {name}", seconds(&hunt), seconds(&sweep));
+            let link = hunt.as_ref().and_then(|find| find.value("link"));
+            let why = link.map(|link| Explained::of(&self.command, link, site.as_ref())).transpose()?;
+            let steps = why.as_ref().map_or("-".to_owned(), Explained::cell);
+            println!("{:>6} {size_shown:>6} {:>6} {steps:>4}  {name}", seconds(&hunt), seconds(&sweep));
+            explanations.extend(why);
             events.extend(size);
             swept += usize::from(sweep.is_some());
             both.extend(hunt.zip(sweep).map(|(hunt, sweep)| (hunt.seconds, sweep.seconds)));
@@ -145,6 +162,7 @@ impl Bench {
         println!("{title}: of {}, hunt finds {} and sweep {swept} within {} s", files.len(), events.len(), self.limit);
         println!("  on the {} that both find, hunt takes {hunting:.1} s and sweep {sweeping:.1} s", both.len());
         events.get(events.len() / 2).into_iter().for_each(|median| println!("  the median find has {median} events"));
+        explained::print_sums(explanations);
         Ok(())
     }
 

@@ -1,11 +1,14 @@
 //! Comparing the run with another branch.
 
-use super::run;
+use super::{edit, run};
 use crate::app::comparison_state::{ComparisonState, MOST};
 use crate::app::handle::App;
+use crate::app::lab::Lab;
+use crate::app::programs::{Pending, digest};
 use crate::app::state::State;
 use crate::app::ui::{Detail, Place};
-use crate::locale::word;
+use crate::locale::{ErrorMessage, word};
+use netsplit_scenario::link::{Link, decode};
 use netsplit_scenario::{Selection, Unplayable};
 use netsplit_sim::{EventId, Time};
 use netsplit_study::compare::{Parting, Side};
@@ -28,6 +31,33 @@ pub(crate) fn begin(app: &App, number: u32) {
         }
         Err(reason) => app.show_error(Place::Intervention, reason),
     }
+}
+
+/// Compares a failing run with the neighbour that its explanation has found, and whose link has it as its first branch.
+pub(crate) fn with_neighbour(app: &App, link: &str) {
+    let opened = decode(link).map_err(ErrorMessage::from).and_then(|link| match digest(&link.scenario) {
+        Some(program) => {
+            app.change(|state| state.programs.after_link(program, link, Pending::ShowNeighbour));
+            Ok(())
+        }
+        None => show_neighbour(app, &link),
+    });
+    opened.err().into_iter().for_each(|reason| app.show_error(Place::Intervention, reason));
+}
+
+/// A neighbour that changes the scenario's timeline is no branch of the current run. Then both take that run's place, which
+/// can be undone.
+pub(super) fn show_neighbour(app: &App, link: &Link) -> Result<(), ErrorMessage> {
+    if app.state().lab.session().scenario().timeline != link.scenario.timeline {
+        let mut lab = Lab::follow(link)?;
+        lab.switch_branch(0)?;
+        edit::begin_anew(app, lab, false, None);
+    }
+    let name = app.language().of(word::WHY_HOLDS);
+    let number = app.change(|state| state.lab.add_branch(link.interventions.clone(), link.cursor, name));
+    begin(app, number);
+    super::link::push(app);
+    Ok(())
 }
 
 /// Puts the compared branch away.

@@ -408,17 +408,22 @@ impl Lab {
         }
         // A branch leaves what is recorded.
         self.reach(at.time, at.events);
-        let known = self.branches.all().len();
-        let number = self.branches.add(&*self.session, interventions, at);
-        if self.branches.all().len() > known {
-            self.branches.rename(number, name);
-        }
+        let number = self.add_branch(interventions, at, name);
         self.switch_branch(number).inspect_err(|_| self.branches.remove(number))?;
         self.session.fast_forward(at);
         self.past_end |= at.time >= self.session.scenario().until;
         self.go_to(at.events);
         self.raise_alarms();
         Ok(())
+    }
+    /// Adds a branch that is recorded up to `at`, unless there is one with these interventions, and returns its number.
+    /// A branch that has a name keeps it.
+    pub fn add_branch(&mut self, interventions: Vec<Planned<Tree>>, at: Cursor, name: &str) -> u32 {
+        let number = self.branches.add(&*self.session, interventions, at);
+        if self.branches.get(number).is_some_and(|branch| branch.name.is_empty() && branch.parent.is_some()) {
+            self.branches.rename(number, name);
+        }
+        number
     }
     /// Calls a branch something.
     pub fn rename_branch(&mut self, number: u32, name: &str) {

@@ -1,29 +1,32 @@
-//! The explanation of a failure: its story, the decisive step, the chance of failure over time, and the steps.
+//! The explanation of a failure: its story, the decisive step, the evidence, and the steps.
 
-use crate::app::actions::run;
-use crate::app::describe;
+use super::controls::button;
+use crate::app::actions::{compare, run};
 use crate::app::handle::App;
 use crate::app::lab::Lab;
 use crate::locale::{Language, word};
-use netsplit_sim::{EventId, Time};
-use netsplit_study::why::{Chance, Explanation, Sentence, Step};
+use netsplit_sim::EventId;
+use netsplit_study::why::{Explanation, Sentence, Step};
 use yew::prelude::*;
-
-/// The size of the chart, in the units of its picture; and the room around the curve.
-const WIDTH: f64 = 300.0;
-const HEIGHT: f64 = 64.0;
-const MARGIN: f64 = 7.0;
 
 /// All but the steps.
 pub(super) fn summary(app: &App, lab: &Lab, explanation: &Explanation, language: Language) -> Html {
-    let Explanation { story, decisive, evidence, chances, .. } = explanation;
-    let turn = decisive.as_ref().map(|step| step.event);
+    let Explanation { story, decisive, evidence, neighbour, .. } = explanation;
+    let open = |link: String| {
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| compare::with_neighbour(&app, &link))
+    };
     let fact = |sentence: &Sentence| html! { <li>{ prose(app, language.either(&sentence.text)) }</li> };
     html! {
         <>
             <div class="why-story" data-why-story="">
                 { for story.iter().map(|sentence| html! { <p>{ prose(app, language.either(&sentence.text)) }</p> }) }
             </div>
+            if let Some(neighbour) = neighbour {
+                <p class="why-more" data-why-neighbour="">
+                    { button(None, language.of(word::WHY_NEIGHBOUR), open(neighbour.link.clone())) }
+                </p>
+            }
             if let Some(decisive) = decisive {
                 <h3 class="why-needed">{ language.of(word::WHY_DECISIVE) }</h3>
                 <ol class="rows" data-why-list="decisive">{ step(app, lab, decisive, true, language) }</ol>
@@ -32,18 +35,14 @@ pub(super) fn summary(app: &App, lab: &Lab, explanation: &Explanation, language:
                 <h3 class="why-needed">{ language.of(word::WHY_EVIDENCE) }</h3>
                 <ul class="why-evidence" data-why-list="evidence">{ for evidence.iter().map(fact) }</ul>
             }
-            if !chances.iter().all(Chance::is_settled) {
-                <h3 class="why-needed">{ language.of(word::WHY_CHANCE) }</h3>
-                { chart(chances, turn, language) }
-            }
         </>
     }
 }
 
 /// The steps, and what there is to say about them.
 pub(super) fn steps(app: &App, lab: &Lab, explanation: &Explanation, language: Language) -> Html {
-    let Explanation { steps, decisive, untold, differing, .. } = explanation;
-    let turn = decisive.as_ref().map(|step| step.event);
+    let Explanation { steps, untold, differing, left_out, .. } = explanation;
+    let turn = explanation.marked();
     html! {
         <>
             if let Some(first) = differing.first() {
@@ -55,6 +54,9 @@ pub(super) fn steps(app: &App, lab: &Lab, explanation: &Explanation, language: L
             <ol class="rows" data-why-list="needed">
                 { for steps.iter().map(|it| step(app, lab, it, Some(it.event) == turn, language)) }
             </ol>
+            if let Some(left_out) = left_out {
+                <p class="said why-note" data-why-left-out="">{ prose(app, language.either(&left_out.text)) }</p>
+            }
         </>
     }
 }
@@ -113,35 +115,4 @@ fn prose(app: &App, text: &str) -> Html {
         });
         html! { <>{ first }{ for linked }</> }
     })
-}
-
-/// The chance of failure along the time of the run, with a ring at the decisive step.
-fn chart(chances: &[Chance], decisive: Option<EventId>, language: Language) -> Html {
-    let (first, last) = (chances.first().map_or(Time::ZERO, |it| it.at), chances.last().map_or(Time::ZERO, |it| it.at));
-    let place = |chance: &Chance| {
-        let along = chance.at.since(first).0 as f64 / last.since(first).0.max(1) as f64;
-        let up = f64::from(chance.failed) / f64::from(chance.of.max(1));
-        (MARGIN + along * (WIDTH - 2.0 * MARGIN), HEIGHT - MARGIN - up * (HEIGHT - 2.0 * MARGIN))
-    };
-    let points: Vec<String> = chances.iter().map(place).map(|(x, y)| format!("{x:.1},{y:.1}")).collect();
-    let dot = |chance: &Chance| {
-        let ((x, y), is_decisive) = (place(chance), Some(chance.event) == decisive);
-        let (class, radius) = if is_decisive { ("ring", "5") } else { ("dot", "2") };
-        html! { <circle {class} cx={format!("{x:.1}")} cy={format!("{y:.1}")} r={radius} /> }
-    };
-    let told = |it: &Chance| format!("{}: {}/{}", it.event, it.failed, it.of);
-    let label =
-        format!("{}: {}", language.of(word::WHY_CHANCE), chances.iter().map(told).collect::<Vec<_>>().join(", "));
-    html! {
-        <figure class="why-chance" data-why-chance="">
-            <div class="why-scale" aria-hidden="true"><span>{ "100 %" }</span><span>{ "0 %" }</span></div>
-            <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} role="img" aria-label={label}>
-                <path class="grid" d={format!("M0 {MARGIN}H{WIDTH}M0 {}H{WIDTH}", HEIGHT - MARGIN)} />
-                <polyline points={points.join(" ")} />
-                { for chances.iter().map(dot) }
-            </svg>
-            <div class="why-times"><span>{ describe::moment(first) }</span><span>{ describe::moment(last) }</span></div>
-            <figcaption>{ language.of(word::WHY_FUTURES) }</figcaption>
-        </figure>
-    }
 }

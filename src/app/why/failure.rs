@@ -57,9 +57,8 @@ impl WhyState {
         {
             why.explanation = explain_link(&link, name);
         }
-        if let Some(Explanation { events, lost, decisive, needed, .. }) = &why.explanation {
-            let decisive = decisive.as_ref().map(|step| step.event);
-            why.lit = Lit::of(events.clone(), session.trace()).explaining(lost, decisive);
+        if let Some(found @ Explanation { events, lost, needed, .. }) = &why.explanation {
+            why.lit = Lit::of(events.clone(), session.trace()).explaining(lost, found.marked());
             why.answer = Some(needed.clone().ok_or(Unanswered::NoSuchEvents));
         }
         true

@@ -4,12 +4,15 @@
 use crate::cost::Cost;
 use crate::{Script, Value};
 use netsplit_sim::{NodeId, Scene};
+use netsplit_text::internal::SharedSort;
 
 /// The inputs of one run of an invariant.
 #[derive(Default)]
 pub(super) struct Inputs {
-    /// The variables of nodes, by node and [place](crate::ScriptNode::place), in that order.
-    variables: Vec<((NodeId, u16), Value)>,
+    /// The variables of nodes, by node and [place](crate::ScriptNode::place), in that order. Each has the number of its
+    /// latest read.
+    variables: Vec<((NodeId, u16), Value, u32)>,
+    reads: u32,
     /// It read something that is not compared: a clock, what is durable, or a request.
     pub is_incomplete: bool,
     /// It saw that nobody asked or was answered.
@@ -27,9 +30,17 @@ pub(super) struct Held {
 
 impl Inputs {
     pub fn note(&mut self, node: NodeId, place: u16, value: &Value) {
-        if let Err(at) = self.variables.binary_search_by_key(&(node, place), |(key, _)| *key) {
-            self.variables.insert(at, ((node, place), value.clone()));
+        self.reads = self.reads.saturating_add(1);
+        match self.variables.binary_search_by_key(&(node, place), |(key, ..)| *key) {
+            Ok(at) => self.variables[at].2 = self.reads,
+            Err(at) => self.variables.insert(at, ((node, place), value.clone(), self.reads)),
         }
+    }
+    /// The node and place of each variable, in the order of their latest reads.
+    pub fn in_order(&self) -> Vec<(NodeId, u16)> {
+        let mut all: Vec<_> = self.variables.iter().map(|(key, _, nth)| (*nth, *key)).collect();
+        all.shared_sort_by_key(|(nth, _)| *nth);
+        all.into_iter().map(|(_, key)| key).collect()
     }
     pub fn held(self, scene: &Scene<Script>, ghosts: Vec<Value>, cost: Cost) -> Option<Held> {
         (!self.is_incomplete).then(|| Held { inputs: self, ghosts, up: up(scene).collect(), cost })
@@ -40,7 +51,7 @@ impl Held {
     pub fn is_unchanged(&self, scene: &Scene<Script>, ghosts: &[Value]) -> bool {
         let Scene { world, history, event, .. } = *scene;
         let has_requests = || history.invoked_in(event).is_some() || history.answered_in(event).next().is_some();
-        let is_same = |((node, place), value): &((NodeId, u16), Value)| {
+        let is_same = |((node, place), value, _): &((NodeId, u16), Value, u32)| {
             world.view(*node).and_then(|view| view.at(*place)) == Some(value)
         };
         !(self.inputs.saw_no_requests && has_requests())

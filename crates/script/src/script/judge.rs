@@ -5,6 +5,7 @@ use super::inputs::Held;
 use super::limits::{Usage, size_of_world};
 use super::liveness::{Deadline, is_at_rest};
 use super::observer::{Observer, Outcome};
+use super::reads::Reads;
 use super::steady::Steady;
 use crate::cost::Cost;
 use crate::design::{Design, PATIENCE};
@@ -37,6 +38,8 @@ pub struct Judge {
     /// The nodes that have ever crashed.
     crashed: Set<NodeId>,
     reported: Reported,
+    /// What each violated invariant of the script or its exam had read.
+    pub(super) failed: Vec<Arc<Reads>>,
     flood: Flood,
     answers: Answers,
     healed: Healed,
@@ -183,14 +186,17 @@ impl Judge {
                             check.held = inputs.held(scene, ghosts.clone(), cost).map(Arc::new);
                         }
                     }
-                    Outcome::Fails(violation) => {
+                    Outcome::Fails(violation, read) => {
                         let since = *check.fails_since.get_or_insert(now);
                         let is_late = |deadline: &Deadline| {
                             let awaits_request = !program.requests.is_empty() && scene.history.operations().is_empty();
                             works_since.is_some() && !awaits_request && is_at_rest(scene.world)
                                 || deadline.has_passed(scene, since, &self.healed)
                         };
-                        found.extend(check.deadline.as_ref().is_none_or(is_late).then_some(Err(violation)));
+                        if check.deadline.as_ref().is_none_or(is_late) {
+                            self.failed.push(Arc::new(Reads::of(scene, design, invariant, &read, ghosts)));
+                            found.push(Err(violation));
+                        }
                     }
                     Outcome::Mistaken(mistake) => {
                         found.push(Err(mistaken(scene, scene.node.unwrap_or(NodeId(0)), program, &mistake)));

@@ -9,6 +9,7 @@ mod judge;
 mod limits;
 mod liveness;
 mod observer;
+mod reads;
 mod settings;
 mod starts;
 mod steady;
@@ -20,9 +21,10 @@ pub use about::ABOUT;
 pub use judge::{Judge, line_of_mistake};
 pub use settings::{PROTOCOL, answers_within};
 
-/// What the grader needs. It can change in any release.
+/// What the grader and explanations need. It can change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use super::reads::{Reads, lines_that_set, reads};
     pub use crate::Value;
     pub use crate::exam::{Domain, ExamRequest, computes_with, mentions, recovery, requests};
 }

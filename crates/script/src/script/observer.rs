@@ -30,7 +30,8 @@ pub(super) struct Observer<'a, 's> {
 /// How a run of an invariant ended.
 pub(super) enum Outcome {
     Holds(Inputs),
-    Fails(Violation),
+    /// With the variables that decided it, by node and place.
+    Fails(Violation, Vec<(NodeId, u16)>),
     Mistaken(Box<Mistake>),
 }
 
@@ -54,7 +55,6 @@ impl<'a, 's> Observer<'a, 's> {
     }
 
     pub fn check(mut self, program: &Program, invariant: &Invariant, ghosts: &mut [Value], cost: &mut Cost) -> Outcome {
-        let somewhere = self.scene.node.unwrap_or(NodeId(0));
         let state = State { ghosts, ..State::default() };
         let names = &self.deployment.names;
         let mut machine = Machine::new(program, state, &mut self).naming(names);
@@ -62,6 +62,12 @@ impl<'a, 's> Observer<'a, 's> {
         *cost += machine.cost();
         cost.steps += self.running.get().map_or(0, |_| self.scene.world.size() as u64);
         if let Some((why, nodes)) = self.failed {
+            let mut read = self.inputs.take().in_order();
+            // A loop over the nodes has passed those that it read before the ones that `fail` names.
+            read.drain(..read.iter().position(|(node, _)| nodes.contains(node)).unwrap_or(0));
+            read.retain(|(node, _)| nodes.len() < 2 || nodes.contains(node));
+            let here = self.scene.node.filter(|here| read.is_empty() || read.iter().any(|(node, _)| node == here));
+            let somewhere = here.or(read.last().map(|(node, _)| *node)).unwrap_or(NodeId(0));
             let nodes = if nodes.is_empty() { vec![somewhere] } else { nodes };
             let event = self.scene.event;
             let seen = |node| Evidence::new(node, self.scene.world.latest(node), reason(&why));
@@ -69,7 +75,7 @@ impl<'a, 's> Observer<'a, 's> {
             let mut evidence: Vec<_> = losses.map(lost_write).collect();
             evidence.extend(nodes.into_iter().filter(|node| self.scene.world.has(*node)).map(seen));
             Evidence::sort(&mut evidence);
-            return Outcome::Fails(Violation { invariant: invariant.name, event, evidence });
+            return Outcome::Fails(Violation { invariant: invariant.name, event, evidence }, read);
         }
         done.map_or_else(Outcome::Mistaken, |_| Outcome::Holds(self.inputs.take()))
     }

@@ -1,17 +1,12 @@
 //! The evidence of a consistency verdict in words, and the way that each of its values took through the nodes.
 
-use super::faults::is_client;
-use super::text::{Sentence, at_most, listed, name};
+use super::history::History;
+use super::text::{Sentence, name, parts};
 use netsplit_check::verdict::{Because, Contradiction, Edge};
-use netsplit_run::state::tree;
 use netsplit_run::verdicts::values;
-use netsplit_run::{OpNow, Recorded, Session, form};
-use netsplit_sim::{Bilingual, EventId, NodeId, told};
+use netsplit_run::{OpNow, Session, form};
+use netsplit_sim::{Bilingual, EventId, told};
 use serde_json::Value;
-use std::collections::BTreeSet;
-
-/// A value is followed through at most so many events.
-const MOST_FOLLOWED: u32 = 20_000;
 
 /// What is wrong with the answers, as one would say it. Nothing if the history has no such operations.
 pub fn contradiction_in_words(session: &dyn Session, wrong: &Contradiction, history: &[OpNow]) -> Option<Bilingual> {
@@ -26,7 +21,14 @@ pub fn contradiction_in_words(session: &dyn Session, wrong: &Contradiction, hist
     let (value, (found, wrote)) = (values(reader).0?, values(other));
     let (reader, other) = (name(session, reader.node), name(session, other.node));
     let newer = wrote.clone().or(found).unwrap_or_default();
+    // An operation that was refused has no values, but would have had without its answer.
+    let is_refused_write =
+        |op: &OpNow| values(op).1.is_none() && values(&OpNow { answer: None, ..op.clone() }).1.as_ref() == Some(&value);
     Some(match wrong {
+        Contradiction::NeverWritten { .. } if history.iter().any(is_refused_write) => told!(
+            "{reader} read {value}, which only a refused request wrote.",
+            "{reader} 读到了 {value}，但只有一个被拒绝的请求写入过这个值。"
+        ),
         Contradiction::NeverWritten { .. } => {
             told!("{reader} read {value}, which nobody wrote.", "{reader} 读到了 {value}，但从来没有人写入过这个值。")
         }
@@ -97,32 +99,15 @@ pub(super) fn dated(session: &dyn Session, op: &OpNow) -> Sentence {
     }
 }
 
-/// Which servers hold the value of a write, from which event to which, up to the event `until`; and these events.
-/// Nothing if it is no write, or no state shows its value.
-pub(super) fn way_of_value(session: &dyn Session, write: &OpNow, until: EventId) -> Option<(Sentence, Vec<EventId>)> {
-    let Recorded::Run(recording) = session.recorded() else { return None };
+/// When the value of a write reaches each server and when it is gone again, and these events. Nothing if it is no write, or
+/// no variable shows its value.
+pub(super) fn way_of_value(
+    session: &dyn Session,
+    history: &History,
+    write: &OpNow,
+) -> Option<(Sentence, Vec<EventId>)> {
     let (key, value) = (form::short(write.op.as_object()?.values().next()?.get("key")?), values(write).1?);
-    let (names, first) = (session.names(), write.invoked.0);
-    let (mut holders, mut moves, mut events) = (BTreeSet::<NodeId>::new(), Vec::new(), Vec::new());
-    let events_followed = first.0..until.0.saturating_add(1);
-    if events_followed.len() > MOST_FOLLOWED as usize {
-        return None;
-    }
-    recording.watch(events_followed, &mut |event, world| {
-        let node = session.trace().event(event).and_then(|row| row.somewhere());
-        let Some(node) = node.filter(|node| !is_client(session, *node)) else { return };
-        let mut states = [Some(world.durable(node)), world.volatile(node)].into_iter().flatten();
-        let who = name(session, node);
-        let told = match states.any(|state| holds(&tree(state, names), &key, &value)) {
-            true if holders.insert(node) => told!("reaches {who} at {event}", "在 {event} 到达 {who}"),
-            false if holders.remove(&node) => told!("is gone from {who} at {event}", "在 {event} 从 {who} 消失"),
-            _ => return,
-        };
-        moves.push(told);
-        events.push(event);
-    });
-    let moves = listed(&at_most(moves, 8, ("moves", "次变动")));
-    events.truncate(9);
+    let (moves, events) = history.moves(session, |_, held| holds(held, &key, &value))?;
     let text = told!([moves], "The value {value} of {key} {moves}.", "{key} 的值 {value} {moves}。");
     Some((Sentence::at(*events.first()?, text), events))
 }
@@ -140,9 +125,4 @@ fn contains(part: &Value, value: &str) -> bool {
     part.as_str() == Some(value)
         || (part.is_number() && form::short(part) == value)
         || parts(part).any(|inner| !inner.is_number() && contains(inner, value))
-}
-
-fn parts(value: &Value) -> impl Iterator<Item = &Value> {
-    let fields = value.as_object().into_iter().flat_map(|fields| fields.values());
-    value.as_array().into_iter().flatten().chain(fields)
 }

@@ -1,44 +1,49 @@
-//! Explains a failure: a story, the decisive step, and the steps that led there.
+//! Explains a failure: a story, and the steps that led there.
 
 use super::contradiction::way_of_value;
 use super::failure::{Failure, Kind};
-use super::futures::{Chance, Outlook, outlook};
+use super::fold::{Folded, chain, fold, others, triggers, without_idle};
 use super::goal::{Answers, Goal};
+use super::history::History;
 use super::mended::{Divergence, divergence, is_cured};
+use super::neighbour::{Neighbour, Search};
 use super::observe::{Observed, find, in_excerpt, in_run};
+use super::origin::{Origins, Tracer};
 use super::step::{Narrator, Step};
-use super::story::{self, Ending, Turn};
-use super::suspects::Spectrum;
+use super::story;
 use super::text::{Detail, Sentence};
 use super::waits::{Waits, waits};
 use super::{Answer, Asked, Needs};
 use netsplit_protocols::any::AnyExcerpts;
+use netsplit_protocols::script::internal::{Reads, reads};
 use netsplit_run::{Recorded, Session};
-use netsplit_sim::trace::{Fate, FaultRow, MessageRow, Trace, What};
-use netsplit_sim::{EventId, InterventionKind, Localise, MsgId, told};
+use netsplit_sim::trace::{Fate, What};
+use netsplit_sim::{EventId, Localise, MsgId, NodeId, Time, told};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 /// So many steps are told if nobody says otherwise.
-pub const USUAL_STEPS: usize = 50;
-/// A larger set of needed events is not replayed to tell its steps. They are told as they went in the run.
+pub const USUAL_STEPS: usize = 40;
+/// Of more events than this, only the latest become steps, and they are told as they went in the run.
 const MOST_REPLAYED: usize = 2_000;
+/// So many operations or facts of a failure are followed back.
+const MOST_FOLLOWED: usize = 4;
 
 /// Why a run failed.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Explanation {
-    /// What went wrong and why, in three to five sentences.
+    /// What went wrong, where its values came from, and which change avoids it.
     pub story: Vec<Sentence>,
     /// The operations that contradict each other and the ways of their values, or who waits for what.
     pub evidence: Vec<Sentence>,
-    /// The step that decided the outcome, with each line that ran. Nothing if no single step did.
+    /// The step at which a bug that is switched on makes the difference, with each line that ran.
     pub decisive: Option<Step>,
-    /// How the chance of failure rises, in the order of the run. Empty if a bug that is switched on explains it.
+    /// Always empty. [`Explanation::neighbour`] says what decided the outcome.
     pub chances: Vec<Chance>,
     /// The events that are enough to cause it. Nothing if no set of events is, as for a wait that never ends.
     pub needed: Option<Answer>,
-    /// The steps, in the order of the run.
+    /// The steps that matter, in the order of the run. One step can stand for several events.
     pub steps: Vec<Step>,
     /// How many more steps there are than were asked for.
     pub untold: usize,
@@ -48,6 +53,40 @@ pub struct Explanation {
     pub events: Vec<EventId>,
     /// The messages of its steps that never arrived, in order.
     pub lost: Vec<MsgId>,
+    /// The same run with one small change, which holds. Nothing if none was found.
+    #[serde(default)]
+    pub neighbour: Option<Neighbour>,
+    /// The messages and timers that belong to no step, in one line.
+    #[serde(default)]
+    pub left_out: Option<Sentence>,
+}
+
+impl Explanation {
+    /// The event to point at: the decisive step, or else the one that the neighbour changes.
+    pub fn marked(&self) -> Option<EventId> {
+        self.decisive.as_ref().map(|step| step.event).or_else(|| self.neighbour.as_ref()?.change.event)
+    }
+}
+
+/// How many other futures fail from the moment after an event. No explanation has any.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Chance {
+    /// The event.
+    pub event: EventId,
+    /// Its time.
+    pub at: Time,
+    /// So many futures fail...
+    pub failed: u32,
+    /// ...of so many with a verdict.
+    pub of: u32,
+}
+
+impl Chance {
+    /// Whether more than three quarters fail.
+    pub fn is_settled(&self) -> bool {
+        4 * self.failed > 3 * self.of
+    }
 }
 
 /// Explains a failure of a run in at most `most_steps` steps, or a few more if its story names them. The work is bounded: some
@@ -59,23 +98,19 @@ pub fn explain(session: &mut dyn Session, failure: &Failure, most_steps: usize) 
         Kind::Answers(answers) => Some(Goal::Answers(answers.clone())),
         Kind::Deadlock => None,
     };
-    let needed = goal.clone().and_then(|goal| Needs::towards(session, goal).and_then(Needs::run).ok());
-    let bug = blame(session, failure, goal.as_ref().zip(needed.as_ref()));
-    let futures = if bug.is_none() { outlook(session, failure) } else { Outlook::default() };
     session.seek(cursor.events.max(failure.event.0.saturating_add(1)));
-    let explanation = tell(&Narrator::of(session), failure, Findings { needed, bug, futures }, most_steps);
+    let (narrator, history) = (Narrator::of(session), History::of(session, failure.event));
+    let needed = goal.clone().and_then(|goal| {
+        let guess = without_idle(&narrator, &history, &goal.roots(), failure.event);
+        Needs::towards(session, goal).and_then(|needs| needs.guessing(&guess).run()).ok()
+    });
+    let bug = blame(session, failure, goal.as_ref().zip(needed.as_ref()));
+    let explanation = Findings::of(&narrator, &history, failure, needed, bug).tell(most_steps);
     session.seek(cursor.events);
     if session.cursor().time < cursor.time {
         session.seek_time(cursor.time);
     }
     explanation
-}
-
-/// What the experiments have shown.
-struct Findings {
-    needed: Option<Answer>,
-    bug: Option<Divergence>,
-    futures: Outlook,
 }
 
 /// The step at which a bug that is switched on causes the failure.
@@ -97,187 +132,236 @@ fn blame(session: &dyn Session, failure: &Failure, needed: Option<(&Goal, &Answe
     })
 }
 
-fn tell(narrator: &Narrator, failure: &Failure, findings: Findings, most_steps: usize) -> Explanation {
-    let (session, trace) = (narrator.session, narrator.session.trace());
-    let Findings { needed, bug, futures } = findings;
-    let waits = match (&needed, &failure.kind) {
-        (None, Kind::Invariant(violation)) => waits(narrator, &violation.evidence, failure.event),
-        (_, Kind::Deadlock) => waits(narrator, &[], failure.event),
-        _ => Waits::default(),
-    };
-    let (mut evidence, mut events) = evidence(narrator, failure, &waits);
-    // A bug in how long a timer runs, or in what a node only shows, changes no state and no message.
-    if bug.is_none() && !session.scenario().bugs.is_empty() && is_cured(session, failure) {
-        let on = session.about().bugs.iter().filter(|bug| session.scenario().bugs.iter().any(|on| on == bug.name));
-        evidence.extend(on.map(|bug| {
-            let (name, what) = (bug.name, bug.what.localise());
-            Sentence::plain(told!(
-                [what],
-                "The run is well without the bug `{name}`. {what}",
-                "没有缺陷 `{name}` 时运行正常。{what}"
-            ))
-        }));
-    }
-    let turning = bug.as_ref().map(|bug| bug.with.event).or(futures.turn.map(|(_, settled)| settled.event));
-    let mut named: BTreeSet<EventId> = failure.evidence.iter().filter_map(|fact| fact.event).chain(turning).collect();
-    named.extend(waits.last_chance.iter().filter_map(|sentence| sentence.event));
-    let all: Vec<EventId> = match &needed {
-        Some(answer) => answer.events.clone(),
-        None => waits.events.keys().copied().collect::<BTreeSet<_>>().union(&named).copied().collect(),
-    };
-    let effect = turning.filter(|_| bug.is_none()).and_then(|fault| effect_of(trace, fault, &all));
-    named.extend(effect);
-    let alone = match (session.recorded(), needed.as_ref().filter(|it| it.events.len() <= MOST_REPLAYED)) {
-        (Recorded::Run(recording), Some(answer)) => {
-            in_excerpt(session, &*recording.excerpts(answer.of), &answer.events)
-        }
-        _ => Vec::new(),
-    };
-    // A bug that is switched on needs no guess, and only a script has lines that its reader can mend.
-    let guesses = bug.is_none() && narrator.design.is_some() && !alone.is_empty();
-    let spectrum = guesses.then(|| Spectrum::of(narrator, failure.event));
-    let candidates: Vec<&Observed> = all.iter().filter_map(|event| find(&alone, *event)).collect();
-    let suspects = spectrum.as_ref().map(|it| it.suspects(narrator, &candidates)).unwrap_or_default();
-    named.extend(&suspects);
-    // The lines of a script are quoted where the story names the step, or it is suspicious.
-    let quoted =
-        [Some(failure.event).filter(|_| needed.is_some()), effect, waits.last_chance.as_ref().and_then(|it| it.event)];
-    let is_quoted = |event: EventId| {
-        narrator.design.is_some()
-            && (quoted.contains(&Some(event)) || suspects.contains(&event))
-            && turning != Some(event)
-    };
-    let told = choose(narrator, &all, &named, most_steps);
-    let whole = in_run(session, &told.iter().copied().chain(turning).chain([failure.event]).collect());
-    // The run's own values are those of the diagram. They tell the same story if each step takes the same path.
-    let same_path = |it: &Observed| find(&alone, it.event).is_none_or(|alone| alone.lines == it.lines);
-    let same_turn = bug.as_ref().is_none_or(|bug| find(&whole, bug.with.event) == Some(&bug.with));
-    let alone = if same_turn && whole.iter().all(same_path) { Vec::new() } else { alone };
-    let observed = |event: EventId| find(&alone, event).or_else(|| find(&whole, event));
-    let turn = match (&bug, futures.turn.zip(turning.and_then(observed))) {
-        (Some(bug), _) => Turn::Bug(bug),
-        (None, Some((chances, it))) => Turn::Settled(it, chances, effect.and_then(observed)),
-        (None, None) if futures.is_doomed => Turn::Doomed,
-        (None, None) => Turn::Unknown,
-    };
-    let suspicion = |event: &EventId| {
-        let it = observed(*event).filter(|_| suspects.contains(event))?;
-        Some((it, spectrum.as_ref()?.reasons(narrator, it)))
-    };
-    let ending = Ending { suspect: suspects.first().and_then(suspicion), last: observed(failure.event) };
-    let story = story::tell(narrator, failure, &turn, &waits, &all, ending, &whole);
-    evidence.retain(|sentence| !story.contains(sentence));
-    let step = |event: &EventId| {
-        let mut step = narrator.step(observed(*event)?, is_quoted(*event));
-        if let Some(again) = waits.events.get(event).filter(|again| **again > 0) {
-            let text = told!("{again} more like it follow", "此后还有 {again} 次");
-            step.details.push(Detail { label: told!("again", "重复"), text });
-        }
-        if let Some((_, why)) = suspicion(event) {
-            let text = told!([why], "the faulty line may run here: {why}", "有错的一行可能在此运行：{why}");
-            step.details.push(Detail { label: told!("a guess", "猜测"), text });
-        }
-        Some(step)
-    };
-    let differs = |event: &EventId| {
-        let both = find(&alone, *event).zip(find(&whole, *event));
-        both.is_some_and(|(alone, whole)| narrator.step(alone, false) != narrator.step(whole, false))
-    };
-    let sent = told.iter().flat_map(|event| trace.sent_by(*event));
-    let lost = sent.filter(|(_, mail)| matches!(mail.fate, Fate::Lost | Fate::Doomed | Fate::NobodyThere));
-    events.extend(all.iter().chain(&named).chain(&story::faults(narrator, failure.event, &all)));
-    events.insert(failure.event);
-    // A message is drawn from the event that sent it.
-    let received =
-        told.iter().filter_map(|event| trace.event(*event)).filter(|row| matches!(row.what, What::Deliver(_)));
-    events.extend(received.map(|row| row.cause));
-    Explanation {
-        story,
-        evidence,
-        decisive: decisive(narrator, &turn, &whole),
-        steps: told.iter().filter_map(step).collect(),
-        untold: all.len() - told.len(),
-        differing: told.iter().copied().filter(differs).collect(),
-        events: events.into_iter().collect(),
-        lost: lost.map(|(id, _)| id).collect(),
-        chances: futures.chances,
-        needed,
-    }
+/// What the experiments have shown.
+struct Findings<'a> {
+    narrator: &'a Narrator<'a>,
+    failure: &'a Failure,
+    needed: Option<Answer>,
+    bug: Option<Divergence>,
+    waits: Waits,
+    origins: Origins,
+    evidence: Vec<Sentence>,
+    neighbour: Option<Neighbour>,
+    /// The events that become steps, in order.
+    events: Vec<EventId>,
 }
 
-/// The first of the steps that a fault acts on: its message arrives, its timer expires, its node restarts, or a message
-/// is lost to its cut.
-fn effect_of(trace: &Trace, fault: EventId, steps: &[EventId]) -> Option<EventId> {
-    use InterventionKind::{Crash, Cut, Duplicate, Fire, Partition, Wipe};
-    let FaultRow { kind, aim, .. } = trace.faults().iter().find(|row| row.event == fault)?;
-    let message = aim.message.map(|name| if *kind == Duplicate { name.duplicated() } else { name });
-    let is_cut_off = |mail: &MessageRow| {
-        let named = |node| aim.nodes.contains(&node);
-        let (from, to) = (mail.name.from, mail.name.to);
-        mail.fate == Fate::Lost && if *kind == Cut { aim.nodes == [from, to] } else { named(from) || named(to) }
-    };
-    steps.iter().copied().filter(|step| *step > fault).find(|step| {
-        trace.event(*step).is_some_and(|row| match (kind, row.what) {
-            (Cut | Partition, _) => trace.sent_by(*step).any(|(_, mail)| is_cut_off(mail)),
-            (Crash | Wipe, What::Fault(_)) | (Fire, What::Timer(_)) => aim.nodes.contains(&row.node),
-            (_, What::Deliver(id)) => message.is_some() && trace.message(id).map(|mail| mail.name) == message,
-            _ => false,
-        })
-    })
-}
+impl<'a> Findings<'a> {
+    fn of(
+        narrator: &'a Narrator<'a>,
+        history: &History,
+        failure: &'a Failure,
+        needed: Option<Answer>,
+        bug: Option<Divergence>,
+    ) -> Self {
+        let (session, end) = (narrator.session, failure.event);
+        let reads = match session.recorded() {
+            Recorded::Run(recording) => reads(recording, failure.name),
+            Recorded::Log(_) => None,
+        };
+        let (origins, evidence) = origins(narrator, history, failure, reads, needed.is_some());
+        let read: Vec<NodeId> = reads.iter().flat_map(|it| &it.variables).map(|(node, _)| *node).collect();
+        let waits = match (&needed, &failure.kind) {
+            (None, Kind::Invariant(_)) if !read.is_empty() => {
+                Waits::of_variables(narrator, &read, origins.writers.last(), end)
+            }
+            (None, Kind::Invariant(violation)) => waits(narrator, &violation.evidence, end),
+            (_, Kind::Deadlock) => waits(narrator, &[], end),
+            _ => Waits::default(),
+        };
+        let mut events: BTreeSet<EventId> = match &needed {
+            Some(answer) => answer.events.iter().copied().collect(),
+            None => waits
+                .events
+                .keys()
+                .chain(&origins.writers)
+                .chain(bug.iter().map(|it| &it.with.event))
+                .copied()
+                .collect(),
+        };
+        let on_trail = origins.events.iter().chain(&origins.writers).copied().chain([end]).collect();
+        let until = failure.horizon(session, needed.is_none());
+        let neighbour = Search::new(narrator, history, failure, until).run(&events, &on_trail);
+        let changed = neighbour.as_ref().and_then(|it| it.change.event).filter(|_| needed.is_none());
+        events.extend(changed.into_iter().flat_map(|event| triggers(session.trace(), event)));
+        let events = events.into_iter().collect();
+        Findings { narrator, failure, needed, bug, waits, origins, evidence, neighbour, events }
+    }
 
-/// The facts beside the story, and the events that they name.
-fn evidence(narrator: &Narrator, failure: &Failure, waits: &Waits) -> (Vec<Sentence>, BTreeSet<EventId>) {
-    let (mut sentences, mut events) = (waits.told.clone(), BTreeSet::new());
-    if let Kind::Answers(Answers { culprits: ops, .. }) = &failure.kind {
-        sentences.extend(failure.evidence.iter().take(24).cloned());
-        for (sentence, way) in ops.iter().take(4).filter_map(|op| way_of_value(narrator.session, op, failure.event)) {
-            sentences.push(sentence);
-            events.extend(way);
+    /// The events that the story names. Each is a step of its own, and has its lines quoted.
+    fn named(&self) -> BTreeSet<EventId> {
+        let last = self.needed.is_some().then_some(self.failure.event);
+        let changed = self.neighbour.as_ref().and_then(|it| it.change.event);
+        let single = [last, changed, self.waits.dead_end, self.bug.as_ref().map(|bug| bug.with.event)];
+        single.into_iter().flatten().chain(self.origins.writers.iter().copied()).collect()
+    }
+
+    /// What the events did in the run; and what they do when only they happen, if that tells another story.
+    fn observe(&self) -> (Vec<Observed>, Vec<Observed>) {
+        let session = self.narrator.session;
+        let latest = self.events.iter().rev().take(MOST_REPLAYED).copied();
+        let whole = in_run(session, &latest.chain(self.named()).collect());
+        let alone = match (session.recorded(), &self.needed) {
+            (Recorded::Run(recording), Some(answer)) if answer.events.len() <= MOST_REPLAYED => {
+                in_excerpt(session, &*recording.excerpts(answer.of), &answer.events)
+            }
+            _ => Vec::new(),
+        };
+        // The run's own values are those of the diagram. They tell the same story if each step takes the same path.
+        let same_path = |it: &Observed| find(&alone, it.event).is_none_or(|alone| alone.lines == it.lines);
+        let same_turn = self.bug.as_ref().is_none_or(|bug| find(&whole, bug.with.event) == Some(&bug.with));
+        let alone = if same_turn && whole.iter().all(same_path) { Vec::new() } else { alone };
+        (whole, alone)
+    }
+
+    fn tell(self, most_steps: usize) -> Explanation {
+        let (narrator, trace, named) = (self.narrator, self.narrator.session.trace(), self.named());
+        let (whole, alone) = self.observe();
+        let observed = self.events.iter().filter_map(|event| find(&alone, *event).or_else(|| find(&whole, *event)));
+        let observed: Vec<&Observed> = observed.collect();
+        let all = fold(narrator, &observed, &named);
+        let untold = all.len() + self.events.len() - observed.len();
+        let told = choose(narrator, all, &named, most_steps);
+        let differs = |event: &EventId| {
+            let both = find(&alone, *event).zip(find(&whole, *event));
+            both.is_some_and(|(alone, whole)| narrator.step(alone, false) != narrator.step(whole, false))
+        };
+        let story = self.story(&whole);
+        let sent = self.events.iter().chain(&named).flat_map(|event| trace.sent_by(*event));
+        let lost = sent.filter(|(_, mail)| matches!(mail.fate, Fate::Lost | Fate::Doomed | Fate::NobodyThere));
+        let mut events: BTreeSet<EventId> =
+            self.events.iter().chain(&named).chain(&self.origins.events).copied().collect();
+        events.extend(story.iter().chain(&self.evidence).filter_map(|sentence| sentence.event));
+        events.extend(story::faults(narrator, self.failure.event, &self.events));
+        // A message is drawn from the event that sent it.
+        let received = self.events.iter().filter_map(|event| trace.event(*event));
+        events.extend(received.filter(|row| matches!(row.what, What::Deliver(_))).map(|row| row.cause));
+        Explanation {
+            evidence: self.evidence.iter().chain(&self.waits.told).filter(|it| !story.contains(it)).cloned().collect(),
+            story,
+            decisive: self.bug.as_ref().map(|bug| decisive(narrator, bug, &whole)),
+            chances: Vec::new(),
+            steps: told.iter().map(|step| self.step(step, &named)).collect(),
+            untold: untold - told.len(),
+            differing: told.iter().map(|step| step.it.event).filter(differs).collect(),
+            events: events.into_iter().collect(),
+            lost: lost.map(|(id, _)| id).collect::<BTreeSet<_>>().into_iter().collect(),
+            left_out: others(trace, &self.events, self.failure.event),
+            neighbour: self.neighbour,
+            needed: self.needed,
         }
     }
-    events.extend(sentences.iter().filter_map(|sentence| sentence.event));
-    (sentences, events)
-}
 
-/// The events to tell: those that the story names, then the faults, then the latest.
-fn choose(narrator: &Narrator, all: &[EventId], named: &BTreeSet<EventId>, most: usize) -> BTreeSet<EventId> {
-    let mut told: BTreeSet<EventId> =
-        all.iter().copied().filter(|event| named.contains(event)).take(most.max(8)).collect();
-    let is_fault = |event: &&EventId| {
-        let row = narrator.session.trace().event(**event);
-        row.is_some_and(|row| matches!(row.what, What::Fault(_))) && narrator.invoked(**event).is_none()
-    };
-    for event in all.iter().rev().filter(is_fault).take(most / 4).chain(all.iter().rev()) {
-        if told.len() < most {
-            told.insert(*event);
-        }
-    }
-    told
-}
-
-/// The decisive step. If it goes otherwise in the `whole` run, it says so, and how.
-fn decisive(narrator: &Narrator, turn: &Turn, whole: &[Observed]) -> Option<Step> {
-    let marked = |it: &Observed| {
-        let mut step = narrator.step(it, true);
-        if let Some(run) = find(whole, it.event).filter(|run| narrator.step(run, true) != step) {
-            let text = told!("those when only the needed events happen", "只发生必要事件时的值");
-            step.details.insert(0, Detail { label: told!("values", "取值"), text });
-            step.details.push(Detail { label: told!("whole run", "完整运行"), text: narrator.clause(run) });
-        }
+    fn step(&self, folded: &Folded, named: &BTreeSet<EventId>) -> Step {
+        let event = folded.it.event;
+        let again = self.waits.events.get(&event).copied().unwrap_or(0);
+        // What repeats in a wait shows by its conditions why nothing changes.
+        let is_quoted = self.narrator.design.is_some() && (named.contains(&event) || again > 2);
+        let mut step = self.narrator.step(folded.it, is_quoted);
+        step.details.extend(folded.details(self.narrator));
+        let text = told!("{again} more like it follow", "此后还有 {again} 次");
+        step.details.extend((again > 0).then(|| Detail { label: told!("again", "重复"), text }));
         step
-    };
-    match turn {
-        Turn::Bug(bug) => {
-            let mut step = marked(&bug.with);
-            let what = bug.bug.what.localise();
-            step.details.push(Detail { label: told!("bug", "缺陷"), text: what });
-            step.details.extend(
-                bug.rules(narrator).into_iter().map(|text| Detail { label: told!("switches off", "关闭了"), text }),
-            );
-            Some(step)
-        }
-        Turn::Settled(it, ..) => Some(marked(it)),
-        Turn::Doomed | Turn::Unknown => None,
     }
+
+    fn story(&self, whole: &[Observed]) -> Vec<Sentence> {
+        let Findings { narrator, failure, waits, .. } = self;
+        let mut story = vec![Sentence::at(failure.event, failure.told.clone())];
+        if let Some(last) = find(whole, failure.event).filter(|_| self.needed.is_some()) {
+            let what = narrator.clause(last);
+            story.push(Sentence::at(last.event, told!([what], "It shows at {what}.", "问题显现于 {what}。")));
+        }
+        story.extend(waits.deadlock.clone().map(Sentence::plain).or_else(|| waits.told.first().cloned()));
+        story.extend(self.origins.told.iter().cloned());
+        story.push(story::setting(narrator, failure.event, &self.events));
+        if let Some(bug) = &self.bug {
+            let (event, what) = (bug.with.event, story::clause(narrator, &bug.with, whole));
+            story.push(Sentence::at(event, told!([what], "The decisive step is {what}.", "决定性的一步是 {what}。")));
+            story.push(Sentence::at(event, bug.instead(narrator)));
+        } else {
+            story.extend(bugs_without_step(narrator.session, failure));
+        }
+        story.extend(self.neighbour.iter().map(|it| it.change.clone()));
+        story
+    }
+}
+
+/// Where the values of a failure came from, and the facts beside the story. `has_causes`: some events are enough to cause it.
+fn origins(
+    narrator: &Narrator,
+    history: &History,
+    failure: &Failure,
+    reads: Option<&Reads>,
+    has_causes: bool,
+) -> (Origins, Vec<Sentence>) {
+    let (session, end) = (narrator.session, failure.event);
+    let (mut tracer, mut evidence) = (Tracer { narrator, history, end, found: Origins::default() }, Vec::new());
+    match (&failure.kind, reads) {
+        (_, Some(reads)) => tracer.of_invariant(reads),
+        (Kind::Answers(Answers { culprits, .. }), _) => {
+            evidence.extend(failure.evidence.iter().take(24).cloned());
+            for op in culprits.iter().take(MOST_FOLLOWED) {
+                tracer.of_answer(op);
+                let (sentence, events) = way_of_value(session, history, op).unzip();
+                evidence.extend(sentence);
+                tracer.found.events.extend(events.into_iter().flatten());
+            }
+        }
+        // An invariant in Rust names the events that made its facts.
+        (Kind::Invariant(_), _) if has_causes => {
+            let events: BTreeSet<EventId> = failure.evidence.iter().filter_map(|fact| fact.event).collect();
+            let chains = events.into_iter().map(|event| (event, triggers(session.trace(), event)));
+            for (event, triggers) in chains.filter(|(_, triggers)| triggers.len() > 1).take(MOST_FOLLOWED) {
+                let way = chain(narrator, &triggers);
+                let text = told!([way], "{event} comes from {way}.", "{event} 来自 {way}。");
+                tracer.found.told.push(Sentence::at(event, text));
+                tracer.found.events.extend(triggers);
+            }
+        }
+        (Kind::Invariant(_) | Kind::Deadlock, _) => {}
+    }
+    (tracer.found, evidence)
+}
+
+/// A bug in how long a timer runs, or in what a node only shows, changes no state and no message.
+fn bugs_without_step(session: &dyn Session, failure: &Failure) -> Vec<Sentence> {
+    let on = &session.scenario().bugs;
+    if on.is_empty() || !is_cured(session, failure) {
+        return Vec::new();
+    }
+    let told = session.about().bugs.iter().filter(|bug| on.iter().any(|on| on == bug.name)).map(|bug| {
+        let (name, what) = (bug.name, bug.what.localise());
+        told!([what], "The run is well without the bug `{name}`. {what}", "没有缺陷 `{name}` 时运行正常。{what}")
+    });
+    told.map(Sentence::plain).collect()
+}
+
+/// The steps to tell: those that the story names, then the faults, then the latest.
+fn choose<'a>(narrator: &Narrator, all: Vec<Folded<'a>>, named: &BTreeSet<EventId>, most: usize) -> Vec<Folded<'a>> {
+    let latest = || all.iter().rev().map(|step| step.it.event);
+    let mut told: BTreeSet<EventId> = latest().filter(|event| named.contains(event)).collect();
+    let is_fault = |event: &EventId| {
+        let row = narrator.session.trace().event(*event);
+        row.is_some_and(|row| matches!(row.what, What::Fault(_))) && narrator.invoked(*event).is_none()
+    };
+    for event in latest().filter(is_fault).take(most / 4).chain(latest()) {
+        if told.len() < most {
+            told.insert(event);
+        }
+    }
+    all.into_iter().filter(|step| told.contains(&step.it.event)).collect()
+}
+
+/// The step at which a bug makes the difference. If it goes otherwise in the `whole` run, it says so, and how.
+fn decisive(narrator: &Narrator, bug: &Divergence, whole: &[Observed]) -> Step {
+    let mut step = narrator.step(&bug.with, true);
+    if let Some(run) = find(whole, step.event).filter(|run| narrator.step(run, true) != step) {
+        let text = told!("those when only the needed events happen", "只发生必要事件时的值");
+        step.details.insert(0, Detail { label: told!("values", "取值"), text });
+        step.details.push(Detail { label: told!("whole run", "完整运行"), text: narrator.clause(run) });
+    }
+    step.details.push(Detail { label: told!("bug", "缺陷"), text: bug.bug.what.localise() });
+    let label = || told!("switches off", "关闭了");
+    step.details.extend(bug.rules(narrator).into_iter().map(|text| Detail { label: label(), text }));
+    step
 }

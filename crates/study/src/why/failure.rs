@@ -2,21 +2,23 @@
 
 use super::contradiction::{contradiction_in_words, dated, edge_in_words};
 use super::goal::{Answers, Model};
+use super::step::Narrator;
 use super::text::{NODES, Sentence, at_most, clauses, listed, name};
 use crate::flaws::{binding_promise, deadlock};
 use netsplit_check::transactions::Isolation;
-use netsplit_check::verdict::{Level, Verdict};
+use netsplit_check::verdict::{Contradiction, Level, Verdict};
 use netsplit_protocols::shared::answers::EVERY_REQUEST;
+use netsplit_run::internal::Capabilities;
 use netsplit_run::transactions::{PROMISED, judge_transactions};
 use netsplit_run::{Expectation, JUDGED_WITHIN, OpNow, Progress, Session, script};
-use netsplit_sim::{Bilingual, EventId, Localise, Span, Time, Violation, told};
+use netsplit_sim::{Bilingual, EventId, InterventionKind, Localise, OpId, Span, Time, Violation, told};
 
 /// The name of the failure in which a request waits, and nothing is left to happen.
 pub const DEADLOCK: &str = "deadlock";
-/// Another run goes on this long after the time of a failure, to see whether it fails too...
+/// Another run goes on at least this long after the time of a failure, to see whether it only fails later...
 const GRACE: Span = Span::secs(1);
 /// ...but for at most so many events.
-const LONGEST: u32 = 20_000;
+const LONGEST: u32 = 200_000;
 
 /// Something that went wrong in a run: a violated invariant, answers that a consistency model forbids, or a deadlock.
 #[derive(Clone, Debug)]
@@ -148,6 +150,8 @@ impl Failure {
         let culprits: Vec<OpNow> = places.iter().filter_map(|place| history.get(*place).cloned()).collect();
         let (count, name) = (culprits.len(), level.name());
         let told = refutation.contradiction.and_then(|wrong| contradiction_in_words(session, &wrong, &history));
+        let is_stale = matches!(refutation.contradiction, Some(Contradiction::Stale { .. }));
+        let told = told.map(|it| if is_stale { told!([it], "A stale read: {it}", "过期读：{it}") } else { it });
         let told = told.unwrap_or_else(|| {
             told!(
                 "The answers to {count} operations cannot all be right under `{name}`.",
@@ -186,11 +190,37 @@ impl Failure {
         })
     }
 
-    /// Plays another run of the scenario on, to a while after the time `at` of this failure. Says whether it breaks the
-    /// same promise; nothing if nobody knows.
-    pub(super) fn recurs(&self, other: &mut dyn Session, at: Time) -> Option<bool> {
-        let patience = script::answers_within(other.scenario());
-        let until = at + GRACE + patience.filter(|_| matches!(self.kind, Kind::Deadlock)).unwrap_or_default();
+    /// The time up to which another run must keep the promise. A failure that is a wait needs as long again, because a
+    /// changed run may begin to count later.
+    pub(super) fn horizon(&self, session: &dyn Session, is_wait: bool) -> Time {
+        let (scenario, trace) = (session.scenario(), session.trace());
+        let time = |event| trace.event(event).map_or(Time::ZERO, |row| row.at);
+        let mut faults =
+            trace.faults().iter().filter(|it| it.event <= self.event && it.kind != InterventionKind::Invoke);
+        let waited = time(self.event).since(faults.next_back().map_or(Time::ZERO, |fault| time(fault.event)));
+        let patience = script::answers_within(scenario).filter(|_| matches!(self.kind, Kind::Deadlock));
+        let grace = if is_wait { GRACE.max(waited) + patience.unwrap_or_default() } else { GRACE };
+        match Capabilities::of(scenario).is_maelstrom_test {
+            true => scenario.until,
+            false => scenario.until.max(time(self.event) + grace),
+        }
+    }
+
+    /// The requests that it is about: those with the wrong answers, or those that wait.
+    pub(super) fn requests(&self, narrator: &Narrator) -> Vec<OpId> {
+        match &self.kind {
+            Kind::Answers(answers) => {
+                answers.culprits.iter().filter(|op| op.answer.is_some()).map(|op| op.id).collect()
+            }
+            Kind::Invariant(it) if it.invariant == EVERY_REQUEST.name => {
+                it.evidence.iter().filter_map(|piece| narrator.invoked(piece.event)).map(|op| op.id).collect()
+            }
+            Kind::Invariant(_) | Kind::Deadlock => Vec::new(),
+        }
+    }
+
+    /// Plays another run of the scenario on, `until` a time. Says whether it breaks the same promise; nothing if nobody knows.
+    pub(super) fn recurs(&self, other: &mut dyn Session, until: Time) -> Option<bool> {
         let progress = loop {
             if other.violations().iter().any(|violation| violation.invariant == self.name) {
                 return Some(true);

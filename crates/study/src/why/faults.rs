@@ -64,7 +64,7 @@ pub fn fault_in_words(session: &dyn Session, fault: &FaultRow) -> Bilingual {
 fn aimed_at(session: &dyn Session, fault: &FaultRow) -> Option<Bilingual> {
     let (wanted, trace) = (fault.aim.message?, session.trace());
     let mut sent = trace.messages_in(0..trace.sent_before(fault.event.0)).rev();
-    let kind = sent.find(|(_, row)| row.name == wanted).map_or("", |(_, row)| row.tag.name);
+    let kind = sent.find(|(_, row)| row.name == wanted).map_or("?", |(_, row)| row.tag.name);
     let (from, to) = (name(session, wanted.from), name(session, wanted.to));
     Some(match wanted.copy {
         0 => told!("{kind} {from} → {to}", "{kind} {from} → {to}"),

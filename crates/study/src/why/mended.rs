@@ -170,6 +170,6 @@ pub(super) fn is_cured(session: &dyn Session, failure: &Failure) -> bool {
     let Ok(mut mended) = open_to_judge(Scenario { bugs: Vec::new(), ..session.scenario().clone() }) else {
         return false;
     };
-    let until = session.trace().event(failure.event).map(|row| row.at);
-    mended.plan(session.interventions()).is_ok() && until.and_then(|at| failure.recurs(&mut *mended, at)) == Some(false)
+    mended.plan(session.interventions()).is_ok()
+        && failure.recurs(&mut *mended, failure.horizon(session, false)) == Some(false)
 }

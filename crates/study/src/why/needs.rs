@@ -103,6 +103,14 @@ impl Needs {
         Needs { budget, ..self }
     }
 
+    /// Begins with a guess, if that is enough to cause the outcome.
+    pub(super) fn guessing(mut self, guess: &[EventId]) -> Needs {
+        if self.take(guess) {
+            self.stage = Stage::Groups(0);
+        }
+        self
+    }
+
     /// Tries one thing more. True if there is no more to try.
     pub fn go_on(&mut self) -> bool {
         let out_of_budget = (self.budget == 0 || self.excerpts.is_spent()) && self.stage != Stage::Begin;

@@ -3,11 +3,11 @@
 use super::changes::{Change, changes, filled, of_states};
 use super::faults::fault_in_words;
 use super::observe::{Observed, State, in_run};
-use super::text::{CHANGES, Detail, NODES, Noun, Sides, at_most, brief, clauses, listed, message, name, same};
+use super::text::{CHANGES, Detail, NODES, Noun, Sides, at_most, brief, clauses, listed, message, name, same, words};
 use netsplit_protocols::Line;
 use netsplit_run::script::{Design, SourceLine, design};
 use netsplit_run::{OpNow, Session, form};
-use netsplit_sim::trace::{EventRow, Fate, What};
+use netsplit_sim::trace::{EventRow, Fate, MessageRow, What};
 use netsplit_sim::{Bilingual, EventId, InterventionKind, MsgName, NodeId, OpId, Time, told};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -69,7 +69,7 @@ impl<'a> Narrator<'a> {
             (false, true) => add(told!("rule", "规则"), self.narration(it).unwrap_or_default()),
             (true, false) => (self.lines(it).filter(|(number, _)| quoted.insert(*number)))
                 .for_each(|(number, line)| add(told!("line {number}", "第 {number} 行"), self.quote(it, number, line))),
-            (false, false) => add(told!("lines", "行"), same(self.line_numbers(it))),
+            (false, false) => add(told!("lines", "行"), same(self.line_numbers(it.lines.iter().copied()))),
         }
         add(told!("reads", "读取"), listed(&at_most(self.read(it), MOST_PARTS, VARIABLES)));
         let (before, after) = (&it.before, &it.after);
@@ -119,8 +119,31 @@ impl<'a> Narrator<'a> {
         }
     }
 
+    /// What set an event off, as a noun: `` n1's `vote` to n2 ``.
+    pub fn trigger(&self, event: EventId) -> Bilingual {
+        let (trace, Some(row)) = (self.session.trace(), self.row(event)) else { return Bilingual::default() };
+        let node = name(self.session, row.node);
+        match (row.what, self.invoked(event)) {
+            (_, Some(op)) => told!("the request {} at {node}", "{node} 收到的请求 {}", self.request(op.id)),
+            (What::Deliver(id), _) => trace.message(id).map(|mail| self.mail(mail)).unwrap_or_default(),
+            (What::Timer(timer), _) => told!("{node}'s timer `{timer}`", "{node} 的定时器 `{timer}`"),
+            (What::Durable, _) => told!("the end of {node}'s write", "{node} 写盘完成"),
+            (What::Fault(index), _) => match trace.faults().get(index as usize).map(|fault| fault.kind) {
+                Some(InterventionKind::Restart) => told!("{node}'s restart", "{node} 的重启"),
+                _ => told!("a fault of {node}", "{node} 的故障"),
+            },
+            (What::Boot, _) => told!("{node}'s start", "{node} 的启动"),
+        }
+    }
+
+    /// A message as a noun.
+    pub fn mail(&self, mail: &MessageRow) -> Bilingual {
+        let ([from, to], kind) = ([mail.name.from, mail.name.to].map(|node| name(self.session, node)), mail.tag.name);
+        told!("{from}'s `{kind}` to {to}", "{from} 发给 {to} 的 `{kind}`")
+    }
+
     /// What is unusual about a delivered message: it is a copy, a lie, from before a restart, or overtaken.
-    pub fn oddity(&self, event: EventId) -> Bilingual {
+    fn oddity(&self, event: EventId) -> Bilingual {
         let trace = self.session.trace();
         let Some(What::Deliver(id)) = self.row(event).map(|row| row.what) else { return Bilingual::default() };
         let Some(mail) = trace.message(id) else { return Bilingual::default() };
@@ -242,7 +265,7 @@ impl<'a> Narrator<'a> {
     /// A request as it was asked: `` `put x 1` ``.
     pub fn request(&self, id: OpId) -> String {
         let op = self.history.iter().find(|op| op.id == id);
-        format!("`{}`", op.map(|op| form::asked(self.session.about(), &op.op)).unwrap_or_default())
+        format!("`{}`", op.map(|op| form::asked(self.session.about(), &op.op)).unwrap_or_default().trim_end())
     }
 
     pub fn invoked(&self, event: EventId) -> Option<&OpNow> {
@@ -293,9 +316,9 @@ impl<'a> Narrator<'a> {
     }
 
     /// The numbers of a script's lines in the order in which they ran: `12-14, 3, 15`.
-    fn line_numbers(&self, it: &Observed) -> String {
+    pub fn line_numbers(&self, lines: impl Iterator<Item = u16>) -> String {
         let (mut seen, mut stretches) = (BTreeSet::from([0]), Vec::<(u32, u32)>::new());
-        for (number, _) in self.lines(it).filter(|(number, _)| seen.insert(*number)) {
+        for (number, _) in lines.filter_map(|line| self.line(line)).filter(|(number, _)| seen.insert(*number)) {
             match stretches.last_mut() {
                 Some((_, last)) if *last + 1 == number => *last = number,
                 _ => stretches.push((number, number)),
@@ -334,8 +357,7 @@ impl<'a> Narrator<'a> {
         let lines = self.lines(it).filter(|(number, _)| *number > 0).map(|(_, line)| line.text.en);
         // What a line only sets, and the values that it sends, are told anyway.
         let tests = lines.filter(|text| ["if ", "return ", "for ", "let "].iter().any(|word| text.contains(word)));
-        let words: BTreeSet<&str> =
-            tests.flat_map(|text| text.split(|letter: char| !letter.is_alphanumeric() && letter != '_')).collect();
+        let words: BTreeSet<&str> = tests.flat_map(words).collect();
         let State { durable, volatile } = &it.before;
         let mut read = Vec::new();
         for (on_disk, before, after) in [(true, durable, &it.after.durable), (false, volatile, &it.after.volatile)] {

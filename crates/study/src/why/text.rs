@@ -68,11 +68,16 @@ pub(super) fn listed(parts: &[Bilingual]) -> Bilingual {
     joined(parts, ", ", "，")
 }
 
-fn joined(parts: &[Bilingual], en: &str, zh: &str) -> Bilingual {
+pub(super) fn joined(parts: &[Bilingual], en: &str, zh: &str) -> Bilingual {
     Bilingual {
         en: parts.iter().map(|part| part.en.as_str()).collect::<Vec<_>>().join(en),
         zh: parts.iter().map(|part| part.zh.as_str()).collect::<Vec<_>>().join(zh),
     }
+}
+
+/// The names and numbers in a line of a script.
+pub(super) fn words(line: &str) -> impl Iterator<Item = &str> {
+    line.split(|letter: char| !letter.is_alphanumeric() && letter != '_')
 }
 
 /// What a list consists of: the English plural, and the Chinese with its measure word.
@@ -139,6 +144,12 @@ pub(super) fn message(kind: &str, body: &Value) -> String {
 fn is_variant(value: &Value, kind: &str) -> bool {
     let letters = |name: &str| name.replace(['-', '_'], "").to_lowercase();
     value.as_object().is_some_and(|it| it.keys().any(|name| letters(name) == letters(kind)))
+}
+
+/// The items of a list, or the values of a table.
+pub(super) fn parts(value: &Value) -> impl Iterator<Item = &Value> {
+    let fields = value.as_object().into_iter().flat_map(|fields| fields.values());
+    value.as_array().into_iter().flatten().chain(fields)
 }
 
 /// Whether a value is what a variable usually begins with.

@@ -1,14 +1,15 @@
-//! Explains a failure that no set of events causes by itself: who waits for what, and the last thing that could have
-//! ended the wait.
+//! Explains a failure that no set of events causes by itself: who waits for what.
 
 use super::changes::changes;
+use super::fold::triggers;
 use super::observe::{Observed, in_run};
 use super::step::Narrator;
 use super::text::{NODES, Sentence, at_most, listed, name, same};
 use super::{StateField, TreeStep, WriteSearch};
 use netsplit_run::OpNow;
-use netsplit_sim::trace::{Fate, MessageRow, Trace, What};
-use netsplit_sim::{Bilingual, EventId, Evidence, InterventionKind, MsgId, NodeId, told};
+use netsplit_run::internal::Capabilities;
+use netsplit_sim::trace::{EventRow, Fate, MessageRow, Trace, What};
+use netsplit_sim::{Bilingual, EventId, Evidence, InterventionKind, NodeId, told};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// So many waits are told, the oldest first...
@@ -25,26 +26,24 @@ pub(super) struct Waits {
     pub told: Vec<Sentence>,
     /// The nodes that wait for each other, if some do.
     pub deadlock: Option<Bilingual>,
-    /// The last thing that could have ended the first wait.
-    pub last_chance: Option<Sentence>,
+    /// The event at which the messages of the first request led nowhere.
+    pub dead_end: Option<EventId>,
     /// The events that show it, each with how often it happens again in the same way.
     pub events: BTreeMap<EventId, u32>,
-    /// Whether it is a request that waits.
-    pub of_requests: bool,
 }
 
 /// The waits after the event `end`: of the requests or nodes that the evidence names; without evidence, of all requests.
 pub(super) fn waits(narrator: &Narrator, evidence: &[Evidence], end: EventId) -> Waits {
     let trace = narrator.session.trace();
-    let mut waits = Waits::default();
-    let faults = trace.faults().iter().filter(|fault| fault.event <= end && fault.kind != InterventionKind::Invoke);
-    let faults: Vec<EventId> = faults.map(|fault| fault.event).rev().take(MOST_FAULTS).collect();
+    let (mut waits, since) = Waits::after_faults(trace, end);
     let shown = evidence.iter().filter_map(|piece| piece.event.some());
     let mut requests: Vec<&OpNow> = shown.clone().filter_map(|event| narrator.invoked(event)).collect();
-    waits.of_requests = !requests.is_empty() || evidence.is_empty();
-    if !waits.of_requests {
+    if Capabilities::of(narrator.session.scenario()).is_maelstrom_test {
+        // A test is judged at its end, by the answers that the evidence names.
+        waits.events.extend(shown.clone().flat_map(|event| triggers(trace, event)).map(|event| (event, 0)));
+    } else if requests.is_empty() && !evidence.is_empty() {
         let nodes: BTreeSet<NodeId> = evidence.iter().map(|piece| piece.node).collect();
-        waits.of_nodes(narrator, &nodes, faults.first().copied().unwrap_or(EventId(0)), end);
+        nodes.into_iter().take(MOST_WAITS).for_each(|node| waits.of_node(narrator, node, since, end));
     } else {
         for op in narrator.history.iter().filter(|op| is_waiting(trace, op, end)) {
             if requests.iter().all(|known| known.node != op.node) {
@@ -55,7 +54,7 @@ pub(super) fn waits(narrator: &Narrator, evidence: &[Evidence], end: EventId) ->
         let awaited = awaited.collect();
         waits.deadlock = deadlock(narrator, &awaited);
     }
-    for event in faults.into_iter().chain(shown) {
+    for event in shown {
         waits.events.entry(event).or_insert(0);
     }
     waits
@@ -80,6 +79,24 @@ fn has_ended(mail: &MessageRow, end: EventId) -> bool {
 }
 
 impl Waits {
+    /// Begins with the latest faults and repairs. Also returns the last of them.
+    fn after_faults(trace: &Trace, end: EventId) -> (Waits, EventId) {
+        let faults = trace.faults().iter().filter(|fault| fault.event <= end && fault.kind != InterventionKind::Invoke);
+        let events: BTreeMap<EventId, u32> = faults.map(|fault| (fault.event, 0)).rev().take(MOST_FAULTS).collect();
+        let last = events.keys().next_back().copied().unwrap_or(EventId(0));
+        (Waits { events, ..Waits::default() }, last)
+    }
+
+    /// What the nodes keep doing whose variables a promise has read, since the last of these was `written`.
+    pub fn of_variables(narrator: &Narrator, nodes: &[NodeId], written: Option<&EventId>, end: EventId) -> Waits {
+        let trace = narrator.session.trace();
+        let (mut waits, since) = Waits::after_faults(trace, end);
+        for node in nodes.iter().collect::<BTreeSet<_>>().into_iter().take(MOST_WAITS) {
+            waits.repeats(trace, *node, written.map_or(since, |written| since.max(*written)), end);
+        }
+        waits
+    }
+
     /// Follows what a request set off. Returns the nodes from which nothing came back.
     fn of_request(&mut self, narrator: &Narrator, op: &OpNow, end: EventId) -> BTreeSet<NodeId> {
         let (session, trace, asked) = (narrator.session, narrator.session.trace(), op.invoked.0);
@@ -126,31 +143,35 @@ impl Waits {
         let matters = |mail: &MessageRow| !matches!(mail.fate, Fate::Delivered(_)) || mail.name.to != op.node;
         let dead_ends = || sent().rev().filter(|(_, mail)| ended(mail) && leads_nowhere(mail));
         let dead_end = dead_ends().find(|(_, mail)| matters(mail)).or_else(|| dead_ends().next());
-        self.note_last_chance(narrator, dead_end.map(|(id, _)| id), effects.last().copied());
+        let dead_end =
+            dead_end.map(|(_, mail)| if let Fate::Delivered(event) = mail.fate { event } else { mail.cause });
+        if self.dead_end.is_none() {
+            self.dead_end = dead_end.or(effects.last().copied());
+            self.note_dead_end(narrator);
+        }
         awaited
     }
 
-    /// Shows what the nodes of the evidence keep doing since the event `since`.
-    fn of_nodes(&mut self, narrator: &Narrator, nodes: &BTreeSet<NodeId>, since: EventId, end: EventId) {
-        let (session, trace) = (narrator.session, narrator.session.trace());
-        let all = || trace.events_in(0..end.0.saturating_add(1));
-        for node in nodes.iter().take(MOST_WAITS) {
-            let own = || all().filter(|(_, row)| row.node == *node).map(|(event, _)| event);
-            self.fold(trace, own().filter(|event| *event >= since));
-            let heard =
-                own().rfind(|event| trace.event(*event).is_some_and(|row| matches!(row.what, What::Deliver(_))));
-            let who = name(session, *node);
-            self.told.push(match heard {
-                Some(heard) => Sentence::at(
-                    heard,
-                    told!("{who} receives its last message at {heard}.", "{who} 在 {heard} 收到最后一条消息。"),
-                ),
-                None => Sentence::plain(told!("{who} never receives a message.", "{who} 从未收到消息。")),
-            });
-            let mut sent = trace.messages_in(0..trace.sent_before(end.0)).rev();
-            let last = sent.find(|(_, mail)| mail.name.to == *node && has_ended(mail, end));
-            self.note_last_chance(narrator, last.map(|(id, _)| id), own().next_back());
-        }
+    /// Says when a node heard of another one last, and shows what it keeps doing since the event `since`.
+    fn of_node(&mut self, narrator: &Narrator, node: NodeId, since: EventId, end: EventId) {
+        let (trace, who) = (narrator.session.trace(), name(narrator.session, node));
+        self.repeats(trace, node, since, end);
+        let mut all = trace.events_in(0..end.0.saturating_add(1));
+        self.told.push(match all.rfind(|(_, row)| row.node == node && matches!(row.what, What::Deliver(_))) {
+            Some((heard, _)) => Sentence::at(
+                heard,
+                told!("{who} receives its last message at {heard}.", "{who} 在 {heard} 收到最后一条消息。"),
+            ),
+            None => Sentence::plain(told!("{who} never receives a message.", "{who} 从未收到消息。")),
+        });
+    }
+
+    /// Shows what a node keeps doing since the event `since`, and what others do with its messages.
+    fn repeats(&mut self, trace: &Trace, node: NodeId, since: EventId, end: EventId) {
+        let is_from_it = |row: &EventRow| trace.event(row.cause).is_some_and(|cause| cause.node == node);
+        let own =
+            trace.events_in(since.0..end.0.saturating_add(1)).filter(|(_, row)| row.node == node || is_from_it(row));
+        self.fold(trace, own.map(|(event, _)| event));
     }
 
     /// Adds the first of all events that have the same node, input and lines, and counts the others.
@@ -180,34 +201,11 @@ impl Waits {
         }
     }
 
-    /// Tells how a message ended, or else an event; and adds the events that wrote what its receiver read.
-    fn note_last_chance(&mut self, narrator: &Narrator, message: Option<MsgId>, otherwise: Option<EventId>) {
-        if self.last_chance.is_some() {
-            return;
-        }
-        let (session, trace) = (narrator.session, narrator.session.trace());
-        let mail = message.and_then(|id| trace.message(id));
-        let (event, what) = match mail.map(|mail| (mail, mail.fate)) {
-            Some((_, Fate::Delivered(event))) => (Some(event), None),
-            Some((mail, fate)) => {
-                let (from, to) = (name(session, mail.name.from), name(session, mail.name.to));
-                let (kind, sent) = (mail.tag.name, mail.cause);
-                let end = if fate == Fate::NobodyThere {
-                    told!("finds {to} down", "到达时 {to} 已崩溃")
-                } else {
-                    told!("is lost", "丢失了")
-                };
-                let what = told!(
-                    [end],
-                    "the {kind} that {from} sends to {to} at {sent}, which {end}",
-                    "{from} 在 {sent} 发给 {to} 的 {kind}，但它{end}"
-                );
-                (Some(sent), Some(what))
-            }
-            None => (otherwise, None),
-        };
-        let Some(it) = event.and_then(|event| in_run(session, &BTreeSet::from([event])).pop()) else { return };
-        let node = trace.event(it.event).map_or(NodeId(0), |row| row.node);
+    /// Adds the dead end, and the events that wrote what it read.
+    fn note_dead_end(&mut self, narrator: &Narrator) {
+        let session = narrator.session;
+        let Some(it) = in_run(session, &self.dead_end.into_iter().collect()).pop() else { return };
+        let node = session.trace().event(it.event).map_or(NodeId(0), |row| row.node);
         for (durable, variable, _) in narrator.variables_read(&it).into_iter().take(4) {
             let field = StateField { durable, path: vec![TreeStep::Key(variable.to_owned())] };
             let write = WriteSearch::new(node, field, it.event.0).run(session);
@@ -216,20 +214,6 @@ impl Waits {
             }
         }
         self.events.entry(it.event).or_insert(0);
-        let what = what.unwrap_or_else(|| narrator.clause(&it));
-        let text = match self.of_requests {
-            true => told!(
-                [what],
-                "The last thing that could have ended the wait is {what}.",
-                "最后一次可能结束等待的是 {what}。"
-            ),
-            false => told!(
-                [what],
-                "The last thing that could have prevented it is {what}.",
-                "最后一次可能避免它的是 {what}。"
-            ),
-        };
-        self.last_chance = Some(Sentence::at(it.event, text));
     }
 }
 

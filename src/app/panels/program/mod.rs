@@ -33,7 +33,7 @@ pub(super) fn standing(state: &State) -> Option<&'static str> {
 
 fn waits(state: &State) -> bool {
     state.lab.session().awaited().is_some()
-        || matches!(state.programs.pending(), Some(Pending::End | Pending::ShowFind(_)))
+        || matches!(state.programs.pending(), Some(Pending::End | Pending::ShowFind(_) | Pending::ShowNeighbour(_)))
 }
 
 /// Says that the run waits for its program, or why the program has failed.

@@ -89,7 +89,8 @@ impl SpaceTimeView {
             let activity = self.fit.forecast.activity.clone();
             return self.show_activity(&activity, activity.end, session);
         }
-        self.unfold(|it| trace.first_after(it.from) == trace.first_after(Time(it.to.0 - 1)));
+        let gaps = glance.lit.filter(|_| self.folds.stretches().next().is_some()).map(|lit| lit.gaps(trace));
+        self.unfold(|it| it.events(trace) == 0 || gaps.as_ref().is_some_and(|gaps| gaps.contains(&it)));
     }
 
     /// Brings the forecast up to date. A run that is no longer short is followed as any other.
@@ -163,6 +164,16 @@ impl SpaceTimeView {
         let (Some(first), Some(last)) = (places().min(), places().max()) else { return };
         for lane in lit.events().iter().filter_map(|event| self.tracks.lane(row(event)?.somewhere()?)) {
             self.lanes.reveal(lane);
+        }
+        let gaps = lit.gaps(session.trace());
+        if axis == Axis::Physical && !gaps.is_empty() && !self.fit.is_whole() {
+            // The polls and heartbeats between the steps of an explanation are folded like idle time.
+            self.folds = Folds::choose(&gaps, last, last, lit.events().len() as u32, self.window.scale.width);
+            let (from, to) = (self.folds.place(first.0 as f64), self.folds.place(last.0 as f64));
+            let margin = (to - from).max(1_000.0) * MOST_MARGIN / 2.0;
+            self.fit.release();
+            self.window.fit(from - margin, to + margin);
+            return self.window.look_aside();
         }
         let ends = |view: &SpaceTimeView| (view.folds.place(first.0 as f64), view.folds.place(last.0 as f64));
         let (from, to) = ends(self);

@@ -42,6 +42,21 @@ impl Painter<'_> {
         }
     }
 
+    /// Paints over the events that an explanation has folded away.
+    pub(super) fn clear_folds(&self) {
+        self.surface.context().begin_path();
+        for (stretch, _) in self.folds().filter(|(stretch, _)| self.events_in(*stretch) > 0) {
+            let [from, to] = [stretch.from, stretch.to].map(|time| self.field.scale.x(time));
+            self.surface.context().rect(from, self.top(), to - from, self.bottom() - self.top());
+        }
+        self.surface.fill(&self.palette.surface);
+        self.breaks();
+    }
+
+    fn events_in(&self, stretch: Idle) -> u32 {
+        stretch.events(self.glance.session.trace())
+    }
+
     /// How long each fold is, at the end of its break. Where they crowd, they take two lines, and lose their word.
     pub(super) fn break_lengths(&self) {
         let (font, (least, most)) = (&self.palette.fonts.small, self.ruler().field());
@@ -52,8 +67,13 @@ impl Painter<'_> {
         for (stretch, x) in folds {
             let length =
                 time_text(stretch.length().0, usize::from(!(10_000_000..1_000_000_000).contains(&stretch.length().0)));
-            let text =
-                if is_crowded { length } else { self.glance.lang.pick(told!("{length} idle", "空闲 {length}")) };
+            let text = match self.events_in(stretch) {
+                _ if is_crowded => length,
+                0 => self.glance.lang.pick(told!("{length} idle", "空闲 {length}")),
+                events => {
+                    self.glance.lang.pick(told!("{length}, other events: {events}", "{length}，其他事件 {events} 个"))
+                }
+            };
             let width = self.surface.width_of(&text, font) + 8.0;
             let mut at = self.ruler().screen(point(x, self.bottom() - 10.0));
             at.x = at.x.min(most.x - width / 2.0);

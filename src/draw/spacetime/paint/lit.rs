@@ -23,6 +23,7 @@ impl Painter<'_> {
         self.surface.opacity(UNLIT);
         self.surface.fill(&self.palette.surface);
         self.surface.opacity(1.0);
+        self.clear_folds();
         let flights = || self.view.rows.flights.iter().filter(|flight: &&Flight| lit.carries(flight.id));
         self.flight_lines(flights(), &self.palette.accent, 2.0);
         self.heads(flights().filter(|flight| flight.end != End::Cross), &self.palette.accent);

@@ -1,0 +1,79 @@
+//! What a violated invariant read, and which lines set those variables. Explanations follow these values back.
+
+use super::Judge;
+use crate::program::{Block, Deed, Invariant, Variable};
+use crate::{Design, Script, Value};
+use netsplit_common::any::AnyRecording;
+use netsplit_sim::{NodeId, Scene};
+
+/// What an invariant read when it failed.
+#[derive(Debug)]
+pub struct Reads {
+    invariant: &'static str,
+    /// The variables of nodes, in the order in which it last read them.
+    pub variables: Vec<(NodeId, &'static str)>,
+    /// The ghost variables that it names, with their values.
+    pub ghosts: Vec<(&'static str, Value)>,
+    /// Whether it was declared with `eventually`.
+    pub is_liveness: bool,
+}
+
+impl Reads {
+    pub(super) fn of(
+        scene: &Scene<Script>,
+        design: &Design,
+        invariant: &Invariant,
+        places: &[(NodeId, u16)],
+        ghosts: &[Value],
+    ) -> Reads {
+        let variable = |(node, place): &(NodeId, u16)| Some((*node, scene.world.view(*node)?.name_at(*place)?));
+        let lines = design.program.lines.get(usize::from(invariant.handler.line)..).unwrap_or_default();
+        let own = || lines.iter().take_while(|line| line.block == lines[0].block);
+        let is_named =
+            |name: &str| own().any(|line| crate::token::tokens(&line.text).iter().any(|it| it.of(&line.text) == name));
+        let ghosts = design.program.ghosts.names.iter().copied().zip(ghosts.iter().cloned());
+        Reads {
+            invariant: invariant.name,
+            variables: places.iter().filter_map(variable).collect(),
+            ghosts: ghosts.filter(|(name, _)| is_named(name)).collect(),
+            is_liveness: design.eventually.iter().any(|(name, _)| *name == invariant.name),
+        }
+    }
+}
+
+/// What an invariant read when it was violated. Nothing if it was not, or is not a script's own.
+pub fn reads<'a>(recording: &'a dyn AnyRecording, invariant: &str) -> Option<&'a Reads> {
+    let judge = recording.monitor()?.downcast_ref::<Judge>()?;
+    judge.failed.iter().rfind(|reads| reads.invariant == invariant).map(|reads| &**reads)
+}
+
+/// The lines that set a variable of a kind of node, or a part of it, as indices of the program's lines.
+pub fn lines_that_set(design: &Design, kind: usize, name: &str) -> Vec<u16> {
+    let (program, mut lines) = (&design.program, Vec::new());
+    let Some(kind) = design.kinds.get(kind) else { return lines };
+    let place = |names: &[&str]| names.iter().position(|known| *known == name).map(|at| at as u16);
+    let Some(variable) = place(kind.disk).map(Variable::Disk).or(place(kind.memory).map(Variable::Memory)) else {
+        return lines;
+    };
+    let handlers = program.messages.iter().chain(&program.requests).map(|it| &it.handler);
+    let handlers = handlers.chain(program.timers.iter().map(|(_, handler)| handler)).chain(&program.functions);
+    handlers.chain(&program.start).chain(&kind.start).for_each(|it| collect(&it.body, variable, &mut lines));
+    lines.sort_unstable();
+    lines.dedup();
+    lines
+}
+
+fn collect(block: &Block, variable: Variable, lines: &mut Vec<u16>) {
+    for step in block {
+        match &step.deed {
+            Deed::Set(place, _) | Deed::Add(place, _) | Deed::Subtract(place, _) if place.variable == variable => {
+                lines.push(step.line);
+            }
+            Deed::If(arms, otherwise) => {
+                arms.iter().map(|(_, arm)| arm).chain([otherwise]).for_each(|arm| collect(arm, variable, lines));
+            }
+            Deed::While(_, body) | Deed::Each(.., body) | Deed::Count(.., body) => collect(body, variable, lines),
+            _ => {}
+        }
+    }
+}
