@@ -150,7 +150,7 @@ impl Attack {
     /// Attacks up to a time, or until what is looked for is found, or so many more events are over.
     pub fn play_until(&mut self, phase: Phase, until: Time, events: u32) {
         self.phase = phase;
-        let end = self.session.cursor().events + events;
+        let end = self.session.cursor().events.saturating_add(events);
         let (mut request, mut round) = (self.next_request(), self.round());
         while self.session.cursor().events < end && !self.is_over() {
             let now = self.now();

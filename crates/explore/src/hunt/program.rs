@@ -17,14 +17,15 @@ impl Hunter {
     /// A short test with one phase.
     pub(super) fn short_test(&mut self, mut draw: Draw, number: u64) -> Turn {
         // Few requests make a find short, and a short time limit makes them overlap.
-        let limit = draw.any_millis(50, 6_400);
-        let scenario = self.calm_test(limit, &mut draw, number);
+        let (limit, races) = (draw.any_millis(50, 6_400), draw.one_in(3));
+        // Nodes race where a message is late while other requests go on, which takes more of them.
+        let requests = if races { 64 << draw.0.below(3) } else { 12 << draw.0.below(4) };
+        let scenario = self.calm_test(limit, requests, number);
         let mut attack = self.begin(&scenario, &mut draw)?;
-        let phase = match draw.0.below(6) {
+        let phase = match draw.0.below(4) {
+            _ if races => attack.stragglers(limit.scale(draw.between(4, 40), requests)),
             0 => attack.phase(Tactic::Scatter),
             1 => attack.phase(Theme::Crashes.tactic(1, &mut draw)),
-            // Nodes race where a step of one is late, and others go on with their requests.
-            2 | 3 => attack.stragglers(limit.scale(1, draw.between(3, 12))),
             _ => attack.phase(Theme::ManyFaults.tactic(1, &mut draw)),
         };
         let phase = Phase { pace: None, ..phase };
@@ -37,7 +38,7 @@ impl Hunter {
     /// A test of up to a minute, with one fault for most of it.
     pub(super) fn long_test(&mut self, mut draw: Draw, number: u64) -> Turn {
         let limit = draw.any_millis(4_000, 60_000);
-        let scenario = self.calm_test(limit, &mut draw, number);
+        let scenario = self.calm_test(limit, 12 << draw.0.below(4), number);
         let mut attack = self.begin(&scenario, &mut draw)?;
         attack.play_until(Phase::default(), Time::ZERO + draw.any_millis(1, 2_000), MOST_EVENTS);
         attack.begin_lasting_fault();
@@ -60,8 +61,8 @@ impl Hunter {
     }
 
     /// The test with a time limit, about so many requests, and no faults.
-    fn calm_test(&self, limit: Span, draw: &mut Draw, seed: u64) -> Scenario {
-        let rate = (Span::secs(12 << draw.0.below(4)).0 / limit.0).max(1) as u32;
+    fn calm_test(&self, limit: Span, requests: u64, seed: u64) -> Scenario {
+        let rate = (Span::secs(requests).0 / limit.0).max(1) as u32;
         let calm =
             Scenario { seed, timeline: Vec::new(), workload: Vec::new(), expect: Vec::new(), ..self.base.clone() };
         with_time_limit(with_requests(calm, rate), limit)

@@ -6,6 +6,7 @@ use super::walk_room::WALKED;
 use super::{Catch, FaultKind, Hunter, MOST_EVENTS, network_profile};
 use crate::space::Walker;
 use netsplit_query::Watch;
+use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::internal::exam::recovery;
 use netsplit_scenario::script::Design;
 use netsplit_scenario::{Scenario, Tree, Unplayable, locals, names, open_to_judge};
@@ -40,9 +41,11 @@ impl Hunter {
 
     /// A scenario as it stands.
     pub(super) fn as_written(&mut self, scenario: Scenario, mut draw: Draw, number: u64) -> Turn {
+        // A program's test has no verdict before its end, however long it is.
+        let events = if Capabilities::of(&scenario).is_maelstrom_test { u32::MAX } else { MOST_EVENTS };
         let until = scenario.until;
         let mut attack = self.attack(scenario, &mut draw)?;
-        attack.play_until(Phase::default(), until, MOST_EVENTS);
+        attack.play_until(Phase::default(), until, events);
         Ok(self.judge(number, attack))
     }
 
