@@ -80,7 +80,9 @@ fn failure(session: &dyn Session, wanted: &str) -> Result<(Failure, Vec<&'static
 fn print_steps(explanation: &Explanation, out: &mut impl Write) -> std::io::Result<()> {
     match &explanation.needed {
         Some(answer) => writeln!(out, "\n{}", counted(answer))?,
-        None => writeln!(out, "\nit is about time, so no set of events is enough by itself; these show it:")?,
+        None => {
+            writeln!(out, "\nsomething failed to happen, so no set of events is enough to cause it; these show it:")?
+        }
     }
     if explanation.untold > 0 {
         writeln!(out, "  ({} more steps are not in this list; `--steps N` shows them)", explanation.untold)?;

@@ -166,9 +166,27 @@ fn values_are_followed_back_to_their_requests_and_a_stale_one_is_called_stale() 
 fn polls_are_told_with_the_step_that_they_lead_to_or_counted_in_one_line() {
     let why = with_a_late_answer();
     let steps: Vec<String> = why.steps.iter().map(told).collect();
-    assert_eq!(steps.len(), 3, "the newer request and two answers: {steps:#?}");
-    says(&steps[2], &["receives state(n: 1", "via: n2's timer `poll` (#", "n2's `fetch` to n1 (#", "lines 9)"]);
+    assert_eq!(steps.len(), 5, "two requests, and the three answers that change the copy: {steps:#?}");
+    says(&steps[0], &["the request `add a`", "not needed: "]);
+    says(&steps[4], &["receives state(n: 1", "via: n2's timer `poll` (#", "n2's `fetch` to n1 (#", "lines 9)"]);
     says(&why.left_out.unwrap().text.en, &["× `poll`", "× `fetch`", "× `state`"]);
+}
+
+#[test]
+fn a_rare_message_that_changes_nothing_is_a_step_of_its_own() {
+    let script = "\
+memory done = false
+on request add(name) { send ask() to peers
+    reply }
+on ask() from p { send yes() to p }
+on yes() { done = true }
+// Nobody is done.
+invariant never {
+    for node in nodes { if node.done { fail \"is done\" at node } }
+}
+";
+    let (_, why) = explained(of_script(script, &adds(&["a"])), "never");
+    says(&told(&why.steps[1]), &["n2 receives ask from n1", "line 4: on ask()"]);
 }
 
 #[test]
@@ -195,13 +213,14 @@ invariant few {
 
 #[test]
 fn a_message_shows_what_its_sender_sent_when_an_excerpt_has_two_of_one_name() {
-    // Without `a`, the request `b` sends a message that it does not send in the run.
+    // Without `a`, the request `b` sends a message that it does not send in the run. There are too many `a` to show them.
     let script = "\
 memory quiet = false
+memory often = 0
 memory count = 0
 memory got = 0
 on request add(name) {
-    if name == \"a\" { quiet = true } else { count += 1 }
+    if name == \"a\" { quiet = true; often += 1 } else { count += 1 }
     if name == \"c\" or not quiet { send tell(count) to peers }
     reply
 }
@@ -211,7 +230,7 @@ invariant few {
     for node in nodes { if node.got == 2 { fail \"heard of two\" at node } }
 }
 ";
-    let (_, why) = explained(of_script(script, &adds(&["a", "b", "c"])), "few");
+    let (_, why) = explained(of_script(script, &adds(&["a", "a", "a", "a", "a", "a", "b", "c"])), "few");
     says(&told(&why.steps[0]), &["tell(n: 1) to n2"]);
     says(&told(why.steps.last().unwrap()), &["receives tell(n: 2)", "got: 0 → 2"]);
 }
@@ -288,7 +307,7 @@ fn a_stale_read_is_told_with_its_operations_and_the_way_of_the_value() {
     says(change(&why), &["the request `get x` at n2 (#5) came before n1's `copy` to n2"]);
     says(&english(&why.evidence), &["n1: put x 7", "n2: get x → absent", "The value 7 of x reaches n1 at #4."]);
     assert_eq!(why.needed.unwrap().events, [EventId(4), EventId(5)]);
-    says(&told(&why.steps[0]), &["lines: 4-6", "copy(key: x, value: 7) to n2"]);
+    says(&told(&why.steps[2]), &["line 4: store[key] = value", "copy(key: x, value: 7) to n2"]);
     says(&told(&steps(&*session, &[EventId(4)])[0]), &["lines: 4-6"]);
 }
 
@@ -339,7 +358,10 @@ eventually finishes {
 }
 ";
     let (session, why) = explained(of_script(script, ""), "finishes");
-    says(&english(&why.story), &["n1.done stays false from the start. n1 waits for line 5 (`on hello(n)`)"]);
+    says(
+        &english(&why.story),
+        &["waits for n1.done, which stays false from the start. It changes only in line 5 of `on hello(n)`"],
+    );
     assert!(why.steps.len() < 8 && session.violations()[0].event.0 > 50);
     says(&why.steps.iter().map(told).collect::<String>(), &["more like it follow", "`n > 1` is false"]);
 }
@@ -363,7 +385,7 @@ eventually settled {
 '''";
     let (_, why) = explained(file::parse(text).unwrap(), "settled");
     let all = english(&why.story) + &why.steps.iter().map(told).collect::<String>();
-    says(&all, &["b1 is not paid", "b1.paid stays false", "line 4", "p1 receives bill from b1"]);
+    says(&all, &["b1 is not paid", "b1.paid, which stays false", "line 4", "p1 receives bill from b1"]);
     assert!(!all.contains("w1"), "{all}");
 }
 

@@ -36,7 +36,9 @@ pub(crate) fn inspector(app: &App) -> Html {
     let is_unasked = state.inspector() == Inspector::Inspecting;
     let current = match current {
         // The nodes are the keyboard's way to the links.
-        _ if is_unasked && state.lab.editing && state.lab.selection.is_none() => Detail::Nodes,
+        _ if is_unasked && state.lab.editing && state.lab.selection.is_none() && state.why_state.why().is_none() => {
+            Detail::Nodes
+        }
         _ if is_unasked && current != Detail::Comparison => Detail::Thing,
         _ if choices.iter().any(|tab| tab.id == current) => current,
         _ => Detail::Thing,

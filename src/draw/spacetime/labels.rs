@@ -211,9 +211,11 @@ impl SpaceTimeView {
         let said = |flight: &Flight| {
             Some((row(flight)?.cause, row(flight)?.tag.name, &self.readings.content(flight.id)?.phrase))
         };
+        let lit = glance.lit.filter(|lit| !lit.events().is_empty());
+        let is_faded = |flight: &Flight| lit.is_some_and(|lit| !lit.carries(flight.id));
         let (mut messages, mut told) = (Vec::new(), Vec::new());
         for copies in flights.chunk_by(|one, other| said(one) == said(other)) {
-            let major = copies.iter().filter(|it| !self.is_minor(it, glance.session.trace()));
+            let major = copies.iter().filter(|it| !self.is_minor(it, glance.session.trace()) && !is_faded(it));
             let longest = major.max_by(|a, b| a.from.distance(a.to).total_cmp(&b.from.distance(b.to)));
             let Some(flight) = longest else { continue };
             let Some((row, carried)) = row(flight).zip(self.readings.content(flight.id)) else { continue };

@@ -6,6 +6,9 @@ use netsplit_sim::{EventId, MsgId, Time, Trace};
 use netsplit_text::internal::SharedSort;
 use std::cmp::Reverse;
 
+/// More folds than this make a diagram harder to read.
+const MOST_GAPS: usize = 6;
+
 /// What stands out.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Lit {
@@ -49,12 +52,13 @@ impl Lit {
     pub fn decisive(&self) -> Option<EventId> {
         self.decisive
     }
-    /// If they explain a failure: the stretches before and between them, the longest first.
+    /// If they explain a failure: the longest stretches before and between them, the longest first.
     pub(crate) fn gaps(&self, trace: &Trace) -> Vec<Idle> {
         let times = self.events.iter().filter(|_| self.is_explanation).filter_map(|event| trace.event(*event));
         let times: Vec<Time> = [Time::ZERO].into_iter().chain(times.map(|row| row.at)).collect();
         let mut gaps: Vec<Idle> = times.windows(2).map(|pair| Idle { from: pair[0], to: pair[1] }).collect();
         gaps.shared_sort_by_key(|gap| Reverse(gap.length()));
+        gaps.truncate(MOST_GAPS);
         gaps
     }
     /// The events.

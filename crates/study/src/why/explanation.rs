@@ -6,6 +6,7 @@ use super::fold::{Folded, chain, fold, others, triggers, without_idle};
 use super::goal::{Answers, Goal};
 use super::history::History;
 use super::mended::{Divergence, divergence, is_cured};
+use super::needs::pasts;
 use super::neighbour::{Neighbour, Search};
 use super::observe::{Observed, find, in_excerpt, in_run};
 use super::origin::{Origins, Tracer};
@@ -16,6 +17,7 @@ use super::waits::{Waits, waits};
 use super::{Answer, Asked, Needs};
 use netsplit_protocols::any::AnyExcerpts;
 use netsplit_protocols::script::internal::{Reads, reads};
+use netsplit_run::internal::Capabilities;
 use netsplit_run::{Recorded, Session};
 use netsplit_sim::trace::{Fate, What};
 use netsplit_sim::{EventId, Localise, MsgId, NodeId, Time, told};
@@ -28,6 +30,10 @@ pub const USUAL_STEPS: usize = 40;
 const MOST_REPLAYED: usize = 2_000;
 /// So many operations or facts of a failure are followed back.
 const MOST_FOLLOWED: usize = 4;
+/// So many events that are not needed may be shown for their values.
+const MOST_UNNEEDED: usize = 5;
+/// With no more steps than this, all have their lines quoted.
+const FEW_STEPS: usize = 8;
 
 /// Why a run failed.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -100,12 +106,15 @@ pub fn explain(session: &mut dyn Session, failure: &Failure, most_steps: usize) 
     };
     session.seek(cursor.events.max(failure.event.0.saturating_add(1)));
     let (narrator, history) = (Narrator::of(session), History::of(session, failure.event));
-    let needed = goal.clone().and_then(|goal| {
-        let guess = without_idle(&narrator, &history, &goal.roots(), failure.event);
-        Needs::towards(session, goal).and_then(|needs| needs.guessing(&guess).run()).ok()
-    });
+    let roots = goal.as_ref().map(Goal::roots).unwrap_or_default();
+    let mut busy = without_idle(&narrator, &history, &roots, failure.event);
+    let needed =
+        goal.clone().and_then(|goal| Needs::towards(session, goal).and_then(|it| it.guessing(&busy).run()).ok());
+    let past = pasts(session.trace(), &roots);
+    busy.retain(|event| past.contains(event));
     let bug = blame(session, failure, goal.as_ref().zip(needed.as_ref()));
-    let explanation = Findings::of(&narrator, &history, failure, needed, bug).tell(most_steps);
+    let explanation =
+        Findings::of(&narrator, &history, failure, needed, bug).with_past(&busy, &history).tell(most_steps);
     session.seek(cursor.events);
     if session.cursor().time < cursor.time {
         session.seek_time(cursor.time);
@@ -144,6 +153,8 @@ struct Findings<'a> {
     neighbour: Option<Neighbour>,
     /// The events that become steps, in order.
     events: Vec<EventId>,
+    /// Whether they are all that changed something in the failure's past.
+    is_whole: bool,
 }
 
 impl<'a> Findings<'a> {
@@ -185,14 +196,33 @@ impl<'a> Findings<'a> {
         let changed = neighbour.as_ref().and_then(|it| it.change.event).filter(|_| needed.is_none());
         events.extend(changed.into_iter().flat_map(|event| triggers(session.trace(), event)));
         let events = events.into_iter().collect();
-        Findings { narrator, failure, needed, bug, waits, origins, evidence, neighbour, events }
+        Findings { narrator, failure, needed, bug, waits, origins, evidence, neighbour, events, is_whole: false }
+    }
+
+    /// Adds the other events of the failure's past that changed something, if they are few. Then each step begins with the
+    /// values that an earlier one left.
+    fn with_past(mut self, past: &[EventId], history: &History) -> Self {
+        let all: BTreeSet<EventId> = self.events.iter().chain(past).copied().collect();
+        let unneeded =
+            past.iter().filter(|event| !history.is_idle(**event) && self.events.binary_search(event).is_err());
+        self.is_whole = self.needed.is_some() && unneeded.count() <= MOST_UNNEEDED;
+        if self.is_whole {
+            self.events = all.into_iter().collect();
+        }
+        self
+    }
+
+    /// The event at which the failure is complete, if some events cause it. A test is judged only later, at its end.
+    fn last(&self) -> Option<EventId> {
+        let is_test = Capabilities::of(self.narrator.session.scenario()).is_maelstrom_test;
+        let shown = self.failure.evidence.iter().filter_map(|fact| fact.event).max().filter(|_| is_test);
+        self.needed.as_ref().map(|_| shown.unwrap_or(self.failure.event))
     }
 
     /// The events that the story names. Each is a step of its own, and has its lines quoted.
     fn named(&self) -> BTreeSet<EventId> {
-        let last = self.needed.is_some().then_some(self.failure.event);
         let changed = self.neighbour.as_ref().and_then(|it| it.change.event);
-        let single = [last, changed, self.waits.dead_end, self.bug.as_ref().map(|bug| bug.with.event)];
+        let single = [self.last(), changed, self.waits.dead_end, self.bug.as_ref().map(|bug| bug.with.event)];
         single.into_iter().flatten().chain(self.origins.writers.iter().copied()).collect()
     }
 
@@ -202,7 +232,7 @@ impl<'a> Findings<'a> {
         let latest = self.events.iter().rev().take(MOST_REPLAYED).copied();
         let whole = in_run(session, &latest.chain(self.named()).collect());
         let alone = match (session.recorded(), &self.needed) {
-            (Recorded::Run(recording), Some(answer)) if answer.events.len() <= MOST_REPLAYED => {
+            (Recorded::Run(recording), Some(answer)) if !self.is_whole && answer.events.len() <= MOST_REPLAYED => {
                 in_excerpt(session, &*recording.excerpts(answer.of), &answer.events)
             }
             _ => Vec::new(),
@@ -241,7 +271,10 @@ impl<'a> Findings<'a> {
             story,
             decisive: self.bug.as_ref().map(|bug| decisive(narrator, bug, &whole)),
             chances: Vec::new(),
-            steps: told.iter().map(|step| self.step(step, &named)).collect(),
+            steps: told
+                .iter()
+                .map(|step| self.step(step, told.len() <= FEW_STEPS || named.contains(&step.it.event)))
+                .collect(),
             untold: untold - told.len(),
             differing: told.iter().map(|step| step.it.event).filter(differs).collect(),
             events: events.into_iter().collect(),
@@ -252,13 +285,17 @@ impl<'a> Findings<'a> {
         }
     }
 
-    fn step(&self, folded: &Folded, named: &BTreeSet<EventId>) -> Step {
+    fn step(&self, folded: &Folded, in_full: bool) -> Step {
         let event = folded.it.event;
         let again = self.waits.events.get(&event).copied().unwrap_or(0);
         // What repeats in a wait shows by its conditions why nothing changes.
-        let is_quoted = self.narrator.design.is_some() && (named.contains(&event) || again > 2);
+        let is_quoted = self.narrator.design.is_some() && (in_full || again > 2);
         let mut step = self.narrator.step(folded.it, is_quoted);
         step.details.extend(folded.details(self.narrator));
+        if self.needed.as_ref().is_some_and(|it| it.events.binary_search(&event).is_err()) {
+            let text = told!("shown for the values that it leaves", "列出它是为了说明它留下的值");
+            step.details.push(Detail { label: told!("not needed", "非必要"), text });
+        }
         let text = told!("{again} more like it follow", "此后还有 {again} 次");
         step.details.extend((again > 0).then(|| Detail { label: told!("again", "重复"), text }));
         step
@@ -267,7 +304,7 @@ impl<'a> Findings<'a> {
     fn story(&self, whole: &[Observed]) -> Vec<Sentence> {
         let Findings { narrator, failure, waits, .. } = self;
         let mut story = vec![Sentence::at(failure.event, failure.told.clone())];
-        if let Some(last) = find(whole, failure.event).filter(|_| self.needed.is_some()) {
+        if let Some(last) = self.last().and_then(|event| find(whole, event)) {
             let what = narrator.clause(last);
             story.push(Sentence::at(last.event, told!([what], "It shows at {what}.", "问题显现于 {what}。")));
         }

@@ -2,6 +2,7 @@
 //! step that it leads to, and events that do the same are one step.
 
 use super::changes::of_states;
+use super::faults::is_client;
 use super::history::History;
 use super::observe::Observed;
 use super::step::Narrator;
@@ -15,6 +16,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A chain of triggers is followed through so many events.
 const MOST_TRIGGERS: usize = 6;
+/// What happens so often in the same way is routine.
+const ROUTINE: usize = 4;
 
 /// A step with the events that are folded into it.
 pub(super) struct Folded<'a> {
@@ -59,12 +62,23 @@ pub(super) fn without_idle(narrator: &Narrator, history: &History, roots: &[Even
 pub(super) fn fold<'a>(narrator: &Narrator, events: &[&'a Observed], kept: &BTreeSet<EventId>) -> Vec<Folded<'a>> {
     let trace = narrator.session.trace();
     let causes: BTreeSet<EventId> = events.iter().filter_map(|it| trace.event(it.event)).map(|row| row.cause).collect();
-    // Nobody sees what a program changes.
-    let shows_changes = !Capabilities::of(narrator.session.scenario()).needs_runtime;
-    let passes_on = |it: &Observed| match trace.event(it.event).map(|row| row.what) {
-        _ if kept.contains(&it.event) || !it.answers.is_empty() || !causes.contains(&it.event) => false,
-        Some(What::Deliver(_) | What::Timer(_)) => shows_changes && it.before == it.after,
-        what => what == Some(What::Durable),
+    // Nobody sees what a program changes, and the clients of its test are ours.
+    let is_test = Capabilities::of(narrator.session.scenario()).is_maelstrom_test;
+    let mut counts: BTreeMap<_, usize> = BTreeMap::new();
+    let kind = |event: EventId| {
+        (trace.event(event).and_then(|row| input(trace, row)), trace.path_of(event).collect::<Vec<_>>())
+    };
+    let last = events.last().map_or(0, |it| it.event.0);
+    (0..=last).for_each(|event| *counts.entry(kind(EventId(event))).or_default() += 1);
+    let passes_on = |it: &Observed| match trace.event(it.event) {
+        None => false,
+        Some(_) if kept.contains(&it.event) => false,
+        Some(row) if is_test => is_client(narrator.session, row.node),
+        Some(_) if !it.answers.is_empty() || !causes.contains(&it.event) => false,
+        // A message that is seldom handled like this is no poll, and to do nothing about it may be the fault.
+        Some(EventRow { what: What::Deliver(_), .. }) => it.before == it.after && counts[&kind(it.event)] >= ROUTINE,
+        Some(EventRow { what: What::Timer(_), .. }) => it.before == it.after,
+        Some(row) => row.what == What::Durable,
     };
     let (passing, own): (Vec<&Observed>, Vec<&Observed>) = events.iter().partition(|it| passes_on(it));
     let passing: BTreeSet<EventId> = passing.iter().map(|it| it.event).collect();
@@ -91,7 +105,7 @@ pub(super) fn fold<'a>(narrator: &Narrator, events: &[&'a Observed], kept: &BTre
 }
 
 /// Whether a later event has the same input and lines as an earlier one, and the same effect at another node or the next
-/// effect of that sort at the same node, as one more vote has.
+/// effect of that sort at the same node, as one more vote or retry has.
 fn does_the_same(narrator: &Narrator, earlier: &Observed, later: &Observed, row: &EventRow) -> bool {
     let trace = narrator.session.trace();
     let Some(first) = trace.event(earlier.event) else { return false };
@@ -100,13 +114,16 @@ fn does_the_same(narrator: &Narrator, earlier: &Observed, later: &Observed, row:
         true => one.iter().map(|it| it.variable()).eq(other.iter().map(|it| it.variable())),
         false => one == other,
     };
+    let is_another_sender = trace.event(row.cause).map(|it| it.node) != trace.event(first.cause).map(|it| it.node);
+    let same_messages = earlier.sent.iter().map(|(.., body)| body).eq(later.sent.iter().map(|(.., body)| body));
+    let is_retry = matches!(row.what, What::Timer(_)) && same_messages;
     input(trace, row).is_some_and(|kind| input(trace, first) == Some(kind))
         && (&earlier.received, &earlier.lines) == (&later.received, &later.lines)
         && same_effect
         && earlier.answers.is_empty()
         && later.answers.is_empty()
-        && (first.node != row.node
-            || trace.event(row.cause).map(|it| it.node) != trace.event(first.cause).map(|it| it.node))
+        && earlier.sent.iter().map(|(_, kind, _)| kind).eq(later.sent.iter().map(|(_, kind, _)| kind))
+        && (first.node != row.node || is_another_sender || is_retry)
 }
 
 /// The type of an event's message, or the name of its timer.

@@ -222,7 +222,7 @@ impl Needs {
 }
 
 /// What happened before any of some events, and these themselves; without the starts of nodes.
-fn pasts(trace: &Trace, roots: &[EventId]) -> BTreeSet<EventId> {
+pub(super) fn pasts(trace: &Trace, roots: &[EventId]) -> BTreeSet<EventId> {
     let all = roots.iter().flat_map(|root| past(trace, *root).iter().collect::<Vec<_>>());
     all.filter(|event| trace.event(*event).is_some_and(|row| row.what != What::Boot)).collect()
 }

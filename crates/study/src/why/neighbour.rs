@@ -113,8 +113,8 @@ impl<'a> Search<'a> {
         Search { narrator, history, failure, until, spent: 0 }
     }
 
-    /// Tries first what the `steps` sent in vain, then the races on the trails of the failure's values, then other losses and
-    /// races, and at last the run without a fault. Each sort is tried from the failure backwards.
+    /// Tries first the messages of the `steps` that were lost or overtaken, then the races on the trails of the failure's values,
+    /// then other losses and races, and at last the run without a fault. Each sort is tried from the failure backwards.
     pub fn run(mut self, steps: &BTreeSet<EventId>, on_trail: &BTreeSet<EventId>) -> Option<Neighbour> {
         let (of_messages, faults): (Vec<_>, Vec<_>) = self.faults().partition(|(_, row)| row.aim.message.is_some());
         let (mut losses, other_losses): (Vec<_>, Vec<_>) = self.losses().partition(|it| steps.contains(&it.event()));
@@ -122,8 +122,10 @@ impl<'a> Search<'a> {
         // Two events that change nothing have the same effect in either order.
         let can_matter = |race: &Change| race.swapped().filter(|event| self.history.is_idle(*event)).count() < 2;
         let races = steps.iter().rev().take(MOST_STEPS).flat_map(|step| self.races(*step)).filter(can_matter);
+        let (overtaken, races): (Vec<_>, Vec<_>) = races.partition(|race| self.is_overtaken(*race));
+        losses.extend(overtaken);
         let (near, mut far): (Vec<_>, Vec<_>) =
-            races.partition(|it| it.swapped().any(|event| on_trail.contains(&event)));
+            races.into_iter().partition(|it| it.swapped().any(|event| on_trail.contains(&event)));
         far.extend(faults.iter().copied().map(Change::Later));
         let without_faults = faults.into_iter().map(Change::Without).collect();
         [losses, near, other_losses, far, without_faults].into_iter().find_map(|mut changes| {
@@ -193,6 +195,13 @@ impl<'a> Search<'a> {
             changes.extend(trace.message(id).map(|mail| Change::After(mail, next)));
         }
         changes
+    }
+
+    /// Whether a race is between a message and a later one of the same sender.
+    fn is_overtaken(&self, race: Change) -> bool {
+        let (Change::Before(mail, event), trace) = (race, self.session().trace()) else { return false };
+        let Some(What::Deliver(id)) = trace.event(event).map(|row| row.what) else { return false };
+        trace.message(id).is_some_and(|first| first.name.from == mail.name.from && first.name.nth > mail.name.nth)
     }
 
     fn try_out(&mut self, change: Change<'a>) -> Option<Neighbour> {

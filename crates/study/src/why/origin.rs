@@ -13,10 +13,11 @@ use netsplit_run::verdicts::values;
 use netsplit_run::{OpNow, form};
 use netsplit_sim::trace::What;
 use netsplit_sim::{Bilingual, EventId, NodeId, told};
+use netsplit_text::internal::SharedSort;
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-/// So many of the variables that an invariant read last are told.
+/// So many of the variables that an invariant read last are told. Those that never changed give way to others.
 const MOST_VALUES: usize = 4;
 /// A value is followed through so many variables and messages.
 const MOST_HOPS: usize = 9;
@@ -60,11 +61,12 @@ impl<'a> Tracer<'a> {
     /// Tells the values that an invariant of a script read.
     pub fn of_invariant(&mut self, reads: &Reads) {
         let (session, history, end) = (self.narrator.session, self.history, self.end);
-        let variables = &reads.variables[reads.variables.len().saturating_sub(MOST_VALUES)..];
         let latest = |(node, variable): &(NodeId, &str)| history.writes(*node, variable, end).next();
-        let writes: Vec<&Write> = variables.iter().filter_map(latest).collect();
+        let mut writes: Vec<&Write> = reads.variables.iter().rev().filter_map(latest).collect();
+        writes.shared_sort_by_key(|it| self.is_start(it));
+        writes.truncate(MOST_VALUES);
         let ghosts: Vec<_> = reads.ghosts.iter().map(|(name, value)| (*name, tree(value, session.names()))).collect();
-        for write in writes.iter().rev() {
+        for write in &writes {
             let others = writes.iter().filter(|it| it.variable == write.variable).filter_map(|it| it.value.as_ref());
             let earlier = history.writes(write.node, &write.variable, end).nth(1).and_then(|it| it.value.as_ref());
             match (&write.value, reads.is_liveness) {
@@ -144,18 +146,17 @@ impl<'a> Tracer<'a> {
         let setters = self.setters(write).into_iter().filter_map(|line| {
             let line = self.narrator.design.as_ref()?.program.lines.get(usize::from(line))?;
             let (row, block) = (line.row + 1, &line.block);
-            Some(told!("line {row} (`{block}`)", "第 {row} 行（`{block}`）"))
+            Some(told!("line {row} of `{block}`", " `{block}` 中的第 {row} 行"))
         });
-        let (setters, who) =
-            (listed(&at_most(setters.collect(), 3, ("lines", "行"))), name(self.narrator.session, write.node));
-        let awaited = match setters.en.is_empty() {
+        let setters = listed(&at_most(setters.collect(), 3, ("lines", "行")));
+        let setters = match setters.en.is_empty() {
             true => told!("No line sets it.", "没有哪一行给它赋值。"),
-            false => told!([setters], "{who} waits for {setters} to change it.", "{who} 在等待{setters}改变它。"),
+            false => told!([setters], "It changes only in {setters}.", "只有{setters}会改变它。"),
         };
         let text = told!(
-            [since, awaited],
-            "{what} stays {shown} {since}. {awaited}",
-            "{since}，{what} 一直是 {shown}。{awaited}"
+            [since, setters],
+            "The promise waits for {what}, which stays {shown} {since}. {setters}",
+            "承诺在等待 {what}，而{since}它一直是 {shown}。{setters}"
         );
         self.found.writers.extend(Some(event).filter(|_| !self.is_start(write)));
         self.found.told.push(Sentence::at(event, text));
@@ -229,9 +230,9 @@ impl<'a> Tracer<'a> {
             None => told!("{what} ({event})", "{what}（{event}）"),
         });
         // The condition before a statement passes no value on.
-        let statement = line.map(|(_, line)| line.text.en).map(|text| match text.split_once(" { ") {
-            Some((_, statement)) if text.starts_with("if ") => statement,
-            _ => text,
+        let statement = line.map(|(_, line)| line.text.en).map(|text| {
+            let from = text.rfind(&format!("{{ {}", write.variable)).map_or(text, |at| &text[at..]);
+            from.split(" else ").next().unwrap_or(from)
         });
         Some(Use { event, value, names: statement.into_iter().flat_map(words).map(str::to_owned).collect() })
     }

@@ -1,6 +1,7 @@
 //! Explains a failure that no set of events causes by itself: who waits for what.
 
 use super::changes::changes;
+use super::faults::is_client;
 use super::fold::triggers;
 use super::observe::{Observed, in_run};
 use super::step::Narrator;
@@ -18,6 +19,8 @@ const MOST_WAITS: usize = 3;
 const MOST_EVENTS: usize = 12;
 /// ...and so many of the latest interventions.
 const MOST_FAULTS: usize = 6;
+/// Of a program, so many messages of one type on one link are shown.
+const MOST_ALIKE: usize = 2;
 
 /// Who waits for what.
 #[derive(Default)]
@@ -41,6 +44,7 @@ pub(super) fn waits(narrator: &Narrator, evidence: &[Evidence], end: EventId) ->
     if Capabilities::of(narrator.session.scenario()).is_maelstrom_test {
         // A test is judged at its end, by the answers that the evidence names.
         waits.events.extend(shown.clone().flat_map(|event| triggers(trace, event)).map(|event| (event, 0)));
+        waits.among_nodes(narrator, end);
     } else if requests.is_empty() && !evidence.is_empty() {
         let nodes: BTreeSet<NodeId> = evidence.iter().map(|piece| piece.node).collect();
         nodes.into_iter().take(MOST_WAITS).for_each(|node| waits.of_node(narrator, node, since, end));
@@ -97,6 +101,20 @@ impl Waits {
         waits
     }
 
+    /// Adds the first events of each kind in which a test's nodes talk to each other or to a service.
+    fn among_nodes(&mut self, narrator: &Narrator, end: EventId) {
+        let (trace, mut counts) = (narrator.session.trace(), BTreeMap::<_, usize>::new());
+        let is_inner =
+            |mail: &MessageRow| ![mail.name.from, mail.name.to].iter().any(|it| is_client(narrator.session, *it));
+        for (_, mail) in trace.messages_in(0..trace.sent_before(end.0)).filter(|(_, mail)| is_inner(mail)) {
+            let count = counts.entry((mail.name.from, mail.name.to, mail.tag.name)).or_default();
+            *count += 1;
+            let arrival = if let Fate::Delivered(event) = mail.fate { Some(event) } else { None };
+            let events = triggers(trace, mail.cause).into_iter().chain(arrival.filter(|event| *event <= end));
+            self.events.extend(events.filter(|_| *count <= MOST_ALIKE).map(|event| (event, 0)));
+        }
+    }
+
     /// Follows what a request set off. Returns the nodes from which nothing came back.
     fn of_request(&mut self, narrator: &Narrator, op: &OpNow, end: EventId) -> BTreeSet<NodeId> {
         let (session, trace, asked) = (narrator.session, narrator.session.trace(), op.invoked.0);
@@ -108,6 +126,7 @@ impl Waits {
         }
         self.fold(trace, effects.iter().copied());
         self.note_overwrites(narrator, op, end);
+        self.repeats(trace, op.node, end, end);
         let sent = || effects.iter().flat_map(|event| trace.sent_by(*event));
         // A round that is still under way says nothing about who answers.
         let ended = |mail: &MessageRow| has_ended(mail, end);
@@ -128,7 +147,7 @@ impl Waits {
             Some(kind) => {
                 told!([whom], "it sent {kind} to {whom} and has no reply", "它向 {whom} 发出了 {kind}，但没有回复")
             }
-            None => told!("it has sent nothing for it", "它没有为此发出任何消息"),
+            None => told!("the request itself set off no message", "该请求本身没有引起任何消息"),
         };
         let text = told!(
             [what],
@@ -166,12 +185,16 @@ impl Waits {
         });
     }
 
-    /// Shows what a node keeps doing since the event `since`, and what others do with its messages.
+    /// Shows what a node has done, and what others did with its messages. If that is much, only since the event `since`.
     fn repeats(&mut self, trace: &Trace, node: NodeId, since: EventId, end: EventId) {
-        let is_from_it = |row: &EventRow| trace.event(row.cause).is_some_and(|cause| cause.node == node);
-        let own =
-            trace.events_in(since.0..end.0.saturating_add(1)).filter(|(_, row)| row.node == node || is_from_it(row));
-        self.fold(trace, own.map(|(event, _)| event));
+        let is_its =
+            |row: &EventRow| row.node == node || trace.event(row.cause).is_some_and(|cause| cause.node == node);
+        let from = |first: u32| {
+            let own = trace.events_in(first..end.0.saturating_add(1)).filter(|(_, row)| is_its(row));
+            own.filter(|(_, row)| row.what != What::Boot).map(|(event, _)| event)
+        };
+        let is_little = first_of_each_kind(trace, from(0)).len() <= MOST_EVENTS;
+        self.fold(trace, from(if is_little { 0 } else { since.0 }));
     }
 
     /// Adds the first of all events that have the same node, input and lines, and counts the others.

@@ -38,8 +38,8 @@ pub(super) fn picture(world: &World<RegionKv>) -> Option<Picture> {
     Some(Picture::new(grid).captioned(match starts.len() {
         1 => told!("One region holds all keys, and one store leads it", "一个 Region 保存所有键，由一个存储节点领导"),
         count => told!(
-            "The keys are cut into {count} regions, each with its own leader",
-            "键被切分成 {count} 个 Region，各有自己的领导者"
+            "The keys are cut into {count} regions, and each elects its own leader",
+            "键被切分成 {count} 个 Region，各自选举领导者"
         ),
     }))
 }
