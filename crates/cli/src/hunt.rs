@@ -6,8 +6,9 @@ use crate::input::{self, InputError};
 use crate::patience::{self, Patience};
 use crate::progress::{self, ShrinkingReport};
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, hunt_needs, hunt_save, only, remark};
+use crate::{CommandError, ExitStatus, hunt_save, only, remark};
 use netsplit_explore::hunt::{Catch, Covered, FaultBudget, Hunter, Shrinking, Small, Tally, Wanted};
+use netsplit_explore::internal::NeededFaults;
 use netsplit_scenario::{Scenario, Unplayable, check::check};
 use netsplit_study::sweep::link_to;
 use serde_json::json;
@@ -158,7 +159,8 @@ fn hear(
                         "find": what, "run": caught.number, "events": small.events, "seconds": seconds(started.elapsed()),
                         "link": small.link,
                     });
-                    hunt_needs::add_to(&mut find, &small.scenario, base);
+                    let needed = json!(NeededFaults::of(&small.scenario, base));
+                    needed.as_object().into_iter().flatten().for_each(|(key, faults)| find[key] = faults.clone());
                     progress::clear();
                     tell(&find, how.json, out)?;
                     if *first.get_or_insert_with(|| what.clone()) == what {

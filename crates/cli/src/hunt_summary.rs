@@ -1,8 +1,9 @@
 //! What a hunt prints: its finds, and its totals. `--merge` prints the same for several parts.
 
 use crate::args::Part;
-use crate::{ExitStatus, hunt_needs, never_ran};
+use crate::{ExitStatus, never_ran};
 use netsplit_explore::hunt::Covered;
+use netsplit_explore::internal::NeededFaults;
 use netsplit_scenario::{Scenario, check, gallery};
 use netsplit_text::line;
 use serde_json::{Value, json};
@@ -17,7 +18,7 @@ pub fn tell(find: &Value, json: bool, out: &mut impl Write) -> std::io::Result<(
         let text = |key: &str| line(find[key].as_str().unwrap_or_default());
         let (run, events) = (&find["run"], &find["events"]);
         writeln!(out, "found: {} (run {run}, {events} events)\n  {}", text("find"), text("link"))?;
-        hunt_needs::in_words(find).iter().try_for_each(|needs| writeln!(out, "  {needs}"))?;
+        serde_json::from_value::<NeededFaults>(find.clone()).iter().try_for_each(|needs| writeln!(out, "  {needs}"))?;
     }
     out.flush()
 }

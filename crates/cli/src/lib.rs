@@ -11,7 +11,6 @@ mod find;
 mod grade;
 mod hints;
 mod hunt;
-mod hunt_needs;
 mod hunt_save;
 mod hunt_summary;
 mod input;

@@ -10,3 +10,9 @@ pub mod grade;
 pub mod hunt;
 pub mod space;
 pub mod unreached;
+
+/// For Netsplit's own crates. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::hunt::needed_faults::NeededFaults;
+}

@@ -1,7 +1,9 @@
 //! The run that a hunt found, and how it is shrunk.
 
+use super::needed_faults::NeededFaults;
 use netsplit_query::{Mistake, Query};
 use netsplit_scenario::branches::Branches;
+use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::link::{Link, View, encode};
 use netsplit_scenario::{Progress, Prose, Scenario, Session, Unplayable, open, open_to_judge};
 use netsplit_sim::Time;
@@ -106,10 +108,13 @@ impl Catch {
         let prose = Prose { title, watch: String::new() };
         let whole = Scenario { name: String::new(), prose, prose_zh: None, ..self.scenario.clone() };
         let mut replay = |scenario: &Scenario| self.replay(open_to_judge(scenario.clone()).ok());
-        let scenario = match &self.flaw {
+        let mut scenario = match &self.flaw {
             Some(flaw) => shrink_within(whole, flaw, Leeway::Any(base), progress),
             None => smallest_within(whole, true, Leeway::Any(base), &mut replay, progress),
         };
+        if Capabilities::of(base).is_maelstrom_test && self.flaw.is_some() {
+            scenario.prose.watch += &format!(" It {}.", NeededFaults::of(&scenario, base));
+        }
         let mut session = open(scenario.clone())?;
         session.advance(scenario.until, u32::MAX);
         Ok(Small { events: session.trace().len(), link: link_to(scenario.clone())?, scenario, is_branch: false })

@@ -9,6 +9,7 @@ mod catch;
 mod coverage;
 mod effort;
 mod fault_rule;
+pub(crate) mod needed_faults;
 mod network_profile;
 mod program;
 mod shorten;

@@ -6,19 +6,33 @@ use netsplit_scenario::internal::faults::plural_of;
 use netsplit_scenario::{Scenario, open_to_judge};
 use netsplit_sim::{Intervention, Ratio};
 use netsplit_study::internal::early_timeouts;
-use serde_json::Value;
+use serde::{Deserialize, Serialize};
+use std::fmt::{self, Display, Formatter};
 
-/// Adds them to the JSON of a shrunk find, in the spelling of `--only`.
-pub fn add_to(find: &mut Value, found: &Scenario, base: &Scenario) {
-    let needed = || FaultKind::NAMED.into_iter().filter(|(_, kind)| has(found, *kind, base));
-    find["faults"] = needed().map(|(name, _)| name).collect();
-    if Capabilities::of(base).is_maelstrom_test {
+/// The kinds of fault of a shrunk find, in the spelling of `--only`.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub struct NeededFaults {
+    faults: Vec<String>,
+    /// Nothing if the run is no program's test.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    faults_not_in_test: Option<Vec<String>>,
+}
+
+impl NeededFaults {
+    /// Those of a run that was found in a search of `base`.
+    pub fn of(found: &Scenario, base: &Scenario) -> NeededFaults {
+        let needed: Vec<_> = FaultKind::NAMED.into_iter().filter(|(_, kind)| has(found, *kind, base)).collect();
         let is_asked = |kind| match kind {
             // One of the nemesis's partitions is made of cuts.
             FaultKind::Part | FaultKind::Cut => has(base, FaultKind::Part, base) || has(base, FaultKind::Cut, base),
             _ => has(base, kind, base),
         };
-        find["faults-not-in-test"] = needed().filter(|(_, kind)| !is_asked(*kind)).map(|(name, _)| name).collect();
+        let unasked = || needed.iter().filter(|(_, kind)| !is_asked(*kind)).map(|(name, _)| name.to_string()).collect();
+        NeededFaults {
+            faults: needed.iter().map(|(name, _)| name.to_string()).collect(),
+            faults_not_in_test: Capabilities::of(base).is_maelstrom_test.then(unasked),
+        }
     }
 }
 
@@ -47,17 +61,16 @@ fn has_early_timeouts(run: &Scenario) -> bool {
     })
 }
 
-/// The same for people. Nothing if the JSON does not say it.
-pub fn in_words(find: &Value) -> Option<String> {
-    let list = |key: &str| {
-        let names = find[key].as_array()?.iter().filter_map(|name| Some(plural_of(name.as_str()?)?.en));
-        Some(names.collect::<Vec<_>>().join(", "))
-    };
-    Some(match (list("faults")?, list("faults-not-in-test")) {
-        (needed, _) if needed.is_empty() => "needs no faults".to_owned(),
-        (needed, None) => format!("needs {needed}"),
-        (needed, Some(other)) if other.is_empty() => format!("needs {needed}, which the test asked for"),
-        (needed, Some(other)) if other == needed => format!("needs {needed}, which the test did not ask for"),
-        (needed, Some(other)) => format!("needs {needed}; the test did not ask for {other}"),
-    })
+impl Display for NeededFaults {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        let list =
+            |names: &[String]| names.iter().filter_map(|name| Some(plural_of(name)?.en)).collect::<Vec<_>>().join(", ");
+        match (list(&self.faults), self.faults_not_in_test.as_deref().map(list)) {
+            (needed, _) if needed.is_empty() => write!(f, "needs no faults"),
+            (needed, None) => write!(f, "needs {needed}"),
+            (needed, Some(other)) if other.is_empty() => write!(f, "needs {needed}, which the test asked for"),
+            (needed, Some(other)) if other == needed => write!(f, "needs {needed}, which the test did not ask for"),
+            (needed, Some(other)) => write!(f, "needs {needed}; the test did not ask for {other}"),
+        }
+    }
 }
