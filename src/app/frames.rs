@@ -3,6 +3,7 @@
 use super::actions::{lesson, link, program, script};
 use super::comparison_state::name_of_number;
 use super::handle::App;
+use super::lesson_state::StepEnd;
 use super::state::State;
 use super::ui::{Detail, Dialog};
 use super::{browser, describe};
@@ -46,7 +47,7 @@ impl Frames {
                 app.notify()
             };
         }
-        let taught = state.advance_lesson();
+        let step_end = state.advance_lesson();
         let was_playing = state.lab.playing();
         let budget = (wall / 3.0).clamp(BUDGET, LARGEST_BUDGET);
         let moved = state.lab.play(wall, || browser::now() - begun > budget);
@@ -90,8 +91,10 @@ impl Frames {
         stage.watch(&mut state);
         stage.frame(&state, time);
         drop((stage, state));
-        if taught {
-            lesson::settle(&self.app);
+        match step_end {
+            Some(StepEnd::Passed) => lesson::settle(&self.app),
+            Some(StepEnd::WithoutAction) => lesson::skip(&self.app),
+            None => {}
         }
         if due_script {
             script::rerun(&self.app);
@@ -99,7 +102,7 @@ impl Frames {
         self.pace_panels(wall);
         self.breathed = moved && self.app.since_notified() > self.breath;
         let measured = measure(&self.app);
-        if stopped || faded || self.breathed || news || measured || pursued || hunted || taught {
+        if stopped || faded || self.breathed || news || measured || pursued || hunted || step_end.is_some() {
             self.app.notify();
         }
         let due = self.app.address().borrow().due(time);

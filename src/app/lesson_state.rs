@@ -100,6 +100,15 @@ pub(crate) enum Task {
     Done,
 }
 
+/// How a step has ended.
+#[derive(Clone, Copy)]
+pub(crate) enum StepEnd {
+    /// The next one has begun.
+    Passed,
+    /// The reader has not done what it asks for, so the next step's text would not fit this run.
+    WithoutAction,
+}
+
 impl LessonState {
     /// Begins a lesson at one of its steps. What comes before is played as it is meant.
     pub fn begin(file: Rc<LessonFile>, place: usize) -> Result<(LessonState, Lab), Refusal> {

@@ -12,7 +12,7 @@ use super::first_visit;
 use super::hunt_state::HuntState;
 use super::lab::Lab;
 use super::lesson_end::LessonEnd;
-use super::lesson_state::LessonState;
+use super::lesson_state::{LessonState, StepEnd, Task};
 use super::programs::ProgramState;
 use super::theory::Theory;
 use super::ui::{Detail, Diagram, Inspector, Middle, Place, Ui};
@@ -146,12 +146,16 @@ impl State {
     pub fn picking(&self) -> Option<&Picking> {
         self.lesson.as_ref()?.picking.as_ref()
     }
-    /// Goes on with a lesson if what its step waits for has come; true if it has.
-    pub fn advance_lesson(&mut self) -> bool {
+    /// Goes on with a lesson if what its step waits for has come, unless the reader has played past the step's action.
+    pub fn advance_lesson(&mut self) -> Option<StepEnd> {
         let State { lab, lesson, .. } = self;
-        let come = lab.has_come();
-        lesson.iter_mut().filter(|_| come).for_each(|lesson| lesson.go_on(lab));
-        come
+        let has_come = lab.has_come();
+        let lesson = lesson.as_mut().filter(|_| has_come)?;
+        if matches!(lesson.task(lab), Task::Act) && lesson.detour(lab).is_none() {
+            return Some(StepEnd::WithoutAction);
+        }
+        lesson.go_on(lab);
+        Some(StepEnd::Passed)
     }
     /// Lets runs go on that wait for their program; true if there is something new.
     pub fn hear_program(&mut self) -> bool {

@@ -531,7 +531,7 @@ pub(crate) const WHY_NO_EVENTS: Words = words("No set of events is enough: the c
 pub(crate) const WHY_STEPS: Words = words("Step through these events", "逐个查看这些事件");
 pub(crate) const WHY_BEFORE: Words = words("The one before", "上一个");
 pub(crate) const WHY_AFTER: Words = words("The next one", "下一个");
-pub(crate) fn why_place(count: impl Display, of: impl Display) -> Bilingual { told!("{count} of {of}", "第 {count} 个，共 {of} 个") }
+pub(crate) fn why_place(count: impl Display, of: impl Display) -> Bilingual { told!("step {count} of {of}", "第 {count} 步，共 {of} 步") }
 pub(crate) const WHY_DEADLOCK: Words = words("Why the run ends in a deadlock", "运行为什么以死锁告终");
 pub(crate) const WHY_DECISIVE: Words = words("The decisive step", "决定性的一步");
 pub(crate) const WHY_EVIDENCE: Words = words("The evidence", "证据");

@@ -66,6 +66,17 @@ test("whoever does something else is told so, and can begin the step again", asy
   assert.deepEqual(errors, []);
 });
 
+test("whoever plays past a step's action finds it done in the next step", async () => {
+  const meant = (await open("#lesson/the-lost-answer/4")).page;
+  await panel(meant).waitFor();
+  const { hash } = await run(meant);
+  const { page, errors } = await open("#lesson/the-lost-answer/3");
+  await becomes(() => task(page), "act");
+  await page.locator('[data-action="play"]').click();
+  await stands(page, { hash });
+  assert.deepEqual(errors, []);
+});
+
 test("a warning outlasts the step's own action, and a step that hangs has a way back", async () => {
   const { page, errors } = await open("#lesson/electing-a-leader/6");
   await panel(page).waitFor();

@@ -25,6 +25,7 @@ pub fn fault_in_words(session: &dyn Session, fault: &FaultRow) -> Bilingual {
         InterventionKind::Invoke => told!("a client sends {node} a request", "客户端向 {node} 发出请求"),
         InterventionKind::Cut => told!("the link {node} → {to} is cut", "链路 {node} → {to} 被切断"),
         InterventionKind::Mend => told!("the link {node} → {to} is mended", "链路 {node} → {to} 被修复"),
+        InterventionKind::Partition if fault.aim.nodes.is_empty() => told!("the partition is lifted", "网络分区被解除"),
         // Where all are named, nobody is cut off more than the others.
         InterventionKind::Partition if fault.aim.nodes.len() == session.names().len() => {
             told!("the network is partitioned into groups that cannot hear each other", "网络分区：几部分互相听不到")

@@ -5,6 +5,7 @@ use crate::draw::geometry::Point;
 use crate::draw::signs;
 use crate::draw::spacetime::Lit;
 use crate::draw::spacetime::flight::{End, Flight};
+use crate::draw::spacetime::rows::Sort;
 use netsplit_sim::NodeId;
 use std::collections::BTreeMap;
 
@@ -46,6 +47,11 @@ impl Painter<'_> {
         lanes.values().flatten().for_each(|at| self.surface.add_disc(at.x, at.y, 4.5));
         self.surface.fill(&self.palette.accent);
         self.surface.stroke(&self.palette.surface, 1.25);
+        for dot in self.view.rows.dots.iter().filter(|dot| lit.has(dot.id)) {
+            if let Sort::Fault(index) = dot.sort {
+                self.fault(dot, index);
+            }
+        }
         self.network_events(lit);
         if let Some(at) = lit.decisive().and_then(|event| self.field.place(event)) {
             self.surface.disc(at.x, at.y, RING);
