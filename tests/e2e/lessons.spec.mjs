@@ -71,7 +71,7 @@ test("whoever plays past a step's action finds it done in the next step", async 
   await panel(meant).waitFor();
   const { hash } = await run(meant);
   const { page, errors } = await open("#lesson/the-lost-answer/3");
-  await becomes(() => task(page), "act");
+  await becomes(() => task(page), "Act");
   await page.locator('[data-action="play"]').click();
   await stands(page, { hash });
   assert.deepEqual(errors, []);
