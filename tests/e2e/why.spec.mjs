@@ -129,7 +129,7 @@ test("answers that are not linearizable are explained from the tab Clients", asy
 });
 
 // A race adds an intervention to the run. Without a fault of its timeline, a scenario is another one.
-for (const [name, change] of [["raft/vote-not-durable", /n3 crashes, just before/], ["raft/lost-disk", /loses its disk. Without that/]]) {
+for (const [name, change] of [["raft/vote-not-durable", /n3 crashes, just before/], ["crdt/clock-reset", /n1 crashes. Without that/]]) {
   test(`one click opens the run that holds beside the failing one: ${name}`, async () => {
     const { page, errors } = await open(`#${name}`);
     await faster(page, 5);

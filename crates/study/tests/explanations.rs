@@ -159,7 +159,7 @@ fn values_are_followed_back_to_their_requests_and_a_stale_one_is_called_stale() 
     says(trail("n2.copy = 1"), &["the request `add a` at n1 → n1.size (#", "line 4) → `state` → n2.copy (#", stale]);
     says(trail("n2.highest = 2"), &["the request `add bb` at n1 → n1.size", "line 12)"]);
     assert!(!trail("n2.highest = 2").contains("stale"));
-    says(change(&why), &["n1's `state` to n2", "arrived late", "Had it come on time"]);
+    says(change(&why), &["A race: n1's `state` to n2 (#24) came before n1's `state` to n2, sent at #16."]);
 }
 
 #[test]
@@ -272,6 +272,14 @@ fn a_lost_message_is_named_whatever_lost_it() {
         let (_, why) = explained(of_script(COPIED, &format!("{PUT_AND_GET}, {loss}")), "linearizable");
         says(change(&why), &["n1's `copy` to n2 (#", ") was lost, and n1 never sent to n2 again. Had it arrived"]);
     }
+}
+
+#[test]
+fn a_delayed_message_is_named() {
+    let timeline =
+        format!(r#"{PUT_AND_GET}, {{ at = "101ms", delay = {{ from = "n1", to = "n2", nth = 0, by = "1s" }} }}"#);
+    let (_, why) = explained(of_script(COPIED, &timeline), "linearizable");
+    says(change(&why), &["n1's `copy` to n2", "arrived late", "Had it come on time"]);
 }
 
 #[test]

@@ -261,7 +261,9 @@ impl<'a> Search<'a> {
             }
             Change::Before(mail, event) => {
                 let sooner = planned(just_before(time(event)?), Intervention::Deliver(mail.name));
-                (None, vec![sooner], Some(mail), self.race(event, &self.narrator.mail(mail)))
+                let (what, sent) = (self.narrator.mail(mail), mail.cause);
+                let second = told!([what], "{what}, sent at {sent}", "{what}（在 {sent} 发出）");
+                (None, vec![sooner], Some(mail), self.race(event, &second))
             }
             Change::After(mail, next) => {
                 let Fate::Delivered(event) = mail.fate else { return None };
