@@ -1,14 +1,16 @@
 // A web worker that runs a second copy of the page's program, for work that would block the page. Its address says where
 // the program and the scenarios are.
 
+import { canSuspend, suspendable } from "./suspension.js";
+
 const address = new URL(import.meta.url);
 /** @param {"js" | "wasm" | "scenarios"} name */
 const at = (name) => new URL(address.searchParams.get(name) ?? "", address);
 const scenarios = fetch(at("scenarios")).then((response) => (response.ok ? response.text() : ""));
 const program = import(at("js").href).then(async (loaded) => {
-  await loaded.default({ module_or_path: at("wasm") });
+  const exports = await loaded.default({ module_or_path: at("wasm") });
   loaded.shelve(await scenarios);
-  return loaded;
+  return { loaded, exports };
 });
 
 /** Lets waiting messages in. A timer would do, but browsers delay those. */
@@ -19,11 +21,22 @@ const pause = () =>
     port2.postMessage(null);
   });
 
-/** Downloads the interpreter of people's own programs. */
-async function interpreter() {
-  const loaded = await import(new URL("programs/netsplit-interpreter.js", address).href);
+/** Whether somebody's program has come. Only then does anything need to be suspended. */
+let hasEngine = false;
+
+/** Downloads what runs people's own programs: an adapter to the browser's engine, or else an interpreter. */
+async function engine() {
+  const loaded = await import(new URL(canSuspend ? "programs/engine.js" : "programs/netsplit-interpreter.js", address).href);
   await loaded.default();
+  hasEngine = true;
   return loaded;
+}
+
+/** Calls an export that may run such a program, and throws the error that it returns. @param {Function} exported @param {unknown[]} args */
+async function call(exported, ...args) {
+  const result = await (hasEngine ? suspendable(exported) : exported)(...args);
+  if (result instanceof Error) throw result;
+  return result;
 }
 
 /** So many messages have come and are not done. */
@@ -39,14 +52,14 @@ async function serve({ number, task, order, wasm }) {
   /** @param {unknown} part */
   const say = (part) => self.postMessage({ number, part });
   try {
-    const loaded = await program;
-    const isReady = !wasm || loaded.receive_program(await interpreter(), wasm, say);
+    const { loaded, exports } = await program;
+    const isReady = !wasm || loaded.receive_program(await engine(), wasm, say);
     if (task) {
-      loaded.work(task, say);
+      await call(exports.take_task, task, say);
       self.postMessage({ number, done: true });
     } else if (isReady) {
-      loaded.take_order(order);
-      while (open === 1 && loaded.execute(say)) await pause();
+      await call(exports.take_order, order);
+      while (open === 1 && (await call(exports.execute, say))) await pause();
     }
   } catch (error) {
     self.postMessage({ number, failed: error instanceof Error ? error.message : String(error) });

@@ -3,6 +3,7 @@
 
 use super::browser;
 use super::lab::Lab;
+use super::programs;
 use super::worker_pool::WorkerPool;
 use crate::worker::{Exploration, Found, Limits, Task};
 use netsplit_explore::hunt::FaultBudget;
@@ -84,7 +85,7 @@ impl HuntState {
         let scenario = self.begin(lab);
         (self.condition, self.explores) = (condition.clone(), false);
         let only = self.budget.map(|budget| budget.to_string());
-        self.pool = WorkerPool::spawn(|part, of| {
+        self.pool = WorkerPool::at_most(programs::most_workers(lab.session().scenario()), |part, of| {
             let (scenario, condition) = (scenario.clone(), condition.clone());
             Task::Hunt { scenario, condition, part, of, only: only.clone(), branches: true, runs: None }
         });

@@ -29,7 +29,11 @@ pub(crate) struct WorkerPool {
 impl WorkerPool {
     /// Starts one worker per spare core. Each gets the task for its share: which one, of how many.
     pub fn spawn<T: WorkerTask>(task: impl Fn(u64, u64) -> T) -> WorkerPool {
-        WorkerPool::of(browser::cores().saturating_sub(1).clamp(1, MOST), task)
+        WorkerPool::at_most(MOST, task)
+    }
+    /// The same with no more than `most` workers.
+    pub fn at_most<T: WorkerTask>(most: u64, task: impl Fn(u64, u64) -> T) -> WorkerPool {
+        WorkerPool::of(browser::cores().saturating_sub(1).min(most).clamp(1, MOST), task)
     }
     /// The same with `of` workers.
     pub fn of<T: WorkerTask>(of: u64, task: impl Fn(u64, u64) -> T) -> WorkerPool {

@@ -1,9 +1,9 @@
 //! Executes a program for the page: plays its runs here, and sends what the program answered. The page then plays the same runs
 //! from those outputs.
 
-use super::interpreter::{InterpreterModule, connect};
-use super::news::tell;
-use js_sys::{Date, Function};
+use super::engine::{EngineModule, connect};
+use super::news::{outcome, tell};
+use js_sys::{Date, Function, JsString};
 use netsplit_scenario::program::wasi::Refusal;
 use netsplit_scenario::program::{self, Digest, Outputs};
 use netsplit_scenario::{Cursor, Progress, Scenario, Session, Tree, Unplayable, open_unhashed};
@@ -68,19 +68,21 @@ thread_local! {
     static CURRENT: RefCell<Option<Execution>> = const { RefCell::new(None) };
 }
 
-/// Gives this worker a program and the interpreter. If it is no program, `say` hears why, and the result is false.
+/// Gives this worker a program and its engine. If it is no program, `say` hears why, and the result is false.
 #[wasm_bindgen]
-pub fn receive_program(interpreter: InterpreterModule, wasm: Vec<u8>, say: &Function) -> bool {
-    connect(interpreter);
+pub fn receive_program(engine: EngineModule, wasm: Vec<u8>, say: &Function) -> bool {
+    connect(engine);
     program::add_program(wasm.into()).map_err(|refusal| tell(say, &ExecutionNews::Refused(refusal))).is_ok()
 }
 
-/// Takes an [`Order`], written as JSON, in place of the one before.
-///
-/// # Errors
-/// It is none, or one of its runs cannot be played.
+/// Takes an [`Order`], written as JSON, in place of the one before. The [`outcome`] is an error if it is none, or if one of its
+/// runs cannot be played.
 #[wasm_bindgen]
-pub fn take_order(order: &str) -> Result<(), JsError> {
+pub fn take_order(order: JsString) -> JsValue {
+    outcome(begin(&String::from(order)))
+}
+
+fn begin(order: &str) -> Result<(), JsError> {
     let order: Order = serde_json::from_str(order)?;
     program::collect_fresh(true);
     let start = |goal: Goal| {
@@ -95,7 +97,7 @@ pub fn take_order(order: &str) -> Result<(), JsError> {
 
 /// Works on the order for a moment, and says [`ExecutionNews`]. True if there is more to do.
 #[wasm_bindgen]
-pub fn execute(say: &Function) -> bool {
+pub fn execute(say: Function) -> bool {
     let Some(mut execution) = CURRENT.take() else { return false };
     let end = Date::now() + SLICE;
     while let Some((session, to)) = execution.runs.last_mut().filter(|_| Date::now() < end) {
@@ -106,7 +108,7 @@ pub fn execute(say: &Function) -> bool {
     let (reached, of) = execution.runs.last().map(|(session, to)| (session.cursor().time, to.time)).unwrap_or_default();
     let (order, is_done) = (execution.order, execution.runs.is_empty());
     CURRENT.set((!is_done).then_some(execution));
-    tell(say, &ExecutionNews::Executed { order, outputs: program::take_fresh(), reached, of, is_done });
+    tell(&say, &ExecutionNews::Executed { order, outputs: program::take_fresh(), reached, of, is_done });
     !is_done
 }
 

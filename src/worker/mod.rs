@@ -1,11 +1,11 @@
 //! The tasks that run in a web worker, so that they do not block the page. `www/worker.js` starts a second copy of this
 //! program and passes it tasks.
 
+mod engine;
 mod execute;
 mod explain;
 mod explore;
 mod grade;
-mod interpreter;
 mod news;
 mod released;
 
@@ -15,6 +15,20 @@ pub(crate) use grade::{GradeTask, Graded};
 pub(crate) use news::{Exploration, Scope, SearchReport};
 pub use news::{Extent, Found, Limits};
 pub use released::{Coverage, SearchNews};
+
+/// For the page's `main` and `www/worker.js`. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use super::engine::wait_with;
+    use js_sys::{Function, JsString};
+    use wasm_bindgen::prelude::*;
+
+    /// [`work`](super::work) as an export that can be suspended.
+    #[wasm_bindgen]
+    pub fn take_task(task: JsString, say: Function) -> JsValue {
+        super::news::outcome(super::work(&String::from(task), &say))
+    }
+}
 
 use js_sys::Function;
 use netsplit_explore::hunt::{Hunter, Tally, Wanted};

@@ -4,7 +4,7 @@ use js_sys::{Date, Function};
 use netsplit_explore::hunt::{Catch, Covered, Small};
 use netsplit_explore::space;
 use serde::{Deserialize, Serialize};
-use wasm_bindgen::JsValue;
+use wasm_bindgen::{JsError, JsValue};
 
 /// A search says how far it is after so many milliseconds. The page renders each time, and takes a core from the search.
 const EVERY: f64 = 400.0;
@@ -15,6 +15,12 @@ pub(super) fn tell(say: &Function, part: &impl Serialize) {
         // Whoever listens is gone if it throws.
         let _ = say.call1(&JsValue::NULL, &text.into());
     }
+}
+
+/// The error, or else `undefined`. An export that can be suspended is called without wasm-bindgen's JavaScript, which would
+/// throw it. For the same reason it takes only JavaScript's own values.
+pub(super) fn outcome(result: Result<(), JsError>) -> JsValue {
+    result.map_or_else(JsValue::from, |()| JsValue::UNDEFINED)
 }
 
 /// When a search says how far it is.

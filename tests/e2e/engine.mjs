@@ -65,6 +65,16 @@ export function checks(start) {
     assert.deepEqual(await complaints(), []);
   });
 
+  test("the example program runs to its verdict", async () => {
+    await open("#program");
+    for (const action of ["example", "program-end"]) {
+      await browser.waitFor((action) => document.querySelector(`[data-action="${action}"]`) !== null, action);
+      await browser.evaluate((action) => document.querySelector(`[data-action="${action}"]`).click(), action);
+    }
+    await browser.waitFor(() => document.querySelector('[data-program-verdict="good"]') !== null);
+    assert.deepEqual(await complaints(), []);
+  });
+
   test("every dialog opens with room for what it says", async () => {
     await open("#raft/calm");
     for (const [id, keys] of Object.entries(DIALOGS)) await read(id, keys);

@@ -9,7 +9,7 @@
 //     });
 
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { after, afterEach, before } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -28,6 +28,15 @@ const PATIENCE_MS = 60_000 * SLOWER;
 
 /** The options of a test that only `cargo xtask test --long` runs. */
 export const LONG = { skip: !process.env.NETSPLIT_LONG };
+
+/** A `route` that makes the page and its workers believe that the browser has no JSPI. */
+export const WITHOUT_JSPI = [
+  "**/suspension.js",
+  (asked) => {
+    const body = `delete WebAssembly.Suspending;\n${readFileSync(join(DIST, "suspension.js"))}`;
+    return asked.fulfill({ contentType: "text/javascript", body });
+  },
+];
 
 /** Resolves when the app has taken the place of the words that index.html holds. */
 export async function started(page) {

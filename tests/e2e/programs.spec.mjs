@@ -1,12 +1,14 @@
 // People's own programs: dropped, played, changed, hunted, linked and saved. A worker executes them, and the page waits for it.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { netsplit } from "./command.mjs";
-import { DIST, becomes, changed, lab, run, stands, started } from "./lab.mjs";
+import { DIST, LONG, WITHOUT_JSPI, becomes, changed, lab, run, stands, started } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -82,6 +84,51 @@ test("a dropped program has the command's hash and figures, and stays on this ma
   await page.locator("[data-event]", { hasText: "learned" }).first().click();
   await becomes(() => page.locator(".inspector .printed").innerText(), /^learned \d+ from [cn]\d$/);
   assert.deepEqual(requests.filter((url) => !url.startsWith(origin)), []);
+  assert.deepEqual(errors, []);
+});
+
+test("every workload and every way to stop has the command's hash in both engines, and only one is downloaded", async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "netsplit-engines-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const [bin, saved] = ["node.wasm", "run.netsplit"].map((name) => join(folder, name));
+  const source = join(DIST, "../crates/maelstrom/tests/programs/switches/main.rs");
+  execFileSync("rustc", ["--edition=2024", "--target=wasm32-wasip1", "-Copt-level=1", "-Cstrip=symbols", source, "-o", bin]);
+  const plain = readFileSync(bin);
+  const workloads = "echo unique-ids broadcast g-set g-counter pn-counter lin-kv kafka txn-rw-register txn-list-append".split(" ");
+  const stops = ["loop", "panic", "deadlock", "grow", "flood", "rubbish", "exit"];
+  const cases = [...workloads.map((name) => [name, "file"]), ...stops.map((flaw) => ["echo", flaw])];
+  // Each starts a worker, so only the long tests take all.
+  const runs = cases.filter((_, index) => !LONG.skip || index % 4 === 2).map(([workload, flaw]) => {
+    const wasm = Buffer.from(plain);
+    wasm.write(`${workload} ${flaw}`, wasm.indexOf("SWITCH=.") + "SWITCH=".length);
+    writeFileSync(bin, wasm);
+    const flags = "--node-count 3 --time-limit 2 --rate 20 --nemesis partition,kill --nemesis-interval 1 --instruction-limit 1e8";
+    const { folder: left } = JSON.parse(netsplit("test", "-w", workload, "--bin", bin, "--json", "--save", saved, ...flags.split(" ")));
+    if (left) rmSync(left, { recursive: true });
+    return readFileSync(saved);
+  });
+  for (const [route, wanted] of [[undefined, /engine|host/], [WITHOUT_JSPI, /interpreter/]]) {
+    const { page, errors, requests } = await open("#raft/calm", { ...CALM, route });
+    for (const file of runs) {
+      const before = await run(page);
+      await drop(page, "run.netsplit", file);
+      // A saved run holds the command's hash, and is verified if the page has the same.
+      await becomes(() => run(page), ({ hash, standing }) => hash !== before.hash && standing === "verified");
+    }
+    const downloaded = requests.filter((url) => url.includes("/programs/")).map((url) => url.split("/").at(-1));
+    assert.ok(downloaded.length > 0 && downloaded.every((name) => wanted.test(name)), downloaded.join());
+    assert.deepEqual(errors, []);
+  }
+});
+
+test("a test has more nodes than the browser has room for", async () => {
+  const options = { "node-count": "130", "time-limit": "1", rate: "2", latency: "20" };
+  const { page, errors } = await open("#program", CALM);
+  await choose(page, "broadcast.wasm", readFileSync(EXAMPLE));
+  await start(page, options);
+  const { hash } = await toEnd(page, "good");
+  const flags = Object.entries(options).flatMap(([name, value]) => [`--${name}`, value]);
+  assert.ok(netsplit("test", "-w", "broadcast", "--bin", EXAMPLE, ...flags).includes(hash));
   assert.deepEqual(errors, []);
 });
 

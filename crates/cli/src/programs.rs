@@ -1,17 +1,18 @@
-//! WebAssembly programs: installs their interpreter, and reads the program that a run needs.
+//! WebAssembly programs: installs their engine, and reads the program that a run needs.
 //!
-//! A program is only ever interpreted here. Whatever file a scenario names, no process is started.
+//! A program is only ever simulated here. Whatever file a scenario names, no process is started.
 
 use crate::remark;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::program::{self, Digest, Instance, Interpreter, Loaded, wasi};
+use netsplit_wasi::internal::{Engine, start_in};
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
-/// No more of a program, or of a saved run with its program, is read. The interpreter's own limit is lower.
+/// No more of a program, or of a saved run with its program, is read. The engine's own limit is lower.
 pub const MOST_BYTES: u64 = 256 << 20;
 
 /// The first bytes of every WebAssembly file.
@@ -20,8 +21,12 @@ pub const MAGIC: &[u8] = b"\0asm";
 /// The file that `--program` names.
 static GIVEN: OnceLock<PathBuf> = OnceLock::new();
 
+/// The environment variable that names an engine.
+const ENGINE: &str = "NETSPLIT_ENGINE";
+
 /// In nanoseconds.
-static INTERPRETED: AtomicU64 = AtomicU64::new(0);
+static IN_ENGINE: AtomicU64 = AtomicU64::new(0);
+static HAS_INTERPRETED: AtomicBool = AtomicBool::new(false);
 
 /// Why a run has no program.
 #[derive(Debug, thiserror::Error)]
@@ -40,19 +45,21 @@ pub enum ProgramError {
     Unwanted(String),
 }
 
-struct Wasi;
+struct Wasi(Engine);
 
 impl Interpreter for Wasi {
     fn load(&self, wasm: &[u8]) -> Result<Box<dyn Loaded>, wasi::Refusal> {
-        Ok(Box::new(Module(timed(|| netsplit_wasi::Program::load(wasm))?)))
+        Ok(Box::new(Module(timed(|| netsplit_wasi::Program::load(wasm))?, self.0)))
     }
 }
 
-struct Module(netsplit_wasi::Program);
+struct Module(netsplit_wasi::Program, Engine);
 
 impl Loaded for Module {
     fn start(&self, boot: wasi::Boot) -> Box<dyn Instance> {
-        Box::new(Running(self.0.start(boot)))
+        let (instance, engine) = timed(|| start_in(self.1, &self.0, boot));
+        HAS_INTERPRETED.fetch_or(engine == Engine::Wasmi, Ordering::Relaxed);
+        Box::new(Running(instance))
     }
 }
 
@@ -67,18 +74,28 @@ impl Instance for Running {
 fn timed<T>(work: impl FnOnce() -> T) -> T {
     let begun = Instant::now();
     let result = work();
-    INTERPRETED.fetch_add(begun.elapsed().as_nanos() as u64, Ordering::Relaxed);
+    IN_ENGINE.fetch_add(begun.elapsed().as_nanos() as u64, Ordering::Relaxed);
     result
 }
 
-/// The real time that the interpreter has taken so far.
-pub fn interpreted() -> Duration {
-    Duration::from_nanos(INTERPRETED.load(Ordering::Relaxed))
+/// The real time that the engine has taken so far, with its compiling.
+pub fn time_in_engine() -> Duration {
+    Duration::from_nanos(IN_ENGINE.load(Ordering::Relaxed))
+}
+
+/// The name of the slowest engine that has run a program so far.
+pub fn engine() -> &'static str {
+    if HAS_INTERPRETED.load(Ordering::Relaxed) { Engine::Wasmi } else { Engine::Wasmtime }.name()
 }
 
 /// Makes programs playable. `given` is played in the place of whatever program a run names.
 pub fn install(given: Option<PathBuf>) {
-    program::install(Box::new(Wasi));
+    let wanted = std::env::var(ENGINE).unwrap_or_default();
+    let engine = Engine::ALL.into_iter().find(|engine| engine.name() == wanted);
+    if engine.is_none() && !wanted.is_empty() {
+        remark(&format!("{ENGINE} is ignored: expected wasmtime or wasmi, and not {wanted:?}"));
+    }
+    program::install(Box::new(Wasi(engine.unwrap_or(Engine::Wasmtime))));
     if let Some(given) = given {
         GIVEN.get_or_init(|| given);
     }

@@ -45,16 +45,16 @@ impl Bar {
     }
 
     /// Shows that so many are done, in these words. A log gets them in a line now and then.
-    pub fn show_also_in_logs(&mut self, done: u64, words: &str) {
+    pub fn show_also_in_logs(&mut self, done: u64, words: impl std::fmt::Display) {
         if !self.shown && self.drawn.unwrap_or(self.started).elapsed() >= 5 * EVERY_IN_LOGS {
             self.drawn = Some(Instant::now());
-            remark(words);
+            remark(&words.to_string());
         }
         self.draw(done, words);
     }
 
     /// Shows that so many are done, in these words.
-    pub fn draw(&mut self, done: u64, words: impl std::fmt::Display) {
+    fn draw(&mut self, done: u64, words: impl std::fmt::Display) {
         if !self.shown || self.drawn.is_some_and(|drawn| drawn.elapsed() < EVERY) {
             return;
         }

@@ -4,6 +4,9 @@
 //! suspended, and tried again at the next step. The program can reach nothing but its standard streams, its clock, its
 //! random bytes and its disk. So its outputs follow from its [`Boot`] and its inputs, on any machine and inside WebAssembly.
 //!
+//! With the feature `wasmtime`, which is on by default, programs are compiled. Where that is not possible, wasmi interprets
+//! them. Both use the calls and limits of `netsplit-wasi-host`.
+//!
 //! ```no_run
 //! use netsplit_wasi::{Boot, Input, Program};
 //!
@@ -14,23 +17,17 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
-#![deny(clippy::float_arithmetic)]
-
-mod abi;
-mod calls;
-mod clock;
-mod descriptors;
-mod host;
+mod engines;
 mod instance;
-mod limiter;
-mod memory;
-mod meter;
 mod program;
-mod spin;
-mod stderr_tail;
-mod storage;
-mod streams;
 
 pub use instance::Instance;
 pub use netsplit_wasi_types::{Boot, Disk, DiskChange, Input, Limits, Output, Reason, Refusal, Stop, Trap};
 pub use program::Program;
+
+/// For Netsplit's own crates. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::engines::Engine;
+    pub use crate::program::start_in;
+}

@@ -1,103 +1,76 @@
-//! Loading a module, or saying why it cannot run.
+//! A module that can be started, and the choice of its engine.
 
-use crate::calls::{Call, MODULE};
+use crate::engines::wasmi::Interpreted;
+#[cfg(has_compiler)]
+use crate::engines::wasmtime::Compiled;
+use crate::engines::{Engine, Machine, Shared};
 use crate::instance::Instance;
-use crate::meter::{MeterError, metered};
-use netsplit_wasi_types::{Boot, Refusal};
-use std::sync::Arc;
-use wasmi::{CompilationMode, Config, Engine, ExternType, FuncType, ImportType, Module, ValType};
-
-const MAX_BYTES: u64 = 128 << 20;
-/// Programs import a few dozen functions. Each instance makes its own.
-const MAX_IMPORTS: usize = 1000;
-const MAX_CALL_DEPTH: usize = 50_000;
-const MAX_STACK_BYTES: usize = 16 << 20;
-
-/// How executables begin: ELF, Windows, three kinds of Mach-O, and scripts.
-const NATIVE: [&[u8]; 6] = [b"\x7fELF", b"MZ", b"\xcf\xfa\xed\xfe", b"\xce\xfa\xed\xfe", b"\xca\xfe\xba\xbe", b"#!"];
+use netsplit_wasi_host::internal::{Module, Process};
+use netsplit_wasi_types::{Boot, Reason, Refusal, Trap};
+use std::sync::{Arc, OnceLock};
 
 /// A module that was checked and can be started any number of times. Clones share the compiled code, also between threads.
 #[derive(Clone)]
-pub struct Program {
+pub struct Program(Arc<Code>);
+
+/// An engine gets the module when it first runs it. Nothing is there if it cannot take it.
+struct Code {
     module: Module,
-    /// The module's imports, in order.
-    imports: Arc<[(&'static Call, FuncType)]>,
+    #[cfg(has_compiler)]
+    compiled: OnceLock<Option<Compiled>>,
+    interpreted: OnceLock<Option<Interpreted>>,
 }
 
 impl Program {
-    /// Validates a module for WASI preview 1. Its functions are compiled when an instance first calls them.
+    /// Validates a module for WASI preview 1. It is compiled when the first instance is made.
     ///
     /// # Errors
     ///
     /// The file is no such module, or it is damaged.
     pub fn load(wasm: &[u8]) -> Result<Self, Refusal> {
-        check_header(wasm)?;
-        let engine = engine();
-        Module::validate(&engine, wasm).map_err(damaged)?;
-        let wasm = metered(wasm).map_err(|error| match error {
-            MeterError::Unreadable(error) => damaged(error),
-            MeterError::Refused(refusal) => refusal,
-        })?;
-        let module = Module::new(&engine, wasm).map_err(damaged)?;
-        if module.imports().any(|import| matches!(import.module(), "go" | "gojs")) {
-            return Err(Refusal::GoForBrowser);
-        }
-        let has_start =
-            matches!(module.get_export("_start"), Some(ExternType::Func(ty)) if ty == FuncType::new([], []));
-        if !has_start || !matches!(module.get_export("memory"), Some(ExternType::Memory(_))) {
-            return Err(Refusal::NotCommand);
-        }
-        if module.imports().len() > MAX_IMPORTS {
-            return Err(Refusal::Damaged { detail: format!("more than {MAX_IMPORTS} imports") });
-        }
-        let imports = module.imports().map(|import| resolve(&import)).collect::<Result<_, _>>()?;
-        Ok(Program { module, imports })
+        Ok(Program(Arc::new(Code {
+            module: Module::new(wasm)?,
+            #[cfg(has_compiler)]
+            compiled: OnceLock::new(),
+            interpreted: OnceLock::new(),
+        })))
     }
 
     /// Makes an instance. It runs nothing before its first step.
     pub fn start(&self, boot: Boot) -> Instance {
-        Instance::new(&self.module, &self.imports, boot)
+        start_in(Engine::Wasmtime, self, boot).0
     }
 }
 
-fn check_header(wasm: &[u8]) -> Result<(), Refusal> {
-    match wasm {
-        _ if NATIVE.iter().any(|magic| wasm.starts_with(magic)) => Err(Refusal::Native),
-        _ if !wasm.starts_with(b"\0asm") => Err(Refusal::NotWasm),
-        _ if wasm.len() as u64 > MAX_BYTES => Err(Refusal::TooLarge { limit: MAX_BYTES }),
-        // After the version comes the layer, which is 1 for a component.
-        [_, _, _, _, _, _, 1, 0, ..] => Err(Refusal::Component),
-        _ => Ok(()),
+/// Makes an instance, and says in which engine. That is wasmi wherever the wanted one fails: wasmtime may be missing, Winch
+/// lacks tail calls and `externref`, and the system may refuse the 4 GiB of addresses that each instance reserves.
+pub fn start_in(wanted: Engine, Program(code): &Program, boot: Boot) -> (Instance, Engine) {
+    let process = Shared::new(Process::new(&code.module, boot));
+    if process.lock().has_stopped() {
+        return (Instance::new(process, None), wanted);
     }
+    if wanted == Engine::Wasmtime
+        && let Some(machine) = code.compile(&process)
+    {
+        return (Instance::new(process, Some(machine)), wanted);
+    }
+    let machine = code.interpret(&process).map_err(|reason| process.lock().stop(reason)).ok();
+    (Instance::new(process, machine), Engine::Wasmi)
 }
 
-fn engine() -> Engine {
-    let mut config = Config::default();
-    // A program calls a small part of its functions, so they are compiled on demand.
-    config.compilation_mode(CompilationMode::LazyTranslation);
-    config.set_max_recursion_depth(MAX_CALL_DEPTH).set_max_stack_height(MAX_STACK_BYTES).set_max_cached_stacks(0);
-    config.wasm_multi_memory(false).allow_start_fn(false).ignore_custom_sections(true);
-    Engine::new(&config)
-}
+impl Code {
+    #[cfg(has_compiler)]
+    fn compile(&self, process: &Shared) -> Option<Box<dyn Machine>> {
+        self.compiled.get_or_init(|| Compiled::new(self.module.wasm()).ok()).as_ref()?.start(process).ok()
+    }
 
-fn resolve(import: &ImportType<'_>) -> Result<(&'static Call, FuncType), Refusal> {
-    let call = Call::named(import.name()).filter(|_| import.module() == MODULE);
-    let typed = call.map(|call| (call, signature(call))).filter(|(_, ty)| import.ty().func() == Some(ty));
-    typed.ok_or_else(|| Refusal::UnknownImport { name: one_line(&format!("{}.{}", import.module(), import.name())) })
-}
+    #[cfg(not(has_compiler))]
+    fn compile(&self, _: &Shared) -> Option<Box<dyn Machine>> {
+        None
+    }
 
-fn signature(call: &Call) -> FuncType {
-    let parameters = call.parameters.bytes().map(|letter| if letter == b'L' { ValType::I64 } else { ValType::I32 });
-    FuncType::new(parameters, (call.name != "proc_exit").then_some(ValType::I32))
-}
-
-fn damaged(error: impl ToString) -> Refusal {
-    Refusal::Damaged { detail: one_line(&error.to_string()) }
-}
-
-/// Text that comes from the module, made fit for a message.
-fn one_line(text: &str) -> String {
-    let words: Vec<_> =
-        text.split(|letter: char| letter.is_control() || letter == ' ').filter(|word| !word.is_empty()).collect();
-    words.join(" ").chars().take(200).collect()
+    fn interpret(&self, process: &Shared) -> Result<Box<dyn Machine>, Reason> {
+        let interpreted = self.interpreted.get_or_init(|| Interpreted::new(self.module.wasm()).ok());
+        interpreted.as_ref().ok_or(Reason::Trapped(Trap::BadCall))?.start(process)
+    }
 }

@@ -1,7 +1,8 @@
 //! A program in Go, whose standard input does not block.
 
+use crate::engines::Program;
 use crate::node::{MILLISECOND, Node, SECOND, compiled};
-use netsplit_wasi::{Boot, Program, Reason};
+use netsplit_wasi::{Boot, Reason};
 use std::process::Command;
 use std::sync::LazyLock;
 

@@ -1,11 +1,14 @@
 //! Modules that no compiler would make: damaged, for other targets, or with wild pointers.
 
-use netsplit_wasi::{Boot, Input, Limits, Program, Reason, Refusal, Trap};
+use crate::engines::Program;
+use netsplit_wasi::internal::Engine;
+use netsplit_wasi::{Boot, Input, Limits, Reason, Refusal, Trap};
 
 const WASI: &str = "wasi_snapshot_preview1";
 const HEADER: &[u8] = b"\0asm\x01\0\0\0";
 
 /// Instructions.
+const UNREACHABLE: u8 = 0x00;
 const CONST: u8 = 0x41;
 const CALL: u8 = 0x10;
 const DROP: u8 = 0x1a;
@@ -90,7 +93,7 @@ fn a_module_that_is_cut_off_or_invalid_is_refused() {
 #[test]
 fn forbidden_instructions_and_wild_pointers_stop_the_program() {
     let wild = Reason::WildPointer { call: "random_get".to_owned() };
-    let cases: [(&[u8], Reason); 10] = [
+    let cases: [(&[u8], Reason); 14] = [
         (&[CONST, 0, CONST, 8, CALL, 0, DROP], Reason::Exited { code: 0 }),
         (&[CONST, MINUS_ONE, CONST, 8, CALL, 0, DROP], wild.clone()),
         (&[CONST, 8, CONST, MINUS_ONE, CALL, 0, DROP], wild),
@@ -100,12 +103,87 @@ fn forbidden_instructions_and_wild_pointers_stop_the_program() {
         (&[CALL, 1], Reason::Trapped(Trap::StackOverflow)),
         (&[0x03, 0x40, 0x0c, 0, END], Reason::Looped { fuel: 1_000_000 }), // loop, br
         (&[CONST, 0x80, 0x20, 0x40, 0, DROP], Reason::Memory { limit: 256 << 20 }), // memory.grow by 4096 pages
+        (&[0xd0, 0x70, CONST, 0x80, 0x80, 0xc0, 0, 0xfc, 15, 0, DROP], Reason::Memory { limit: 256 << 20 }), // table.grow
+        (&[0xd0, 0x70, CONST, 5, 0xfc, 15, 0, DROP], Reason::Exited { code: 0 }),
+        (&[0x43, 0, 0, 0xc0, 0x7f, 0xa8, DROP], Reason::Trapped(Trap::Arithmetic)), // i32.trunc_f32_s of a NaN
+        (&[UNREACHABLE], Reason::Panicked),
         // Growing to 4 GiB fails without a stop, as it does inside WebAssembly.
         (&[CONST, 0xff, 0xff, 0x03, 0x40, 0, DROP], Reason::Exited { code: 0 }),
     ];
     for (code, expected) in cases {
         assert_eq!(reason(&Program::load(&command(code)).expect("a program"), fuel(1_000_000)), Some(expected));
     }
+}
+
+/// Firefox fails this: it has the same words for this trap as for an address outside the memory.
+#[test]
+fn a_call_beyond_the_table_is_a_bad_call() {
+    let program = Program::load(&command(&[CONST, 1, 0x11, 0, 0])).expect("a program");
+    assert_eq!(reason(&program, Limits::default()), Some(Reason::Trapped(Trap::BadCall)));
+}
+
+/// Code that panics unless the `i32` on top of the stack is true.
+const ASSERT: [u8; 5] = [0x45, IF, EMPTY, UNREACHABLE, END];
+
+#[track_caller]
+fn ends_well(code: &[u8], limits: Limits) {
+    let program = Program::load(&command(code)).expect("a program");
+    assert_eq!(reason(&program, limits), Some(Reason::Exited { code: 0 }), "{code:?}");
+}
+
+#[test]
+fn a_memory_grows_up_to_its_limit_and_not_further() {
+    let (grow, limits) = ([CONST, 1, 0x40, 0], Limits { memory: 3 << 16, ..Limits::default() });
+    ends_well(&[&grow[..], &[DROP], &grow, &[CONST, 2, 0x46], &ASSERT].concat(), limits);
+    let program = Program::load(&command(&[&grow[..], &[DROP]].concat().repeat(3))).expect("a program");
+    assert_eq!(reason(&program, limits), Some(Reason::Memory { limit: 3 << 16 }));
+}
+
+/// Left to itself, x86 gives 0 / 0 a negative sign and ARM a positive one, and both pass a payload on.
+#[test]
+fn every_nan_that_is_computed_has_the_same_bits() {
+    let float = |bits: u32| [&[0x43][..], &bits.to_le_bytes()].concat();
+    let double = |bits: u64| [&[0x44][..], &bits.to_le_bytes()].concat();
+    let (odd_float, odd_double) = (float(0xffc0_1234), double(0xfff8_0000_1234_5678));
+    let floats_are_equal = |other: &[u8]| [&[0xbc], other, &[0xbc, 0x46], &ASSERT].concat();
+    let doubles_are_equal = |other: &[u8]| [&[0xbd], other, &[0xbd, 0x51], &ASSERT].concat();
+    // From `ceil` to `sqrt` there is one operand, and from `add` to `max` there are two.
+    let arithmetic = |ceil: u8, operand: Vec<u8>| {
+        (0..11).map(move |index| [operand.repeat(if index < 5 { 1 } else { 2 }), vec![ceil + index]].concat())
+    };
+    let floats = [[float(0), float(0), vec![0x95]].concat(), [&odd_double[..], &[0xb6]].concat()];
+    for code in arithmetic(0x8d, odd_float.clone()).chain(floats) {
+        ends_well(&[code, floats_are_equal(&float(0x7fc0_0000))].concat(), Limits::default());
+    }
+    let doubles = [[double(0), double(0), vec![0xa3]].concat(), [&odd_float[..], &[0xbb]].concat()];
+    for code in arithmetic(0x9b, odd_double.clone()).chain(doubles) {
+        ends_well(&[code, doubles_are_equal(&double(0x7ff8 << 48))].concat(), Limits::default());
+    }
+    // Negating twice only moves bits, and other numbers stay what they are.
+    ends_well(&[&odd_double[..], &[0x9a, 0x9a], &doubles_are_equal(&odd_double)].concat(), Limits::default());
+    let (one, two) = (double(1_f64.to_bits()), double(2_f64.to_bits()));
+    ends_well(&[&one[..], &one, &[0xa0], &doubles_are_equal(&two)].concat(), Limits::default());
+}
+
+/// docs/your-own-program.md promises this depth.
+#[test]
+fn five_thousand_nested_calls_fit_in_every_engine() {
+    let deeper = [CONST, 0, CONST, 0, 0x28, 2, 0, CONST, 1, 0x6a, 0x36, 2, 0];
+    let is_deep = [CONST, 0, 0x28, 2, 0, CONST, 0x88, 0x27, 0x46, BR_IF, 0];
+    ends_well(&[&is_deep[..], &deeper, &[CALL, 1]].concat(), Limits::default());
+}
+
+#[test]
+fn a_stack_may_overflow_in_the_middle_of_a_call() {
+    let program = Program::load(&command(&[CONST, 0, CONST, 8, CALL, 0, DROP, CALL, 1])).expect("a program");
+    assert_eq!(reason(&program, Limits::default()), Some(Reason::Trapped(Trap::StackOverflow)));
+}
+
+#[test]
+fn what_cannot_be_compiled_is_interpreted() {
+    let engines = |code: &[u8]| Program::load(&command(code)).expect("a program").start(Boot::default()).engines();
+    assert_eq!(engines(&[]), [if cfg!(has_compiler) { Engine::Wasmtime } else { Engine::Wasmi }, Engine::Wasmi]);
+    assert_eq!(engines(&[0x12, 1]), [Engine::Wasmi; 2]); // return_call
 }
 
 #[test]

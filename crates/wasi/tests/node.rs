@@ -1,6 +1,7 @@
 //! Drives an instance with lines of text.
 
-use netsplit_wasi::{Boot, Disk, Input, Instance, Output, Program, Stop};
+use crate::engines::{Instance, Program};
+use netsplit_wasi::{Boot, Disk, Input, Output, Stop};
 use std::path::Path;
 use std::process::Command;
 

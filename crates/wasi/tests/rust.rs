@@ -1,7 +1,8 @@
 //! A program in Rust, whose standard input blocks.
 
+use crate::engines::Program;
 use crate::node::{DATE, MILLISECOND, Node, SECOND, compiled};
-use netsplit_wasi::{Boot, Limits, Output, Program, Reason};
+use netsplit_wasi::{Boot, Limits, Output, Reason};
 use std::process::Command;
 use std::sync::LazyLock;
 

@@ -8,7 +8,9 @@ export async function loadProgram(site) {
   const page = readFileSync(join(site, "index.html"), "utf8");
   const named = (name) => join(site, basename(page.match(`data-${name}="([^"]+)"`)[1]));
   // Outside a package, Node.js would not take a file that ends with .js for a module.
-  const program = await import(`data:text/javascript;base64,${readFileSync(named("js"), "base64")}`);
+  const asModule = (source) => `data:text/javascript;base64,${Buffer.from(source).toString("base64")}`;
+  const suspension = asModule(readFileSync(join(site, "suspension.js")));
+  const program = await import(asModule(readFileSync(named("js"), "utf8").replace(/(?<=from ")\.\/suspension\.js/, suspension)));
   program.initSync({ module: readFileSync(named("wasm")) });
   program.shelve(readFileSync(named("scenarios"), "utf8"));
   return program;

@@ -24,7 +24,7 @@ cargo xtask test [WORD] [--quick | --long] [--only STEP]... [--skip STEP]... [--
     --long       the long tests too: those that try thousands of runs, and the comparisons with other programs
     --again      run also what has passed on the same files
     Steps: fmt, javascript, workflows, clippy, shapes, example, rust-node, go-node, python-node, clippy-wasm, native,
-    go-programs, mermaid, wasm-node, wasm-browser, page, page-command, firefox, webkit, size
+    go-programs, mermaid, wasm-node, wasm-browser, page, page-command, page-engines, firefox, webkit, size
 
 cargo xtask bless
     Writes the recorded results anew: transcripts, hashes, links, tables of rules, missing rows of docs/bugs.md,

@@ -1,5 +1,5 @@
-//! `cargo xtask bench programs`: tests the Go example with the options of every step of Gossip Glomers, and prints the
-//! verdicts, the figures that the challenges ask about, and what each test costs.
+//! `cargo xtask bench programs`: tests the Go example with the options of every step of Gossip Glomers. Prints the verdicts,
+//! the figures that the challenges ask about, and what each test costs in each engine and as real processes.
 //!
 //! `NETSPLIT_COMMAND` names a program to measure in place of a release build. The page is left out then.
 
@@ -16,39 +16,68 @@ use crate::{Failure, programs, search};
 pub const NAME: &str = "programs";
 /// What is measured.
 pub const ABOUT: &str =
-    "the Go example in every step of Gossip Glomers, and one in Chromium; the page must have been built";
+    "the Go example in every step of Gossip Glomers, in each engine; then in Chromium, if the page has been built";
 
 /// Step 3c for ten times as long, to see how memory grows.
 const LONG: &str = "long -w broadcast --node-count 5 --time-limit 200 --rate 10 --nemesis partition";
+/// The step whose test is hunted, on one thread.
+const HUNTED: &str = "3c";
+const HUNT: [&str; 6] = ["hunt", "--json", "--for", "30s", "--threads", "1"];
+
+const ENGINES: [&str; 2] = ["wasmtime", "wasmi"];
 
 /// Measures and prints. Says whether all tests hold.
 pub fn bench(project: &Project) -> Result<bool, Failure> {
     setup::ensure(project, Need::Go)?;
-    let (command, node) = (search::command(project)?, programs::build_go(project)?);
-    let challenges = programs::challenges(project)?;
+    let (command, (module, native)) = (search::command(project)?, programs::build_go(project)?);
+    let netsplit = |engine: &str, args: &[&str]| {
+        let mut netsplit = Command::new(&command);
+        netsplit.env("NETSPLIT_ENGINE", engine).args(args);
+        netsplit
+    };
+    let test = |engine: &str, node: &Path, options: &str| {
+        let mut test = netsplit(engine, &["test", "--json"]);
+        test.arg("--bin").arg(node).args(options.split_whitespace());
+        test
+    };
     println!(
-        "| step | verdict | operations | skipped | messages per operation | stable latency: median, maximum | processor time | outside the interpreter | peak memory |"
+        "| step | verdict | operations | skipped | messages per operation | stable latency: median, maximum | real time | \
+         as processes | wasmi | wasmtime | outside the engine | peak memory |\n|---|---|{}",
+        "--:|".repeat(10)
     );
-    println!("|---|---|--:|--:|--:|--:|--:|--:|--:|");
-    let mut all_hold = true;
+    let (challenges, saved, mut all_hold) = (programs::challenges(project)?, module.with_extension("netsplit"), true);
     for (step, options) in challenges.lines().chain([LONG]).filter_map(|line| line.split_once(' ')) {
-        if step != "#" {
-            let test = measure(&command, &node, options)?;
-            all_hold &= test.holds;
-            println!("| {step} | {} |", test.cells()?.join(" | "));
+        if step == "#" {
+            continue;
         }
+        if step == HUNTED {
+            measure(test("", &module, options).arg("--save").arg(&saved))?;
+        }
+        let [compiled, interpreted] = ENGINES.map(|engine| measure(&mut test(engine, &module, options)));
+        let (compiled, interpreted) = (compiled?, interpreted?);
+        if compiled.value(&["hash"]) != interpreted.value(&["hash"]) || compiled.value(&["engine"]) != Some(ENGINES[0])
+        {
+            return Err(format!("step {step} was not compiled, or its hashes differ: {}", compiled.json));
+        }
+        let real = measure(test("", &native, options).arg("--save").arg(module.with_extension("log")))?;
+        all_hold &= compiled.holds && real.holds;
+        println!("| {step} | {} |", compiled.cells(&interpreted, &real)?.join(" | "));
+    }
+    for engine in ENGINES {
+        let hunt = measure(netsplit(engine, &HUNT).arg(&saved))?;
+        println!("`netsplit {}` of step {HUNTED} in {engine}: {} runs", HUNT.join(" "), hunt.number(&["runs"])?);
     }
     if env::var_os("NETSPLIT_COMMAND").is_some() {
         return Ok(all_hold);
     }
-    let page = project.command("node", &["tests/bench/programs.mjs"]).arg(&node).status();
+    let page = project.command("node", &["tests/bench/programs.mjs"]).arg(&module).status();
     page.map(|status| all_hold && status.success()).map_err(|error| format!("cannot run node: {error}"))
 }
 
-/// One test.
+/// One test or hunt.
 struct Measured {
     holds: bool,
-    /// What `netsplit test --json` printed.
+    /// What the command printed.
     json: String,
     processor_seconds: f64,
     peak_kib: Option<u64>,
@@ -66,7 +95,8 @@ impl Measured {
         number.ok_or_else(|| format!("the result has no number {}: {}", keys.join("."), self.json))
     }
 
-    fn cells(&self) -> Result<[String; 8], Failure> {
+    /// This test is the compiled one.
+    fn cells(&self, interpreted: &Measured, real: &Measured) -> Result<[String; 11], Failure> {
         let milliseconds = |key| self.number(&["stable_latency", key]).map(|nanoseconds| nanoseconds / 1e6);
         let latency = match self.value(&["stable_latency"]) {
             Some("null") => "-".to_owned(),
@@ -79,6 +109,9 @@ impl Measured {
             self.number(&["operations", "skipped"])?.to_string(),
             format!("{:.1}", self.number(&["messages_per_operation", "servers"])?),
             latency,
+            format!("{:.0} s", real.number(&["seconds"])?),
+            format!("{:.1} s", real.processor_seconds),
+            format!("{:.1} s", interpreted.processor_seconds),
             format!("{:.1} s", self.processor_seconds),
             format!("{:.0} %", outside * 100.0),
             self.peak_kib.map_or("-".to_owned(), |kib| format!("{} MiB", kib / 1_024)),
@@ -86,12 +119,11 @@ impl Measured {
     }
 }
 
-fn measure(command: &Path, node: &Path, options: &str) -> Result<Measured, Failure> {
-    let failed = |error: std::io::Error| format!("cannot run {}: {error}", command.display());
-    let mut test = Command::new(command);
-    test.args(["test", "--json", "--bin"]).arg(node).args(options.split_whitespace()).stdout(Stdio::piped());
+fn measure(command: &mut Command) -> Result<Measured, Failure> {
+    let name = command.get_program().display().to_string();
+    let failed = |error: std::io::Error| format!("cannot run {name}: {error}");
     let (begun, before) = (Instant::now(), seconds_of_children());
-    let child = test.spawn().map_err(failed)?;
+    let child = command.stdout(Stdio::piped()).spawn().map_err(failed)?;
     let process = child.id();
     let waiting = thread::spawn(|| child.wait_with_output());
     let mut peak = None;

@@ -28,11 +28,13 @@ pub fn build_rust(project: &Project) -> Result<PathBuf, Failure> {
     Ok(project.root.join(BUILT).join(WASI_TARGET).join("release/broadcast.wasm"))
 }
 
-/// Returns the path of the module.
-pub fn build_go(project: &Project) -> Result<PathBuf, Failure> {
-    let module = project.root.join(BUILT).join("go-node.wasm");
-    run(go(project, &["build", "-buildvcs=false", "-o"]).arg(&module))?;
-    Ok(module)
+/// Returns the paths of the module and of the native program.
+pub fn build_go(project: &Project) -> Result<(PathBuf, PathBuf), Failure> {
+    let native = project.root.join(BUILT).join(format!("go-node{}", std::env::consts::EXE_SUFFIX));
+    let (module, build) = (native.with_extension("wasm"), ["build", "-buildvcs=false", "-o"]);
+    run(go(project, &build).arg(&module))?;
+    run(go(project, &build).arg(&native).env_remove("GOOS").env_remove("GOARCH"))?;
+    Ok((module, native))
 }
 
 /// The steps of Gossip Glomers, each on a line: its name, and its options. Comments begin with `# `.

@@ -156,6 +156,20 @@ pub const STEPS: &[Step] = &[
         action: Action::Tests(|project, options| page_tests(project, options, &specs(project, true)?), counts::node),
     },
     Step {
+        name: "page-engines",
+        about: "the page's two engines run programs as the command's do",
+        needs: &[
+            Need::WasmTarget,
+            Need::WasiTarget,
+            Need::WasmBindgen,
+            Need::Trunk,
+            Need::Browser,
+            Need::Node,
+            Need::Command,
+        ],
+        action: Action::Tests(page_engines, counts::libtest),
+    },
+    Step {
         name: "firefox",
         about: "the released page opens, plays and can be read in Firefox",
         needs: &[Need::WasmTarget, Need::WasiTarget, Need::WasmBindgen, Need::Trunk, Need::Node, Need::Firefox],
@@ -254,6 +268,13 @@ fn go_programs(project: &Project, options: &TestOptions) -> Result<Command, Fail
     let mut command = cargo_test(project, options);
     command.args(["--tests", "--", "--ignored"]).arg(format!("go::{}", options.filter.as_deref().unwrap_or_default()));
     Ok(shortened(command, options))
+}
+
+/// The tests of `crates/wasi` once more, with the browser beside the native engines.
+fn page_engines(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
+    let mut command = cargo_test(project, options);
+    command.args(["--test", "engines", "--"]).args(&options.filter).env("NETSPLIT_BROWSER", "chromium");
+    Ok(command)
 }
 
 fn wasm(project: &Project, place: Place, options: &TestOptions) -> Command {

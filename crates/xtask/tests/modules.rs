@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-const SOURCES: [&str; 14] = [
+const SOURCES: [&str; 15] = [
     "src",
     "crates/check/src",
     "crates/cli/src",
@@ -18,6 +18,7 @@ const SOURCES: [&str; 14] = [
     "crates/sim/src",
     "crates/study/src",
     "crates/text/src",
+    "crates/wasi-host/src",
     "crates/wasi/src",
     "crates/xtask/src",
 ];

@@ -102,7 +102,7 @@ impl Executor {
 
     /// The worker has failed for a reason in English.
     fn break_down(&mut self, reason: &str) {
-        self.fail(told!("The interpreter has failed: {reason}", "解释器出错：{reason}").into());
+        self.fail(told!("The program could not be run: {reason}", "无法运行程序：{reason}").into());
     }
 
     fn fail(&mut self, reason: ErrorMessage) {

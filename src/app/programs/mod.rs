@@ -167,3 +167,13 @@ impl ProgramState {
 pub(crate) fn digest(scenario: &Scenario) -> Option<Digest> {
     program::named(scenario)?.digest
 }
+
+/// How many workers may hunt in a scenario. Chromium has room for 125 memories, and each instance of a program takes one
+/// (`www/engine.js`). The rest is for the workers that execute and explain the current run.
+pub(crate) fn most_workers(scenario: &Scenario) -> u64 {
+    const FOR_HUNTS: u64 = 75;
+    /// Spare instances, and garbage.
+    const BESIDE_NODES: u64 = 18;
+    let nodes = program::test_of(scenario).map(|test| u64::from(test.nodes));
+    nodes.map_or(u64::MAX, |nodes| FOR_HUNTS / (nodes + BESIDE_NODES))
+}

@@ -1,5 +1,5 @@
-//! `netsplit-wasi` for JavaScript. It is a file of its own so that it can be built for speed, and so that only those who run a
-//! program download it. `src/worker/interpreter.rs` calls it. Values cross as JSON.
+//! `netsplit-wasi` for JavaScript. Only browsers without JSPI download it, and only when somebody runs a program.
+//! `src/worker/engine.rs` calls it. Values cross as JSON.
 
 use wasm_bindgen::prelude::*;
 

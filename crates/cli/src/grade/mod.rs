@@ -51,7 +51,7 @@ pub fn grade(how: &GradeArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
             out.flush()?;
             printed += 1;
         }
-        bar.show_also_in_logs(batches as u64, &format!("{printed}/{} solutions graded", submissions.len()));
+        bar.show_also_in_logs(batches as u64, format_args!("{printed}/{} solutions graded", submissions.len()));
         Ok(())
     });
     progress::clear();

@@ -30,14 +30,14 @@ pub fn test(how: &TestArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
         );
     }
     for left in (0..how.test_count.get()).rev() {
-        let (begun, interpreted) = (Instant::now(), programs::interpreted());
+        let (begun, in_engine) = (Instant::now(), programs::time_in_engine());
         let mut outcome = run(how, &options)?;
         let status = if outcome.holds() == Some(true) { ExitStatus::Well } else { ExitStatus::Violated };
         if left == 0 || outcome.holds() != Some(true) {
             outcome.next = next::commands(how, &outcome);
         }
         let printed = if how.json {
-            writeln!(out, "{}", outcome.json(begun.elapsed(), programs::interpreted() - interpreted))
+            writeln!(out, "{}", outcome.json(begun.elapsed(), programs::time_in_engine() - in_engine))
         } else {
             write!(out, "{outcome}")
         };

@@ -127,9 +127,9 @@ impl Outcome {
         })
     }
 
-    /// For programs, with the real time that the test took, and the interpreter's part of it. Times of the run are in
+    /// For programs, with the real time that the test took, and the engine's part of it. Times of the run are in
     /// nanoseconds, as in `netsplit run --json`.
-    pub fn json(&self, took: Duration, interpreted: Duration) -> Value {
+    pub fn json(&self, took: Duration, in_engine: Duration) -> Value {
         let Statistics { operations, ok, failed, indefinite, skipped, traffic, .. } = &self.statistics;
         let quantiles = |of: &Quantiles| {
             let [median, p95, p99, max] = [of.median, of.p95, of.p99, of.max].map(|micros| micros * 1_000);
@@ -152,7 +152,8 @@ impl Outcome {
             "seed": self.seed,
             "time": self.time.0,
             "seconds": took.as_secs_f64(),
-            "interpreter_seconds": interpreted.as_secs_f64(),
+            "interpreter_seconds": in_engine.as_secs_f64(),
+            "engine": simulated.map(|_| crate::programs::engine()),
             "repeatable": simulated.is_some(),
             "hash": simulated.map(|(hash, ..)| format!("{hash:016x}")),
             "events": simulated.map(|(_, events, _)| events),

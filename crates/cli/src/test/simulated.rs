@@ -77,7 +77,8 @@ fn play_and_log(how: &TestArgs, session: &mut dyn Session, errors: &mut Standard
             log_activity(how, Duration::from_nanos(at.0), &session.names()[node], activity);
         }
         let time = session.cursor().time.0 / 1_000_000;
-        bar.draw(time, format_args!("{}.{} s simulated, {} events", time / 1_000, time % 1_000 / 100, event.0));
+        let (seconds, tenths, end) = (time / 1_000, time % 1_000 / 100, until.0.div_ceil(1_000_000_000));
+        bar.show_also_in_logs(time, format_args!("{seconds}.{tenths} of {end} s simulated, {} events", event.0));
         match progress {
             Progress::Paused => {}
             Progress::Violated => link = link.or_else(|| Some(play::of(session))),

@@ -3,7 +3,7 @@
 //! xtask finds the tests that need Go by this module's name.
 
 use super::programs::result;
-use super::{err, file};
+use super::{err, file, netsplit};
 use serde_json::Value;
 use std::process::Command;
 use std::sync::LazyLock;
@@ -22,10 +22,13 @@ fn built(folder: &str, source: &str, name: &str) -> String {
     bin
 }
 
-/// The result of a step, which must hold at nearly its full rate.
+/// The result of a step, which must hold at nearly its full rate, in the usual engine.
 fn passed(step: &str) -> Value {
     let options = CHALLENGES.lines().find_map(|line| line.strip_prefix(step)?.strip_prefix(' ')).unwrap();
-    let result = result(&EXAMPLE, options);
+    let mut test = netsplit();
+    test.env_remove("NETSPLIT_ENGINE").args(["test", "--json", "--bin", &EXAMPLE]).args(options.split_whitespace());
+    let output = test.env("TMPDIR", env!("CARGO_TARGET_TMPDIR")).output().unwrap();
+    let result: Value = serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{step}: {}", err(&output)));
     assert_eq!(result["verdict"], "holds", "{step}: {}", result["reason"]);
     let count = |key: &str| result["operations"][key].as_u64().unwrap();
     assert!(count("ok") * 10 >= (count("all") + count("skipped")) * 9, "{step}: {}", result["operations"]);

@@ -25,7 +25,10 @@ use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
 fn netsplit() -> Command {
-    Command::new(env!("CARGO_BIN_EXE_netsplit"))
+    let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
+    // This build compiles a program slowly, and most tests would do little else. workloads.rs compares the engines.
+    command.env("NETSPLIT_ENGINE", "wasmi");
+    command
 }
 
 fn run(arguments: &[&str]) -> Output {

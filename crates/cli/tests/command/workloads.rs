@@ -6,13 +6,18 @@ use serde_json::Value;
 
 /// Tests the node with this switch on three simulated nodes, and returns the exit code and the result.
 fn test(switch: &str, flags: &str) -> (i32, Value) {
-    let name = format!("workloads-{switch}{flags}.wasm").replace(' ', "-");
+    test_in("wasmi", switch, flags)
+}
+
+/// The same in an engine.
+fn test_in(engine: &str, switch: &str, flags: &str) -> (i32, Value) {
+    let name = format!("workloads-{engine}{switch}{flags}.wasm").replace(' ', "-");
     let (bin, workload) = (file(&name, &switches::wasm(switch)), switch.split(' ').next().unwrap());
     let folder = format!("{}/workloads", env!("CARGO_TARGET_TMPDIR"));
     std::fs::create_dir_all(&folder).unwrap();
     let usual = "test --json --seed 1 --node-count 3 --time-limit 4 --rate 30 --latency 5 -w".split(' ');
     let arguments = usual.chain([workload, "--bin", &bin]).chain(flags.split_whitespace());
-    let output = netsplit().args(arguments).env("TMPDIR", folder).output().unwrap();
+    let output = netsplit().args(arguments).env("TMPDIR", folder).env("NETSPLIT_ENGINE", engine).output().unwrap();
     let result: Value = serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{switch}: {}", err(&output)));
     result["folder"].as_str().into_iter().for_each(|left| std::fs::remove_dir_all(left).unwrap());
     (code(&output), result)
@@ -50,6 +55,20 @@ fn workloads() -> impl Iterator<Item = &'static str> {
 
 /// One node, which is killed once or twice.
 const KILL: &str = "--node-count 1 --nemesis kill --time-limit 30 --rate 10";
+
+#[test]
+fn every_workload_and_every_way_to_stop_gives_the_same_run_in_both_engines() {
+    let stops = ["loop", "panic", "deadlock", "grow", "flood", "rubbish", "exit"].map(|flaw| format!("echo {flaw}"));
+    let flags = "--nemesis partition,kill,pause --nemesis-interval 1 --instruction-limit 1e8";
+    let can_compile = cfg!(all(feature = "wasmtime", any(target_arch = "x86_64", target_arch = "aarch64")));
+    for switch in workloads().map(|workload| format!("{workload} file")).chain(stops) {
+        let [compiled, interpreted] = ["wasmtime", "wasmi"].map(|engine| test_in(engine, &switch, flags).1);
+        assert_eq!((compiled["engine"] == "wasmtime", interpreted["engine"] == "wasmi"), (can_compile, true));
+        for key in ["hash", "events", "verdict", "reason", "stopped"] {
+            assert!(compiled.get(key).is_some_and(|value| *value == interpreted[key]), "{switch}: {key}");
+        }
+    }
+}
 
 #[test]
 fn unusual_right_nodes_pass() {

@@ -9,6 +9,7 @@ mod stat;
 mod tests;
 
 use crate::abi::{Args, CallError, CallResult, Errno};
+use crate::guest::Guest;
 use crate::host::Host;
 use crate::memory::Memory;
 use netsplit_wasi_types::Reason;
@@ -23,10 +24,12 @@ const FUEL_PER_DISK_ENTRY: u64 = 10;
 
 type Handler = fn(&mut Host, &mut Memory<'_>, Args) -> CallResult;
 
+/// A function that programs import.
 pub struct Call {
+    /// The name of the import.
     pub name: &'static str,
-    /// A letter for each parameter: `i` has 32 bits and `L` has 64. All calls but `proc_exit` return an error number.
-    pub parameters: &'static str,
+    /// A letter for each parameter: `i` has 32 bits and `L` has 64.
+    parameters: &'static str,
     handler: Handler,
 }
 
@@ -39,13 +42,28 @@ pub enum Halt {
 }
 
 impl Call {
-    pub fn named(name: &str) -> Option<&'static Call> {
+    pub(crate) fn named(name: &str) -> Option<&'static Call> {
         CALLS.iter().find(|call| call.name == name)
     }
 
+    /// The types of its parameters and of its result, in an engine's terms. All calls but `proc_exit` return an error number.
+    pub fn signature<T: Clone>(&self, i32: T, i64: T) -> (Vec<T>, Option<T>) {
+        let parameters = self.parameters.bytes().map(|letter| if letter == b'L' { &i64 } else { &i32 });
+        (parameters.cloned().collect(), (self.name != "proc_exit").then_some(i32))
+    }
+
+    /// Its arguments as unsigned numbers.
+    pub(crate) fn args(&self, given: impl Iterator<Item = i64>) -> Args {
+        let mut args = Args::default();
+        for ((arg, value), letter) in args.iter_mut().zip(given).zip(self.parameters.bytes()) {
+            *arg = if letter == b'L' { value.cast_unsigned() } else { (value as u32).into() };
+        }
+        args
+    }
+
     /// Makes the call, or tries it again. Returns its error number (0 is success) and its price in fuel.
-    pub fn attempt(&self, host: &mut Host, memory: &mut [u8], args: Args) -> Result<(i32, u64), Halt> {
-        let mut memory = Memory::new(memory);
+    pub(crate) fn attempt(&self, host: &mut Host, guest: &mut dyn Guest, args: Args) -> Result<(i32, u64), Halt> {
+        let mut memory = Memory::new(guest);
         let allowed = host.spin.check(host.clock.now(), !host.stdin.is_empty());
         let errno = match allowed.and_then(|()| (self.handler)(host, &mut memory, args)) {
             Ok(()) => 0,
@@ -68,7 +86,8 @@ const NO_SOCKET: Handler = |_, _, _| Err(Errno::NotSocket.into());
 /// Writes are durable at once, and files have neither times nor rights that could be set.
 const NOTHING_TO_DO: Handler = |host, _, [fd, ..]| host.descriptors.get(fd).map(drop);
 
-static CALLS: [Call; 46] = [
+/// All functions.
+pub static CALLS: [Call; 46] = [
     call("args_get", "ii", |host, memory, args| process::strings(&host.args, memory, args)),
     call("args_sizes_get", "ii", |host, memory, args| process::sizes(&host.args, memory, args)),
     call("environ_get", "ii", |host, memory, args| process::strings(&host.env, memory, args)),

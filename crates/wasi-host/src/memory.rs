@@ -1,16 +1,18 @@
 //! A program's memory as calls see it: every access is checked.
 
 use crate::abi::{CallError, CallResult, Errno, MAX_VECTOR};
-use std::ops::Range;
+use crate::guest::Guest;
 
 pub struct Memory<'a> {
-    bytes: &'a mut [u8],
+    guest: &'a mut dyn Guest,
+    /// In bytes. It cannot change during a call.
+    size: u64,
     touched: u64,
 }
 
 impl<'a> Memory<'a> {
-    pub fn new(bytes: &'a mut [u8]) -> Self {
-        Memory { bytes, touched: 0 }
+    pub fn new(guest: &'a mut dyn Guest) -> Self {
+        Memory { size: guest.size(), guest, touched: 0 }
     }
 
     /// The number of bytes read and written so far. The program pays for them with fuel.
@@ -18,26 +20,34 @@ impl<'a> Memory<'a> {
         self.touched
     }
 
-    fn range(&self, at: u64, length: u64) -> CallResult<Range<usize>> {
+    /// Makes sure that these bytes lie within the memory, and returns their address.
+    pub fn check(&self, at: u64, length: u64) -> CallResult<usize> {
         match at.checked_add(length) {
-            Some(end) if end <= self.bytes.len() as u64 => Ok(at as usize..end as usize),
+            Some(end) if end <= self.size => Ok(at as usize),
             _ => Err(CallError::WildPointer),
         }
     }
 
-    pub fn slice(&mut self, at: u64, length: u64) -> CallResult<&mut [u8]> {
-        let range = self.range(at, length)?;
-        self.touched += length;
-        Ok(&mut self.bytes[range])
+    fn touch(&mut self, at: u64, length: u64) -> CallResult<usize> {
+        self.check(at, length).inspect(|_| self.touched += length)
+    }
+
+    pub fn get(&mut self, at: u64, length: u64) -> CallResult<Vec<u8>> {
+        let (at, mut bytes) = (self.touch(at, length)?, vec![0; length as usize]);
+        self.guest.read(at, &mut bytes);
+        Ok(bytes)
     }
 
     /// Reads an unsigned number of `width` bytes, at most 8.
     pub fn number(&mut self, at: u64, width: u64) -> CallResult<u64> {
-        Ok(self.slice(at, width)?.iter().rev().fold(0, |number, &byte| number << 8 | u64::from(byte)))
+        let (at, mut bytes) = (self.touch(at, width)?, [0; 8]);
+        self.guest.read(at, &mut bytes[..width as usize]);
+        Ok(u64::from_le_bytes(bytes))
     }
 
     pub fn put(&mut self, at: u64, bytes: &[u8]) -> CallResult {
-        self.slice(at, bytes.len() as u64)?.copy_from_slice(bytes);
+        let at = self.touch(at, bytes.len() as u64)?;
+        self.guest.write(at, bytes);
         Ok(())
     }
 
@@ -58,7 +68,7 @@ impl<'a> Memory<'a> {
         }
         let buffer = |index| {
             let (start, length) = (self.number(at + 8 * index, 4)?, self.number(at + 8 * index + 4, 4)?);
-            self.range(start, length).map(|_| (start, length))
+            self.check(start, length).map(|_| (start, length))
         };
         (0..count).map(buffer).collect()
     }

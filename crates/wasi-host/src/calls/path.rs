@@ -19,7 +19,7 @@ const MAY_WRITE: u64 = 1 << 6;
 
 /// The path on the disk that a call names: by an open directory, and the address and length of a text.
 fn named(host: &mut Host, memory: &mut Memory<'_>, [fd, at, length]: [u64; 3]) -> CallResult<String> {
-    resolve(host.descriptors.directory(fd)?, memory.slice(at, length)?)
+    resolve(host.descriptors.directory(fd)?, &memory.get(at, length)?)
 }
 
 pub fn open(host: &mut Host, memory: &mut Memory<'_>, args: Args) -> CallResult {

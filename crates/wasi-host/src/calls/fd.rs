@@ -51,7 +51,7 @@ fn content_from<'a>(storage: &'a Storage, file: &OpenFile, offset: u64) -> CallR
 pub fn write(host: &mut Host, memory: &mut Memory<'_>, [fd, list, count, result, ..]: Args) -> CallResult {
     let (descriptor, buffers) = (host.descriptors.get(fd)?, memory.buffers(list, count)?);
     if let Target::Stream(stream) = descriptor.target {
-        buffers.iter().try_for_each(|&(at, length)| host.streams.write(stream, memory.slice(at, length)?))?;
+        buffers.iter().try_for_each(|&(at, length)| host.streams.write(stream, &memory.get(at, length)?))?;
         if stream == Stream::Stdout {
             host.spin.reset();
         }
@@ -79,7 +79,7 @@ fn write_file(
     offset: u64,
 ) -> CallResult<u64> {
     buffers.iter().try_fold(offset, |offset, &(at, length)| {
-        storage.write(path, offset, memory.slice(at, length)?).map(|()| offset + length)
+        storage.write(path, offset, &memory.get(at, length)?).map(|()| offset + length)
     })
 }
 

@@ -33,10 +33,12 @@ pub fn clock_time(host: &mut Host, memory: &mut Memory<'_>, [id, _precision, res
 }
 
 pub fn random(host: &mut Host, memory: &mut Memory<'_>, [at, length, ..]: Args) -> CallResult {
-    for chunk in memory.slice(at, length)?.chunks_mut(8) {
+    memory.check(at, length)?;
+    let mut bytes = vec![0; length as usize];
+    for chunk in bytes.chunks_mut(8) {
         chunk.copy_from_slice(&host.random().to_le_bytes()[..chunk.len()]);
     }
-    Ok(())
+    memory.put(at, &bytes)
 }
 
 pub fn yield_now(host: &mut Host, _: &mut Memory<'_>, _: Args) -> CallResult {

@@ -1,4 +1,4 @@
-//! Adds the counting to one function.
+//! Rewrites one function. Most of that is counting.
 //!
 //! An instruction costs 1. Those that only give code its structure are free. Copying or filling costs 1 more for every 8 bytes
 //! or every element of a table, and a call costs 1 more for every 16 locals that it must clear.
@@ -7,9 +7,10 @@
 //! the function repeats a loop or returns, or when it has grown large. Where paths join, the more expensive one counts. So the
 //! count is never too low, and too high by at most [`MAX_UNPAID`] for each join that the program passes.
 
-use super::MeterError;
+use super::RewriteError;
+use super::snippets::Snippets;
 use netsplit_wasi_types::Refusal;
-use wasm_encoder::{BlockType, InstructionSink};
+use wasm_encoder::InstructionSink;
 use wasmparser::{FunctionBody, Operator};
 
 /// No branch or call is made with more unpaid cost.
@@ -23,48 +24,35 @@ const BYTES: u32 = 3;
 const ELEMENTS: u32 = 0;
 const LOCALS_PER_UNIT: u64 = 16;
 
-/// The code that uses a module's counter.
-pub struct Counter {
-    /// The indices of the globals: the counter, and a place for the length of a copy.
-    fuel: u32,
-    length: u32,
-    /// Takes an amount from the stack, subtracts it from the fuel below it, and stops the program if none is left.
-    subtract: Vec<u8>,
-}
-
-impl Counter {
-    pub fn new(fuel: u32, length: u32) -> Self {
-        let mut subtract = Vec::new();
-        let mut code = InstructionSink::new(&mut subtract);
-        code.i64_sub().global_set(fuel);
-        code.global_get(fuel).i64_const(0).i64_lt_s().if_(BlockType::Empty).unreachable().end();
-        Counter { fuel, length, subtract }
+/// The rewritten body of a function of `wasm`. It is refused if it takes more than `room` bytes.
+pub fn rewritten(
+    body: &FunctionBody<'_>,
+    wasm: &[u8],
+    snippets: &Snippets,
+    room: usize,
+) -> Result<Vec<u8>, RewriteError> {
+    let mut locals = 0;
+    for group in body.get_locals_reader()? {
+        locals += u64::from(group?.0);
     }
-
-    /// The body of a function of `wasm`, with the counting. It is refused if it takes more than `room` bytes.
-    pub fn add_to(&self, body: &FunctionBody<'_>, wasm: &[u8], room: usize) -> Result<Vec<u8>, MeterError> {
-        let mut locals = 0;
-        for group in body.get_locals_reader()? {
-            locals += u64::from(group?.0);
+    let mut operators = body.get_operators_reader()?;
+    let mut function = Function {
+        snippets,
+        code: wasm[body.range().start..operators.original_position()].to_vec(),
+        labels: vec![Label::PAID],
+        unpaid: locals / LOCALS_PER_UNIT,
+        constant: None,
+    };
+    while !operators.eof() {
+        let (operator, start) = operators.read_with_offset()?;
+        function.prepare(&operator)?;
+        function.code.extend_from_slice(&wasm[start..operators.original_position()]);
+        function.canonicalise(&operator);
+        if function.code.len() > room {
+            return Err(RewriteError::Refused(Refusal::Damaged { detail: "too many branches".to_owned() }));
         }
-        let mut operators = body.get_operators_reader()?;
-        let mut function = Function {
-            counter: self,
-            code: wasm[body.range().start..operators.original_position()].to_vec(),
-            labels: vec![Label::PAID],
-            unpaid: locals / LOCALS_PER_UNIT,
-            constant: None,
-        };
-        while !operators.eof() {
-            let (operator, start) = operators.read_with_offset()?;
-            function.prepare(&operator)?;
-            function.code.extend_from_slice(&wasm[start..operators.original_position()]);
-            if function.code.len() > room {
-                return Err(MeterError::Refused(Refusal::Damaged { detail: "too many branches".to_owned() }));
-            }
-        }
-        Ok(function.code)
     }
+    Ok(function.code)
 }
 
 /// An open block, loop or `if`, or the function itself.
@@ -85,7 +73,7 @@ impl Label {
 
 /// A function while it is rewritten.
 struct Function<'a> {
-    counter: &'a Counter,
+    snippets: &'a Snippets,
     code: Vec<u8>,
     labels: Vec<Label>,
     unpaid: u64,
@@ -95,7 +83,7 @@ struct Function<'a> {
 
 impl Function<'_> {
     /// Counts an instruction, and writes the code that must come before it.
-    fn prepare(&mut self, operator: &Operator<'_>) -> Result<(), MeterError> {
+    fn prepare(&mut self, operator: &Operator<'_>) -> Result<(), RewriteError> {
         use Operator::*;
         let is_free = matches!(operator, Nop | Drop | Block { .. } | Loop { .. } | Else | End | Return | Unreachable);
         self.unpaid += u64::from(!is_free);
@@ -122,6 +110,8 @@ impl Function<'_> {
             Call { .. } | CallIndirect { .. } => self.pay_above(MAX_UNPAID),
             MemoryCopy { .. } | MemoryFill { .. } | MemoryInit { .. } => self.pay_for_length(BYTES),
             TableCopy { .. } | TableFill { .. } | TableInit { .. } => self.pay_for_length(ELEMENTS),
+            MemoryGrow { .. } => self.snippets.check_memory_growth(self.sink()),
+            TableGrow { table } => self.snippets.check_table_growth(self.sink(), *table),
             _ => {}
         }
         if matches!(operator, Br { .. } | BrTable { .. } | Unreachable) {
@@ -130,6 +120,22 @@ impl Function<'_> {
         }
         self.constant = if let I32Const { value } = operator { Some(value.cast_unsigned()) } else { None };
         Ok(())
+    }
+
+    /// Writes the code that must come after an instruction that can compute a NaN. The others only move bits.
+    fn canonicalise(&mut self, operator: &Operator<'_>) {
+        use Operator::*;
+        match operator {
+            F32Add | F32Sub | F32Mul | F32Div | F32Sqrt | F32Min | F32Max | F32Ceil | F32Floor | F32Trunc
+            | F32Nearest | F32DemoteF64 => self.snippets.canonicalise_32(self.sink()),
+            F64Add | F64Sub | F64Mul | F64Div | F64Sqrt | F64Min | F64Max | F64Ceil | F64Floor | F64Trunc
+            | F64Nearest | F64PromoteF32 => self.snippets.canonicalise_64(self.sink()),
+            _ => {}
+        }
+    }
+
+    fn sink(&mut self) -> InstructionSink<'_> {
+        InstructionSink::new(&mut self.code)
     }
 
     /// Before a branch to one of the labels at these depths.
@@ -149,9 +155,8 @@ impl Function<'_> {
 
     fn pay_above(&mut self, allowed: u64) {
         if self.unpaid > allowed {
-            let amount = std::mem::take(&mut self.unpaid).max(MIN_PAYMENT).cast_signed();
-            InstructionSink::new(&mut self.code).global_get(self.counter.fuel).i64_const(amount);
-            self.code.extend_from_slice(&self.counter.subtract);
+            let amount = std::mem::take(&mut self.unpaid).max(MIN_PAYMENT);
+            self.snippets.pay(self.sink(), amount);
         }
     }
 
@@ -161,10 +166,6 @@ impl Function<'_> {
             self.unpaid += u64::from(length >> shift);
             return self.pay_above(MAX_UNPAID);
         }
-        let Counter { fuel, length, subtract } = self.counter;
-        let mut code = InstructionSink::new(&mut self.code);
-        code.global_set(*length).global_get(*length);
-        code.global_get(*fuel).global_get(*length).i64_extend_i32_u().i64_const(shift.into()).i64_shr_u();
-        self.code.extend_from_slice(subtract);
+        self.snippets.pay_for_length(self.sink(), shift);
     }
 }

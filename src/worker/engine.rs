@@ -1,17 +1,21 @@
-//! Calls the interpreter of people's own programs, which is a second WebAssembly file (`www/interpreter`).
+//! Calls the engine that runs people's own programs: the browser's own (`www/engine.js`), or else the interpreter
+//! (`www/interpreter`).
+//!
+//! The browser's engine answers a step with a promise. This whole program is then suspended until that settles, so the
+//! simulation needs no asynchronous code. That only works below an export that `www/worker.js` has made suspendable.
 
 use netsplit_scenario::program::wasi::{Boot, Input, Output, Refusal};
 use netsplit_scenario::program::{Instance, Interpreter, Loaded, install};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The module of `www/interpreter`.
+    /// The module of either engine.
     #[wasm_bindgen(typescript_type = "unknown")]
-    pub type InterpreterModule;
+    pub type EngineModule;
     #[wasm_bindgen(method, catch)]
-    fn load(this: &InterpreterModule, wasm: &[u8]) -> Result<JsProgram, JsValue>;
+    fn load(this: &EngineModule, wasm: &[u8]) -> Result<JsProgram, JsValue>;
 
     type JsProgram;
     #[wasm_bindgen(method)]
@@ -19,19 +23,25 @@ extern "C" {
 
     type JsInstance;
     #[wasm_bindgen(method)]
-    fn step(this: &JsInstance, input: &str) -> String;
+    fn step(this: &JsInstance, input: &str) -> JsValue;
     #[wasm_bindgen(method)]
     fn free(this: &JsInstance);
 }
 
 // An interpreter must be `Send`, and JavaScript's objects are not. A worker has one thread.
 thread_local! {
-    static MODULE: RefCell<Option<InterpreterModule>> = const { RefCell::new(None) };
+    static MODULE: RefCell<Option<EngineModule>> = const { RefCell::new(None) };
     static PROGRAMS: RefCell<Vec<JsProgram>> = const { RefCell::new(Vec::new()) };
+    static SETTLED: Cell<fn(JsValue) -> JsValue> = const { Cell::new(std::convert::identity) };
+}
+
+/// Sets the function that waits for a promise, and returns its value.
+pub fn wait_with(settled: fn(JsValue) -> JsValue) {
+    SETTLED.set(settled);
 }
 
 /// Lets this module execute all programs of this worker.
-pub(super) fn connect(module: InterpreterModule) {
+pub(super) fn connect(module: EngineModule) {
     if MODULE.replace(Some(module)).is_none() {
         install(Box::new(Connected));
     }
@@ -68,7 +78,8 @@ impl Loaded for ProgramIndex {
 impl Instance for Running {
     fn step(&mut self, input: &Input) -> Output {
         let output = self.0.step(&serde_json::to_string(input).expect("an input is plain data"));
-        serde_json::from_str(&output).expect("the interpreter was built from the same types")
+        let output = SETTLED.get()(output).as_string().unwrap_or_default();
+        serde_json::from_str(&output).expect("the engine's host was built from the same types")
     }
 }
 
