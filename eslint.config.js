@@ -13,7 +13,11 @@ export default [
   js.configs.recommended,
   { rules: { eqeqeq: "error", "no-var": "error", "prefer-const": "error" } },
   { files: ["www/**/*.js"], languageOptions: { globals: globals.browser } },
-  { files: ["crates/xtask/site/*.mjs"], languageOptions: { globals: globals.node } },
+  {
+    files: ["crates/program/src/**/*.js"],
+    languageOptions: { sourceType: "commonjs", globals: { host: "readonly", performance: "readonly", atob: "readonly", btoa: "readonly" } },
+  },
+  { files: ["crates/xtask/site/*.mjs", "examples/programs/**/*.mjs"], languageOptions: { globals: globals.node } },
   {
     files: ["tests/**/*.mjs"],
     // What `evaluate` is given runs in the page.

@@ -82,5 +82,5 @@ worker.addEventListener("fetch", (/** @type {any} */ event) => {
   const name = path === "" || path === "index.html" ? "./" : path;
   if (NAMED.test(name)) event.respondWith(unchanging(event.request));
   else if (FILES.includes(name)) event.respondWith(latest(event.request, name));
-  else if (/^programs\/(netsplit-(host|interpreter)|engine\.js$|broadcast\.wasm$)/.test(name)) event.respondWith(onceNeeded(event.request, name));
+  else if (/^programs\/(netsplit-(host|interpreter)|engine\.js$|javascript[.-]|broadcast\.wasm$)/.test(name)) event.respondWith(onceNeeded(event.request, name));
 });

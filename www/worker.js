@@ -32,6 +32,13 @@ async function engine() {
   return loaded;
 }
 
+/** Downloads the runtime of nodes in JavaScript. @param {string} path */
+async function runtime(path) {
+  const response = await fetch(new URL(path, address));
+  if (!response.ok) throw new Error(`this site has no ${path}`);
+  return new Uint8Array(await response.arrayBuffer());
+}
+
 /** Calls an export that may run such a program, and throws the error that it returns. @param {Function} exported @param {unknown[]} args */
 async function call(exported, ...args) {
   const result = await (hasEngine ? suspendable(exported) : exported)(...args);
@@ -45,15 +52,16 @@ let open = 0;
 let latest = Promise.resolve();
 
 /**
- * Does a task, or executes a program by an order until that is done or the next one comes. `wasm` is a program that either needs.
- * @param {{ number: number, task?: string, order?: string, wasm?: Uint8Array }} message
+ * Does a task, or executes a program by an order until that is done or the next one comes. `wasm` is a program that either needs,
+ * and `needs` the runtime of that, if it is JavaScript.
+ * @param {{ number: number, task?: string, order?: string, wasm?: Uint8Array, needs?: string }} message
  */
-async function serve({ number, task, order, wasm }) {
+async function serve({ number, task, order, wasm, needs }) {
   /** @param {unknown} part */
   const say = (part) => self.postMessage({ number, part });
   try {
     const { loaded, exports } = await program;
-    const isReady = !wasm || loaded.receive_program(await engine(), wasm, say);
+    const isReady = !wasm || loaded.receive_program(...(await Promise.all([engine(), needs ? runtime(needs) : undefined])), wasm, say);
     if (task) {
       await call(exports.take_task, task, say);
       self.postMessage({ number, done: true });

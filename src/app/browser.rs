@@ -46,6 +46,11 @@ pub fn cores() -> u64 {
     window().navigator().hardware_concurrency() as u64
 }
 
+/// The files that were chosen or dropped.
+pub fn files(list: Option<web_sys::FileList>) -> Vec<web_sys::File> {
+    list.iter().flat_map(|list| (0..list.length()).filter_map(|index| list.get(index))).collect()
+}
+
 /// The element with an id.
 pub fn element(id: &str) -> Option<HtmlElement> {
     document().get_element_by_id(id)?.dyn_into().ok()

@@ -4,6 +4,7 @@ use super::browser;
 use crate::worker::{ExplainTask, GradeTask, Order, Task};
 use js_sys::{Object, Reflect, Uint8Array};
 use netsplit_scenario::file;
+use netsplit_scenario::program::internal::javascript;
 use netsplit_scenario::program::{Digest, named, program_bytes};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -79,6 +80,9 @@ impl WorkerClient {
         set(kind, serde_json::to_string(what).unwrap_or_default().into());
         if let Some(wasm) = program.filter(|_| program != self.program).and_then(program_bytes) {
             set("wasm", Uint8Array::from(&*wasm).into());
+            if javascript::is_bundle(&wasm) {
+                set("needs", javascript::RUNTIME.into());
+            }
             self.program = program;
         }
         self.busy = self.worker.post_message(&message).is_ok().then_some(self.tasks);

@@ -4,6 +4,7 @@
 use super::engine::{EngineModule, connect};
 use super::news::{outcome, tell};
 use js_sys::{Date, Function, JsString};
+use netsplit_scenario::program::internal::javascript::add_runtime;
 use netsplit_scenario::program::wasi::Refusal;
 use netsplit_scenario::program::{self, Digest, Outputs};
 use netsplit_scenario::{Cursor, Progress, Scenario, Session, Tree, Unplayable, open_unhashed};
@@ -68,11 +69,13 @@ thread_local! {
     static CURRENT: RefCell<Option<Execution>> = const { RefCell::new(None) };
 }
 
-/// Gives this worker a program and its engine. If it is no program, `say` hears why, and the result is false.
+/// Gives this worker a program, its engine, and its runtime if it is JavaScript. If it is no program, `say` hears why, and the result is false.
 #[wasm_bindgen]
-pub fn receive_program(engine: EngineModule, wasm: Vec<u8>, say: &Function) -> bool {
+pub fn receive_program(engine: EngineModule, runtime: Option<Vec<u8>>, wasm: Vec<u8>, say: &Function) -> bool {
     connect(engine);
-    program::add_program(wasm.into()).map_err(|refusal| tell(say, &ExecutionNews::Refused(refusal))).is_ok()
+    let added =
+        runtime.map_or(Ok(()), |runtime| add_runtime(&runtime)).and_then(|()| program::add_program(wasm.into()));
+    added.map_err(|refusal| tell(say, &ExecutionNews::Refused(refusal))).is_ok()
 }
 
 /// Takes an [`Order`], written as JSON, in place of the one before. The [`outcome`] is an error if it is none, or if one of its

@@ -1,9 +1,10 @@
-//! WebAssembly programs: installs their engine, and reads the program that a run needs.
+//! Programs in WebAssembly or JavaScript: installs their engine, and reads the program that a run needs.
 //!
 //! A program is only ever simulated here. Whatever file a scenario names, no process is started.
 
-use crate::remark;
+use crate::{javascript, remark};
 use netsplit_scenario::Scenario;
+use netsplit_scenario::program::internal::javascript::{is_bundle, typescript_advice};
 use netsplit_scenario::program::{self, Digest, Instance, Interpreter, Loaded, wasi};
 use netsplit_wasi::internal::{Engine, start_in};
 use std::io::Read;
@@ -142,6 +143,12 @@ pub fn load(path: &Path) -> Result<Digest, ProgramError> {
     }
     let mut bytes = Vec::new();
     std::fs::File::open(path).and_then(|file| file.take(MOST_BYTES).read_to_end(&mut bytes)).map_err(unreadable)?;
+    if let Some(advice) = typescript_advice(&name) {
+        return Err(ProgramError::Refused(name, advice.en));
+    }
+    if javascript::is_javascript(path, &bytes) {
+        bytes = javascript::bundle(path, bytes).map_err(|why| ProgramError::Refused(name.clone(), why))?;
+    }
     add(&name, bytes)
 }
 
@@ -153,5 +160,9 @@ pub fn unpack(name: &str, saved: &[u8]) -> Result<String, ProgramError> {
 }
 
 fn add(name: &str, bytes: Vec<u8>) -> Result<Digest, ProgramError> {
-    program::add_program(bytes.into()).map_err(|refusal| ProgramError::Refused(name.to_owned(), refusal.to_string()))
+    let refused = |why: String| ProgramError::Refused(name.to_owned(), why);
+    if is_bundle(&bytes) {
+        javascript::provide_runtime().map_err(refused)?;
+    }
+    program::add_program(bytes.into()).map_err(|refusal| refused(refusal.to_string()))
 }

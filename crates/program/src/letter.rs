@@ -82,7 +82,7 @@ pub(crate) fn fields(body: &Body) -> Json {
     object(body, &HEADER)
 }
 
-fn object(body: &Body, without: &[&str]) -> Json {
+pub(crate) fn object(body: &Body, without: &[&str]) -> Json {
     let value = |text: &str| serde_json::from_str(text).unwrap_or_else(|_| Json::from(text));
     body.fields().filter(|(name, _)| !without.contains(&&**name)).map(|(name, text)| (name, value(text))).collect()
 }

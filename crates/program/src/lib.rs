@@ -21,6 +21,7 @@ mod processes;
 mod protocol;
 mod reasons;
 mod request;
+mod shown;
 
 pub use about::{ABOUT, CLIENT, KEEPS_RUNNING, NODE, PROGRAM};
 pub use config::Config;
@@ -38,4 +39,10 @@ pub use request::request;
 pub mod internal {
     pub use crate::activity::Activity;
     pub use crate::judge::activity;
+
+    /// Nodes in JavaScript.
+    pub mod javascript {
+        pub use crate::execution::interpreter::{add_runtime, has_runtime};
+        pub use crate::execution::javascript::{RUNTIME, bundle, is_bundle, is_javascript, typescript_advice};
+    }
 }

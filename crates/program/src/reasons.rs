@@ -27,6 +27,31 @@ pub(crate) fn stopped(stop: &Stop) -> Bilingual {
     told!([what, limit, native], "{what}. {limit}. {native}", "{what}。{limit}。{native}")
 }
 
+/// The same for a node in JavaScript. `main.js` prints an uncaught exception and its stack.
+pub(crate) fn javascript_stopped(Stop { reason, stderr }: &Stop) -> Bilingual {
+    let thrown = stderr.iter().enumerate().rev().find_map(|(at, line)| Some((at, line.strip_prefix("Uncaught ")?)));
+    match (reason, thrown) {
+        (Reason::Exited { code: 1 }, Some((at, error))) => {
+            let call = stderr[at..].iter().find_map(|line| line.trim_start().strip_prefix("at "));
+            match call.map(|call| call.rsplit_once(" (").map_or(call, |(_, place)| place.trim_end_matches(')'))) {
+                Some(place) => told!("threw an exception at {place}: {error}", "在 {place} 抛出了异常：{error}"),
+                None => told!("threw an exception: {error}", "抛出了异常：{error}"),
+            }
+        }
+        (Reason::Exited { code: 0 }, _) => told!(
+            "has ended. A node must go on reading its standard input, as with readline",
+            "已结束。节点必须持续读取标准输入，例如使用 readline"
+        ),
+        (Reason::Looped { .. }, _) => told!(
+            "never gives control back: a loop or a chain of promises does not end. \
+             If it only has much to compute, raise --instruction-limit (`instruction-limit` in a scenario)",
+            "始终不交还控制权：某个循环或 Promise 链没有尽头。\
+             如果它只是计算量大，请调高 --instruction-limit（场景中为 `instruction-limit`）"
+        ),
+        _ => what_happened(reason),
+    }
+}
+
 /// The limit of the simulation that would stop a right program in this way.
 fn limit_of_simulation(Stop { reason, stderr }: &Stop) -> Option<Bilingual> {
     let logged = |texts: &[&str]| stderr.iter().any(|line| texts.iter().any(|text| line.contains(text)));
@@ -117,8 +142,8 @@ pub(crate) fn not_set_up(request: &str, answer: Option<Bilingual>) -> Bilingual 
             "没有用 {request}_ok 响应 {request}：{answer}"
         ),
         None => told!(
-            "did not answer {request}. An answer counts only if a line break ends it, and standard output is flushed",
-            "没有响应 {request}。响应必须以换行符结尾，并且刷新标准输出后才算数"
+            "did not answer {request}. Does it handle that request? An answer counts only if it has in_reply_to, a line break ends it, and standard output is flushed",
+            "没有响应 {request}。它是否处理了该请求？响应必须带有 in_reply_to、以换行符结尾，并且刷新标准输出后才算数"
         ),
     }
 }

@@ -13,6 +13,7 @@ mod filter;
 mod folders;
 mod histories;
 mod install;
+mod javascript;
 mod mutants;
 mod named;
 mod offline;

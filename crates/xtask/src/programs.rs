@@ -69,7 +69,7 @@ fn go(project: &Project, args: &[&str]) -> Command {
 }
 
 /// Returns the command's standard output.
-fn run(command: &mut Command) -> Result<String, Failure> {
+pub fn run(command: &mut Command) -> Result<String, Failure> {
     let shown = process::shown(command);
     let ended = command.output().map_err(|error| format!("cannot run `{shown}`: {error}"))?;
     if ended.status.success() {

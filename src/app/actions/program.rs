@@ -9,6 +9,7 @@ use crate::app::ui::{Detail, Dialog, Place, Text};
 use crate::app::{address, browser};
 use crate::locale::ErrorMessage;
 use netsplit_scenario::internal::Capabilities;
+use netsplit_scenario::program::internal::javascript::{self, is_javascript, typescript_advice};
 use netsplit_scenario::program::{self, Digest, SAVED_ENDING};
 use netsplit_scenario::{Link, Scenario, file};
 use netsplit_text::{Words, told, words};
@@ -17,6 +18,8 @@ use web_sys::File;
 
 /// The largest file that is read, in bytes.
 const LARGEST: f64 = 67_108_864.0;
+/// Of so many files that are given at once, the others are left out.
+const MOST_FILES: usize = 100;
 /// What every WebAssembly file begins with.
 const MAGIC: &[u8] = b"\0asm";
 /// So many bytes tell what another kind of file is.
@@ -57,25 +60,53 @@ pub(crate) fn closed(app: &App) {
 /// Whether a dropped file is meant as a program, or as a saved run of one.
 pub(crate) fn takes(app: &App, file: &File) -> bool {
     let name = file.name().to_lowercase();
-    app.state().ui.dialog == Some(Dialog::Program) || name.ends_with(".wasm") || name.ends_with(SAVED_ENDING)
+    let is_source = is_javascript(&name) || typescript_advice(&name).is_some();
+    app.state().ui.dialog == Some(Dialog::Program)
+        || is_source
+        || name.ends_with(".wasm")
+        || name.ends_with(SAVED_ENDING)
 }
 
-/// Reads a program or a saved run.
-pub(crate) fn open_file(app: &App, file: File) {
+/// Reads a program or a saved run. Only a node in JavaScript has several files; of others, the first counts.
+pub(crate) fn open_files(app: &App, mut files: Vec<File>) {
     if app.state().ui.dialog != Some(Dialog::Program) {
         open(app);
     }
-    let name = file.name();
-    let bytes = async move {
-        if file.size() > LARGEST {
-            return Err(too_large(&file, LARGEST));
+    let is_source = files.iter().any(|file| is_javascript(&file.name()));
+    files.truncate(if is_source { MOST_FILES } else { 1 });
+    let contents = async move {
+        let mut contents = Vec::new();
+        for file in files {
+            if file.size() > LARGEST {
+                return Err(too_large(&file, LARGEST));
+            }
+            contents.push((file.name(), browser::bytes_of(&file).await.ok_or_else(|| unreadable(&file))?));
         }
-        browser::bytes_of(&file).await.ok_or_else(|| unreadable(&file))
+        Ok(contents)
     };
-    read(app, bytes, move |app, bytes| match program::is_saved(&bytes) {
-        true => open_saved(app, &bytes),
-        false => check(app, name, bytes, false),
+    read(app, contents, move |app, mut contents| {
+        let Some((name, bytes)) = (if is_source { bundled(contents)? } else { contents.pop() }) else { return Ok(()) };
+        match typescript_advice(&name) {
+            Some(advice) => Err(advice.into()),
+            None if program::is_saved(&bytes) => open_saved(app, &bytes),
+            None => check(app, name, bytes, false),
+        }
     });
+}
+
+/// The name of the main file, which is the one that loads most of the others, and the program. A browser does not tell
+/// the folders of files, so one is found by its name alone.
+fn bundled(files: Vec<(String, Vec<u8>)>) -> Result<Option<(String, Vec<u8>)>, ErrorMessage> {
+    let files: Vec<_> = files.into_iter().map(|(name, bytes)| (name, netsplit_text::text(bytes))).collect();
+    let read = |path: &str| Some(files.iter().find(|(name, _)| path.rsplit('/').next() == Some(name))?.1.clone());
+    let mut largest: Option<(String, Vec<u8>)> = None;
+    for (name, source) in files.iter().filter(|(name, _)| is_javascript(name)) {
+        let bundle = javascript::bundle(name, source.clone(), read)?;
+        if largest.as_ref().is_none_or(|(_, other)| other.len() < bundle.len()) {
+            largest = Some((name.clone(), bundle));
+        }
+    }
+    Ok(largest)
 }
 
 /// Downloads the site's example and runs it.
@@ -121,7 +152,7 @@ fn add(bytes: Vec<u8>) -> Result<Digest, ErrorMessage> {
 
 /// Has the worker load a file, to see whether it is a program.
 fn check(app: &App, name: String, mut bytes: Vec<u8>, runs: bool) -> Result<(), ErrorMessage> {
-    if !bytes.starts_with(MAGIC) {
+    if !bytes.starts_with(MAGIC) && !javascript::is_bundle(&bytes) {
         bytes.truncate(HEAD);
     }
     let file = ProgramFile { name, digest: add(bytes)? };
@@ -269,7 +300,8 @@ pub(crate) fn go_to_end(app: &App) {
 pub(crate) fn save(app: &App) -> Option<String> {
     let named = program::named(app.state().lab.session().scenario())?;
     let bytes = program::program_bytes(named.digest?)?;
-    let stem = named.name.rsplit(['/', '\\']).next().unwrap_or_default().trim_end_matches(".wasm");
+    let stem = named.name.rsplit(['/', '\\']).next().unwrap_or_default();
+    let stem = [".wasm", ".js", ".mjs", ".cjs"].iter().find_map(|ending| stem.strip_suffix(ending)).unwrap_or(stem);
     let name = format!("{stem}.{}", SAVED_ENDING.trim_start_matches('.'));
     browser::save_bytes(&name, "application/octet-stream", &program::pack(&link::compose(app), &bytes));
     let said =

@@ -241,8 +241,11 @@ pub(crate) fn listen_for_drops(app: &App) {
             return; // Somebody has taken it.
         }
         event.prevent_default();
-        let files = event.data_transfer().and_then(|data| data.files());
-        files.and_then(|files| files.get(0)).into_iter().for_each(|file| open_dropped(&app, file));
+        match &browser::files(event.data_transfer().and_then(|data| data.files()))[..] {
+            all @ [first, _, ..] if program::takes(&app, first) => program::open_files(&app, all.to_vec()),
+            [first, ..] => open_dropped(&app, first.clone()),
+            [] => {}
+        }
     });
 }
 
@@ -252,7 +255,7 @@ pub(super) fn open_dropped(app: &App, file: File) {
         return script_file::open_dropped(app, file);
     }
     if program::takes(app, &file) {
-        return program::open_file(app, file);
+        return program::open_files(app, vec![file]);
     }
     app.change_ui(|ui| ui.dialog = Some(Dialog::Log));
     dialog::show(Dialog::Log);

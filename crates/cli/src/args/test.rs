@@ -19,6 +19,9 @@ pub struct TestArgs {
     /// The node: a WebAssembly file, which is simulated, or any other program, which runs in real time
     #[arg(long, value_name = "FILE")]
     pub bin: PathBuf,
+    /// Simulate a node in JavaScript, too: faster than real time, and the same for the same seed
+    #[arg(long)]
+    pub simulate: bool,
     #[arg(short, long, value_name = "NAME", value_parser = workload, default_value = "lin-kv",
         help = format!("What the clients ask for: {}", Workload::ALL.map(Workload::name).join(", ")))]
     workload: Workload,
@@ -70,7 +73,7 @@ pub struct TestArgs {
     /// The most writes to one key
     #[arg(long, value_name = "N", value_parser = count, default_value = "16")]
     max_writes_per_key: u32,
-    /// The most instructions that a WebAssembly node may run without waiting [default: 2e9]
+    /// The most instructions that a simulated node may run without waiting [default: 2e9]
     #[arg(long, value_name = "N", value_parser = instructions)]
     instruction_limit: Option<u64>,
     /// Print what the nodes write to standard error
@@ -88,7 +91,7 @@ pub struct TestArgs {
     /// Run so many tests, each with the next seed, and stop at the first that fails
     #[arg(long, value_name = "N", default_value = "1")]
     pub test_count: NonZeroU32,
-    /// Save the run in this file, which the page opens: NAME.netsplit with the WebAssembly program, or else NAME.log
+    /// Save the run in this file, which the page opens: NAME.netsplit with a simulated program, or else NAME.log
     #[arg(long, value_name = "FILE")]
     pub save: Option<PathBuf>,
     /// Print a JSON object for each test

@@ -3,10 +3,10 @@
 mod browser;
 mod files;
 mod opened;
-mod site;
 
 use crate::args::{OpenArgs, ServeArgs};
 use crate::input::InputError;
+use crate::site;
 use crate::{CommandError, ExitStatus, remark};
 use files::Files;
 use oxhttp::{ListeningServer, Server};
@@ -20,9 +20,10 @@ const PORTS: RangeInclusive<u16> = 8470..=8569;
 
 /// Serves the site and a person's own folder, until the program is ended.
 pub fn serve(how: &ServeArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-    let folder = how.folder.as_deref().map(site::folder).transpose()?;
+    let folder = how.folder.as_deref().map(site::folder).transpose().map_err(InputError::Unknown)?;
     let is_site = how.server.site.is_none() && folder.as_deref().is_some_and(site::is_site);
-    let site = site::find(if is_site { folder.as_deref() } else { how.server.site.as_deref() })?;
+    let site = site::find(if is_site { folder.as_deref() } else { how.server.site.as_deref() })
+        .map_err(InputError::Unknown)?;
     let own = folder.filter(|folder| *folder != site);
     let folders = [site.clone()].into_iter().chain(own.clone()).collect();
     let (server, address) = listen(Files { folders, opened: None }, how.server.port)?;
@@ -35,7 +36,7 @@ pub fn serve(how: &ServeArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
 
 /// Shows a run in the browser, and serves the page until the program is ended.
 pub fn open(how: &OpenArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-    let folders = vec![site::find(how.server.site.as_deref())?];
+    let folders = vec![site::find(how.server.site.as_deref()).map_err(InputError::Unknown)?];
     let (server, address) = listen(Files { folders, opened: Some(opened::read(&how.run)?) }, how.server.port)?;
     let address = address + opened::PATH;
     writeln!(out, "{address}  shows the run")?;

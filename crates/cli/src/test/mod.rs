@@ -54,7 +54,7 @@ pub fn test(how: &TestArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
 /// Runs one test. If it passes, nothing is left of it but what the options ask for.
 fn run(how: &TestArgs, options: &Options) -> Result<Outcome, CommandError> {
     let mut folder = Folder::new(&options.test);
-    let run = if is_webassembly(&how.bin) { simulated::run } else { real::run };
+    let run = if how.simulate || is_webassembly(&how.bin) { simulated::run } else { real::run };
     let mut outcome = match run(how, options, &mut folder) {
         Ok(outcome) => outcome,
         Err(error) => {

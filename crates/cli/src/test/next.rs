@@ -3,7 +3,9 @@
 use super::outcome::Outcome;
 use super::shell;
 use crate::args::TestArgs;
+use netsplit_scenario::program::internal::javascript::is_javascript;
 use netsplit_scenario::program::maelstrom::Workload;
+use std::path::Path;
 
 /// Pairs of a purpose and a command. A failure is explained, and only a pass is searched further.
 pub fn commands(how: &TestArgs, outcome: &Outcome) -> Vec<(&'static str, String)> {
@@ -26,6 +28,12 @@ pub fn commands(how: &TestArgs, outcome: &Outcome) -> Vec<(&'static str, String)
         let run = format!("{} --program {}", saved.as_deref().unwrap_or("LINK"), shell::word(&how.bin));
         next.push(("to try more seeds, each with random faults", format!("netsplit sweep {run} --seeds 0..20")));
         next.push(("to search for a small run that fails", format!("netsplit hunt {run} --for 60s")));
+    }
+    let is_source = |path: &&Path| is_javascript(&path.to_string_lossy());
+    let source = [how.bin.as_path()].into_iter().chain(how.arguments.iter().map(Path::new)).find(is_source);
+    if let Some(source) = source.filter(|_| link.is_none()) {
+        let options = format!("--simulate --bin {}", shell::word(source));
+        next.push(("to simulate it, which is faster and can be repeated and searched, use the options", options));
     }
     next
 }

@@ -1,4 +1,4 @@
-//! Tests a WebAssembly program on the simulated network.
+//! Tests a program in WebAssembly or JavaScript on the simulated network.
 
 use super::folder::{Folder, failed};
 use super::log::log;
@@ -19,9 +19,18 @@ use std::time::Duration;
 
 /// Runs one test. It is saved where `--save` says, or else in the folder if it does not hold.
 pub fn run(how: &TestArgs, options: &Options, folder: &mut Folder) -> Result<Outcome, CommandError> {
-    save::check_ending(how, SAVED_ENDING, "the run of a WebAssembly program")?;
+    save::check_ending(
+        how,
+        SAVED_ENDING,
+        if how.simulate { "a simulated run" } else { "the run of a WebAssembly program" },
+    )?;
     if let Some(argument) = how.arguments.first() {
-        return Err(InputError::Unknown(format!("{argument:?}: a WebAssembly program gets no arguments")).into());
+        let why = if how.simulate {
+            "with --simulate, --bin names the node's own file"
+        } else {
+            "a WebAssembly program gets no arguments"
+        };
+        return Err(InputError::Unknown(format!("{argument:?}: {why}")).into());
     }
     let digest = programs::load(&how.bin).map_err(InputError::from)?;
     let name = how.bin.file_name().unwrap_or_default().to_string_lossy();

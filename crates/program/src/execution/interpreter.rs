@@ -2,6 +2,7 @@
 //! only in its workers, which load it as a second file.
 
 use super::digest::Digest;
+use super::javascript;
 use netsplit_wasi_types::{Boot, Input, Output, Refusal};
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -33,7 +34,7 @@ pub(crate) struct Module {
     pub digest: Digest,
     bytes: Arc<[u8]>,
     /// Nothing without an interpreter.
-    pub loaded: Option<Box<dyn Loaded>>,
+    pub loaded: Option<Arc<dyn Loaded>>,
     pub executions: AtomicU64,
     names_home: OnceLock<bool>,
 }
@@ -43,6 +44,16 @@ impl Module {
     pub fn mentions(&self, text: &str) -> bool {
         let text = text.as_bytes();
         self.bytes.windows(text.len()).any(|part| part[0] == text[0] && part == text)
+    }
+
+    /// Whether it is the source of a node in JavaScript, and no WebAssembly.
+    pub fn is_javascript(&self) -> bool {
+        javascript::is_bundle(&self.bytes)
+    }
+
+    /// Nothing but the runtime of JavaScript has any.
+    pub fn arguments(&self) -> Vec<String> {
+        if self.is_javascript() { javascript::arguments(&self.bytes) } else { Vec::new() }
     }
 
     /// Only a program that names `HOME` gets it. A variable takes memory, which moves Go's garbage collections, and so
@@ -56,6 +67,8 @@ impl Module {
 const HOME: &str = "HOME";
 
 static INTERPRETER: OnceLock<Box<dyn Interpreter>> = OnceLock::new();
+/// What runs all nodes in JavaScript.
+static RUNTIME: OnceLock<Arc<dyn Loaded>> = OnceLock::new();
 static MODULES: Mutex<BTreeMap<Digest, Arc<Module>>> = Mutex::new(BTreeMap::new());
 
 fn modules() -> MutexGuard<'static, BTreeMap<Digest, Arc<Module>>> {
@@ -78,11 +91,32 @@ pub(super) fn is_installed() -> bool {
 pub fn add_program(bytes: Arc<[u8]>) -> Result<Digest, Refusal> {
     let digest = Digest::of(&bytes);
     if module(digest).is_none_or(|known| known.loaded.is_none() && is_installed()) {
-        let loaded = INTERPRETER.get().map(|interpreter| interpreter.load(&bytes)).transpose()?;
+        let runtime = RUNTIME.get().filter(|_| javascript::is_bundle(&bytes));
+        let loaded = if runtime.is_some() { runtime.cloned() } else { load(&bytes)? };
         let (executions, names_home) = Default::default();
         modules().insert(digest, Arc::new(Module { digest, bytes, loaded, executions, names_home }));
     }
     Ok(digest)
+}
+
+fn load(wasm: &[u8]) -> Result<Option<Arc<dyn Loaded>>, Refusal> {
+    INTERPRETER.get().map(|interpreter| interpreter.load(wasm).map(Arc::from)).transpose()
+}
+
+/// Loads the runtime of JavaScript. Where an interpreter is installed, it must be there before such a program is added.
+///
+/// # Errors
+/// The interpreter refuses it.
+pub fn add_runtime(wasm: &[u8]) -> Result<(), Refusal> {
+    if let Some(loaded) = load(wasm)? {
+        RUNTIME.get_or_init(|| loaded);
+    }
+    Ok(())
+}
+
+/// Whether that has been done.
+pub fn has_runtime() -> bool {
+    RUNTIME.get().is_some()
 }
 
 pub(crate) fn module(digest: Digest) -> Option<Arc<Module>> {

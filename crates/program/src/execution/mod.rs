@@ -7,12 +7,14 @@
 pub(crate) mod digest;
 pub(crate) mod files;
 pub(crate) mod interpreter;
+pub(crate) mod javascript;
 mod key;
 pub(crate) mod memo;
 pub(crate) mod reaction;
 
 use crate::deployment::Deployment;
 use crate::list::List;
+use crate::reasons;
 use files::Files;
 use interpreter::{Instance, Loaded};
 use key::Key;
@@ -84,7 +86,9 @@ impl Execution {
                 memo::miss();
                 return None;
             };
-            let reaction = Arc::new(Reaction::of(self.execute(deployment, &**loaded), &deployment.test));
+            let explain =
+                if deployment.module.is_javascript() { reasons::javascript_stopped } else { reasons::stopped };
+            let reaction = Arc::new(Reaction::of(self.execute(deployment, &**loaded), &deployment.test, explain));
             memo::keep(self.key, &reaction);
             Some(reaction)
         })
@@ -103,8 +107,8 @@ impl Execution {
                 Some((_, instance)) => instance,
                 None => {
                     instances.drain(..(instances.len() + 1).saturating_sub(nodes + SPARE_INSTANCES));
-                    let (env, disk) = (module.environment(), self.files.disk());
-                    loaded.start(Boot { env, seed: self.seed, disk, limits, ..Boot::default() })
+                    let (args, env, disk) = (module.arguments(), module.environment(), self.files.disk());
+                    loaded.start(Boot { args, env, seed: self.seed, disk, limits })
                 }
             };
             module.executions.fetch_add(missing.len() as u64, Ordering::Relaxed);

@@ -12,6 +12,7 @@ use crate::letter::{self, Letter};
 use crate::protocol::{Program, Timer, View};
 use crate::reasons;
 use crate::request::Request;
+use crate::shown::Shown;
 use netsplit_maelstrom::{Address, Body, Client, Message, Outcome, Step};
 use netsplit_sim::card::{Card, Item, Row, words};
 use netsplit_sim::{Bilingual, Cx, Face, Fixed, NodeId, OpId, Process, Span, Time};
@@ -46,6 +47,7 @@ pub(crate) struct Node {
     activity: Activity,
     last_lines: VecDeque<Arc<str>>,
     last_read: Option<Body>,
+    shown: Option<Shown>,
 }
 
 #[derive(Clone, Hash)]
@@ -113,10 +115,18 @@ impl Node {
 
     fn carry_out(&mut self, reaction: &Reaction, inputs: &mut VecDeque<Option<Message>>, cx: &mut Cx<Program>) {
         self.files.change(&reaction.changes);
-        if !reaction.stderr.is_empty() {
+        self.activity.stderr.extend(reaction.stderr.iter().cloned());
+        let mut has_printed = false;
+        for line in &reaction.stderr {
+            if let Some(shown) = Shown::of(line) {
+                self.shown = Some(shown);
+            } else {
+                has_printed = true;
+                self.last_lines.push_back(line.clone());
+            }
+        }
+        if has_printed {
             cx.line(Line::Print);
-            self.activity.stderr.extend(reaction.stderr.iter().cloned());
-            self.last_lines.extend(reaction.stderr.iter().rev().take(KEPT_LINES).rev().cloned());
             self.last_lines.drain(..self.last_lines.len().saturating_sub(KEPT_LINES));
         }
         let mut has_sent = false;
@@ -196,6 +206,7 @@ impl Process<Program> for Node {
             activity: Activity::default(),
             last_lines: VecDeque::new(),
             last_read: None,
+            shown: None,
         }
     }
 
@@ -248,7 +259,8 @@ impl Process<Program> for Node {
 
     fn face(&self) -> Face {
         let role = if self.stopped().is_some() { STOPPED } else { NODE };
-        Face { role, ring: Some("tick"), ..Face::default() }.noting(self.stopped().map(Stop::reason))
+        let prominence = self.shown.as_ref().filter(|_| role == NODE).map(Shown::prominence).unwrap_or_default();
+        Face { role, prominence, ring: Some("tick"), ..Face::default() }.noting(self.stopped().map(Stop::reason))
     }
 
     fn card(&self, _me: NodeId, _clock: Time, _counted: Span) -> Option<Card> {
@@ -257,6 +269,9 @@ impl Process<Program> for Node {
             let reason = Bilingual { en: shortened(&en, 32), zh: shortened(&zh, 16) };
             Row::new(words("stopped", "已停止"), [Item::no(reason)])
         });
+        if let Some(shown) = &self.shown {
+            return Some(Card::new(stop.into_iter().chain(shown.rows())));
+        }
         let read = self.last_read.as_ref().map(|body| Row::new(words("read", "读到"), letter::items(body)));
         // The latest line comes first, because a small card leaves out its last rows.
         let lines = self.last_lines.iter().rev().take(SHOWN_LINES).map(|line| {
@@ -293,8 +308,12 @@ impl Serialize for Node {
         let printed = &self.activity.stderr;
         let lines = self.stopped().map_or_else(|| self.lines().collect(), |stop| stop.stderr.clone());
         let read = self.last_read.as_ref().map(letter::fields);
-        let mut all = serializer.serialize_map(Some(3 + usize::from(!printed.is_empty())))?;
+        let mut all =
+            serializer.serialize_map(Some(3 + usize::from(self.shown.is_some()) + usize::from(!printed.is_empty())))?;
         all.serialize_entry("stopped", &self.stopped().map(|stop| stop.reason().en))?;
+        if let Some(shown) = &self.shown {
+            all.serialize_entry("state", &shown.json())?;
+        }
         all.serialize_entry("read", &read)?;
         all.serialize_entry("log", &lines)?;
         if !printed.is_empty() {

@@ -18,14 +18,17 @@ use yew::prelude::*;
 const FIRST_FIELD: &str = "program-workload";
 
 const HOW: Words = words(
-    "Netsplit runs a node that was written for Maelstrom, unchanged, on its simulated network. Build it as WebAssembly for WASI:",
-    "Netsplit 在模拟网络上原样运行为 Maelstrom 编写的节点。请把它构建为面向 WASI 的 WebAssembly：",
+    "Netsplit runs a node that was written for Maelstrom, unchanged, on its simulated network. JavaScript for Node.js runs as it is. Build Go or Rust as WebAssembly for WASI:",
+    "Netsplit 在模拟网络上原样运行为 Maelstrom 编写的节点。为 Node.js 编写的 JavaScript 可直接运行。Go 或 Rust 请构建为面向 WASI 的 WebAssembly：",
 );
 const BUILDS: [(&str, &str); 2] = [
     ("Go", "GOOS=wasip1 GOARCH=wasm go build -o node.wasm ."),
     ("Rust", "cargo build --release --target wasm32-wasip1"),
 ];
-const DROP: Words = words("Drop a .wasm file or a saved run here.", "把 .wasm 文件或保存的运行拖到这里。");
+const DROP: Words = words(
+    "Drop a .wasm file, all .js files of a node, or a saved run here.",
+    "把 .wasm 文件、节点的全部 .js 文件或保存的运行拖到这里。",
+);
 const EXAMPLE: Words = words("Try the example", "试用示例");
 const EXAMPLE_IS: Words = words(
     "A broadcast node in Rust. It has a bug that a calm run misses.",
@@ -140,8 +143,7 @@ fn choice(app: &App, chosen: Option<&ProgramFile>, language: Language) -> Html {
     let app = app.clone();
     let onchange = Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        let file = field.files().and_then(|files| files.get(0));
-        file.into_iter().for_each(|file| program::open_file(&app, file));
+        program::open_files(&app, browser::files(field.files()));
         field.set_value(""); // So that the same file can be chosen again.
     });
     html! {
@@ -155,7 +157,7 @@ fn choice(app: &App, chosen: Option<&ProgramFile>, language: Language) -> Html {
             </p>
             <label class="button">
                 { icon(Icon::Folder) }<span>{ language.of(word::CHOOSE_FILE) }</span>
-                <input type="file" class="hidden" {onchange} data-program-choice="" />
+                <input type="file" multiple=true class="hidden" {onchange} data-program-choice="" />
             </label>
         </div>
     }

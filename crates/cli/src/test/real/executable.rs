@@ -2,6 +2,7 @@
 
 use crate::args::TestArgs;
 use crate::test::shell;
+use netsplit_scenario::program::internal::javascript::{is_javascript, typescript_advice};
 use std::io::{self, ErrorKind};
 use std::path::Path;
 use std::process::Command;
@@ -16,7 +17,14 @@ pub fn command(how: &TestArgs) -> Command {
 /// Why the program does not start, and what to do about it.
 pub fn refusal(bin: &Path, error: &io::Error) -> String {
     let name = shell::word(bin);
-    let interpreted = format!("name its interpreter, as in `--bin python3 -- {name}`");
+    let interpreted = if is_javascript(&bin.to_string_lossy()) {
+        format!("write `--bin node -- {name}`, or simulate it with --simulate")
+    } else {
+        format!("name its interpreter, as in `--bin python3 -- {name}`")
+    };
+    if let Some(advice) = typescript_advice(&name) {
+        return format!("cannot start {name}: {}", advice.en);
+    }
     let why = match error.kind() {
         _ if bin.is_dir() => "it is a folder. Build the program, and name the file that comes out".to_owned(),
         _ if bin.extension().is_some_and(|ending| ending == "go" || ending == "rs") && bin.is_file() => {

@@ -1,0 +1,46 @@
+//! Reads the files of a node in JavaScript, and the runtime that it needs.
+
+use crate::{remark, site};
+use netsplit_scenario::program::internal::javascript::{self, RUNTIME};
+use std::fs::File;
+use std::io::Read;
+use std::path::Path;
+
+/// No more of a file is read. A bundle's own limit is lower.
+const MOST_BYTES: u64 = 16 << 20;
+
+/// By its name, or by a first line that starts Node.js.
+pub fn is_javascript(path: &Path, bytes: &[u8]) -> bool {
+    let first_line = bytes.split(|byte| *byte == b'\n').next().unwrap_or_default().trim_ascii_end();
+    javascript::is_javascript(&path.to_string_lossy()) || first_line.starts_with(b"#!") && first_line.ends_with(b"node")
+}
+
+/// The program of a main file. Its other files must lie below its folder or the current one: a stranger's node must not get
+/// whatever it names into a run that is then saved and passed on.
+pub fn bundle(main: &Path, source: Vec<u8>) -> Result<Vec<u8>, String> {
+    let folder = Path::new(".").join(main.parent().unwrap_or(Path::new("")));
+    let allowed: Vec<_> = [&folder, Path::new(".")].iter().flat_map(|it| it.canonicalize()).collect();
+    let read = |name: &str| {
+        let path = folder.join(name).canonicalize().ok().filter(|path| path.is_file())?;
+        if !allowed.iter().any(|it| path.starts_with(it)) {
+            remark(&format!("{name} is left out. Run the command in a folder that holds all of the node's files"));
+            return None;
+        }
+        let mut bytes = Vec::new();
+        File::open(path).and_then(|file| file.take(MOST_BYTES).read_to_end(&mut bytes)).ok()?;
+        Some(netsplit_text::text(bytes))
+    };
+    let name = main.file_name().unwrap_or_default().to_string_lossy();
+    javascript::bundle(&name, netsplit_text::text(source), read).map_err(|why| why.en)
+}
+
+/// Loads QuickJS from the site, unless that is done.
+pub fn provide_runtime() -> Result<(), String> {
+    if javascript::has_runtime() {
+        return Ok(());
+    }
+    let path = site::find(None).map_err(|why| format!("JavaScript needs a file of the site, but {why}"))?.join(RUNTIME);
+    let unusable = |why: String| format!("JavaScript needs {}: {why}. `cargo xtask dist` builds it", path.display());
+    let runtime = std::fs::read(&path).map_err(|error| unusable(error.to_string()))?;
+    javascript::add_runtime(&runtime).map_err(|_| unusable("it is damaged".to_owned()))
+}

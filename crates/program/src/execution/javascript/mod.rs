@@ -1,0 +1,29 @@
+//! Nodes in JavaScript. They run on QuickJS, which is a program for WASI like any other (`www/javascript`), so they have the
+//! same clock, disk and limits. The files in `node/` are the part of Node.js that they get.
+//!
+//! What those files print, and when they look at the clock or draw random bytes, is part of a run's hash.
+
+mod bundle;
+
+pub use bundle::{bundle, is_bundle, is_javascript, typescript_advice};
+
+/// QuickJS, by its path in the site.
+pub const RUNTIME: &str = "programs/javascript.wasm";
+
+const START: &str = include_str!("node/start.js");
+
+macro_rules! sources {
+    ($($name:literal),*) => { [$(($name, include_str!(concat!("node/", $name, ".js")))),*] };
+}
+
+const SOURCES: [(&str, &str); 15] = sources![
+    "assert", "buffer", "builtins", "crypto", "events", "fs", "globals", "input", "inspect", "lacking", "main",
+    "modules", "process", "system", "timers"
+];
+
+/// The arguments with which QuickJS runs a bundle: `start.js`, and what that is given.
+pub(crate) fn arguments(bundle: &[u8]) -> Vec<String> {
+    let sources = SOURCES.iter().map(|(name, source)| ((*name).to_owned(), (*source).into()));
+    let (sources, program) = (serde_json::Value::Object(sources.collect()), bundle::json(bundle));
+    vec![START.to_owned(), format!(r#"{{"sources":{sources},"program":{program}}}"#)]
+}

@@ -1,0 +1,35 @@
+//! Builds the runtime of nodes in JavaScript: QuickJS from its npm package, merged with www/javascript/driver.wat.
+
+use std::path::Path;
+
+use crate::project::Project;
+use crate::{Failure, folders, programs};
+
+const DRIVER: &str = "www/javascript/driver.wat";
+const QUICKJS: &str = "node_modules/quickjs-wasi/quickjs.wasm";
+const LICENCE: &str = "node_modules/quickjs-wasi/LICENSE";
+const WASM_MERGE: &str = "node_modules/binaryen/bin/wasm-merge";
+/// The example in Rust, which is built first, has made this folder.
+const BUILT: &str = "target/programs/javascript.wasm";
+
+/// What the two modules use. With all features, Binaryen could write some that programs must not have.
+const FEATURES: [&str; 6] =
+    ["bulk-memory", "multivalue", "mutable-globals", "nontrapping-float-to-int", "reference-types", "sign-ext"];
+
+/// Puts the runtime into the site. Trunk alone must be able to build the page, so missing packages are no error.
+pub fn add_to_site(project: &Project, site: &Path) -> Result<(), Failure> {
+    let changed = |name: &str| project.root.join(name).metadata().and_then(|file| file.modified()).ok();
+    if changed(QUICKJS).is_none() || changed(WASM_MERGE).is_none() {
+        println!("quickjs-wasi is not installed, so this site runs no JavaScript. `cargo xtask dist` installs it.");
+        return Ok(());
+    }
+    // npm gives its files a date of their own, so the list of packages stands for them.
+    if changed(BUILT) <= changed(DRIVER).max(changed("node_modules/.package-lock.json")) {
+        // Each module is followed by the name under which the other imports it.
+        let mut merge = project.command("node", &[WASM_MERGE, DRIVER, "env", QUICKJS, "quickjs", "--output", BUILT]);
+        programs::run(merge.args(FEATURES.map(|name| format!("--enable-{name}"))))?;
+    }
+    let folder = site.join(programs::SITE_FOLDER);
+    folders::copy_file(&project.root.join(LICENCE), &folder.join("javascript-licence.txt"))?;
+    folders::copy_file(&project.root.join(BUILT), &folder.join("javascript.wasm"))
+}

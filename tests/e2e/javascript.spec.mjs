@@ -1,0 +1,172 @@
+// Nodes in JavaScript, in the command and in the page. The command takes their runtime from the site, so both are tested here.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { after, test } from "node:test";
+import { netsplit } from "./command.mjs";
+import { DIST, becomes, lab, run, stands } from "./lab.mjs";
+
+const { open } = lab();
+
+const EXAMPLE = ["broadcast.mjs", "maelstrom.mjs"].map((name) => join(DIST, "../examples/programs/javascript", name));
+const ONE = "-w echo --node-count 1 --time-limit 1";
+
+const temporary = mkdtempSync(join(tmpdir(), "netsplit-javascript-"));
+after(() => rmSync(temporary, { recursive: true }));
+// Failed tests leave their folders there. The command of the tests takes seconds to compile the runtime, and these runs are short.
+Object.assign(process.env, { TMPDIR: temporary, NETSPLIT_SITE: DIST, NETSPLIT_ENGINE: "wasmi" });
+
+/** Writes files into a folder of their own, and returns the path of the first. A text stands for `node.js`. */
+function written(files) {
+  const folder = mkdtempSync(join(temporary, "node-"));
+  const paths = Object.entries(typeof files === "string" ? { "node.js": files } : files).map(([name, text]) => {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+    return join(folder, name);
+  });
+  return paths[0];
+}
+
+const simulated = (bin, flags) => JSON.parse(netsplit("test", "--json", "--simulate", "--bin", bin, ...flags.split(" ")));
+const withLibrary = (source) => written({ "node.mjs": source, "maelstrom.mjs": readFileSync(EXAMPLE[1]) });
+
+test("the example holds through partitions, keeps its hash, and passes as real processes", () => {
+  const flags = "-w broadcast --node-count 3 --time-limit 3 --rate 10 --nemesis partition --nemesis-interval 1 --recovery 2";
+  // A change to QuickJS or to our part of Node.js that changes this hash breaks people's links.
+  for (const engine of ["wasmtime", "wasmi"]) {
+    process.env.NETSPLIT_ENGINE = engine;
+    const { verdict, hash } = simulated(EXAMPLE[0], flags);
+    assert.deepEqual([verdict, hash], ["holds", "ff7d1470e9afb0e8"]);
+  }
+  const { folder } = simulated(withLibrary('import { show } from "./maelstrom.mjs"; show({ a: 1 });'), ONE);
+  assert.match(readFileSync(join(folder, "n0.stderr"), "utf8"), /^netsplit:state \{"a":1\}$/m);
+  const real = netsplit("test", "--bin", process.execPath, ...flags.split(" "), "--", EXAMPLE[0]);
+  assert.match(real, /--simulate --bin .*broadcast\.mjs[^]*verdict: all holds/);
+});
+
+test("a program prints what it prints under Node.js", () => {
+  const bin = written({
+    "node.mjs": `
+      import { setTimeout as sleep } from "node:timers/promises";
+      import { strict as assert } from "assert";
+      import * as fs from "node:fs";
+      import { randomUUID } from "crypto";
+      import { promisify } from "node:util";
+      import { even } from "./lib/even.mjs";
+      import common, { named } from "./lib/common.cjs";
+      const say = console.error;
+      say(even(7), common.data, named);
+      say("%s and %d%%", "text", "3", { a: [1, new Set(["b"])], "c d": new Map([[1, null]]) }, undefined, 2n);
+      await sleep(1);
+      say(await promisify(setTimeout)(1, "slept"), await promisify((value, done) => done(null, value))(2));
+      setTimeout(() => say("later"), 40);
+      clearTimeout(+setTimeout(() => say("never"), 20));
+      setImmediate(say, "immediate");
+      Promise.resolve().then(() => say("promise"));
+      const folder = fs.existsSync("/tmp") && (process.env.FOLDER ?? "/tmp");
+      fs.mkdirSync(folder + "/a/b", { recursive: true });
+      fs.writeFileSync(folder + "/a/b/c", "é");
+      fs.appendFileSync(folder + "/a/b/c", Buffer.from("21", "hex"));
+      fs.renameSync(folder + "/a/b/c", folder + "/d");
+      say(fs.readFileSync(folder + "/d", "utf8"), fs.readFileSync(folder + "/d").toString("base64"));
+      try { fs.unlinkSync(folder + "/a/b/c") } catch ({ code }) { say(code) }
+      const original = { when: new Date(0), all: new Map([[1, [2]]]) };
+      assert.deepEqual(structuredClone(original), original);
+      try { assert.deepEqual([1], [2]) } catch ({ code }) { say(code) }
+      say(/^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/.test(randomUUID()));
+      process.on("unhandledRejection", (reason) => say("unhandled", reason));
+      Promise.reject(5);
+      Promise.reject(6).catch(() => {});`,
+    "lib/even.mjs": 'import { odd } from "./odd.mjs"; export const even = (n) => n === 0 || odd(n - 1);',
+    "lib/odd.mjs": 'import { even } from "./even.mjs"; export const odd = (n) => n !== 0 && even(n - 1);',
+    "lib/common.cjs": `
+      const emitter = new (class extends require("events") {})().once("x", (value) => (exports.data = value));
+      for (const value of [require("./data"), "again"]) emitter.emit("x", value);
+      exports.named = require.main === module;`,
+    "lib/data.json": '{"a": 1}',
+  });
+  const real = spawnSync(process.execPath, [bin], { encoding: "utf8", env: { FOLDER: dirname(bin) } });
+  assert.equal(real.status, 0, real.stderr);
+  const { folder, reason } = simulated(bin, ONE);
+  assert.equal(readFileSync(join(folder, "n0.stderr"), "utf8"), real.stderr);
+  assert.match(reason, /must go on reading its standard input/);
+});
+
+/** Sources that fail, each with its reason. */
+const FAILURES = [
+  ["function f() {\n  null.x;\n}\nprocess.stdin.on('data', f);", /threw an exception at node\.js:2: TypeError/],
+  ["(async () => {\n  await 0;\n  throw new Error('late');\n})();", /threw an exception at node\.js:3: Error: late/],
+  ["import 'fs';\nconst a = (;", /threw an exception at node\.js:2: SyntaxError/],
+  ["require('uuid')", /no packages, such as uuid.*esbuild/],
+  ["import 'node:net'", /has no module node:net/],
+  ["require('crypto').createHash('sha1')", /at node\.js:1: .*has no crypto\.createHash/],
+  ["fetch('/')", /has no fetch/],
+  ["require('./missing')", /Cannot find module '\.\/missing'/],
+  ["for (;;);", /never gives control back/],
+  ["(function again() { Promise.resolve().then(again) })()", /never gives control back/],
+  ["for (const all = []; ; ) all.push(new ArrayBuffer(3e8))", /more than 256 MiB of memory/],
+  ["(function deeper(n) { console.error(n); deeper(n + 1) })(0)", /RangeError: Maximum call stack size exceeded/],
+  ["(function deeper(n) { console.error(n); [n + 1].map(deeper) })(0)", /RangeError: Maximum call stack size exceeded/],
+];
+
+test("every way to fail has a plain reason, and the same run in the page", async () => {
+  const { page, errors } = await open("#program", { reducedMotion: "reduce" });
+  for (const [source, wanted] of FAILURES) {
+    const bin = written(source);
+    const { reason, saved } = simulated(bin, `${ONE} --instruction-limit 2e8`);
+    assert.match(reason, wanted);
+    if (!/RangeError|TypeError|memory/.test(reason)) continue;
+    const before = await run(page);
+    await page.evaluate(() => (location.hash = "program"));
+    await page.locator("[data-program-choice]").setInputFiles(saved);
+    await becomes(() => run(page), ({ hash, standing }) => hash !== before.hash && standing === "verified");
+    await becomes(() => page.locator("[data-program-stopped]").innerText(), wanted);
+  }
+  assert.deepEqual(errors, []);
+});
+
+test("a file outside the node's folder and the current one stays out of its run", () => {
+  const bin = written({ "node/main.js": "console.error(require('../secret.json'))", "secret.json": '"words"' });
+  assert.match(simulated(bin, ONE).reason, /Cannot find module/);
+});
+
+test("a file survives a kill, and nodes draw different numbers", () => {
+  const ids = (first, next) =>
+    withLibrary(`
+      import fs from "node:fs";
+      import { node, on, reply } from "./maelstrom.mjs";
+      let count = ${first};
+      on("generate", (_, message) => (fs.writeFileSync("count", String(++count)), reply(message, { id: ${next} })));`);
+  const flags = "-w unique-ids --node-count 2 --time-limit 8 --rate 20 --nemesis kill --nemesis-interval 1";
+  const stored = 'fs.existsSync("count") ? Number(fs.readFileSync("count", "utf8")) : 0';
+  const nodes = [ids(0, "[node.id, count]"), ids(stored, "[node.id, count]"), ids(0, "Math.random()")];
+  assert.deepEqual(nodes.map((bin) => simulated(bin, flags).verdict), ["fails", "holds", "holds"]);
+});
+
+test("a hunt finds a node that does not retry, and the find is explained", () => {
+  const bin = withLibrary(readFileSync(EXAMPLE[0], "utf8").replace('answer.type === "error"', "false"));
+  const [calm, found] = ["calm", "found"].map((name) => join(dirname(bin), `${name}.netsplit`));
+  assert.equal(simulated(bin, `-w broadcast --node-count 3 --time-limit 3 --save ${calm}`).verdict, "holds");
+  assert.match(netsplit("hunt", calm, "--first", "--for", "300s", "--save", found), /found: convergent is violated/);
+  assert.match(netsplit("why", found), /gossip/);
+});
+
+test("the page takes the files of a node, gives the command's hash, and shows the node's state", async () => {
+  const options = { "node-count": "3", "time-limit": "2", rate: "5", latency: "20" };
+  const { page, errors } = await open("#program", { reducedMotion: "reduce" });
+  await page.locator("[data-program-choice]").setInputFiles({ name: "node.ts", mimeType: "", buffer: Buffer.from("") });
+  await becomes(() => page.locator("[data-program-error]").innerText(), /TypeScript must be bundled first/);
+  await page.locator("[data-program-choice]").setInputFiles(EXAMPLE.toReversed());
+  for (const [name, value] of Object.entries(options)) await page.locator(`#program [name="${name}"]`).fill(value);
+  await page.keyboard.press("Enter");
+  await page.locator('[data-action="program-end"]').click();
+  await page.locator('[data-program-verdict="good"]').waitFor();
+  const flags = Object.entries(options).map(([name, value]) => `--${name} ${value}`);
+  await stands(page, { hash: simulated(EXAMPLE[0], `-w broadcast ${flags.join(" ")}`).hash });
+  await page.keyboard.press("1");
+  await becomes(() => page.locator(".inspector").innerText(), /n0\s+node\s+count\s+\d+\s+latest/);
+  assert.deepEqual(errors, []);
+});
