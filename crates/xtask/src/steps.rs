@@ -29,6 +29,9 @@ pub enum Action {
 /// Reads a runner's counts from its output.
 pub type Parser = fn(&str) -> Counts;
 
+const PAGE_AND_COMMAND: &[Need] =
+    &[Need::WasmTarget, Need::WasiTarget, Need::WasmBindgen, Need::Trunk, Need::Browser, Need::Node, Need::Command];
+
 /// Every step, in the order they run: cheap before dear, each building on what the one before has compiled. Those that need
 /// Trunk run beside the others, or after them if they need the command, too.
 pub const STEPS: &[Step] = &[
@@ -144,29 +147,13 @@ pub const STEPS: &[Step] = &[
     Step {
         name: "page-command",
         about: "the released page and the command work together",
-        needs: &[
-            Need::WasmTarget,
-            Need::WasiTarget,
-            Need::WasmBindgen,
-            Need::Trunk,
-            Need::Browser,
-            Need::Node,
-            Need::Command,
-        ],
+        needs: PAGE_AND_COMMAND,
         action: Action::Tests(|project, options| page_tests(project, options, &specs(project, true)?), counts::node),
     },
     Step {
         name: "page-engines",
         about: "the page's two engines run programs as the command's do",
-        needs: &[
-            Need::WasmTarget,
-            Need::WasiTarget,
-            Need::WasmBindgen,
-            Need::Trunk,
-            Need::Browser,
-            Need::Node,
-            Need::Command,
-        ],
+        needs: PAGE_AND_COMMAND,
         action: Action::Tests(page_engines, counts::libtest),
     },
     Step {
