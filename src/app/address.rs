@@ -7,6 +7,7 @@ use super::lab::Lab;
 use super::releases;
 use super::site_files::{self, SitePath};
 use crate::locale::{ErrorMessage, word};
+use netsplit_scenario::internal::lab;
 use netsplit_scenario::link::lesson::PREFIX as LESSON;
 use netsplit_scenario::link::{self, Excess, Link, LinkError, View};
 use netsplit_scenario::program::PROGRAM;
@@ -48,6 +49,8 @@ pub(crate) enum Route {
     Lesson(&'static str, usize),
     /// Somebody's own lesson: its file, and the step.
     OwnLesson(String, usize),
+    /// One of the site's labs, by its address.
+    Lab(String),
     /// A file beside the page, and the step if it is a lesson.
     File(SitePath, usize),
     /// A log that was opened in an earlier visit: nobody has kept it.
@@ -144,6 +147,9 @@ pub(crate) fn read(fragment: &str) -> Result<Route, ErrorMessage> {
     }
     if let Some(path) = fragment.strip_prefix(LESSON) {
         return lesson_at(path);
+    }
+    if fragment.starts_with(lab::PREFIX) {
+        return Ok(Route::Lab(fragment.to_owned()));
     }
     if fragment == PROGRAM {
         return Ok(Route::Program);

@@ -1,16 +1,20 @@
-//! The state of the script editor: the text with its selection and history, its errors, its executable lines, and its drafts.
+//! The state of the editor, for scripts and for JavaScript: the text with its selection and history, its errors, its executable lines, and its drafts.
 
 use super::drafts::{Draft, Drafts};
 use super::editing::files::with_line_feeds;
 use super::editing::history::{Change, History};
+use super::editing::javascript;
 use super::editing::selected::Selected;
 use super::lab::{Lab, Standing};
 use super::site_files;
 use crate::locale::ErrorMessage;
+use netsplit_scenario::internal::held;
+use netsplit_scenario::internal::lab::{self, Origin};
 use netsplit_scenario::script::with_other_script;
-use netsplit_scenario::{Scenario, Unplayable, gallery};
+use netsplit_scenario::{Scenario, gallery};
 use netsplit_script::token::Token;
 use netsplit_script::{LONGEST, Mistake, highlight, read, warnings};
+use netsplit_sim::digest::digest;
 use std::ops::Range;
 
 /// The editor in the page.
@@ -21,12 +25,16 @@ pub(crate) const SEARCH: &str = "script-search";
 pub(crate) const FILE: &str = "script-file";
 /// The script runs after a pause in typing of this length, in milliseconds.
 const PAUSE: f64 = 150.0;
+/// The same for JavaScript. Only running it shows a mistake, so half a word would stop all nodes.
+const JAVASCRIPT_PAUSE: f64 = 500.0;
 
 /// The contents of the editor.
 #[derive(Default)]
 pub(crate) struct EditorState {
     /// The text.
     pub text: String,
+    /// Whether it is JavaScript, and no script.
+    pub is_javascript: bool,
     /// Its tokens; none if it is far too long for a script.
     pub tokens: Vec<Token>,
     /// What is selected in it, in bytes.
@@ -71,9 +79,19 @@ pub(crate) struct EditorState {
     typed: Option<f64>,
 }
 
-/// What the browser keeps a script's drafts and passed levels under: its name in the gallery, or else its title.
+/// What the browser keeps a script's drafts and passed levels under: its lab, its name in the gallery, or else its title.
 pub(crate) fn key_of(scenario: &Scenario) -> String {
-    if scenario.name.is_empty() { format!("own/{}", scenario.prose.title) } else { scenario.name.clone() }
+    match lab::origin(scenario) {
+        Some(Origin::Address(address)) => address.to_owned(),
+        Some(Origin::Text(text)) => format!("own/{:x}", digest(text)),
+        None if scenario.name.is_empty() => format!("own/{}", scenario.prose.title),
+        None => scenario.name.clone(),
+    }
+}
+
+/// What the editor shows of a scenario.
+fn source_of(scenario: &Scenario) -> Option<String> {
+    scenario.script().or_else(|| held::source(scenario)).map(with_line_feeds)
 }
 
 impl EditorState {
@@ -84,8 +102,8 @@ impl EditorState {
             self.running = Some(self.text.clone());
             return self.keep(self.text.clone(), drafts);
         }
-        let was_running = std::mem::replace(&mut self.running, scenario.script().map(with_line_feeds));
-        self.base = scenario.script().map(|_| scenario.clone());
+        let was_running = std::mem::replace(&mut self.running, source_of(scenario));
+        self.base = self.running.as_ref().map(|_| scenario.clone());
         if was_running != self.running && self.is_draft && self.key == key_of(scenario) {
             self.keep(self.text.clone(), drafts);
         }
@@ -94,16 +112,17 @@ impl EditorState {
     /// there a draft counts only if it was typed while that script ran.
     pub fn open(&mut self, lab: &Lab, drafts: &Drafts) {
         let scenario = lab.session().scenario();
-        let Some(script) = &scenario.script().map(with_line_feeds) else { return *self = EditorState::default() };
+        let Some(script) = &source_of(scenario) else { return *self = EditorState::default() };
         let key = key_of(scenario);
         let all = drafts.of(&key);
         let shipped = gallery::find(&scenario.name);
         let original = shipped.as_ref().and_then(Scenario::script).unwrap_or(script).to_owned();
         let is_shipped = shipped.as_ref() == Some(scenario) || scenario.name.starts_with(site_files::PREFIX);
-        let from_gallery = lab.standing == Standing::Fresh && is_shipped;
+        let from_gallery = lab.standing == Standing::Fresh && (is_shipped || lab::origin(scenario).is_some());
         let continues = |draft: &&Draft| from_gallery || draft.running.as_ref().unwrap_or(&draft.text) == script;
         let draft = all.iter().find(continues).map(|draft| draft.text.clone());
         *self = EditorState {
+            is_javascript: scenario.script().is_none(),
             is_draft: draft.is_some(),
             typed: (from_gallery && draft.is_some()).then_some(f64::MIN),
             text: draft.unwrap_or_else(|| script.to_owned()),
@@ -173,7 +192,11 @@ impl EditorState {
     fn read(&mut self) {
         self.refused = None;
         // A pasted log of megabytes would be too many elements for the page.
-        self.tokens = if self.text.len() > 2 * LONGEST { Vec::new() } else { highlight(&self.text) };
+        let tokens = if self.is_javascript { javascript::tokens } else { highlight };
+        self.tokens = if self.text.len() > 2 * LONGEST { Vec::new() } else { tokens(&self.text) };
+        if self.is_javascript {
+            return;
+        }
         self.warnings = if self.tokens.is_empty() { Vec::new() } else { warnings(&self.text) };
         match read(&self.text) {
             Ok(program) => {
@@ -194,13 +217,20 @@ impl EditorState {
     }
     /// Whether somebody has paused, and what was typed should run.
     pub fn is_due(&self, now: f64) -> bool {
-        self.typed.is_some_and(|typed| now - typed > PAUSE)
+        self.typed.is_some_and(|typed| now - typed > if self.is_javascript { JAVASCRIPT_PAUSE } else { PAUSE })
     }
     /// What is to run, if it can and does not run already.
-    pub fn submit(&mut self) -> Option<Result<Scenario, Unplayable>> {
+    pub fn submit(&mut self) -> Option<Result<Scenario, ErrorMessage>> {
         self.typed = None;
         let runs = self.mistakes.is_empty() && self.is_ahead();
-        self.base.as_ref().filter(|_| runs).map(|base| with_other_script(base, &self.text))
+        runs.then(|| self.scenario())?
+    }
+    /// The scenario as it was opened, with the text.
+    pub fn scenario(&self) -> Option<Result<Scenario, ErrorMessage>> {
+        Some(match self.base.as_ref()? {
+            base if self.is_javascript => held::with_source(base, &self.text).map_err(ErrorMessage::from),
+            base => with_other_script(base, &self.text).map_err(ErrorMessage::from),
+        })
     }
     /// The current run is about to be that of what was typed.
     pub fn expect(&mut self) {

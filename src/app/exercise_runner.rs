@@ -1,16 +1,21 @@
-//! Checks the solution of an exercise. Workers play the batches of the grader that `netsplit grade` has, too.
+//! Checks the solution of an exercise or a lab. Workers play the batches of the grader that `netsplit grade` has, too.
 //!
 //! A link can hold any exam under any name. So the open exercise is compared with its original: the gallery's, or the
 //! file beside the page that its name stands for.
 
 use super::editor_state::key_of;
+use super::programs::most_workers;
 use super::progress;
 use super::site_files::{self, SitePath};
 use super::worker_pool::WorkerPool;
 use crate::worker::GradeTask;
-use netsplit_explore::grade::{BATCHES, Difference, Exercise, Failure, Grading};
+use netsplit_explore::grade::{Difference, Exercise, Failure, Grading};
+use netsplit_explore::internal::{Answer, Assignment};
 use netsplit_scenario::Scenario;
+use netsplit_scenario::internal::lab::{self, LabFile};
+use netsplit_text::Bilingual;
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
@@ -40,7 +45,7 @@ pub(crate) struct ExerciseRunner {
     /// The original from beside the page, once it has come or failed to.
     loaded: Rc<RefCell<Option<Option<Exercise>>>>,
     /// What is checked.
-    exercise: Option<Exercise>,
+    assignment: Option<Assignment>,
     pub origin: Origin,
     /// Under which the browser keeps the passed levels.
     key: String,
@@ -48,24 +53,38 @@ pub(crate) struct ExerciseRunner {
     pub best: usize,
     /// The script of the latest check, and its results.
     checked: Option<(String, Grading<Failure>)>,
+    /// The figures of each of its batches, for the bounds of that level.
+    costs: BTreeMap<usize, Vec<u64>>,
     pool: WorkerPool,
 }
 
 impl ExerciseRunner {
-    /// Turns to the exercise of the scenario in the editor, if it has one.
-    pub fn follow(&mut self, opened: Option<&Scenario>) {
-        if self.opened.as_ref() == opened {
+    /// Turns to the exercise of the scenario in the editor if it has one, or to its `lab` once that is loaded.
+    pub fn follow(&mut self, opened: Option<&Scenario>, lab: Option<&LabFile>) {
+        if let Some(opened) = opened.filter(|opened| lab::origin(opened).is_some()) {
+            return self.follow_lab(opened, lab);
+        }
+        if self.opened.as_ref() == opened && self.lab().is_none() {
             return;
         }
         (self.opened, self.loaded) = (opened.cloned(), Rc::default());
         let Some(open) = self.opened.clone().and_then(Exercise::new) else { return self.turn_to(None, String::new()) };
         let Some(path) = SitePath::of_scenario(open.scenario()) else { return self.compare(open.namesake()) };
         if self.key != key_of(open.scenario()) {
-            self.turn_to(Some(open.clone()), key_of(open.scenario()));
+            self.turn_to(Some(Assignment::Exercise(open.clone().into())), key_of(open.scenario()));
         }
         self.origin = Origin::Loading;
         let loaded = self.loaded.clone();
         spawn_local(async move { drop(loaded.replace(Some(load(&path).await))) });
+    }
+
+    /// A lab needs no comparison: what a link names is loaded, and what it holds has no original.
+    fn follow_lab(&mut self, opened: &Scenario, lab: Option<&LabFile>) {
+        if self.opened.is_some() || self.lab() != lab {
+            (self.opened, self.loaded) = Default::default();
+            self.turn_to(lab.map(|lab| Assignment::Lab(lab.clone().into())), key_of(opened));
+            self.origin = if lab.is_some_and(|lab| lab.address.is_none()) { Origin::Unknown } else { Origin::Original };
+        }
     }
 
     /// Decides what is checked.
@@ -82,27 +101,42 @@ impl ExerciseRunner {
         let newer = exercise.newer_version().filter(|_| matches!(origin, Origin::Original | Origin::OtherRun));
         let origin = newer.map_or(origin, |newer| Origin::Earlier(newer.into()));
         let key = progress_key(exercise.scenario(), &origin);
-        let is_same = self.key == key && self.exercise.as_ref().is_some_and(|it| it.difference(&exercise).is_none());
+        let is_same = self.key == key && self.exercise().is_some_and(|it| it.difference(&exercise).is_none());
+        let assignment = Some(Assignment::Exercise(exercise.into()));
         if !is_same {
-            self.turn_to(Some(exercise), key);
+            self.turn_to(assignment, key);
         } else if matches!(origin, Origin::Original | Origin::OtherRun) {
-            self.exercise = Some(exercise);
+            self.assignment = assignment;
         }
         self.origin = origin;
     }
 
-    fn turn_to(&mut self, exercise: Option<Exercise>, key: String) {
-        self.best = exercise.as_ref().map_or(0, |it| progress::levels(&key).min(it.levels().len()));
-        (self.exercise, self.key, self.checked, self.pool) = (exercise, key, None, WorkerPool::default());
+    fn turn_to(&mut self, assignment: Option<Assignment>, key: String) {
+        self.best = assignment.as_ref().map_or(0, |it| progress::levels(&key).min(it.levels().len()));
+        (self.assignment, self.key, self.checked, self.pool) = (assignment, key, None, WorkerPool::default());
     }
 
-    /// The kinds of faults at each level; none if there is no exercise.
-    pub fn levels(&self) -> &[&'static [&'static str]] {
-        self.exercise.as_ref().map_or(&[], Exercise::levels)
+    fn exercise(&self) -> Option<&Exercise> {
+        if let Some(Assignment::Exercise(exercise)) = &self.assignment { Some(exercise) } else { None }
+    }
+    /// The lab, if one is checked.
+    pub fn lab(&self) -> Option<&LabFile> {
+        if let Some(Assignment::Lab(lab)) = &self.assignment { Some(lab) } else { None }
+    }
+    /// What each level is called; none if there is nothing to check.
+    pub fn levels(&self) -> Vec<Bilingual> {
+        self.assignment.as_ref().map(Assignment::levels).unwrap_or_default()
+    }
+    /// The worst figure of the latest check for one of a level's bounds.
+    pub fn cost(&self, level: usize, bound: usize) -> Option<u64> {
+        let grading = self.grading()?;
+        let counted =
+            self.costs.range(..=grading.batches_passed()).filter(|(batch, _)| grading.level_of(**batch) == level);
+        counted.filter_map(|(_, costs)| costs.get(bound).copied()).max()
     }
     /// Its name, if it comes with Netsplit.
     pub fn name(&self) -> Option<&str> {
-        let scenario = self.exercise.as_ref()?.scenario();
+        let scenario = self.exercise()?.scenario();
         let is_original = matches!(self.origin, Origin::Original | Origin::OtherRun);
         (is_original && !scenario.name.starts_with(site_files::PREFIX)).then_some(&scenario.name)
     }
@@ -131,20 +165,18 @@ impl ExerciseRunner {
     }
     /// How much of the level is done, of a hundred.
     pub fn progress(&self) -> usize {
-        self.grading().map_or(0, Grading::batches_passed) % BATCHES * 100 / BATCHES
+        self.grading().map_or(0, Grading::percent_of_level)
     }
 
-    /// Checks a script, from the first level on.
-    pub fn begin(&mut self, text: &str) {
-        let Some(exercise) = self.exercise.as_ref().filter(|_| self.origin != Origin::Loading) else { return };
-        self.checked = Some((text.to_owned(), Grading::new(exercise)));
+    /// Checks the answer that is this text, from the first level on.
+    pub fn begin(&mut self, text: &str, answer: Answer) {
+        let Some(assignment) = self.assignment.as_ref().filter(|_| self.origin != Origin::Loading) else { return };
+        self.checked = Some((text.to_owned(), assignment.grading()));
+        self.costs.clear();
         self.pool.stop();
-        self.pool = WorkerPool::spawn(|part, of| GradeTask {
-            exercise: exercise.scenario().clone(),
-            solution: text.to_owned(),
-            part: part as usize,
-            of: of as usize,
-        });
+        let nodes = self.lab().and_then(|lab| lab.levels.iter().map(|level| level.options.test.nodes).max());
+        let task = |part, of| GradeTask::new(assignment, answer.clone(), part as usize, of as usize);
+        self.pool = WorkerPool::at_most(most_workers(nodes), task);
     }
     /// The error that ended the check, untranslated.
     pub fn failed(&self) -> Option<&str> {
@@ -162,7 +194,10 @@ impl ExerciseRunner {
             return true;
         }
         let (Some(_), Some((_, grading))) = (self.pool.listen(), &mut self.checked) else { return false };
-        self.pool.graded.drain(..).for_each(|it| grading.record(it.batch, it.failure));
+        for graded in self.pool.graded.drain(..) {
+            grading.record(graded.batch, graded.failure);
+            self.costs.insert(graded.batch, graded.costs);
+        }
         if grading.is_over() {
             self.pool.stop();
         }

@@ -67,8 +67,9 @@ impl Frames {
         let moved = moved || state.lab.breakpoints.underway().is_some();
         let pursued = state.lab.pursue(|| browser::now() - begun > BUDGET);
         state.tell_break(begun);
-        let State { lab, consistency, verdict, why_state, hunt, exercise_runner, editor, ui, .. } = &mut *state;
-        let hunted = hunt.listen(begun) | exercise_runner.listen();
+        let State { lab, consistency, verdict, why_state, hunt, open_lab, exercise_runner, editor, ui, .. } =
+            &mut *state;
+        let hunted = hunt.listen(begun) | open_lab.listen() | exercise_runner.listen();
         let due_script = editor.is_due(begun);
         let learned = why_state.frame(lab, || browser::now() - begun > BUDGET);
         if learned && why_state.has_just_met_unreported() {

@@ -85,7 +85,8 @@ impl HuntState {
         let scenario = self.begin(lab);
         (self.condition, self.explores) = (condition.clone(), false);
         let only = self.budget.map(|budget| budget.to_string());
-        self.pool = WorkerPool::at_most(programs::most_workers(lab.session().scenario()), |part, of| {
+        let nodes = netsplit_scenario::program::test_of(lab.session().scenario()).map(|test| test.nodes);
+        self.pool = WorkerPool::at_most(programs::most_workers(nodes), |part, of| {
             let (scenario, condition) = (scenario.clone(), condition.clone());
             Task::Hunt { scenario, condition, part, of, only: only.clone(), branches: true, runs: None }
         });

@@ -30,6 +30,7 @@ mod lesson_action;
 mod lesson_end;
 mod lesson_state;
 mod metrics_state;
+mod open_lab;
 mod panels;
 mod programs;
 mod progress;

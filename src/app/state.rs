@@ -13,6 +13,7 @@ use super::hunt_state::HuntState;
 use super::lab::Lab;
 use super::lesson_end::LessonEnd;
 use super::lesson_state::{LessonState, StepEnd, Task};
+use super::open_lab::OpenLab;
 use super::programs::ProgramState;
 use super::theory::Theory;
 use super::ui::{Detail, Diagram, Inspector, Middle, Place, Ui};
@@ -41,7 +42,9 @@ pub(crate) struct State {
     pub builder: BuilderState,
     /// What people have typed.
     pub drafts: Drafts,
-    /// Tests the script, if it is an exercise.
+    /// The lab that the code in the editor belongs to, if any.
+    pub open_lab: OpenLab,
+    /// Tests the code, if it belongs to an exercise or a lab.
     pub exercise_runner: ExerciseRunner,
     /// The person's own program, if one runs or is being opened.
     pub programs: ProgramState,
@@ -68,6 +71,7 @@ impl State {
             editor: EditorState::default(),
             builder: BuilderState::default(),
             drafts: Drafts::default(),
+            open_lab: OpenLab::default(),
             exercise_runner: ExerciseRunner::default(),
             programs: ProgramState::default(),
             ui,
@@ -170,8 +174,9 @@ impl State {
     }
     /// Keeps the compared branch at the same moment as the current run, and the run under the direction of its lesson.
     pub fn sync(&mut self) {
-        let State { lab, compared, ui, editor, exercise_runner, .. } = self;
-        exercise_runner.follow(editor.base());
+        let State { lab, compared, ui, editor, open_lab, exercise_runner, .. } = self;
+        open_lab.follow(editor.base());
+        exercise_runner.follow(editor.base(), open_lab.file());
         if compared.as_mut().is_some_and(|compared| compared.sync(lab) == Synced::Gone) {
             *compared = None;
             ui.leave_comparison();

@@ -21,7 +21,11 @@ pub(crate) enum Theme {
 /// A page of the left panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Text {
+    /// A lab's.
+    Task,
     Code,
+    /// Of a program's test.
+    Result,
     Rules,
     Page,
 }
@@ -101,6 +105,7 @@ pub(crate) enum Small {
 pub(crate) enum Shelf {
     Course,
     Lessons,
+    Labs,
     Scenarios,
     Theory,
     File,

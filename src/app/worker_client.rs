@@ -3,6 +3,7 @@
 use super::browser;
 use crate::worker::{ExplainTask, GradeTask, Order, Task};
 use js_sys::{Object, Reflect, Uint8Array};
+use netsplit_explore::internal::Answer;
 use netsplit_scenario::file;
 use netsplit_scenario::program::internal::javascript;
 use netsplit_scenario::program::{Digest, named, program_bytes};
@@ -80,7 +81,8 @@ impl WorkerClient {
         set(kind, serde_json::to_string(what).unwrap_or_default().into());
         if let Some(wasm) = program.filter(|_| program != self.program).and_then(program_bytes) {
             set("wasm", Uint8Array::from(&*wasm).into());
-            if javascript::is_bundle(&wasm) {
+            // A worker that gets a second program has had one in JavaScript before.
+            if javascript::is_bundle(&wasm) && self.program.is_none() {
                 set("needs", javascript::RUNTIME.into());
             }
             self.program = program;
@@ -117,7 +119,11 @@ pub(crate) trait WorkerTask: serde::Serialize {
     }
 }
 
-impl WorkerTask for GradeTask {}
+impl WorkerTask for GradeTask {
+    fn program(&self) -> Option<Digest> {
+        if let Answer::Program { digest, .. } = self.answer { Some(digest) } else { None }
+    }
+}
 
 impl WorkerTask for ExplainTask {
     fn program(&self) -> Option<Digest> {

@@ -27,11 +27,7 @@ pub(crate) struct WorkerPool {
 }
 
 impl WorkerPool {
-    /// Starts one worker per spare core. Each gets the task for its share: which one, of how many.
-    pub fn spawn<T: WorkerTask>(task: impl Fn(u64, u64) -> T) -> WorkerPool {
-        WorkerPool::at_most(MOST, task)
-    }
-    /// The same with no more than `most` workers.
+    /// Starts one worker per spare core, and no more than `most`. Each gets the task for its share: which one, of how many.
     pub fn at_most<T: WorkerTask>(most: u64, task: impl Fn(u64, u64) -> T) -> WorkerPool {
         WorkerPool::of(browser::cores().saturating_sub(1).min(most).clamp(1, MOST), task)
     }

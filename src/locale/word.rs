@@ -699,7 +699,7 @@ pub(crate) const WRITE_PROTOCOL: Words = words("Write your own protocol", "编�
 pub(crate) const SCRIPT: Words = words("Script", "脚本");
 pub(crate) const SCRIPT_HOW: Words = words("Changes run as soon as you pause. The tab \"Protocol\" explains the language.", "停止输入后，修改立即生效。“协议”标签页介绍这门语言。");
 pub(crate) const SCRIPT_RUNS: Words = words("The script runs.", "脚本正在运行。");
-pub(crate) const OTHER_SCRIPT_RUNS: Words = words("The run shows another version of the script.", "当前运行的是脚本的另一个版本。");
+pub(crate) const OTHER_SCRIPT_RUNS: Words = words("The run shows another version of the code.", "当前运行的是代码的另一个版本。");
 pub(crate) const RUN_EDIT: Words = words("Run this version", "运行此版本");
 pub(crate) fn other_versions(count: impl Display) -> Bilingual { told!("Other versions ({count})", "其他版本（{count}）") }
 pub(crate) const NO_OTHER_VERSIONS: Words = words("No other versions yet", "还没有其他版本");
@@ -723,16 +723,15 @@ pub(crate) fn overridden(list: impl Display) -> Bilingual { told!("Set in the ta
 pub(crate) const PRINTED: Words = words("Printed", "输出");
 pub(crate) fn printed_at(node: impl Display, time: impl Display) -> Bilingual { told!("{node} printed at {time}", "{node} 在 {time} 输出") }
 pub(crate) const EDITOR_DIVIDER: Words = words("Divider between editor and cluster", "编辑器与集群之间的分隔条");
-pub(crate) const SEARCH_SCRIPT: Words = words("Search the script", "搜索脚本");
+pub(crate) const SEARCH_SCRIPT: Words = words("Search the code", "搜索代码");
 pub(crate) fn match_of_all(number: impl Display, all: impl Display) -> Bilingual { told!("{number} of {all}", "{number} / {all}") }
 pub(crate) const UNDO_TYPING: Words = words("Undo", "撤销");
 pub(crate) const REDO_TYPING: Words = words("Redo", "重做");
-pub(crate) const OPEN_SCRIPT: Words = words("Open a script or a scenario file", "打开脚本或场景文件");
-pub(crate) const SAVE_SCRIPT: Words = words("Save the script as a file", "把脚本保存为文件");
+pub(crate) const OPEN_SCRIPT: Words = words("Open code or a scenario file", "打开代码或场景文件");
+pub(crate) const SAVE_SCRIPT: Words = words("Save the code as a file", "把代码保存为文件");
 pub(crate) fn file_not_text(name: impl Display) -> Bilingual { told!("{name} is not text in UTF-8 or UTF-16. Save it as UTF-8 and open it again.", "{name} 不是 UTF-8 或 UTF-16 文本。请另存为 UTF-8 后再打开。") }
 pub(crate) const SCENARIO_FILE_OPENED: Words = words("That was a scenario file, and it runs now. The browser's Back returns to your script.", "这是一个场景文件，已开始运行。用浏览器的“后退”可回到你的脚本。");
 pub(crate) const EXERCISE_LEVELS: Words = words("Levels: what may go wrong", "难度：可能发生的故障");
-pub(crate) const NO_FAULTS: Words = words("nothing goes wrong", "没有故障");
 pub(crate) const COMMA: Words = words(", ", "、");
 pub(crate) const PASSED: Words = words("passed", "已通过");
 pub(crate) const NOT_PASSED: Words = words("not passed", "未通过");
@@ -741,11 +740,10 @@ pub(crate) fn examining(level: impl Display, share: impl Display) -> Bilingual {
 pub(crate) fn solution_fails(level: impl Display, subject: impl Display) -> Bilingual { told!("Level {level} is not passed. This does not hold: {subject}", "第 {level} 级未通过。以下不成立：{subject}") }
 pub(crate) fn show_failure(count: impl Display) -> Bilingual { told!("Show the run ({count} events)", "查看这次运行（{count} 个事件）") }
 pub(crate) const ALL_PASSED: Words = words("All levels are passed.", "已通过全部级别。");
-pub(crate) const EDITED_SINCE_CHECK: Words = words("You have changed the script since this check.", "这次检验之后，你又修改了脚本。");
+pub(crate) const EDITED_SINCE_CHECK: Words = words("You have changed the code since this check.", "这次检验之后，你又修改了代码。");
 pub(crate) fn best_so_far(count: impl Display, all: impl Display) -> Bilingual { told!("Your best check so far passed {count} of {all} levels.", "你目前的最好成绩：通过 {all} 级中的 {count} 级。") }
 pub(crate) const SHOW_SOLUTION: Words = words("Show a solution", "查看参考解答");
 pub(crate) const SOLUTION_UNREACHABLE: Words = words("The solution cannot be loaded. Check your connection.", "无法加载参考解答。请检查网络连接。");
-pub(crate) const KIND_OTHER: Words = words("other faults", "其他故障");
 
 // Gallery and help.
 pub(crate) const GALLERY_TITLE: Words = words("Gallery", "场景库");
@@ -759,6 +757,10 @@ pub(crate) fn file_too_large(name: impl Display, size: impl Display, most: impl 
 pub(crate) fn file_unreadable(name: impl Display) -> Bilingual { told!("{name} cannot be read.", "无法读取 {name}。") }
 pub(crate) fn line_column(line: impl Display, column: impl Display) -> Bilingual { told!("Line {line}, column {column}", "第 {line} 行第 {column} 列") }
 pub(crate) const RUN_PROGRAM: Words = words("Run your own program", "运行你自己的程序");
+pub(crate) const TASK: Words = words("Task", "任务");
+pub(crate) const SOURCE: Words = words("Code", "代码");
+pub(crate) const RESULT: Words = words("Result", "结果");
+pub(crate) const SOURCE_HOW: Words = words("Changes run as soon as you pause, on the same seed. Print with console.error.", "停止输入后，修改立即以相同的种子运行。用 console.error 打印。");
 pub(crate) const PROGRAM_TAB: Words = words("Program", "程序");
 pub(crate) const RUN_IT: Words = words("Run it", "运行");
 pub(crate) const HELP_WHAT: Words = words("Netsplit runs real protocol code on a simulated network. The same scenario, seed and interventions give the same run on every machine, event for event. The address of this page always contains the current run.", "Netsplit 在模拟网络上运行真实的协议代码。相同的场景、种子和干预在任何机器上都得到逐位相同的运行；本页地址始终包含当前的运行。");

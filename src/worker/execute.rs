@@ -3,6 +3,7 @@
 
 use super::engine::{EngineModule, connect};
 use super::news::{outcome, tell};
+use super::test_outcome::TestOutcome;
 use js_sys::{Date, Function, JsString};
 use netsplit_scenario::program::internal::javascript::add_runtime;
 use netsplit_scenario::program::wasi::Refusal;
@@ -54,6 +55,8 @@ pub enum ExecutionNews {
         reached: Time,
         /// ...of how much.
         of: Time,
+        /// How the test of the first run ends, once that is known.
+        outcome: Option<TestOutcome>,
         /// Whether all goals are reached.
         is_done: bool,
     },
@@ -63,6 +66,9 @@ struct Execution {
     order: u32,
     /// The runs that are not at their goals yet. The last one is under way.
     runs: Vec<(Box<dyn Session>, Cursor)>,
+    /// Whether the first run is still among them.
+    is_first: bool,
+    outcome: Option<TestOutcome>,
 }
 
 thread_local! {
@@ -73,6 +79,7 @@ thread_local! {
 #[wasm_bindgen]
 pub fn receive_program(engine: EngineModule, runtime: Option<Vec<u8>>, wasm: Vec<u8>, say: &Function) -> bool {
     connect(engine);
+    program::forget(); // So does the page, when somebody has edited the program before.
     let added =
         runtime.map_or(Ok(()), |runtime| add_runtime(&runtime)).and_then(|()| program::add_program(wasm.into()));
     added.map_err(|refusal| tell(say, &ExecutionNews::Refused(refusal))).is_ok()
@@ -94,7 +101,7 @@ fn begin(order: &str) -> Result<(), JsError> {
         Ok((session, goal.to))
     };
     let runs = order.goals.into_iter().rev().map(start).collect::<Result<_, Unplayable>>()?;
-    CURRENT.set(Some(Execution { order: order.number, runs }));
+    CURRENT.set(Some(Execution { order: order.number, runs, is_first: true, outcome: None }));
     Ok(())
 }
 
@@ -104,14 +111,19 @@ pub fn execute(say: Function) -> bool {
     let Some(mut execution) = CURRENT.take() else { return false };
     let end = Date::now() + SLICE;
     while let Some((session, to)) = execution.runs.last_mut().filter(|_| Date::now() < end) {
-        if !step_towards(&mut **session, *to) {
+        let goes_on = step_towards(&mut **session, *to);
+        if execution.is_first && execution.outcome.is_none() {
+            execution.outcome = TestOutcome::of(&**session);
+        }
+        if !goes_on {
             execution.runs.pop();
+            execution.is_first = false;
         }
     }
     let (reached, of) = execution.runs.last().map(|(session, to)| (session.cursor().time, to.time)).unwrap_or_default();
-    let (order, is_done) = (execution.order, execution.runs.is_empty());
+    let (order, outcome, is_done) = (execution.order, execution.outcome.clone(), execution.runs.is_empty());
     CURRENT.set((!is_done).then_some(execution));
-    tell(&say, &ExecutionNews::Executed { order, outputs: program::take_fresh(), reached, of, is_done });
+    tell(&say, &ExecutionNews::Executed { order, outputs: program::take_fresh(), reached, of, outcome, is_done });
     !is_done
 }
 

@@ -8,6 +8,7 @@ mod explore;
 mod grade;
 mod news;
 mod released;
+mod test_outcome;
 
 pub(crate) use execute::{ExecutionNews, Goal, Order};
 pub(crate) use explain::{ExplainTask, explain_link};
@@ -15,6 +16,7 @@ pub(crate) use grade::{GradeTask, Graded};
 pub(crate) use news::{Exploration, Scope, SearchReport};
 pub use news::{Extent, Found, Limits};
 pub use released::{Coverage, SearchNews};
+pub(crate) use test_outcome::TestOutcome;
 
 /// For the page's `main` and `www/worker.js`. It may change in any release.
 #[doc(hidden)]

@@ -4,6 +4,7 @@
 
 use crate::{javascript, remark};
 use netsplit_scenario::Scenario;
+use netsplit_scenario::internal::held;
 use netsplit_scenario::program::internal::javascript::{is_bundle, typescript_advice};
 use netsplit_scenario::program::{self, Digest, Instance, Interpreter, Loaded, wasi};
 use netsplit_wasi::internal::{Engine, start_in};
@@ -107,9 +108,10 @@ pub fn given() -> Option<&'static Path> {
     GIVEN.get().map(PathBuf::as_path)
 }
 
-/// The file of a scenario's program: the one that is given, or else the one that its scenario file names.
+/// The file of a scenario's program: the one that is given, or else the one that its scenario file names and does not hold.
 pub fn path(scenario: &Scenario, scenario_file: Option<&str>) -> Option<PathBuf> {
     let name = program::named(scenario)?.name;
+    let scenario_file = scenario_file.filter(|_| held::source(scenario).is_none());
     let beside = || Some(Path::new(scenario_file?).parent().unwrap_or(Path::new("")).join(name));
     given().map(Path::to_owned).or_else(beside)
 }
@@ -121,6 +123,11 @@ pub fn provide(scenario: &mut Scenario, scenario_file: Option<&str>) -> Result<b
         return given().map_or(Ok(false), |_| Err(ProgramError::Unwanted(scenario.protocol.clone())));
     };
     let Some(path) = path(scenario, scenario_file) else {
+        if let Some(bundle) = held::bundle_of(scenario) {
+            let digest = add(&named.name, bundle)?;
+            *scenario = program::with_program(scenario.clone(), &named.name, digest);
+            return Ok(false);
+        }
         let is_loaded = named.digest.and_then(program::program_bytes).is_some();
         return if is_loaded { Ok(false) } else { Err(ProgramError::Missing(named.name)) };
     };
@@ -129,7 +136,10 @@ pub fn provide(scenario: &mut Scenario, scenario_file: Option<&str>) -> Result<b
     if differs {
         remark(&format!("{} is not the program that this run was made with, so the run may differ", path.display()));
     }
-    *scenario = program::with_program(scenario.clone(), &named.name, digest);
+    // The name of a main file is part of its bundle.
+    let is_source = program::program_bytes(digest).is_some_and(|bytes| is_bundle(&bytes));
+    let name = path.file_name().filter(|_| is_source).map_or(named.name, |name| name.to_string_lossy().into_owned());
+    *scenario = program::with_program(scenario.clone(), &name, digest);
     Ok(differs)
 }
 
@@ -159,10 +169,15 @@ pub fn unpack(name: &str, saved: &[u8]) -> Result<String, ProgramError> {
     Ok(saved.link)
 }
 
-fn add(name: &str, bytes: Vec<u8>) -> Result<Digest, ProgramError> {
-    let refused = |why: String| ProgramError::Refused(name.to_owned(), why);
+/// Loads a program that has been read.
+pub fn add(name: &str, bytes: Vec<u8>) -> Result<Digest, ProgramError> {
     if is_bundle(&bytes) {
-        javascript::provide_runtime().map_err(refused)?;
+        provide_runtime(name)?;
     }
-    program::add_program(bytes.into()).map_err(|refusal| refused(refusal.to_string()))
+    program::add_program(bytes.into()).map_err(|refusal| ProgramError::Refused(name.to_owned(), refusal.to_string()))
+}
+
+/// Loads the runtime of JavaScript for the file `name`.
+pub fn provide_runtime(name: &str) -> Result<(), ProgramError> {
+    javascript::provide_runtime().map_err(|why| ProgramError::Refused(name.to_owned(), why))
 }

@@ -1,8 +1,11 @@
-//! Grades solutions of exercises, for the page and the command alike (docs/teaching.md).
+//! Grades solutions of exercises and labs, for the page and the command alike (docs/teaching.md, docs/labs.md).
 //!
 //! Each level of an exam is [`RUNS`] runs of a hunt with that level's faults. A hunt learns from its earlier runs, so
 //! its runs depend on how it is shared out. Every level is therefore cut into the same batches, each a hunt of its own.
 //! The first batch that fails decides. So neither the grade nor the failing run depends on the number of threads.
+
+pub(crate) mod assignment;
+pub(crate) mod lab;
 
 use crate::hunt::{Catch, Covered, FaultBudget, Hunter};
 use netsplit_scenario::internal::exam;
@@ -268,14 +271,25 @@ impl Solution {
 /// The results of a solution's batches, which may come in any order. `F` is what a failed batch leaves.
 #[derive(Clone, Debug)]
 pub struct Grading<F> {
-    batches: usize,
+    /// For each level, the number of the first batch after it.
+    ends: Vec<usize>,
     results: BTreeMap<usize, Option<F>>,
 }
 
 impl<F> Grading<F> {
     /// Before any batch of an exercise.
     pub fn new(exercise: &Exercise) -> Grading<F> {
-        Grading { batches: exercise.batches(), results: BTreeMap::new() }
+        Grading::of_levels(exercise.levels.iter().map(|_| BATCHES))
+    }
+    fn of_levels(batches: impl Iterator<Item = usize>) -> Grading<F> {
+        let ends = batches.scan(0, |end, batches| {
+            *end += batches;
+            Some(*end)
+        });
+        Grading { ends: ends.collect(), results: BTreeMap::new() }
+    }
+    fn batches(&self) -> usize {
+        self.ends.last().copied().unwrap_or(0)
     }
     /// Takes the result of a batch.
     pub fn record(&mut self, batch: usize, failure: Option<F>) {
@@ -283,11 +297,23 @@ impl<F> Grading<F> {
     }
     /// How many batches from the first on have passed.
     pub fn batches_passed(&self) -> usize {
-        (0..self.batches).take_while(|batch| matches!(self.results.get(batch), Some(None))).count()
+        (0..self.batches()).take_while(|batch| matches!(self.results.get(batch), Some(None))).count()
     }
     /// How many levels have been passed.
     pub fn levels_passed(&self) -> usize {
-        self.batches_passed() / BATCHES
+        self.level_of(self.batches_passed())
+    }
+    /// The level of a batch, from 0.
+    #[doc(hidden)]
+    pub fn level_of(&self, batch: usize) -> usize {
+        self.ends.partition_point(|end| *end <= batch)
+    }
+    /// How much of the current level is passed, of a hundred.
+    #[doc(hidden)]
+    pub fn percent_of_level(&self) -> usize {
+        let level = self.levels_passed();
+        let start = level.checked_sub(1).map_or(0, |before| self.ends[before]);
+        self.ends.get(level).map_or(0, |end| (self.batches_passed() - start) * 100 / (end - start))
     }
     /// The failure that decides: all batches before it have passed.
     pub fn failure(&self) -> Option<&F> {
@@ -295,10 +321,10 @@ impl<F> Grading<F> {
     }
     /// Whether the result of a batch can still change the grade: none before it has failed.
     pub fn needs(&self, batch: usize) -> bool {
-        batch < self.batches && self.results.range(..batch).all(|(_, failure)| failure.is_none())
+        batch < self.batches() && self.results.range(..batch).all(|(_, failure)| failure.is_none())
     }
     /// Whether the grade is known.
     pub fn is_over(&self) -> bool {
-        self.failure().is_some() || self.batches_passed() == self.batches
+        self.failure().is_some() || self.batches_passed() == self.batches()
     }
 }

@@ -43,6 +43,14 @@ pub struct Config {
     /// When faults end. A setting, and not read from the timeline, so that a fault which is added moves no request.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     repairs: Vec<Span>,
+    /// How long an election may take, if elections are judged.
+    pub(crate) elects_within: Option<Span>,
+    /// The text of the main file, if the scenario holds its JavaScript. `netsplit_run::program` makes the program of it.
+    source: Option<String>,
+    /// The other files, as a JSON object. A link can hold a long text, but no large table.
+    imports: Option<String>,
+    /// The lab that the test belongs to: its address, or its whole file.
+    pub(crate) lab: Option<String>,
 }
 
 impl Default for Config {
@@ -74,6 +82,10 @@ impl Config {
             mean_latency: span(if has_timeouts { test.latency } else { 0 }),
             instruction_limit: Limits::default().fuel,
             repairs: test.repairs.iter().copied().map(span).collect(),
+            elects_within: None,
+            source: None,
+            imports: None,
+            lab: None,
         }
     }
 
@@ -117,7 +129,7 @@ impl Config {
 }
 
 /// The most millionths that are not more than a ratio.
-fn millionths(ratio: Ratio) -> u32 {
+pub fn millionths(ratio: Ratio) -> u32 {
     let fits = |share: &u32| u64::from(*share) <= MILLION && Ratio::new(*share, MILLION as u32) <= ratio;
     (0..20).rev().fold(0, |share, bit| Some(share | 1 << bit).filter(fits).unwrap_or(share))
 }

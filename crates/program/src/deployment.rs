@@ -12,6 +12,10 @@ pub(crate) struct Deployment {
     pub limits: Limits,
     pub test: Test,
     pub services: Vec<ServiceKind>,
+    /// How long an election may take, if elections are judged.
+    pub elects_within: Option<Span>,
+    /// Whether a lab has decided the test.
+    pub is_lab: bool,
 }
 
 impl Deployment {

@@ -36,7 +36,7 @@ impl Entry for Program {
                 words("name the program's file: program = \"node.wasm\"", "请写明程序文件：program = \"node.wasm\"");
             return Err(Impossible::new("program", words));
         }
-        Ok(about::of(&config.test(1, 1)?))
+        Ok(about::of(&config.test(1, 1)?, config.elects_within.is_some()))
     }
 
     fn processes(
@@ -57,7 +57,8 @@ impl Entry for Program {
         })?;
         let (node, client) = (Seat::<Self, Node>::new, Seat::<Self, Client>::new);
         let service = Seat::<Self, Service>::new;
-        let deployment = Arc::new(Arc::new(Deployment { module, limits: config.limits()?, test, services }));
+        let (limits, elects_within, is_lab) = (config.limits()?, config.elects_within, config.lab.is_some());
+        let deployment = Arc::new(Arc::new(Deployment { module, limits, test, services, elects_within, is_lab }));
         cast.seats(&ABOUT, &deployment, &[node, client, service, service, service, service])
     }
 }

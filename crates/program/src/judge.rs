@@ -1,4 +1,4 @@
-//! The monitor. It reports a stopped node or a flood at once, and judges the clients' history when the test is over.
+//! The monitor. It reports a stopped node, a flood or a wrong election at once, and judges the clients' history when the test is over.
 //!
 //! People and searches can move faults and requests anywhere. So final reads count only if the recovery before them
 //! was undisturbed. Otherwise a right program would fail, for a partition that the shrinker left open.
@@ -6,6 +6,7 @@
 use crate::about::KEEPS_RUNNING;
 use crate::activity::Activity;
 use crate::deployment::Deployment;
+use crate::election::ElectionWatch;
 use crate::flood::FloodWatch;
 use crate::list::List;
 use crate::protocol::{Program, View};
@@ -73,6 +74,7 @@ pub(crate) struct Judge {
     /// What happened in the latest event.
     activity: Activity,
     flood: FloodWatch,
+    election: ElectionWatch,
     /// Each invocation and each answer. Checkpoints share them.
     history: List<Record>,
     /// The time of the latest fault, repair, ordinary request or very late message.
@@ -93,10 +95,11 @@ pub(crate) struct Judge {
 pub fn summary(recording: &dyn AnyRecording) -> Option<Summary> {
     let judge = recording.monitor()?.downcast_ref::<Judge>()?;
     let deployment = judge.deployment.as_deref()?;
-    let (report, statistics) = match &judge.result {
+    let (mut report, statistics) = match &judge.result {
         Some(result) => (result.0.clone(), result.1),
         None => judge.results(deployment, &history(recording)),
     };
+    report.findings.extend(deployment.elects_within.iter().flat_map(|_| judge.election.findings()));
     Some(Summary { report, statistics, stopped: judge.stopped.to_vec(), is_complete: judge.result.is_some() })
 }
 
@@ -125,6 +128,9 @@ impl Monitor<Program> for Judge {
         if let Some(deployment) = self.deployment.clone().filter(|_| self.result.is_none()) {
             self.watch(&deployment, scene);
             self.note_flood(&deployment, scene);
+            if let Some(within) = deployment.elects_within.filter(|_| self.stopped.is_empty()) {
+                self.unreported.extend(self.election.after(&deployment, within, scene));
+            }
             self.note_operations(&deployment, scene);
             if is_over(&deployment, scene.world) {
                 self.conclude(&deployment, scene);

@@ -11,6 +11,7 @@ mod about;
 mod activity;
 mod config;
 mod deployment;
+mod election;
 mod entry;
 mod execution;
 mod flood;
@@ -38,11 +39,14 @@ pub use request::request;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::activity::Activity;
+    pub use crate::config::millionths;
     pub use crate::judge::activity;
 
     /// Nodes in JavaScript.
     pub mod javascript {
         pub use crate::execution::interpreter::{add_runtime, has_runtime};
-        pub use crate::execution::javascript::{RUNTIME, bundle, is_bundle, is_javascript, typescript_advice};
+        pub use crate::execution::javascript::{
+            LIBRARY, RUNTIME, bundle, files, is_bundle, is_javascript, typescript_advice,
+        };
     }
 }

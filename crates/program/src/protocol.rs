@@ -6,6 +6,7 @@ use crate::deployment::Deployment;
 use crate::execution::reaction::Stop;
 use crate::letter::Letter;
 use crate::request::{Answer, Request};
+use crate::shown::Shown;
 use netsplit_maelstrom::{Address, Op};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::{NodeId, Protocol, Route, Tag};
@@ -37,13 +38,14 @@ pub(crate) struct View<'a> {
     pub setting_up: Option<&'a Op>,
     pub stop: Option<&'a Stop>,
     pub activity: &'a Activity,
+    pub shown: Option<&'a Shown>,
     /// The bytes of a program's output in its latest event.
     pub output: u64,
 }
 
 impl<'a> View<'a> {
     pub fn idle(deployment: &'a Arc<Deployment>, activity: &'a Activity) -> View<'a> {
-        View { deployment, is_waiting: false, setting_up: None, stop: None, activity, output: 0 }
+        View { deployment, is_waiting: false, setting_up: None, stop: None, activity, shown: None, output: 0 }
     }
 }
 

@@ -126,7 +126,13 @@ pub(crate) fn no_message(why: &Bilingual) -> Bilingual {
     told!([why], "printed a line that is no message: {why}", "输出了一行不是消息的内容：{why}")
 }
 
-pub(crate) fn no_service(name: &str) -> Bilingual {
+pub(crate) fn no_service(name: &str, is_lab: bool) -> Bilingual {
+    if is_lab {
+        return told!(
+            "wrote to {name}, which this lab does not allow",
+            "向 {name} 发送了消息，但本实验不允许使用该服务"
+        );
+    }
     told!(
         "wrote to {name}, which this scenario lacks: set `{name} = 1` under [nodes]",
         "向 {name} 发送了消息，但此场景没有该服务：请在 [nodes] 下设置 `{name} = 1`"

@@ -3,7 +3,7 @@
 use crate::letter::{self, short};
 use netsplit_maelstrom::Body;
 use netsplit_sim::card::{Item, Row, Value};
-use netsplit_sim::{Bilingual, Prominence, told};
+use netsplit_sim::{Bilingual, Localise, Prominence, told};
 use netsplit_wasi_types::shortened;
 use serde_json::Value as Json;
 use serde_json::value::RawValue;
@@ -11,6 +11,8 @@ use std::sync::Arc;
 
 const PREFIX: &str = "netsplit:state ";
 const ROLE: &str = "role";
+const TERM: &str = "term";
+const LEADER: &str = "leader";
 /// The entries of a log, the index of the first of them, and the index of the last one that is committed.
 const LOG: &str = "log";
 const FIRST: &str = "first";
@@ -20,8 +22,36 @@ const COMMITTED: &str = "committed";
 const MOST_ROWS: usize = 8;
 const LONGEST_LABEL: usize = 9;
 
-/// Such a line. It is only parsed when somebody looks.
-#[derive(Clone)]
+/// What a node says of an election.
+#[derive(Clone, PartialEq, Eq, Default)]
+pub(crate) struct Claim {
+    pub is_leader: bool,
+    /// 0 if it shows none.
+    pub term: u64,
+    /// The name of the node that it follows, or its own.
+    pub leader: Option<String>,
+}
+
+impl Localise for Claim {
+    fn localise(&self) -> Bilingual {
+        let term = self.term;
+        match (&self.leader, self.is_leader) {
+            (Some(leader), true) => told!(
+                "has the role leader in term {term}, and names {leader} as the leader",
+                "在任期 {term} 的角色是 leader，并以 {leader} 为领导者"
+            ),
+            (None, true) => told!(
+                "has the role leader in term {term}, but does not name itself as `leader`",
+                "在任期 {term} 的角色是 leader，但没有把 `leader` 设为自己"
+            ),
+            (Some(leader), false) => told!("follows {leader} in term {term}", "在任期 {term} 跟随 {leader}"),
+            (None, false) => told!("knows no leader in term {term}", "在任期 {term} 不知道领导者是谁"),
+        }
+    }
+}
+
+/// Such a line. It is only parsed when somebody looks, or when elections are judged.
+#[derive(Clone, PartialEq, Eq)]
 pub(crate) struct Shown(Arc<str>);
 
 impl Shown {
@@ -44,6 +74,16 @@ impl Shown {
             Some("leader" | "primary" | "coordinator") => Prominence::Leading,
             Some("candidate" | "proposer") => Prominence::Striving,
             _ => Prominence::Plain,
+        }
+    }
+
+    pub fn claim(&self) -> Claim {
+        let Some(object) = self.object() else { return Claim::default() };
+        let text = |name| object.field(name).filter(|text| text.starts_with('"')).map(short);
+        Claim {
+            is_leader: text(ROLE).is_some_and(|role| role.eq_ignore_ascii_case(LEADER)),
+            term: object.field(TERM).and_then(|term| term.parse().ok()).unwrap_or(0),
+            leader: text(LEADER),
         }
     }
 

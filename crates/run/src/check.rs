@@ -36,11 +36,11 @@ const MOST_SPECIAL: usize = 10_000;
 const MOST_EDGES: usize = 20_000;
 const MOST_KEYS: u32 = 1_000_000;
 const MOST_SKEW: u32 = 4;
-const LONGEST_NAME: usize = 100;
-const LONGEST_TEXT: usize = 2_000;
+pub(crate) const LONGEST_NAME: usize = 100;
+pub(crate) const LONGEST_TEXT: usize = 2_000;
 const LARGEST_TREE: usize = 1_000;
 /// A script is a setting, too.
-const LARGEST_SETTING: usize = 40_000;
+pub(crate) const LARGEST_SETTING: usize = 40_000;
 
 /// Why a scenario cannot be played.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]

@@ -46,6 +46,7 @@ use netsplit_check::verdict::Budget;
 pub mod internal {
     mod capabilities;
     pub mod exam;
+    pub mod lab;
 
     pub use capabilities::{Capabilities, LOG};
 
@@ -59,6 +60,11 @@ pub mod internal {
         scenario: &crate::Scenario,
     ) -> Result<crate::lesson::Show, crate::file::FileError> {
         crate::file::show_of(text, name, scenario)
+    }
+
+    /// The JavaScript that a scenario holds.
+    pub mod held {
+        pub use crate::program::held::{LONGEST_SOURCE, bundle_of, imports, source, with_source};
     }
 
     /// The table of faults.

@@ -6,6 +6,7 @@ mod file;
 mod forms;
 mod gallery;
 mod hostile;
+mod lab;
 mod link;
 mod old_links;
 mod picture;

@@ -15,8 +15,7 @@ use crate::{Failure, programs, search};
 /// What `cargo xtask bench` calls it.
 pub const NAME: &str = "programs";
 /// What is measured.
-pub const ABOUT: &str =
-    "the Go example in every step of Gossip Glomers, in each engine; then in Chromium, if the page has been built";
+pub const ABOUT: &str = "the Go example in every step of Gossip Glomers, in each engine; then it and the labs in Chromium, if the page has been built";
 
 /// Step 3c for ten times as long, to see how memory grows.
 const LONG: &str = "long -w broadcast --node-count 5 --time-limit 200 --rate 10 --nemesis partition";
@@ -70,8 +69,11 @@ pub fn bench(project: &Project) -> Result<bool, Failure> {
     if env::var_os("NETSPLIT_COMMAND").is_some() {
         return Ok(all_hold);
     }
-    let page = project.command("node", &["tests/bench/programs.mjs"]).arg(&module).status();
-    page.map(|status| all_hold && status.success()).map_err(|error| format!("cannot run node: {error}"))
+    for script in ["tests/bench/programs.mjs", "tests/bench/labs.mjs"] {
+        let page = project.command("node", &[script]).arg(&module).status();
+        all_hold &= page.map_err(|error| format!("cannot run node: {error}"))?.success();
+    }
+    Ok(all_hold)
 }
 
 /// One test or hunt.

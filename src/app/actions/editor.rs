@@ -4,7 +4,7 @@ use super::script_file;
 use crate::app::browser;
 use crate::app::editing::history::Change;
 use crate::app::editing::selected::{Selected, byte_offset, utf16_offset};
-use crate::app::editing::{completion, files, lines, search};
+use crate::app::editing::{completion, files, javascript, lines, search};
 use crate::app::editor_state::{EditorState, FIELD, SEARCH};
 use crate::app::handle::App;
 use crate::app::state::State;
@@ -112,7 +112,8 @@ pub(crate) fn input(app: &App, event: InputEvent) {
         editor.write(after, change, browser::now(), drafts);
         editor.tab_leaves = false;
         if change != Change::Command {
-            editor.offers = completion::offers(&editor.text, &editor.tokens, editor.caret());
+            let vocabulary = if editor.is_javascript { javascript::vocabulary } else { netsplit_script::vocabulary };
+            editor.offers = completion::offers(&editor.text, &editor.tokens, editor.caret(), vocabulary);
         }
     });
 }
@@ -138,6 +139,13 @@ pub(crate) fn select(app: &App, span: Range<usize>) {
     app.change(|state| state.editor.select(span, false));
     show(app);
     browser::focus(FIELD);
+}
+
+/// Puts the caret at the end of a line, counted from 1.
+pub(crate) fn select_line(app: &App, line: u32) {
+    let lengths: usize = app.state().editor.text.split('\n').take(line as usize).map(|line| line.len() + 1).sum();
+    let end = lengths.saturating_sub(1);
+    select(app, end..end);
 }
 
 /// Replaces the word before the caret with a name.

@@ -10,6 +10,7 @@ pub(crate) mod hunt;
 pub(crate) mod interventions;
 pub(crate) mod lesson;
 pub(crate) mod link;
+pub(crate) mod open_lab;
 pub(crate) mod pointer;
 pub(crate) mod program;
 pub(crate) mod run;

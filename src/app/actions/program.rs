@@ -8,10 +8,10 @@ use crate::app::programs::{Form, Pending, ProgramFile, WantedRun, digest, store}
 use crate::app::ui::{Detail, Dialog, Place, Text};
 use crate::app::{address, browser};
 use crate::locale::ErrorMessage;
-use netsplit_scenario::internal::Capabilities;
+use netsplit_scenario::internal::{Capabilities, held};
 use netsplit_scenario::program::internal::javascript::{self, is_javascript, typescript_advice};
 use netsplit_scenario::program::{self, Digest, SAVED_ENDING};
-use netsplit_scenario::{Link, Scenario, file};
+use netsplit_scenario::{Link, Scenario, Selection, file};
 use netsplit_text::{Words, told, words};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
@@ -174,8 +174,15 @@ pub(crate) fn open_scenario_file(app: &App, text: &str) -> bool {
     scenario.map(|scenario| open_run(app, WantedRun::Scenario(Box::new(scenario)))).is_some()
 }
 
-/// Opens a run that names a program. The dialog asks for the file unless the browser has it.
+/// Opens a run that names a program. The dialog asks for the file unless the run holds it, or the browser has it.
 pub(crate) fn open_run(app: &App, wanted: WantedRun) {
+    if let Some((bundle, named)) = held::bundle_of(wanted.scenario()).zip(wanted.program()) {
+        dialog::close(app, Dialog::Program);
+        app.change(|state| state.lab.set_playing(false));
+        let started =
+            add(bundle).and_then(|digest| begin_wanted(app, wanted, ProgramFile { name: named.name, digest }));
+        return started.unwrap_or_else(|reason| app.show_error(Place::Link, reason));
+    }
     let (digest, name) = wanted.program().map(|named| (named.digest, named.name)).unwrap_or_default();
     app.change(|state| {
         state.lab.set_playing(false);
@@ -198,23 +205,31 @@ pub(crate) fn start(app: &App) {
         let programs = &app.state().programs;
         (programs.chosen.clone(), programs.wanted.clone(), programs.form.clone())
     };
-    let Some(ProgramFile { name, digest }) = chosen else { return };
-    let with_it = |scenario: Scenario| {
-        let name = program::named(&scenario).map_or_else(|| name.clone(), |named| named.name);
-        program::with_program(scenario, &name, digest)
-    };
+    let Some(file) = chosen else { return };
     let started = match wanted {
-        Some(WantedRun::Link(link)) => {
-            let link = Link { scenario: with_it(link.scenario.clone()), ..*link };
-            return app.change(|state| state.programs.after_link(digest, link, Pending::Follow));
-        }
-        Some(WantedRun::Scenario(scenario)) => begin(app, with_it(*scenario)),
-        None => {
-            let scenario = form.options().and_then(|options| program::scenario(&name, digest, &options));
-            scenario.map_err(ErrorMessage::from).and_then(|scenario| begin(app, scenario))
-        }
+        Some(wanted) => begin_wanted(app, wanted, file),
+        None => form
+            .options()
+            .and_then(|options| program::scenario(&file.name, file.digest, &options))
+            .map_err(ErrorMessage::from)
+            .and_then(|scenario| begin(app, scenario))
+            .map(|()| app.change_ui(|ui| ui.text = Some(Text::Result))),
     };
     tell(app, started);
+}
+
+fn begin_wanted(app: &App, wanted: WantedRun, ProgramFile { name, digest }: ProgramFile) -> Result<(), ErrorMessage> {
+    // The name of a main file is part of its bundle.
+    let is_source = program::program_bytes(digest).is_some_and(|bytes| javascript::is_bundle(&bytes));
+    let name = wanted.program().filter(|_| !is_source).map_or(name, |named| named.name);
+    match wanted {
+        WantedRun::Link(link) => {
+            let link = Link { scenario: program::with_program(link.scenario.clone(), &name, digest), ..*link };
+            app.change(|state| state.programs.after_link(digest, link, Pending::Follow));
+            Ok(())
+        }
+        WantedRun::Scenario(scenario) => begin(app, program::with_program(*scenario, &name, digest)),
+    }
 }
 
 fn begin(app: &App, scenario: Scenario) -> Result<(), ErrorMessage> {
@@ -234,7 +249,7 @@ fn opened(app: &App) {
     } else {
         link::push(app);
     }
-    app.change_ui(|ui| ui.text = Some(Text::Code));
+    app.change_ui(|ui| ui.text = None);
     dialog::close(app, Dialog::Program);
 }
 
@@ -294,6 +309,18 @@ pub(crate) fn go_to_end(app: &App) {
         state.lab.set_playing(false);
         state.programs.after_end(&state.lab);
     });
+}
+
+/// Goes to the first violation of the current run, which the worker has met.
+pub(crate) fn go_to_outcome(app: &App) {
+    let Some(at) = app.state().programs.outcome(&app.state().lab).map(|outcome| outcome.at) else { return };
+    app.change(|state| {
+        state.lab.reach(at.time, u32::MAX);
+        state.lab.go_to(at.events);
+        state.ui.editor_fills = false;
+    });
+    run::select(app, at.latest().map(Selection::Event));
+    app.stage().borrow_mut().follow(&app.state());
 }
 
 /// Saves the run as it stands and its program as one file. Gives the file's name.

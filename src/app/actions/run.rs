@@ -18,7 +18,7 @@ pub(crate) fn put(app: &App, lab: Lab, playing: bool) {
     app.change(|state| state.editor.open(&lab, &state.drafts));
     app.change_ui(|ui| ui.editor_fills &= lab.capabilities().can_edit_source);
     // Whoever has read one protocol's code does not get the next one's script in place of its story.
-    app.change_ui(|ui| ui.text = ui.text.filter(|text| *text != Text::Code));
+    app.change_ui(|ui| ui.text = ui.text.filter(|text| matches!(text, Text::Rules | Text::Page)));
     replace(app, lab, playing);
     app.stage().borrow_mut().forget();
 }

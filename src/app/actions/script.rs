@@ -1,4 +1,4 @@
-//! Actions of the script editor: run the script, and test it as the solution of an exercise.
+//! Actions of the script editor: run the script, and test it as the solution of an exercise or a lab.
 
 use super::{edit, editor, link, run};
 use crate::app::browser;
@@ -6,13 +6,15 @@ use crate::app::editor_state::FIELD;
 use crate::app::exercise_runner::Origin;
 use crate::app::handle::App;
 use crate::app::lab::Lab;
+use crate::app::programs::{Pending, digest};
 use crate::app::state::State;
 use crate::app::ui::{Place, Small, Text};
 use crate::locale::{ErrorMessage, word};
+use netsplit_explore::internal::Answer;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::link::decode;
 use netsplit_scenario::script::editable;
-use netsplit_scenario::{Scenario, Selection, Tree, Unplayable, gallery};
+use netsplit_scenario::{Cursor, Scenario, Selection, Tree, Unplayable, gallery, program};
 use wasm_bindgen_futures::spawn_local;
 
 /// So many events are played at once to come to the moment that was shown.
@@ -79,7 +81,10 @@ pub(crate) fn rerun(app: &App) {
     if app.state().lesson.is_some() || app.state().ui.embedded {
         return;
     }
-    match scenario.and_then(|scenario| begun(app, scenario)) {
+    if scenario.as_ref().is_ok_and(|scenario| digest(scenario).is_some()) {
+        program::forget(); // The outputs of every version that was ever typed would stay.
+    }
+    match scenario.and_then(|scenario| Ok(begun(app, scenario)?)) {
         Ok(lab) => {
             let playing = app.state().lab.playing();
             if let Some(mut state) = app.borrow_mut() {
@@ -88,7 +93,7 @@ pub(crate) fn rerun(app: &App) {
             run::replace(app, lab, playing);
             link::save(app); // A reload finds the draft by the script in the address.
         }
-        Err(reason) => app.change(|state| state.editor.refused = Some(ErrorMessage::from(reason))),
+        Err(reason) => app.change(|state| state.editor.refused = Some(reason)),
     }
 }
 
@@ -107,7 +112,11 @@ fn begun(app: &App, scenario: Scenario) -> Result<Lab, Unplayable> {
     if lab.session_mut().plan(session.interventions()).is_err() {
         lab = Lab::start(scenario)?;
     }
-    lab.reach(session.cursor().time, MOST);
+    match session.cursor().time {
+        // The run goes there as soon as the worker has.
+        time if lab.capabilities().needs_runtime => lab.session_mut().fast_forward(Cursor { events: 0, time }),
+        time => lab.reach(time, MOST),
+    }
     lab.selection = state.lab.selection.filter(|thing| matches!(thing, Selection::Node(_)));
     Ok(lab)
 }
@@ -116,9 +125,14 @@ fn begun(app: &App, scenario: Scenario) -> Result<Lab, Unplayable> {
 pub(crate) fn judge(app: &App) {
     app.change(|State { editor, exercise_runner, lab, .. }| {
         lab.set_playing(false);
-        if editor.mistakes.is_empty() {
-            exercise_runner.begin(&editor.text);
-        }
+        let answer = match editor.scenario().filter(|_| editor.is_javascript) {
+            Some(Ok(scenario)) => {
+                program::named(&scenario).and_then(|it| Some(Answer::Program { digest: it.digest?, name: it.name }))
+            }
+            Some(Err(reason)) => return editor.refused = Some(reason),
+            None => editor.mistakes.is_empty().then(|| Answer::Script(editor.text.clone())),
+        };
+        answer.into_iter().for_each(|answer| exercise_runner.begin(&editor.text, answer));
     });
 }
 
@@ -131,9 +145,15 @@ pub(crate) fn stop_judging(app: &App) {
 pub(crate) fn show_failure(app: &App) {
     let Some(run) = app.state().exercise_runner.failure().and_then(|failure| failure.run.clone()) else { return };
     run_pending(app); // Or it would replace the failing run a moment later.
-    match decode(&run.link).map_err(ErrorMessage::from).and_then(|link| Ok(Lab::follow(&link)?)) {
-        Ok(lab) => edit::begin_anew(app, lab, false, None),
-        Err(reason) => app.show_error(Place::Intervention, reason),
+    let shown = decode(&run.link).map_err(ErrorMessage::from).and_then(|link| {
+        match digest(&link.scenario) {
+            Some(program) => app.change(|state| state.programs.after_link(program, link, Pending::ShowFind)),
+            None => edit::begin_anew(app, Lab::follow(&link)?, false, None),
+        }
+        Ok(())
+    });
+    if let Err(reason) = shown {
+        app.show_error(Place::Intervention, reason);
     }
 }
 

@@ -1,6 +1,6 @@
 //! Saves the script as a file, and opens scripts and scenario files that are given to the editor.
 
-use super::{dialog, lesson, link, program, run};
+use super::{dialog, lesson, link, open_lab, program, run};
 use crate::app::browser;
 use crate::app::drafts::SCENARIO_FILES;
 use crate::app::editing::files;
@@ -12,6 +12,9 @@ use crate::app::ui::{Dialog, Place, Shelf};
 use crate::locale::{ErrorMessage, word};
 use netsplit_scenario::Session;
 use netsplit_scenario::file::{self, Kind, LONGEST_FILE};
+use netsplit_scenario::internal::held;
+use netsplit_scenario::internal::lab::LabFile;
+use netsplit_scenario::program::named;
 use web_sys::File;
 
 /// The largest file that is read, in bytes: the longest scenario file, in UTF-16.
@@ -20,8 +23,19 @@ const LARGEST: f64 = 2.0 * LONGEST_FILE as f64;
 /// Saves what stands in the editor, whether it compiles or not.
 pub(crate) fn save(app: &App) {
     let state = app.state();
+    let scenario = state.lab.session().scenario();
+    download(&named(scenario).map_or_else(|| files::name(&scenario.name), |main| main.name), &state.editor.text);
+}
+
+/// Saves a node in JavaScript with the files that it imports.
+pub(crate) fn save_all(app: &App) {
+    save(app);
+    held::imports(app.state().lab.session().scenario()).iter().for_each(|(name, text)| download(name, text));
+}
+
+fn download(name: &str, text: &str) {
     // With `text/plain`, some browsers would add `.txt` to the name.
-    browser::save(&files::name(&state.lab.session().scenario().name), "application/octet-stream", &state.editor.text);
+    browser::save(name, "application/octet-stream", text);
 }
 
 /// Lets the person choose a file to open.
@@ -61,14 +75,17 @@ pub(crate) fn open_dropped(app: &App, file: File) {
     });
 }
 
-/// Runs a scenario file or a lesson. One with a mistake goes to the gallery's field for files, where it can be mended.
+/// Runs a scenario file, a lesson or a lab. One with a mistake goes to the gallery's field for files, where it can be mended.
 pub(crate) fn open_scenario(app: &App, text: &str) {
     let text = files::with_line_feeds(text);
     app.change(|state| state.drafts.keep(SCENARIO_FILES, None, &text, None));
-    let is_open = if file::kind(&text) == Kind::Lesson {
-        LessonFile::own(text.clone()).is_ok_and(|file| lesson::begin_own(app, file).is_ok())
-    } else {
-        program::open_scenario_file(app, &text) || file::open(&text).map(|session| show_scenario(app, session)).is_ok()
+    let is_open = match file::kind(&text) {
+        Kind::Lesson => LessonFile::own(text.clone()).is_ok_and(|file| lesson::begin_own(app, file).is_ok()),
+        Kind::Lab => LabFile::read(&text, None).is_ok_and(|lab| open_lab::begin_own(app, lab).is_ok()),
+        _ => {
+            program::open_scenario_file(app, &text)
+                || file::open(&text).map(|session| show_scenario(app, session)).is_ok()
+        }
     };
     if is_open {
         return dialog::close(app, Dialog::Gallery);

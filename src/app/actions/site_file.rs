@@ -1,16 +1,18 @@
 //! Opens the file beside the page that the address names.
 
+use super::open_lab::begin_in_place;
 use super::{dialog, lesson, program, run};
 use crate::app::handle::App;
 use crate::app::lesson_state::LessonFile;
 use crate::app::programs::WantedRun;
 use crate::app::site_files::{self, SitePath};
 use crate::app::ui::{Dialog, Place, Shelf};
-use crate::app::{address, progress};
+use crate::app::{address, open_lab, progress};
 use crate::locale::ErrorMessage;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::file::{self, Kind};
 use netsplit_scenario::internal::Capabilities;
+use netsplit_scenario::internal::lab::LabFile;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 
@@ -18,6 +20,7 @@ use web_sys::File;
 enum Loaded {
     Scenario(Box<Scenario>),
     Lesson(String),
+    Lab(Box<LabFile>),
     Course,
     /// A program, a recording or a log: whatever people can drop on the page.
     Other(Option<File>),
@@ -45,6 +48,7 @@ async fn load(path: &SitePath) -> Result<Loaded, ErrorMessage> {
     let text = site_files::text(path).await?;
     Ok(match file::kind(&text) {
         Kind::Lesson => Loaded::Lesson(text),
+        Kind::Lab => Loaded::Lab(open_lab::of_file(path, &text)?.into()),
         Kind::Course => file::course(&text).map(|_| Loaded::Course).map_err(|error| path.error(error))?,
         _ => Loaded::Scenario(site_files::scenario(path, &text).await?.into()),
     })
@@ -63,6 +67,7 @@ fn show(app: &App, path: SitePath, loaded: Loaded, step: usize) -> Result<(), Er
             let file = LessonFile::read(path.address(), text).map_err(|error| path.error(error))?;
             lesson::begin_in_place(app, file, step).map_err(|refusal| path.error(refusal))?;
         }
+        Loaded::Lab(lab) => begin_in_place(app, *lab)?,
         // The address stays that of the course until somebody chooses something.
         Loaded::Course => {
             progress::choose_course(&path);

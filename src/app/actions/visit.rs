@@ -1,6 +1,6 @@
 //! The start of a visit: loads the scenarios, chooses the first run, and opens what the address names.
 
-use super::{dialog, lesson, program, run, site_file, theory};
+use super::{dialog, lesson, open_lab, program, run, site_file, theory};
 use crate::app::handle::App;
 use crate::app::lab::Lab;
 use crate::app::programs::WantedRun;
@@ -50,7 +50,7 @@ pub(crate) fn open_address(app: &App) {
         return;
     }
     // The browser's Forward leads on from a course as a click on one of its items does.
-    if app.state().ui.shelf == Shelf::Course {
+    if matches!(app.state().ui.shelf, Shelf::Course | Shelf::Labs) {
         dialog::close(app, Dialog::Gallery);
     }
     let route = address::read(&fragment);
@@ -80,6 +80,10 @@ pub(crate) fn open_address(app: &App) {
         Ok(address::Route::OwnLesson(text, step)) => {
             app.address().borrow_mut().adopt(&fragment, false);
             return lesson::follow_link(app, text, step);
+        }
+        Ok(address::Route::Lab(asked)) => {
+            app.address().borrow_mut().adopt(&fragment, false);
+            return open_lab::follow_address(app, asked);
         }
         Ok(address::Route::File(path, step)) => {
             app.address().borrow_mut().adopt(&fragment, false);

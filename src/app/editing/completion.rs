@@ -1,7 +1,6 @@
 //! Completes the word before the caret with the names of the script and the words of the language.
 
 use netsplit_script::token::{Kind, Token};
-use netsplit_script::vocabulary;
 use std::ops::Range;
 
 /// So many names are offered.
@@ -13,7 +12,7 @@ pub(crate) fn word_before(text: &str, caret: usize) -> Range<usize> {
 }
 
 /// The names that begin like the word before the caret. There are none within a word, a comment or a text.
-pub(crate) fn offers(text: &str, tokens: &[Token], caret: usize) -> Vec<String> {
+pub(crate) fn offers(text: &str, tokens: &[Token], caret: usize, vocabulary: fn(&str) -> Vec<String>) -> Vec<String> {
     let word = word_before(text, caret);
     let begun = &text[word.clone()];
     let is_word = |token: &Token| token.span() == word && matches!(token.kind, Kind::Name | Kind::Keyword);
@@ -39,7 +38,7 @@ mod tests {
 
     fn offered(marked: &str) -> Vec<String> {
         let Selected { text, selection } = Selected::marked(marked);
-        offers(&text, &netsplit_script::token::tokens(&text), selection.start)
+        offers(&text, &netsplit_script::token::tokens(&text), selection.start, netsplit_script::vocabulary)
     }
 
     #[test]

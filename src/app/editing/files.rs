@@ -12,10 +12,12 @@ pub(crate) fn with_line_feeds(text: &str) -> String {
 }
 
 /// Whether a text is meant as a scenario file, with mistakes or without: it has a line that names its protocol.
+/// A lab counts as one.
 pub(crate) fn is_scenario_file(text: &str) -> bool {
     let names_protocol = |line: &str| {
         let value = line.strip_prefix("protocol").and_then(|rest| rest.trim_start().strip_prefix('='));
-        line.trim().starts_with("[protocol]") || value.is_some_and(|it| it.trim_start().starts_with(['"', '\'', '{']))
+        ["[protocol]", "[[level]]"].iter().any(|it| line.trim().starts_with(it))
+            || value.is_some_and(|it| it.trim_start().starts_with(['"', '\'', '{']))
     };
     text.lines().nth(1).is_some() && text.lines().any(names_protocol)
 }

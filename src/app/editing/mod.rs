@@ -6,6 +6,7 @@ pub(crate) mod completion;
 pub(crate) mod files;
 pub(crate) mod highlight;
 pub(crate) mod history;
+pub(crate) mod javascript;
 pub(crate) mod lines;
 pub(crate) mod search;
 pub(crate) mod selected;

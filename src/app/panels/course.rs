@@ -9,10 +9,11 @@ use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::site_files::{self, SitePath};
 use crate::app::ui::Dialog;
-use crate::app::{describe, progress};
+use crate::app::{describe, open_lab, progress};
 use crate::locale::{ErrorMessage, Language, word};
 use netsplit_scenario::course::{Course, Section};
 use netsplit_scenario::file::{self, Kind};
+use netsplit_scenario::internal::lab::LabFile;
 use netsplit_scenario::{Scenario, script};
 use netsplit_text::{Bilingual, Localise, Words, told, words};
 use std::rc::Rc;
@@ -21,6 +22,8 @@ use yew::prelude::*;
 
 /// The name of its tab.
 pub(super) const COURSE: Words = words("Course", "课表");
+const EXERCISE: Words = words("Exercise", "练习");
+const LAB: Words = words("Lab", "实验");
 const RUN: Words = words("Scenario", "场景");
 
 #[derive(Properties, PartialEq)]
@@ -43,8 +46,8 @@ struct Item {
 enum Goal {
     /// A lesson of so many minutes: at its last step.
     Take(u32),
-    /// An exercise with this key: when so many levels are passed.
-    Pass(String, usize),
+    /// An exercise or a lab, which is called so and has this key: when so many levels are passed.
+    Pass(Words, String, usize),
     /// Anything else, which is called so: when it was opened.
     Open(Words),
 }
@@ -101,9 +104,9 @@ fn card(app: &App, item: &Item, is_next: bool, language: Language) -> Html {
     };
     let note = match &item.goal {
         Goal::Take(minutes) => told!("Lesson · {minutes} min", "课 · {minutes} 分钟"),
-        Goal::Pass(key, all) => {
-            let passed = progress::levels(key).min(*all);
-            told!("Exercise · {passed} of {all} levels", "练习 · 通过 {all} 级中的 {passed} 级")
+        Goal::Pass(kind, key, all) => {
+            let (kind, passed) = (kind.localise(), progress::levels(key).min(*all));
+            told!([kind], "{kind} · {passed} of {all} levels", "{kind} · 通过 {all} 级中的 {passed} 级")
         }
         Goal::Open(kind) => kind.localise(),
     };
@@ -144,6 +147,7 @@ async fn item(course: &SitePath, written: &str) -> Result<Item, ErrorMessage> {
             let text = site_files::text(&path).await?;
             match file::kind(&text) {
                 Kind::Scenario => Ok(Item::of_scenario(path.address(), &site_files::scenario(&path, &text).await?)),
+                Kind::Lab => Ok(Item::of_lab(path.address(), open_lab::of_file(&path, &text)?)),
                 _ => Item::of_lesson(path.address(), &text).map_err(|error| path.error(error)),
             }
         }
@@ -155,6 +159,7 @@ async fn item(course: &SitePath, written: &str) -> Result<Item, ErrorMessage> {
             let text = browser::fetch_lesson(name).await.ok_or_else(|| ErrorMessage::from(word::LESSON_UNREACHABLE))?;
             Ok(Item::of_lesson(address::of_built_in(name), &text)?)
         }
+        Route::Lab(address) => open_lab::load(&address).await.map(|lab| Item::of_lab(address, lab)),
         Route::OwnLesson(text, _) => Ok(Item::of_lesson(netsplit_scenario::link::lesson::encode(&text), &text)?),
         Route::Scenario(scenario) => Ok(Item::of_scenario(address.to_owned(), &scenario)),
         Route::Link(link) => Ok(Item::of_scenario(address.to_owned(), &link.scenario)),
@@ -176,6 +181,11 @@ impl Item {
         Ok(Item { address, title: lesson.title, about: lesson.about, goal: Goal::Take(lesson.minutes) })
     }
 
+    fn of_lab(address: String, lab: LabFile) -> Item {
+        let goal = Goal::Pass(LAB, lab.address.unwrap_or_default(), lab.levels.len());
+        Item { address, title: lab.title, about: lab.about, goal }
+    }
+
     fn of_scenario(address: String, scenario: &Scenario) -> Item {
         let both = |text: fn(&Scenario, Language) -> &str| Bilingual {
             en: text(scenario, Language::En).to_owned(),
@@ -183,7 +193,7 @@ impl Item {
         };
         let goal = match script::levels(scenario).len() {
             0 => Goal::Open(RUN),
-            levels => Goal::Pass(key_of(scenario), levels),
+            levels => Goal::Pass(EXERCISE, key_of(scenario), levels),
         };
         Item { address, title: both(describe::title), about: both(describe::watch), goal }
     }
@@ -191,7 +201,7 @@ impl Item {
     fn is_done(&self) -> bool {
         match &self.goal {
             Goal::Take(_) => progress::is_taken(&self.address),
-            Goal::Pass(key, all) => progress::levels(key) >= *all,
+            Goal::Pass(_, key, all) => progress::levels(key) >= *all,
             Goal::Open(_) => progress::is_opened(&self.address),
         }
     }

@@ -7,9 +7,15 @@ use super::lessons::Lessons;
 use super::scenarios::Scenarios;
 use super::writing::Writing;
 use super::{theory_cards, use_app};
+use crate::app::site_files::SitePath;
 use crate::app::ui::{Dialog, Shelf};
 use crate::locale::word;
+use netsplit_text::{Words, words};
 use yew::prelude::*;
+
+const LABS: Words = words("Labs", "实验");
+/// The site's labs are listed like any course.
+const LIST_OF_LABS: &str = "labs/course.toml";
 
 #[component]
 pub(crate) fn Gallery() -> Html {
@@ -21,6 +27,7 @@ pub(crate) fn Gallery() -> Html {
     let choices = [
         Tab { id: Shelf::Course, label: language.of(COURSE).into(), panel: "gallery-page" },
         Tab { id: Shelf::Lessons, label: language.of(word::LESSONS).into(), panel: "gallery-page" },
+        Tab { id: Shelf::Labs, label: language.of(LABS).into(), panel: "gallery-page" },
         Tab { id: Shelf::Scenarios, label: language.of(word::SCENARIOS).into(), panel: "gallery-page" },
         Tab { id: Shelf::Theory, label: language.of(word::THEORY).into(), panel: "gallery-page" },
         Tab { id: Shelf::File, label: language.of(word::SCENARIO_FILE).into(), panel: "gallery-page" },
@@ -38,7 +45,8 @@ pub(crate) fn Gallery() -> Html {
                     Shelf::Lessons if open => html! { <Lessons /> },
                     Shelf::File if open => html! { <Writing /> },
                     Shelf::Course if open => html! { if let Some(path) = course { <CourseList {path} /> } },
-                    Shelf::Course | Shelf::Lessons | Shelf::File => Html::default(),
+                    Shelf::Labs if open => html! { if let Ok(path) = SitePath::new(LIST_OF_LABS) { <CourseList key="labs" {path} /> } },
+                    Shelf::Course | Shelf::Lessons | Shelf::Labs | Shelf::File => Html::default(),
                     Shelf::Scenarios => html! { <Scenarios /> },
                     Shelf::Theory => theory_cards::all(&app),
                 } }

@@ -3,7 +3,7 @@
 use super::controls::button;
 use super::{drafts, use_app};
 use crate::app::actions::dialog::close;
-use crate::app::actions::{builder, lesson, program, run};
+use crate::app::actions::{builder, lesson, open_lab, program, run};
 use crate::app::browser;
 use crate::app::command::Command;
 use crate::app::drafts::SCENARIO_FILES;
@@ -14,6 +14,7 @@ use crate::app::lesson_state::LessonFile;
 use crate::app::ui::Dialog;
 use crate::locale::{ErrorMessage, word};
 use netsplit_scenario::file::{self, FileError, Kind};
+use netsplit_scenario::internal::lab::LabFile;
 use netsplit_text::{Words, words};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{DragEvent, HtmlInputElement, HtmlTextAreaElement};
@@ -41,7 +42,9 @@ pub(super) fn Writing() -> Html {
     let language = app.language();
     let current = use_memo((), |()| {
         let state = app.state();
-        state.lesson.as_ref().map_or_else(|| state.lab.scenario_file(), |open| open.file.text.replace("\r\n", "\n"))
+        let lesson = state.lesson.as_ref().map(|open| open.file.text.replace("\r\n", "\n"));
+        let lab = || state.open_lab.file().map(|lab| lab.written.clone());
+        lesson.or_else(lab).unwrap_or_else(|| state.lab.scenario_file())
     });
     let given = use_memo((), |()| app.borrow_mut().and_then(|mut state| state.ui.given_file.take()));
     let text = use_state(|| given.as_deref().unwrap_or(&current).to_owned());
@@ -76,7 +79,8 @@ pub(super) fn Writing() -> Html {
         let (app, text) = (app.clone(), text.clone());
         Callback::from(move |_: MouseEvent| builder::edit_file(&app, (*text).clone()))
     };
-    let is_lesson = *use_memo((*text).clone(), |text| file::kind(text) == Kind::Lesson);
+    let kind = *use_memo((*text).clone(), |text| file::kind(text));
+    let (is_lesson, is_scenario) = (kind == Kind::Lesson, !matches!(kind, Kind::Lesson | Kind::Lab));
     let make_lesson = {
         let (text, wrong, put, field) = (text.clone(), wrong.clone(), put.clone(), field.clone());
         Callback::from(move |_: MouseEvent| {
@@ -86,7 +90,16 @@ pub(super) fn Writing() -> Html {
         })
     };
     let save = {
-        let (text, name) = (text.clone(), if is_lesson { "lesson.toml" } else { "scenario.toml" });
+        let (text, name) = (
+            text.clone(),
+            if is_lesson {
+                "lesson.toml"
+            } else if kind == Kind::Lab {
+                "lab.toml"
+            } else {
+                "scenario.toml"
+            },
+        );
         // With `text/plain`, some browsers would add `.txt` to the name.
         Callback::from(move |_: MouseEvent| browser::save(name, "application/octet-stream", &text))
     };
@@ -145,8 +158,8 @@ pub(super) fn Writing() -> Html {
             }
             <div class="form-actions">
                 { button(Some(Icon::Play), language.of(word::RUN_IT), open) }
-                if !is_lesson { { button(Some(Icon::Edit), language.of(TO_FORM), to_form) } }
-                if !is_lesson { { button(None, language.of(MAKE_LESSON), make_lesson) } }
+                if is_scenario { { button(Some(Icon::Edit), language.of(TO_FORM), to_form) } }
+                if is_scenario { { button(None, language.of(MAKE_LESSON), make_lesson) } }
                 { button(Some(Icon::Save), language.of(SAVE), save) }
                 { button(Some(Icon::File), language.of(word::OPEN_LOG), log) }
             </div>
@@ -158,6 +171,7 @@ pub(super) fn Writing() -> Html {
 fn mistake(text: &str) -> Option<OpenError> {
     match file::kind(text) {
         Kind::Lesson => netsplit_study::lesson::read(text).err().map(OpenError::from),
+        Kind::Lab => LabFile::read(text, None).err().map(OpenError::from),
         Kind::Course => Some(OpenError { place: None, complaint: IS_COURSE.into() }),
         _ => crate::app::builder::mistake(text).map(OpenError::from),
     }
@@ -168,6 +182,7 @@ fn open_text(app: &App, text: &str) -> Result<(), OpenError> {
     let unplaced = |complaint| OpenError { place: None, complaint };
     match file::kind(text) {
         Kind::Lesson => lesson::begin_own(app, LessonFile::own(text.to_owned())?).map_err(|it| unplaced(it.into())),
+        Kind::Lab => open_lab::begin_own(app, LabFile::read(text, None)?).map_err(unplaced),
         Kind::Course => Err(unplaced(IS_COURSE.into())),
         _ if program::open_scenario_file(app, text) => Ok(()),
         _ => {

@@ -2,7 +2,8 @@
 
 use crate::app::worker_client::{WorkerClient, WorkerMessage};
 use crate::locale::ErrorMessage;
-use crate::worker::{ExecutionNews, Goal, Order};
+use crate::worker::{ExecutionNews, Goal, Order, TestOutcome};
+use netsplit_scenario::program::internal::javascript::is_bundle;
 use netsplit_scenario::program::{self, Digest};
 use netsplit_scenario::{Cursor, Session};
 use netsplit_sim::{Span, Time};
@@ -21,6 +22,8 @@ pub(crate) struct Executor {
     progress: Option<(Time, Time)>,
     /// Why the order cannot be done.
     failure: Option<ErrorMessage>,
+    /// How the test of the order's first run ends.
+    outcome: Option<TestOutcome>,
 }
 
 impl Executor {
@@ -31,6 +34,12 @@ impl Executor {
     /// Why the latest order has failed.
     pub fn failure(&self) -> Option<&ErrorMessage> {
         self.failure.as_ref()
+    }
+    /// How the test of a run ends, if that is the first run of the order.
+    pub fn outcome(&self, session: &dyn Session) -> Option<&TestOutcome> {
+        self.outcome
+            .as_ref()
+            .filter(|_| self.order.iter().filter_map(|it| it.goals.first()).any(|it| is_of(it, session)))
     }
     /// Whether it has an order, done or not.
     pub fn has_order(&self) -> bool {
@@ -43,12 +52,15 @@ impl Executor {
 
     /// Has these runs of a program executed, in place of those before.
     pub fn order(&mut self, program: Digest, goals: Vec<Goal>) {
-        if self.order.as_ref().is_none_or(|order| order.program != program) || self.client.is_none() {
+        // All nodes in JavaScript share their runtime, which takes longer to load than most tests take to run.
+        let is_source = |digest| program::program_bytes(digest).is_some_and(|bytes| is_bundle(&bytes));
+        let fits = |order: &Order| order.program == program || is_source(order.program) && is_source(program);
+        if !self.order.as_ref().is_some_and(fits) || self.client.is_none() {
             self.client = WorkerClient::spawn();
         }
         self.orders += 1;
         self.progress = Some((Time::ZERO, goals.first().map_or(Time::ZERO, |goal| goal.to.time)));
-        self.failure = None;
+        (self.failure, self.outcome) = (None, None);
         let order = self.order.insert(Order { number: self.orders, program, goals });
         match &mut self.client {
             Some(client) => client.order(order),
@@ -90,11 +102,12 @@ impl Executor {
     fn hear(&mut self, news: ExecutionNews) {
         match news {
             ExecutionNews::Refused(refusal) => self.fail(program::refused(&refusal).into()),
-            ExecutionNews::Executed { order, outputs, reached, of, is_done } => {
+            ExecutionNews::Executed { order, outputs, reached, of, outcome, is_done } => {
                 // Those of an earlier order count, too: the worker sends each output once.
                 program::remember(outputs);
                 if order == self.orders {
                     self.progress = (!is_done).then_some((reached, of));
+                    self.outcome = outcome;
                 }
             }
         }
@@ -128,10 +141,11 @@ fn needed(session: &dyn Session) -> Cursor {
 /// Which events lie before a goal's time is known only when the order is done.
 fn covers(goal: &Goal, session: &dyn Session, is_done: bool) -> bool {
     let to = needed(session);
-    goal.to.time >= to.time
-        && (!is_done || goal.to.events >= to.events)
-        && goal.interventions == session.interventions()
-        && goal.scenario == *session.scenario()
+    goal.to.time >= to.time && (!is_done || goal.to.events >= to.events) && is_of(goal, session)
+}
+
+fn is_of(goal: &Goal, session: &dyn Session) -> bool {
+    goal.interventions == session.interventions() && goal.scenario == *session.scenario()
 }
 
 fn goal(session: &dyn Session) -> Goal {

@@ -10,7 +10,7 @@ pub(crate) use form::{Field, Form};
 use super::comparison_state::ComparisonState;
 use super::lab::Lab;
 use crate::locale::ErrorMessage;
-use crate::worker::Goal;
+use crate::worker::{Goal, TestOutcome};
 use executor::Executor;
 use netsplit_scenario::program::{self, Digest, Named};
 use netsplit_scenario::{Cursor, Link, Scenario};
@@ -92,6 +92,10 @@ impl ProgramState {
     pub fn failure(&self) -> Option<&ErrorMessage> {
         self.executor.failure().filter(|_| self.pending.is_none())
     }
+    /// How a run's test ends, once the worker has come that far.
+    pub fn outcome(&self, lab: &Lab) -> Option<&TestOutcome> {
+        self.executor.outcome(lab.session())
+    }
     /// Starts another worker after a failure.
     pub fn retry(&mut self) {
         self.executor.stop();
@@ -168,12 +172,11 @@ pub(crate) fn digest(scenario: &Scenario) -> Option<Digest> {
     program::named(scenario)?.digest
 }
 
-/// How many workers may hunt in a scenario. Chromium has room for 125 memories, and each instance of a program takes one
-/// (`www/engine.js`). The rest is for the workers that execute and explain the current run.
-pub(crate) fn most_workers(scenario: &Scenario) -> u64 {
-    const FOR_HUNTS: u64 = 75;
+/// How many workers may search, if so many nodes run a program. Chromium has room for 125 memories, and each instance of a
+/// program takes one (`www/engine.js`). The rest is for the workers that execute and explain the current run.
+pub(crate) fn most_workers(nodes: Option<u32>) -> u64 {
+    const FOR_SEARCHES: u64 = 75;
     /// Spare instances, and garbage.
     const BESIDE_NODES: u64 = 18;
-    let nodes = program::test_of(scenario).map(|test| u64::from(test.nodes));
-    nodes.map_or(u64::MAX, |nodes| FOR_HUNTS / (nodes + BESIDE_NODES))
+    nodes.map_or(u64::MAX, |nodes| FOR_SEARCHES / (u64::from(nodes) + BESIDE_NODES))
 }

@@ -6,9 +6,9 @@ use std::num::NonZeroUsize;
 /// What to grade.
 #[derive(Debug, Args)]
 pub struct GradeArgs {
-    /// Your exercise: its name in the gallery, its file, or its link
+    /// Your exercise or lab: its name, its file, or its link
     pub exercise: String,
-    /// Links, scripts, scenario files, CSV files with a name and a link in each row, or -
+    /// Links, scripts, JavaScript, .wasm programs, scenario files, CSV files with a name and a link in each row, or -
     #[arg(value_name = "SOLUTION", required = true)]
     pub solutions: Vec<String>,
     /// Print a table for a spreadsheet

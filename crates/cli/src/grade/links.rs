@@ -1,5 +1,6 @@
 //! Finds the link in what somebody has pasted into a form or a mail.
 
+use netsplit_scenario::Scenario;
 use netsplit_scenario::link::{LinkError, decode};
 
 /// The link to a script is longer than this, and names, dates and numbers are shorter.
@@ -35,12 +36,12 @@ pub fn count(text: &str) -> usize {
     text.split([' ', '\n', '\t', ',', ';']).flat_map(unbroken).collect::<std::collections::BTreeSet<_>>().len()
 }
 
-/// The script of the first link in a text that opens, or why there is none.
-pub fn script(text: &str) -> Result<String, String> {
+/// The scenario of the first link in a text that opens, or why there is none.
+pub fn scenario(text: &str) -> Result<Scenario, String> {
     let mut error: Option<LinkError> = None;
     for candidate in candidates(text) {
         match decode(&candidate) {
-            Ok(link) => return link.scenario.script().map(str::to_owned).ok_or("the link holds no script".to_owned()),
+            Ok(link) => return Ok(link.scenario),
             Err(first) => drop(error.get_or_insert(first)),
         }
     }

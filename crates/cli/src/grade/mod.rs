@@ -1,4 +1,4 @@
-//! `netsplit grade`: grades solutions against the teacher's exercise.
+//! `netsplit grade`: grades solutions against the teacher's exercise or lab.
 
 mod links;
 mod report;
@@ -11,39 +11,40 @@ use crate::args::{GradeArgs, Part};
 use crate::input::{self, InputError};
 use crate::progress::{self, Bar};
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, remark};
+use crate::{CommandError, ExitStatus, labs, remark};
 use netsplit_explore::grade::Exercise;
+use netsplit_explore::internal::{Answer, Assignment};
 use netsplit_scenario::gallery;
 use report::Report;
 use schedule::Grade;
-use solutions::{Script, Submission};
+use solutions::{Content, Submission};
 use std::io::{ErrorKind, Write};
 
 /// Grades all solutions, and prints each grade as soon as those before it are known.
 pub fn grade(how: &GradeArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-    let exercise = exercise(&how.exercise)?;
+    let assignment = assignment(&how.exercise)?;
     let (table, submissions) = if let Some(path) = &how.table {
         let (table, submissions) = solutions::read_table(path, how).map_err(InputError::Unknown)?;
         (Some(table), submissions)
     } else {
         let Part { part, of } = how.part;
-        let all = (0..).zip(how.solutions.iter().flat_map(|given| solutions::read(given, how)));
+        let all = (0..).zip(how.solutions.iter().flat_map(|given| solutions::read(given, how, &assignment)));
         (None, all.filter(|(nth, _)| nth % of == part - 1).map(|(_, it)| it).collect())
     };
-    let (scripts, places) = distinct(&submissions);
+    let (answers, places) = distinct(&submissions);
 
-    let mut report = Report::begin(how, &exercise, &submissions, table, out)?;
-    let mut bar = Bar::new((scripts.len() * exercise.batches()) as u64);
+    let mut report = Report::begin(how, &assignment, &submissions, table, out)?;
+    let mut bar = Bar::new((answers.len() * assignment.batches()) as u64);
     let mut printed = 0;
-    let written = schedule::grade_all(&exercise, &scripts, threads(how.threads), |grades, batches| {
+    let written = schedule::grade_all(&assignment, &answers, threads(how.threads), |grades, batches| {
         while let Some(submission) = submissions.get(printed) {
             let unread;
-            let grade = match (&submission.script, places[printed]) {
-                (Script::Missing(reason) | Script::WrongInput(reason), _) => {
+            let grade = match (&submission.content, places[printed]) {
+                (Content::Missing(reason) | Content::WrongInput(reason), _) => {
                     unread = Grade::unread(reason);
                     Some(&unread)
                 }
-                (Script::Text(_), place) => grades[place].as_ref(),
+                (Content::Answer(_), place) => grades[place].as_ref(),
             };
             let Some(grade) = grade else { break };
             progress::clear();
@@ -60,8 +61,8 @@ pub fn grade(how: &GradeArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
         Err(error) if error.kind() == ErrorKind::BrokenPipe => return Ok(ExitStatus::Violated),
         written => written?,
     }
-    let wrong = submissions.iter().filter_map(|it| match &it.script {
-        Script::WrongInput(reason) => Some(format!("{}: {reason}", it.source)),
+    let wrong = submissions.iter().filter_map(|it| match &it.content {
+        Content::WrongInput(reason) => Some(format!("{}: {reason}", it.source)),
         _ => None,
     });
     match wrong.collect::<Vec<_>>().join("\nnetsplit: ") {
@@ -73,12 +74,16 @@ pub fn grade(how: &GradeArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
     }
 }
 
-fn exercise(given: &str) -> Result<Exercise, InputError> {
-    let exercise = Exercise::new(input::read(given)?.scenario).ok_or_else(|| {
+fn assignment(given: &str) -> Result<Assignment, InputError> {
+    let scenario = input::read(given)?.scenario;
+    if let Some(lab) = labs::of(&scenario) {
+        return Ok(Assignment::Lab(lab?.into()));
+    }
+    let exercise = Exercise::new(scenario).ok_or_else(|| {
         let known = gallery::entries().filter_map(|entry| Exercise::new(entry.scenario().ok()?));
         let known: Vec<_> = known.map(|it| it.scenario().name.clone()).collect();
         InputError::Unknown(format!(
-            "{} is no exercise: it has no exam with a `level` (docs/teaching.md). The gallery has {}",
+            "{} is no exercise: it has no exam with a `level` (docs/teaching.md). The gallery has {}, and labs such as lab/echo",
             netsplit_text::words::quoted(given),
             known.join(", ")
         ))
@@ -94,19 +99,19 @@ fn exercise(given: &str) -> Result<Exercise, InputError> {
         let name = &newer.scenario().name;
         remark(&format!("warning: this is {name} of an earlier release, and its own exam counts. Today's is stricter"));
     }
-    Ok(exercise)
+    Ok(Assignment::Exercise(exercise.into()))
 }
 
-/// The different scripts, and for each submission the place of its own. Equal scripts get equal grades.
-fn distinct(submissions: &[Submission]) -> (Vec<&str>, Vec<usize>) {
-    let (mut scripts, mut known) = (Vec::new(), std::collections::BTreeMap::new());
-    let places = submissions.iter().map(|submission| match &submission.script {
-        Script::Text(text) => *known.entry(text).or_insert_with(|| {
-            scripts.push(text.as_str());
-            scripts.len() - 1
+/// The different answers, and for each submission the place of its own. Equal answers get equal grades.
+fn distinct(submissions: &[Submission]) -> (Vec<&Answer>, Vec<usize>) {
+    let (mut answers, mut known) = (Vec::new(), std::collections::BTreeMap::new());
+    let places = submissions.iter().map(|submission| match &submission.content {
+        Content::Answer(answer) => *known.entry(answer).or_insert_with(|| {
+            answers.push(answer);
+            answers.len() - 1
         }),
-        Script::Missing(_) | Script::WrongInput(_) => 0,
+        Content::Missing(_) | Content::WrongInput(_) => 0,
     });
     let places = places.collect();
-    (scripts, places)
+    (answers, places)
 }

@@ -4,10 +4,8 @@ use super::schedule::Grade;
 use super::solutions::Submission;
 use super::table::Table;
 use crate::args::GradeArgs;
-use netsplit_explore::grade::Exercise;
-use netsplit_scenario::fault_budget::FaultKind;
-use netsplit_scenario::internal::faults::plural;
-use netsplit_text::{cell, line};
+use netsplit_explore::internal::Assignment;
+use netsplit_text::{Bilingual, cell, line};
 use serde_json::json;
 use std::io::{Result, Write};
 
@@ -17,7 +15,7 @@ const WIDEST_NAME: usize = 40;
 /// The grades that were printed so far.
 pub struct Report<'a> {
     how: &'a GradeArgs,
-    levels: &'a [&'static [&'static str]],
+    levels: Vec<Bilingual>,
     /// The input, if that is written again.
     table: Option<Table>,
     width: usize,
@@ -29,7 +27,7 @@ impl<'a> Report<'a> {
     /// Prints what stands above the grades.
     pub fn begin(
         how: &'a GradeArgs,
-        exercise: &'a Exercise,
+        assignment: &Assignment,
         all: &[Submission],
         table: Option<Table>,
         out: &mut impl Write,
@@ -41,7 +39,7 @@ impl<'a> Report<'a> {
             table.begin()?;
         }
         let width = all.iter().map(|it| it.name.chars().count()).max().unwrap_or(0).min(WIDEST_NAME);
-        Ok(Report { how, levels: exercise.levels(), table, width, rows: 0, complete: 0 })
+        Ok(Report { how, levels: assignment.levels(), table, width, rows: 0, complete: 0 })
     }
 
     /// Prints a grade.
@@ -73,11 +71,7 @@ impl<'a> Report<'a> {
         writeln!(out, "{:<width$}  {passed} of {levels} levels", line(name), width = self.width)?;
         match (reason, link) {
             (Some(reason), Some(link)) => {
-                let in_words = |name: &&'static str| FaultKind::named(name).map_or(*name, |kind| plural(kind).en);
-                let faults: Vec<_> = self.levels[passed].iter().map(in_words).collect();
-                let faults = Some(faults.join(", ")).filter(|faults| !faults.is_empty());
-                let faults = faults.as_deref().unwrap_or("no faults");
-                writeln!(out, "  level {} ({faults}): {}\n  {link}", passed + 1, line(reason))
+                writeln!(out, "  level {} ({}): {}\n  {link}", passed + 1, line(&self.levels[passed].en), line(reason))
             }
             (Some(reason), None) => writeln!(out, "  {}", line(reason)),
             (None, _) => Ok(()),

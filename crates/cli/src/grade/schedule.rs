@@ -1,6 +1,7 @@
 //! Shares the batches of all solutions between threads.
 
-use netsplit_explore::grade::{Exercise, FailingRun, Failure, Finding, Grading, Solution};
+use netsplit_explore::grade::{FailingRun, Failure, Finding, Grading};
+use netsplit_explore::internal::{Answer, Assignment, Candidate};
 use std::io;
 use std::sync::mpsc::{Sender, channel};
 use std::thread::Scope;
@@ -41,7 +42,7 @@ fn caught<T>(work: impl FnOnce() -> T) -> Result<T, Panicked> {
 /// A solution whose grade is not known yet.
 struct Open<'a> {
     place: usize,
-    solution: &'a Solution,
+    solution: &'a Candidate,
     grading: Grading<Result<Finding, Panicked>>,
     /// The first batch that no thread has begun.
     next: usize,
@@ -55,14 +56,14 @@ enum Done {
     Graded(usize, Grade),
 }
 
-/// Grades scripts. `tell` hears the grades so far and how many batches are settled, at first and after every batch.
+/// Grades answers. `tell` hears the grades so far and how many batches are settled, at first and after every batch.
 pub fn grade_all(
-    exercise: &Exercise,
-    scripts: &[&str],
+    assignment: &Assignment,
+    answers: &[&Answer],
     threads: usize,
     mut tell: impl FnMut(&[Option<Grade>], usize) -> io::Result<()>,
 ) -> io::Result<()> {
-    let solutions: Vec<_> = scripts.iter().map(|script| caught(|| exercise.solution(script))).collect();
+    let solutions: Vec<_> = answers.iter().map(|answer| caught(|| assignment.candidate(answer))).collect();
     let unplayable = solutions.iter().map(|it| match it {
         Ok(Ok(_)) => None,
         Ok(Err(failure)) => Some(Grade::failed(0, failure.clone())),
@@ -71,20 +72,22 @@ pub fn grade_all(
     let mut grades: Vec<_> = unplayable.collect();
     let playable =
         solutions.iter().enumerate().filter_map(|(place, it)| Some((place, it.as_ref().ok()?.as_ref().ok()?)));
-    let begin = |(place, solution)| Open { place, solution, grading: Grading::new(exercise), next: 0, busy: 0 };
+    let begin = |(place, solution)| Open { place, solution, grading: assignment.grading(), next: 0, busy: 0 };
     let mut open: Vec<Open<'_>> = playable.map(begin).collect();
     let (sender, results) = channel();
     std::thread::scope(|scope| {
         let mut busy = 0;
         loop {
-            let left: usize = open.iter().map(|it| exercise.batches() - it.grading.batches_passed()).sum();
-            tell(&grades, scripts.len() * exercise.batches() - left)?;
+            let left: usize = open.iter().map(|it| assignment.batches() - it.grading.batches_passed()).sum();
+            tell(&grades, answers.len() * assignment.batches() - left)?;
             // A batch is wasted if one before it fails, so threads share a solution only when there is no other.
             while busy < threads
                 && let Some(it) = open.iter_mut().filter(|it| it.grading.needs(it.next)).min_by_key(|it| it.busy)
             {
                 let (place, solution, batch) = (it.place, it.solution, it.next);
-                spawn(scope, &sender, move || Done::Batch(place, batch, caught(|| solution.play(batch)).transpose()));
+                spawn(scope, &sender, move || {
+                    Done::Batch(place, batch, caught(|| solution.play(batch).finding).transpose())
+                });
                 (it.next, it.busy, busy) = (batch + 1, it.busy + 1, busy + 1);
             }
             if busy == 0 {

@@ -1,10 +1,14 @@
-//! Reads what was handed in. Only the script is taken from it.
+//! Reads what was handed in. Only the script or the program is taken from it.
 
 use super::table::{Encoding, Table};
 use super::{links, roster};
 use crate::args::GradeArgs;
+use crate::programs::{self, ProgramError};
 use crate::remark;
-use netsplit_scenario::{file, gallery, link};
+use netsplit_explore::internal::{Answer, Assignment};
+use netsplit_scenario::internal::held;
+use netsplit_scenario::program::internal::javascript::{is_javascript, typescript_advice};
+use netsplit_scenario::{Scenario, file, gallery, link, program};
 use netsplit_text::words::quoted;
 use std::io::Read;
 use std::path::{Component, Path};
@@ -12,9 +16,9 @@ use std::path::{Component, Path};
 /// The largest file that is read, in bytes: a table with thousands of links.
 const LARGEST: u64 = 64 << 20;
 
-/// What a compiled program is told.
-const NO_SCRIPT: &str = "this is a compiled program, and an exercise takes a script (docs/protocols/script.md). \
-                         `netsplit test` tests programs";
+/// What a program's file is told, without being loaded.
+const NO_SCRIPT: &str =
+    "this is a program, and an exercise takes a script (docs/protocols/script.md). Labs take programs";
 
 /// What somebody has handed in.
 pub struct Submission {
@@ -23,27 +27,57 @@ pub struct Submission {
     /// Where it stands: a file, with the line if that is a table, or with the file that it takes its script from.
     pub source: String,
     /// What there is to grade.
-    pub script: Script,
+    pub content: Content,
 }
 
-/// The script of a submission, or why there is none.
-pub enum Script {
-    /// Its text.
-    Text(String),
+/// The answer in a submission, or why there is none.
+pub enum Content {
+    /// A script, or a program that is loaded.
+    Answer(Answer),
     /// The student has handed in something else.
     Missing(String),
     /// The command's argument cannot be read.
     WrongInput(String),
 }
 
-impl From<Result<String, String>> for Script {
-    fn from(read: Result<String, String>) -> Script {
-        read.map_or_else(Script::Missing, |text| Script::Text(text.replace("\r\n", "\n")))
+impl From<Result<Answer, String>> for Content {
+    fn from(read: Result<Answer, String>) -> Content {
+        read.map_or_else(Content::Missing, Content::Answer)
     }
 }
 
+fn script(text: &str) -> Answer {
+    Answer::Script(text.replace("\r\n", "\n"))
+}
+
+/// The reason without the file's name, which its row has already.
+fn refusal(error: ProgramError) -> String {
+    if let ProgramError::Refused(_, why) = error { why } else { error.to_string() }
+}
+
+fn program_in_file(path: &str) -> Result<Answer, String> {
+    let name = Path::new(path).file_name().unwrap_or_default().to_string_lossy().into_owned();
+    Ok(Answer::Program { name, digest: programs::load(Path::new(path)).map_err(refusal)? })
+}
+
+fn program_in_saved_run(path: &str) -> Result<Answer, String> {
+    let saved = program::unpack(&bytes(path)?).map_err(|why| why.en)?;
+    let named = link::decode(&saved.link).ok().and_then(|link| program::named(&link.scenario));
+    let name = named.map(|named| named.name).unwrap_or_default();
+    Ok(Answer::Program { digest: programs::add(&name, saved.program).map_err(refusal)?, name })
+}
+
+/// The script or the JavaScript that a scenario holds.
+fn held_in(scenario: &Scenario) -> Option<Result<Answer, String>> {
+    let Some(named) = program::named(scenario) else { return scenario.script().map(script).map(Ok) };
+    let lacking = "it names a program, and does not hold it. Hand in the program's file";
+    let bundle = held::bundle_of(scenario).ok_or(lacking.to_owned());
+    let digest = bundle.and_then(|bundle| programs::add(&named.name, bundle).map_err(refusal));
+    Some(digest.map(|digest| Answer::Program { name: named.name, digest }))
+}
+
 /// The submissions that an argument stands for.
-pub fn read(given: &str, how: &GradeArgs) -> Vec<Submission> {
+pub fn read(given: &str, how: &GradeArgs, assignment: &Assignment) -> Vec<Submission> {
     let is_file = given == "-" || Path::new(given).exists();
     let is_link =
         !is_file && (links::has_link(given) || given.contains('#') || given.starts_with(link::lesson::PREFIX));
@@ -54,29 +88,34 @@ pub fn read(given: &str, how: &GradeArgs) -> Vec<Submission> {
         }
         _ => given.to_owned(),
     };
-    let one = |script| vec![Submission { name: source.clone(), source: source.clone(), script }];
+    let one = |content| vec![Submission { name: source.clone(), source: source.clone(), content }];
     let read = if is_file {
         text(given).and_then(|text| match form(given, &text) {
             Form::Table => roster(&source, &text, how).map(|it| rows(&source, &it)),
-            Form::Link => Ok(one(script_of_link(&source, &text).into())),
-            Form::Program => Ok(one(Script::Missing(NO_SCRIPT.to_owned()))),
+            Form::Link => Ok(one(answer_in_link(&source, &text).into())),
+            Form::Program | Form::SavedRun if matches!(assignment, Assignment::Exercise(_)) => {
+                Ok(one(Content::Missing(NO_SCRIPT.to_owned())))
+            }
+            Form::Program => Ok(one(program_in_file(given).into())),
+            Form::SavedRun => Ok(one(program_in_saved_run(given).into())),
             Form::Scenario => Ok(vec![of_scenario(given, &source, &text)]),
-            Form::Script => Ok(one(Ok(text).into())),
+            Form::Script => Ok(one(Content::Answer(script(&text)))),
         })
     } else if let Some(scenario) = gallery::find(given) {
-        scenario.script().map(|text| one(Script::Text(text.to_owned()))).ok_or("it has no script".to_owned())
+        scenario.script().map(|text| one(Content::Answer(script(text)))).ok_or("it has no script".to_owned())
     } else if is_link {
-        script_of_link(&source, given).map(|text| one(Ok(text).into()))
+        answer_in_link(&source, given).map(|answer| one(Content::Answer(answer)))
     } else {
         Err("no such file or link".to_owned())
     };
-    read.unwrap_or_else(|reason| one(Script::WrongInput(reason)))
+    read.unwrap_or_else(|reason| one(Content::WrongInput(reason)))
 }
 
 enum Form {
     Table,
     Link,
     Program,
+    SavedRun,
     Scenario,
     Script,
 }
@@ -85,7 +124,9 @@ enum Form {
 fn form(path: &str, text: &str) -> Form {
     let ending = |ending: &str| path.to_lowercase().ends_with(ending);
     match () {
+        () if program::is_saved(text.as_bytes()) => Form::SavedRun,
         () if ending(".wasm") || is_program(text) => Form::Program,
+        () if is_javascript(path) || typescript_advice(path).is_some() => Form::Program,
         () if ending(".csv") || ending(".tsv") => Form::Table,
         () if ending(".script") => Form::Script,
         () if ending(".toml") || file::script_text(text).is_some() => Form::Scenario,
@@ -121,7 +162,7 @@ fn bytes(path: &str) -> Result<Vec<u8>, String> {
 fn text(path: &str) -> Result<String, String> {
     Ok(String::from_utf8(netsplit_text::decode(bytes(path)?)).unwrap_or_else(|error| {
         let text = String::from_utf8_lossy(error.as_bytes()).into_owned();
-        if !is_program(&text) {
+        if !is_program(&text) && !program::is_saved(text.as_bytes()) {
             remark(&format!("warning: {path} is not UTF-8, so some letters are printed as \u{fffd}. Save it as UTF-8"));
         }
         text
@@ -164,28 +205,30 @@ fn rows(source: &str, roster: &roster::Roster) -> Vec<Submission> {
     let submission = |row: &roster::Row| {
         let source = format!("{source}:{}", row.line);
         let name = if row.name.is_empty() { source.clone() } else { row.name.clone() };
-        let script = script_of_link(&source, &row.link).into();
-        Submission { name, source, script }
+        let content = answer_in_link(&source, &row.link).into();
+        Submission { name, source, content }
     };
     roster.rows.iter().map(submission).collect()
 }
 
-fn script_of_link(source: &str, text: &str) -> Result<String, String> {
+fn answer_in_link(source: &str, text: &str) -> Result<Answer, String> {
     if let count @ 2.. = links::count(text) {
         remark(&format!("warning: {source}: there are {count} links, and the first one that opens is graded"));
     }
-    links::script(text)
+    held_in(&links::scenario(text)?).unwrap_or(Err("the link holds no script".to_owned()))
 }
 
 fn of_scenario(path: &str, source: &str, scenario: &str) -> Submission {
     let name = source.to_owned();
     let Some((_, other)) = file::script_file(scenario) else {
-        let why = || file::parse(scenario).map_or_else(|error| error.to_string(), |_| "it has no script".to_owned());
-        return Submission { source: name.clone(), name, script: file::script_text(scenario).ok_or_else(why).into() };
+        let held = || held_in(&file::parse(scenario).map_err(|error| error.to_string())?).ok_or("it has no script")?;
+        let answer = file::script_text(scenario).map_or_else(held, |text| Ok(script(&text)));
+        return Submission { source: name.clone(), name, content: answer.into() };
     };
     // In a folder with a whole class's files, this may be another student's.
     remark(&format!("warning: {source} takes its script from {}. Check whose that is", quoted(&other)));
-    Submission { name, source: format!("{source} (script {other})"), script: script_beside(path, &other).into() }
+    let content = script_beside(path, &other).map(|text| script(&text)).into();
+    Submission { name, source: format!("{source} (script {other})"), content }
 }
 
 fn script_beside(path: &str, name: &str) -> Result<String, String> {

@@ -1,4 +1,4 @@
-//! Resolves the RUN argument: a scenario's name, a file or a link. A lesson stands for its run.
+//! Resolves the RUN argument: a scenario's name, a file or a link. A lesson stands for its run, and a lab for its first test.
 
 mod error;
 mod files;
@@ -11,11 +11,12 @@ pub use links::lesson_link;
 pub use script_file::script_path;
 
 use crate::programs::{self, ProgramError};
-use crate::remark;
+use crate::{labs, remark};
 use files::{opened, run_text};
 use links::as_link;
 use netsplit_scenario::check::check;
 use netsplit_scenario::internal::Capabilities;
+use netsplit_scenario::internal::lab::LabFile;
 use netsplit_scenario::{Cursor, Scenario, Session, Tree, file, gallery, open, program};
 use netsplit_sim::{Planned, Time};
 use netsplit_study::lesson;
@@ -74,6 +75,9 @@ fn find(run: &str, until: Time) -> Result<Input, InputError> {
     if let Some(text) = opened(run).map(|file| run_text(run, file?)) {
         return understand(run, &scenario_of_script(run).map_or(text, Ok)?, until);
     }
+    if let Some(lab) = labs::at(run) {
+        return of_lab(run, &lab?);
+    }
     if let Some(lesson) = lesson_link(run) {
         return of_lesson("the lesson of this link", lesson?);
     }
@@ -93,6 +97,9 @@ fn understand(name: &str, text: &str, until: Time) -> Result<Input, InputError> 
     }
     match file::kind(text) {
         file::Kind::Lesson => return of_lesson(name, (text.to_owned(), 0)),
+        file::Kind::Lab => {
+            return of_lab(name, &LabFile::read(text, None).map_err(|error| InputError::File(name.to_owned(), error))?);
+        }
         file::Kind::Course => {
             return Err(InputError::Unknown(format!(
                 "{name} is a course. The page opens it as #file/PATH: docs/teaching.md"
@@ -119,6 +126,13 @@ fn needs_only_its_program(scenario: &Scenario) -> bool {
     Capabilities::of(scenario).needs_runtime
         && check(scenario).is_ok()
         && open(scenario.clone()).err().is_none_or(|error| program::missing(&error))
+}
+
+/// The first test of a lab, with its first version.
+fn of_lab(name: &str, lab: &LabFile) -> Result<Input, InputError> {
+    programs::provide_runtime(name)?;
+    let test = lab.test_of_source(0, &lab.first_version);
+    Ok(Input::from(test.map_err(|why| InputError::Unknown(format!("{name}: {}", why.en)))?))
 }
 
 /// The run of a lesson, played as it is meant.

@@ -3,6 +3,7 @@
 use crate::input::{self, InputError, LOG_ENDING};
 use crate::programs::{self, ProgramError};
 use crate::{CommandError, play};
+use netsplit_scenario::internal::{held, lab};
 use netsplit_scenario::program::{self, SAVED_ENDING};
 use netsplit_scenario::{Link, gallery, link};
 use netsplit_study::lesson;
@@ -29,6 +30,9 @@ pub fn read(run: &str) -> Result<Opened, CommandError> {
     let without_program = |opened: Result<Opened, CommandError>| {
         if is_program_given { Err(InputError::from(ProgramError::Unwanted(run.to_owned())).into()) } else { opened }
     };
+    if lab::path_in_site(run).is_some() && !is_program_given {
+        return at(run.to_owned());
+    }
     if gallery::find(run).is_some() {
         return without_program(at(run.to_owned()));
     }
@@ -61,8 +65,9 @@ pub fn read(run: &str) -> Result<Opened, CommandError> {
     } else {
         play::fragment(run, None)?
     };
-    // A link only names its program, so the page gets both in one file.
-    let named = link::decode(&fragment).ok().and_then(|link| program::named(&link.scenario));
+    // If the link only names its program, the page gets both in one file.
+    let link = link::decode(&fragment).ok().filter(|link| held::source(&link.scenario).is_none());
+    let named = link.and_then(|link| program::named(&link.scenario));
     match named.and_then(|named| Some((program::program_bytes(named.digest?)?, named.name))) {
         Some((bytes, name)) => Ok(as_file(&name, SAVED_ENDING, program::pack(&fragment, &bytes))),
         None => at(fragment),

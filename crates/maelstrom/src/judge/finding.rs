@@ -37,6 +37,11 @@ impl Finding {
     }
 }
 
+/// The verdict on a property that no client's operation shows.
+pub fn finding(property: &'static str, holds: bool, sentence: Bilingual) -> Finding {
+    Finding { holds: Some(holds), ..Finding::kept(property, sentence) }
+}
+
 /// The verdicts on a history.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]

@@ -6,7 +6,7 @@ mod finding;
 mod keys;
 mod promise;
 
-pub use finding::{Finding, Report};
+pub use finding::{Finding, Report, finding};
 
 use crate::outcome::Outcome;
 use crate::record::Record;

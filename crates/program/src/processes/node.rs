@@ -141,7 +141,9 @@ impl Node {
                     has_sent = true;
                     send(&self.deployment, envelope.clone(), &mut self.activity, cx);
                 }
-                (None, Address::Service(kind), _) => self.stop(reasons::no_service(kind.name()), &[], cx),
+                (None, Address::Service(kind), _) => {
+                    self.stop(reasons::no_service(kind.name(), self.deployment.is_lab), &[], cx);
+                }
                 (None, _, Stage::SettingUp(client, _)) => {
                     if let Some(Step::Done(outcome)) = client.receive(&self.deployment.test, body) {
                         inputs.extend(self.conclude(&outcome, cx).map(Some));
@@ -254,7 +256,8 @@ impl Process<Program> for Node {
     fn view(&self) -> View<'_> {
         let output = self.latest.iter().map(|reaction| reaction.bytes).sum();
         let setting_up = if let Stage::SettingUp(client, _) = &self.stage { client.op() } else { None };
-        View { setting_up, stop: self.stopped(), output, ..View::idle(&self.deployment, &self.activity) }
+        let (stop, shown) = (self.stopped(), self.shown.as_ref());
+        View { setting_up, stop, shown, output, ..View::idle(&self.deployment, &self.activity) }
     }
 
     fn face(&self) -> Face {

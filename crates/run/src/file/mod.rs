@@ -13,8 +13,9 @@ pub use new_lesson::new_lesson;
 pub use print::{print, text as quoted};
 
 use crate::catalogue::SCRIPT;
-use crate::check::{Step, Unplayable};
+use crate::check::{LARGEST_SETTING, Step, Unplayable};
 use crate::course::Course;
+use crate::internal::lab::LabFile;
 use crate::lesson::{Aids, Lesson, Show, Written};
 use crate::model::Scenario;
 use crate::session::Session;
@@ -137,6 +138,15 @@ pub fn course(text: &str) -> Result<Course, FileError> {
     read::course(&document(text)?).map_err(|bad| at(text, bad.span, *bad.misread))
 }
 
+/// Reads a lab's file.
+pub(crate) fn lab(text: &str) -> Result<LabFile, FileError> {
+    // A link must be able to hold it.
+    if text.len() >= LARGEST_SETTING {
+        return Err(at(text, 0..0, Misread::TooLong { bytes: text.len(), most: LARGEST_SETTING - 1 }));
+    }
+    read::lab(text, &document(text)?).map_err(|bad| at(text, bad.span, *bad.misread))
+}
+
 /// What a file is meant to be.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -147,6 +157,8 @@ pub enum Kind {
     Lesson,
     /// A course: it has sections.
     Course,
+    /// A lab: it has levels.
+    Lab,
 }
 
 /// What a file is meant to be, whether it has mistakes or not.
@@ -159,6 +171,7 @@ pub fn kind(text: &str) -> Kind {
     match () {
         () if has("step") => Kind::Lesson,
         () if has("section") => Kind::Course,
+        () if has("level") || has("first-version") => Kind::Lab,
         () => Kind::Scenario,
     }
 }

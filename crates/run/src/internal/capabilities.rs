@@ -2,6 +2,7 @@
 
 use crate::catalogue::SCRIPT;
 use crate::model::Scenario;
+use crate::program::held;
 use netsplit_program::PROGRAM;
 
 /// The protocol in the scenario of a real system's log. It is not in the catalogue, so no file or link can open it.
@@ -77,6 +78,7 @@ impl Capabilities {
         match scenario.protocol.as_str() {
             // A file can name this protocol and bring no script.
             SCRIPT if scenario.script().is_none() => OF_CATALOGUE,
+            PROGRAM if held::source(scenario).is_some() => Capabilities { can_edit_source: true, ..OF_PROGRAM },
             protocol => Capabilities::of_protocol(protocol),
         }
     }

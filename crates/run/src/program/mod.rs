@@ -1,6 +1,7 @@
 //! Scenarios whose nodes run somebody's own program ([`PROGRAM`]): makes them from Maelstrom's options, reads their
 //! results, and saves them with their program.
 
+pub(crate) mod held;
 mod nemesis;
 mod options;
 mod requests;
@@ -50,11 +51,13 @@ pub fn named(scenario: &Scenario) -> Option<Named> {
     (scenario.protocol == PROGRAM).then(|| Named { name: text(PROGRAM).to_owned(), digest: text(DIGEST).parse().ok() })
 }
 
-/// The same scenario for this program.
+/// The same scenario for this program. If that is JavaScript that was [added](add_program), the scenario holds its files,
+/// unless they are too large for a link.
 #[must_use]
 pub fn with_program(mut scenario: Scenario, name: &str, digest: Digest) -> Scenario {
     scenario.config.insert(PROGRAM.to_owned(), Tree::Text(name.to_owned()));
     scenario.config.insert(DIGEST.to_owned(), Tree::Text(digest.to_string()));
+    held::hold(&mut scenario, digest);
     scenario
 }
 

@@ -1,5 +1,6 @@
 //! Turns Maelstrom's options into a scenario. The command and the page both do it here, so their runs are the same.
 
+use super::held;
 use super::nemesis::{self, Nemesis};
 use super::requests::usual_faults;
 use crate::check::check;
@@ -122,6 +123,7 @@ pub fn scenario(name: &str, digest: Digest, options: &Options) -> Result<Scenari
         let differing = settings.into_iter().filter(|(key, value)| key == "workload" || usual[key] != *value);
         scenario.config.extend(differing.filter_map(|(key, value)| Some((key, Tree::try_from(value).ok()?))));
     }
+    held::hold(&mut scenario, digest);
     scenario.until = end(&scenario).unwrap_or(scenario.until);
     let asked = [(Nemesis::Kill, FaultKind::Crash), (Nemesis::Pause, FaultKind::Pause)];
     let asked = asked.into_iter().filter(|(nemesis, _)| options.nemesis.contains(nemesis));

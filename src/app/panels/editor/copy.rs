@@ -6,14 +6,15 @@ use crate::app::editor_state::EditorState;
 use std::ops::Range;
 use yew::prelude::*;
 
-/// The text line by line, in colours. `lit` has the lines that ran, from 0.
-pub(super) fn highlighted(editor: &EditorState, lit: &[u32]) -> Html {
+/// The text line by line, in colours. `lit` has the lines that ran, and `thrown` the one of an exception, from 0.
+pub(super) fn highlighted(editor: &EditorState, lit: &[u32], thrown: Option<u32>) -> Html {
     if editor.tokens.is_empty() && !editor.text.trim().is_empty() {
         let (before, after) = editor.text.split_at(editor.caret());
         return html! { <pre class="editor-under" aria-hidden="true">{ before }<span class="caret" />{ after }{ "\n" }</pre> };
     }
     let lines = highlight::lines(&editor.text, &marks(editor), Some(editor.caret()));
-    let line = |(pieces, number)| html! { <Line {pieces} ran={lit.contains(&number)} /> };
+    let line =
+        |(pieces, number)| html! { <Line {pieces} ran={lit.contains(&number)} threw={thrown == Some(number)} /> };
     html! { <pre class="editor-under" aria-hidden="true">{ for lines.into_iter().zip(0..).map(line) }</pre> }
 }
 
@@ -36,12 +37,13 @@ fn marks(editor: &EditorState) -> Vec<(Range<usize>, Mark)> {
 struct LineProps {
     pieces: Vec<Piece>,
     ran: bool,
+    threw: bool,
 }
 
 /// A component, so that a keystroke renders only the lines that it changes.
 #[component]
-fn Line(LineProps { pieces, ran }: &LineProps) -> Html {
-    html! { <span class={classes!("editor-line", ran.then_some("lit"))}>{ for pieces.iter().map(piece) }{ "\n" }</span> }
+fn Line(LineProps { pieces, ran, threw }: &LineProps) -> Html {
+    html! { <span class={classes!("editor-line", ran.then_some("lit"), threw.then_some("thrown"))}>{ for pieces.iter().map(piece) }{ "\n" }</span> }
 }
 
 /// A piece of a line, in its colours.

@@ -1,7 +1,7 @@
-//! Above the script of an exercise: its levels, and how the solution does.
+//! Above the code of an exercise or a lab: its levels, and how the solution does.
 
-use crate::app::actions::script;
-use crate::app::exercise_runner::Origin;
+use crate::app::actions::{open_lab, script};
+use crate::app::exercise_runner::{ExerciseRunner, Origin};
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::panels::clients;
@@ -10,9 +10,7 @@ use crate::app::state::State;
 use crate::locale::{Language, word};
 use netsplit_check::verdict::Level;
 use netsplit_explore::grade::{Difference, FailingRun};
-use netsplit_explore::hunt::FaultKind;
-use netsplit_scenario::internal::faults;
-use netsplit_text::{Words, words};
+use netsplit_text::{Bilingual, Words, told, words};
 use yew::prelude::*;
 
 const OTHER_LEVELS: Words =
@@ -37,6 +35,9 @@ const NO_ORIGINAL: Words = words(
     "这份考题来自链接或文件。本页没有可供比对的原题。",
 );
 const OPEN_ORIGINAL: Words = words("Open the original with my script", "用我的脚本打开原来的练习");
+const LEVELS: Words = words("Levels", "级别");
+const WATCH: Words = words("Watch this level's first test", "观看这一级的第一次测试");
+const NEXT_LAB: Words = words("Next lab", "下一个实验");
 const CHANGED_PASSED: Words = words(
     "The levels of this changed exercise are passed. That says nothing about the original.",
     "已通过这份改动过的练习的各个级别。这不代表能通过原来的练习。",
@@ -45,19 +46,22 @@ const CHANGED_PASSED: Words = words(
 /// The levels of an exercise, and how the solution does.
 pub(super) fn exercise(app: &App, state: &State, language: Language) -> Html {
     let exercise_runner = &state.exercise_runner;
-    if exercise_runner.levels().is_empty() {
-        return Html::default();
+    let (levels, is_lab) = (exercise_runner.levels(), exercise_runner.lab().is_some());
+    if levels.is_empty() {
+        return html! { if let Some(reason) = state.open_lab.error() { <p class="wrong" role="alert">{ reason.told(language) }</p> } };
     }
     let act = |act: fn(&App)| {
         let app = app.clone();
         Callback::from(move |_: MouseEvent| act(&app))
     };
-    let level = |(place, kinds): (usize, &&'static [&'static str])| {
-        let faults: Vec<_> = kinds.iter().map(|kind| language.of(fault(kind))).collect();
-        let faults = if faults.is_empty() {
-            language.of(word::NO_FAULTS).to_owned()
-        } else {
-            faults.join(language.of(word::COMMA))
+    let level = |(place, title): (usize, &Bilingual)| {
+        let (app, title) = (app.clone(), language.either(title).to_owned());
+        let onclick = Callback::from(move |_: MouseEvent| open_lab::watch_level(&app, place));
+        let title = match is_lab {
+            true => {
+                html! { <button type="button" class="link" title={language.of(WATCH)} {onclick}>{ title }</button> }
+            }
+            false => html! { { title } },
         };
         let failed = place == exercise_runner.passed() && exercise_runner.failure().is_some();
         let (class, sign, how) = match () {
@@ -67,16 +71,16 @@ pub(super) fn exercise(app: &App, state: &State, language: Language) -> Html {
         };
         html! {
             <li {class} aria-current={(place == exercise_runner.passed() && exercise_runner.is_busy()).then_some("step")}>
-                { sign }<span>{ faults }<span class="hidden">{ ": " }{ language.of(how) }</span></span>
+                { sign }<span>{ title }<span class="hidden">{ ": " }{ language.of(how) }</span>{ costs(exercise_runner, place, language) }</span>
             </li>
         }
     };
-    let all = exercise_runner.levels().len();
+    let all = levels.len();
     html! {
         <section class="exercise" data-passed={exercise_runner.shown_as_passed().to_string()} data-busy={exercise_runner.is_busy().to_string()}>
-            <h3>{ language.of(word::EXERCISE_LEVELS) }</h3>
+            <h3>{ language.of(if is_lab { LEVELS } else { word::EXERCISE_LEVELS }) }</h3>
             { origin(&exercise_runner.origin, act(script::open_original), language) }
-            <ol class="verdicts">{ for exercise_runner.levels().iter().enumerate().map(level) }</ol>
+            <ol class="verdicts">{ for levels.iter().enumerate().map(level) }</ol>
             <div class="find-actions">
                 if exercise_runner.is_busy() {
                     { button(Some(Icon::Close), language.of(word::GIVE_UP), act(script::stop_judging)) }
@@ -89,10 +93,16 @@ pub(super) fn exercise(app: &App, state: &State, language: Language) -> Html {
                 if exercise_runner.best >= all && exercise_runner.name().is_some() {
                     { button(None, language.of(word::SHOW_SOLUTION), act(script::show_solution)) }
                 }
+                if let Some(next) = state.open_lab.next().filter(|_| exercise_runner.best >= all) {
+                    <a class="button" href={format!("#{next}")} data-action="next-lab">{ language.of(NEXT_LAB) }</a>
+                }
             </div>
             <div role="status">
-                if let Some(found) = exercise_runner.failure().and_then(|failure| failure.run.as_ref()) {
-                    <p class="wrong">{ language.pick(word::solution_fails(exercise_runner.passed() + 1, broken(state, found, language))) }</p>
+                if let Some((failure, found)) = exercise_runner.failure().and_then(|it| Some((it, it.run.as_ref()?))) {
+                    <p class="wrong">{ language.pick(match exercise_runner.passed() + 1 {
+                        level if is_lab => told!("Level {level} is not passed: {}", "第 {level} 级未通过：{}", language.told(&failure.reason, &failure.reason_zh)),
+                        level => word::solution_fails(level, broken(state, found, language)),
+                    }) }</p>
                     <button type="button" class="button" onclick={act(script::show_failure)} data-action="show-failure">
                         { icon(Icon::Play) }<span>{ language.pick(word::show_failure(found.events)) }</span>
                     </button>
@@ -145,7 +155,23 @@ fn broken(state: &State, found: &FailingRun, language: Language) -> String {
     invariant.map(|invariant| language.of(invariant.statement)).or(model).unwrap_or(&found.subject).to_owned()
 }
 
-/// What a kind of fault in an exam is called.
-fn fault(name: &str) -> Words {
-    FaultKind::named(name).map_or(word::KIND_OTHER, faults::plural)
+/// The bounds of a lab's level, each with the worst figure of the latest check.
+fn costs(runner: &ExerciseRunner, level: usize, language: Language) -> Html {
+    let bounds = runner
+        .lab()
+        .iter()
+        .flat_map(|lab| &lab.levels[level].bounds)
+        .enumerate()
+        .map(|(nth, (cost, most))| {
+            let figure = runner.cost(level, nth);
+            let is_over = figure.is_some_and(|figure| figure > *most);
+            let (name, most) = (cost.name(), cost.written(*most));
+            let text = match figure.map(|figure| cost.written(figure)) {
+                Some(figure) => told!([name], "{name}: {figure} (at most {most})", "{name}：{figure}（上限 {most}）"),
+                None => told!([name], "{name}: at most {most}", "{name}：上限 {most}"),
+            };
+            html! { <span class={classes!("level-costs", is_over.then_some("wrong"))}>{ language.pick(text) }</span> }
+        })
+        .collect::<Vec<_>>();
+    html! { { for bounds } }
 }

@@ -12,6 +12,7 @@ use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::programs::{Pending, ProgramState, digest};
 use crate::app::state::State;
+use crate::app::ui::Dialog;
 use crate::locale::{Language, word};
 use netsplit_sim::{Span, Time};
 use netsplit_text::{Words, told, words};
@@ -32,8 +33,12 @@ pub(super) fn standing(state: &State) -> Option<&'static str> {
 }
 
 fn waits(state: &State) -> bool {
-    state.lab.session().awaited().is_some()
-        || matches!(state.programs.pending(), Some(Pending::End | Pending::ShowFind(_) | Pending::ShowNeighbour(_)))
+    match state.programs.pending() {
+        Some(Pending::End | Pending::ShowFind(_) | Pending::ShowNeighbour(_)) => true,
+        // The dialog says so itself.
+        Some(Pending::Follow(_)) if state.ui.dialog != Some(Dialog::Program) => true,
+        _ => state.lab.session().awaited().is_some(),
+    }
 }
 
 /// Says that the run waits for its program, or why the program has failed.

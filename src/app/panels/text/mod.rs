@@ -3,6 +3,8 @@
 mod code;
 mod protocol_page;
 mod rules;
+mod sequence;
+mod task;
 
 use super::controls::{Tab, icon_button, run, tabs};
 use super::divider::{Divider, Split};
@@ -19,6 +21,7 @@ use netsplit_protocols::Words;
 use netsplit_scenario::script::design;
 use protocol_page::ProtocolPage;
 use rules::rules;
+use task::task;
 use yew::prelude::*;
 
 pub(crate) fn text_panel(app: &App) -> Html {
@@ -28,30 +31,40 @@ pub(crate) fn text_panel(app: &App) -> Html {
     if !state.ui.left_open {
         return html! { <aside class="text-panel folded" aria-label={language.of(word::TEXT)}>{ fold }</aside> };
     }
-    let writes = design(lab.session().scenario()).is_some();
+    let (can_edit, has_result) = (lab.capabilities().can_edit_source, lab.capabilities().is_maelstrom_test);
+    let writes = can_edit || design(lab.session().scenario()).is_some();
     // A protocol of the catalogue is there to be understood, and one's own script to be written.
     let usual = match language {
-        _ if !writes || lab.capabilities().can_edit_source => Text::Code,
+        _ if has_result && !can_edit => Text::Result,
+        _ if !writes || can_edit => Text::Code,
         Language::En => Text::Page,
         // The protocols' pages are in English only.
         Language::Zh => Text::Rules,
     };
-    let current = state.ui.text.unwrap_or(usual);
-    let has_result = lab.capabilities().is_maelstrom_test;
     let tab = |id: Text, word: Words| Tab { id, label: language.of(word).into(), panel: "text-page" };
-    let mut choices = vec![
-        tab(Text::Code, if writes { word::SCRIPT } else { word::CODE }),
-        tab(Text::Rules, word::RULES),
-        tab(Text::Page, word::PAGE),
-    ];
-    // A program has its result first, and no page of its own.
-    if has_result {
-        choices = vec![tab(Text::Code, word::PROGRAM_TAB), tab(Text::Rules, word::RULES), tab(Text::Page, word::CODE)];
+    let mut choices = match (has_result, can_edit) {
+        (true, true) => {
+            vec![tab(Text::Code, word::SOURCE), tab(Text::Result, word::RESULT), tab(Text::Rules, word::RULES)]
+        }
+        (true, false) => {
+            vec![tab(Text::Result, word::PROGRAM_TAB), tab(Text::Rules, word::RULES), tab(Text::Code, word::CODE)]
+        }
+        (false, _) => vec![
+            tab(Text::Code, if writes { word::SCRIPT } else { word::CODE }),
+            tab(Text::Rules, word::RULES),
+            tab(Text::Page, word::PAGE),
+        ],
+    };
+    if state.open_lab.key().is_some() {
+        choices.insert(0, tab(Text::Task, word::TASK));
     }
     if !lab.capabilities().has_full_state {
         choices = vec![tab(Text::Page, word::ABOUT_LOGS)];
     }
-    let current = if choices.iter().any(|tab| tab.id == current) { current } else { Text::Page };
+    let is_offered = |text: &Text| choices.iter().any(|tab| tab.id == *text);
+    let current = state.ui.text.into_iter().chain([usual]).find(is_offered).unwrap_or(Text::Page);
+    // A lab's panel keeps its width from tab to tab.
+    let is_wide = writes && (current == Text::Code || state.open_lab.key().is_some());
     let choose = {
         let app = app.clone();
         Callback::from(move |text| {
@@ -64,7 +77,7 @@ pub(crate) fn text_panel(app: &App) -> Html {
     };
     let scenario = lab.session().scenario();
     html! {
-        <section class={classes!("text-panel", (writes && current == Text::Code).then_some("wide"))} id="panel-text"
+        <section class={classes!("text-panel", is_wide.then_some("wide"))} id="panel-text"
             role={if state.editor_fills() { "main" } else { "complementary" }} aria-label={language.of(word::TEXT)}>
             <div class="story">
                 <div class="story-head">
@@ -76,14 +89,14 @@ pub(crate) fn text_panel(app: &App) -> Html {
             <div class="panel-head">{ tabs(language.of(word::TEXT), &choices, current, choose) }</div>
             <div class="panel-body" id="text-page" role="tabpanel" tabindex="0" aria-label={language.of(word::TEXT)}>
                 { match current {
-                    Text::Code if has_result => html! { <ProgramResult /> },
+                    Text::Task => task(app),
+                    Text::Result => html! { <ProgramResult /> },
                     Text::Code => code(app),
                     Text::Rules => rules(app, lab, language),
-                    Text::Page if has_result => code(app),
                     Text::Page => html! { <ProtocolPage /> },
                 } }
             </div>
-            if writes && current == Text::Code && !state.editor_fills() { <Divider of={Split::Editor} /> }
+            if is_wide && !state.editor_fills() { <Divider of={Split::Editor} /> }
         </section>
     }
 }

@@ -7,6 +7,9 @@ use std::collections::BTreeMap;
 const FORMAT: &str = "netsplit javascript, version 1\n";
 /// What may be left out of a name. `modules.js` has the same.
 const ENDINGS: [&str; 4] = ["", ".js", ".json", "/index.js"];
+/// The name and the text of our small library. A node that loads it and brings no file of that name gets this one.
+pub const LIBRARY: (&str, &str) =
+    ("maelstrom.mjs", include_str!("../../../../../examples/programs/javascript/maelstrom.mjs"));
 /// Every node reads all of it at every start.
 const MOST_BYTES: usize = 4 << 20;
 
@@ -38,6 +41,17 @@ pub(super) fn json(bundle: &[u8]) -> Cow<'_, str> {
     String::from_utf8_lossy(bundle.strip_prefix(FORMAT.as_bytes()).unwrap_or_default())
 }
 
+/// The text of a bundle's main file, and the other files by their paths. Nothing if the program is no bundle.
+pub fn files(program: &[u8]) -> Option<(String, BTreeMap<String, String>)> {
+    #[derive(serde::Deserialize)]
+    struct Bundle {
+        files: BTreeMap<String, String>,
+        main: String,
+    }
+    let Bundle { mut files, main } = serde_json::from_str(&json(program)).ok()?;
+    Some((files.remove(&main)?, files))
+}
+
 /// The bundle of a main file and of all files that it loads. `read` is asked for those by their paths from the main file's
 /// folder. One that is missing is left out, and the node fails if it comes to load it.
 ///
@@ -59,7 +73,7 @@ pub fn bundle(main: &str, source: String, mut read: impl FnMut(&str) -> Option<S
                 if other == path || files.contains_key(&other) || unread.iter().any(|(it, _)| *it == other) {
                     break;
                 }
-                if let Some(source) = read(&other) {
+                if let Some(source) = read(&other).or_else(|| (other == LIBRARY.0).then(|| LIBRARY.1.to_owned())) {
                     unread.push((other, source));
                     break;
                 }

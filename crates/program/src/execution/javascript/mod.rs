@@ -5,7 +5,7 @@
 
 mod bundle;
 
-pub use bundle::{bundle, is_bundle, is_javascript, typescript_advice};
+pub use bundle::{LIBRARY, bundle, files, is_bundle, is_javascript, typescript_advice};
 
 /// QuickJS, by its path in the site.
 pub const RUNTIME: &str = "programs/javascript.wasm";

@@ -3,6 +3,7 @@
 
 mod course;
 mod direction;
+mod lab;
 mod lesson;
 mod network;
 mod sites;
@@ -23,6 +24,7 @@ use crate::tolerance::TOLERATES;
 use crate::tree::Tree;
 use crate::{catalogue, names};
 pub(super) use course::course;
+pub(super) use lab::lab;
 pub(super) use lesson::{lesson, show_of};
 use netsplit_check::verdict::Level;
 use netsplit_protocols::picture::PictureKind;

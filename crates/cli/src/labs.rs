@@ -1,0 +1,30 @@
+//! Finds a lab: one of the site's, or the one that a scenario belongs to.
+
+use crate::input::{InputError, file_text};
+use crate::site;
+use netsplit_scenario::Scenario;
+use netsplit_scenario::internal::lab::{self, LabFile, NAMES, Origin, PREFIX};
+
+/// The site's lab at an address such as `lab/echo`. Nothing if the address does not begin so.
+pub fn at(address: &str) -> Option<Result<LabFile, InputError>> {
+    address.starts_with(PREFIX).then(|| {
+        let known =
+            || format!("there is no lab {address:?}. The labs are {PREFIX}{}", NAMES.join(&format!(", {PREFIX}")));
+        let path = lab::path_in_site(address).ok_or_else(|| InputError::Unknown(known()))?;
+        let site =
+            site::find(None).map_err(|why| InputError::Unknown(format!("labs are files of the site, but {why}")))?;
+        let path = site.join(path).display().to_string();
+        let text = file_text(&path).ok_or_else(|| InputError::Unknown(format!("{path} is missing")))??;
+        LabFile::read(&text, Some(address)).map_err(|error| InputError::File(path, error))
+    })
+}
+
+/// The lab that a scenario belongs to.
+pub fn of(scenario: &Scenario) -> Option<Result<LabFile, InputError>> {
+    Some(match lab::origin(scenario)? {
+        Origin::Text(text) => LabFile::read(text, None).map_err(|error| InputError::File("the lab".to_owned(), error)),
+        Origin::Address(address) => at(address).unwrap_or_else(|| {
+            Err(InputError::Unknown(format!("this run names the lab {address:?}, and does not hold it: give its file")))
+        }),
+    })
+}

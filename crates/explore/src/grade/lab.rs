@@ -1,0 +1,128 @@
+//! Plays the tests of a lab. They are no hunt: a program's runs are too slow for hundreds of them, and a student can read a
+//! level's options and play each of its tests.
+
+use super::assignment::Played;
+use super::{FailingRun, Failure, Finding};
+use crate::hunt::Catch;
+use netsplit_scenario::internal::lab::{LabFile, Level};
+use netsplit_scenario::program::{self, Digest};
+use netsplit_scenario::{Link, Scenario, Session, View, link, open, open_to_judge};
+use netsplit_sim::Span;
+use netsplit_study::flaws::Flaw;
+use netsplit_study::internal::{Leeway, shrink_within};
+use netsplit_text::{Bilingual, Localise, told};
+
+/// A test with more events fails. A flood that timers feed would otherwise take minutes.
+const MOST_EVENTS: u32 = 100_000;
+/// Every replay starts the nodes again, and somebody waits for the result. It is counted, so that the run is the same everywhere.
+const MOST_REPLAYS: u32 = 40;
+/// A smaller run would fail it for no good reason, such as one request before the first election.
+const AVAILABLE: &str = "available";
+
+/// A lab with a program.
+#[derive(Clone, Debug)]
+pub struct LabSolution {
+    pub(super) lab: LabFile,
+    pub(super) name: String,
+    pub(super) digest: Digest,
+}
+
+impl LabSolution {
+    pub(super) fn play(&self, test: usize) -> Played {
+        let failed = |failure| Played { finding: Some(Finding(Err(failure))), costs: Vec::new() };
+        let session = self.lab.test(test, &self.name, self.digest).and_then(|it| played(it, open_to_judge));
+        let session = match session {
+            Ok(session) => session,
+            Err(reason) => return failed(Failure::without_run(reason)),
+        };
+        let scenario = session.scenario().clone();
+        if let Some(violation) = session.violations().first().filter(|it| it.invariant != AVAILABLE) {
+            let (flaw, events) = (Some(Flaw::Invariant(violation.invariant)), session.cursor().events);
+            let catch = Catch { number: test as u64, flaw, scenario, events, wanted: None, trunk: None };
+            return Played { finding: Some(Finding(Ok(catch.into()))), costs: Vec::new() };
+        }
+        if let Some(reason) = why_not_passed(&*session) {
+            return failed(with_run(scenario, Some(reason)));
+        }
+        let level = self.lab.level_of(test);
+        let costs = costs(level, &*session);
+        let finding = excess(level, &costs).map(|reason| Finding(Err(with_run(scenario, Some(reason)))));
+        Played { finding, costs }
+    }
+
+    pub(super) fn explain(&self, Finding(found): Finding) -> Failure {
+        let Catch { scenario, flaw, .. } = match found {
+            Ok(catch) => *catch,
+            Err(failure) => return failure,
+        };
+        let mut replays = 0..MOST_REPLAYS;
+        let shrunk = |flaw| shrink_within(scenario.clone(), &flaw, Leeway::SameSeed, &mut |_| replays.next().is_some());
+        let small = flaw.map(shrunk).unwrap_or(scenario);
+        // The shrinker ends a run soon after its violation, and mended code needs the rest of the test.
+        let limit = program::test_of(&small).map_or(Span::ZERO, |test| Span::micros(test.time_limit));
+        with_run(self.lab.with_prose(program::with_time_limit(small, limit)), None)
+    }
+}
+
+/// A test, played to its first violation or to its end.
+fn played<E: Localise>(
+    scenario: Scenario,
+    open: fn(Scenario) -> Result<Box<dyn Session>, E>,
+) -> Result<Box<dyn Session>, Bilingual> {
+    let until = scenario.until;
+    let mut session = open(scenario).map_err(|error| error.localise())?;
+    session.advance(until, MOST_EVENTS);
+    Ok(session)
+}
+
+/// A failure with the link to its run. Without a `reason`, the run gives it.
+fn with_run(scenario: Scenario, reason: Option<Bilingual>) -> Failure {
+    let session = match played(scenario.clone(), open) {
+        Ok(session) => session,
+        Err(reason) => return Failure::without_run(reason),
+    };
+    let (cursor, hash) = (session.cursor(), session.hash());
+    let link =
+        Link { scenario, interventions: Vec::new(), cursor, hash, view: View::default(), branches: Default::default() };
+    let subject = session.violations().first().map(|it| it.invariant.to_owned()).unwrap_or_default();
+    let run = FailingRun { subject, events: cursor.events, link: link::encode(&link) };
+    Failure { run: Some(run), ..Failure::without_run(reason.or_else(|| why_not_passed(&*session)).unwrap_or_default()) }
+}
+
+/// Why a program's test has not passed, if it was played to its first violation or as far as it may go.
+pub fn why_not_passed(session: &dyn Session) -> Option<Bilingual> {
+    let summary = program::report(session)?;
+    if let Some(stopped) = summary.stopped.first() {
+        return Some(stopped.reason.clone());
+    }
+    let findings = || summary.report.findings.iter();
+    let violated = session.violations().first().and_then(|first| findings().find(|it| it.property == first.invariant));
+    if let Some(finding) = violated {
+        let (property, sentence) = (finding.property, &finding.sentence);
+        return Some(told!([sentence], "{property} is violated: {sentence}", "{property} 被破坏：{sentence}"));
+    }
+    if let Some(limit) = session.limit_reached() {
+        return Some(told!([limit], "the test reached a limit: {limit}", "测试达到了上限：{limit}"));
+    }
+    if !summary.is_complete {
+        let (events, time) = (session.cursor().events, session.cursor().time);
+        return Some(told!(
+            "the test is not over after {events} events, at {time}. Send fewer messages, or use longer timers",
+            "测试在 {events} 个事件之后（{time}）仍未结束。请少发消息，或使用更长的定时器"
+        ));
+    }
+    let why = &findings().find(|finding| finding.holds != Some(true))?.sentence;
+    Some(told!([why], "the test has no verdict: {why}", "测试没有结论：{why}"))
+}
+
+fn costs(level: &Level, session: &dyn Session) -> Vec<u64> {
+    let Some(summary) = program::report(session) else { return Vec::new() };
+    level.bounds.iter().map(|(cost, _)| cost.of(&summary.statistics, level.options.test.workload)).collect()
+}
+
+/// The first bound that a test exceeds.
+fn excess(level: &Level, costs: &[u64]) -> Option<Bilingual> {
+    let ((cost, most), figure) = level.bounds.iter().zip(costs).find(|((_, most), figure)| *figure > most)?;
+    let (name, figure, most) = (cost.name(), cost.written(*figure), cost.written(*most));
+    Some(told!([name], "{name}: {figure}, and the bound is {most}", "{name}：{figure}，而上限是 {most}"))
+}

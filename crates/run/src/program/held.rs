@@ -1,0 +1,72 @@
+//! The JavaScript that a scenario holds, so that its link runs without a file, and can be edited.
+
+use super::{PROGRAM, named, with_program};
+use crate::check::LARGEST_SETTING;
+use crate::model::Scenario;
+use crate::tree::Tree;
+use netsplit_program::internal::javascript::{bundle, files};
+use netsplit_program::{Digest, add_program, program_bytes, refused};
+use netsplit_sim::{Bilingual, told};
+use std::collections::BTreeMap;
+
+const SOURCE: &str = "source";
+const IMPORTS: &str = "imports";
+
+/// The most bytes of the main file, and of the others together.
+pub const LONGEST_SOURCE: usize = LARGEST_SETTING - 1;
+
+/// A setting of a program's scenario that is a text.
+pub(crate) fn text<'s>(scenario: &'s Scenario, key: &str) -> Option<&'s str> {
+    match scenario.config.get(key) {
+        Some(Tree::Text(text)) if scenario.protocol == PROGRAM => Some(text),
+        _ => None,
+    }
+}
+
+/// The text of the main file.
+pub fn source(scenario: &Scenario) -> Option<&str> {
+    text(scenario, SOURCE)
+}
+
+/// The other files, by their paths.
+pub fn imports(scenario: &Scenario) -> BTreeMap<String, String> {
+    text(scenario, IMPORTS).and_then(|json| serde_json::from_str(json).ok()).unwrap_or_default()
+}
+
+/// Puts the files of a program into a scenario, in place of those that it held.
+pub(super) fn hold(scenario: &mut Scenario, digest: Digest) {
+    scenario.config.retain(|key, _| key != SOURCE && key != IMPORTS);
+    let Some((source, imports)) = program_bytes(digest).and_then(|bytes| files(&bytes)) else { return };
+    let imports = serde_json::to_string(&imports).ok().filter(|_| !imports.is_empty());
+    if source.len().max(imports.as_ref().map_or(0, String::len)) <= LONGEST_SOURCE {
+        scenario.config.insert(SOURCE.to_owned(), Tree::Text(source));
+        scenario.config.extend(imports.map(|imports| (IMPORTS.to_owned(), Tree::Text(imports))));
+    }
+}
+
+/// The program that a scenario holds, whatever digest it names.
+pub fn bundle_of(scenario: &Scenario) -> Option<Vec<u8>> {
+    bundled(scenario, source(scenario)?).ok()
+}
+
+fn bundled(scenario: &Scenario, source: &str) -> Result<Vec<u8>, Bilingual> {
+    let (name, imports) = (named(scenario).map(|it| it.name).unwrap_or_default(), imports(scenario));
+    bundle(&name, source.to_owned(), |path| imports.get(path).cloned())
+}
+
+/// The same scenario with another text of its main file. Its program is added.
+///
+/// # Errors
+/// The text is too long, or an interpreter is installed and lacks the runtime.
+pub fn with_source(scenario: &Scenario, source: &str) -> Result<Scenario, Bilingual> {
+    if source.len() > LONGEST_SOURCE {
+        let bytes = source.len();
+        return Err(told!(
+            "This code has {bytes} bytes, and a link holds at most {LONGEST_SOURCE}. Save it, and test the file.",
+            "这段代码有 {bytes} 字节，而链接最多容纳 {LONGEST_SOURCE} 字节。请保存后测试该文件。"
+        ));
+    }
+    let digest = add_program(bundled(scenario, source)?.into()).map_err(|refusal| refused(&refusal))?;
+    let name = named(scenario).map(|it| it.name).unwrap_or_default();
+    Ok(with_program(scenario.clone(), &name, digest))
+}

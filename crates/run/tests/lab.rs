@@ -1,0 +1,81 @@
+//! The files of labs, and the JavaScript that a scenario holds.
+
+use netsplit_run::file::{self, Kind};
+use netsplit_run::internal::lab::{Cost, LabFile, Origin, origin};
+use netsplit_run::internal::{Capabilities, held};
+use netsplit_run::program::{self, Digest};
+
+const LAB: &str = r#"
+title = "Sets"
+picture = "a->>b: one\nb-xa: two\nNote over a: three"
+hints = ["first", "second"]
+first-version = 'import "./maelstrom.mjs";'
+zh.hints = ["一"]
+
+[test]
+workload = "g-set"
+node-count = 3
+messages-per-operation = 10
+
+[[level]]
+title = "Calm"
+runs = 2
+
+[[level]]
+title = "Lossy"
+node-count = 4
+loss = "10%"
+services = ["lin-kv"]
+median-latency = "1s"
+"#;
+
+#[test]
+fn a_level_takes_from_the_test_what_it_does_not_say() {
+    assert_eq!(file::kind(LAB), Kind::Lab);
+    let lab = LabFile::read(&LAB.replace('\n', "\r\n"), None).unwrap();
+    assert_eq!(lab.levels[1].bounds, [(Cost::Messages, 1_000), (Cost::MedianLatency, 1_000_000)]);
+    assert_eq!(lab.hints.iter().map(|hint| &hint.zh).collect::<Vec<_>>(), ["一", "second"]);
+    assert_eq!(lab.picture.zh.iter().map(|it| it.is_lost).collect::<Vec<_>>(), [false, true, false]);
+    let shape = |test| {
+        let scenario = lab.test_of_source(test, "").unwrap();
+        (scenario.seed, scenario.nodes["client"], scenario.nodes["lin-kv"], scenario.link.loss.to_string())
+    };
+    assert_eq!([shape(1), shape(2)], [(2, 3, 0, "0%".to_owned()), (3, 4, 1, "10%".to_owned())]);
+}
+
+#[test]
+fn a_mistake_is_named_with_its_line() {
+    for (right, wrong, line, said) in [
+        ("g-set", "g-sett", 9, "g-set"),
+        ("loss =", "los =", 20, "loss"),
+        ("runs = 2", "runs = 0", 15, "200"),
+        ("node-count = 4", "node-count = 4000", 17, "node-count is 4000"),
+        ("b-xa:", "b to a:", 3, "b to a"),
+        ("first-version", "first_version", 5, "first-version"),
+        ("workload = \"g-set\"", "", 8, "workload"),
+        ("\"1s\"", "1", 22, "median-latency"),
+    ] {
+        let error = LabFile::read(&LAB.replace(right, wrong), None).unwrap_err();
+        assert!(error.line == line && error.message.contains(said), "{wrong}: {error}");
+    }
+    assert!(LabFile::read(&format!("{LAB}#{}", "x".repeat(40_000)), None).unwrap_err().message.contains("39"));
+}
+
+#[test]
+fn a_scenario_keeps_its_code_and_its_lab_through_its_file() {
+    let lab = LabFile::read(LAB, None).unwrap();
+    let scenario = file::parse(&file::print(&lab.test_of_source(0, &lab.first_version).unwrap())).unwrap();
+    assert_eq!(origin(&scenario), Some(Origin::Text(LAB)));
+    assert_eq!(held::imports(&scenario).keys().collect::<Vec<_>>(), ["maelstrom.mjs"]);
+    assert_eq!(held::bundle_of(&scenario).map(|it| Digest::of(&it)), program::named(&scenario).unwrap().digest);
+    assert!(Capabilities::of(&scenario).can_edit_source);
+    // Another program must not leave the old code in the editor.
+    assert_eq!(held::source(&program::with_program(scenario.clone(), "a.wasm", Digest::of(b"other"))), None);
+    assert!(held::with_source(&scenario, &"x".repeat(40_000)).unwrap_err().en.contains("40000 bytes"));
+}
+
+#[test]
+fn a_figure_above_its_bound_does_not_read_like_it() {
+    assert_eq!([2_000, 2_001].map(|it| Cost::Messages.written(it)), ["20", "20.1"]);
+    assert_eq!(Cost::MaximumLatency.written(600_001), "601 ms");
+}

@@ -1,0 +1,75 @@
+//! Opens a lab, and the tests of its levels.
+
+use super::{edit, editor, link, run, script};
+use crate::app::handle::App;
+use crate::app::lab::Lab;
+use crate::app::ui::{Place, Small, Text};
+use crate::app::{address, open_lab};
+use crate::locale::ErrorMessage;
+use netsplit_scenario::internal::lab::LabFile;
+use wasm_bindgen_futures::spawn_local;
+
+/// Opens the lab that the address names, without a new entry in the browser's history.
+pub(crate) fn follow_address(app: &App, asked: String) {
+    let app = app.clone();
+    spawn_local(async move {
+        let loaded = open_lab::load(&asked).await;
+        if !app.address().borrow().shows(&asked) {
+            return; // The reader has gone elsewhere meanwhile.
+        }
+        if let Err(reason) = loaded.and_then(|lab| begin_in_place(&app, lab)) {
+            app.show_error(Place::Address, reason);
+        }
+    });
+}
+
+/// Begins the lab that the address asks for.
+pub(super) fn begin_in_place(app: &App, lab: LabFile) -> Result<(), ErrorMessage> {
+    begin(app, lab)?;
+    app.address().borrow_mut().adopt(&address::fragment(), true);
+    Ok(())
+}
+
+/// Begins a lab that somebody has brought as a text. Its links hold all of it.
+pub(crate) fn begin_own(app: &App, lab: LabFile) -> Result<(), ErrorMessage> {
+    link::save(app); // The way back.
+    begin(app, lab)?;
+    link::push(app);
+    Ok(())
+}
+
+/// Whoever has typed in this lab before finds their code, and others its task.
+fn begin(app: &App, lab: LabFile) -> Result<(), ErrorMessage> {
+    let first_test = lab.test_of_source(0, &lab.first_version)?;
+    run::put(app, Lab::start(first_test.clone())?, true);
+    app.change(|state| {
+        state.open_lab.take(lab, &first_test);
+        let tab = if state.editor.drafts.is_empty() { Text::Task } else { Text::Code };
+        (state.ui.text, state.ui.small, state.ui.left_open) = (Some(tab), Small::Text, true);
+    });
+    Ok(())
+}
+
+/// Plays the first test of a level with the code in the editor.
+pub(crate) fn watch_level(app: &App, level: usize) {
+    script::run_pending(app);
+    let test =
+        app.state().open_lab.file().map(|lab| lab.test_of_source(lab.first_test(level), &app.state().editor.text));
+    match test.map(|test| Ok::<_, ErrorMessage>(Lab::start(test?)?)) {
+        Some(Ok(lab)) => edit::begin_anew(app, lab, true, None),
+        Some(Err(reason)) => app.show_error(Place::Intervention, reason),
+        None => {}
+    }
+}
+
+/// What the student typed last in the lab before the open one.
+pub(crate) fn earlier_code(app: &App) -> Option<String> {
+    let state = app.state();
+    Some(state.drafts.of(&state.open_lab.file()?.address_before()?).into_iter().next()?.text)
+}
+
+/// Puts that into the editor.
+pub(crate) fn begin_with_earlier_code(app: &App) {
+    earlier_code(app).into_iter().for_each(|code| editor::put_text(app, code));
+    script::open(app);
+}

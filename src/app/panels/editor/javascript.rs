@@ -1,0 +1,86 @@
+//! Below a node in JavaScript: how its test ends, and the files that it imports.
+
+use super::copy::piece;
+use crate::app::actions::{editor, program, script_file};
+use crate::app::editing::{highlight, javascript};
+use crate::app::handle::App;
+use crate::app::icons::{Icon, icon};
+use crate::app::panels::controls::button;
+use crate::app::state::State;
+use crate::locale::{Language, word};
+use crate::worker::TestOutcome;
+use netsplit_scenario::internal::held;
+use netsplit_scenario::program::test_of;
+use netsplit_text::{Words, told, words};
+use yew::prelude::*;
+
+const RUNNING: Words = words("Your code is running…", "你的代码正在运行…");
+const PASSES: Words = words("This test passes.", "这次测试通过。");
+const SHORT_RUN: Words = words(
+    "Nothing is violated in this run, but it is too short for a verdict.",
+    "这次运行没有违反任何性质，但它太短，无法得出结论。",
+);
+const GO_THERE: Words = words("Go there", "前往该处");
+
+/// How the test of the code in the editor ends, if that is known.
+pub(super) fn outcome(state: &State) -> Option<&TestOutcome> {
+    state.programs.outcome(&state.lab).filter(|_| !state.editor.is_ahead())
+}
+
+/// The same in words. It is known long before the picture comes to it.
+pub(super) fn said(app: &App, state: &State, language: Language) -> Html {
+    let Some(outcome) = outcome(state) else {
+        return html! { <p class="faint" data-outcome="running">{ language.of(RUNNING) }</p> };
+    };
+    let Some((en, zh)) = &outcome.reason else {
+        return html! { <p class="good" data-outcome="passes">{ icon(Icon::Check) }{ language.of(PASSES) }</p> };
+    };
+    // A shrunk run has only the requests on its timeline.
+    if !outcome.is_violated && test_of(state.lab.session().scenario()).is_some_and(|test| test.period.is_none()) {
+        return html! { <p data-outcome="unknown">{ language.of(SHORT_RUN) }</p> };
+    }
+    let link =
+        |label: String, onclick| html! { <>{ " " }<button type="button" class="link" {onclick}>{ label }</button></> };
+    let to_line = |line: u32| {
+        let app = app.clone();
+        link(
+            language.pick(word::line_number(line)),
+            Callback::from(move |_: MouseEvent| editor::select_line(&app, line)),
+        )
+    };
+    let app = app.clone();
+    let go = Callback::from(move |_: MouseEvent| program::go_to_outcome(&app));
+    html! {
+        <p class="wrong" data-outcome="fails">
+            { language.told(en, zh) }
+            { for outcome.line.map(to_line) }
+            if outcome.is_violated { { link(language.of(GO_THERE).to_owned(), go) } }
+        </p>
+    }
+}
+
+/// Each imported file, to be read and saved.
+pub(super) fn imports(app: &App, state: &State, language: Language) -> Html {
+    let one = |(name, text): (String, String)| {
+        let app = app.clone();
+        let save = Callback::from(move |_: MouseEvent| script_file::save_all(&app));
+        let title = language.pick(told!("Read {name}", "阅读 {name}"));
+        let label = language.pick(told!("Save your code and {name}", "保存你的代码和 {name}"));
+        html! {
+            <details class="imported"><summary>{ title }</summary>{ button(Some(Icon::Save), &label, save) }<Source {text} /></details>
+        }
+    };
+    held::imports(state.lab.session().scenario()).into_iter().map(one).collect()
+}
+
+#[derive(Properties, PartialEq)]
+struct SourceProps {
+    text: String,
+}
+
+/// A component, so that it is coloured only once.
+#[component]
+fn Source(SourceProps { text }: &SourceProps) -> Html {
+    let lines = highlight::lines(text, &highlight::syntax(&javascript::tokens(text)), None);
+    html! { <pre class="script-source">{ for lines.iter().map(|line| html! { <>{ for line.iter().map(piece) }{ "\n" }</> }) }</pre> }
+}

@@ -1,0 +1,175 @@
+// The labs: their levels against right and wrong solutions, and a student's way through them in the page.
+
+import assert from "node:assert/strict";
+import { copyFileSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { after, test } from "node:test";
+import { violations } from "./axe.mjs";
+import { netsplit } from "./command.mjs";
+import { DIST, LONG, becomes, lab, run, stands } from "./lab.mjs";
+
+const { open } = lab();
+
+const SOLUTIONS = join(DIST, "../tests/labs");
+const NAMES = readdirSync(SOLUTIONS);
+const temporary = mkdtempSync(join(tmpdir(), "netsplit-labs-"));
+after(() => rmSync(temporary, { recursive: true }));
+Object.assign(process.env, { TMPDIR: temporary, NETSPLIT_SITE: DIST });
+
+const text = (...path) => readFileSync(join(...path), "utf8");
+const fileOf = (name) => text(DIST, "labs", `${name}.toml`);
+const graded = (...args) => netsplit("grade", "--json", ...args).trim().split("\n").map((line) => JSON.parse(line));
+
+function written(name, content) {
+  const path = join(mkdtempSync(join(temporary, "file-")), name);
+  writeFileSync(path, content);
+  return path;
+}
+
+/** A wrong solution is a node, or the changes that make one of the right solution. Its first line says how it fails. */
+function wrong(name, file) {
+  let source = text(SOLUTIONS, name, file);
+  const [, level, word] = source.match(/^\/\/ Fails level (\d+): ([^.]+)\./);
+  if (file.endsWith(".txt")) {
+    const changes = [...source.matchAll(/^\/\/ In solution\.mjs, replace: (.*)\n\/\/ with: ?(.*)$/gm)];
+    source = changes.reduce((all, [, from, to]) => all.replace(from, () => to), text(SOLUTIONS, name, "solution.mjs"));
+  }
+  return { file, path: written("node.mjs", source), level: Number(level), word };
+}
+
+function firstVersion(name) {
+  const path = written("node.mjs", fileOf(name).match(/^first-version = '''\n([^]*?)'''/m)[1]);
+  return { file: "the first version", path, level: 1, word: "" };
+}
+
+/** Grades solutions. Those without a `level` to fail must pass all. */
+function check(name, solutions) {
+  for (const [nth, grade] of graded(`lab/${name}`, ...solutions.map(({ path }) => path)).entries()) {
+    const { file, level, word } = solutions[nth];
+    assert.equal(grade.passed, level ? level - 1 : grade.levels, `${name}, ${file}: ${grade.reason}`);
+    if (level) assert.ok(grade.reason.includes(word) && grade.link, `${name}, ${file}: ${grade.reason}`);
+    if (!word && level) assert.doesNotMatch(grade.reason, /exception/, name);
+  }
+}
+
+const wrongOnes = (name) => readdirSync(join(SOLUTIONS, name)).filter((it) => it.startsWith("wrong-")).map((it) => wrong(name, it));
+const rightOne = (name, file) => ({ file, path: join(SOLUTIONS, name, file) });
+
+test("the site lists every lab, in both languages and without its solutions", () => {
+  assert.deepEqual([...fileOf("course").matchAll(/"lab\/(.*?)"/g)].map(([, name]) => name).sort(), NAMES.toSorted());
+  assert.deepEqual(readdirSync(join(DIST, "labs")).sort(), [...NAMES, "course"].map((name) => `${name}.toml`).sort());
+  for (const name of NAMES) {
+    const count = (pattern) => fileOf(name).match(pattern)?.length;
+    for (const key of ["about", "text", "picture", "hints"]) assert.equal(count(new RegExp(`^${key} = `, "gm")), 2, `${name}: ${key}`);
+    assert.equal(count(/^zh = /gm), count(/^\[\[level]]/gm), name);
+  }
+});
+
+test("each invariant of elections fails a wrong solution", () => {
+  const all = wrongOnes("election");
+  const failing = ["one-leader-per-term", "elected-by-majority", "stable-leader"].map((word) => all.find((it) => it.word === word));
+  check("election", [...failing, rightOne("election", "solution.mjs")]);
+});
+
+for (const name of NAMES) {
+  test(`${name}: the right solutions pass, and the first version and the wrong ones fail where they should`, LONG, () => {
+    check(name, [rightOne(name, "solution.mjs"), rightOne(name, "unusual.mjs"), firstVersion(name), ...wrongOnes(name)]);
+  });
+
+  test(`${name}: the solution passes as processes of Node.js`, LONG, () => {
+    const node = written("node.mjs", text(SOLUTIONS, name, "solution.mjs"));
+    copyFileSync(join(DIST, "../examples/programs/javascript/maelstrom.mjs"), join(node, "../maelstrom.mjs"));
+    // Nodes write their files into the current folder.
+    process.chdir(join(node, ".."));
+    const workload = fileOf(name).match(/^workload = "(.*)"/m)[1];
+    const flags = `-w ${workload} --node-count 3 --time-limit 6 --rate 20 --recovery 4 --nemesis partition --nemesis-interval 2`;
+    const calm = ["echo", "broadcast"].includes(name) ? flags.replace(/ --nemesis .*/, "") : flags;
+    assert.match(netsplit("test", "--bin", process.execPath, ...calm.split(" "), "--", node), /verdict: all holds/);
+    process.chdir(DIST);
+  });
+}
+
+test("a teacher's lab grades programs, saved runs and links, and says what is none", () => {
+  const mine = written("mine.toml", text(DIST, "../docs/labs.md").match(/```toml\n([^]*?)```/)[1].replace("g-set", "broadcast"));
+  const [wasm, saved] = [join(DIST, "programs/broadcast.wasm"), join(temporary, "run.netsplit")];
+  const example = join(DIST, "../examples/programs/javascript/broadcast.mjs");
+  netsplit("test", "-w", "broadcast", "--time-limit", "1", "--simulate", "--bin", example, "--save", saved);
+  const others = [written("empty.js", ""), written("a.ts", ""), written("a.wasm", "rubbish"), "script/broadcast"];
+  const [rust, javascript, fromSaved, fromLink, ...refused] = graded(mine, wasm, example, saved, netsplit("link", saved).trim(), ...others);
+  assert.ok(rust.passed >= 1, rust.reason);
+  assert.deepEqual([javascript, fromSaved, fromLink].map(({ passed }) => passed), [2, 2, 2]);
+  const reasons = [/must go on reading/, /must be bundled/, /not WebAssembly/, /a lab takes JavaScript/];
+  for (const [nth, { passed, reason }] of refused.entries()) assert.match(`${passed} ${reason}`, new RegExp(`^0 .*${reasons[nth].source}`));
+});
+
+const editor = (page) => page.locator("#script-editor");
+const click = (page, action) => page.locator(`[data-action="${action}"]`).click();
+
+/** Types a node, and resolves with what the page says of its test. */
+async function type(page, source, outcome) {
+  const before = page.url();
+  await editor(page).fill(source);
+  await becomes(() => page.url(), (url) => url !== before);
+  return page.locator(`[data-outcome="${outcome}"]`).innerText();
+}
+
+test("a student reads the task, fails, mends the node, and takes it to the next lab", async () => {
+  const { page, errors } = await open("#raft/calm", { reducedMotion: "reduce" });
+  await page.keyboard.press("g");
+  await page.getByRole("tab", { name: "Labs" }).click();
+  await page.locator('a.card[href="#lab/broadcast"]').click();
+  await click(page, "hint");
+  await becomes(() => page.locator(".task-hints > ol > li").count(), 1);
+  assert.deepEqual(await violations(page), []);
+  await click(page, "to-code");
+  assert.match(await page.locator('[data-outcome="fails"]').innerText(), /convergent is violated/);
+
+  // The page and the command find the same shrunk run.
+  const [{ link }] = graded("lab/broadcast", page.url());
+  await click(page, "examine");
+  await click(page, "show-failure");
+  await becomes(() => run(page), ({ verdict }) => verdict !== "holds");
+  const elsewhere = await open(`#${link}`);
+  await stands(elsewhere.page, { standing: "verified", hash: (await run(page)).hash });
+  await elsewhere.context.close();
+
+  const solution = text(SOLUTIONS, "broadcast", "solution.mjs");
+  assert.match(await type(page, `\n\nnull.x;\n${solution}`, "fails"), /threw an exception at node\.mjs:3: TypeError/);
+  assert.equal(await page.locator(".editor-line.thrown").innerText(), "null.x;\n");
+  assert.deepEqual(await violations(page), []);
+  assert.match(await type(page, "for (;;);", "fails"), /never gives control back/);
+  await type(page, solution, "passes");
+  await click(page, "examine");
+  await click(page, "next-lab");
+  await click(page, "earlier-code");
+  await becomes(() => editor(page).inputValue(), solution);
+
+  await page.goto(page.url().replace(/#.*/, "#lab/broadcast"));
+  await page.reload();
+  await becomes(() => editor(page).inputValue(), solution);
+  await page.locator('[data-action="next-lab"]').waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test("a link holds a teacher's lab and a student's code, and a level shows its cost beside its bound", async () => {
+  const mine = written("mine.toml", text(DIST, "../docs/labs.md").match(/```toml\n([^]*?)```/)[1]);
+  const student = await open(`#${netsplit("link", mine).trim()}`, { reducedMotion: "reduce" });
+  const first = await becomes(() => editor(student.page).inputValue(), /new Set/);
+  const gossip = `${first.replace("on, reply", "node, on, reply, send")}
+    on("all", (body) => body.all.forEach((it) => all.add(it)));
+    setInterval(() => node.peers.forEach((peer) => send(peer, { type: "all", all: [...all] })), 100);`;
+  await type(student.page, gossip, "passes");
+
+  const { page, errors } = await open(new URL(student.page.url()).hash, { viewport: { width: 390, height: 844 }, reducedMotion: "reduce" });
+  await stands(page, { standing: "verified", program: "ready", hash: (await run(student.page)).hash });
+  await click(student.page, "examine");
+  const [{ reason }] = graded(mine, student.page.url());
+  await becomes(() => student.page.locator(".level-costs.wrong").innerText(), `${reason.replace(", and the bound is", " (at most")})`);
+  const downloads = [];
+  student.page.on("download", (download) => downloads.push(basename(download.suggestedFilename())));
+  await student.page.locator(".imported summary").click();
+  await student.page.locator(".imported .button").click();
+  await becomes(() => downloads.toSorted(), ["maelstrom.mjs", "node.mjs"]);
+  assert.deepEqual([...errors, ...student.errors], []);
+});
