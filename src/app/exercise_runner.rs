@@ -12,7 +12,7 @@ use crate::worker::GradeTask;
 use netsplit_explore::grade::{Difference, Exercise, Failure, Grading};
 use netsplit_explore::internal::{Answer, Assignment};
 use netsplit_scenario::Scenario;
-use netsplit_scenario::internal::lab::{self, LabFile};
+use netsplit_scenario::internal::lab::{self, Cost, Costs, LabFile};
 use netsplit_text::Bilingual;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -53,8 +53,8 @@ pub(crate) struct ExerciseRunner {
     pub best: usize,
     /// The script of the latest check, and its results.
     checked: Option<(String, Grading<Failure>)>,
-    /// The figures of each of its batches, for the bounds of that level.
-    costs: BTreeMap<usize, Vec<u64>>,
+    /// What its batches have cost.
+    costs: BTreeMap<usize, Costs>,
     pool: WorkerPool,
 }
 
@@ -127,12 +127,12 @@ impl ExerciseRunner {
     pub fn levels(&self) -> Vec<Bilingual> {
         self.assignment.as_ref().map(Assignment::levels).unwrap_or_default()
     }
-    /// The worst figure of the latest check for one of a level's bounds.
-    pub fn cost(&self, level: usize, bound: usize) -> Option<u64> {
+    /// The worst figure of the latest check at a level.
+    pub fn cost(&self, level: usize, cost: Cost) -> Option<u64> {
         let grading = self.grading()?;
         let counted =
             self.costs.range(..=grading.batches_passed()).filter(|(batch, _)| grading.level_of(**batch) == level);
-        counted.filter_map(|(_, costs)| costs.get(bound).copied()).max()
+        counted.map(|(_, costs)| costs[cost as usize]).max()
     }
     /// Its name, if it comes with Netsplit.
     pub fn name(&self) -> Option<&str> {
@@ -196,7 +196,7 @@ impl ExerciseRunner {
         let (Some(_), Some((_, grading))) = (self.pool.listen(), &mut self.checked) else { return false };
         for graded in self.pool.graded.drain(..) {
             grading.record(graded.batch, graded.failure);
-            self.costs.insert(graded.batch, graded.costs);
+            self.costs.extend(graded.costs.map(|costs| (graded.batch, costs)));
         }
         if grading.is_over() {
             self.pool.stop();

@@ -5,7 +5,7 @@ use js_sys::Function;
 use netsplit_explore::grade::{Exercise, Failure};
 use netsplit_explore::internal::{Answer, Assignment, Played};
 use netsplit_scenario::Scenario;
-use netsplit_scenario::internal::lab::LabFile;
+use netsplit_scenario::internal::lab::{Costs, LabFile};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsError;
 
@@ -46,8 +46,8 @@ pub struct Graded {
     pub batch: usize,
     /// Why it has not passed.
     pub failure: Option<Failure>,
-    /// Its figure for each bound of its level.
-    pub costs: Vec<u64>,
+    /// What it has cost, if it is a lab's test that has held.
+    pub costs: Option<Costs>,
 }
 
 pub(super) fn grade(GradeTask { assignment, answer, part, of }: GradeTask, say: &Function) -> Result<(), JsError> {
@@ -64,7 +64,7 @@ pub(super) fn grade(GradeTask { assignment, answer, part, of }: GradeTask, say: 
                 let Played { finding, costs } = candidate.play(batch);
                 (finding.map(|finding| candidate.explain(finding)), costs)
             }
-            Err(failure) => (Some(failure.clone()), Vec::new()),
+            Err(failure) => (Some(failure.clone()), None),
         };
         let has_failed = failure.is_some();
         tell(say, &Graded { batch, failure, costs });

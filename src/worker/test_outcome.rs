@@ -1,6 +1,7 @@
 //! How a program's test ends. The worker knows that long before the page has played so far.
 
 use netsplit_explore::internal::why_not_passed;
+use netsplit_scenario::internal::lab::{Costs, costs};
 use netsplit_scenario::{Cursor, Session, program};
 use serde::{Deserialize, Serialize};
 
@@ -15,6 +16,8 @@ pub struct TestOutcome {
     pub reason: Option<(String, String)>,
     /// The line of the main file, from 1, that the stack of an exception names first.
     pub line: Option<u32>,
+    /// What it has cost.
+    pub costs: Costs,
 }
 
 impl TestOutcome {
@@ -24,7 +27,13 @@ impl TestOutcome {
         let is_over = is_violated || at.time >= session.scenario().until || session.limit_reached().is_some();
         let (summary, main) = is_over.then(|| program::report(session).zip(program::named(session.scenario())))??;
         let line = summary.stopped.first().and_then(|stopped| thrown_at(&stopped.stderr, &main.name));
-        Some(TestOutcome { at, is_violated, reason: why_not_passed(session).map(|it| (it.en, it.zh)), line })
+        Some(TestOutcome {
+            at,
+            is_violated,
+            reason: why_not_passed(session).map(|it| (it.en, it.zh)),
+            line,
+            costs: costs(session)?,
+        })
     }
 }
 

@@ -41,7 +41,10 @@ for (const name of names) {
   await page.locator('[data-action="to-code"]').click();
   await page.locator('[data-outcome="fails"]').waitFor();
   // Past the start of the nodes, so that the next run must wait for their code.
-  await page.locator('[data-outcome="fails"] button').last().click();
+  await page.getByRole("tab", { name: "Result" }).click();
+  await page.locator('[data-action="program-end"]').click();
+  await page.locator("[data-program-verdict]").waitFor();
+  await page.getByRole("tab", { name: "Code" }).click();
   const seconds = await page.evaluate(measure, readFileSync(join(DIST, "../tests/labs", name, "solution.mjs"), "utf8"));
   console.log(`| ${name} | ${seconds.map((it) => `${it.toFixed(1)} s`).join(" | ")} |`);
   await context.close();

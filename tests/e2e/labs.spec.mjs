@@ -160,6 +160,8 @@ test("a link holds a teacher's lab and a student's code, and a level shows its c
     on("all", (body) => body.all.forEach((it) => all.add(it)));
     setInterval(() => node.peers.forEach((peer) => send(peer, { type: "all", all: [...all] })), 100);`;
   await type(student.page, gossip, "passes");
+  await student.page.locator(".exercise .verdicts button").last().click();
+  assert.match(await student.page.locator('[data-outcome="fails"]').innerText(), /the bound is 10$/);
 
   const { page, errors } = await open(new URL(student.page.url()).hash, { viewport: { width: 390, height: 844 }, reducedMotion: "reduce" });
   await stands(page, { standing: "verified", program: "ready", hash: (await run(student.page)).hash });

@@ -60,8 +60,11 @@ impl Repeats {
     /// follows the node's name.
     pub fn sent(&mut self, test: &Test, now: u64, node: u32, message: &Message) -> Option<Bilingual> {
         let Address::Node(peer) = message.dest else { return None };
-        let content: Vec<_> = message.body.fields().filter(|(name, _)| name != "msg_id").collect();
-        // Replies and bare acknowledgements are alike by nature, and set off nothing by themselves.
+        // Replies and bare acknowledgements are alike by nature, and set off nothing by themselves. But two nodes that refuse
+        // every unknown type send errors back and forth.
+        let is_error = message.body.field("type") == Some("\"error\"");
+        let counts = |name: &str| name != "msg_id" && !(is_error && name == "in_reply_to");
+        let content: Vec<_> = message.body.fields().filter(|(name, _)| counts(name)).collect();
         if content.iter().all(|(name, _)| name == "type") || content.iter().any(|(name, _)| name == "in_reply_to") {
             return None;
         }
@@ -75,11 +78,39 @@ impl Repeats {
         let (most, text) = (MOST_REPEATS + MOST_FOR_A_LINK * u64::from(test.nodes).pow(2), message.body.text());
         (self.count > most).then(|| {
             let text = json::excerpt(text);
+            let advice = match is_error {
+                true => told!("Do not answer a message that has in_reply_to", "请不要响应带有 in_reply_to 的消息"),
+                false => told!("Pass on only what is new to a node", "请只转发节点此前不知道的内容"),
+            };
             told!(
+                [advice],
                 "floods the network: it sends n{peer} {text} again and again, and the nodes repeated themselves more than \
-                 {most} times in a second. Pass on only what is new to a node",
-                "淹没了网络：它反复向 n{peer} 发送 {text}，各节点在一秒内重复发送了 {most} 次以上。请只转发节点此前不知道的内容"
+                 {most} times in a second. {advice}",
+                "淹没了网络：它反复向 n{peer} 发送 {text}，各节点在一秒内重复发送了 {most} 次以上。{advice}"
             )
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Body, Workload};
+
+    /// What is said of two nodes that answer each other's messages with this type, all in one second.
+    fn ping_pong(kind: &str) -> Option<Bilingual> {
+        let (test, mut repeats) = (Test::new(Workload::Broadcast), Repeats::default());
+        (0..10_000).find_map(|turn| {
+            let body = Body::parse(&format!(r#"{{"type":"{kind}","code":10,"in_reply_to":{turn}}}"#)).expect("a body");
+            let message = Message { src: Address::Node(turn % 2), dest: Address::Node(1 - turn % 2), body };
+            repeats.received(&message);
+            repeats.sent(&test, 0, turn % 2, &message)
+        })
+    }
+
+    #[test]
+    fn errors_that_answer_errors_are_a_flood_and_other_replies_are_none() {
+        assert!(ping_pong("error").is_some_and(|why| why.en.ends_with("has in_reply_to")));
+        assert_eq!(ping_pong("read_ok"), None);
     }
 }

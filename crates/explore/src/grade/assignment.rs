@@ -4,7 +4,7 @@ use super::lab::LabSolution;
 use super::{BATCHES, Exercise, Failure, Finding, Grading, Solution};
 use crate::hunt::FaultKind;
 use netsplit_scenario::internal::faults::plural;
-use netsplit_scenario::internal::lab::LabFile;
+use netsplit_scenario::internal::lab::{Costs, LabFile};
 use netsplit_scenario::program::Digest;
 use netsplit_text::{Bilingual, told};
 use serde::{Deserialize, Serialize};
@@ -46,8 +46,8 @@ pub enum Candidate {
 pub struct Played {
     /// Nothing if it has passed.
     pub finding: Option<Finding>,
-    /// The figure for each bound of its level; none if the test did not hold.
-    pub costs: Vec<u64>,
+    /// What a lab's test has cost, if it has held.
+    pub costs: Option<Costs>,
 }
 
 impl Assignment {
@@ -103,7 +103,7 @@ impl Candidate {
     /// Plays a batch, counted from 0 through all levels.
     pub fn play(&self, batch: usize) -> Played {
         match self {
-            Candidate::Script(solution) => Played { finding: solution.play(batch), costs: Vec::new() },
+            Candidate::Script(solution) => Played { finding: solution.play(batch), costs: None },
             Candidate::Program(solution) => solution.play(batch),
         }
     }

@@ -4,7 +4,7 @@
 use super::assignment::Played;
 use super::{FailingRun, Failure, Finding};
 use crate::hunt::Catch;
-use netsplit_scenario::internal::lab::{LabFile, Level};
+use netsplit_scenario::internal::lab::{LabFile, costs};
 use netsplit_scenario::program::{self, Digest};
 use netsplit_scenario::{Link, Scenario, Session, View, link, open, open_to_judge};
 use netsplit_sim::Span;
@@ -29,7 +29,7 @@ pub struct LabSolution {
 
 impl LabSolution {
     pub(super) fn play(&self, test: usize) -> Played {
-        let failed = |failure| Played { finding: Some(Finding(Err(failure))), costs: Vec::new() };
+        let failed = |failure| Played { finding: Some(Finding(Err(failure))), costs: None };
         let session = self.lab.test(test, &self.name, self.digest).and_then(|it| played(it, open_to_judge));
         let session = match session {
             Ok(session) => session,
@@ -39,14 +39,14 @@ impl LabSolution {
         if let Some(violation) = session.violations().first().filter(|it| it.invariant != AVAILABLE) {
             let (flaw, events) = (Some(Flaw::Invariant(violation.invariant)), session.cursor().events);
             let catch = Catch { number: test as u64, flaw, scenario, events, wanted: None, trunk: None };
-            return Played { finding: Some(Finding(Ok(catch.into()))), costs: Vec::new() };
+            return Played { finding: Some(Finding(Ok(catch.into()))), costs: None };
         }
         if let Some(reason) = why_not_passed(&*session) {
             return failed(with_run(scenario, Some(reason)));
         }
-        let level = self.lab.level_of(test);
-        let costs = costs(level, &*session);
-        let finding = excess(level, &costs).map(|reason| Finding(Err(with_run(scenario, Some(reason)))));
+        let costs = costs(&*session);
+        let excess = costs.and_then(|costs| self.lab.level_of(test).excess(costs));
+        let finding = excess.map(|reason| Finding(Err(with_run(scenario, Some(reason)))));
         Played { finding, costs }
     }
 
@@ -113,16 +113,4 @@ pub fn why_not_passed(session: &dyn Session) -> Option<Bilingual> {
     }
     let why = &findings().find(|finding| finding.holds != Some(true))?.sentence;
     Some(told!([why], "the test has no verdict: {why}", "测试没有结论：{why}"))
-}
-
-fn costs(level: &Level, session: &dyn Session) -> Vec<u64> {
-    let Some(summary) = program::report(session) else { return Vec::new() };
-    level.bounds.iter().map(|(cost, _)| cost.of(&summary.statistics, level.options.test.workload)).collect()
-}
-
-/// The first bound that a test exceeds.
-fn excess(level: &Level, costs: &[u64]) -> Option<Bilingual> {
-    let ((cost, most), figure) = level.bounds.iter().zip(costs).find(|((_, most), figure)| *figure > most)?;
-    let (name, figure, most) = (cost.name(), cost.written(*figure), cost.written(*most));
-    Some(told!([name], "{name}: {figure}, and the bound is {most}", "{name}：{figure}，而上限是 {most}"))
 }

@@ -3,8 +3,9 @@
 use crate::file::{self, FileError};
 use crate::model::{Prose, Scenario};
 use crate::program::{self, Digest, Options, held};
+use crate::session::Session;
 use crate::tree::Tree;
-use netsplit_maelstrom::{ServiceKind, Statistics, Workload};
+use netsplit_maelstrom::{ServiceKind, Statistics, Test, Workload};
 use netsplit_program::internal::javascript::bundle;
 use netsplit_sim::{Ratio, Span};
 use netsplit_text::{Bilingual, told};
@@ -108,6 +109,15 @@ pub struct Level {
     pub bounds: Vec<(Cost, u64)>,
 }
 
+/// A test's figure for each of [`Cost::ALL`].
+pub type Costs = [u64; 3];
+
+/// The costs of a program's test, as far as it is recorded.
+pub fn costs(session: &dyn Session) -> Option<Costs> {
+    let (summary, test) = program::report(session).zip(program::test_of(session.scenario()))?;
+    Some(Cost::ALL.map(|cost| cost.of(&summary.statistics, test.workload)))
+}
+
 /// A figure of a test that a level can bound.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Cost {
@@ -120,8 +130,11 @@ pub enum Cost {
 }
 
 impl Cost {
-    /// Its figure in a test. Sets are measured by their stable latency.
-    pub fn of(self, statistics: &Statistics, workload: Workload) -> u64 {
+    /// All of them, each at the index of its number.
+    pub const ALL: [Cost; 3] = [Cost::Messages, Cost::MedianLatency, Cost::MaximumLatency];
+
+    /// Sets are measured by their stable latency.
+    fn of(self, statistics: &Statistics, workload: Workload) -> u64 {
         let is_set = matches!(workload, Workload::Broadcast | Workload::GSet);
         let latency = if is_set { statistics.stable_latency } else { statistics.latency };
         match self {
@@ -175,6 +188,13 @@ impl LabFile {
         &self.levels[(1..self.levels.len()).take_while(|level| self.first_test(*level) <= test).count()]
     }
 
+    /// The level that a run is a test of, by its seed. Nothing if it has other requests, as a shrunk run has.
+    pub fn level_of_run(&self, scenario: &Scenario) -> Option<&Level> {
+        let level = self.level_of(usize::try_from(scenario.seed.checked_sub(1)?).ok()?);
+        let shape = |test: &Test| (test.workload, test.nodes, test.time_limit, test.period);
+        (shape(&program::test_of(scenario)?) == shape(&level.options.test)).then_some(level)
+    }
+
     /// A test of a program that was added.
     ///
     /// # Errors
@@ -207,6 +227,13 @@ impl LabFile {
 }
 
 impl Level {
+    /// The first bound that a test exceeds, given its figure for each of [`Cost::ALL`].
+    pub fn excess(&self, costs: Costs) -> Option<Bilingual> {
+        let (cost, most) = self.bounds.iter().find(|(cost, most)| costs[*cost as usize] > *most)?;
+        let (name, figure, most) = (cost.name(), cost.written(costs[*cost as usize]), cost.written(*most));
+        Some(told!([name], "{name}: {figure}, and the bound is {most}", "{name}：{figure}，而上限是 {most}"))
+    }
+
     /// One of its tests.
     pub(crate) fn scenario(&self, seed: u64, name: &str, digest: Digest) -> Result<Scenario, Bilingual> {
         let mut options = self.options.clone();

@@ -161,9 +161,8 @@ fn costs(runner: &ExerciseRunner, level: usize, language: Language) -> Html {
         .lab()
         .iter()
         .flat_map(|lab| &lab.levels[level].bounds)
-        .enumerate()
-        .map(|(nth, (cost, most))| {
-            let figure = runner.cost(level, nth);
+        .map(|(cost, most)| {
+            let figure = runner.cost(level, *cost);
             let is_over = figure.is_some_and(|figure| figure > *most);
             let (name, most) = (cost.name(), cost.written(*most));
             let text = match figure.map(|figure| cost.written(figure)) {

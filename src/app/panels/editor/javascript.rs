@@ -33,6 +33,10 @@ pub(super) fn said(app: &App, state: &State, language: Language) -> Html {
         return html! { <p class="faint" data-outcome="running">{ language.of(RUNNING) }</p> };
     };
     let Some((en, zh)) = &outcome.reason else {
+        let level = state.open_lab.file().and_then(|lab| lab.level_of_run(state.lab.session().scenario()));
+        if let Some(excess) = level.and_then(|level| level.excess(outcome.costs)) {
+            return html! { <p class="wrong" data-outcome="fails">{ language.pick(excess) }</p> };
+        }
         return html! { <p class="good" data-outcome="passes">{ icon(Icon::Check) }{ language.of(PASSES) }</p> };
     };
     // A shrunk run has only the requests on its timeline.
