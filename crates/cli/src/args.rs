@@ -1,6 +1,7 @@
 //! The command's arguments.
 
 mod grade;
+mod help;
 mod serve;
 mod test;
 mod values;
@@ -10,11 +11,10 @@ pub use grade::GradeArgs;
 use netsplit_check::formats::Format;
 use netsplit_check::workload::{Promise, Workload};
 use netsplit_explore::hunt::FaultBudget;
-use netsplit_scenario::gallery;
 use netsplit_sim::{Span, Time};
 use netsplit_study::find::Pattern;
 use netsplit_study::why::StateField;
-pub use serve::{OpenArgs, ServeArgs};
+pub use serve::{OpenArgs, ServeArgs, SiteArgs};
 use std::ops::Range;
 use std::path::PathBuf;
 pub use test::TestArgs;
@@ -38,61 +38,27 @@ pub struct Arguments {
 impl Arguments {
     /// The command's arguments; help and mistakes end the program here.
     pub fn read() -> Arguments {
-        let command = Arguments::command().after_help(examples());
+        let command = help::with_help(Arguments::command());
         // The last step of Gossip Glomers has a typographic dash in its command, and people paste it.
         let words = std::env::args_os().map(|word| if word == "–-nemesis" { "--nemesis".into() } else { word });
         Arguments::from_arg_matches(&command.get_matches_from(words)).unwrap_or_else(|error| error.exit())
     }
 }
 
-/// Examples that work, since they come from the gallery.
-fn examples() -> String {
-    let mut gallery = gallery::entries();
-    let (first, bug) = gallery.next().map_or_else(Default::default, |entry| {
-        (entry.full_name(), entry.about.bugs.first().map_or("NAME", |bug| bug.name))
-    });
-    let second = gallery.next().map_or_else(|| first.clone(), |entry| entry.full_name());
-    let examples = [
-        ("list".to_owned(), "protocols, scenarios, bugs and invariants"),
-        (format!("run {second}"), "every event of a run, then its verdict"),
-        (format!("run {first} --seed 9 --quiet"), "only the summary, with another seed"),
-        (format!("show {first} > mine.toml"), "a scenario file to change"),
-        ("open mine.toml".to_owned(), "the run in the browser"),
-        ("link mine.toml".to_owned(), "a link that opens the run in the page"),
-        (format!("find {second} 'event crash'"), "the events that match a condition"),
-        (format!("export {second} --to svg -o run.svg"), "the space-time diagram as a picture"),
-        ("test -w broadcast --bin node.wasm --nemesis partition".to_owned(), "your own Maelstrom node, with faults"),
-        ("import-shiviz system.log --summary".to_owned(), "what the log of a real system contains"),
-        (format!("sweep {first} --seeds 0..1000"), "a thousand runs, each with random faults"),
-        (format!("sweep {first} --seeds 0..1000 --bug {bug}"), "the same with a known bug switched on"),
-        (format!("hunt {first} --for 30s --bug {bug}"), "a guided search for a run that shows the bug"),
-        (
-            format!("vary {second} --set network.latency=1ms,10ms,50ms --svg plot.svg"),
-            "how latency changes the figures",
-        ),
-    ];
-    let width = examples.iter().map(|(example, _)| example.len()).max().unwrap_or(0);
-    let lines: Vec<_> =
-        examples.iter().map(|(example, what)| format!("  netsplit {example:<width$}  {what}")).collect();
-    format!(
-        "RUN is the name of a scenario ({first}), a scenario file, a link, or - for standard input.\n\n\
-         Examples:\n{}\n\n\
-         Exit codes:\n  0  everything holds\n  1  something is violated or unknown, the run stopped early, or nothing was found\n  \
-         2  the input is wrong",
-        lines.join("\n")
-    )
-}
-
 /// What the command can do.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// List the protocols with their scenarios, invariants, bugs, parts and operations
+    /// List the protocols, or the scenarios, invariants, bugs and operations of one
+    ///
+    /// Without a name, a terminal gets a line for each protocol, and a pipe or a file gets everything.
     List {
+        /// The name of a protocol
+        protocol: Option<String>,
         /// Print a JSON object
         #[arg(long)]
         json: bool,
     },
-    /// Run a scenario and print every event, the summary, the performance and the verdict
+    /// Run a scenario and print every event, the performance and the verdict
     ///
     /// After the events comes a line `hash HEX events N time T`. Then come the measures, the expectations, the invariants, the
     /// performance, and a last line that begins with `verdict:`.
@@ -112,8 +78,23 @@ pub enum Command {
     Open(OpenArgs),
     /// Serve the page on this machine, with the files of a folder beside it
     ///
-    /// docs/publishing.md describes it.
+    /// Only this machine can connect. The manual is below read/.
     Serve(ServeArgs),
+    /// Write the site with your files into a folder, for any web server
+    ///
+    /// Everybody who can open the page can read these files, so keep solutions elsewhere. Names that begin with a dot are
+    /// left out. Nothing is overwritten.
+    Site(SiteArgs),
+    /// Write a small course to begin with
+    #[command(subcommand)]
+    New(Template),
+    /// Print a script with which your shell completes commands and options
+    ///
+    /// For bash, add this line to ~/.bashrc: eval "$(netsplit completions bash)"
+    Completions {
+        /// Your shell
+        shell: clap_complete::Shell,
+    },
     /// Print a run as a scenario file, including what people did in it
     Show {
         /// The name of a scenario, a scenario file, a link, or -
@@ -122,13 +103,13 @@ pub enum Command {
     /// Find the events that match a condition, or a pattern of messages
     ///
     /// Some conditions: 'any node.role == leader', 'event crash', 'violated', 'time > 150ms and no node.role == leader'.
-    /// docs/finding.md describes all of them.
+    /// The manual describes all of them.
     Find(FindArgs),
     /// Write a run in the format of another tool
     Export(ExportArgs),
-    /// Read a log with vector clocks, as ShiViz does, and print its events in causal order
+    /// Print the events of a log with vector clocks in causal order
     ///
-    /// Each line is a JSON object. docs/exchange.md describes the logs.
+    /// It reads the logs that ShiViz reads, and prints a JSON object for each event.
     ImportShiviz(ImportShivizArgs),
     /// Run a scenario with many seeds, each with random faults and operations
     ///
@@ -136,37 +117,36 @@ pub enum Command {
     Sweep(SweepArgs),
     /// Search for a run that breaks a promise or meets a condition
     ///
-    /// Each find is printed as a link to a small run. docs/searching.md describes the search and its answer.
+    /// Each find is printed as a link to a small run. The manual describes the search and its answer.
     Hunt(HuntArgs),
     /// Check the invariants in every state that some order of events can reach
     ///
-    /// The events are messages, timeouts, requests and crashes, up to the limits. docs/searching.md says what the result means.
+    /// The events are messages, timeouts, requests and crashes, up to the limits. The manual says what the result means.
     Explore(ExploreArgs),
     /// Test a node that speaks Maelstrom's protocol, with Maelstrom's options
     ///
     /// A WebAssembly program runs on the simulated network: faster than real time, and the same for the same seed. Any other
-    /// program runs as real processes in real time, and such a run cannot be repeated. docs/your-own-program.md describes both.
+    /// program runs as real processes in real time, and such a run cannot be repeated. The manual describes both.
     Test(Box<TestArgs>),
-    /// Run scenarios with several values of one setting, and compare latency, availability and cost
+    /// Compare latency, availability and cost for several values of one setting
     Vary(VaryArgs),
     /// Explain why a run failed, or why a field has its value
     ///
     /// Prints the story of the failure, the steps that matter, and a link to the same run with one small change that holds.
-    /// docs/why.md defines them.
     Why(WhyArgs),
     /// Play a lesson as it is meant, and print what comes of each step
     ///
-    /// Without a name, it lists the lessons. docs/lessons.md describes how to write one.
+    /// Without a name, it lists the lessons. The manual describes how to write one.
     Lesson(LessonArgs),
     /// Grade solutions of an exercise, and print the level that each has passed
     ///
     /// Only the script is taken from a solution. Exits with 0 if all pass every level, 1 if not, and 2 if an argument cannot
-    /// be read. docs/teaching.md describes it.
+    /// be read.
     Grade(GradeArgs),
     /// Check whether client histories in files satisfy a consistency model
     ///
     /// Prints a line for each file and level, separated by tabs: `PATH LEVEL true|false|unknown MILLISECONDS`.
-    /// docs/histories.md describes the files.
+    /// The manual describes the files.
     Check(CheckArgs),
     /// Measure how many seeds it takes to find each known bug, as a Markdown table
     Bugs {
@@ -175,6 +155,16 @@ pub enum Command {
         /// The range of seeds; 0..1000 means 0 to 999
         #[arg(long, value_name = "FROM..TO", value_parser = seeds, default_value = "0..5000")]
         seeds: Range<u64>,
+    },
+}
+
+/// What `netsplit new` can write.
+#[derive(Debug, Subcommand)]
+pub enum Template {
+    /// A lesson, an exercise, a lab, and a workflow that publishes them on GitHub Pages
+    Course {
+        /// The folder to write to. None of its files is overwritten
+        folder: PathBuf,
     },
 }
 
@@ -189,7 +179,7 @@ pub struct RunArgs {
     /// End at another time, such as 1500ms or 10s
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub until: Option<Time>,
-    /// Switch on a known bug from `netsplit list` (can be repeated)
+    /// Switch on a known bug from `netsplit list PROTOCOL` (can be repeated)
     #[arg(long, value_name = "NAME")]
     pub bug: Vec<String>,
     /// As JSON, one object on each line
@@ -236,7 +226,7 @@ pub struct WhyArgs {
     /// Tell at most this many steps of a failure
     #[arg(long, value_name = "N", default_value_t = netsplit_study::why::USUAL_STEPS, conflicts_with = "field")]
     pub steps: usize,
-    /// Switch on a known bug from `netsplit list` (can be repeated)
+    /// Switch on a known bug from `netsplit list PROTOCOL` (can be repeated)
     #[arg(long, value_name = "NAME")]
     pub bug: Vec<String>,
 }
@@ -265,7 +255,7 @@ pub struct FindArgs {
     /// End at another time, such as 1500ms or 10s
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub until: Option<Time>,
-    /// Switch on a known bug from `netsplit list` (can be repeated)
+    /// Switch on a known bug from `netsplit list PROTOCOL` (can be repeated)
     #[arg(long, value_name = "NAME")]
     pub bug: Vec<String>,
     /// As JSON, one object on each line
@@ -331,7 +321,7 @@ pub struct SweepArgs {
     /// The range of seeds; 0..1000 means 0 to 999
     #[arg(long, value_name = "FROM..TO", value_parser = seeds)]
     pub seeds: Range<u64>,
-    /// Switch on a known bug from `netsplit list` (can be repeated)
+    /// Switch on a known bug from `netsplit list PROTOCOL` (can be repeated)
     #[arg(long, value_name = "NAME")]
     pub bug: Vec<String>,
     /// Keep the scenario's own timeline and clients, and change only the seed
@@ -363,7 +353,7 @@ pub struct HuntArgs {
     /// Search for this condition, as `netsplit find` takes it, instead of a broken promise
     #[arg(long, value_name = "CONDITION", allow_hyphen_values = true)]
     pub find: Option<String>,
-    /// Switch on a known bug from `netsplit list` (can be repeated)
+    /// Switch on a known bug from `netsplit list PROTOCOL` (can be repeated)
     #[arg(long, value_name = "NAME")]
     pub bug: Vec<String>,
     /// Add only these faults to a run: crash=2,lost is up to two crashes and any number of dropped messages
@@ -446,7 +436,7 @@ pub struct ExploreArgs {
     /// Stop when this much memory is used, in MiB
     #[arg(long, value_name = "MIB", default_value_t = 2_048)]
     pub memory: usize,
-    /// Switch on a known bug from `netsplit list` (can be repeated)
+    /// Switch on a known bug from `netsplit list PROTOCOL` (can be repeated)
     #[arg(long, value_name = "NAME")]
     pub bug: Vec<String>,
     /// Print a JSON object
@@ -500,8 +490,9 @@ pub struct LessonArgs {
 #[derive(Debug, Args)]
 pub struct CheckArgs {
     /// The kind of object that the clients used, or Maelstrom's workload
-    #[arg(long, value_name = "MODEL", value_parser = model, help = help(&model_names()))]
-    pub model: Workload,
+    #[arg(long, value_name = "MODEL", value_parser = model,
+        help = help(&model_names()) + ". Without it, the command says which of them fit the files")]
+    pub model: Option<Workload>,
     /// The consistency model or isolation level
     #[arg(long, value_name = "LEVEL", value_parser = levels, default_value = "usual", help = help(&level_names()))]
     pub level: Levels,

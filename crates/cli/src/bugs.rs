@@ -2,10 +2,11 @@
 
 use crate::input::InputError;
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus};
+use crate::{CommandError, ExitStatus, list};
 use netsplit_explore::hunt::effort_to_find;
 use netsplit_scenario::catalogue;
 use netsplit_study::sweep;
+use netsplit_text::words::quoted;
 use std::io::Write;
 use std::ops::Range;
 
@@ -15,6 +16,7 @@ const MOST_WORK: u64 = 40_000_000;
 /// Prints a row for every bug, or for those that are named. A bug that neither a seed nor a hunt finds is a failure: then its
 /// invariant proves nothing.
 pub fn bugs(names: &[String], seeds: &Range<u64>, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
+    names.iter().try_for_each(|name| check_name(name))?;
     let threads = threads(None);
     let mut verdict = ExitStatus::Well;
     writeln!(
@@ -41,6 +43,18 @@ pub fn bugs(names: &[String], seeds: &Range<u64>, out: &mut impl Write) -> Resul
         }
     }
     Ok(verdict)
+}
+
+/// Refuses a name that is neither a protocol nor `PROTOCOL/BUG`.
+fn check_name(name: &str) -> Result<(), InputError> {
+    let Some((protocol, bug)) = name.split_once('/') else { return list::protocol(name).map(drop) };
+    if list::protocol(protocol)?.bugs.iter().any(|known| known.name == bug) {
+        return Ok(());
+    }
+    Err(InputError::Unknown(format!(
+        "{protocol} has no bug {}. `netsplit list {protocol}` shows its bugs",
+        quoted(bug)
+    )))
 }
 
 fn is_named(names: &[String], protocol: &str, bug: &str) -> bool {

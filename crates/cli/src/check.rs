@@ -2,27 +2,24 @@
 
 use crate::args::{CheckArgs, Levels};
 use crate::explain::explain;
-use crate::{CommandError, ExitStatus, hints, log_file, remark};
+use crate::{CommandError, ExitStatus, hints, history_file, models, remark};
 use netsplit_check::object::Unfit;
 use netsplit_check::verdict::Budget;
-use netsplit_check::workload::{Finding, History, Options, Promise, Refusal, Unread};
+use netsplit_check::workload::{Finding, History, Options, Promise, Refusal, Unread, Workload};
 use netsplit_text::line;
-use std::io::{BufReader, Read, Write};
-use std::path::{Path, PathBuf};
+use std::io::Write;
 use std::time::Instant;
 
 /// The memory of a search if nobody says, in MiB.
 const USUAL_MEMORY: usize = 1_024;
 
-/// The files in which Jepsen or Maelstrom keeps a history, the most exact first, and that of `netsplit test`.
-const HISTORIES: [&str; 4] = ["history.edn", "history.txt", "jepsen.log", "history.jsonl"];
-
 /// Judges files, a line for each and each consistency model. A file that cannot be judged does not keep others from it.
 pub fn check(how: &CheckArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
+    let Some(model) = how.model else { return Err(models::missing(how).into()) };
     let levels: Vec<Promise> = match how.level {
-        Levels::Usual => vec![how.model.usual_promise()],
+        Levels::Usual => vec![model.usual_promise()],
         Levels::One(level) => vec![level],
-        Levels::All => how.model.promises().collect(),
+        Levels::All => model.promises().collect(),
     };
     let bytes = how.memory.unwrap_or(USUAL_MEMORY).saturating_mul(1 << 20);
     let mut options = Options::new(Budget { steps: how.steps, bytes });
@@ -30,7 +27,7 @@ pub fn check(how: &CheckArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
         (how.memory.is_some(), how.explain, how.initial.clone());
     let (mut all_hold, mut refused) = (true, 0);
     for file in &how.files {
-        match judge(how, file, &levels, &options, out)? {
+        match judge(how, model, file, &levels, &options, out)? {
             Ok(hold) => all_hold &= hold,
             Err(why) => {
                 refused += 1;
@@ -49,6 +46,7 @@ pub fn check(how: &CheckArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
 /// Judges a file. Whether all holds, or why it cannot be judged.
 fn judge(
     how: &CheckArgs,
+    model: Workload,
     file: &str,
     levels: &[Promise],
     options: &Options,
@@ -56,7 +54,7 @@ fn judge(
 ) -> std::io::Result<Result<bool, String>> {
     let tell = |text: &str| remark(&format!("{file}: {text}"));
     let bytes = if options.count_history { options.budget.bytes } else { usize::MAX };
-    let history = match open(file).map(|from| History::read(how.model, how.format, from, bytes)) {
+    let history = match history_file::open(file).map(|from| History::read(model, how.format, from, bytes)) {
         Ok(Ok(history)) => history,
         Ok(Err(too_large @ Unread::TooLarge(_))) => {
             tell(&format!("{too_large}; raise --memory"));
@@ -68,9 +66,9 @@ fn judge(
     };
     let contents = history.contents();
     tell(&contents.to_string());
-    how.model.remarks(&history).iter().for_each(|said| tell(&said.en));
+    model.remarks(&history).iter().for_each(|said| tell(&said.en));
     // Of all levels, those are meant that such a history can be judged by.
-    let is_optional = |level: &Promise| matches!(how.level, Levels::All) && *level != how.model.usual_promise();
+    let is_optional = |level: &Promise| matches!(how.level, Levels::All) && *level != model.usual_promise();
     let (mut all_hold, mut failed) = (true, false);
     for level in levels {
         if let (true, Err(mistake)) = (level.needs_questions(), contents.needs_questions()) {
@@ -80,7 +78,7 @@ fn judge(
             }
         }
         let start = Instant::now();
-        let finding = match how.model.judge(*level, &history, options) {
+        let finding = match model.judge(*level, &history, options) {
             Ok(finding) => finding,
             Err(Refusal::Unfit(Unfit::Append(_))) if is_optional(level) => continue,
             Err(why) => return Ok(Err(why.to_string())),
@@ -99,7 +97,7 @@ fn judge(
             explain(&finding, contents, out)?;
         }
     }
-    if let Some(hint) = failed.then(|| hints::after_failure(how, &history, options)).flatten() {
+    if let Some(hint) = failed.then(|| hints::after_failure(how, model, &history, options)).flatten() {
         tell(&hint);
     }
     Ok(Ok(all_hold))
@@ -114,28 +112,4 @@ fn print(
 ) -> std::io::Result<()> {
     let word = holds.map_or("unknown", |holds| if holds { "true" } else { "false" });
     writeln!(out, "{}\t{}\t{word}\t{milliseconds:.1}", line(file), level.name())
-}
-
-fn open(file: &str) -> Result<BufReader<Box<dyn Read>>, String> {
-    let from: Box<dyn Read> = match file {
-        "-" => Box::new(std::io::stdin().lock()),
-        _ if log_file::is_log(file) => return Err(log_file::NO_HISTORY.to_owned()),
-        _ => Box::new(std::fs::File::open(history_file(Path::new(file))?).map_err(|error| error.to_string())?),
-    };
-    Ok(BufReader::with_capacity(1 << 16, from))
-}
-
-/// The file itself, or the history in a run's folder.
-fn history_file(path: &Path) -> Result<PathBuf, String> {
-    if path.is_file() && path.ends_with("results.edn") {
-        let history = path.with_file_name(HISTORIES[0]);
-        return Err(format!("these are the results of a run; its history is {}", history.display()));
-    }
-    if !path.is_dir() {
-        return Ok(path.to_owned());
-    }
-    let found = HISTORIES.iter().map(|name| path.join(name)).find(|file| file.is_file());
-    found.ok_or_else(|| {
-        format!("this folder has none of {}; name the folder of one run, such as store/latest", HISTORIES.join(", "))
-    })
 }

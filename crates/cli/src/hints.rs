@@ -4,17 +4,17 @@ use crate::args::{CheckArgs, Levels};
 use crate::explain::{found, wrote};
 use netsplit_check::formats::{Call, Contents, Value};
 use netsplit_check::object::Object;
-use netsplit_check::workload::{History, Options, Promise};
+use netsplit_check::workload::{History, Options, Promise, Workload};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What to try next, if anything.
-pub fn after_failure(how: &CheckArgs, history: &History, options: &Options) -> Option<String> {
-    let object = how.model.object()?;
+pub fn after_failure(how: &CheckArgs, model: Workload, history: &History, options: &Options) -> Option<String> {
+    let object = model.object()?;
     if object.takes_initial() && how.initial.is_none() {
         return initial(object, history.contents());
     }
-    let unasked = matches!(how.level, Levels::Usual) && how.model.usual_promise() != Promise::CONVERGENT;
-    let converges = || how.model.judge(Promise::CONVERGENT, history, options).is_ok_and(|it| it.holds() == Some(true));
+    let unasked = matches!(how.level, Levels::Usual) && model.usual_promise() != Promise::CONVERGENT;
+    let converges = || model.judge(Promise::CONVERGENT, history, options).is_ok_and(|it| it.holds() == Some(true));
     (unasked && matches!(object, Object::Set | Object::Counter) && converges())
         .then(|| "the final reads are right. If the system promises no more, say so: --level convergent".to_owned())
 }

@@ -40,7 +40,7 @@ pub fn provide_runtime() -> Result<(), String> {
         return Ok(());
     }
     let path = site::find(None).map_err(|why| format!("JavaScript needs a file of the site, but {why}"))?.join(RUNTIME);
-    let unusable = |why: String| format!("JavaScript needs {}: {why}. `cargo xtask dist` builds it", path.display());
+    let unusable = |why: String| format!("JavaScript needs {}: {why}. {}", path.display(), site::how_to_get());
     let runtime = std::fs::read(&path).map_err(|error| unusable(error.to_string()))?;
     javascript::add_runtime(&runtime).map_err(|_| unusable("it is damaged".to_owned()))
 }

@@ -4,12 +4,14 @@
 mod args;
 mod bugs;
 mod check;
+mod completions;
 mod exchange;
 mod explain;
 mod explore;
 mod find;
 mod grade;
 mod hints;
+mod history_file;
 mod hunt;
 mod hunt_save;
 mod hunt_summary;
@@ -20,7 +22,9 @@ mod lesson;
 mod list;
 mod log_file;
 mod merge;
+mod models;
 mod never_ran;
+mod new;
 mod only;
 mod patience;
 mod play;
@@ -29,6 +33,7 @@ mod progress;
 mod recorded;
 mod serve;
 mod site;
+mod site_copy;
 mod sweep;
 mod test;
 mod threads;
@@ -36,7 +41,7 @@ mod vary;
 mod watch;
 mod why;
 
-use args::{Arguments, Command};
+use args::{Arguments, Command, Template};
 use input::InputError;
 use netsplit_scenario::file::FileError;
 use netsplit_study::find::Mistake;
@@ -132,13 +137,16 @@ pub fn main() -> ExitCode {
 
 fn carry_out(command: Command, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
     match command {
-        Command::List { json } => list::list(json, out),
+        Command::List { protocol, json } => list::list(protocol.as_deref(), json, out),
         Command::Run(how) if how.watch => watch::watch(&how, out),
         Command::Run(how) if log_file::is_log(&how.run) => recorded::run(&how, out),
         Command::Run(how) => play::run(&how, out),
         Command::Link { run, seed } => play::link(&run, seed, out),
         Command::Open(how) => serve::open(&how, out),
         Command::Serve(how) => serve::serve(&how, out),
+        Command::Site(how) => site_copy::write(&how, out),
+        Command::New(Template::Course { folder }) => new::course(&folder, out),
+        Command::Completions { shell } => completions::print(shell, out),
         Command::Show { run } => play::show(&run, out),
         Command::Find(how) => find::find(&how, out),
         Command::Export(how) => exchange::export(&how, out),

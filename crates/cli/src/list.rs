@@ -1,23 +1,48 @@
 //! `netsplit list`: prints the catalogue of protocols and scenarios.
 
+use crate::input::InputError;
 use crate::{CommandError, ExitStatus};
 use netsplit_protocols::About;
 use netsplit_scenario::{catalogue, gallery};
+use netsplit_text::words::{nearest, quoted};
 use serde_json::{Value, json};
-use std::io::Write;
+use std::io::{IsTerminal, Write};
 
-/// Prints the catalogue.
-pub fn list(json: bool, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-    let protocols = catalogue::protocols();
+/// Prints the catalogue, or one protocol of it.
+pub fn list(name: Option<&str>, json: bool, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
+    let protocols = match name {
+        Some(name) => vec![protocol(name)?],
+        None => catalogue::protocols().to_vec(),
+    };
     if json {
         let all: Vec<Value> = protocols.iter().map(|about| as_json(about)).collect();
         writeln!(out, "{}", json!({ "protocols": all }))?;
         return Ok(ExitStatus::Well);
     }
-    for about in protocols {
-        as_text(about, out)?;
+    if name.is_none() && std::io::stdout().is_terminal() {
+        overview(&protocols, out)?;
+    } else {
+        protocols.iter().try_for_each(|about| as_text(about, out))?;
     }
     Ok(ExitStatus::Well)
+}
+
+/// The protocol of a name.
+pub fn protocol(name: &str) -> Result<&'static About, InputError> {
+    let all = catalogue::protocols();
+    all.iter().copied().find(|about| about.name == name).ok_or_else(|| {
+        let names: Vec<_> = all.iter().map(|about| about.name).collect();
+        let meant = nearest(name, &names).map(|name| format!(" (did you mean {name}?)")).unwrap_or_default();
+        InputError::Unknown(format!("no such protocol: {}{meant}. `netsplit list` shows the protocols", quoted(name)))
+    })
+}
+
+fn overview(protocols: &[&About], out: &mut impl Write) -> std::io::Result<()> {
+    let width = protocols.iter().map(|about| about.name.len()).max().unwrap_or(0);
+    for about in protocols {
+        writeln!(out, "{:<width$}  {}", about.name, about.title.en)?;
+    }
+    writeln!(out, "\n`netsplit list NAME` shows a protocol's scenarios, invariants, bugs, parts and operations.")
 }
 
 fn scenarios(about: &About) -> Vec<(String, String)> {

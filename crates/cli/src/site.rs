@@ -20,23 +20,49 @@ pub fn is_site(folder: &Path) -> bool {
 /// The site that was named, or else the first that is in one of the usual places.
 pub fn find(named: Option<&Path>) -> Result<PathBuf, String> {
     let variable = env::var_os("NETSPLIT_SITE").filter(|value| !value.is_empty()).map(PathBuf::from);
-    let places = named.map(Path::to_owned).or(variable).map_or_else(usual_places, |named| vec![named]);
-    if let Some(site) = places.iter().find(|place| is_site(place)) {
-        return folder(site);
+    let named = named.map(Path::to_owned).or(variable);
+    let places = named.clone().map_or_else(usual_places, |named| vec![named]);
+    match (places.iter().find(|place| is_site(place)), named) {
+        (Some(site), _) => folder(site),
+        (None, Some(named)) => Err(format!(
+            "there is no built site in {}. Name one that `cargo xtask dist` has built, or use the installed one: leave out \
+             --site and NETSPLIT_SITE",
+            named.display()
+        )),
+        (None, None) => Err(format!("the site is not installed. {}", how_to_get())),
     }
-    let places: Vec<String> = places.iter().map(|place| place.display().to_string()).collect();
-    Err(format!(
-        "there is no built site in {}. A downloaded release has it in the folder `site`, and `cargo xtask dist` builds it \
-         in a checkout. Name its folder in NETSPLIT_SITE, or give --site to `open` or `serve`",
-        places.join(" or ")
-    ))
 }
 
-/// Beside a downloaded command, in the checkout that the command was built in, and in the current folder.
+/// A sentence with the command that installs the site.
+pub fn how_to_get() -> String {
+    // After `cargo install --git`, this is the checkout that Cargo has made and keeps.
+    let sources = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).filter(|folder| is_checkout(folder));
+    let place = sources.map_or_else(|| "a clone of Netsplit's repository".to_owned(), |it| it.display().to_string());
+    let command = command();
+    let root = command.parent().filter(|it| it.ends_with("bin")).and_then(Path::parent);
+    let root = root.filter(|root| !root.ends_with(".cargo")).map(|root| format!(" --root \"{}\"", root.display()));
+    format!("To get it, run `cargo xtask install{}` in {place}", root.unwrap_or_default())
+}
+
+/// Beside a downloaded command, where `cargo xtask install` puts it, in the checkout that the command lies in, and in the
+/// current folder.
 fn usual_places() -> Vec<PathBuf> {
-    // People link to the command from a folder on their PATH.
-    let command = env::current_exe().and_then(fs::canonicalize).unwrap_or_default();
-    let checkout = command.ancestors().find(|folder| folder.join("Trunk.toml").is_file());
-    let places = [command.parent().map(|it| it.join("site")), checkout.map(|it| it.join("dist")), Some("dist".into())];
+    let command = command();
+    let above = |steps| command.ancestors().nth(steps);
+    let places = [
+        above(1).map(|it| it.join("site")),
+        above(2).map(|it| it.join("share/netsplit/site")),
+        command.ancestors().find(|folder| is_checkout(folder)).map(|it| it.join("dist")),
+        Some("dist".into()),
+    ];
     places.into_iter().flatten().collect()
+}
+
+fn command() -> PathBuf {
+    // People link to the command from a folder on their PATH.
+    env::current_exe().and_then(fs::canonicalize).unwrap_or_default()
+}
+
+fn is_checkout(folder: &Path) -> bool {
+    folder.join("Trunk.toml").is_file()
 }

@@ -1,7 +1,9 @@
-//! The arguments of `netsplit serve` and `netsplit open`.
+//! The arguments of `netsplit serve`, `open` and `site`.
 
 use clap::Args;
 use std::path::PathBuf;
+
+const SITE: &str = "The built site [default: NETSPLIT_SITE, or the one that was installed with this command]";
 
 /// What to serve.
 #[derive(Debug, Args)]
@@ -24,11 +26,22 @@ pub struct OpenArgs {
     pub server: ServerArgs,
 }
 
+/// What to write for a web server.
+#[derive(Debug, Args)]
+pub struct SiteArgs {
+    /// Your own files, which the page then opens as `#file/PATH`
+    pub folder: Option<PathBuf>,
+    /// The folder to write. It must be new or empty
+    #[arg(short, long, value_name = "FOLDER")]
+    pub output: PathBuf,
+    #[arg(long, value_name = "FOLDER", help = SITE)]
+    pub site: Option<PathBuf>,
+}
+
 /// Where the page comes from, and where it is served.
 #[derive(Debug, Args)]
 pub struct ServerArgs {
-    /// The built site [default: NETSPLIT_SITE, or `site` beside this command, or `dist` of a checkout]
-    #[arg(long, value_name = "FOLDER")]
+    #[arg(long, value_name = "FOLDER", help = SITE)]
     pub site: Option<PathBuf>,
     /// The port on 127.0.0.1 [default: the first free one from 8470]
     #[arg(long, value_parser = clap::value_parser!(u16).range(1..))]

@@ -4,6 +4,7 @@ mod error;
 mod files;
 mod links;
 mod script_file;
+mod suggestion;
 
 pub use error::InputError;
 pub use files::file_text;
@@ -102,7 +103,7 @@ fn understand(name: &str, text: &str, until: Time) -> Result<Input, InputError> 
         }
         file::Kind::Course => {
             return Err(InputError::Unknown(format!(
-                "{name} is a course. The page opens it as #file/PATH: docs/teaching.md"
+                "{name} is a course. Run `netsplit serve` on its folder, and open it as #file/PATH"
             )));
         }
         _ => {}
@@ -147,11 +148,7 @@ fn of_lesson(name: &str, (text, step): (String, usize)) -> Result<Input, InputEr
 
 fn unknown(run: &str) -> String {
     let shown: String = run.chars().take(60).collect();
-    let meant = gallery::nearest(run).map(|name| format!(" (did you mean {name}?)"));
-    format!(
-        "no such scenario, file or link: {shown:?}{}. `netsplit list` shows the scenarios",
-        meant.unwrap_or_default()
-    )
+    format!("no such scenario, file or link: {shown:?}{}", suggestion::of_scenario(run))
 }
 
 impl From<Scenario> for Input {

@@ -10,7 +10,7 @@ use std::path::Path;
 
 /// The scenario file that plays a file `NAME.script` with all defaults; nothing for other files.
 pub(super) fn scenario_of_script(path: &str) -> Option<String> {
-    let name = Path::new(path).file_name()?.to_str().filter(|name| name.ends_with(".script"))?;
+    let name = Path::new(path).file_name()?.to_str().filter(|name| name.to_lowercase().ends_with(".script"))?;
     Some(format!("[protocol]\nscript = {}\n", file::quoted(name)))
 }
 

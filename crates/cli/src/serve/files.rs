@@ -71,7 +71,7 @@ impl Files {
 }
 
 /// The path of `name` in `folder`, if it exists, is not hidden, and no symbolic link leads out of the folder.
-fn inside(folder: &Path, name: &str) -> Option<PathBuf> {
+pub fn inside(folder: &Path, name: &str) -> Option<PathBuf> {
     // On Windows, a backslash or a colon could begin a path elsewhere.
     let is_plain = |part: &str| !part.is_empty() && !part.starts_with('.') && !part.contains(['\\', ':']);
     let parts: PathBuf = name.split('/').map(|part| is_plain(part).then_some(part)).collect::<Option<_>>()?;

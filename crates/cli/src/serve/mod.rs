@@ -4,6 +4,8 @@ mod browser;
 mod files;
 mod opened;
 
+pub use files::inside;
+
 use crate::args::{OpenArgs, ServeArgs};
 use crate::input::InputError;
 use crate::site;

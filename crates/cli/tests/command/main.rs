@@ -1,8 +1,10 @@
 //! The command as people and scripts use it: what it prints where, and how it exits.
 
+mod courses;
 mod explained;
 mod files;
 mod go;
+mod help;
 mod program_history;
 mod programs;
 #[cfg(unix)]
