@@ -1,9 +1,9 @@
-# Publishes the site with all its releases. A release calls this, and so can you, on the tab "Actions".
+# Publishes the site with all its releases. Only a release calls this: Pages names a deployment by its commit,
+# and may ignore a second one of that name. A run by hand could so keep a later release off the site.
 name: Pages
 
 on:
   workflow_call:
-  workflow_dispatch:
 
 permissions:
   contents: read
@@ -11,13 +11,8 @@ permissions:
 jobs:
   assemble:
     runs-on: ubuntu-latest
-    permissions:
-      # It attaches the sites of the releases that have no tag.
-      contents: write
     steps:
       - uses: actions/checkout@v4
-        # Those releases are built from their commits.
-        with: { fetch-depth: 0 }
       - run: rustup toolchain install --no-self-update
       - run: cargo xtask release pages target/site
         env:

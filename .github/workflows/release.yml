@@ -38,11 +38,15 @@ jobs:
     strategy:
       matrix:
         include:
-          # A program for Linux runs only with a C library at least as new as the one that it was built with.
-          - { system: linux-x86_64, command: netsplit, runner: ubuntu-22.04 }
+          # A program for Linux needs a C library at least as new as the one that it was built with. This image has an old one.
+          - { system: linux-x86_64, command: netsplit, runner: ubuntu-latest, container: "rust:1-bullseye" }
           - { system: macos-arm64, command: netsplit, runner: macos-latest }
           - { system: windows-x86_64, command: netsplit.exe, runner: windows-latest }
     runs-on: ${{ matrix.runner }}
+    container: ${{ matrix.container }}
+    env:
+      # Otherwise the command needs VCRUNTIME140.dll, which is no part of Windows.
+      CARGO_TARGET_X86_64_PC_WINDOWS_MSVC_RUSTFLAGS: -C target-feature=+crt-static
     steps:
       # Scenarios and lessons are part of the program, and must have the same bytes everywhere.
       - run: git config --global core.autocrlf false
@@ -75,6 +79,6 @@ jobs:
     needs: attach
     uses: ./.github/workflows/pages.yml
     permissions:
-      contents: write
+      contents: read
       pages: write
       id-token: write

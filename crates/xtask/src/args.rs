@@ -9,6 +9,11 @@ use crate::Failure;
 pub const HELP: &str = "\
 Developer commands. Each installs what it needs and is missing, and says so.
 
+cargo xtask install [--root FOLDER]
+    Builds the command `netsplit` and the site, and installs them in FOLDER/bin and FOLDER/share/netsplit. They
+    replace an earlier install, and do not need this checkout.
+    --root FOLDER  where to install (CARGO_INSTALL_ROOT, or else CARGO_HOME, or else ~/.cargo)
+
 cargo xtask serve [--port N] [--open] [--release]
     Builds the lab, serves it on this machine and rebuilds it on every change.
     --port N     the port to serve on (8080)
@@ -57,6 +62,9 @@ pub enum Request {
     },
     Bless,
     Dist,
+    Install {
+        root: Option<PathBuf>,
+    },
     FinishSite {
         folder: PathBuf,
     },
@@ -121,6 +129,7 @@ fn parse_from(mut parser: lexopt::Parser) -> Result<Request, lexopt::Error> {
             "serve" => serve_options(&mut parser),
             "test" => test_options(&mut parser),
             "bench" => bench_options(&mut parser),
+            "install" => install_options(&mut parser),
             "bless" => bare(&mut parser, Request::Bless),
             "dist" => bare(&mut parser, Request::Dist),
             command @ ("finish-site" | "publish" | "release") => with_values(&mut parser, command),
@@ -172,6 +181,18 @@ fn bench_options(parser: &mut lexopt::Parser) -> Result<Request, lexopt::Error> 
         }
     }
     Ok(Request::Bench { only })
+}
+
+fn install_options(parser: &mut lexopt::Parser) -> Result<Request, lexopt::Error> {
+    let mut root = None;
+    while let Some(arg) = parser.next()? {
+        match arg {
+            Long("root") => root = Some(parser.value()?.into()),
+            Short('h') | Long("help") => return Ok(Request::Help),
+            other => return Err(other.unexpected()),
+        }
+    }
+    Ok(Request::Install { root })
 }
 
 /// A command that takes values and no options.

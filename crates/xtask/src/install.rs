@@ -1,29 +1,123 @@
-//! Runs installers, and asks programs for their versions.
+//! `cargo xtask install`: builds the command and the site, and installs both. Below the root, `share/netsplit` holds
+//! [what a release's archive holds](package), and `bin` has the command again.
 
-use crate::project::Project;
-use crate::{Failure, process, report};
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+use std::{env, fs};
 
-/// The first line that a program prints, or nothing if it is not there or fails.
-pub fn first_line_of(project: &Project, program: &str, args: &[&str]) -> Option<String> {
-    let output = project.command(program, args).output().ok()?;
-    let text = String::from_utf8_lossy(&output.stdout).into_owned();
-    output.status.success().then(|| text.lines().next().unwrap_or_default().to_owned())
-}
+use crate::project::{Project, cargo_home};
+use crate::{Failure, dist, folders, package, report};
 
-/// Runs an installer, saying so before and after.
-pub fn install(project: &Project, what: &str, program: &str, args: &[&str]) -> Result<(), Failure> {
-    install_by(project, what, project.command(program, args))
-}
+const COMMAND: &str = if cfg!(windows) { "netsplit.exe" } else { "netsplit" };
+/// The command looks for the site there (crates/cli/src/site.rs).
+const PACKAGE: &str = "share/netsplit";
 
-/// As [`install`], for a command that needs more than arguments.
-pub fn install_by(project: &Project, what: &str, command: std::process::Command) -> Result<(), Failure> {
-    let shown = process::shown(&command);
-    report::note(&format!("installing {what}: {shown}"));
-    let start = std::time::Instant::now();
-    let finished = process::run(command, &project.log("setup"))?;
-    if !finished.success {
-        return Err(format!("`{shown}` failed:\n{}", report::excerpt(&finished.output)));
+pub fn install(project: &Project, root: Option<PathBuf>) -> Result<ExitCode, Failure> {
+    let root = root.or_else(|| env::var_os("CARGO_INSTALL_ROOT").filter(|it| !it.is_empty()).map(PathBuf::from));
+    let root = root.or_else(cargo_home).ok_or("there is no home folder: name a folder with --root")?;
+    let root = std::path::absolute(&root).map_err(folders::failure(&root))?;
+    // The builds take minutes, so a root that cannot be used is refused first.
+    prepare(&root)?;
+    if dist::dist(project)? != ExitCode::SUCCESS {
+        return Ok(ExitCode::FAILURE);
     }
-    report::note(&format!("installed {what} in {}", report::seconds(start.elapsed())));
-    Ok(())
+    let command = build_command(project)?;
+    let installed = place(&project.root, &command, &project.dist(), &root)?;
+    report::heading("installed; neither needs this checkout");
+    report::note(&format!("the command: {}", installed.display()));
+    report::note(&format!("the site:    {}", root.join(PACKAGE).display()));
+    let is_installed = |found: &PathBuf| found.canonicalize().ok() == installed.canonicalize().ok();
+    report::note(&match project.which("netsplit") {
+        Some(found) if is_installed(&found) => "try `netsplit serve --open`".to_owned(),
+        Some(other) => format!("warning: your PATH has another netsplit first: {}", other.display()),
+        None => format!("add {} to your PATH, then try `netsplit serve --open`", root.join("bin").display()),
+    });
+    Ok(ExitCode::SUCCESS)
+}
+
+/// Returns the path of the built command.
+fn build_command(project: &Project) -> Result<PathBuf, Failure> {
+    let build = ["build", "--release", "--locked", "--package", "netsplit-cli"];
+    report::heading(&format!("cargo {}", build.join(" ")));
+    let target = project.root.join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()));
+    let built = project.command("cargo", &build).arg("--target-dir").arg(&target).status();
+    if !built.map_err(|error| format!("cannot run cargo: {error}"))?.success() {
+        return Err("the command could not be built".to_owned());
+    }
+    Ok(target.join("release").join(COMMAND))
+}
+
+/// Creates the folders of an install. An install replaces its package, so that must hold nothing else.
+fn prepare(root: &Path) -> Result<(), Failure> {
+    let folder = root.join(PACKAGE);
+    [&root.join("bin"), &folder].into_iter().try_for_each(|it| fs::create_dir_all(it).map_err(folders::failure(it)))?;
+    package::foreign_entry(&folder, COMMAND)?.map_or(Ok(()), |name| {
+        Err(format!(
+            "{} holds {name}, which an install would delete: move it, or name another --root",
+            folder.display()
+        ))
+    })
+}
+
+/// Installs a built command and site below `root`, and returns the command's path. An earlier install stays until this one is
+/// written whole.
+fn place(checkout: &Path, command: &Path, site: &Path, root: &Path) -> Result<PathBuf, Failure> {
+    prepare(root)?;
+    let (folder, installed) = (root.join(PACKAGE), root.join("bin").join(COMMAND));
+    let (new_folder, new_command) = (folder.with_file_name(".netsplit.new"), installed.with_file_name(".netsplit.new"));
+    folders::empty(&new_folder)?;
+    package::write(checkout, command, site, &new_folder)?;
+    let _ = fs::remove_file(&new_command); // An interrupted install may have left it.
+    // Windows allows symbolic links only to some people, and some file systems have no links at all.
+    let packed = new_folder.join(COMMAND);
+    let linked = fs::hard_link(&packed, &new_command).or_else(|_| fs::copy(&packed, &new_command).map(drop));
+    linked.map_err(folders::failure(&new_command))?;
+    // Linux refuses to overwrite a running program, but lets a new file take its name.
+    fs::rename(&new_command, &installed).map_err(folders::failure(&installed))?;
+    fs::remove_dir_all(&folder).and_then(|()| fs::rename(&new_folder, &folder)).map_err(folders::failure(&folder))?;
+    Ok(installed)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::project::entries;
+    use crate::publish::tests::{Scratch, build, root};
+
+    /// Installs a command and a site that are both called `name` below `root` of the scratch folder.
+    fn install(scratch: &Scratch, name: &str) -> Result<PathBuf, Failure> {
+        let built = scratch.0.join(name);
+        build(&built.join("dist"), name);
+        folders::write(&built.join(COMMAND), name)?;
+        place(&root(), &built.join(COMMAND), &built.join("dist"), &scratch.0.join("root"))
+    }
+
+    #[test]
+    fn an_install_replaces_the_one_before_and_nothing_else() {
+        let scratch = Scratch::new("install");
+        let top = scratch.0.join("root");
+        folders::write(&top.join("bin/other"), "another program").unwrap();
+        install(&scratch, "old").unwrap();
+        let command = install(&scratch, "new").unwrap();
+        assert_eq!(folders::read(&command).unwrap(), "new");
+        assert_eq!(entries(&top.join("bin")).unwrap(), [COMMAND, "other"]);
+        assert_eq!(entries(&top.join("share")).unwrap(), ["netsplit"]);
+        assert_eq!(entries(&top.join(PACKAGE)).unwrap(), ["LICENSE-APACHE", "LICENSE-MIT", COMMAND, "site"]);
+        assert_eq!(entries(&top.join("share/netsplit/site")).unwrap(), ["index.html", "lessons", "new.wasm"]);
+        #[cfg(unix)]
+        assert_eq!(std::os::unix::fs::MetadataExt::mode(&command.metadata().unwrap()) & 0o777, 0o755);
+    }
+
+    #[test]
+    fn an_install_that_fails_leaves_the_one_before() {
+        let scratch = Scratch::new("install-refused");
+        let top = scratch.0.join("root");
+        let command = install(&scratch, "old").unwrap();
+        let missing = place(&root(), &scratch.0.join("old").join(COMMAND), &scratch.0.join("no-site"), &top);
+        assert!(missing.unwrap_err().contains("no-site"));
+        folders::write(&top.join(PACKAGE).join("notes.txt"), "somebody's").unwrap();
+        assert!(install(&scratch, "new").unwrap_err().contains("notes.txt"));
+        assert_eq!(folders::read(&command).unwrap(), "old");
+        assert!(top.join("share/netsplit/site/old.wasm").exists());
+    }
 }

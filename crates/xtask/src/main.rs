@@ -1,5 +1,5 @@
-//! Developer commands: `cargo xtask serve`, `test`, `bless`, `bench`, `dist`, `publish`, `release`. Each does its own set-up
-//! first, so that a fresh machine with rustup needs nothing else.
+//! Developer commands: `cargo xtask serve`, `test`, `bless`, `bench`, `dist`, `install`, `publish`, `release`. Each does its own
+//! set-up first, so that a fresh machine with rustup needs nothing else.
 
 mod args;
 mod bench;
@@ -13,10 +13,12 @@ mod filter;
 mod folders;
 mod histories;
 mod install;
+mod installer;
 mod javascript;
 mod mutants;
 mod named;
 mod offline;
+mod package;
 mod page;
 mod passed;
 mod policy;
@@ -74,6 +76,7 @@ fn obey(request: Request) -> Result<ExitCode, Failure> {
         Request::Test(options) => test::test(&project, &options),
         Request::Bench { only } => bench::bench(&project, only.as_deref()),
         Request::Dist => dist::dist(&project),
+        Request::Install { root } => install::install(&project, root),
         Request::FinishSite { folder } => dist::finish_folder(&project, &folder).map(|()| ExitCode::SUCCESS),
         Request::Publish { site, name, built } => {
             publish::publish(&project.root, &site, &name, &built.unwrap_or_else(|| project.dist()))?;

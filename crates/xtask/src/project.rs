@@ -27,8 +27,7 @@ impl Project {
 
     /// Where a tool of that version is installed, for all checkouts of this person: a tool takes minutes to build.
     pub fn tool(&self, krate: &str, version: &str) -> PathBuf {
-        let cargo = std::env::var_os("CARGO_HOME").map(PathBuf::from);
-        let cargo = cargo.or_else(|| Some(std::env::home_dir()?.join(".cargo")));
+        let cargo = cargo_home();
         cargo.unwrap_or_else(|| self.root.join("target")).join("netsplit-tools").join(format!("{krate}-{version}"))
     }
 
@@ -81,6 +80,12 @@ impl Project {
             )),
         }
     }
+}
+
+/// Cargo's own folder.
+pub fn cargo_home() -> Option<PathBuf> {
+    let named = std::env::var_os("CARGO_HOME").filter(|it| !it.is_empty()).map(PathBuf::from);
+    named.or_else(|| Some(std::env::home_dir()?.join(".cargo")))
 }
 
 /// The name and the folder of every protocol: the folders with an `about.rs` in the crates of the families and of scripts.

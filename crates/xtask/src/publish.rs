@@ -7,10 +7,6 @@ use std::path::Path;
 use crate::project::entries;
 use crate::{Failure, folders};
 
-/// The commits that were released before there were tags, oldest first. Both say that they are version 0.1.0, so they go by
-/// these names.
-pub const UNTAGGED: [&str; 2] = ["98cb9a3", "e8a9767"];
-
 const RELEASES: &str = "v";
 const PAGE: &str = "index.html";
 /// Tells the page its release and where the top of its site is (src/app/releases.rs).
@@ -19,12 +15,9 @@ const STAMP: &str = "<meta name=\"netsplit-release\"";
 const NO_INDEX: &str = "<meta name=\"robots\" content=\"noindex\">";
 
 /// Orders releases from the oldest to the newest. Nothing if `name` is no name of a release.
-pub fn rank(name: &str) -> Option<(usize, Vec<u32>)> {
-    if let Some(place) = UNTAGGED.iter().position(|commit| *commit == name) {
-        return Some((place, Vec::new()));
-    }
+pub fn rank(name: &str) -> Option<Vec<u32>> {
     let number = |part: &str| part.parse().ok().filter(|number: &u32| number.to_string() == part);
-    Some((UNTAGGED.len(), name.split('.').map(number).collect::<Option<_>>()?))
+    name.split('.').map(number).collect()
 }
 
 /// Adds the page in `built` to `site` as the release `name`. `root` is the checkout.
@@ -158,7 +151,7 @@ pub mod tests {
         let scratch = Scratch::new("publish");
         let site = scratch.0.join("site");
         folders::write(&site.join("lessons/mine.toml"), "a teacher's").unwrap();
-        for name in ["0.9.0", "e8a9767", "0.10.0", "98cb9a3"] {
+        for name in ["0.9.0", "0.2.1", "0.10.0", "0.2"] {
             add(&scratch, name).unwrap();
         }
         let read = |file: &str| folders::read(&site.join(file)).unwrap();
@@ -169,7 +162,7 @@ pub mod tests {
         assert!(read("v/0.9.0/index.html").contains(&(stamp("0.9.0", "../../") + NO_INDEX)));
         let list = read("v/index.html");
         let listed: Vec<_> = list.split("data-release=\"").skip(1).filter_map(|it| it.split('"').next()).collect();
-        assert_eq!(listed, ["0.10.0", "0.9.0", "e8a9767", "98cb9a3"]);
+        assert_eq!(listed, ["0.10.0", "0.9.0", "0.2.1", "0.2"]);
     }
 
     #[test]

@@ -1,13 +1,13 @@
 //! `cargo xtask release`: the steps of the workflows in .github/workflows. The releases on GitHub are the only store: each has
 //! its site as a zip file, and Pages is put together from all of them.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Stdio;
 
 use crate::args::ReleaseStep;
 use crate::project::{Project, entries};
-use crate::publish::{UNTAGGED, publish, rank};
-use crate::{Failure, dist, folders, report, setup};
+use crate::publish::{publish, rank};
+use crate::{Failure, folders, package, report};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// The systems that release.yml builds the command for, and its file there.
@@ -21,16 +21,12 @@ type Run<'a> = &'a mut dyn FnMut(&Path, &[&str]) -> Result<String, Failure>;
 
 pub fn release(project: &Project, step: &ReleaseStep) -> Result<(), Failure> {
     let run = &mut |folder: &Path, words: &[&str]| {
-        if words[0] == "trunk" {
-            setup::ensure_all(project, dist::NEEDS)?;
-        }
         report::note(&words.join(" "));
         let ended = project.command(words[0], &words[1..]).current_dir(folder).stderr(Stdio::inherit()).output();
         let ended = ended.map_err(|error| format!("cannot run {}: {error}", words[0]))?;
         let printed = String::from_utf8_lossy(&ended.stdout).into_owned();
         if ended.status.success() { Ok(printed) } else { Err(format!("{printed}`{}` failed", words.join(" "))) }
     };
-    // Outside the checkout, since Cargo would apply its settings to an earlier release.
     let work = std::env::temp_dir().join(format!("netsplit-release-{}", std::process::id()));
     let done = folders::empty(&work).and_then(|()| match step {
         ReleaseStep::Check { tag } => check(tag),
@@ -51,18 +47,12 @@ fn check(tag: &str) -> Result<(), Failure> {
 /// Creates the release of `tag`, with the site and a command for each system. `built` has them in `site/` and `SYSTEM/`.
 fn attach(root: &Path, work: &Path, tag: &str, built: &Path, run: Run<'_>) -> Result<(), Failure> {
     check(tag)?;
-    let mut files = vec![zip_site(work, VERSION, &built.join("site"), run)?];
+    let site = format!("{SITE}{VERSION}");
+    folders::copy(&built.join("site"), &work.join(&site))?;
+    let mut files = vec![zip(work, &site, run)?];
     for (system, command) in SYSTEMS {
         let name = format!("netsplit-{VERSION}-{system}");
-        let folder = work.join(&name);
-        folders::copy_file(&built.join(system).join(command), &folder.join(command))?;
-        // A file loses its permissions on the way between two jobs.
-        run(&folder, &["chmod", "+x", command])?;
-        // `netsplit serve` and `netsplit open` look for it there.
-        folders::copy(&built.join("site"), &folder.join("site"))?;
-        for licence in ["LICENSE-APACHE", "LICENSE-MIT"] {
-            folders::copy_file(&root.join(licence), &folder.join(licence))?;
-        }
+        package::write(root, &built.join(system).join(command), &built.join("site"), &work.join(&name))?;
         files.push(zip(work, &name, run)?);
     }
     let title = format!("Netsplit {VERSION}");
@@ -80,18 +70,14 @@ fn zip(work: &Path, name: &str, run: Run<'_>) -> Result<String, Failure> {
     Ok(work.join(file).display().to_string())
 }
 
-fn zip_site(work: &Path, release: &str, built: &Path, run: Run<'_>) -> Result<String, Failure> {
-    let name = format!("{SITE}{release}");
-    folders::copy(built, &work.join(&name))?;
-    zip(work, &name, run)
-}
-
 /// Puts the sites of all releases together in `site`. It fails rather than leave out one that links may name.
 fn pages(root: &Path, work: &Path, site: &Path, run: Run<'_>) -> Result<(), Failure> {
     let list = ["--exclude-drafts", "--exclude-pre-releases", "--limit=1000", "--json=tagName", "--jq=.[].tagName"];
     let listed = run(root, &[&["gh", "release", "list"], &list[..]].concat())?;
     let tags: Vec<&str> = listed.lines().filter(|tag| tag.strip_prefix('v').and_then(rank).is_some()).collect();
-    let latest = tags.first().ok_or("there is no release yet: push a tag such as v0.2.0")?;
+    if tags.is_empty() {
+        return Err("there is no release yet: push a tag such as v0.2.0".to_owned());
+    }
     for tag in &tags {
         let (pattern, folder) = (format!("--pattern={SITE}*.zip"), format!("--dir={}", work.display()));
         run(root, &["gh", "release", "download", tag, &pattern, &folder, "--skip-existing"])?;
@@ -103,45 +89,23 @@ fn pages(root: &Path, work: &Path, site: &Path, run: Run<'_>) -> Result<(), Fail
     for tag in &tags {
         publish(root, site, &tag[1..], &folder(&tag[1..])).map_err(|failure| format!("release {tag}: {failure}"))?;
     }
-    for commit in UNTAGGED {
-        // Until it has been attached, it has never been on Pages, and no link names its path.
-        if !folder(commit).exists()
-            && let Err(failure) = attach_untagged(root, work, commit, latest, run)
-        {
-            println!("::warning::release {commit} is left out: {}", failure.replace('\n', " "));
-            continue;
-        }
-        publish(root, site, commit, &folder(commit))?;
-    }
     Ok(())
-}
-
-/// Builds the site of a commit that has no release on GitHub, and attaches it to that of `tag`, so that it is built once.
-fn attach_untagged(root: &Path, work: &Path, commit: &str, tag: &str, run: Run<'_>) -> Result<(), Failure> {
-    let source: PathBuf = work.join(commit);
-    let archive = source.with_added_extension("zip").display().to_string();
-    run(root, &["git", "archive", "--output", &archive, commit])?;
-    run(work, &["unzip", "-q", &archive, "-d", commit])?;
-    run(&source, &["trunk", "build", "--release"])?;
-    let file = zip_site(work, commit, &source.join("dist"), run)?;
-    run(root, &["gh", "release", "upload", tag, &file]).map(drop)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::publish::tests::{Scratch, build, root};
+    use std::path::PathBuf;
 
     /// Stands in for GitHub and the other programs. A zip file is a folder here, and so is a release.
     struct Mock {
         scratch: Scratch,
-        builds: u32,
-        can_build: bool,
     }
 
     impl Mock {
         fn new(test: &str) -> Mock {
-            Mock { scratch: Scratch::new(test), builds: 0, can_build: true }
+            Mock { scratch: Scratch::new(test) }
         }
 
         fn path(&self, name: &str) -> PathBuf {
@@ -152,11 +116,10 @@ mod tests {
             folders::copy(Path::new(file), &self.path("github").join(tag).join(Path::new(file).file_name().unwrap()))
         }
 
-        fn run(&mut self, folder: &Path, words: &[&str]) -> Result<String, Failure> {
+        fn run(&self, folder: &Path, words: &[&str]) -> Result<String, Failure> {
             match words {
                 ["gh", "release", "list", ..] => return Ok(entries(&self.path("github"))?.join("\n")),
-                ["gh", "release", "create", tag, _, _, _, _, _, files @ ..]
-                | ["gh", "release", "upload", tag, files @ ..] => {
+                ["gh", "release", "create", tag, _, _, _, _, _, files @ ..] => {
                     files.iter().try_for_each(|file| self.attach(tag, file))?;
                 }
                 ["gh", "release", "download", tag, _, to, _] => {
@@ -167,19 +130,13 @@ mod tests {
                 }
                 ["zip", _, file, name] => folders::copy(&folder.join(name), &folder.join(file).join(name))?,
                 ["unzip", _, file] => folders::copy(&folder.join(file), folder)?,
-                ["trunk", ..] if !self.can_build => return Err("it does not compile".to_owned()),
-                ["trunk", ..] => {
-                    self.builds += 1;
-                    build(&folder.join("dist"), "old");
-                }
-                ["chmod" | "git" | "unzip", ..] => {}
                 _ => panic!("{words:?}"),
             }
             Ok(String::new())
         }
 
         /// Runs the steps of a release of this version, with the command for these systems.
-        fn release(&mut self, systems: &[(&str, &str)]) -> Result<(), Failure> {
+        fn release(&self, systems: &[(&str, &str)]) -> Result<(), Failure> {
             let (built, work) = (self.path("built"), self.path("work"));
             folders::empty(&work)?;
             build(&built.join("site"), "today");
@@ -190,7 +147,7 @@ mod tests {
         }
 
         /// The releases that Pages gets.
-        fn pages(&mut self) -> Result<Vec<String>, Failure> {
+        fn pages(&self) -> Result<Vec<String>, Failure> {
             let (site, work) = (self.path("site"), self.path("work"));
             folders::empty(&site).and(folders::empty(&work))?;
             pages(&root(), &work, &site, &mut |folder, words| self.run(folder, words))?;
@@ -200,7 +157,7 @@ mod tests {
 
     #[test]
     fn a_release_has_the_site_and_each_command_with_the_site_beside_it() {
-        let mut mock = Mock::new("release");
+        let mock = Mock::new("release");
         assert!(mock.release(&SYSTEMS[..2]).unwrap_err().contains("netsplit.exe"));
         assert!(!mock.path("github").exists(), "nothing is released while a command is missing");
         mock.release(&SYSTEMS).unwrap();
@@ -213,21 +170,13 @@ mod tests {
     }
 
     #[test]
-    fn pages_gets_every_release_and_untagged_ones_are_built_once() {
-        let mut mock = Mock::new("pages");
+    fn pages_gets_every_release() {
+        let mock = Mock::new("pages");
         build(&mock.path(&format!("github/v0.0.9/{SITE}0.0.9.zip/{SITE}0.0.9")), "earlier");
         folders::empty(&mock.path("github/nightly")).unwrap();
         mock.release(&SYSTEMS).unwrap();
-        mock.can_build = false;
         assert_eq!(mock.pages().unwrap(), ["0.0.9", VERSION]);
-        mock.can_build = true;
-        for _ in 0..2 {
-            let mut all = ["0.0.9", VERSION, UNTAGGED[0], UNTAGGED[1]];
-            all.sort_unstable();
-            assert_eq!(mock.pages().unwrap(), all);
-            assert!(mock.path("site/today.wasm").exists());
-        }
-        assert_eq!(mock.builds, 2);
+        assert!(mock.path("site/today.wasm").exists());
         folders::empty(&mock.path("github/v0.0.9")).unwrap();
         assert!(mock.pages().unwrap_err().contains("release v0.0.9"), "links name it, so it must not vanish");
     }

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use crate::install::{first_line_of, install};
+use crate::installer::{first_line_of, install};
 use crate::project::Project;
 use crate::system::OLDEST_NODE;
 use crate::{Failure, report, system, tools};

@@ -4,7 +4,7 @@
 use std::io::{self, IsTerminal};
 use std::path::Path;
 
-use crate::install::{first_line_of, install_by};
+use crate::installer::{first_line_of, install_by};
 use crate::project::Project;
 use crate::{Failure, report};
 

@@ -4,7 +4,7 @@
 use std::fs;
 use std::path::PathBuf;
 
-use crate::install::{first_line_of, install_by};
+use crate::installer::{first_line_of, install_by};
 use crate::project::Project;
 use crate::{Failure, report};
 
