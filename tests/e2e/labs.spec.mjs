@@ -167,7 +167,7 @@ test("a link holds a teacher's lab and a student's code, and a level shows its c
   await stands(page, { standing: "verified", program: "ready", hash: (await run(student.page)).hash });
   await click(student.page, "examine");
   const [{ reason }] = graded(mine, student.page.url());
-  await becomes(() => student.page.locator(".level-costs.wrong").innerText(), `${reason.replace(", and the bound is", " (at most")})`);
+  await becomes(() => student.page.locator(".level-costs .wrong").innerText(), `${reason.replace(", and the bound is", " (at most")})`);
   const downloads = [];
   student.page.on("download", (download) => downloads.push(basename(download.suggestedFilename())));
   await student.page.locator(".imported summary").click();

@@ -138,7 +138,7 @@ pub enum Command {
     ///
     /// Without a name, it lists the lessons. The manual describes how to write one.
     Lesson(LessonArgs),
-    /// Grade solutions of an exercise, and print the level that each has passed
+    /// Grade solutions of an exercise or a lab, and print the level that each has passed
     ///
     /// Only the script is taken from a solution. Exits with 0 if all pass every level, 1 if not, and 2 if an argument cannot
     /// be read.

@@ -53,6 +53,7 @@ fn begin(app: &App, lab: LabFile) -> Result<(), ErrorMessage> {
 /// Plays the first test of a level with the code in the editor.
 pub(crate) fn watch_level(app: &App, level: usize) {
     script::run_pending(app);
+    script::uncover_picture();
     let test =
         app.state().open_lab.file().map(|lab| lab.test_of_source(lab.first_test(level), &app.state().editor.text));
     match test.map(|test| Ok::<_, ErrorMessage>(Lab::start(test?)?)) {

@@ -83,7 +83,7 @@ fn assignment(given: &str) -> Result<Assignment, InputError> {
         let known = gallery::entries().filter_map(|entry| Exercise::new(entry.scenario().ok()?));
         let known: Vec<_> = known.map(|it| it.scenario().name.clone()).collect();
         InputError::Unknown(format!(
-            "{} is no exercise: it has no exam with a `level` (docs/teaching.md). The gallery has {}, and labs such as lab/echo",
+            "{} is no exercise: it has no exam with a `level`. The gallery has {}, and labs such as lab/echo",
             netsplit_text::words::quoted(given),
             known.join(", ")
         ))

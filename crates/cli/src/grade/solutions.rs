@@ -17,8 +17,7 @@ use std::path::{Component, Path};
 const LARGEST: u64 = 64 << 20;
 
 /// What a program's file is told, without being loaded.
-const NO_SCRIPT: &str =
-    "this is a program, and an exercise takes a script (docs/protocols/script.md). Labs take programs";
+const NO_SCRIPT: &str = "this is a program, and an exercise takes a script. Labs take programs";
 
 /// What somebody has handed in.
 pub struct Submission {

@@ -1,5 +1,6 @@
 //! Above the code of an exercise or a lab: its levels, and how the solution does.
 
+use super::toolbar::keep_focus;
 use crate::app::actions::{open_lab, script};
 use crate::app::exercise_runner::{ExerciseRunner, Origin};
 use crate::app::handle::App;
@@ -80,8 +81,8 @@ pub(super) fn exercise(app: &App, state: &State, language: Language) -> Html {
         <section class="exercise" data-passed={exercise_runner.shown_as_passed().to_string()} data-busy={exercise_runner.is_busy().to_string()}>
             <h3>{ language.of(if is_lab { LEVELS } else { word::EXERCISE_LEVELS }) }</h3>
             { origin(&exercise_runner.origin, act(script::open_original), language) }
-            <ol class="verdicts">{ for levels.iter().enumerate().map(level) }</ol>
-            <div class="find-actions">
+            <ol class="verdicts" onmousedown={keep_focus()}>{ for levels.iter().enumerate().map(level) }</ol>
+            <div class="find-actions" onmousedown={keep_focus()}>
                 if exercise_runner.is_busy() {
                     { button(Some(Icon::Close), language.of(word::GIVE_UP), act(script::stop_judging)) }
                     <span class="faint" role="status">{ language.pick(word::examining(exercise_runner.passed() + 1, exercise_runner.progress())) }</span>
@@ -103,7 +104,7 @@ pub(super) fn exercise(app: &App, state: &State, language: Language) -> Html {
                         level if is_lab => told!("Level {level} is not passed: {}", "第 {level} 级未通过：{}", language.told(&failure.reason, &failure.reason_zh)),
                         level => word::solution_fails(level, broken(state, found, language)),
                     }) }</p>
-                    <button type="button" class="button" onclick={act(script::show_failure)} data-action="show-failure">
+                    <button type="button" class="button" onclick={act(script::show_failure)} onmousedown={keep_focus()} data-action="show-failure">
                         { icon(Icon::Play) }<span>{ language.pick(word::show_failure(found.events)) }</span>
                     </button>
                 } else if let Some(failure) = exercise_runner.failure() {
@@ -169,8 +170,8 @@ fn costs(runner: &ExerciseRunner, level: usize, language: Language) -> Html {
                 Some(figure) => told!([name], "{name}: {figure} (at most {most})", "{name}：{figure}（上限 {most}）"),
                 None => told!([name], "{name}: at most {most}", "{name}：上限 {most}"),
             };
-            html! { <span class={classes!("level-costs", is_over.then_some("wrong"))}>{ language.pick(text) }</span> }
+            html! { <span class={is_over.then_some("wrong")}>{ language.pick(text) }</span> }
         })
         .collect::<Vec<_>>();
-    html! { { for bounds } }
+    html! { if !bounds.is_empty() { <span class="level-costs">{ for bounds }</span> } }
 }

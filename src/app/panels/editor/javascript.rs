@@ -1,6 +1,7 @@
 //! Below a node in JavaScript: how its test ends, and the files that it imports.
 
 use super::copy::piece;
+use super::toolbar::keep_focus;
 use crate::app::actions::{editor, program, script_file};
 use crate::app::editing::{highlight, javascript};
 use crate::app::handle::App;
@@ -43,8 +44,7 @@ pub(super) fn said(app: &App, state: &State, language: Language) -> Html {
     if !outcome.is_violated && test_of(state.lab.session().scenario()).is_some_and(|test| test.period.is_none()) {
         return html! { <p data-outcome="unknown">{ language.of(SHORT_RUN) }</p> };
     }
-    let link =
-        |label: String, onclick| html! { <>{ " " }<button type="button" class="link" {onclick}>{ label }</button></> };
+    let link = |label: String, onclick| html! { <>{ " " }<button type="button" class="link" {onclick} onmousedown={keep_focus()}>{ label }</button></> };
     let to_line = |line: u32| {
         let app = app.clone();
         link(
