@@ -36,6 +36,7 @@ commands! {
     CopyLink = COPY_LINK, ["l"];
     Gallery = OPEN_GALLERY, ["g"];
     Lessons = OPEN_LESSONS, ["5"];
+    Labs = OPEN_LABS, [];
     NewScenario = NEW_SCENARIO, [];
     EditScenario = EDIT_SCENARIO, [];
     PlanPartition = PLAN_PARTITION, [];
@@ -148,7 +149,7 @@ impl Command {
         matches!(self, PlayPause | StepBack | StepOn | Start | End | Slower | Faster | Undo | CopyLink | Heal | Clear)
             || matches!(
                 self,
-                Present | Onward | Backward | CopyEmbed | Gallery | Lessons | Palette | Theme | Language | Help
+                Present | Onward | Backward | CopyEmbed | Gallery | Lessons | Labs | Palette | Theme | Language | Help
             )
     }
 
@@ -169,6 +170,7 @@ impl Command {
                 | CutOff
                 | Gallery
                 | Lessons
+                | Labs
                 | NewScenario
                 | OpenLog
                 | Theme

@@ -106,6 +106,7 @@ impl Command {
             | Command::Language
             | Command::Gallery
             | Command::Lessons
+            | Command::Labs
             | Command::Help
             | Command::Palette
             | Command::Performance
@@ -208,9 +209,13 @@ impl Command {
                     Language::Zh => Language::En,
                 },
             ),
-            Command::Gallery | Command::Lessons => {
-                let lessons = self == Command::Lessons;
-                app.change_ui(|ui| ui.shelf = if lessons { Shelf::Lessons } else { Shelf::Scenarios });
+            Command::Gallery | Command::Lessons | Command::Labs => {
+                let shelf = match self {
+                    Command::Lessons => Shelf::Lessons,
+                    Command::Labs => Shelf::Labs,
+                    _ => Shelf::Scenarios,
+                };
+                app.change_ui(|ui| ui.shelf = shelf);
                 dialog::open(app, Dialog::Gallery);
             }
             Command::Help => dialog::open(app, Dialog::Help),

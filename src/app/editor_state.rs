@@ -122,7 +122,7 @@ impl EditorState {
         let continues = |draft: &&Draft| from_gallery || draft.running.as_ref().unwrap_or(&draft.text) == script;
         let draft = all.iter().find(continues).map(|draft| draft.text.clone());
         *self = EditorState {
-            is_javascript: scenario.script().is_none(),
+            is_javascript: lab.capabilities().needs_runtime,
             is_draft: draft.is_some(),
             typed: (from_gallery && draft.is_some()).then_some(f64::MIN),
             text: draft.unwrap_or_else(|| script.to_owned()),

@@ -129,10 +129,8 @@ impl ExerciseRunner {
     }
     /// The worst figure of the latest check at a level.
     pub fn cost(&self, level: usize, cost: Cost) -> Option<u64> {
-        let grading = self.grading()?;
-        let counted =
-            self.costs.range(..=grading.batches_passed()).filter(|(batch, _)| grading.level_of(**batch) == level);
-        counted.map(|(_, costs)| costs[cost as usize]).max()
+        let (batches, last) = (self.assignment.as_ref()?.batches_of(level), self.grading()?.batches_passed());
+        self.costs.range(batches).filter(|(batch, _)| **batch <= last).map(|(_, costs)| costs[cost as usize]).max()
     }
     /// Its name, if it comes with Netsplit.
     pub fn name(&self) -> Option<&str> {
@@ -165,7 +163,9 @@ impl ExerciseRunner {
     }
     /// How much of the level is done, of a hundred.
     pub fn progress(&self) -> usize {
-        self.grading().map_or(0, Grading::percent_of_level)
+        let Some((assignment, grading)) = self.assignment.as_ref().zip(self.grading()) else { return 0 };
+        let batches = assignment.batches_of(grading.levels_passed());
+        (grading.batches_passed() - batches.start) * 100 / batches.len().max(1)
     }
 
     /// Checks the answer that is this text, from the first level on.

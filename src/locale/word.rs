@@ -105,6 +105,7 @@ pub(crate) const SET_LATENCY: Words = words("Set the latency of all links…", "
 pub(crate) const SET_SITES: Words = words("Put nodes at sites, with latency between them…", "把节点放到站点，并设置站点间延迟……");
 pub(crate) const NOTHING_TO_UNDO: Words = words("Nothing was done to this run yet", "还没有对这次运行做任何操作");
 pub(crate) const OPEN_GALLERY: Words = words("Choose a scenario", "选择场景");
+pub(crate) const OPEN_LABS: Words = words("Open the labs", "打开实验");
 pub(crate) const OPEN_LESSONS: Words = words("Open the lessons", "打开课程");
 pub(crate) const NEW_SEED: Words = words("Draw a new seed", "抽取新种子");
 pub(crate) const AGAIN: Words = words("Restart the run without interventions", "从头重新运行，不带干预");

@@ -115,9 +115,8 @@ async function type(page, source, outcome) {
 }
 
 test("a student reads the task, fails, mends the node, and takes it to the next lab", async () => {
-  const { page, errors } = await open("#raft/calm", { reducedMotion: "reduce" });
-  await page.keyboard.press("g");
-  await page.getByRole("tab", { name: "Labs" }).click();
+  const { page, errors } = await open("", { newcomer: true, reducedMotion: "reduce" });
+  await page.getByRole("button", { name: "Open the labs" }).click();
   await page.locator('a.card[href="#lab/broadcast"]').click();
   await click(page, "hint");
   await becomes(() => page.locator(".task-hints > ol > li").count(), 1);

@@ -17,7 +17,6 @@ mod hunt_save;
 mod hunt_summary;
 mod input;
 mod javascript;
-mod labs;
 mod lesson;
 mod list;
 mod log_file;

@@ -279,14 +279,7 @@ pub struct Grading<F> {
 impl<F> Grading<F> {
     /// Before any batch of an exercise.
     pub fn new(exercise: &Exercise) -> Grading<F> {
-        Grading::of_levels(exercise.levels.iter().map(|_| BATCHES))
-    }
-    fn of_levels(batches: impl Iterator<Item = usize>) -> Grading<F> {
-        let ends = batches.scan(0, |end, batches| {
-            *end += batches;
-            Some(*end)
-        });
-        Grading { ends: ends.collect(), results: BTreeMap::new() }
+        Grading { ends: (1..=exercise.levels.len()).map(|level| level * BATCHES).collect(), results: BTreeMap::new() }
     }
     fn batches(&self) -> usize {
         self.ends.last().copied().unwrap_or(0)
@@ -301,19 +294,7 @@ impl<F> Grading<F> {
     }
     /// How many levels have been passed.
     pub fn levels_passed(&self) -> usize {
-        self.level_of(self.batches_passed())
-    }
-    /// The level of a batch, from 0.
-    #[doc(hidden)]
-    pub fn level_of(&self, batch: usize) -> usize {
-        self.ends.partition_point(|end| *end <= batch)
-    }
-    /// How much of the current level is passed, of a hundred.
-    #[doc(hidden)]
-    pub fn percent_of_level(&self) -> usize {
-        let level = self.levels_passed();
-        let start = level.checked_sub(1).map_or(0, |before| self.ends[before]);
-        self.ends.get(level).map_or(0, |end| (self.batches_passed() - start) * 100 / (end - start))
+        self.ends.partition_point(|end| *end <= self.batches_passed())
     }
     /// The failure that decides: all batches before it have passed.
     pub fn failure(&self) -> Option<&F> {

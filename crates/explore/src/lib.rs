@@ -14,7 +14,7 @@ pub mod unreached;
 /// For Netsplit's own crates. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::grade::assignment::{Answer, Assignment, Candidate, Played};
-    pub use crate::grade::lab::{LabSolution, why_not_passed};
+    pub use crate::grade::assignment::{Answer, Assignment, Candidate};
+    pub use crate::grade::lab::{LabSolution, Played, why_not_passed};
     pub use crate::hunt::needed_faults::NeededFaults;
 }

@@ -8,6 +8,7 @@ pub(crate) mod editor;
 pub(crate) mod find;
 pub(crate) mod hunt;
 pub(crate) mod interventions;
+pub(crate) mod lab_code;
 pub(crate) mod lesson;
 pub(crate) mod link;
 pub(crate) mod open_lab;

@@ -1,6 +1,6 @@
 //! Opens people's own programs, and the runs that name one.
 
-use super::{dialog, edit, link, run, script};
+use super::{dialog, edit, link, run, view};
 use crate::app::file_errors::{too_large, unreadable};
 use crate::app::handle::App;
 use crate::app::lab::Lab;
@@ -319,7 +319,7 @@ pub(crate) fn go_to_outcome(app: &App) {
         state.lab.go_to(at.events);
         state.ui.editor_fills = false;
     });
-    script::uncover_picture();
+    view::uncover_picture();
     run::select(app, at.latest().map(Selection::Event));
     app.stage().borrow_mut().follow(&app.state());
 }

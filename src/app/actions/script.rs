@@ -1,6 +1,6 @@
 //! Actions of the script editor: run the script, and test it as the solution of an exercise or a lab.
 
-use super::{edit, editor, link, run};
+use super::{edit, editor, link, run, view};
 use crate::app::browser;
 use crate::app::editor_state::FIELD;
 use crate::app::exercise_runner::Origin;
@@ -145,7 +145,7 @@ pub(crate) fn stop_judging(app: &App) {
 pub(crate) fn show_failure(app: &App) {
     let Some(run) = app.state().exercise_runner.failure().and_then(|failure| failure.run.clone()) else { return };
     run_pending(app); // Or it would replace the failing run a moment later.
-    uncover_picture();
+    view::uncover_picture();
     let shown = decode(&run.link).map_err(ErrorMessage::from).and_then(|link| {
         match digest(&link.scenario) {
             Some(program) => app.change(|state| state.programs.after_link(program, link, Pending::ShowFind)),
@@ -155,13 +155,6 @@ pub(crate) fn show_failure(app: &App) {
     });
     if let Err(reason) = shown {
         app.show_error(Place::Intervention, reason);
-    }
-}
-
-/// On a telephone, the editor hides the picture while it has the focus.
-pub(super) fn uncover_picture() {
-    if browser::has_focus(FIELD) {
-        browser::focus("text-page");
     }
 }
 

@@ -1,5 +1,6 @@
 //! Changes the theme, the language, the title and the diagram's options.
 
+use crate::app::editor_state::FIELD;
 use crate::app::handle::App;
 use crate::app::settings::apply_theme;
 use crate::app::ui::{Diagram, Theme};
@@ -64,4 +65,11 @@ pub(crate) fn title(app: &App) {
     };
     browser::document().set_title(&format!("{title} – Netsplit"));
     browser::set_root_attribute("lang", Some(state.ui.language.tag()));
+}
+
+/// On a telephone, the editor hides the picture while it has the focus.
+pub(super) fn uncover_picture() {
+    if browser::has_focus(FIELD) {
+        browser::focus("text-page");
+    }
 }

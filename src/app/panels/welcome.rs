@@ -1,8 +1,9 @@
 //! The first-visit view: what Netsplit is, a running cluster, and one suggested action. Panels appear when they become
 //! useful, or on request.
 
-use super::controls::button;
+use super::controls::{button, run};
 use crate::app::actions::{interventions, lesson, visit};
+use crate::app::command::Command;
 use crate::app::context_actions;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
@@ -48,6 +49,7 @@ pub(super) fn welcome(app: &App, lab: &Lab, language: Language) -> Html {
             <div class="welcome-do">
                 { for first }
                 { for learn }
+                { button(None, language.of(word::OPEN_LABS), run(app, Command::Labs)) }
                 { button(Some(Icon::Grow), language.of(word::WHOLE_LABORATORY), everything) }
             </div>
         </section>

@@ -8,10 +8,10 @@ mod solutions;
 mod table;
 
 use crate::args::{GradeArgs, Part};
-use crate::input::{self, InputError};
+use crate::input::{self, InputError, labs};
 use crate::progress::{self, Bar};
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, labs, remark};
+use crate::{CommandError, ExitStatus, remark};
 use netsplit_explore::grade::Exercise;
 use netsplit_explore::internal::{Answer, Assignment};
 use netsplit_scenario::gallery;

@@ -2,6 +2,7 @@
 
 mod error;
 mod files;
+pub mod labs;
 mod links;
 mod script_file;
 mod suggestion;
@@ -12,7 +13,7 @@ pub use links::lesson_link;
 pub use script_file::script_path;
 
 use crate::programs::{self, ProgramError};
-use crate::{labs, remark};
+use crate::remark;
 use files::{opened, run_text};
 use links::as_link;
 use netsplit_scenario::check::check;

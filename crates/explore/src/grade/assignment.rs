@@ -1,13 +1,15 @@
 //! Exercises and labs behind one interface, so that the page and the command grade both in the same way.
 
-use super::lab::LabSolution;
+use super::lab::{LabSolution, Played};
 use super::{BATCHES, Exercise, Failure, Finding, Grading, Solution};
 use crate::hunt::FaultKind;
 use netsplit_scenario::internal::faults::plural;
-use netsplit_scenario::internal::lab::{Costs, LabFile};
+use netsplit_scenario::internal::lab::LabFile;
 use netsplit_scenario::program::Digest;
 use netsplit_text::{Bilingual, told};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// What students are asked to solve.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -41,15 +43,6 @@ pub enum Candidate {
     Program(Box<LabSolution>),
 }
 
-/// What came of a batch.
-#[derive(Clone, Debug)]
-pub struct Played {
-    /// Nothing if it has passed.
-    pub finding: Option<Finding>,
-    /// What a lab's test has cost, if it has held.
-    pub costs: Option<Costs>,
-}
-
 impl Assignment {
     /// What each level is called.
     pub fn levels(&self) -> Vec<Bilingual> {
@@ -59,20 +52,23 @@ impl Assignment {
         }
     }
 
-    /// The grade before any batch.
-    pub fn grading<F>(&self) -> Grading<F> {
+    /// The batches of a level.
+    pub fn batches_of(&self, level: usize) -> Range<usize> {
         match self {
-            Assignment::Exercise(exercise) => Grading::new(exercise),
-            Assignment::Lab(lab) => Grading::of_levels(lab.levels.iter().map(|level| level.runs)),
+            Assignment::Exercise(_) => level * BATCHES..(level + 1) * BATCHES,
+            Assignment::Lab(lab) => lab.first_test(level)..lab.first_test(level + 1),
         }
     }
 
     /// The number of batches in all levels.
     pub fn batches(&self) -> usize {
-        match self {
-            Assignment::Exercise(exercise) => exercise.levels().len() * BATCHES,
-            Assignment::Lab(lab) => lab.first_test(lab.levels.len()),
-        }
+        self.batches_of(self.levels().len()).start
+    }
+
+    /// The grade before any batch.
+    pub fn grading<F>(&self) -> Grading<F> {
+        let ends = (0..self.levels().len()).map(|level| self.batches_of(level).end).collect();
+        Grading { ends, results: BTreeMap::new() }
     }
 
     /// The assignment with somebody's answer.

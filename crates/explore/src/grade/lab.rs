@@ -1,10 +1,9 @@
 //! Plays the tests of a lab. They are no hunt: a program's runs are too slow for hundreds of them, and a student can read a
 //! level's options and play each of its tests.
 
-use super::assignment::Played;
 use super::{FailingRun, Failure, Finding};
 use crate::hunt::Catch;
-use netsplit_scenario::internal::lab::{LabFile, costs};
+use netsplit_scenario::internal::lab::{Costs, LabFile, costs};
 use netsplit_scenario::program::{self, Digest};
 use netsplit_scenario::{Link, Scenario, Session, View, link, open, open_to_judge};
 use netsplit_sim::Span;
@@ -25,6 +24,15 @@ pub struct LabSolution {
     pub(super) lab: LabFile,
     pub(super) name: String,
     pub(super) digest: Digest,
+}
+
+/// What came of a batch.
+#[derive(Clone, Debug)]
+pub struct Played {
+    /// Nothing if it has passed.
+    pub finding: Option<Finding>,
+    /// What a lab's test has cost, if it has held.
+    pub costs: Option<Costs>,
 }
 
 impl LabSolution {

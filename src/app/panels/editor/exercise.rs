@@ -1,7 +1,7 @@
 //! Above the code of an exercise or a lab: its levels, and how the solution does.
 
 use super::toolbar::keep_focus;
-use crate::app::actions::{open_lab, script};
+use crate::app::actions::{lab_code, script};
 use crate::app::exercise_runner::{ExerciseRunner, Origin};
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
@@ -57,7 +57,7 @@ pub(super) fn exercise(app: &App, state: &State, language: Language) -> Html {
     };
     let level = |(place, title): (usize, &Bilingual)| {
         let (app, title) = (app.clone(), language.either(title).to_owned());
-        let onclick = Callback::from(move |_: MouseEvent| open_lab::watch_level(&app, place));
+        let onclick = Callback::from(move |_: MouseEvent| lab_code::watch_level(&app, place));
         let title = match is_lab {
             true => {
                 html! { <button type="button" class="link" title={language.of(WATCH)} {onclick}>{ title }</button> }

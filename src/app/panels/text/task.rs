@@ -1,7 +1,7 @@
 //! The tab with a lab's task: its text, its picture, and hints that open one by one.
 
 use super::sequence::sequence;
-use crate::app::actions::{open_lab, script};
+use crate::app::actions::{lab_code, script};
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::panels::markdown::markdown;
@@ -39,8 +39,8 @@ pub(super) fn task(app: &App) -> Html {
                 <button type="button" class="button primary" onclick={act(script::open)} data-action="to-code">
                     { icon(Icon::Edit) }<span>{ language.of(TO_CODE) }</span>
                 </button>
-                if open_lab::earlier_code(app).is_some() {
-                    <button type="button" class="button" onclick={act(open_lab::begin_with_earlier_code)} data-action="earlier-code">
+                if lab_code::earlier_code(app).is_some() {
+                    <button type="button" class="button" onclick={act(lab_code::begin_with_earlier_code)} data-action="earlier-code">
                         { language.of(EARLIER_CODE) }
                     </button>
                 }

@@ -1,6 +1,7 @@
 //! Finds a lab: one of the site's, or the one that a scenario belongs to.
 
-use crate::input::{InputError, file_text};
+use super::error::InputError;
+use super::files::file_text;
 use crate::site;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::internal::lab::{self, LabFile, NAMES, Origin, PREFIX};

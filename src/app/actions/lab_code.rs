@@ -1,0 +1,32 @@
+//! What a student does with the code of a lab, besides typing and checking it.
+
+use super::{edit, editor, script, view};
+use crate::app::handle::App;
+use crate::app::lab::Lab;
+use crate::app::ui::Place;
+use crate::locale::ErrorMessage;
+
+/// Plays the first test of a level with the code in the editor.
+pub(crate) fn watch_level(app: &App, level: usize) {
+    script::run_pending(app);
+    view::uncover_picture();
+    let test =
+        app.state().open_lab.file().map(|lab| lab.test_of_source(lab.first_test(level), &app.state().editor.text));
+    match test.map(|test| Ok::<_, ErrorMessage>(Lab::start(test?)?)) {
+        Some(Ok(lab)) => edit::begin_anew(app, lab, true, None),
+        Some(Err(reason)) => app.show_error(Place::Intervention, reason),
+        None => {}
+    }
+}
+
+/// What the student typed last in the lab before the open one.
+pub(crate) fn earlier_code(app: &App) -> Option<String> {
+    let state = app.state();
+    Some(state.drafts.of(&state.open_lab.file()?.address_before()?).into_iter().next()?.text)
+}
+
+/// Puts that into the editor.
+pub(crate) fn begin_with_earlier_code(app: &App) {
+    earlier_code(app).into_iter().for_each(|code| editor::put_text(app, code));
+    script::open(app);
+}
