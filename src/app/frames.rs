@@ -52,6 +52,7 @@ impl Frames {
         let budget = (wall / 3.0).clamp(BUDGET, LARGEST_BUDGET);
         let moved = state.lab.play(wall, || browser::now() - begun > budget);
         let stopped = was_playing && !state.lab.playing();
+        let has_loaded_lab = state.open_lab.listen();
         state.sync();
         if stopped && state.lab.alarm().is_some() {
             state.ui.detail = Detail::Thing;
@@ -67,9 +68,8 @@ impl Frames {
         let moved = moved || state.lab.breakpoints.underway().is_some();
         let pursued = state.lab.pursue(|| browser::now() - begun > BUDGET);
         state.tell_break(begun);
-        let State { lab, consistency, verdict, why_state, hunt, open_lab, exercise_runner, editor, ui, .. } =
-            &mut *state;
-        let hunted = hunt.listen(begun) | open_lab.listen() | exercise_runner.listen();
+        let State { lab, consistency, verdict, why_state, hunt, exercise_runner, editor, ui, .. } = &mut *state;
+        let hunted = hunt.listen(begun) | has_loaded_lab | exercise_runner.listen();
         let due_script = editor.is_due(begun);
         let learned = why_state.frame(lab, || browser::now() - begun > BUDGET);
         if learned && why_state.has_just_met_unreported() {

@@ -131,6 +131,7 @@ test("a student reads the task, fails, mends the node, and takes it to the next 
   await becomes(() => run(page), ({ verdict }) => verdict !== "holds");
   const elsewhere = await open(`#${link}`);
   await stands(elsewhere.page, { standing: "verified", hash: (await run(page)).hash });
+  await elsewhere.page.locator('[data-action="examine"]').waitFor();
   await elsewhere.context.close();
 
   const solution = text(SOLUTIONS, "broadcast", "solution.mjs");
@@ -139,6 +140,7 @@ test("a student reads the task, fails, mends the node, and takes it to the next 
   assert.deepEqual(await violations(page), []);
   assert.match(await type(page, "for (;;);", "fails"), /never gives control back/);
   await type(page, solution, "passes");
+  await page.reload();
   await click(page, "examine");
   await click(page, "next-lab");
   await click(page, "earlier-code");

@@ -43,10 +43,8 @@ pub(crate) fn javascript_stopped(Stop { reason, stderr }: &Stop) -> Bilingual {
             "已结束。节点必须持续读取标准输入，例如使用 readline"
         ),
         (Reason::Looped { .. }, _) => told!(
-            "never gives control back: a loop or a chain of promises does not end. \
-             If it only has much to compute, raise --instruction-limit (`instruction-limit` in a scenario)",
-            "始终不交还控制权：某个循环或 Promise 链没有尽头。\
-             如果它只是计算量大，请调高 --instruction-limit（场景中为 `instruction-limit`）"
+            "never gives control back: a loop or a chain of promises does not end within the instruction limit",
+            "始终不交还控制权：某个循环或 Promise 链在指令上限之内没有结束"
         ),
         _ => what_happened(reason),
     }

@@ -5,7 +5,7 @@ use super::{FailingRun, Failure, Finding};
 use crate::hunt::Catch;
 use netsplit_scenario::internal::lab::{Costs, LabFile, costs};
 use netsplit_scenario::program::{self, Digest};
-use netsplit_scenario::{Link, Scenario, Session, View, link, open, open_to_judge};
+use netsplit_scenario::{Link, Recorded, Scenario, Session, View, link, open, open_to_judge};
 use netsplit_sim::Span;
 use netsplit_study::flaws::Flaw;
 use netsplit_study::internal::{Leeway, shrink_within};
@@ -97,6 +97,11 @@ fn with_run(scenario: Scenario, reason: Option<Bilingual>) -> Failure {
     Failure { run: Some(run), ..Failure::without_run(reason.or_else(|| why_not_passed(&*session)).unwrap_or_default()) }
 }
 
+fn first_operation(session: &dyn Session, places: &[usize]) -> Option<Bilingual> {
+    let Recorded::Run(run) = session.recorded() else { return None };
+    Some(program::history(run).get(*places.first()?)?.describe(&program::test_of(session.scenario())?))
+}
+
 /// Why a program's test has not passed, if it was played to its first violation or as far as it may go.
 pub fn why_not_passed(session: &dyn Session) -> Option<Bilingual> {
     let summary = program::report(session)?;
@@ -106,7 +111,14 @@ pub fn why_not_passed(session: &dyn Session) -> Option<Bilingual> {
     let findings = || summary.report.findings.iter();
     let violated = session.violations().first().and_then(|first| findings().find(|it| it.property == first.invariant));
     if let Some(finding) = violated {
-        let (property, sentence) = (finding.property, &finding.sentence);
+        let (property, mut sentence) = (finding.property, finding.sentence.clone());
+        if let Some(first) = first_operation(session, &finding.operations).filter(|_| property == AVAILABLE) {
+            sentence = told!(
+                [sentence, first],
+                "{sentence}. The first that did not: {first}",
+                "{sentence}。第一个未成功的：{first}"
+            );
+        }
         return Some(told!([sentence], "{property} is violated: {sentence}", "{property} 被破坏：{sentence}"));
     }
     if let Some(limit) = session.limit_reached() {

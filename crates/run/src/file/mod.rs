@@ -138,13 +138,21 @@ pub fn course(text: &str) -> Result<Course, FileError> {
     read::course(&document(text)?).map_err(|bad| at(text, bad.span, *bad.misread))
 }
 
-/// Reads a lab's file.
-pub(crate) fn lab(text: &str) -> Result<LabFile, FileError> {
-    // A link must be able to hold it.
-    if text.len() >= LARGEST_SETTING {
-        return Err(at(text, 0..0, Misread::TooLong { bytes: text.len(), most: LARGEST_SETTING - 1 }));
+impl LabFile {
+    /// Reads a lab's file. `address` says where the page finds it.
+    ///
+    /// # Errors
+    /// What is wrong with it, and where.
+    pub fn read(text: &str, address: Option<&str>) -> Result<LabFile, FileError> {
+        let text = &text.replace("\r\n", "\n");
+        // A link must be able to hold it, and a line break.
+        let most = LARGEST_SETTING - 2;
+        if text.len() > most {
+            return Err(at(text, 0..0, Misread::TooLong { bytes: text.len(), most }));
+        }
+        let lab = read::lab(text, &document(text)?).map_err(|bad| at(text, bad.span, *bad.misread))?;
+        Ok(LabFile { address: address.map(str::to_owned), ..lab })
     }
-    read::lab(text, &document(text)?).map_err(|bad| at(text, bad.span, *bad.misread))
 }
 
 /// What a file is meant to be.

@@ -1,6 +1,5 @@
 //! A lab as data: a task, a first version in JavaScript, and levels of tests that any program can take (docs/labs.md).
 
-use crate::file::{self, FileError};
 use crate::model::{Prose, Scenario};
 use crate::program::{self, Digest, Options, held};
 use crate::session::Session;
@@ -164,14 +163,6 @@ impl Cost {
 }
 
 impl LabFile {
-    /// Reads a lab's file.
-    ///
-    /// # Errors
-    /// What is wrong with it, and where.
-    pub fn read(text: &str, address: Option<&str>) -> Result<LabFile, FileError> {
-        Ok(LabFile { address: address.map(str::to_owned), ..file::lab(&text.replace("\r\n", "\n"))? })
-    }
-
     /// The address of the lab before it.
     pub fn address_before(&self) -> Option<String> {
         let (folder, file) = self.address.as_ref()?.rsplit_once('/')?;

@@ -16,11 +16,12 @@ use netsplit_text::{Words, told, words};
 use yew::prelude::*;
 
 const RUNNING: Words = words("Your code is running…", "你的代码正在运行…");
-const PASSES: Words = words("This test passes.", "这次测试通过。");
+const PASSES: Words = words("The test in the picture passes.", "图中的这次测试通过。");
 const SHORT_RUN: Words = words(
     "Nothing is violated in this run, but it is too short for a verdict.",
     "这次运行没有违反任何性质，但它太短，无法得出结论。",
 );
+const LATER: Words = words("Later in this run: ", "这次运行稍后：");
 const GO_THERE: Words = words("Go there", "前往该处");
 
 /// How the test of the code in the editor ends, if that is known.
@@ -56,6 +57,8 @@ pub(super) fn said(app: &App, state: &State, language: Language) -> Html {
     let go = Callback::from(move |_: MouseEvent| program::go_to_outcome(&app));
     html! {
         <p class="wrong" data-outcome="fails">
+            // The badge is about the moment that is shown.
+            if outcome.is_violated && state.lab.cursor().events < outcome.at.events { { language.of(LATER) } }
             { language.told(en, zh) }
             { for outcome.line.map(to_line) }
             if outcome.is_violated { { link(language.of(GO_THERE).to_owned(), go) } }
