@@ -1,0 +1,43 @@
+// A PN-counter. Each node changes only its own entry, so the larger of two sums is the newer one.
+
+import fs from "node:fs";
+import { node, on, reply, send, show } from "./maelstrom.mjs";
+
+/** For each node, the sums of its positive and of its negative deltas. Both only grow. */
+let table = {};
+
+const file = () => `${node.id}.json`;
+const entry = (name) => (table[name] ??= { up: 0, down: 0 });
+const value = () => Object.values(table).reduce((sum, { up, down }) => sum + up - down, 0);
+
+// A kill in the middle of a write must not leave half a file.
+function save() {
+    fs.writeFileSync(`${file()}.new`, JSON.stringify(table));
+    fs.renameSync(`${file()}.new`, file());
+}
+
+on("init", () => {
+    if (fs.existsSync(file())) table = JSON.parse(fs.readFileSync(file(), "utf8"));
+});
+
+on("add", ({ delta }, request) => {
+    if (delta > 0) entry(node.id).up += delta;
+    else entry(node.id).down -= delta;
+    save();
+    reply(request);
+});
+
+on("read", (body, request) => reply(request, { value: value() }));
+
+on("share", (body) => {
+    for (const [name, { up, down }] of Object.entries(body.table)) {
+        const mine = entry(name);
+        mine.up = Math.max(mine.up, up);
+        mine.down = Math.max(mine.down, down);
+    }
+    show({ value: value() });
+});
+
+setInterval(() => {
+    for (const name of node.peers) send(name, { type: "share", table });
+}, 500);
