@@ -140,7 +140,7 @@ pub enum Command {
     Lesson(LessonArgs),
     /// Grade solutions of an exercise or a lab, and print the level that each has passed
     ///
-    /// Only the script is taken from a solution. Exits with 0 if all pass every level, 1 if not, and 2 if an argument cannot
+    /// Only the script or the program is taken from a solution. Exits with 0 if all pass every level, 1 if not, and 2 if an argument cannot
     /// be read.
     Grade(GradeArgs),
     /// Check whether client histories in files satisfy a consistency model

@@ -16,6 +16,9 @@ use std::rc::Rc;
 
 const SOURCE: &str = "docs/workloads.md";
 
+/// The verdict has the last so many facts of a violation, and its evidence has all.
+const TOLD_FACTS: usize = 4;
+
 const ONE_LEADER: Invariant = Invariant {
     name: "one-leader-per-term",
     statement: words("No two nodes are leaders of the same term.", "同一任期不会有两个领导者。"),
@@ -69,9 +72,12 @@ impl ElectionWatch {
         }
         let checked = self.note_claim(deployment, scene).and_then(|()| self.check_stability(deployment, within, scene));
         let (invariant, facts) = checked.err()?;
-        let (node, _, last) = facts.last()?;
-        let name = deployment.address(*node);
-        self.broken = Some(Rc::new((invariant, told!([last], "{name} {last}", "{name} {last}"))));
+        let sentences = facts.iter().skip(facts.len().saturating_sub(TOLD_FACTS)).map(|(node, _, fact)| {
+            let name = deployment.address(*node);
+            told!([fact], "{name} {fact}", "{name} {fact}")
+        });
+        let all = sentences.reduce(|all, next| told!([all, next], "{all}; {next}", "{all}；{next}"))?;
+        self.broken = Some(Rc::new((invariant, all)));
         let evidence = facts.into_iter().map(|(node, event, fact)| Evidence::new(node, event, fact)).collect();
         Some(Violation { invariant, event: scene.event, evidence })
     }

@@ -9,7 +9,8 @@ export const node = { id: "", peers: [] };
 const handlers = new Map();
 /** What waits for an answer, by the number of its request. */
 const waiting = new Map();
-let requests = 0;
+/** The latest such number. After a restart, a late answer to an earlier request must not fit a later one. */
+let requests = Date.now();
 
 /** Calls `handler(body, message)` for every message of a type. It may be an async function. */
 export function on(type, handler) {
