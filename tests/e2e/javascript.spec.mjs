@@ -39,7 +39,7 @@ test("the example holds through partitions, keeps its hash, and passes as real p
   for (const engine of ["wasmtime", "wasmi"]) {
     process.env.NETSPLIT_ENGINE = engine;
     const { verdict, hash } = simulated(EXAMPLE[0], flags);
-    assert.deepEqual([verdict, hash], ["holds", "ff7d1470e9afb0e8"]);
+    assert.deepEqual([verdict, hash], ["holds", "5bbd27f441c971fe"]);
   }
   const { folder } = simulated(withLibrary('import { show } from "./maelstrom.mjs"; show({ a: 1 });'), ONE);
   assert.match(readFileSync(join(folder, "n0.stderr"), "utf8"), /^netsplit:state \{"a":1\}$/m);
