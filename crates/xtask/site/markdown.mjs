@@ -11,8 +11,9 @@ const LONGEST_DESCRIPTION = 160;
 export function plainPath(path) {
   if (path === "../README.md") return "about.html";
   const inDocs = path.replace(/^\.\.\/docs\//, "");
+  if (inDocs === "README.md") return "contents.html";
   if (inDocs === "rules") return "rules/index.html";
-  return /^[^.].*\.(md|png|svg)$/.test(inDocs) ? inDocs.replace(/\.md$/, ".html") : undefined;
+  return /^[^.].*\.(md|gif|png|svg)$/.test(inDocs) ? inDocs.replace(/\.md$/, ".html") : undefined;
 }
 
 /** The text of tokens, without their marks. */

@@ -58,8 +58,9 @@ const lessons = lessonNames.map((name) => {
 });
 
 const readme = { path: "../README.md", text: read(ROOT, "README.md").replace("# ", "# About ") };
-// The README's table has the order in which to read them.
-const place = ({ path }) => readme.text.indexOf(`| [${path}]`) >>> 0;
+// The manual's contents come first, and have the order in which to read the rest.
+const contents = read(ROOT, "docs/README.md");
+const place = ({ path }) => (path === "README.md" ? 0 : contents.indexOf(`| [${path}]`) >>> 0);
 const isOfProtocol = ({ path }) => protocols.some(({ name }) => path === `protocols/${name}.md`);
 const others = [...documents(""), ...documents("protocols/")].filter((document) => !isOfProtocol(document));
 const manual = [readme, ...others.sort((a, b) => place(a) - place(b))];
