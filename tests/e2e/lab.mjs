@@ -158,7 +158,7 @@ export async function stop(page) {
 }
 
 /** Resolves when the page has shown what the latest input led to. */
-const painted = (page) =>
+export const painted = (page) =>
   page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 
 /** Plays faster by so many steps. */

@@ -1,4 +1,4 @@
-// Takes the pictures of README.md and docs/page.md from the page in dist/.
+// Takes the pictures of docs/page.md from the page in dist/.
 //
 //     cargo xtask dist
 //     node tests/e2e/pictures.mjs [NAME]...

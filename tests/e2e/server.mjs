@@ -8,6 +8,7 @@ import { extname, join, normalize, sep } from "node:path";
 
 export const TYPES = {
   ".css": "text/css; charset=utf-8",
+  ".gif": "image/gif",
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",
   ".json": "application/json",
