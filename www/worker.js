@@ -35,7 +35,7 @@ async function engine() {
 /** Downloads the runtime of nodes in JavaScript. @param {string} path */
 async function runtime(path) {
   const response = await fetch(new URL(path, address));
-  if (!response.ok) throw new Error(`this site has no ${path}`);
+  if (!response.ok) throw new Error(`this site has no ${path}. In a checkout, run npm ci before Trunk`);
   return new Uint8Array(await response.arrayBuffer());
 }
 

@@ -160,7 +160,10 @@ fn request(lab: &Lab, id: EventId, language: Language) -> Option<String> {
             _ => {}
         }
     }
-    Some(language.pick(word::asked(lab.name(op.node), form::asked(lab.about(), &op.op))))
+    let (node, request) = (lab.name(op.node), form::asked(lab.about(), &op.op));
+    // In a program's test, requests begin at its clients.
+    let is_client = lab.capabilities().is_maelstrom_test;
+    Some(language.pick(if is_client { word::asks(node, request) } else { word::asked(node, request) }))
 }
 
 /// A value in a few words, with the names of its fields: `put key x, value 1`.

@@ -506,6 +506,7 @@ pub(crate) fn event_deliver(node: impl Display, message: impl Display, from: imp
 pub(crate) fn writes(node: impl Display, key: impl Display, value: impl Display) -> Bilingual { told!("{node} writes {key} = {value}", "{node} 写入 {key} = {value}") }
 pub(crate) fn reads(node: impl Display, key: impl Display) -> Bilingual { told!("{node} reads {key}", "{node} 读取 {key}") }
 pub(crate) fn deletes(node: impl Display, key: impl Display) -> Bilingual { told!("{node} deletes {key}", "{node} 删除 {key}") }
+pub(crate) fn asks(client: impl Display, op: impl Display) -> Bilingual { told!("{client} sends a request: {op}", "{client} 发出请求：{op}") }
 pub(crate) fn asked(node: impl Display, op: impl Display) -> Bilingual { told!("{node} receives a request: {op}", "{node} 收到请求：{op}") }
 
 // Why.

@@ -15,7 +15,7 @@ cargo xtask install [--root FOLDER]
     --root FOLDER  where to install (CARGO_INSTALL_ROOT, or else CARGO_HOME, or else ~/.cargo)
 
 cargo xtask serve [--port N] [--open] [--release]
-    Builds the lab, serves it on this machine and rebuilds it on every change.
+    Builds the page, serves it on this machine and rebuilds it on every change.
     --port N     the port to serve on (8080)
     --open       open it in the default browser
     --release    build it as it is released: slower to build, much faster to run

@@ -1,4 +1,4 @@
-//! `cargo xtask serve`: the lab on this machine, rebuilt on every change.
+//! `cargo xtask serve`: the page on this machine, rebuilt on every change.
 
 use std::process::ExitCode;
 use std::time::Instant;
@@ -15,6 +15,10 @@ pub fn serve(project: &Project, options: &ServeOptions) -> Result<ExitCode, Fail
     let start = Instant::now();
     report::heading("set-up");
     setup::ensure_all(project, &[Need::WasmTarget, Need::WasiTarget, Need::WasmBindgen, Need::Trunk])?;
+    // Everything but JavaScript works without Node.js.
+    if let Err(failure) = setup::ensure(project, Need::Node) {
+        report::note(&format!("the labs will not run: {failure}"));
+    }
     report::note(&format!("ready after {}", report::seconds(start.elapsed())));
 
     let port = options.port.unwrap_or(PORT).to_string();

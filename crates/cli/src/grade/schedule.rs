@@ -74,12 +74,12 @@ pub fn grade_all(
         solutions.iter().enumerate().filter_map(|(place, it)| Some((place, it.as_ref().ok()?.as_ref().ok()?)));
     let begin = |(place, solution)| Open { place, solution, grading: assignment.grading(), next: 0, busy: 0 };
     let mut open: Vec<Open<'_>> = playable.map(begin).collect();
-    let (sender, results) = channel();
+    let ((sender, results), batches) = (channel(), assignment.batches());
     std::thread::scope(|scope| {
         let mut busy = 0;
         loop {
-            let left: usize = open.iter().map(|it| assignment.batches() - it.grading.batches_passed()).sum();
-            tell(&grades, answers.len() * assignment.batches() - left)?;
+            let left: usize = open.iter().map(|it| batches - it.grading.batches_passed()).sum();
+            tell(&grades, answers.len() * batches - left)?;
             // A batch is wasted if one before it fails, so threads share a solution only when there is no other.
             while busy < threads
                 && let Some(it) = open.iter_mut().filter(|it| it.grading.needs(it.next)).min_by_key(|it| it.busy)

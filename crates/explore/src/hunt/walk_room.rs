@@ -17,8 +17,9 @@ const MESSAGES: u32 = 16;
 /// How many local states and messages fit, judging by the beginning of the scenario's run. Nothing if not even those of
 /// one turn fit.
 pub(super) fn room(scenario: &Scenario) -> Result<Option<usize>, Unplayable> {
-    // Only a source that people write can have states of any size.
-    if !Capabilities::of(scenario).can_edit_source {
+    // Only a script that people write can have states of any size.
+    let Capabilities { can_edit_source, can_explore, .. } = Capabilities::of(scenario);
+    if !(can_edit_source && can_explore) {
         return Ok(Some(usize::MAX));
     }
     let mut session = open_to_judge(scenario.clone())?;
