@@ -7,7 +7,7 @@ use crate::programs::{self, ProgramError};
 use crate::remark;
 use netsplit_explore::internal::{Answer, Assignment};
 use netsplit_scenario::internal::held;
-use netsplit_scenario::program::internal::javascript::{is_javascript, typescript_advice};
+use netsplit_scenario::program::internal::javascript::{LIBRARY, files, is_javascript, typescript_advice};
 use netsplit_scenario::{Scenario, file, gallery, link, program};
 use netsplit_text::words::quoted;
 use std::io::Read;
@@ -56,7 +56,13 @@ fn refusal(error: ProgramError) -> String {
 
 fn program_in_file(path: &str) -> Result<Answer, String> {
     let name = Path::new(path).file_name().unwrap_or_default().to_string_lossy().into_owned();
-    Ok(Answer::Program { name, digest: programs::load(Path::new(path)).map_err(refusal)? })
+    let digest = programs::load(Path::new(path)).map_err(refusal)?;
+    let (_, imports) = program::program_bytes(digest).and_then(|bytes| files(&bytes)).unwrap_or_default();
+    // In a folder with a whole class's files, one may be another student's, or the teacher's.
+    for other in imports.keys().filter(|other| *other != LIBRARY.0) {
+        remark(&format!("warning: {path} loads {}. Check whose that is", quoted(other)));
+    }
+    Ok(Answer::Program { name, digest })
 }
 
 fn program_in_saved_run(path: &str) -> Result<Answer, String> {
