@@ -49,7 +49,10 @@ function check(name, solutions) {
     const { file, level, word } = solutions[nth];
     assert.equal(grade.passed, level ? level - 1 : grade.levels, `${name}, ${file}: ${grade.reason}`);
     if (level) assert.ok(grade.reason.includes(word) && grade.link, `${name}, ${file}: ${grade.reason}`);
-    if (!word && level) assert.doesNotMatch(grade.reason, /exception/, name);
+    if (word !== "") continue;
+    // A student sees the first test, so the first version must fail there, and not by a slip.
+    assert.match(netsplit("show", grade.link), /^seed = 1$/m, name);
+    assert.doesNotMatch(grade.reason, /exception/, name);
   }
 }
 
