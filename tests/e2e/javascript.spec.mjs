@@ -123,6 +123,7 @@ test("every way to fail has a plain reason, and the same run in the page", async
     await page.evaluate(() => (location.hash = "program"));
     await page.locator("[data-program-choice]").setInputFiles(saved);
     await becomes(() => run(page), ({ hash, standing }) => hash !== before.hash && standing === "verified");
+    await page.getByRole("tab", { name: "Result" }).click();
     await becomes(() => page.locator("[data-program-stopped]").innerText(), wanted);
   }
   assert.deepEqual(errors, []);

@@ -79,7 +79,7 @@ test("the chart of a pipeline has a text, and Q leads from the large diagram to 
 
 test("an embedded run and a telephone show the same picture, in Chinese too", async () => {
   for (const [fragment, options] of [["?embed#chord/fingers", {}], ["#spanner/calm", { viewport: PHONE, colorScheme: "dark" }]]) {
-    const { page, errors } = await open(fragment, { locale: "zh-CN", ...options });
+    const { page, errors } = await open(fragment, { locale: "zh-CN", reducedMotion: "reduce", ...options });
     await becomes(async () => (await twin(page))[0] ?? "", /\p{Script=Han}/u);
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
     assert.deepEqual(errors, []);

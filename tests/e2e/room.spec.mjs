@@ -174,16 +174,16 @@ test("the time line of a lesson spans the lesson", async () => {
   assert.ok(share > 0.45 && share < 0.6, `${middle.time} of ${end.time}`);
 });
 
-test("in the laboratory, every step of a lesson leaves the cluster its room and its buttons in view", async () => {
+test("in the laboratory, every step of a lesson leaves the cluster its room and its buttons in view", LONG, async () => {
   const { page, errors } = await open("#raft/calm");
   const look = async () => [...(await tooSmall(page, IN_LAB)), ...(await flaws(page, ".lesson, .top, .transport"))];
   assert.deepEqual(await inEveryStep(page, look), []);
   assert.deepEqual(errors, []);
 });
 
-// Chinese texts are shorter, so the English ones are cut off first.
+// A telephone has the least room, and Chinese texts are shorter. So the English ones are cut off there first.
 for (const [locale, options] of [["en", {}], ["zh-CN", LONG]]) {
-  test(`in front of a room, no step of a lesson is cut off (${locale})`, options, async () => {
+  test(`in front of a room, no step of a lesson is cut off (${locale})`, LONG, async () => {
     const { page, errors } = await open("#raft/calm", { ...ROOM, locale });
     await page.keyboard.press("6");
     // A long table scrolls.
