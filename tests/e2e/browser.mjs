@@ -49,7 +49,9 @@ export function programPath(names, places = []) {
   return found;
 }
 
-/** Starts the browser, headless; `CHROME` in the environment says which one, if set. */
-export function launch() {
-  return chromium.launch({ executablePath: process.env.CHROME || programPath(NAMES, PLACES), args: ARGS });
+/** Starts the browser, headless; `CHROME` in the environment says which one, if set. With `whole`, a headless shell comes last. */
+export function launch({ whole = false } = {}) {
+  const paths = whole ? NAMES.filter((name) => !name.endsWith("-shell")) : [];
+  const preferred = (process.env.PATH ?? "").split(delimiter).flatMap((dir) => paths.map((name) => join(dir, name))).find(isExecutable);
+  return chromium.launch({ executablePath: process.env.CHROME || preferred || programPath(NAMES, PLACES), args: ARGS });
 }

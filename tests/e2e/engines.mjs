@@ -40,7 +40,8 @@ async function answer(line) {
 }
 
 async function chromium() {
-  const browser = await launch();
+  // These tests crash the headless shell of Chromium 156, at no fixed place. They do not crash the whole browser.
+  const browser = await launch({ whole: true });
   const page = await browser.newPage();
   return { open: (url) => page.goto(url), evaluate: (run, value) => page.evaluate(run, value), close: () => browser.close() };
 }

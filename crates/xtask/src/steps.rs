@@ -261,8 +261,6 @@ fn go_programs(project: &Project, options: &TestOptions) -> Result<Command, Fail
 fn page_engines(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
     let mut command = cargo_test(project, options);
     command.args(["--test", "engines", "--"]).args(&options.filter).env("NETSPLIT_BROWSER", "chromium");
-    // It passes alone, but crashes Chromium 156 once other tests have run there. The native engines still run it.
-    command.arg("--skip=a_stack_may_overflow_in_the_middle_of_a_call");
     Ok(command)
 }
 

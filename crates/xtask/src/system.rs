@@ -99,8 +99,9 @@ fn with_apt(project: &Project, mut missing: Vec<&'static Program>) -> Result<(),
     }
     let apt_get = |args: &[&str]| project.command(prefix[0], &[&prefix[1..], args].concat());
     install_by(project, "the package lists", apt_get(&["update", "-q"]))?;
-    if offered(project, HEADLESS_SHELL.apt[0]).is_some() {
-        missing.iter_mut().filter(|it| it.what == CHROMIUM.what).for_each(|it| *it = &HEADLESS_SHELL);
+    // The tests of the engines need the whole browser (tests/e2e/engines.mjs).
+    if missing.iter().any(|it| it.what == CHROMIUM.what) && offered(project, HEADLESS_SHELL.apt[0]).is_some() {
+        missing.push(&HEADLESS_SHELL);
     }
     without_old_node(project, &mut missing); // the lists may have been empty before
     if missing.is_empty() {
