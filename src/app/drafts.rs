@@ -2,6 +2,8 @@
 //!
 //! Each script has a list of drafts, the latest first. A keystroke replaces only the draft that it continues, so two tabs
 //! that edit the same script each keep their own.
+//!
+//! The address holds a script only once it runs, so every keystroke is stored here.
 
 use super::browser;
 use serde::{Deserialize, Serialize};

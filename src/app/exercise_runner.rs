@@ -2,6 +2,9 @@
 //!
 //! A link can hold any exam under any name. So the open exercise is compared with its original: the gallery's, or the
 //! file beside the page that its name stands for.
+//!
+//! That only informs an honest reader. A grade comes from the command, which takes nothing but the solution from a
+//! link.
 
 use super::editor_state::key_of;
 use super::programs::most_workers;

@@ -3,6 +3,9 @@
 //!
 //! The browser's engine answers a step with a promise. This whole program is then suspended until that settles, so the
 //! simulation needs no asynchronous code. That only works below an export that `www/worker.js` has made suspendable.
+//!
+//! No JavaScript may lie between that export and the import that waits (`www/suspension.js`). So neither goes through
+//! the wrappers of `wasm-bindgen`.
 
 use netsplit_scenario::program::wasi::{Boot, Input, Output, Refusal};
 use netsplit_scenario::program::{Instance, Interpreter, Loaded, install};

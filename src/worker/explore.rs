@@ -1,4 +1,6 @@
 //! Runs an exploration: every order of events within limits. It uses one worker, because workers share no memory.
+//!
+//! Workers could share the visited states only with HTTP headers that a plain host does not send.
 
 use super::news::{Exploration, Extent, Found, Limits, Pace, Scope, SearchReport};
 use netsplit_explore::hunt::Hunter;

@@ -3,6 +3,10 @@
 //! Each level of an exam is [`RUNS`] runs of a hunt with that level's faults. A hunt learns from its earlier runs, so
 //! its runs depend on how it is shared out. Every level is therefore cut into the same batches, each a hunt of its own.
 //! The first batch that fails decides. So neither the grade nor the failing run depends on the number of threads.
+//!
+//! An exercise is a scenario with a second script, the exam, which has the invariants and the levels. So a link holds a
+//! whole exercise. `tests/exercises.rs` checks that each first version fails and each solution passes, and does the
+//! same for the wrong and right ones in `tests/solutions/`.
 
 pub(crate) mod assignment;
 pub(crate) mod lab;

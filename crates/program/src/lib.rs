@@ -2,7 +2,19 @@
 //!
 //! Each node runs a program for WASI preview 1 that speaks Maelstrom's JSON lines. Maelstrom's clients and services
 //! are processes, too. This crate has no interpreter of its own: [`install`] one, and [`add_program`]. Scenarios and
-//! reports are in `netsplit_run::program`, and `docs/architecture.md` explains the design.
+//! reports are in `netsplit_run::program`.
+//!
+//! The protocol is in no list of protocols, because it cannot run without a file. A scenario holds the program's
+//! SHA-256, and a run finds the program by that alone, among those that `add_program` was given. So no file or link can
+//! start or open anything here. `execution/` makes a running program a value, and `judge.rs` gives the verdict.
+//!
+//! The network is Maelstrom's: partitions and random loss reach only messages between nodes (`netsplit_sim::Route`). A
+//! cut, a custom link or a dropped message reaches clients and services too, but searches only delay the messages of
+//! services.
+//!
+//! Requests follow from the settings and the seed, and are planned like a workload's. The plan hands a busy client's
+//! request to a free one (`Protocol::taker`). The reads after a repair follow from a setting and not from the timeline,
+//! because a hunt's find must have the requests of the run in which it was found.
 
 // No float decides anything in a run: rounding differs between machines and optimisers.
 #![cfg_attr(not(test), deny(clippy::float_arithmetic))]

@@ -4,6 +4,8 @@
 //! A message *answers* another if the other's arrival caused it to be sent, directly or through further messages,
 //! timers and disk writes. It answers *at once* if it was sent by the arrival itself, or by the write that the arrival
 //! waited for.
+//!
+//! Patterns need only the trace, so they work on logs of real systems too.
 
 use netsplit_sim::trace::{Fate, MessageRow, Trace, What};
 use netsplit_sim::{EventId, MsgId, NodeId};

@@ -1,5 +1,7 @@
 //! What a scenario says that its protocol tolerates: the `[tolerates]` table. Searches add no fault beyond it. A run
 //! never reads it.
+//!
+//! It is kept under a key of `reserved.rs`, so links carry it without another format.
 
 use crate::fault_budget::FaultBudget;
 use crate::model::Scenario;

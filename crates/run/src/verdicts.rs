@@ -1,4 +1,7 @@
 //! Checks the client history of a key-value store's run: which consistency models it satisfies, with evidence.
+//!
+//! Every protocol with operations on keys and values is judged. `clients.rs` groups the operations into clients, and
+//! `netsplit-check` judges them. This is part of playing a run, because a scenario can expect a consistency model.
 
 use crate::clients::Clients;
 use crate::now::OpNow;

@@ -1,6 +1,18 @@
 //! A scripting language for users' own protocols (`docs/protocols/script.md`), and the process that runs scripts on the
 //! simulated network. The language reads like pseudo-code. A script sees only its own state and messages. It is
 //! deterministic on every platform: it has no floats, no clock but the node's, and no randomness but the run's seed.
+//!
+//! A script is one more process of the engine, so everything that works on runs works on it. The language is our own. A
+//! general one such as Rhai could run a process too. But it could not say before the run that a message has no handler,
+//! mark the lines that ran, or stop a list that is put into itself again and again.
+//!
+//! `read/` resolves every name to a place. `machine.rs` runs the result, and pays for each step and each copied value,
+//! so every event ends soon. A mistake stops its node and violates `no-mistakes`. A node reports the outcome of each
+//! condition as a branch in the trace. `script/limits.rs` bounds a whole run.
+//!
+//! The types of `program.rs` are released and cannot grow. So a `Design` holds what a script declares around its
+//! `Program`, and `intrinsic.rs` compiles further operations to calls. Their words are keywords only where no name
+//! could stand.
 
 // No float decides anything in a run: rounding differs between machines and optimisers.
 #![cfg_attr(not(test), deny(clippy::float_arithmetic))]

@@ -1,4 +1,7 @@
 //! Parameter sweeps: measures the performance of runs that differ in one key of their scenario file and in their seeds.
+//!
+//! The key is changed in the file. So everything that a file can say can be varied, and what the file's reader refuses
+//! is refused here too.
 
 use crate::curve::curves;
 use crate::flaws::unfinished;

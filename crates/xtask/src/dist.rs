@@ -1,4 +1,7 @@
 //! `cargo xtask dist`: builds the site, and holds the download of a first visit to a budget.
+//!
+//! The program is one file, because a page that waits for a second one freezes on a slow line. `www/boot.js` compiles
+//! it while it downloads. A lesson or a protocol's page is loaded when somebody opens it.
 
 use std::fs;
 use std::path::Path;

@@ -1,5 +1,11 @@
 //! `cargo xtask publish`: adds a built page to a site as a release (docs/publishing.md). Each release stays under `v/NAME/`
 //! for ever, and the newest is also at the top. Other files of the site, such as a teacher's, are left alone.
+//!
+//! A build does not know its release. Publishing adds the name, and the way to the top of the site, to its `index.html`
+//! (`src/app/releases.rs`). So the same files work alone, at the top of a site, and under `v/NAME/`.
+//!
+//! Old links name no release, and a table of hashes could only know the gallery's runs. So `www/releases/find.js` has
+//! each release replay the link in a frame.
 
 use std::fs;
 use std::path::Path;

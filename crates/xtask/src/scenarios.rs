@@ -1,4 +1,7 @@
 //! Joins all scenarios and the texts of the theory pages to one file, which the page loads when it starts.
+//!
+//! The page shows nothing before it has this file, because a link or a key can ask for any of them (`gallery::shelve`
+//! in `crates/run`). In the command, in tests and in the JavaScript API they are part of the program.
 
 use std::fs;
 use std::path::Path;

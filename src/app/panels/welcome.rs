@@ -1,5 +1,8 @@
 //! The first-visit view: what Netsplit is, a running cluster, and one suggested action. Panels appear when they become
 //! useful, or on request.
+//!
+//! It is shown to somebody who comes for the first time and without a link. Its run is `src/app/first_visit.toml`, and
+//! `netsplit_study::plain_narration` tells only the main steps of it.
 
 use super::controls::{button, run};
 use crate::app::actions::{interventions, lesson, visit};

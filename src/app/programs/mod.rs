@@ -1,5 +1,14 @@
 //! People's own programs in the page. The page's thread never executes one, since a single event can take a second. A worker
 //! plays the same run ahead and sends the program's outputs. The page plays from those, and waits where they end.
+//!
+//! If the page's session meets an input without an output, it takes that event back, and `Session::awaited` says where
+//! it was going. So playing, stepping and intervening need no code of their own. A link is executed first and opened
+//! then, because its hash is checked.
+//!
+//! Hunts and explanations have their own workers, which run the program too. Only workers load an engine. What the page
+//! computes by playing other runs on its own thread is switched off for programs: varying a setting, and the events
+//! that a field needed. After an edit of JavaScript the worker stays, and it and the page both forget the earlier
+//! outputs.
 
 mod executor;
 mod form;

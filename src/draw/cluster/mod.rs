@@ -1,4 +1,14 @@
 //! The cluster view: nodes, links, and messages in transit.
+//!
+//! It draws the plain data of `netsplit_study::picture`. `layout/` tries cards, then single lines, then discs, and
+//! takes the first in which nothing overlaps. Thumbnails are the same picture on a small canvas.
+//!
+//! Nodes keep their seats during a run. The rim of cards depends on the number of nodes alone as long as it fits, and
+//! the sides of a planned partition sit together from the start (`planned.rs`). A partition is cut between the seats
+//! (`division.rs`), and a quorum is drawn round them (`area.rs`). The room that the data needs only grows during a run,
+//! so cards keep their size.
+//!
+//! `gallery_tests.rs` lays out every scenario and every step of every lesson.
 
 mod annotations;
 mod area;

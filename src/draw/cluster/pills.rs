@@ -1,5 +1,8 @@
 //! The labels of messages in flight. Each is a pill with the message's name and content. It rides on its message, and gives
 //! way to nodes and to other pills.
+//!
+//! A pill takes the nearest free place. If none is near, one message of a kind gets a pill further away, and the others
+//! stay markers. Where cards fill the whole canvas, all messages stay markers.
 
 use super::messages::{Spot, just_arrived};
 use crate::draw::geometry::{Point, Rect, point};

@@ -1,5 +1,8 @@
 //! Lays out a protocol's own picture. Each kind has a file that turns its plain data into seats for the nodes and plain shapes,
 //! without a canvas. The cluster view adds messages and the pointer.
+//!
+//! One painter paints all kinds, and the cluster view shows a scene in place of its cards. So messages, faults, zooming
+//! and thumbnails need no code for each kind.
 
 mod grid;
 mod paint;

@@ -1,5 +1,13 @@
 //! The space-time diagram: a lane per node, events as dots, and messages as arrows. Layout always has time from left to
 //! right. For a vertical diagram, coordinates are swapped at the screen.
+//!
+//! The time to draw a frame depends on what is visible, not on the length of the run (`index.rs`, `spans.rs`). Where
+//! events are dense, a lane shows their exact number in each column. Where messages are dense, the diagram draws one of
+//! every 2, 4 or 8, always the same ones, and says so.
+//!
+//! The axis is simulated time or Lamport time. Along Lamport time, nodes stand at different places at the same moment,
+//! so the cursor and cuts are lines with a step at each lane. The index keeps times, and the window counts places on a
+//! folded axis; `src/draw/folds.rs` converts between them, and `fit/` chooses the folds.
 
 mod activity;
 mod area;

@@ -11,6 +11,9 @@
 //! - An operation without a response need not have happened.
 //!
 //! At its response, a free operation can be skipped. The search also tries it there only if it might change the object.
+//!
+//! An operation without a response is tried last, and only if it would change what the next operation returns. This
+//! keeps histories with crashed clients from slowing the search down.
 
 use super::Found;
 use super::stamps::Stamps;

@@ -3,6 +3,23 @@
 //!
 //! A hunt shares its work between the strategies of `strategy.rs`, and `turns.rs` plays them. Runs begin short and grow
 //! with the work that was done. Work is counted, not timed, so a hunt comes out the same every time.
+//!
+//! A hunt plays a run event by event and intervenes as a person would, so a find needs no engine of its own. It sees
+//! only what every protocol has: lines and branches, types of messages, and roles. It keeps the scenario's number of
+//! nodes, because a script may rely on it, and a find would be about another system.
+//!
+//! There are three generators of faults, and each can do what the others cannot. Storms are the runs of a sweep
+//! (`netsplit_study::sweep`). They are drawn before the run, so they cannot react to events, and a seed's run is
+//! released and must stay the same. Tactics (`attack.rs`) react to events, and draw faults that belong together. They
+//! were tuned on the known bugs, so one that was made for a single bug stays only if it pays on others
+//! (docs/performance.md). Walks (`space/walk.rs`) have no clock, so they reach orders that no latency gives.
+//!
+//! Storms and tactics ask one `Allowance` whether a fault is tolerated. Every find goes through the shrinker of sweeps.
+//! Two steps come before it, because they do not work on a timeline: a walk loses needless events before it gets times,
+//! and the last phase of a long run is tried again alone (`shorten.rs`).
+//!
+//! A branch shares the scenario's seed, timeline and workloads. So a hunt in the page changes even the network by
+//! interventions (`Hunter::among_branches`), and links need no format for branches of different scenarios.
 
 mod attack;
 mod catch;

@@ -1,5 +1,8 @@
 //! The turns of a hunt in somebody's program. Its test has its own requests, and is judged only after a recovery. So each
 //! turn is a whole test: faults until its time limit, then repairs, and then the rest of it.
+//!
+//! For the same reason a find is a scenario of its own, not a branch. The shrinker lowers its time limit, and puts its
+//! requests on the timeline.
 
 use super::attack::{Phase, Tactic};
 use super::strategy::Theme;

@@ -13,6 +13,8 @@
 //!   causes replies is delivered at once, without a step of its own.
 //! - Messages that the receiver will always ignore ([`Protocol::is_outdated`]) do not distinguish configurations.
 //!
+//! The symmetry of equal nodes is not used: every protocol would have to say how its states and messages are renamed.
+//!
 //! [`Protocol::is_outdated`]: netsplit_sim::Protocol::is_outdated
 
 mod numbers;

@@ -3,6 +3,9 @@
 //! A suspended program cannot be copied, but its state follows from its inputs. So an [`Execution`] holds the inputs,
 //! and asks the memo what the program did with them. Only if nobody remembers does a live instance run: the one that
 //! has had the longest beginning of these inputs, or else a new one.
+//!
+//! Checkpoints share the list of inputs, and going back executes nothing. What the memo has dropped is executed again.
+//! An exploration cannot run a program: it would never recognise equal states that different inputs led to.
 
 pub(crate) mod digest;
 pub(crate) mod files;

@@ -1,5 +1,7 @@
 //! A node that runs the program. It sets the program up by itself, so a restart needs no client, and no fault of the
 //! network can keep `init` from it.
+//!
+//! It sends `init` and `topology` at every start, and holds clients' requests back until the program has answered them.
 
 use super::{Settings, arm, send, skip};
 use crate::about::{Line, NODE, STOPPED};

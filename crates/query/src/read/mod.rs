@@ -19,6 +19,8 @@
 //! ```
 //!
 //! The scope of a quantifier extends over `and` and ends at `or`.
+//!
+//! No parsing library is used: it would not know the run's names, so it could not say which ones it would accept.
 
 mod events;
 pub(crate) mod paths;

@@ -1,4 +1,8 @@
 //! A lab as data: a task, a first version in JavaScript, and levels of tests that any program can take (docs/labs.md).
+//!
+//! A scenario holds its JavaScript and names its lab in settings of the protocol. So links, finds and shrunk runs keep
+//! both without another format. The source decides, and the program's digest is computed from it. The library travels
+//! in the link too, so a later library changes no stored run.
 
 use crate::model::{Prose, Scenario};
 use crate::program::{self, Digest, Options, held};

@@ -1,5 +1,8 @@
 //! A lesson in a link: `lesson/DATA/STEP`. `DATA` is the digit of its version and the lesson's whole file, packed like a
 //! run. The name of a built-in lesson stands in the same place, and never begins with a digit.
+//!
+//! The link holds the file as text. So its reader can edit the lesson again, and the format of links need not follow
+//! that of lessons.
 
 use super::codec::{Damage, LinkError, pack, unpack};
 

@@ -1,4 +1,7 @@
 //! What a script's `picture` block can draw. Each kind of picture has a file with its marks, and what they add to it.
+//!
+//! The block runs like an invariant, but outside the run's events. Its marks become the same plain data that the other
+//! protocols return from `Entry::picture`.
 
 mod given;
 mod grid;

@@ -3,6 +3,9 @@
 //!
 //! They are chosen so that a run stays within 256 MB: its trace, the world at the cursor, the checkpoints, and the second
 //! world and trace of a replay. They are counted, not measured, so a run ends at the same event everywhere.
+//!
+//! The monitor counts them, and a recording takes no more events after `Monitor::limit_reached`. `Monitor::bytes` makes
+//! a recording keep fewer checkpoints of a large world, and `Monitor::steps` bounds the replays of an explanation.
 
 use crate::cost::Cost;
 use crate::node::parts;

@@ -1,5 +1,7 @@
 //! The entries of the catalogue that are written as scripts. Each has a folder with its script, its scenarios and an
 //! `about.rs`. They all run on the engine of the protocol `script`, which gets their text as its setting.
+//!
+//! So they add no compiled code, and their links hold only a name.
 
 use crate::script::PROTOCOL as SCRIPT;
 use netsplit_common::any::{AnyProtocol, Obstacle, Outset};

@@ -12,6 +12,8 @@
 //!
 //! All other events *differ*: they occur in only one run, or differently in the two. The comparison stops at the end of
 //! the shorter recording.
+//!
+//! Both runs can continue afterwards, and only their new events are read then.
 
 mod fields;
 mod half;

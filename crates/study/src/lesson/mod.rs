@@ -1,5 +1,14 @@
 //! Plays lessons: decides when a step is complete and which answer is right, and can follow a lesson's instructions
 //! automatically.
+//!
+//! A lesson is a scenario with steps. A step ends when a condition becomes true, and the answers to a question are
+//! conditions too. So no right answer is written down, and a lesson cannot contradict its run.
+//!
+//! `Step` is a released struct and gets no field. So a step's explanations, table and quorums to pick are `Aids`, which
+//! `read_with_aids` returns beside the lesson.
+//!
+//! The page plays until the step's condition holds (`src/app/breakpoints.rs`), and keeps the reader's choices in
+//! `src/app/lesson_state.rs`.
 
 mod attempt;
 mod direction;

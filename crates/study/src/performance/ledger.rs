@@ -1,5 +1,8 @@
 //! Collects the data that metrics need and the trace lacks: message sizes and leadership. It replays the run's events
 //! to get them.
+//!
+//! Recording them would slow down every run, so the replay happens in pieces, and only while somebody looks. A
+//! message's size is that of its encoding in links, which every type of message has already.
 
 use netsplit_protocols::any::Seen;
 use netsplit_run::{Recorded, Session, Tree};

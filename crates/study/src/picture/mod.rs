@@ -1,5 +1,10 @@
 //! What the picture shows of a run: a card for each node, the content of each message, and the quorums. The page draws
 //! this, and reads it out to screen readers. Where a protocol says nothing, `plain.rs` makes it from the serialised state.
+//!
+//! The canvas, the table of replicas and the lists for screen readers all show this one description.
+//!
+//! A protocol's own picture (`Entry::picture`) reads the world and keeps nothing, so it changes no hash. What needs the
+//! past is added here from the trace, such as a ruler's earlier moments (`ruler_history.rs`).
 
 mod arrows;
 mod current_request;

@@ -1,5 +1,11 @@
 //! Interactive theory pages. A page shows two or three runs side by side, applies the user's interventions to all of
 //! them, and has counters and goals.
+//!
+//! A page is data (`pages.rs`): its scenario files, what is counted in each run, what can be done to all runs at once,
+//! and the goal. A `Game` keeps the runs at the same moment, and decides by the counts whether the goal is reached.
+//! `texts/pictures.toml` directs the pictures. Where people deliver the messages themselves (`schedule.rs`),
+//! `valency.rs` finds the decisions that are still possible. It uses other random numbers than the run, because an
+//! adversary must not know the coins to come.
 
 mod counts;
 mod game;

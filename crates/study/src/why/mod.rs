@@ -1,6 +1,14 @@
 //! Explains why a run failed, or why a field has its value. [`explain`] tells the story of a [`Failure`];
 //! [`WriteSearch`] finds the event that wrote a field, and [`Needs`] the events that were necessary. `docs/why.md` defines
 //! the terms.
+//!
+//! It cannot see what a handler means, so it explains by experiments. It does not rank steps by suspicion, because such
+//! guesses are seldom right. Excerpts give the needed events (`needs.rs`). An excerpt with one node's process exchanged
+//! gives the step at which a bug matters (`mended.rs`). Comparing whole runs would give their first divergence, which
+//! is often harmless.
+//!
+//! An `Explanation` is plain data in both languages. So the command and the page tell the same, and a worker can
+//! compute it.
 
 mod changes;
 mod contradiction;

@@ -1,5 +1,7 @@
 //! Finds the loss or the race behind a failure: a smallest change after which the same run holds. Each change is an edit of
 //! the run's interventions, and is replayed. So what the story says of it is no guess.
+//!
+//! The result is a whole run, not an excerpt. So it can show that a wait ends, and it has a link.
 
 use super::failure::Failure;
 use super::faults::fault_in_words;

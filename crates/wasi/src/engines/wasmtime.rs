@@ -1,4 +1,7 @@
 //! Compiles a program with Winch. It runs as a future on a stack of its own, and each step polls that once.
+//!
+//! Cranelift's code is faster than Winch's, but compiling it takes longer than most tests (docs/performance.md).
+//! Loading compiled code from a cache would need `unsafe`.
 
 use super::{Machine, Shared};
 use netsplit_wasi_host::internal::{CALLS, Call, Global, Guest, MEMORY, MODULE, START};

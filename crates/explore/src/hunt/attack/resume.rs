@@ -1,5 +1,8 @@
 //! The order of events at a node that resumes. The engine hands it what has waited in the order of arrival. A real process may
 //! read its sockets before it looks at its timers, or the other way round.
+//!
+//! Stored runs depend on the engine's order. So a hunt gets the others with `fire` and `deliver`, which put a timer or
+//! a message at the end of what is due. The shrinker checks that such a timer stays overdue.
 
 use super::Attack;
 use crate::hunt::FaultKind;

@@ -2,6 +2,11 @@
 //! same clock, disk and limits. The files in `node/` are the part of Node.js that they get.
 //!
 //! What those files print, and when they look at the clock or draw random bytes, is part of a run's hash.
+//!
+//! A stranger's code never reaches the JavaScript of the browser or of the machine. The runtime comes from an npm
+//! package, so building it needs no compiler for C. The files in `node/` are compiled into this crate, so that a
+//! command and a site of different releases can differ only in the runtime. A test pins the hash of the example,
+//! because the versions of both are part of every run.
 
 mod bundle;
 
