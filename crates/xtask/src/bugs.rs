@@ -18,9 +18,9 @@ const PREFACE: &str = "\
 # How soon each bug is found
 
 Every protocol has rules that you can break on purpose. This table shows how many random runs it takes to notice. Each
-bug is tried with generated faults, 500 seeds at a time, until 100 seeds have found it, or 5,000 were tried. A seed finds a
-bug if the first violated invariant is the one that the bug is known for. A bug that breaks only a consistency model has no such
-seed, even if `netsplit sweep` finds it.
+bug is tried with generated faults, 500 seeds at a time, and no further once 100 seeds have found it. Its row says how many were tried,
+at most 5,000. A seed finds a bug if the first violated invariant is the one that the bug is known for. A bug that breaks only a
+consistency model has no such seed, even if `netsplit sweep` finds it.
 
 *Median seeds to find it* is the median number of seeds from one find to the next; a random run has 300 to 2,500 events.
 
@@ -30,7 +30,7 @@ so the columns say little about a bug of yours;
 [performance.md](performance.md#hunts) has figures for bugs that hunts were not tuned on. A turn is one run, or some random
 orders of events. *Its work* is in thousands of plain events, and a thousand take a few milliseconds. The hunt is given up
 at 40,000, and its find counts only if the same run is fine without the bug. A dash means that nothing was found, because the
-bug takes a rare schedule or other settings. The gallery has a scenario for it with the bug's name.
+bug takes a rare schedule or other settings. The gallery has a scenario that shows it, usually with the bug's name.
 
 *First* is the first seed that finds the bug. This prints a link to its run:
 `netsplit sweep raft/calm --bug vote-not-durable --seeds 21..22`.
