@@ -251,7 +251,7 @@ pub(crate) fn listen_for_drops(app: &App) {
 
 /// Opens a file that was dropped on the page, or that the address names.
 pub(super) fn open_dropped(app: &App, file: File) {
-    if file.name().ends_with(".toml") {
+    if file.name().to_lowercase().ends_with(".toml") {
         return script_file::open_dropped(app, file);
     }
     if program::takes(app, &file) {

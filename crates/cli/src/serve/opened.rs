@@ -40,10 +40,11 @@ pub fn read(run: &str) -> Result<Opened, CommandError> {
         return without_program(at(format!("lesson/{run}")));
     }
     let path = Path::new(run);
-    if run.ends_with(LOG_ENDING) && path.is_file() {
+    let is_file_of = |ending| run.to_lowercase().ends_with(ending) && path.is_file();
+    if is_file_of(LOG_ENDING) {
         return without_program(Ok(as_file(run, LOG_ENDING, bytes_of(run)?)));
     }
-    if run.ends_with(SAVED_ENDING) && path.is_file() && !is_program_given {
+    if is_file_of(SAVED_ENDING) && !is_program_given {
         let bytes = bytes_of(run)?;
         program::unpack(&bytes).map_err(|why| InputError::Unknown(format!("{run}: {}", why.en)))?;
         return Ok(as_file(run, SAVED_ENDING, bytes));

@@ -203,8 +203,8 @@ fn open_sends_the_browser_to_a_scenario_a_lesson_or_a_link() {
 fn open_serves_a_recording_and_nothing_beside_it() {
     let top = folders("open-log");
     let log = out(&run(&["export", "raft/calm", "--to", "shiviz", "--until", "200ms"]));
-    fs::write(top.join("my run.log"), &log).unwrap();
-    let (server, fragment) = open(&top, &["my run.log"]);
+    fs::write(top.join("my run.LOG"), &log).unwrap();
+    let (server, fragment) = open(&top, &["my run.LOG"]);
     assert_eq!(fragment, "file/opened/my-run.log");
     assert_eq!(server.get("/opened/my-run.log").body, log);
     assert_eq!([server.get("/grades.csv").status, server.get("/opened/grades.csv").status], [404, 404]);
