@@ -5,15 +5,12 @@ import { spawnSync } from "node:child_process";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
-const ROOT = join(dirname(fileURLToPath(import.meta.url)), "../..");
-const COMMAND = process.env.NETSPLIT ?? resolve(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/netsplit");
+export const ROOT = join(dirname(fileURLToPath(import.meta.url)), "../..");
+export const COMMAND = process.env.NETSPLIT ?? resolve(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/netsplit");
 
-/** What the command prints in a folder. A run that fails is an answer, too; any other exit code is an error. */
-export function netsplitIn(cwd, ...args) {
-  const { status, stdout, stderr, error } = spawnSync(COMMAND, args, { cwd, encoding: "utf8", maxBuffer: 64 << 20 });
+/** What the command prints. A run that fails is an answer, too; any other exit code is an error. */
+export function netsplit(...args) {
+  const { status, stdout, stderr, error } = spawnSync(COMMAND, args, { encoding: "utf8", maxBuffer: 64 << 20 });
   if (status !== 0 && status !== 1) throw error ?? new Error(`netsplit ${args.join(" ")}: ${stderr}`);
   return stdout;
 }
-
-/** The same in the current folder. */
-export const netsplit = (...args) => netsplitIn(".", ...args);

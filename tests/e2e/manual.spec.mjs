@@ -1,0 +1,89 @@
+// The examples of the README and the manual work in an empty folder, and print what their pages show.
+
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { delimiter, dirname, join } from "node:path";
+import { after, test } from "node:test";
+import { COMMAND, ROOT } from "./command.mjs";
+import { matches, patched, steps } from "./examples.mjs";
+import { DIST } from "./lab.mjs";
+
+const PAGES = ["README.md", ...readdirSync(join(ROOT, "docs"), { recursive: true }).map((path) => `docs/${path}`)];
+/** These commands go on until Ctrl-C. */
+const ENDLESS = /^netsplit (open|serve)\b|--watch/;
+const PATIENCE_MS = 120_000;
+
+const temporary = mkdtempSync(join(tmpdir(), "netsplit-manual-"));
+after(() => rmSync(temporary, { recursive: true, force: true }));
+symlinkSync(COMMAND, join(temporary, "netsplit"));
+const env = {
+  ...process.env,
+  PATH: temporary + delimiter + process.env.PATH,
+  TMPDIR: temporary,
+  BROWSER: "true",
+  NETSPLIT_SITE: DIST,
+  // The interpreter plays the same run, and need not compile QuickJS first.
+  NETSPLIT_ENGINE: "wasmi",
+};
+
+/** Runs a command until it ends, or until an endless one has printed what its page shows. */
+async function run(cwd, { command, shown }) {
+  const shell = spawn("sh", ["-c", `exec 2>&1; ${command}`], { cwd, env, detached: true, stdio: ["ignore", "pipe", "inherit"] });
+  let [printed, isStopped] = ["", false];
+  const stop = () => {
+    if (!isStopped) process.kill(-shell.pid);
+    isStopped = true;
+  };
+  const timer = setTimeout(stop, PATIENCE_MS);
+  shell.stdout.setEncoding("utf8").on("data", (text) => {
+    if (isStopped) return;
+    printed += text;
+    if (ENDLESS.test(command) && matches(shown, printed)) stop();
+  });
+  const [status] = await once(shell, "close");
+  clearTimeout(timer);
+  // A run that fails is an answer, too. An error counts only if the page shows it.
+  const isExpected = status === null ? ENDLESS.test(command) : status <= (/^netsplit: /m.test(shown) ? 2 : 1);
+  const report = `${command}\n\nThe page shows:\n${shown}\n\nThe command prints, with exit code ${status}:\n${printed.slice(0, 8000)}`;
+  assert.ok(isExpected && matches(shown, printed), report);
+}
+
+for (const page of PAGES.filter((path) => path.endsWith(".md"))) {
+  const markdown = readFileSync(join(ROOT, page), "utf8");
+  const prompts = markdown.match(/^\s*\$ /gm);
+  if (!prompts) continue;
+  test(`the examples print what the page shows: ${page}`, async () => {
+    const all = steps(markdown);
+    assert.equal(all.filter((step) => step.command).length, prompts.length, "a prompt stands outside a block of `console`");
+    const folder = mkdtempSync(join(temporary, "page-"));
+    symlinkSync(join(ROOT, "examples"), join(folder, "examples"));
+    for (const step of all) {
+      if (step.command) {
+        await run(folder, step);
+      } else {
+        const path = join(folder, step.file);
+        assert.ok(!step.file.startsWith("examples/"), `${step.file} would be written into the checkout`);
+        mkdirSync(dirname(path), { recursive: true });
+        writeFileSync(path, step.text ?? patched(readFileSync(path, "utf8"), step.diff));
+      }
+    }
+  });
+}
+
+test("only … leaves output out", () => {
+  assert.ok(matches("a (1)\n…\nd …", "a (1)\nb\nc\nd e\n"));
+  for (const shown of ["", "a", "b", "a\nc", "a\n.", "b…a", "a…b…b", "…a"]) assert.ok(!matches(shown, "a\nb\n"), shown);
+});
+
+test("a wrong output and an error that the page does not show fail an example", async () => {
+  await assert.rejects(run(temporary, { command: "netsplit run ping/hello --quiet", shown: "…\nverdict: fails…" }));
+  await assert.rejects(run(temporary, { command: "netsplit run no/such", shown: "…" }));
+});
+
+test("a diff changes whole lines that the file has once", () => {
+  assert.equal(patched("a\nb\nc\n", " a\n-b\n+d"), "a\nd\nc\n");
+  for (const text of ["a\nc\n", "ab\n", "b\nc\nb\n"]) assert.throws(() => patched(text, "-b\n+d"), text);
+});
