@@ -1,5 +1,5 @@
 //! The `netsplit` command: runs scenarios, makes and reads links, and sweeps seeds. It is a library, so that others can
-//! build the command with their own protocols (docs/your-own-protocol.md).
+//! build the command with their own protocols (docs/rust-protocol.md).
 
 mod args;
 mod bugs;
