@@ -12,7 +12,11 @@
 //! (`netsplit_study::sweep`). They are drawn before the run, so they cannot react to events, and a seed's run is
 //! released and must stay the same. Tactics (`attack.rs`) react to events, and draw faults that belong together. They
 //! were tuned on the known bugs, so one that was made for a single bug stays only if it pays on others
-//! (docs/performance.md). Walks (`space/walk.rs`) have no clock, so they reach orders that no latency gives.
+//! (`cargo xtask bench search`). Walks (`space/walk.rs`) have no clock, so they reach orders that no latency gives.
+//!
+//! A hunt keeps no checkpoints of runs that reached an unusual state: going on from them finds no more bugs, and finds
+//! the common ones later. Nor has it tactics for stalled transactions, late duplicates, changes of members or growing
+//! partitions. They find the known bugs that they aim at, and no others.
 //!
 //! Storms and tactics ask one `Allowance` whether a fault is tolerated. Every find goes through the shrinker of sweeps.
 //! Two steps come before it, because they do not work on a timeline: a walk loses needless events before it gets times,

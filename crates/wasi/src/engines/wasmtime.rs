@@ -1,6 +1,6 @@
 //! Compiles a program with Winch. It runs as a future on a stack of its own, and each step polls that once.
 //!
-//! Cranelift's code is faster than Winch's, but compiling it takes longer than most tests (docs/performance.md).
+//! Cranelift's code is faster than Winch's, but compiling takes some seconds more, which pays only in a hunt.
 //! Loading compiled code from a cache would need `unsafe`.
 
 use super::{Machine, Shared};
