@@ -98,6 +98,7 @@ const PICTURES = {
       await page.keyboard.press("2");
       await page.locator(`[data-event="${events - 10}"]`).click();
       await stands(page, { events: `${events - 9}` });
+      await page.keyboard.press("d");
       await page.keyboard.press("x");
       const cut = page.locator("[data-cut]");
       await cut.waitFor();
