@@ -115,11 +115,14 @@ fn tell(contents: &Contents, place: usize) -> String {
     let Call { at, process, function, key, value, answer, failed, .. } = &contents.calls[place];
     let client = contents.names.client(*process);
     let key = key.as_ref().map_or_else(String::new, |key| format!(" {key}"));
+    // A read has no argument, which Jepsen writes as nil.
+    let is_given = *value != Value::Nil || wrote(&contents.calls[place]).is_some();
+    let value = if is_given { format!(" {value}") } else { String::new() };
     let answer = match answer {
         None => "never answered".to_owned(),
         Some(_) if *failed && function == "txn" => "aborted".to_owned(),
         Some(_) if *failed => "failed".to_owned(),
         Some((_, answer)) => answer.to_string(),
     };
-    line(&format!("line {}: {client}: {function}{key} {value} -> {answer}", at.line)).into_owned()
+    line(&format!("line {}: {client}: {function}{key}{value} -> {answer}", at.line)).into_owned()
 }

@@ -58,7 +58,7 @@ pub struct ScriptNode {
     peers: Peers,
     disk: Disk,
     memory: Vec<Value>,
-    /// What went wrong. It does nothing more until it starts again.
+    /// What went wrong. It does nothing more until it starts again. These words are hashed, so other words change old links.
     mistake: Option<Arc<str>>,
     /// Where that was, and in which words.
     failure: Fixed<Option<Mistake>>,

@@ -24,6 +24,13 @@ fn a_stale_read_is_told_with_what_had_been_written() {
 }
 
 #[test]
+fn nil_is_shown_where_it_was_written_and_not_as_the_argument_of_a_read() {
+    let history = "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :write nil\n0 :ok :write nil\n1 :invoke :read nil\n1 :ok :read 1\n";
+    let told = out(&run_with(&["check", "--model", "register", "--explain", "-"], history.as_bytes())).to_owned();
+    assert!(told.contains("process 0: write nil ->") && told.contains("process 1: read -> 1"), "{told}");
+}
+
+#[test]
 fn what_nobody_wrote_may_have_been_there_at_first() {
     let history = "0 :invoke :read nil\n0 :ok :read 0\n1 :invoke :cas [0 2]\n1 :ok :cas [0 2]\n";
     let (code, told, beside) = said(&[], history);
