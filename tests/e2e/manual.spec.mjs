@@ -62,6 +62,7 @@ for (const page of PAGES.filter((path) => path.endsWith(".md"))) {
     symlinkSync(join(ROOT, "examples"), join(folder, "examples"));
     for (const step of all) {
       if (step.command) {
+        assert.notEqual(step.shown, "…", `the page shows nothing of what this prints: ${step.command}`);
         await run(folder, step);
       } else {
         const path = join(folder, step.file);
