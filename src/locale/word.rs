@@ -59,7 +59,6 @@ pub(crate) const NO_RANDOMNESS: Words = words("The browser gives no random numbe
 pub(crate) fn bad_seed(seed: impl Display) -> Bilingual { told!("\"{seed}\" is not a seed: write a whole number from 0 to 18446744073709551615.", "“{seed}”不是种子：请输入 0 到 18446744073709551615 的整数。") }
 pub(crate) fn all_hold(holding: impl Display, all: impl Display) -> Bilingual { told!("{holding} of {all} invariants hold", "{all} 条不变式中 {holding} 条成立") }
 pub(crate) const NO_VERDICT: Words = words("Verdict unknown", "结论未知");
-pub(crate) const NO_VERDICT_WHY: Words = words("The run or a check ended before it had a result.", "运行或检查在得出结果之前就结束了。");
 pub(crate) const NOT_AS_EXPECTED: Words = words("An expectation is not met", "有预期未达成");
 pub(crate) const TEST_PASSED: Words = words("The test has passed", "测试通过");
 pub(crate) const TEST_FAILED: Words = words("The test has failed", "测试失败");

@@ -1,22 +1,21 @@
 //! The verdict on a run: whether it holds, and if not, why. The page's badge, the last line of `netsplit run`, its exit
 //! code, its JSON and the exports all show this one value.
 
-use crate::flaws::{self, DEADLOCK, Flaw};
+use crate::flaws::{self, Flaw, FlawKind};
 use crate::{dropped, why};
-use netsplit_check::transactions::Isolation;
 use netsplit_check::verdict::Level;
 use netsplit_run::transactions::PROMISED;
 use netsplit_run::verdicts::Judged;
 use netsplit_run::{Expectation, Session};
 use netsplit_sim::{EventId, Time};
-use netsplit_text::line;
+use netsplit_text::{Bilingual, Localise, line};
 use serde_json::{Value, json};
 use std::fmt::{Display, Formatter, Result};
 
 /// The verdict on a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Conclusion {
-    flaws: Vec<(EventId, Flaw)>,
+    flaws: Vec<(EventId, FlawKind)>,
     /// Whether the scenario is there to show the first of them.
     expected: bool,
     /// Whether it is the run that its link was made of; true if there is no link.
@@ -35,13 +34,17 @@ impl Conclusion {
 
     /// The same. `promise` is the verdict on the [promised model](flaws::binding_promise), if the caller has it already.
     pub fn with_promise(session: &dyn Session, promise: Option<&Judged>) -> Conclusion {
-        let found = promise.map_or_else(|| flaws::flaws(session), |judged| flaws::flaws_with(session, Some(judged)));
-        let unfinished = flaws::unfinished(session, session.scenario().until);
-        Conclusion::of_flaws(session, found.into_iter().chain(unfinished).collect())
+        let unfinished =
+            flaws::unfinished(session, session.scenario().until).map(|(event, flaw)| (event, (&flaw).into()));
+        Conclusion::of_kinds(session, flaws::kinds(session, promise).into_iter().chain(unfinished).collect())
     }
 
     /// From all flaws of a run that was played as far as it should, or could.
     pub fn of_flaws(session: &dyn Session, flaws: Vec<(EventId, Flaw)>) -> Conclusion {
+        Conclusion::of_kinds(session, flaws.iter().map(|(event, flaw)| (*event, flaw.into())).collect())
+    }
+
+    fn of_kinds(session: &dyn Session, flaws: Vec<(EventId, FlawKind)>) -> Conclusion {
         let is_open = session.expectations().iter().any(|outcome| outcome.met.is_none());
         let (so_far, dropped) = (is_open.then_some(session.cursor().time), dropped::at_paused_nodes(session));
         Conclusion { so_far, dropped, ..Conclusion::new(session, flaws) }
@@ -55,7 +58,7 @@ impl Conclusion {
         Conclusion::new(session, flaws::violations(session).chain(broken).chain(undecided).collect())
     }
 
-    fn new(session: &dyn Session, flaws: Vec<(EventId, Flaw)>) -> Conclusion {
+    fn new(session: &dyn Session, flaws: Vec<(EventId, FlawKind)>) -> Conclusion {
         let expect = &session.scenario().expect;
         let expected = flaws.first().is_some_and(|(_, flaw)| expect.iter().any(|it| announces(it, flaw)));
         Conclusion { flaws, expected, verified: true, so_far: None, dropped: None }
@@ -78,23 +81,26 @@ impl Conclusion {
     }
 
     /// The flaws that are known to be wrong, the worst first.
-    pub fn failures(&self) -> impl Iterator<Item = &Flaw> {
-        let is_known = |flaw: &&Flaw| !matches!(flaw, Flaw::Undecided(_) | Flaw::Unfinished(..));
-        self.flaws.iter().map(|(_, flaw)| flaw).filter(is_known)
+    fn failures(&self) -> impl Iterator<Item = &FlawKind> {
+        self.flaws.iter().map(|(_, flaw)| flaw).filter(|flaw| flaw.is_refutation())
+    }
+
+    /// The sentences of all flaws, on one line.
+    pub fn reasons(&self) -> Bilingual {
+        let (en, zh): (Vec<_>, Vec<_>) =
+            self.flaws.iter().map(|(_, flaw)| flaw.localise()).map(|it| (it.en, it.zh)).unzip();
+        Bilingual { en: line(&en.join("; ")).to_string(), zh: line(&zh.join("；")).to_string() }
     }
 
     /// The name by which [`why::Failure::named`] finds the worst failure. A missed expectation has none.
     pub fn failure_name(&self) -> Option<&'static str> {
         match self.failures().next()? {
-            Flaw::Invariant(name) => Some(name),
-            Flaw::Consistency(level) => Some(level.name()),
-            Flaw::Isolation => Some(PROMISED.name()),
-            Flaw::Expectation(text) if text == DEADLOCK => Some(why::DEADLOCK),
-            Flaw::Expectation(text) => {
-                let promised = flaws::promised_isolation(text)?;
-                Isolation::ALL.into_iter().map(Isolation::name).find(|name| *name == promised)
-            }
-            Flaw::Undecided(_) | Flaw::Unfinished(..) => None,
+            FlawKind::Invariant(name) => Some(name),
+            FlawKind::Consistency(level) => Some(level.name()),
+            FlawKind::Isolation => Some(PROMISED.name()),
+            FlawKind::ScriptIsolation(isolation) => Some(isolation.name()),
+            FlawKind::Deadlock => Some(why::DEADLOCK),
+            _ => None,
         }
     }
 
@@ -110,8 +116,7 @@ impl Conclusion {
 
     /// Adds the keys `verdict` and `flaws` to a JSON object, and `remark` if requests were dropped at a paused node.
     pub fn added_to(&self, mut object: Value) -> Value {
-        let one =
-            |(event, flaw): &(EventId, Flaw)| json!({ "kind": flaw.kind(), "event": event, "text": flaw.to_string() });
+        let one = |(event, flaw): &(EventId, FlawKind)| json!({ "kind": Flaw::from(flaw.clone()).kind(), "event": event, "text": flaw.localise().en });
         object["verdict"] = self.word().into();
         object["flaws"] = self.flaws.iter().map(one).collect();
         self.dropped.iter().for_each(|said| object["remark"] = said.as_str().into());
@@ -120,13 +125,13 @@ impl Conclusion {
 }
 
 /// Whether an expectation says that the run has this flaw.
-fn announces(expectation: &Expectation, flaw: &Flaw) -> bool {
+fn announces(expectation: &Expectation, flaw: &FlawKind) -> bool {
     fn implies(stronger: Level, weaker: Level) -> bool {
         stronger == weaker || stronger.implies().iter().any(|next| implies(*next, weaker))
     }
     match (expectation, flaw) {
-        (Expectation::Violated(expected), Flaw::Invariant(name)) => expected == name,
-        (Expectation::Consistent(expected, false), Flaw::Consistency(promise)) => implies(*promise, *expected),
+        (Expectation::Violated(expected), FlawKind::Invariant(name)) => expected == name,
+        (Expectation::Consistent(expected, false), FlawKind::Consistency(promise)) => implies(*promise, *expected),
         _ => false,
     }
 }
@@ -141,8 +146,7 @@ impl Display for Conclusion {
             }
             (word, _) => write!(f, "{word}{}: ", if self.expected { ", as the scenario expects" } else { "" })?,
         }
-        let flaws: Vec<String> = self.flaws.iter().map(|(_, flaw)| flaw.to_string()).collect();
-        f.write_str(&line(&flaws.join("; ")))?;
+        f.write_str(&self.reasons().en)?;
         self.dropped.iter().filter(|_| self.flaws.is_empty()).try_for_each(|said| write!(f, "; {}", line(said)))
     }
 }

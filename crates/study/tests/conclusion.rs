@@ -52,6 +52,12 @@ fn a_broken_promise_is_told_as_broken() {
         spanner.ends_with("transactions were not strict-serializable, although the script promises it"),
         "{spanner}"
     );
+    let conclusion = Conclusion::of(&*played(gallery::find("spanner/no-commit-wait").expect("a scenario")));
+    assert!(
+        conclusion.reasons().zh.ends_with("事务不满足脚本承诺的 strict-serializable"),
+        "{:?}",
+        conclusion.reasons()
+    );
     let deadlock = Flaw::Expectation(DEADLOCK.to_owned()).to_string();
     assert!(deadlock.starts_with("deadlock: a request waits"), "{deadlock}");
 }

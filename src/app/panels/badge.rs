@@ -30,7 +30,7 @@ pub(super) fn badge(app: &App) -> Html {
     let title = match language {
         _ if conclusion.holds() == Some(true) => None,
         Language::En => Some(conclusion.to_string()),
-        Language::Zh => conclusion.holds().is_none().then(|| language.of(word::NO_VERDICT_WHY).to_owned()),
+        Language::Zh => Some(conclusion.reasons().zh),
     };
     html! {
         <>

@@ -14,7 +14,7 @@ use super::cut_short;
 use super::early_timeouts::early_timeouts;
 use super::replay::{Replay, fails_at};
 use super::request_rate::count_too_close;
-use crate::flaws::Flaw;
+use crate::flaws::{Flaw, FlawKind};
 use netsplit_run::model::{Prose, Scenario};
 use netsplit_run::open::open_to_judge;
 use netsplit_run::program;
@@ -22,6 +22,7 @@ use netsplit_run::session::Session;
 use netsplit_run::tree::Tree;
 use netsplit_sim::intervention::DEEDS;
 use netsplit_sim::{Intervention, Link, Moment, Planned, Ratio, Span, Time, in_order};
+use netsplit_text::Localise;
 use std::ops::Range;
 
 /// How much [work](super::work) the replays may take in all: some seconds.
@@ -121,11 +122,7 @@ pub fn shrink_within(
         bugs => (format!(" Switched-on bug: {bugs}."), format!("已开启的缺陷：{bugs}。")),
     };
     let watch = format!("A search found this run: {flaw}. It has only the faults and requests that this takes.{bugs}");
-    let found = match flaw {
-        Flaw::Invariant(name) => format!("{name} 被破坏"),
-        Flaw::Consistency(level) => format!("客户端看到的结果不满足存储承诺的 {}", level.name()),
-        _ => "场景的期望落空".to_owned(),
-    };
+    let found = FlawKind::from(flaw).localise().zh;
     let watch_zh = format!("这次运行由搜索找到：{found}。其中只留下了造成它所需的故障和请求。{bugs_zh}");
     Scenario {
         prose: Prose { watch, ..scenario.prose },

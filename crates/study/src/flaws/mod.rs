@@ -1,5 +1,8 @@
 //! Lists the failures of a run. Single runs, sweeps and hunts are all judged by this list, so their verdicts agree.
 
+mod kind;
+
+pub(crate) use kind::FlawKind;
 use netsplit_check::verdict::Level;
 use netsplit_run::JUDGED_WITHIN;
 use netsplit_run::model::Expectation;
@@ -9,6 +12,7 @@ use netsplit_run::session::{NodeNow, OpNow, Outcome, Recorded, Session};
 use netsplit_run::transactions::{PROMISED, judge_transactions};
 use netsplit_run::verdicts::Judged;
 use netsplit_sim::{Condition, EventId, InterventionKind, Ratio, Time};
+use netsplit_text::{Bilingual, Localise, told};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fmt::{Display, Formatter, Result};
@@ -66,42 +70,22 @@ impl Flaw {
 
 impl Display for Flaw {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
-        match self {
-            Flaw::Invariant(TEST_PASSES) => f.write_str("the recorded test has failed"),
-            Flaw::Invariant(name) => write!(f, "{name} is violated"),
-            Flaw::Consistency(level) => {
-                write!(f, "what clients saw is not {}, although the store promises it", level.name())
-            }
-            Flaw::Isolation => {
-                write!(f, "transactions did not have {}, although the store promises it", PROMISED.name())
-            }
-            Flaw::Expectation(text) if text == DEADLOCK => {
-                f.write_str("deadlock: a request waits, and nothing is left to happen")
-            }
-            Flaw::Expectation(text) => match promised_isolation(text) {
-                Some(isolation) => write!(f, "transactions were not {isolation}, although the script promises it"),
-                None => write!(f, "the expectation \"{text}\" is not met"),
-            },
-            Flaw::Undecided(text) if text.starts_with(NO_VERDICT) => f.write_str(text),
-            Flaw::Undecided(text) => write!(f, "not known whether {text}: the check took too long"),
-            Flaw::Unfinished(at, until) => write!(
-                f,
-                "the run stopped at {at} of {until}, because it became too large. Set an earlier end (`until`), or use fewer \
-                 nodes, clients or messages"
-            ),
-        }
+        f.write_str(&FlawKind::from(self).localise().en)
     }
 }
 
 /// What is wrong with a run up to where it is recorded, the worst first, each with the event after which it showed.
 pub fn flaws(session: &dyn Session) -> Vec<(EventId, Flaw)> {
-    flaws_with(session, binding_promise(session).and_then(|promise| session.judged(promise)).as_ref())
+    kinds(session, None).into_iter().map(|(event, kind)| (event, kind.into())).collect()
 }
 
-/// The same, given the verdict on the [`binding_promise`], which can take long to find.
-pub(crate) fn flaws_with(session: &dyn Session, promise: Option<&Judged>) -> Vec<(EventId, Flaw)> {
+/// The same as data. `promise` is the verdict on the [`binding_promise`] if the caller has it, because it can take long to find.
+pub(crate) fn kinds(session: &dyn Session, promise: Option<&Judged>) -> Vec<(EventId, FlawKind)> {
     let mut flaws: Vec<_> = violations(session).collect();
-    flaws.extend(promise.and_then(|judged| broken_promise(session, judged)));
+    flaws.extend(match promise {
+        Some(judged) => broken_promise(session, judged),
+        None => binding_promise(session).and_then(|level| broken_promise(session, &session.judged(level)?)),
+    });
     flaws.extend(broken_isolation(session));
     flaws.extend(deadlock(session));
     flaws.extend(no_verdict(session));
@@ -127,54 +111,45 @@ pub fn binding_promise(session: &dyn Session) -> Option<Level> {
 }
 
 /// The violated invariants, the earliest first.
-pub(crate) fn violations(session: &dyn Session) -> impl Iterator<Item = (EventId, Flaw)> {
-    session.violations().iter().map(|violation| (violation.event, Flaw::Invariant(violation.invariant)))
+pub(crate) fn violations(session: &dyn Session) -> impl Iterator<Item = (EventId, FlawKind)> {
+    session.violations().iter().map(|violation| (violation.event, FlawKind::Invariant(violation.invariant)))
 }
 
 /// Whether clients saw less than the store promises.
-pub(crate) fn broken_promise(session: &dyn Session, judged: &Judged) -> Option<(EventId, Flaw)> {
+pub(crate) fn broken_promise(session: &dyn Session, judged: &Judged) -> Option<(EventId, FlawKind)> {
     let promise = judged.level;
     match judged.holds() {
         Some(true) => None,
-        Some(false) => Some((judged.moment(&session.history()).unwrap_or(latest(session)), Flaw::Consistency(promise))),
-        None => Some((latest(session), Flaw::Undecided(format!("what clients saw is {}", promise.name())))),
+        Some(false) => {
+            Some((judged.moment(&session.history()).unwrap_or(latest(session)), FlawKind::Consistency(promise)))
+        }
+        None => Some((latest(session), FlawKind::UndecidedConsistency(promise))),
     }
-}
-
-/// A script's promise of isolation is a [`Flaw::Expectation`] with the isolation's name between these words.
-const SCRIPT_PROMISES: (&str, &str) = ("transactions are ", ", as the script promises");
-
-/// The isolation that the text of a [`Flaw::Expectation`] names, if that is a script's promise.
-pub(crate) fn promised_isolation(text: &str) -> Option<&str> {
-    text.strip_prefix(SCRIPT_PROMISES.0)?.strip_suffix(SCRIPT_PROMISES.1)
 }
 
 /// Whether transactions saw each other as they must not.
-fn broken_isolation(session: &dyn Session) -> Option<(EventId, Flaw)> {
+fn broken_isolation(session: &dyn Session) -> Option<(EventId, FlawKind)> {
     let judged = judge_transactions(&session.history(), JUDGED_WITHIN)?;
     let promised = script::isolation(session.scenario()).unwrap_or(PROMISED);
     match (judged.holds(), judged.has(promised)) {
-        (Some(false), _) => Some((judged.moment().unwrap_or(latest(session)), Flaw::Isolation)),
+        (Some(false), _) => Some((judged.moment().unwrap_or(latest(session)), FlawKind::Isolation)),
         (_, Some(true)) => None,
         (_, Some(false)) => {
-            let flaw = Flaw::Expectation([SCRIPT_PROMISES.0, promised.name(), SCRIPT_PROMISES.1].concat());
-            Some((judged.moment_without(promised).unwrap_or(latest(session)), flaw))
+            Some((judged.moment_without(promised).unwrap_or(latest(session)), FlawKind::ScriptIsolation(promised)))
         }
-        (_, None) => Some((latest(session), Flaw::Undecided(format!("transactions have {}", promised.name())))),
+        (_, None) => Some((latest(session), FlawKind::UndecidedIsolation(promised))),
     }
 }
 
-/// How a [`Flaw::Undecided`] begins that is about a program's test.
-const NO_VERDICT: &str = "the test has no verdict";
-
 /// Why the test that a log has recorded has neither passed nor failed.
-pub(crate) fn no_logged_verdict(session: &dyn Session) -> Option<(EventId, Flaw)> {
+pub(crate) fn no_logged_verdict(session: &dyn Session) -> Option<(EventId, FlawKind)> {
     let Recorded::Log(log) = session.recorded() else { return None };
-    log.undecided().map(|why| (latest(session), Flaw::Undecided(format!("{NO_VERDICT}: {why}"))))
+    // A recording has its reason only in English.
+    log.undecided().map(|why| (latest(session), FlawKind::NoVerdict(told!("{why}", "{why}"))))
 }
 
 /// Why a program has neither passed its test nor failed it, by the end of its scenario.
-pub(crate) fn no_verdict(session: &dyn Session) -> Option<(EventId, Flaw)> {
+fn no_verdict(session: &dyn Session) -> Option<(EventId, FlawKind)> {
     if let Some(logged) = no_logged_verdict(session) {
         return Some(logged);
     }
@@ -186,11 +161,15 @@ pub(crate) fn no_verdict(session: &dyn Session) -> Option<(EventId, Flaw)> {
     let why = match summary.report.findings.iter().find(|finding| finding.holds.is_none()) {
         Some(finding) if summary.is_complete => {
             let all = std::iter::once(&finding.sentence).chain(&summary.report.remarks);
-            all.map(|text| text.en.as_str()).collect::<Vec<_>>().join("; ")
+            let (en, zh): (Vec<_>, Vec<_>) = all.map(|text| (text.en.as_str(), text.zh.as_str())).unzip();
+            Bilingual { en: en.join("; "), zh: zh.join("；") }
         }
-        _ => "the run ends before the test does. Set a later end (`until`), or none".to_owned(),
+        _ => told!(
+            "the run ends before the test does. Set a later end (`until`), or none",
+            "运行在测试完成之前就结束了。请推迟结束时间（`until`），或不设置"
+        ),
     };
-    Some((latest(session), Flaw::Undecided(format!("{NO_VERDICT}: {why}"))))
+    Some((latest(session), FlawKind::NoVerdict(why)))
 }
 
 /// What a [`Flaw::Expectation`] says of a deadlock.
@@ -199,7 +178,7 @@ pub const DEADLOCK: &str =
 
 /// Whether a script's run has stood still for longer than an answer may take, although a request waits and nothing is
 /// broken. Invariants are checked after events, and here none comes.
-pub(crate) fn deadlock(session: &dyn Session) -> Option<(EventId, Flaw)> {
+pub(crate) fn deadlock(session: &dyn Session) -> Option<(EventId, FlawKind)> {
     let design = script::design(session.scenario())?;
     let within = script::answers_within(session.scenario())?;
     let (trace, last) = (session.trace(), latest(session));
@@ -225,7 +204,7 @@ pub(crate) fn deadlock(session: &dyn Session) -> Option<(EventId, Flaw)> {
     // After a fault, only a request counts that its node still keeps.
     let had_faults = trace.faults().iter().any(|fault| fault.kind != InterventionKind::Invoke);
     let waits = |op: &OpNow| op.answer.is_none() && (!had_faults || is_kept(session, op));
-    session.history().iter().any(waits).then(|| (last, Flaw::Expectation(DEADLOCK.to_owned())))
+    session.history().iter().any(waits).then_some((last, FlawKind::Deadlock))
 }
 
 /// Whether a variable in a node's memory holds a request. A script's request is written as its name and number.
@@ -241,17 +220,17 @@ fn is_kept(session: &dyn Session, op: &OpNow) -> bool {
     session.state(op.node).and_then(|state| state.volatile).is_some_and(|memory| holds(&memory, &request))
 }
 
-fn missed(session: &dyn Session, expected: &Expectation, how: &Outcome) -> Option<(EventId, Flaw)> {
+fn missed(session: &dyn Session, expected: &Expectation, how: &Outcome) -> Option<(EventId, FlawKind)> {
     let over = session.recorded_until() >= session.scenario().until;
     match (how.met, expected) {
         (Some(true), _) => None,
         (Some(false), Expectation::Consistent(level, true)) => {
             let moment = session.judged(*level).and_then(|judged| judged.moment(&session.history()));
-            Some((moment.unwrap_or(latest(session)), Flaw::Expectation(how.text.clone())))
+            Some((moment.unwrap_or(latest(session)), FlawKind::Expectation(how.text.clone())))
         }
-        (Some(false), _) => Some((latest(session), Flaw::Expectation(how.text.clone()))),
+        (Some(false), _) => Some((latest(session), FlawKind::Expectation(how.text.clone()))),
         // What is to be so by the end stays open in a run that was asked to stop before.
-        (None, _) => over.then(|| (latest(session), Flaw::Undecided(how.text.clone()))),
+        (None, _) => over.then(|| (latest(session), FlawKind::UndecidedExpectation(how.text.clone()))),
     }
 }
 
