@@ -1,5 +1,8 @@
 //! The page: what Trunk builds and index.html loads.
 
+// Here, and not in the library, because it is no part of the JavaScript API.
+mod parity;
+
 use wasm_bindgen::prelude::*;
 
 // Only the page has this file beside it. The JavaScript API and the tests, which share the library, do not.
@@ -9,6 +12,6 @@ extern "C" {
 }
 
 fn main() {
-    netsplit::worker::internal::wait_with(settled);
-    netsplit::app::start();
+    netsplit_page::worker::internal::wait_with(settled);
+    netsplit_page::app::start();
 }

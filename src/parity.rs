@@ -48,7 +48,7 @@ mod tests {
 
     #[test]
     fn every_run_has_the_hash_it_has_everywhere() {
-        let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR"));
+        let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
         let written = gallery::entries().map(|entry| entry.full_name());
         let names = written.chain((0..GENERATED).map(|seed| format!("generated {seed}")));
         let plain = names.map(|name| format!("{name}: {}", hashes(&name, None).expect(&name)));

@@ -27,8 +27,10 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 22 }
+        with: { node-version: 22, cache: npm }
       - run: rustup toolchain install --no-self-update
+      - uses: Swatinem/rust-cache@v2
+        with: { cache-directories: ~/.cargo/netsplit-tools }
       - run: cargo xtask dist
       - uses: actions/upload-artifact@v4
         with: { name: site, path: dist, if-no-files-found: error }
@@ -52,6 +54,8 @@ jobs:
       - run: git config --global core.autocrlf false
       - uses: actions/checkout@v4
       - run: rustup toolchain install --no-self-update
+      - uses: Swatinem/rust-cache@v2
+        with: { key: "${{ matrix.system }}" }
       - run: cargo build --release --locked --package netsplit-cli
       - run: target/release/${{ matrix.command }} run raft/leader-crash --quiet
         shell: bash

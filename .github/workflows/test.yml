@@ -15,18 +15,31 @@ permissions:
 
 jobs:
   test:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: lint, command: lint }
+          - { name: native, command: test --only native --only go-programs }
+          - { name: browser, command: test --skip native --skip go-programs }
     runs-on: ubuntu-latest
-    timeout-minutes: 150
+    timeout-minutes: 90
+    env:
+      LONG: ${{ matrix.name != 'lint' && (inputs.long || github.event_name == 'schedule') && '--long' || '' }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 22 }
-      # Trunk and wasm-bindgen, which xtask compiles if they are missing.
-      - uses: actions/cache@v4
+        with: { node-version: 22, cache: npm }
+      - run: rustup toolchain install --no-self-update
+      # Compiled dependencies, and the tools that xtask compiles if they are missing.
+      - uses: Swatinem/rust-cache@v2
         with:
-          path: ~/.cargo/netsplit-tools
-          key: tools-${{ runner.os }}-${{ hashFiles('Cargo.toml', 'crates/xtask/src/tools.rs') }}
-      - run: .ci/run ${{ (inputs.long || github.event_name == 'schedule') && '--long' || '' }}
+          key: ${{ matrix.name }}${{ env.LONG }}-${{ hashFiles('crates/xtask/src/tools.rs') }}
+          cache-directories: ~/.cargo/netsplit-tools
+      - run: cargo xtask ${{ matrix.command }} --again ${LONG:+--long}
       - uses: actions/upload-artifact@v4
         if: failure()
-        with: { name: logs, path: target/xtask/*.log }
+        with:
+          name: logs-${{ matrix.name }}
+          path: target/xtask/*.log

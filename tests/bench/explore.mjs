@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { launch } from "../e2e/browser.mjs";
-import { DIST, openPage, started, stop } from "../e2e/lab.mjs";
+import { DIST, ROOT, openPage, started, stop } from "../e2e/lab.mjs";
 import { serve } from "../e2e/server.mjs";
 
 const RUN = "raft/calm";
@@ -14,7 +14,6 @@ const LIMITS = Object.entries({ requests: "0", timeouts: "2", crashes: "0" });
 /** The two take turns, and the best turn of each counts: a shared machine can be half as fast for a minute. */
 const TURNS = 7;
 
-const ROOT = join(DIST, "..");
 const COMMAND = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "release/netsplit");
 
 /** How many states a statement names, and how many seconds have passed since `start`. */

@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { launch } from "../e2e/browser.mjs";
-import { DIST, openPage, started } from "../e2e/lab.mjs";
+import { DIST, ROOT, openPage, started } from "../e2e/lab.mjs";
 import { serve } from "../e2e/server.mjs";
 
 const names = [...readFileSync(join(DIST, "labs/course.toml"), "utf8").matchAll(/"lab\/(.*?)"/g)].map(([, name]) => name);
@@ -45,7 +45,7 @@ for (const name of names) {
   await page.locator('[data-action="program-end"]').click();
   await page.locator("[data-program-verdict]").waitFor();
   await page.getByRole("tab", { name: "Code" }).click();
-  const seconds = await page.evaluate(measure, readFileSync(join(DIST, "../tests/labs", name, "solution.mjs"), "utf8"));
+  const seconds = await page.evaluate(measure, readFileSync(join(ROOT, "tests/labs", name, "solution.mjs"), "utf8"));
   console.log(`| ${name} | ${seconds.map((it) => `${it.toFixed(1)} s`).join(" | ")} |`);
   await context.close();
 }

@@ -2,10 +2,9 @@
 // import this one. `NETSPLIT` in the environment names another.
 
 import { spawnSync } from "node:child_process";
-import { dirname, join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join, resolve } from "node:path";
+import { ROOT } from "./lab.mjs";
 
-export const ROOT = join(dirname(fileURLToPath(import.meta.url)), "../..");
 export const COMMAND = process.env.NETSPLIT ?? resolve(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/netsplit");
 
 /** What the command prints. A run that fails is an answer, too; any other exit code is an error. */

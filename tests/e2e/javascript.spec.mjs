@@ -7,11 +7,11 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 import { netsplit } from "./command.mjs";
-import { DIST, becomes, lab, run, stands } from "./lab.mjs";
+import { DIST, ROOT, becomes, lab, run, stands } from "./lab.mjs";
 
 const { open } = lab();
 
-const EXAMPLE = ["broadcast.mjs", "maelstrom.mjs"].map((name) => join(DIST, "../examples/programs/javascript", name));
+const EXAMPLE = ["broadcast.mjs", "maelstrom.mjs"].map((name) => join(ROOT, "examples/programs/javascript", name));
 const ONE = "-w echo --node-count 1 --time-limit 1";
 
 const temporary = mkdtempSync(join(tmpdir(), "netsplit-javascript-"));

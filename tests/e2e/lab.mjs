@@ -1,4 +1,4 @@
-// What every page test starts from: dist/ served, a browser, and a page that remembers everything it complained about.
+// What every page test starts from: the built page served, a browser, and a page that remembers everything it complained about.
 //
 //     import { lab } from "./lab.mjs";
 //     const { open } = lab();                       // once per file: starts and stops server and browser
@@ -10,15 +10,18 @@
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { after, afterEach, before } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { launch } from "./browser.mjs";
 import { serve } from "./server.mjs";
 
-/** The folder of the release build. */
-export const DIST = join(dirname(fileURLToPath(import.meta.url)), "../../dist");
+/** The checkout. */
+export const ROOT = join(dirname(fileURLToPath(import.meta.url)), "../..");
+
+/** The folder of the built page. `cargo xtask test` names its own; otherwise it is the released one. */
+export const DIST = resolve(process.env.NETSPLIT_SITE ?? join(ROOT, "dist"));
 
 /** How many times slower than it is the processor is to seem to the page: `SLOWER=6 node --test ...`. */
 const SLOWER = Number(process.env.SLOWER ?? 1);
@@ -84,7 +87,7 @@ export function lab() {
   const contexts = [];
 
   before(async () => {
-    if (!existsSync(join(DIST, "index.html"))) throw new Error("no dist/: run `trunk build --release` first");
+    if (!existsSync(join(DIST, "index.html"))) throw new Error(`no page in ${DIST}: run \`cargo xtask dist\`, or set NETSPLIT_SITE`);
     server = await serve(DIST);
   });
   afterEach(async () => {
@@ -105,7 +108,24 @@ export function lab() {
     return { ...opened, origin: server.origin, url: server.url };
   }
 
-  return { open };
+  /**
+   * For a test that visits many addresses: gives an `open` that loads each in the same tab, with empty storage. The browser
+   * keeps the code that it has compiled, which saves a third of a visit.
+   */
+  function oneTab(options) {
+    let opened;
+    return async (fragment) => {
+      if (!opened) return (opened = await open(fragment, options));
+      // A file of the same origin, on which the app no longer writes to the storage.
+      await opened.page.goto(`${server.url}netsplit.svg`);
+      await opened.page.evaluate(() => localStorage.clear());
+      await opened.page.goto(server.url + fragment);
+      await started(opened.page);
+      return opened;
+    };
+  }
+
+  return { open, oneTab };
 }
 
 /**

@@ -7,11 +7,11 @@ import { basename, join } from "node:path";
 import { after, test } from "node:test";
 import { violations } from "./axe.mjs";
 import { netsplit } from "./command.mjs";
-import { DIST, LONG, becomes, lab, run, stands } from "./lab.mjs";
+import { DIST, LONG, ROOT, becomes, lab, run, stands } from "./lab.mjs";
 
 const { open } = lab();
 
-const SOLUTIONS = join(DIST, "../tests/labs");
+const SOLUTIONS = join(ROOT, "tests/labs");
 const NAMES = readdirSync(SOLUTIONS);
 const temporary = mkdtempSync(join(tmpdir(), "netsplit-labs-"));
 after(() => rmSync(temporary, { recursive: true }));
@@ -82,7 +82,7 @@ for (const name of NAMES) {
 
   test(`${name}: the solution passes as processes of Node.js`, LONG, () => {
     const node = written("node.mjs", text(SOLUTIONS, name, "solution.mjs"));
-    copyFileSync(join(DIST, "../examples/programs/javascript/maelstrom.mjs"), join(node, "../maelstrom.mjs"));
+    copyFileSync(join(ROOT, "examples/programs/javascript/maelstrom.mjs"), join(node, "../maelstrom.mjs"));
     // Nodes write their files into the current folder.
     process.chdir(join(node, ".."));
     const workload = fileOf(name).match(/^workload = "(.*)"/m)[1];
@@ -94,9 +94,9 @@ for (const name of NAMES) {
 }
 
 test("a teacher's lab grades programs, saved runs and links, and says what is none", () => {
-  const mine = written("mine.toml", text(DIST, "../docs/labs.md").match(/```toml\n([^]*?)```/)[1].replace("g-set", "broadcast"));
+  const mine = written("mine.toml", text(ROOT, "docs/labs.md").match(/```toml\n([^]*?)```/)[1].replace("g-set", "broadcast"));
   const [wasm, saved] = [join(DIST, "programs/broadcast.wasm"), join(temporary, "run.netsplit")];
-  const example = join(DIST, "../examples/programs/javascript/broadcast.mjs");
+  const example = join(ROOT, "examples/programs/javascript/broadcast.mjs");
   netsplit("test", "-w", "broadcast", "--time-limit", "1", "--simulate", "--bin", example, "--save", saved);
   const others = [written("empty.js", ""), written("a.ts", ""), written("a.wasm", "rubbish"), "script/broadcast"];
   const [rust, javascript, fromSaved, fromLink, ...refused] = graded(mine, wasm, example, saved, netsplit("link", saved).trim(), ...others);
@@ -157,7 +157,7 @@ test("a student reads the task, fails, mends the node, and takes it to the next 
 });
 
 test("a link holds a teacher's lab and a student's code, and a level shows its cost beside its bound", async () => {
-  const mine = written("mine.toml", text(DIST, "../docs/labs.md").match(/```toml\n([^]*?)```/)[1]);
+  const mine = written("mine.toml", text(ROOT, "docs/labs.md").match(/```toml\n([^]*?)```/)[1]);
   const student = await open(`#${netsplit("link", mine).trim()}`, { reducedMotion: "reduce" });
   const first = await becomes(() => editor(student.page).inputValue(), /new Set/);
   const gossip = `${first.replace("on, reply", "node, on, reply, send")}

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { DIST, becomes, changed, faster, lab, run, settled, stands } from "./lab.mjs";
 
-const { open } = lab();
+const { open, oneTab } = lab();
 
 const NAMES = readdirSync(join(DIST, "lessons")).map((file) => file.replace(".toml", ""));
 const WIDE = { viewport: { width: 1440, height: 900 } };
@@ -37,15 +37,15 @@ async function take(page, place) {
 // Native tests play every step, and room.spec.mjs looks at each in every size. So here the lessons take turns.
 for (const [turn, [at, options]] of [["a wide window", WIDE], ["a telephone, in Chinese", NARROW]].entries()) {
   test(`every other lesson can be taken to its end by keyboard on ${at}`, async () => {
+    const visit = oneTab(options);
     for (const name of NAMES.filter((_, place) => place % 2 === turn)) {
-      const { page, errors, context } = await open(`#lesson/${name}`, options);
+      const { page, errors } = await visit(`#lesson/${name}`);
       await panel(page).waitFor();
       const all = steps(name);
       for (let place = 1; place < all; place++) await take(page, place);
       assert.deepEqual([await step(page), await task(page)], [all, "Done"], name);
       assert.equal(await panel(page).locator(".lesson-text").isVisible(), true);
       assert.deepEqual(errors, [], name);
-      await context.close();
     }
   });
 }

@@ -7,9 +7,9 @@ import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync,
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { after, test } from "node:test";
-import { COMMAND, ROOT } from "./command.mjs";
+import { COMMAND } from "./command.mjs";
 import { matches, patched, steps } from "./examples.mjs";
-import { DIST } from "./lab.mjs";
+import { DIST, ROOT } from "./lab.mjs";
 
 const PAGES = ["README.md", ...readdirSync(join(ROOT, "docs"), { recursive: true }).map((path) => `docs/${path}`)];
 /** These commands go on until Ctrl-C. */

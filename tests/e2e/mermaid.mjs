@@ -1,13 +1,12 @@
 // Sequence diagrams that `netsplit export` writes, parsed by Mermaid itself, for a scenario of every protocol.
 
 import assert from "node:assert/strict";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { fileURLToPath } from "node:url";
 import { launch } from "./browser.mjs";
 import { netsplit } from "./command.mjs";
+import { ROOT } from "./lab.mjs";
 
-const ROOT = join(dirname(fileURLToPath(import.meta.url)), "../..");
 const MERMAID = join(ROOT, "node_modules/mermaid/dist/mermaid.min.js");
 
 let browser;

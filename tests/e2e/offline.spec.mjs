@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync, statSync } from "node:fs";
 import { extname, join } from "node:path";
 import { after, before, test } from "node:test";
+import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { launch } from "./browser.mjs";
 import { DIST, becomes, faster, openPage, started } from "./lab.mjs";
 import { TYPES, serve } from "./server.mjs";
@@ -12,7 +13,7 @@ let browser;
 before(async () => (browser = await launch()));
 after(() => browser?.close());
 
-/** The service worker of a release with these files. A debug build lists none, so the tests fill it in themselves. */
+/** The service worker of a release with these files. */
 function serviceWorker(names, version) {
   const files = names.filter((name) => name !== "offline.js").map((name) => (name === "index.html" ? "./" : name));
   return readFileSync(join(DIST, "offline.js"), "utf8")
@@ -142,4 +143,13 @@ test("the kept copy is used when the host answers with an error, stops halfway, 
       await shows("/index.html?embed#raft/calm", OLD);
     }),
   );
+});
+
+test("the program has compressed copies, and the service worker keeps neither those nor the plain pages", () => {
+  const read = (name) => readFileSync(join(DIST, name), "utf8");
+  const program = read("index.html").match(/data-wasm="([^"]+)"/)[1];
+  const bytes = (ending) => readFileSync(join(DIST, program + ending));
+  assert.ok(brotliDecompressSync(bytes(".br")).equals(bytes("")));
+  assert.ok(gunzipSync(bytes(".gz")).equals(bytes("")));
+  assert.doesNotMatch(read("offline.js").match(/const FILES = .*/)[0], /"read\/|\.(br|gz)"/);
 });

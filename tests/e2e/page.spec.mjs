@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { DIST, becomes, lab } from "./lab.mjs";
+import { DIST, ROOT, becomes, lab } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -74,7 +74,7 @@ test("without JavaScript the page says so in words", async () => {
 });
 
 test("the help shows the version", async () => {
-  const [, version] = /^version = "(.+)"/m.exec(readFileSync(join(DIST, "../Cargo.toml"), "utf8"));
+  const [, version] = /^version = "(.+)"/m.exec(readFileSync(join(ROOT, "Cargo.toml"), "utf8"));
   const { page } = await open();
   await page.keyboard.press("?");
   await becomes(() => page.locator(".help-version").innerText(), `Netsplit version ${version}`);

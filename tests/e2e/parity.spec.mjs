@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { loadProgram } from "../../crates/xtask/site/program.mjs";
-import { DIST, lab, stands } from "./lab.mjs";
+import { DIST, ROOT, lab, stands } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -20,7 +20,7 @@ const EXPECTED = rows("expected.txt", ": ");
 /** What `hashes` of src/parity.rs is given for each run. */
 const RUNS = EXPECTED.map(([run]) => {
   const [name, exercise] = run.match(/^script\/(.+)(?=, solved$)/) ?? [run];
-  return [name, exercise && readFileSync(join(DIST, `../crates/script/src/script/solutions/${exercise}.script`), "utf8")];
+  return [name, exercise && readFileSync(join(ROOT, `crates/script/src/script/solutions/${exercise}.script`), "utf8")];
 });
 
 const named = (found) => found.map((hashes, at) => [EXPECTED[at][0], hashes]);

@@ -8,10 +8,10 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { launch } from "./browser.mjs";
-import { DIST, becomes, changed, faster, openPage, play, run, settled, stands, started, stop } from "./lab.mjs";
+import { DIST, ROOT, becomes, changed, faster, openPage, play, run, settled, stands, started, stop } from "./lab.mjs";
 import { serve } from "./server.mjs";
 
-const DOCS = join(DIST, "../docs");
+const DOCS = join(ROOT, "docs");
 const SPEED_STEPS = 4;
 /** Longer than any transition of the page. */
 const SETTLE_MS = 1000;

@@ -1,11 +1,10 @@
-// The plain pages and the compressed copies that `cargo xtask dist` adds to the page.
+// The plain pages that `cargo xtask dist` adds to the page.
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { violations } from "./axe.mjs";
 import { DIST, becomes, lab, started } from "./lab.mjs";
 
@@ -74,12 +73,4 @@ test("plain pages are accessible in both themes, fit a phone, and open their run
   await becomes(() => page.title(), /一台服务器/);
   await page.keyboard.press("?");
   await becomes(() => page.locator("[data-action=plain-pages]").evaluate((link) => link.href), `${url}read/zh/index.html`);
-});
-
-test("the program has compressed copies, and the service worker keeps neither those nor the plain pages", () => {
-  const program = read("index.html").match(/data-wasm="([^"]+)"/)[1];
-  const bytes = (ending) => readFileSync(join(DIST, program + ending));
-  assert.ok(brotliDecompressSync(bytes(".br")).equals(bytes("")));
-  assert.ok(gunzipSync(bytes(".gz")).equals(bytes("")));
-  assert.doesNotMatch(read("offline.js").match(/const FILES = .*/)[0], /"read\/|\.(br|gz)"/);
 });

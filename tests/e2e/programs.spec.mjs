@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { netsplit } from "./command.mjs";
-import { DIST, LONG, WITHOUT_JSPI, becomes, changed, lab, run, stands, started } from "./lab.mjs";
+import { DIST, LONG, ROOT, WITHOUT_JSPI, becomes, changed, lab, run, stands, started } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -91,7 +91,7 @@ test("every workload and every way to stop has the command's hash in both engine
   const folder = mkdtempSync(join(tmpdir(), "netsplit-engines-"));
   t.after(() => rmSync(folder, { recursive: true }));
   const [bin, saved] = ["node.wasm", "run.netsplit"].map((name) => join(folder, name));
-  const source = join(DIST, "../crates/maelstrom/tests/programs/switches/main.rs");
+  const source = join(ROOT, "crates/maelstrom/tests/programs/switches/main.rs");
   execFileSync("rustc", ["--edition=2024", "--target=wasm32-wasip1", "-Copt-level=1", "-Cstrip=symbols", source, "-o", bin]);
   const plain = readFileSync(bin);
   const workloads = "echo unique-ids broadcast g-set g-counter pn-counter lin-kv kafka txn-rw-register txn-list-append".split(" ");

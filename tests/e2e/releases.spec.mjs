@@ -5,14 +5,13 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { violations } from "./axe.mjs";
 import { launch } from "./browser.mjs";
-import { DIST, becomes, copyLink, openPage, play, stands, started } from "./lab.mjs";
+import { DIST, ROOT, becomes, copyLink, openPage, play, stands, started } from "./lab.mjs";
 import { serve } from "./server.mjs";
 
-const ROOT = dirname(DIST);
 /** Trunk has built it along with the page. */
 const XTASK = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "tool/xtask");
 

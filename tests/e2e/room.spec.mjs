@@ -5,7 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { DIST, LONG, becomes, changed, faster, lab, openInspector, play, run, settled, stop } from "./lab.mjs";
+import { DIST, LONG, ROOT, becomes, changed, faster, lab, openInspector, play, run, settled, stop } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -15,7 +15,7 @@ const THIRD = (1440 * 900) / 3;
 const LESSONS = readdirSync(join(DIST, "lessons")).map((file) => file.replace(".toml", ""));
 
 /** The sizes at which the cluster's own tests lay every scenario out: in the laboratory, for a room, on a telephone. */
-const [IN_LAB, IN_ROOM, ON_PHONE] = readFileSync(join(DIST, "../src/draw/cluster/gallery_tests.rs"), "utf8")
+const [IN_LAB, IN_ROOM, ON_PHONE] = readFileSync(join(ROOT, "src/draw/cluster/gallery_tests.rs"), "utf8")
   .match(/const CANVASES.* = (.*);/)[1]
   .match(/\(.*?\)/g)
   .map((pair) => pair.match(/[\d.]+/g).map(Number));

@@ -36,6 +36,7 @@ test("another page shows a run in a frame, where it plays and leads to the whole
   await page.locator(".remark", { hasText: "Copied" }).waitFor();
   const code = await page.evaluate(() => navigator.clipboard.readText());
   assert.ok(code.startsWith(`<iframe src="${url}?embed#`), code);
+  await context.close();
   // A page of another origin: the same machine, and another port.
   const host = createServer((_, response) => response.writeHead(200, { "content-type": "text/html" }).end(code));
   await new Promise((ready) => host.listen(0, "127.0.0.1", ready));

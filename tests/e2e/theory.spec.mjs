@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { becomes, faster, lab, stands } from "./lab.mjs";
 
-const { open } = lab();
+const { open, oneTab } = lab();
 const LARGE = { width: 1440, height: 900 };
 const SMALL = { width: 390, height: 844 };
 const PAGES = ["cap", "acid", "models", "flp", "timing", "byzantine", "latency"];
@@ -31,15 +31,15 @@ async function step(page, key) {
 }
 
 test("every page opens by its address, and the gallery lists them all", async () => {
+  const visit = oneTab();
   for (const name of PAGES) {
-    const { context, page, errors } = await open(`#theory/${name}`);
+    const { page, errors } = await visit(`#theory/${name}`);
     await becomes(() => page.locator(".theory").getAttribute("data-theory"), name);
     await page.locator(".goal").first().waitFor();
     await becomes(() => page.locator("[data-run] canvas").count(), (count) => count >= 2);
     assert.deepEqual(errors, []);
-    await context.close();
   }
-  const { page } = await open();
+  const { page } = await visit("");
   await page.locator('[data-action="gallery"]').click();
   await page.getByRole("tab", { name: "Theory" }).click();
   await becomes(() => page.locator("[data-theory-card]").count(), PAGES.length);
@@ -148,13 +148,13 @@ test("steps go forth and back", async () => {
 
 test("a scan finds nothing on any page, and none is wider than the window", async () => {
   for (const viewport of [LARGE, SMALL]) {
+    const visit = oneTab({ viewport });
     for (const name of PAGES) {
-      const { context, page } = await open(`#theory/${name}`, { viewport });
+      const { page } = await visit(`#theory/${name}`);
       await (name === "flp" ? page.locator("[data-choice]").first().waitFor() : stop(page));
       await page.locator("summary").click();
       assert.deepEqual(await violations(page), [], `${name} at ${viewport.width}`);
       assert.equal(await page.evaluate(() => document.querySelector(".theory-body").scrollWidth > innerWidth), false, name);
-      await context.close();
     }
   }
 });

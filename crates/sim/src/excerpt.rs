@@ -85,6 +85,7 @@ impl<P: Protocol> Recorder<P> for Outside<P> {
 
 impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
     /// Prepares the first `events` events for replaying subsets of them.
+    #[cold]
     pub fn excerpts(&self, events: u32) -> Excerpts<P, M> {
         let mut world = self.world_after(0);
         let events = events.min(self.trace().len());

@@ -514,6 +514,7 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
     }
 
     /// Forgets what was recorded after the cursor.
+    #[cold]
     fn forget_future(&mut self) {
         let (events, now) = (self.world.events(), self.world.now());
         if self.at_end() && self.recorded_until <= now {

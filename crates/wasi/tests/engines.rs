@@ -1,6 +1,6 @@
 //! Runs a program in all engines at once, and fails where their outputs differ. All tests start their programs here.
 //!
-//! If `NETSPLIT_BROWSER` is set, the two engines of the page in dist/ take part, through tests/e2e/engines.mjs.
+//! If `NETSPLIT_BROWSER` is set, the two engines of the built page take part, through tests/e2e/engines.mjs.
 
 use netsplit_wasi::internal::{Engine, start_in};
 use netsplit_wasi::{Boot, Input, Output, Refusal};

@@ -21,15 +21,21 @@ cargo xtask serve [--port N] [--open] [--release]
     --release    build it as it is released: slower to build, much faster to run
 
 cargo xtask test [WORD] [--quick | --long] [--only STEP]... [--skip STEP]... [--again]
-    Runs every check and all but the long tests, and ends with `N passed, N failed`. A step that has passed on exactly
-    the same files is not run again, unless you name it.
+    Runs all but the long tests, and ends with `N passed, N failed`. A step that has passed is not run again until one
+    of its own inputs changes, unless you name it. --only also takes the steps of lint.
     WORD         run only native tests whose name contains it, and build only their crates. A protocol's name
                  runs the tests in its own crate. With --only, filter the tests of that step instead
     --quick      only the format and the native tests
-    --long       the long tests too: those that try thousands of runs, and the comparisons with other programs
-    --again      run also what has passed on the same files
-    Steps: fmt, javascript, workflows, clippy, shapes, example, rust-node, go-node, python-node, clippy-wasm, native,
-    go-programs, mermaid, wasm-node, wasm-browser, page, page-command, page-engines, firefox, webkit, size
+    --long       the long tests too: those that try thousands of runs, the comparisons with other programs, and the
+                 last three steps, which build the released page and the benchmarks
+    --again      run also what has passed on the same inputs
+    Steps: native, go-programs, mermaid, wasm-node, wasm-browser, page, page-command, page-engines, manual, firefox,
+    webkit, page-released, size, bench
+
+cargo xtask lint [--only STEP]... [--skip STEP]... [--again]
+    Runs the formatters and linters, and compares the public items with those of the latest release. The options are
+    those of test.
+    Steps: fmt, javascript, workflows, clippy, shapes, rust-node, go-node, python-node, clippy-wasm
 
 cargo xtask bless
     Writes the recorded results anew: transcripts, hashes, links, tables of rules, missing rows of docs/bugs.md,
@@ -57,6 +63,7 @@ pub enum Request {
     Help,
     Serve(ServeOptions),
     Test(TestOptions),
+    Lint(TestOptions),
     Bench {
         only: Option<String>,
     },
@@ -128,6 +135,7 @@ fn parse_from(mut parser: lexopt::Parser) -> Result<Request, lexopt::Error> {
             "help" => Ok(Request::Help),
             "serve" => serve_options(&mut parser),
             "test" => test_options(&mut parser),
+            "lint" => lint_options(&mut parser),
             "bench" => bench_options(&mut parser),
             "install" => install_options(&mut parser),
             "bless" => bare(&mut parser, Request::Bless),
@@ -169,6 +177,16 @@ fn test_options(parser: &mut lexopt::Parser) -> Result<Request, lexopt::Error> {
         }
     }
     Ok(Request::Test(options))
+}
+
+fn lint_options(parser: &mut lexopt::Parser) -> Result<Request, lexopt::Error> {
+    match test_options(parser)? {
+        Request::Test(options @ TestOptions { filter: None, quick: false, long: false, .. }) => {
+            Ok(Request::Lint(options))
+        }
+        Request::Test(_) => Err("lint takes only --only, --skip and --again".into()),
+        help => Ok(help),
+    }
 }
 
 fn bench_options(parser: &mut lexopt::Parser) -> Result<Request, lexopt::Error> {
@@ -273,6 +291,7 @@ mod tests {
         assert!(parsed("fly").unwrap_err().contains("`fly`"));
         assert!(parsed("serve --port many").unwrap_err().contains("many"));
         assert!(parsed("test --quick --long").unwrap_err().contains("--long"));
+        assert!(parsed("lint --long").unwrap_err().contains("only --only"));
         assert!(parsed("dist now").unwrap_err().contains("now"));
     }
 }

@@ -4,14 +4,14 @@ use std::process::ExitCode;
 
 use crate::args::TestOptions;
 use crate::project::Project;
-use crate::{Failure, bugs, report, steps};
+use crate::{Failure, bugs, builds, report};
 
 /// Parts of the names of the tests that write their files when NETSPLIT_BLESS is set.
 const TESTS: [&str; 4] = ["every_line_is_exercised", "golden::", "old_links::", "parity::"];
 
 pub fn bless(project: &Project) -> Result<ExitCode, Failure> {
     report::heading("writing the recorded results");
-    let mut tests = steps::cargo_test(project, &TestOptions::default());
+    let mut tests = builds::cargo_test(project, &TestOptions::default());
     let status = tests.args(["--tests", "--quiet", "--"]).args(TESTS).env("NETSPLIT_BLESS", "1").status();
     let passed = status.map_err(|error| format!("cannot run cargo: {error}"))?.success();
     let shapes = project.command("cargo", &["run", "-qp", "netsplit-shapes", "bless"]).status();

@@ -9,7 +9,7 @@ use std::process::ExitCode;
 
 use crate::project::{Project, entries};
 use crate::setup::{self, Need};
-use crate::{Failure, compress, folders, report};
+use crate::{Failure, compress, folders, process, report};
 
 /// Bytes as brotli of all that a first visit waits for. It guards against accidents, such as a large dependency.
 const BUDGET: usize = 3_000_000;
@@ -26,45 +26,37 @@ struct Weighed {
 pub fn dist(project: &Project) -> Result<ExitCode, Failure> {
     report::heading("set-up");
     setup::ensure_all(project, NEEDS)?;
-    report::heading("trunk build --release");
-    let built = project.command("trunk", &BUILD).status().map_err(|error| format!("cannot run trunk: {error}"))?;
-    if !built.success() {
-        return Ok(ExitCode::FAILURE);
-    }
-    report::heading("plain pages and compressed copies");
-    finish(project, &project.dist())?;
+    report::heading("building the released page");
+    build(project, &project.log("dist"))?;
     report::heading("the site is in dist/; a first visit waits for these bytes");
     print!("{}", check(&project.dist())?);
     Ok(ExitCode::SUCCESS)
 }
 
-const BUILD: [&str; 2] = ["build", "--release"];
-
-/// Builds the site without output, for as long as it takes: beside other builds, one crate can take many minutes.
-pub fn build_quietly(project: &Project) -> Result<(), Failure> {
-    let ended = project.command("trunk", &BUILD).output().map_err(|error| format!("cannot run trunk: {error}"))?;
-    let output = [ended.stdout, ended.stderr].concat();
-    if !ended.status.success() {
-        return Err(report::excerpt(&String::from_utf8_lossy(&output)));
-    }
-    finish(project, &project.dist())
+/// Builds the site in `dist`, once [`NEEDS`] are met.
+pub fn build(project: &Project, log: &Path) -> Result<(), Failure> {
+    process::succeed(project.command("trunk", &["build", "--release"]), log)?;
+    finish(project, &project.dist(), log)
 }
 
 /// `cargo xtask finish-site`.
 pub fn finish_folder(project: &Project, site: &Path) -> Result<(), Failure> {
     setup::ensure_all(project, &[Need::Node])?;
     folders::read(&site.join(PAGE))?;
-    finish(project, &std::path::absolute(site).map_err(folders::failure(site))?)
+    finish(project, &std::path::absolute(site).map_err(folders::failure(site))?, &project.log("dist"))
 }
 
 /// Adds the plain pages and the compressed copies. They come after Trunk has listed the files for the service worker, so no
 /// visitor's browser fetches them unasked.
-fn finish(project: &Project, site: &Path) -> Result<(), Failure> {
-    let written = project.command("node", &["crates/xtask/site/plain.mjs"]).arg(site).status();
-    if !written.map_err(|error| format!("cannot run node: {error}"))?.success() {
-        return Err("the plain pages could not be written".to_owned());
-    }
+fn finish(project: &Project, site: &Path, log: &Path) -> Result<(), Failure> {
+    add_plain_pages(project, site, log)?;
     compress::write_copies(site)
+}
+
+pub fn add_plain_pages(project: &Project, site: &Path, log: &Path) -> Result<(), Failure> {
+    let mut write = project.command("node", &["crates/xtask/site/plain.mjs"]);
+    write.arg(site);
+    process::succeed(write, log)
 }
 
 /// A table of index.html and the files that it names. It is an error if they exceed the budget.

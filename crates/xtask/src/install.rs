@@ -3,14 +3,16 @@
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use std::{env, fs};
+use std::{env, fs, thread};
 
 use crate::project::{Project, cargo_home};
-use crate::{Failure, dist, folders, package, report};
+use crate::{Failure, dist, folders, package, process, report, setup};
 
 const COMMAND: &str = if cfg!(windows) { "netsplit.exe" } else { "netsplit" };
 /// The command looks for the site there (crates/cli/src/site.rs).
 const PACKAGE: &str = "share/netsplit";
+/// The command's profile in Cargo.toml.
+const PROFILE: &str = "command";
 
 pub fn install(project: &Project, root: Option<PathBuf>) -> Result<ExitCode, Failure> {
     let root = root.or_else(|| env::var_os("CARGO_INSTALL_ROOT").filter(|it| !it.is_empty()).map(PathBuf::from));
@@ -18,10 +20,16 @@ pub fn install(project: &Project, root: Option<PathBuf>) -> Result<ExitCode, Fai
     let root = std::path::absolute(&root).map_err(folders::failure(&root))?;
     // The builds take minutes, so a root that cannot be used is refused first.
     prepare(&root)?;
-    if dist::dist(project)? != ExitCode::SUCCESS {
-        return Ok(ExitCode::FAILURE);
-    }
-    let command = build_command(project)?;
+    report::heading("set-up");
+    setup::ensure_all(project, dist::NEEDS)?;
+    report::heading("building the site and the command, side by side");
+    // Each has long stretches on one core.
+    let (site, command) = thread::scope(|scope| {
+        let site = scope.spawn(|| dist::build(project, &project.log("dist")));
+        let command = build_command(project);
+        (site.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)), command)
+    });
+    let command = site.and(command)?;
     let installed = place(&project.root, &command, &project.dist(), &root)?;
     report::heading("installed; neither needs this checkout");
     report::note(&format!("the command: {}", installed.display()));
@@ -37,14 +45,11 @@ pub fn install(project: &Project, root: Option<PathBuf>) -> Result<ExitCode, Fai
 
 /// Returns the path of the built command.
 fn build_command(project: &Project) -> Result<PathBuf, Failure> {
-    let build = ["build", "--release", "--locked", "--package", "netsplit-cli"];
-    report::heading(&format!("cargo {}", build.join(" ")));
     let target = project.root.join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()));
-    let built = project.command("cargo", &build).arg("--target-dir").arg(&target).status();
-    if !built.map_err(|error| format!("cannot run cargo: {error}"))?.success() {
-        return Err("the command could not be built".to_owned());
-    }
-    Ok(target.join("release").join(COMMAND))
+    let mut build = project.command("cargo", &["build", "--profile", PROFILE, "--locked", "--package", "netsplit-cli"]);
+    build.arg("--target-dir").arg(&target);
+    process::succeed(build, &project.log("command"))?;
+    Ok(target.join(PROFILE).join(COMMAND))
 }
 
 /// Creates the folders of an install. An install replaces its package, so that must hold nothing else.

@@ -20,10 +20,7 @@ pub fn install_by(project: &Project, what: &str, command: std::process::Command)
     let shown = process::shown(&command);
     report::note(&format!("installing {what}: {shown}"));
     let start = std::time::Instant::now();
-    let finished = process::run(command, &project.log("setup"))?;
-    if !finished.success {
-        return Err(format!("`{shown}` failed:\n{}", report::excerpt(&finished.output)));
-    }
+    process::succeed(command, &project.log("setup"))?;
     report::note(&format!("installed {what} in {}", report::seconds(start.elapsed())));
     Ok(())
 }

@@ -1,10 +1,11 @@
-//! Developer commands: `cargo xtask serve`, `test`, `bless`, `bench`, `dist`, `install`, `publish`, `release`. Each does its own
+//! Developer commands: `cargo xtask serve`, `test`, `lint`, `bless`, `bench`, `dist`, `install`, `publish`, `release`. Each does its own
 //! set-up first, so that a fresh machine with rustup needs nothing else.
 
 mod args;
 mod bench;
 mod bless;
 mod bugs;
+mod builds;
 mod compress;
 mod counts;
 mod dist;
@@ -73,7 +74,8 @@ fn obey(request: Request) -> Result<ExitCode, Failure> {
             Ok(ExitCode::SUCCESS)
         }
         Request::Serve(options) => serve::serve(&project, &options),
-        Request::Test(options) => test::test(&project, &options),
+        Request::Test(options) => test::run_steps(&project, steps::SUITES, &options),
+        Request::Lint(options) => test::run_steps(&project, steps::LINTS, &options),
         Request::Bench { only } => bench::bench(&project, only.as_deref()),
         Request::Dist => dist::dist(&project),
         Request::Install { root } => install::install(&project, root),

@@ -25,7 +25,8 @@ pub fn finish() -> Result<(), Failure> {
         wasm_opt::optimise(&project, &program)?;
     }
     let mut html = with_program_size(&program, &html)?;
-    if debug {
+    // The page that the tests open is a debug build without that script.
+    if debug && policy::has_reload_script(&html) {
         html = policy::relaxed(&html)?;
     }
     fs::write(&page, html).map_err(cannot)?;

@@ -1,15 +1,19 @@
-//! Steps that have passed on exactly the files that are here need not run again.
+//! A step that has passed on exactly the inputs that are here need not run again.
 
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use crate::counts::Counts;
 use crate::project::Project;
+use crate::steps::Inputs;
 
-/// A digest of all files of the checkout, those that git ignores left out. Nothing if git cannot say which they are.
-pub fn files(project: &Project) -> Option<u64> {
-    let args = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
-    let output = project.command("git", &args).output().ok().filter(|output| output.status.success())?;
+/// Inputs of every step: the toolchain, and how xtask runs the step.
+const ALWAYS: [&str; 3] = [".cargo", "crates/xtask/src", "rust-toolchain.toml"];
+
+/// A digest of these files of the checkout, those that git ignores left out. Nothing if git cannot say which they are.
+pub fn digest(project: &Project, inputs: Inputs) -> Option<u64> {
+    let mut list = project.command("git", &["ls-files", "-z", "--cached", "--others", "--exclude-standard", "--"]);
+    let output = list.args(ALWAYS).args(inputs.concat()).output().ok().filter(|output| output.status.success())?;
     let listed = String::from_utf8(output.stdout).ok()?;
     let mut hasher = DefaultHasher::new();
     for name in listed.split_terminator('\0') {
@@ -27,10 +31,10 @@ pub fn before(project: &Project, step: &str, files: u64) -> Option<usize> {
 }
 
 /// Keeps that a step has passed on these files, if it has, and if they are still the same.
-pub fn keep(project: &Project, step: &str, counts: Counts, then: u64) {
+pub fn keep(project: &Project, step: &str, counts: Counts, inputs: Inputs, then: u64) {
     let path = project.log(step).with_extension("passed");
     let _ = fs::remove_file(&path); // of an earlier run
-    if counts.passed > 0 && counts.failed == 0 && files(project) == Some(then) {
+    if counts.passed > 0 && counts.failed == 0 && digest(project, inputs) == Some(then) {
         let _ = fs::write(path, format!("{then} {}", counts.passed)); // without it the step only runs once more
     }
 }
@@ -38,6 +42,8 @@ pub fn keep(project: &Project, step: &str, counts: Counts, then: u64) {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    const INPUTS: Inputs = &[&["a"]];
 
     #[test]
     fn only_what_passed_on_the_same_files_is_known() {
@@ -49,16 +55,18 @@ mod tests {
         fs::write(root.join(".gitignore"), "/target\n").expect("a file");
         fs::write(root.join("a"), "1").expect("a file");
 
-        let first = files(&project).expect("git lists them");
-        keep(&project, "page", Counts { passed: 3, failed: 0 }, first);
+        let first = digest(&project, INPUTS).expect("git lists them");
+        keep(&project, "page", Counts { passed: 3, failed: 0 }, INPUTS, first);
         assert_eq!(before(&project, "page", first), Some(3));
+        fs::write(root.join("b"), "no input").expect("a file");
+        assert_eq!(digest(&project, INPUTS), Some(first));
         fs::write(root.join("a"), "2").expect("a file");
-        let second = files(&project).expect("git lists them");
+        let second = digest(&project, INPUTS).expect("git lists them");
         assert_eq!(before(&project, "page", second), None);
 
-        keep(&project, "page", Counts { passed: 3, failed: 0 }, first); // changed while it ran
+        keep(&project, "page", Counts { passed: 3, failed: 0 }, INPUTS, first); // changed while it ran
         assert_eq!(before(&project, "page", first), None);
-        keep(&project, "page", Counts { passed: 3, failed: 1 }, second);
+        keep(&project, "page", Counts { passed: 3, failed: 1 }, INPUTS, second);
         assert_eq!(before(&project, "page", second), None);
         fs::remove_dir_all(root).expect("the folder goes");
     }

@@ -1,12 +1,17 @@
-//! The page's Content-Security-Policy: strict as index.html has it in a release, relaxed in a debug build for the
-//! inline script and the socket by which `trunk serve` reloads the page.
+//! The page's Content-Security-Policy: strict as index.html has it, and relaxed only for the inline
+//! script and the socket by which `trunk serve` reloads the page.
 
 use crate::Failure;
 
 const RELAXATIONS: [(&str, &str); 2] =
     [("script-src 'self'", "script-src 'self' 'unsafe-inline'"), ("connect-src 'self'", "connect-src 'self' ws: wss:")];
 
-/// The page with the policy of a debug build.
+/// Whether Trunk has added the script, which names the path of its socket.
+pub fn has_reload_script(html: &str) -> bool {
+    html.contains(".well-known/trunk/ws")
+}
+
+/// The page with a policy that admits the script.
 pub fn relaxed(html: &str) -> Result<String, Failure> {
     RELAXATIONS.iter().try_fold(html.to_owned(), |html, (strict, loose)| {
         if html.contains(strict) {
@@ -26,7 +31,7 @@ mod tests {
     #[test]
     fn the_page_is_strict_as_written() {
         assert!(PAGE.contains("Content-Security-Policy"));
-        assert!(!PAGE.contains("unsafe-inline"));
+        assert!(!PAGE.contains("unsafe-inline") && !has_reload_script(PAGE));
     }
 
     #[test]

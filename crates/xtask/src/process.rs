@@ -14,8 +14,9 @@ use crate::{Failure, report};
 const HEARTBEAT: Duration = Duration::from_secs(15);
 /// How long a line may keep us from looking whether the command has ended: a browser left behind holds the pipe open.
 const POLL: Duration = Duration::from_secs(1);
-/// A command that has printed nothing for so long hangs. How long it takes in all says nothing: machines are slow and busy.
-const SILENCE: Duration = Duration::from_secs(10 * 60);
+/// A command that has printed nothing for so long hangs. How long it takes in all says nothing: machines are slow and busy, and
+/// linking the released page is one silent step.
+const SILENCE: Duration = Duration::from_secs(20 * 60);
 
 /// A command that has ended, with everything it wrote.
 pub struct Finished {
@@ -31,6 +32,16 @@ pub fn run(command: Command, log: &Path) -> Result<Finished, Failure> {
     let _ = writeln!(file, "$ {shown}");
     let (success, output) = follow(&log.file_stem().unwrap_or_default().to_string_lossy(), child, &lines, &mut file);
     Ok(Finished { success, output })
+}
+
+/// As [`run`], for a command that only has to succeed. An error has the end of its output.
+pub fn succeed(command: Command, log: &Path) -> Result<(), Failure> {
+    let shown = shown(&command);
+    let finished = run(command, log)?;
+    if finished.success {
+        return Ok(());
+    }
+    Err(format!("`{shown}` failed:\n{}\n    all of it: {}", report::excerpt(&finished.output), log.display()))
 }
 
 /// The command as a person would type it.

@@ -10,6 +10,8 @@ use crate::setup::{self, Need};
 use crate::{Failure, report};
 
 const PORT: u16 = 8080;
+/// With this option of Trunk's, our crates have the features that the WebAssembly tests ask for, and Cargo compiles them once.
+pub const SHARED_WITH_TESTS: &str = "--features=gallery";
 
 pub fn serve(project: &Project, options: &ServeOptions) -> Result<ExitCode, Failure> {
     let start = Instant::now();
@@ -29,6 +31,8 @@ pub fn serve(project: &Project, options: &ServeOptions) -> Result<ExitCode, Fail
     if options.release {
         // The reload script is inline, and a release build's policy refuses it.
         command.args(["--release", "--no-autoreload=true"]);
+    } else {
+        command.arg(SHARED_WITH_TESTS);
     }
     report::heading(&shown(&command));
     report::note("the first build takes a few minutes; Ctrl-C stops");

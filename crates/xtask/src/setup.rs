@@ -31,14 +31,14 @@ pub enum Need {
     Go,
     /// Formats and lints Python.
     Ruff,
-    /// The command `netsplit`. It takes long to build, so that is left to the step that needs it.
-    Command,
+    /// A peer in the benchmarks links its interpreter.
+    Python,
 }
 
 impl Need {
     /// Whether nobody has to have it: it is installed in CI at most, and what needs it is left out where it is missing.
     pub fn is_extra(self) -> bool {
-        matches!(self, Need::Firefox | Need::WebKit | Need::Actionlint | Need::Go | Need::Ruff)
+        matches!(self, Need::Firefox | Need::WebKit | Need::Actionlint | Need::Go | Need::Ruff | Need::Python)
     }
 }
 
@@ -73,7 +73,7 @@ pub fn ensure(project: &Project, need: Need) -> Result<(), Failure> {
         Need::Browser => system::find_browser(project),
         Need::Firefox => system::find(project, &system::FIREFOX),
         Need::Actionlint => tools::ensure_extra(project, &tools::ACTIONLINT),
-        Need::Command => Ok(()),
+        Need::Python => system::find(project, &system::PYTHON),
         Need::WebKit => {
             system::find(project, &system::WEBKIT)?;
             system::find(project, &system::XVFB)

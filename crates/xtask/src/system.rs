@@ -39,6 +39,8 @@ const HEADLESS_SHELL: Program = Program {
 };
 pub const NODE: Program = Program { what: "Node.js", names: &["node"], places: &[], apt: &["nodejs"], brew: &["node"] };
 pub const NPM: Program = Program { what: "npm", names: &["npm"], places: &[], apt: &["npm"], brew: &["node"] };
+pub const PYTHON: Program =
+    Program { what: "Python", names: &["python3"], places: &[], apt: &["python3-dev"], brew: &["python"] };
 pub const FIREFOX: Program = Program {
     what: "Firefox",
     names: &["firefox", "firefox-esr"],

@@ -1,55 +1,46 @@
-//! `cargo xtask test`: set up, run every step, sum up. A failure does not stop the steps after it.
+//! `cargo xtask test` and `cargo xtask lint`: set up, run every step, sum up. A failure does not stop the steps after it.
 
 use std::collections::BTreeMap;
 use std::process::{Command, ExitCode};
+use std::sync::OnceLock;
 use std::thread;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use crate::args::TestOptions;
+use crate::builds::Build;
 use crate::counts::Counts;
 use crate::project::Project;
 use crate::report::{self, LeftOut, Row};
 use crate::setup::{self, Need};
-use crate::steps::{Action, Parser, STEPS, Step};
-use crate::{Failure, dist, passed, process, slowest, steps};
+use crate::steps::{self, Action, Parser, Step};
+use crate::{Failure, passed, process, slowest};
 
 /// Needs that could not be met, and why.
 type Unmet = BTreeMap<Need, Failure>;
 
-pub fn test(project: &Project, options: &TestOptions) -> Result<ExitCode, Failure> {
+/// A step that has to run, with the digest of its inputs if its result is to be kept.
+type Due = (&'static Step, Option<u64>);
+
+/// How a build went, and how long it took.
+type Built = (Result<(), Failure>, Duration);
+
+/// Runs those of a command's `own` steps that the options choose.
+pub fn run_steps(project: &Project, own: &'static [Step], options: &TestOptions) -> Result<ExitCode, Failure> {
     let start = Instant::now();
-    let steps = chosen(options)?;
-    let files = if options.runs_all() { None } else { passed::files(project) };
-    let (mut rows, mut left) = (Vec::new(), Vec::new());
-    for step in steps {
-        match files.and_then(|files| passed::before(project, step.name, files)) {
+    let (mut rows, mut due) = (Vec::new(), Vec::<Due>::new());
+    for step in chosen(own, options)? {
+        let inputs = if options.runs_all() { None } else { passed::digest(project, step.inputs) };
+        match inputs.and_then(|inputs| passed::before(project, step.name, inputs)) {
             Some(passed) => rows.push(Row { step: step.name, counts: Counts { passed, failed: 0 }, elapsed: None }),
-            None => left.push(step),
+            None => due.push((step, inputs)),
         }
     }
-    let unmet = set_up(project, &left);
+    let builds = due.iter().flat_map(|(step, _)| step.builds).map(|build| (*build, OnceLock::new())).collect();
+    let runner = Runner { project, options, unmet: set_up(project, &due), builds };
     let mut prepared = vec![("set-up", start.elapsed())];
-    // Cargo builds one thing at a time in a folder, and many steps leave a core idle. The page has a folder of its own.
-    let (with_page, others): (Vec<&Step>, Vec<&Step>) = left.iter().partition(|step| step.needs.contains(&Need::Trunk));
-    // What needs both builds comes last, so that no step waits for Cargo's lock.
-    let (last, of_page): (Vec<&Step>, Vec<&Step>) =
-        with_page.iter().partition(|step| step.needs.contains(&Need::Command));
-    let run_all = |steps: &[&Step], unmet: &Unmet| -> Vec<Row> {
-        steps.iter().map(|step| timed(project, step, options, unmet, files)).collect()
-    };
-    thread::scope(|scope| {
-        let page = scope.spawn(|| {
-            let start = Instant::now();
-            let unmet = build_page(project, &with_page, unmet.clone());
-            (start.elapsed(), run_all(&of_page, &unmet), unmet)
-        });
-        rows.extend(run_all(&others, &unmet));
-        let (building, page_rows, unmet) = page.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
-        prepared.extend((!with_page.is_empty()).then_some(("building the page", building)));
-        rows.extend(page_rows);
-        rows.extend(run_all(&last, &unmet));
-    });
-    rows.sort_by_key(|row| STEPS.iter().position(|step| step.name == row.step));
+    rows.extend(runner.run_all(&due));
+    prepared.extend(runner.builds.iter().filter_map(|(build, built)| Some((build.name(), built.get()?.1))));
+    rows.sort_by_key(|row| steps::all().position(|step| step.name == row.step));
     let all: Counts = rows.iter().map(|row| row.counts).sum();
     if all.total() == 0 {
         report::heading("no test ran: nothing that is here has that name");
@@ -61,35 +52,35 @@ pub fn test(project: &Project, options: &TestOptions) -> Result<ExitCode, Failur
     for (step, output) in rows.iter().filter(|row| row.counts.failed > 0).filter_map(output) {
         report::reminder(step, &output);
     }
-    let left_out = LeftOut { steps: STEPS.len() - ran().count(), long_tests: !options.has_long_tests() };
+    let is_left_out = |step: &&Step| (options.long || !step.is_long) && ran().all(|row| row.step != step.name);
+    let long_tests = own.iter().any(|step| step.is_long) && !options.has_long_tests();
+    let left_out = LeftOut { steps: own.iter().filter(is_left_out).count(), long_tests };
     report::close(&prepared, &rows, &left_out, start.elapsed());
     // Choosing no test must not look like success.
     Ok(ExitCode::from(u8::from(all.failed > 0 || all.passed == 0)))
 }
 
-fn chosen(options: &TestOptions) -> Result<Vec<&'static Step>, Failure> {
-    let unknown = |name: &&String| STEPS.iter().all(|step| step.name != name.as_str());
-    if let Some(name) = options.only.iter().chain(&options.skip).find(unknown) {
-        let names: Vec<_> = STEPS.iter().map(|step| step.name).collect();
-        return Err(format!("no step is called `{name}`; there are: {}", names.join(", ")));
-    }
-    let named = |names: &[String], step: &Step| names.iter().any(|name| name == step.name);
-    let by_default = |step: &Step| {
-        let all = !options.quick && options.filter.is_none();
-        all || ["fmt", "native"].contains(&step.name)
+fn chosen(own: &'static [Step], options: &TestOptions) -> Result<Vec<&'static Step>, Failure> {
+    let resolved =
+        |names: &[String]| names.iter().map(|name| Ok(steps::named(name)?.name)).collect::<Result<Vec<_>, Failure>>();
+    let (only, skip) = (resolved(&options.only)?, resolved(&options.skip)?);
+    let is_wanted = |step: &Step| {
+        if !only.is_empty() {
+            only.contains(&step.name)
+        } else if options.quick || options.filter.is_some() {
+            ["fmt", "native"].contains(&step.name)
+        } else {
+            own.iter().any(|it| it.name == step.name) && (options.long || !step.is_long)
+        }
     };
     let fits_filter = |step: &Step| options.filter.is_none() || matches!(step.action, Action::Tests(..));
-    Ok(STEPS
-        .iter()
-        .filter(|step| if options.only.is_empty() { by_default(step) } else { named(&options.only, step) })
-        .filter(|step| !named(&options.skip, step) && fits_filter(step))
-        .collect())
+    Ok(steps::all().filter(|step| is_wanted(step) && !skip.contains(&step.name) && fits_filter(step)).collect())
 }
 
-fn set_up(project: &Project, steps: &[&Step]) -> Unmet {
+fn set_up(project: &Project, due: &[Due]) -> Unmet {
     let start = Instant::now();
     report::heading("set-up");
-    let mut needs: Vec<Need> = steps.iter().flat_map(|step| step.needs).copied().collect();
+    let mut needs: Vec<Need> = due.iter().flat_map(|(step, _)| step.all_needs()).collect();
     needs.sort_unstable();
     needs.dedup();
     setup::install_packages(project, &needs);
@@ -105,69 +96,97 @@ fn set_up(project: &Project, steps: &[&Step]) -> Unmet {
     unmet
 }
 
-/// Builds the released page, once for all these steps. If that fails, they cannot run.
-fn build_page(project: &Project, steps: &[&Step], mut unmet: Unmet) -> Unmet {
-    if steps.iter().any(|step| step.needs.iter().all(|need| !unmet.contains_key(need))) {
-        report::heading("building the released page, beside the other steps");
-        unmet.extend(dist::build_quietly(project).err().map(|failure| (Need::Trunk, failure)));
-    }
-    unmet
+/// What the steps of one command share.
+struct Runner<'a> {
+    project: &'a Project,
+    options: &'a TestOptions,
+    unmet: Unmet,
+    /// Each is built when a step first needs it.
+    builds: BTreeMap<Build, OnceLock<Built>>,
 }
 
-/// Runs a step, and keeps that it has passed on these `files`.
-fn timed(project: &Project, step: &Step, options: &TestOptions, unmet: &Unmet, files: Option<u64>) -> Row {
-    let start = Instant::now();
-    report::heading(&format!("{}: {}", step.name, step.about));
-    let counts = run(project, step, options, unmet);
-    let (Counts { passed, failed }, elapsed) = (counts, start.elapsed());
-    report::of_step(step.name, &format!("{passed} passed, {failed} failed in {}", report::seconds(elapsed)));
-    if let Some(files) = files {
-        passed::keep(project, step.name, counts, files);
+impl Runner<'_> {
+    /// Cargo builds one thing at a time in a folder, and many steps leave a core idle. What is built for the browser has folders of
+    /// its own, so its steps run beside the others. Those that need both come last, so that none waits for Cargo's lock.
+    fn run_all(&self, due: &[Due]) -> Vec<Row> {
+        let (with_wasm, native): (Vec<&Due>, Vec<&Due>) =
+            due.iter().partition(|(step, _)| step.all_needs().any(|need| need == Need::WasmBindgen));
+        let (both, browser): (Vec<&Due>, Vec<&Due>) =
+            with_wasm.iter().partition(|(step, _)| step.builds.contains(&Build::Command));
+        let in_turn = |steps: &[&Due]| Vec::from_iter(steps.iter().map(|(step, inputs)| self.timed(step, *inputs)));
+        let mut rows = thread::scope(|scope| {
+            let beside = scope.spawn(|| in_turn(&browser));
+            let mut rows = in_turn(&native);
+            rows.extend(beside.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
+            rows
+        });
+        rows.extend(in_turn(&both));
+        rows
     }
-    Row { step: step.name, counts, elapsed: Some(elapsed) }
-}
 
-fn run(project: &Project, step: &Step, options: &TestOptions, unmet: &Unmet) -> Counts {
-    let missing = |extra: bool| step.needs.iter().filter(move |need| need.is_extra() == extra);
-    if let Some(failure) = missing(true).find_map(|need| unmet.get(need)) {
-        report::of_step(step.name, &format!("left out: {failure}"));
-        return Counts::default();
+    /// Runs a step, and keeps that it has passed on these `inputs`. Its time is without its builds.
+    fn timed(&self, step: &Step, inputs: Option<u64>) -> Row {
+        report::heading(&format!("{}: {}", step.name, step.about));
+        let _ = std::fs::remove_file(self.project.log(step.name)); // of an earlier run
+        let ready = self.prepare(step);
+        let start = Instant::now();
+        let counts = match ready {
+            Ok(()) => self.run(step),
+            Err(counts) => counts,
+        };
+        let (Counts { passed, failed }, elapsed) = (counts, start.elapsed());
+        report::of_step(step.name, &format!("{passed} passed, {failed} failed in {}", report::seconds(elapsed)));
+        if let Some(inputs) = inputs {
+            passed::keep(self.project, step.name, counts, step.inputs, inputs);
+        }
+        Row { step: step.name, counts, elapsed: Some(elapsed) }
     }
-    if let Some(failure) = missing(false).find_map(|need| unmet.get(need)) {
-        report::of_step(step.name, &format!("cannot run: {failure}"));
-        return Counts::FAIL;
-    }
-    let log = project.log(step.name);
-    let _ = std::fs::remove_file(&log); // of an earlier run
-    let outcome = build_command(project, step, options).and_then(|()| match step.action {
-        Action::Lint(command) => run_lint(project, step, command(project)),
-        Action::Tests(command, parser) => command(project, options)
-            .and_then(|tests| run_tests(project, step, tests, parser, options.filter.as_deref())),
-        Action::Look(look) => look(project).map(|table| {
-            print!("{table}");
-            Counts::PASS
-        }),
-    });
-    outcome.unwrap_or_else(|failure| {
-        println!("{failure}");
-        Counts::FAIL
-    })
-}
 
-/// Builds the command, if the step needs it. After the native tests there is nothing left to do.
-fn build_command(project: &Project, step: &Step, options: &TestOptions) -> Result<(), Failure> {
-    if !step.needs.contains(&Need::Command) {
-        return Ok(());
+    /// Builds what a step needs. If the step cannot run, this says why, and the error is how the step counts.
+    fn prepare(&self, step: &Step) -> Result<(), Counts> {
+        let missing =
+            |extra| step.all_needs().filter(|need| need.is_extra() == extra).find_map(|it| self.unmet.get(&it));
+        if let Some(failure) = missing(true) {
+            report::of_step(step.name, &format!("left out: {failure}"));
+            return Err(Counts::default());
+        }
+        let unbuilt = || step.builds.iter().find_map(|build| self.built(*build).as_ref().err());
+        missing(false).or_else(unbuilt).map_or(Ok(()), |failure| {
+            report::of_step(step.name, &format!("cannot run: {failure}"));
+            Err(Counts::FAIL)
+        })
     }
-    let mut build = steps::cargo_test(project, options);
-    build.arg("--no-run");
-    run_lint(project, step, build).map(drop)
+
+    fn built(&self, build: Build) -> &Result<(), Failure> {
+        let (outcome, _) = self.builds[&build].get_or_init(|| {
+            let start = Instant::now();
+            let _ = std::fs::remove_file(self.project.log(build.name())); // of an earlier run
+            (build.run(self.project, self.options), start.elapsed())
+        });
+        outcome
+    }
+
+    fn run(&self, step: &Step) -> Counts {
+        let Runner { project, options, .. } = *self;
+        let outcome = match step.action {
+            Action::Lint(command) => run_lint(project, step, command(project)),
+            Action::Tests(command, parser) => command(project, options)
+                .and_then(|tests| run_tests(project, step, tests, parser, options.filter.as_deref())),
+            Action::Look(look) => look(project).map(|table| {
+                print!("{table}");
+                Counts::PASS
+            }),
+        };
+        outcome.unwrap_or_else(|failure| {
+            println!("{failure}");
+            Counts::FAIL
+        })
+    }
 }
 
 fn run_lint(project: &Project, step: &Step, lint: Command) -> Result<Counts, Failure> {
     report::of_step(step.name, &process::shown(&lint));
-    let finished = process::run(lint, &project.log(step.name))?;
-    if finished.success { Ok(Counts::PASS) } else { Err(explained(project, step, &finished.output)) }
+    process::succeed(lint, &project.log(step.name)).map(|()| Counts::PASS)
 }
 
 fn run_tests(
@@ -197,6 +216,7 @@ fn explained(project: &Project, step: &Step, output: &str) -> Failure {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::steps::{LINTS, SUITES};
 
     fn names(filter: Option<&str>, only: &[&str], skip: &[&str]) -> Result<Vec<&'static str>, Failure> {
         let owned = |names: &[&str]| names.iter().map(|&name| name.to_owned()).collect();
@@ -206,12 +226,20 @@ mod tests {
             skip: owned(skip),
             ..TestOptions::default()
         };
-        Ok(chosen(&options)?.into_iter().map(|step| step.name).collect())
+        Ok(chosen(SUITES, &options)?.into_iter().map(|step| step.name).collect())
     }
 
     #[test]
-    fn all_steps_run_unless_some_are_named() {
-        assert_eq!(names(None, &[], &[]).map(|all| all.len()), Ok(STEPS.len()));
+    fn each_step_belongs_to_one_command_and_only_long_builds_the_released_page() {
+        let of = |own, long| chosen(own, &TestOptions { long, ..TestOptions::default() }).expect("no step is named");
+        assert_eq!((of(LINTS, false).len(), of(SUITES, true).len()), (LINTS.len(), SUITES.len()));
+        assert!(of(SUITES, false).iter().all(|step| !step.builds.contains(&Build::ReleasedPage)));
+        assert!(of(SUITES, false).iter().any(|step| step.name == "page"));
+    }
+
+    #[test]
+    fn any_step_can_be_named() {
+        assert_eq!(names(None, &["size", "example"], &[]), Ok(vec!["clippy", "size"]));
         assert_eq!(names(None, &["page", "fmt"], &[]), Ok(vec!["fmt", "page"]));
         assert_eq!(names(None, &["page", "fmt"], &["page"]), Ok(vec!["fmt"]));
         assert!(names(None, &["everything"], &[]).is_err());
@@ -225,14 +253,16 @@ mod tests {
 
     #[test]
     fn a_quick_run_builds_no_page() {
-        let steps = chosen(&TestOptions { quick: true, ..TestOptions::default() }).expect("no step is named");
+        let steps = chosen(SUITES, &TestOptions { quick: true, ..TestOptions::default() }).expect("no step is named");
         assert_eq!(steps.iter().map(|step| step.name).collect::<Vec<_>>(), ["fmt", "native"]);
     }
 
     #[test]
     fn the_help_names_every_step() {
-        let listed: Vec<_> = STEPS.iter().map(|step| step.name).collect();
         let help = crate::args::HELP.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(help.contains(&format!("Steps: {}", listed.join(", "))));
+        for own in [LINTS, SUITES] {
+            let listed: Vec<_> = own.iter().map(|step| step.name).collect();
+            assert!(help.contains(&format!("Steps: {} cargo", listed.join(", "))));
+        }
     }
 }

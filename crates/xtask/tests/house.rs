@@ -1,5 +1,6 @@
 //! The rules of the house (docs/architecture.md), each with its reason.
 
+use crate::source::{code, without_tests};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -9,10 +10,10 @@ fn root() -> PathBuf {
 }
 
 fn manifest(package: &str) -> String {
-    let path = if package == "netsplit" {
-        root().join("Cargo.toml")
-    } else {
-        root().join("crates").join(package).join("Cargo.toml")
+    let path = match package {
+        "netsplit" => root().join("Cargo.toml"),
+        "page" => root().join("src/Cargo.toml"),
+        _ => root().join("crates").join(package).join("Cargo.toml"),
     };
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
@@ -60,10 +61,17 @@ fn protocols() -> BTreeMap<String, PathBuf> {
     protocols.map(|entry| (entry.file_name().display().to_string(), entry.path())).collect()
 }
 
-/// The code of a file: without comments, and without its tests.
-fn code(text: &str) -> String {
-    let text = text.split("#[cfg(test)]").next().unwrap_or(text);
-    text.lines().map(|line| line.split("//").next().unwrap_or(line)).collect::<Vec<_>>().join("\n")
+#[test]
+fn the_rules_see_the_code_after_an_item_for_tests() {
+    let items = [
+        "#[cfg(test)]\nmod tests;",
+        "#[cfg(test)]\nmod tests {\n    fn one() {\n        open(\"paxos/calm\");\n    }\n}",
+        "impl Run {\n    #[cfg(test)]\n    /// One,\n    fn one() {\n        open(\"paxos/calm\");\n    }\n}",
+    ];
+    for item in items {
+        let code = code(&format!("{item}\n\nfn later() {{\n    open(\"raft/calm\");\n}}\n"));
+        assert!(names_protocol(&code, "raft") && !names_protocol(&code, "paxos"), "{code}");
+    }
 }
 
 /// Whether code speaks of a protocol: imports it, or spells its name as files and links do.
@@ -214,7 +222,7 @@ fn the_page_writes_its_texts_with_words_or_told() {
     let exempt = ["src/locale/mod.rs", "src/app/builder/format.rs", "src/app/builder/faults.rs", "src/draw/wording.rs"];
     let mut found = 0;
     for (file, text) in sources("src").into_iter().filter(|(file, _)| !exempt.contains(&file.as_str())) {
-        let code = text.split("#[cfg(test)]").next().unwrap_or(&text).lines();
+        let code = without_tests(&text).into_iter();
         let code: String = code.filter(|line| !line.trim_start().starts_with("//")).collect();
         // Even pieces are code, and odd pieces are the contents of strings.
         let code = code.replace("\\\"", "").replace("'\"'", "");
@@ -268,7 +276,7 @@ fn no_state_is_as_wide_as_a_pointer() {
 #[test]
 fn no_code_is_unsafe() {
     assert!(manifest("netsplit").contains("unsafe_code = \"forbid\""));
-    for package in &[crates(), vec!["netsplit".to_owned()]].concat() {
+    for package in &[crates(), vec!["netsplit".to_owned(), "page".to_owned()]].concat() {
         let inherits = manifest(package).contains("[lints]\nworkspace = true");
         assert!(inherits, "{package} does not inherit the workspace's lints");
     }

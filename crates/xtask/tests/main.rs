@@ -2,3 +2,5 @@
 
 mod house;
 mod modules;
+mod shared_build;
+mod source;

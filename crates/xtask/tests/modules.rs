@@ -1,6 +1,7 @@
 //! Modules import each other in one direction: whoever reads one need not read those above it. A file and its folder are one
 //! module here. The protocols are left out: the files of a protocol are the sections of one process.
 
+use crate::source::code;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
@@ -35,9 +36,7 @@ fn modules(folder: &Path, within: &Module, found: &mut BTreeMap<Module, String>)
             modules(&path, &module, found);
         } else if path.extension().is_some_and(|ending| ending == "rs") && !path.ends_with("tests.rs") {
             let text = fs::read_to_string(&path).expect("a text");
-            let text = text.split("#[cfg(test)]").next().unwrap_or_default();
-            let code: Vec<&str> = text.lines().map(|line| line.split("//").next().unwrap_or_default()).collect();
-            found.entry(module).or_default().push_str(&code.join("\n"));
+            found.entry(module).or_default().push_str(&code(&text));
         }
     }
 }

@@ -40,7 +40,7 @@ pub(crate) fn Help() -> Html {
 const PLAIN_PAGES: Words =
     words("Read the lessons, protocols and manual as plain pages", "以普通网页阅读课程、协议和手册");
 
-/// The link to the plain pages, if the site has them: only `cargo xtask dist` writes them.
+/// The link to the plain pages, if the site has them: Trunk alone does not write them.
 fn plain_pages(language: Language) -> Html {
     let has_them = browser::document().query_selector("link[rel=help]").is_ok_and(|link| link.is_some());
     let index = language.told("read/index.html", "read/zh/index.html");

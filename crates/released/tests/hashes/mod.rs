@@ -2,21 +2,27 @@
 
 use netsplit_scenario::{Progress, Verdict, link, open_link};
 
-/// The protocols that were corrected after a release, each with what was wrong. Their links must open, but may play another run.
-pub type Corrected = [(&'static str, &'static str)];
+/// The releases whose links have hashes to compare, oldest first.
+const RELEASES: [&str; 3] = ["e8a9767", "3d5d598", "a5d4e88"];
 
-/// Those that were corrected after the latest release, if that changes one of its links.
-pub const LATEST: &Corrected = &[
-    ("cache", "readers that had waited three times for a lease all read a slow database"),
-    ("chord", "a lookup that was passed to a crashed node was refused"),
+/// The corrections that change links of a release: the last release with the fault, the protocol, and what was wrong. Such links
+/// must open, but may play another run.
+const CORRECTIONS: &[(&str, &str, &str)] = &[
+    ("e8a9767", "load-balancer", "a health check was given up before its answer could arrive"),
+    ("e8a9767", "region-kv", "late messages, late splits and snapshots lost writes, or left a region without a leader"),
+    ("e8a9767", "routing", "routers forgot a restarted router that repeated its old advertisement"),
+    ("3d5d598", "cache", "readers that had waited three times for a lease all read a slow database"),
+    ("3d5d598", "chord", "a lookup that was passed to a crashed node was refused"),
 ];
 
 /// The manual must name each correction. A link holds the hash at its cursor. The table holds the hash at the end of the run,
 /// as `netsplit run` prints it.
-pub fn check(table: &str, corrected: &Corrected) {
+pub fn check(table: &str, release: &str) {
+    let age = |name: &str| RELEASES.iter().position(|it| *it == name).expect("a release");
+    let corrected: Vec<_> = CORRECTIONS.iter().filter(|(last, ..)| age(last) >= age(release)).collect();
     let page =
         std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/upgrading.md")).expect("the page");
-    for (protocol, reason) in corrected {
+    for (_, protocol, reason) in &corrected {
         assert!(page.contains(&format!("| `{protocol}` | {reason} |")), "docs/upgrading.md lacks {protocol}");
     }
     for line in table.lines() {
@@ -24,7 +30,7 @@ pub fn check(table: &str, corrected: &Corrected) {
         let [name, hash, _exit_status, text] = columns[..] else { panic!("four columns: {line}") };
         let link = link::decode(text).unwrap_or_else(|error| panic!("{name}: {error}"));
         let mut opened = open_link(&link).unwrap_or_else(|error| panic!("{name}: {error}"));
-        if corrected.iter().any(|(protocol, _)| *protocol == link.scenario.protocol) {
+        if corrected.iter().any(|(_, protocol, _)| *protocol == link.scenario.protocol) {
             continue;
         }
         assert_eq!(opened.verdict, Verdict::Verified, "{name}");

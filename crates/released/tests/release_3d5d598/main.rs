@@ -8,5 +8,5 @@ mod saved_run;
 
 #[test]
 fn its_links_keep_their_hashes() {
-    hashes::check(include_str!("links.tsv"), hashes::LATEST);
+    hashes::check(include_str!("links.tsv"), "3d5d598");
 }

@@ -1,30 +1,6 @@
 //! Every public path of release 98cb9a3. The test is that this file compiles.
+//! Two crates take long to build: the step `shapes` checks the paths of `netsplit`, and `crates/twin` checks its own.
 #![allow(unused_imports, deprecated, reason = "the paths are only named")]
-
-use netsplit::api::{Run as _, protocols as _, scenarios as _, version as _};
-use netsplit::app::start as _;
-use netsplit::draw::axis::{Axis as _, TICK as _};
-use netsplit::draw::cluster::ClusterView as _;
-use netsplit::draw::geometry::{Corner as _, EASE_MS as _, Point as _, ease as _, hull as _, outline as _, point as _};
-use netsplit::draw::lanes::Lanes as _;
-use netsplit::draw::measures::MeasuresView as _;
-use netsplit::draw::operations::{Asked as _, OperationsView as _, Shown as _};
-use netsplit::draw::palette::{Fonts as _, Ink as _};
-use netsplit::draw::ruler::{AXIS as _, Ruler as _};
-use netsplit::draw::scale::{Scale as _, clock_text as _, mark_text as _, time_text as _};
-use netsplit::draw::spacetime::{
-    Contrast as _, CutLine as _, Group as _, Kind as _, Lit as _, Showing as _, SpaceTimeView as _,
-};
-use netsplit::draw::surface::{Align as _, Surface as _};
-use netsplit::draw::timeline::{TimelineView as _, shown_until as _};
-use netsplit::draw::window::Window as _;
-use netsplit::draw::wording::{Language as _, Term as _, say as _};
-use netsplit::draw::{
-    Asked as _, Axis as _, ClusterView as _, Contrast as _, CutLine as _, Glance as _, Group as _, Kind as _,
-    Language as _, Lit as _, MeasuresView as _, Now as _, OperationsView as _, Palette as _, Showing as _, Shown as _,
-    SpaceTimeView as _, Standing as _, Surface as _, Thing as _, TimelineView as _,
-};
-use netsplit::worker::{Task as _, work as _};
 
 use netsplit_check::causal::{StoreOperation as _, judge as _};
 use netsplit_check::convergence::judge as _;
@@ -333,8 +309,4 @@ use netsplit_sim::{
     Recording as _, Sample as _, Scene as _, Seat as _, Seed as _, Sent as _, Setup as _, Shape as _, Shared as _,
     Span as _, Step as _, Tag as _, Target as _, Time as _, Timing as _, Topology as _, Trace as _, Tracer as _,
     Violation as _, World as _, in_order as _,
-};
-
-use netsplit_twin::{
-    Host as _, Letter as _, Ours as _, Plan as _, Role as _, State as _, TICK as _, Theirs as _, Twin as _,
 };

@@ -49,6 +49,7 @@ impl<P: Protocol> World<P> {
         event
     }
 
+    #[cold]
     fn alter(&mut self, what: &Intervention<P::Op>, aim: &Aim, record: &mut impl Recorder<P>) {
         let node = aim.nodes.first().copied();
         let pair = (aim.nodes.len() == 2).then(|| (aim.nodes[0], aim.nodes[1]));

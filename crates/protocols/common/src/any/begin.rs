@@ -151,6 +151,7 @@ struct Start<L: Listed> {
     depends: Vec<bool>,
 }
 
+#[cold]
 fn begin<L: Listed>(outset: Outset) -> Result<Start<L>, Obstacle> {
     let Outset { seed, settings, bugs, cast, topology, network, disk, timeline, hashing, .. } = outset;
     let config = config::<L>(settings).map_err(Obstacle::Unreadable)?;
@@ -162,6 +163,7 @@ fn begin<L: Listed>(outset: Outset) -> Result<Start<L>, Obstacle> {
     Ok(Start { config, nodes, world, timeline, depends })
 }
 
+#[cold]
 fn start<L: Listed>(mut outset: Outset) -> Result<Begun, Obstacle> {
     let loops = std::mem::take(&mut outset.loops);
     let Start { config, nodes, world, mut timeline, depends } = begin::<L>(outset)?;

@@ -1,0 +1,12 @@
+//! The fourth release, commit a5d4e88. Its links and files here are frozen: if a test fails, mend the crates.
+//!
+//! JavaScript runs only with a built site, so `tests/e2e/stored.spec.mjs` plays the runs of this folder, and reads `storage.json`.
+
+#[path = "../hashes/mod.rs"]
+mod hashes;
+mod lab;
+
+#[test]
+fn its_links_keep_their_hashes() {
+    hashes::check(include_str!("links.tsv"), "a5d4e88");
+}

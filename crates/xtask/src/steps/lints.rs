@@ -1,0 +1,70 @@
+//! The steps of `cargo xtask lint`.
+
+use std::process::Command;
+
+use super::inputs::{COMPILED, FORMATTED, JAVASCRIPT, WORKFLOWS};
+use super::{Action, Step};
+use crate::project::Project;
+use crate::setup::{Need, WASM_TARGET};
+use crate::{programs, workflows};
+
+/// In the order in which they run: the quick ones first, and `shapes` after `clippy`, whose results it uses.
+pub const LINTS: &[Step] = &[
+    Step::new(
+        "fmt",
+        "the code is formatted",
+        FORMATTED,
+        Action::Lint(|project| project.command("cargo", &["fmt", "--all", "--check"])),
+    ),
+    Step::new(
+        "javascript",
+        "no warnings in the JavaScript, and its types fit",
+        JAVASCRIPT,
+        Action::Lint(|project| project.command("npm", &["run", "--silent", "lint"])),
+    )
+    .needing(&[Need::Node]),
+    Step::new("workflows", "no mistakes in the workflows for GitHub Actions", WORKFLOWS, Action::Look(workflows::lint))
+        .needing(&[Need::Actionlint]),
+    Step::new(
+        "clippy",
+        "no warnings natively, also in the example of somebody else's protocol",
+        COMPILED,
+        Action::Lint(|project| clippy(project, &["--workspace"])),
+    ),
+    Step::new(
+        "shapes",
+        "the public items of the release keep their shapes, and those added since are recorded",
+        COMPILED,
+        Action::Lint(|project| project.command("cargo", &["run", "-qp", "netsplit-shapes", "check"])),
+    ),
+    Step::new(
+        "rust-node",
+        "the example node in Rust is formatted and has no warnings",
+        &[&["examples/programs/rust", "rustfmt.toml"]],
+        Action::Look(programs::lint_rust),
+    )
+    .needing(&[Need::WasiTarget]),
+    Step::new("go-node", "the same for the one in Go", &[&["examples/programs/go"]], Action::Look(programs::lint_go))
+        .needing(&[Need::Go]),
+    Step::new(
+        "python-node",
+        "the same for the one in Python",
+        &[&["examples/programs/python"]],
+        Action::Look(programs::lint_python),
+    )
+    .needing(&[Need::Ruff]),
+    Step::new(
+        "clippy-wasm",
+        "no warnings in what the browser runs",
+        COMPILED,
+        Action::Lint(|project| clippy(project, &["-p", "netsplit", "-p", "netsplit-page", "--target", WASM_TARGET])),
+    )
+    .needing(&[Need::WasmTarget]),
+];
+
+/// Clippy for all targets of the packages that `choice` names.
+pub fn clippy(project: &Project, choice: &[&str]) -> Command {
+    let mut command = project.command("cargo", &["clippy", "--all-targets"]);
+    command.args(choice).args(["--", "-D", "warnings"]);
+    command
+}

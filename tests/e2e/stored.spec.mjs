@@ -1,0 +1,55 @@
+// What people stored with release a5d4e88 and needs the site's JavaScript runtime. The files are frozen: if a test fails, mend the product.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { netsplit } from "./command.mjs";
+import { DIST, ROOT, becomes, lab, stands } from "./lab.mjs";
+
+const { open } = lab();
+// The interpreter plays the same run, and need not compile QuickJS first.
+Object.assign(process.env, { NETSPLIT_SITE: DIST, NETSPLIT_ENGINE: "wasmi" });
+
+const CALM = { reducedMotion: "reduce" };
+const path = (name) => join(ROOT, "crates/released/tests/release_a5d4e88", name);
+const text = (name) => readFileSync(path(name), "utf8").trim();
+const code = (page) => () => page.locator("#script-editor").inputValue();
+
+// The node has two files. It is killed, and uses a file, a timer, the clock and random numbers.
+test("a run of JavaScript keeps its hash as a saved run, a scenario file and a link", async () => {
+  const hash = "f0dd87cf8069c078";
+  for (const stored of [path("ids.netsplit"), path("ids.toml"), text("ids.link")]) {
+    assert.match(netsplit("run", stored, "--quiet"), new RegExp(`hash ${hash} events 286 [^]*verdict: all holds`));
+  }
+  const { page, errors } = await open(`#${text("ids.link")}`, CALM);
+  await stands(page, { standing: "verified", hash });
+  assert.deepEqual(errors, []);
+});
+
+test("a lab file grades the code in a student's link", () => {
+  const { passed, levels, reason } = JSON.parse(netsplit("grade", "--json", path("lab.toml"), text("solution.link")));
+  assert.deepEqual([passed, levels], [2, 3]);
+  assert.match(reason, /stable-leader/);
+});
+
+test("a lab's link opens with its first version and its levels", async () => {
+  const { page, errors } = await open(`#${text("lab.link")}`, CALM);
+  await becomes(code(page), /echo: "hello"/);
+  await becomes(() => page.locator(".exercise .verdicts").innerText(), /No faults[^]*Every option[^]*An election/);
+  assert.deepEqual(errors, []);
+});
+
+test("a browser still has the code and the passed levels of the site's lab and of a teacher's", async () => {
+  const { page, errors, url } = await open("#ping/hello", CALM);
+  await page.evaluate((stored) => void Object.assign(localStorage, stored), JSON.parse(text("storage.json")));
+  await page.goto(`${url}#lab/echo`);
+  await becomes(code(page), /^\/\/ Typed in the site's lab/);
+  await page.locator('.exercise[data-passed="3"]').waitFor();
+  await page.goto(`${url}#${text("lab.link")}`);
+  await page.locator('.exercise[data-passed="2"]').waitFor();
+  // A link shows its own code, and offers what was typed.
+  await page.locator(".versions button").first().click();
+  await becomes(code(page), /^\/\/ Typed in a teacher's lab/);
+  assert.deepEqual(errors, []);
+});
