@@ -1,4 +1,4 @@
-// The released program plays the same runs as native code, which has written the files in tests/parity.
+// The built page plays the same runs as native code, which has written the files in tests/parity.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

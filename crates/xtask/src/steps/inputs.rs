@@ -11,8 +11,7 @@ const SITE: &[&str] = &["Trunk.toml", "index.html", "package*.json", "docs/figur
 pub const FORMATTED: Inputs = &[&["*.rs", "*Cargo.toml", "rustfmt.toml"]];
 pub const JAVASCRIPT: Inputs = &[&["*.js", "*.mjs", "*.cjs", "*.ts", "*.json"]];
 pub const WORKFLOWS: Inputs = &[&[".github", "*.yml", "docs/searching.md"]];
-pub const COMPILED: Inputs =
-    &[RUST, &["tests/*.rs", "*clippy.toml", ".github", "index.html", "docs/protocols/script.md"]];
+pub const COMPILED: Inputs = &[RUST, &["tests/*.rs", "*clippy.toml", ".github", "index.html"]];
 pub const NATIVE: Inputs = &[
     RUST,
     &[".github", "LICENSE-*", "Trunk.toml", "index.html", "tests/labs", "tests/parity"],
