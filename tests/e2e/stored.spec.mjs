@@ -27,6 +27,15 @@ test("a run of JavaScript keeps its hash as a saved run, a scenario file and a l
   assert.deepEqual(errors, []);
 });
 
+test("the links of the site's ten labs keep their hashes and verdicts", () => {
+  const rows = text("labs.tsv").split("\n").map((line) => line.split("\t"));
+  assert.equal(rows.length, 10);
+  for (const [name, hash, status, link] of rows) {
+    const verdict = status === "0" ? "all holds" : "fails";
+    assert.match(netsplit("run", link, "--quiet"), new RegExp(`^hash ${hash} [^]*verdict: ${verdict}`), name);
+  }
+});
+
 test("a lab file grades the code in a student's link", () => {
   const { passed, levels, reason } = JSON.parse(netsplit("grade", "--json", path("lab.toml"), text("solution.link")));
   assert.deepEqual([passed, levels], [2, 3]);

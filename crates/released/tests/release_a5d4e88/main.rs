@@ -1,6 +1,6 @@
 //! The fourth release, commit a5d4e88. Its links and files here are frozen: if a test fails, mend the crates.
 //!
-//! JavaScript runs only with a built site, so `tests/e2e/stored.spec.mjs` plays the runs of this folder, and reads `storage.json`.
+//! JavaScript runs only with a built site, so `tests/e2e/stored.spec.mjs` tests the other files of this folder.
 
 #[path = "../hashes/mod.rs"]
 mod hashes;
