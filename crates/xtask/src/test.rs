@@ -113,15 +113,20 @@ impl Runner<'_> {
             due.iter().partition(|(step, _)| step.all_needs().any(|need| need == Need::WasmBindgen));
         let (both, browser): (Vec<&Due>, Vec<&Due>) =
             with_wasm.iter().partition(|(step, _)| step.builds.contains(&Build::Command));
+        let mut rows = self.side_by_side((&native, &browser));
+        rows.extend(self.side_by_side(both.split_at(both.len() / 2)));
+        rows
+    }
+
+    /// Runs two lists of steps at the same time, each in its order.
+    fn side_by_side(&self, (first, second): (&[&Due], &[&Due])) -> Vec<Row> {
         let in_turn = |steps: &[&Due]| Vec::from_iter(steps.iter().map(|(step, inputs)| self.timed(step, *inputs)));
-        let mut rows = thread::scope(|scope| {
-            let beside = scope.spawn(|| in_turn(&browser));
-            let mut rows = in_turn(&native);
+        thread::scope(|scope| {
+            let beside = scope.spawn(|| in_turn(second));
+            let mut rows = in_turn(first);
             rows.extend(beside.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
             rows
-        });
-        rows.extend(in_turn(&both));
-        rows
+        })
     }
 
     /// Runs a step, and keeps that it has passed on these `inputs`. Its time is without its builds.
