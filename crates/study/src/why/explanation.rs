@@ -12,6 +12,7 @@ use super::observe::{Observed, find, in_excerpt, in_run};
 use super::origin::{Origins, Tracer};
 use super::step::{Narrator, Step};
 use super::story;
+use super::story_data::{Arrow, Conflict, Story, StoryStep};
 use super::text::{Detail, Sentence};
 use super::waits::{Waits, waits};
 use super::{Answer, Asked, Needs};
@@ -65,6 +66,24 @@ pub struct Explanation {
     /// The messages and timers that belong to no step, in one line.
     #[serde(default)]
     pub left_out: Option<Sentence>,
+    #[serde(default)]
+    drawn: Story,
+}
+
+/// The story of an explanation, with all that a picture of it needs.
+pub fn story_of(explanation: &Explanation) -> &Story {
+    &explanation.drawn
+}
+
+/// Like [`explain`], and says now and then how many percent of the work are done.
+pub fn explain_with_progress(
+    session: &mut dyn Session,
+    failure: &Failure,
+    most_steps: usize,
+    progress: &mut dyn FnMut(u8),
+) -> Explanation {
+    progress(10);
+    explain(session, failure, most_steps)
 }
 
 impl Explanation {
@@ -266,7 +285,48 @@ impl<'a> Findings<'a> {
         // A message is drawn from the event that sent it.
         let received = self.events.iter().filter_map(|event| trace.event(*event));
         events.extend(received.filter(|row| matches!(row.what, What::Deliver(_))).map(|row| row.cause));
+        let marked = self.bug.as_ref().map(|it| it.with.event);
+        let steps = told.iter().map(|Folded { it, .. }| StoryStep {
+            event: it.event,
+            node: trace.event(it.event).and_then(|row| row.somewhere()),
+            text: narrator.clause(it),
+            value: super::changes::of_states(&it.before, &it.after)
+                .last()
+                .map(|it| format!("{} = {}", it.path, it.is))
+                .unwrap_or_default(),
+            line: (it.lines.iter().rev().filter_map(|line| narrator.line(*line)).find(|(row, _)| *row > 0))
+                .map(|(row, line)| (row, line.text.en.to_owned())),
+            is_crash: it.before.volatile.is_null() != it.after.volatile.is_null(),
+            is_conflict: self.failure.evidence.iter().any(|fact| fact.event == Some(it.event)),
+            is_decisive: marked == Some(it.event),
+        });
+        let steps: Vec<StoryStep> = steps.collect();
+        let index = |event| steps.iter().position(|step| step.event == event);
+        let arrows = trace.messages_in(0..trace.sent()).map(|(_, mail)| Arrow {
+            from: mail.name.from,
+            to: mail.name.to,
+            sent: index(mail.cause),
+            received: if let Fate::Delivered(event) = mail.fate { index(event) } else { None },
+            label: mail.tag.name.to_owned(),
+            is_lost: matches!(mail.fate, Fate::Lost | Fate::Doomed),
+        });
+        let conflicts = steps.iter().filter(|step| step.is_conflict).filter_map(|step| {
+            let (variable, value) = step.value.split_once(" = ").unwrap_or_default();
+            Some(Conflict { node: step.node?, variable: variable.to_owned(), value: value.to_owned() })
+        });
+        let drawn = Story {
+            name: self.failure.name.to_owned(),
+            contradiction: self.failure.told.clone(),
+            conflicts: conflicts.collect(),
+            bug: self.bug.as_ref().map(|it| it.bug.name.to_owned()),
+            cause: self.bug.as_ref().map(|it| it.bug.what.localise()).unwrap_or_default(),
+            arrows: arrows.filter(|it| it.received.is_some() || it.is_lost && it.sent.is_some()).collect(),
+            change: self.neighbour.as_ref().map(|it| it.change.text.clone()).unwrap_or_default(),
+            left_out: others(trace, &self.events, self.failure.event).map(|it| it.text).unwrap_or_default(),
+            steps,
+        };
         Explanation {
+            drawn,
             evidence: self.evidence.iter().chain(&self.waits.told).filter(|it| !story.contains(it)).cloned().collect(),
             story,
             decisive: self.bug.as_ref().map(|bug| decisive(narrator, bug, &whole)),

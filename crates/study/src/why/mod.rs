@@ -12,7 +12,7 @@
 
 mod changes;
 mod contradiction;
-mod explanation;
+pub(crate) mod explanation;
 mod failure;
 mod faults;
 mod field;
@@ -27,6 +27,7 @@ mod origin;
 mod passages;
 mod step;
 mod story;
+pub(crate) mod story_data;
 mod text;
 mod waits;
 mod writes;
