@@ -3,7 +3,7 @@
 //!
 //! An acceptance counts once it is durable: no other node hears of it earlier, and a crash would undo it.
 
-use super::{Ballot, Paxos, Phase, Proposal, Server, Settings, Value};
+use super::{Ballot, Op, Paxos, Phase, Proposal, Server, Settings, Value};
 use netsplit_common::shared::calm::Calm;
 use netsplit_sim::digest::StateHasher;
 use netsplit_sim::ordered::Map;
@@ -58,6 +58,12 @@ impl Monitor<Paxos> for Invariants {
         let Some(node) = node else { return Ok(()) };
         let seen = Seen { node, event };
         let server = world.view(node);
+        // A lone server answers within the request's handler, so the value is never among its wishes.
+        if settings.majority() == 1
+            && let Some(Op::Propose { value }) = scene.history.invoked_in(event).map(|it| &it.op)
+        {
+            self.proposed.entry(value.clone()).or_insert(seen);
+        }
         match server {
             Some(server) => self.note(server, seen),
             None => self.went_down(scene, node),

@@ -298,6 +298,11 @@ fn an_acceptor_that_misreads_a_value_accepts_what_nobody_proposed() {
 }
 
 #[test]
+fn a_lone_server_may_choose_the_value_of_its_client() {
+    assert_eq!(servers(1).ask(0, propose("red")).run(100).last_reply(), chosen("red"));
+}
+
+#[test]
 fn a_proposer_that_ignores_promises_never_succeeds() {
     let timely = Plan { link: netsplit_lab::constant(5), ..plan(3) }; // within an eighth of the timeout
     let mut servers = timely.ignoring(|msg| matches!(msg, Msg::Promise { .. }));
