@@ -223,9 +223,12 @@ pub struct WhyArgs {
     /// The violated invariant or consistency model to explain; without a name, the first failure
     #[arg(long, value_name = "NAME", num_args = 0..=1, default_missing_value = "")]
     pub violation: Option<String>,
-    /// Tell at most this many steps of a failure
+    /// Tell at most this many steps of a failure, besides its faults
     #[arg(long, value_name = "N", default_value_t = netsplit_study::why::USUAL_STEPS, conflicts_with = "field")]
     pub steps: usize,
+    /// After the story, list all needed events in detail, and link the run that holds
+    #[arg(long, conflicts_with = "field")]
+    pub all: bool,
     /// Switch on a known bug from `netsplit list PROTOCOL` (can be repeated)
     #[arg(long, value_name = "NAME")]
     pub bug: Vec<String>,

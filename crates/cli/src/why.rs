@@ -6,6 +6,7 @@ use crate::play::{end, to_the_end};
 use crate::{CommandError, ExitStatus};
 use netsplit_scenario::Session;
 use netsplit_sim::{EventId, InterventionKind, NodeId, Time};
+use netsplit_study::internal::{Story, StoryStep, all_needed, story_of};
 use netsplit_study::why::{
     Answer, Asked, Chain, DEADLOCK, Explanation, Failure, Needs, StateField, Step, WriteSearch, explain, steps,
 };
@@ -36,28 +37,18 @@ fn of_failure(
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
     let (failure, others) = failure(session, how.violation.as_deref().unwrap_or_default())?;
-    match failure.name {
-        DEADLOCK => writeln!(out, "the run ends in a deadlock at {}\n", failure.event)?,
-        name => writeln!(out, "{} is violated at {}\n", line(name), failure.event)?,
-    }
-    out.flush()?;
     let explanation = explain(session, &failure, how.steps);
-    let shown = |text: &str| input.with_file_lines(&line(text));
-    explanation.story.iter().try_for_each(|sentence| writeln!(out, "{}", shown(&sentence.text.en)))?;
-    if let Some(step) = &explanation.decisive {
-        writeln!(out, "\nthe decisive step:")?;
-        print_step(step, ' ', out)?;
+    print_story(session, story_of(&explanation), input, out)?;
+    match failure.name {
+        DEADLOCK => write!(out, "the run ends in a deadlock at {}", failure.event)?,
+        name => write!(out, "{} is violated at {}", line(name), failure.event)?,
     }
-    if !explanation.evidence.is_empty() {
-        writeln!(out, "\nthe evidence:")?;
-        explanation.evidence.iter().try_for_each(|sentence| writeln!(out, "  {}", shown(&sentence.text.en)))?;
-    }
-    print_steps(&explanation, out)?;
-    if let Some(neighbour) = &explanation.neighbour {
-        writeln!(out, "\nthe run that holds, with this one as its other branch:\n{}", neighbour.link)?;
+    match how.all {
+        true => print_all(session, &failure, &explanation, out)?,
+        false => writeln!(out, ". `--steps N` tells more, and `--all` lists all needed events")?,
     }
     if !others.is_empty() {
-        writeln!(out, "\nalso violated: {}. `--violation NAME` explains one", line(&others.join(", ")))?;
+        writeln!(out, "also violated: {}. `--violation NAME` explains one", line(&others.join(", ")))?;
     }
     Ok(())
 }
@@ -77,26 +68,60 @@ fn failure(session: &dyn Session, wanted: &str) -> Result<(Failure, Vec<&'static
     Ok((failure?, Vec::new()))
 }
 
-fn print_steps(explanation: &Explanation, out: &mut impl Write) -> std::io::Result<()> {
-    match &explanation.needed {
-        Some(answer) => writeln!(out, "\n{}", counted(answer))?,
-        None => {
-            writeln!(out, "\nsomething failed to happen, so no set of events is enough to cause it; these show it:")?
-        }
+/// `!` marks the steps that make the values that conflict, and `>` the decisive one.
+fn print_story(session: &dyn Session, story: &Story, input: &Input, out: &mut impl Write) -> std::io::Result<()> {
+    let values = story.conflicts.iter().filter(|it| !it.variable.is_empty());
+    let values = values.map(|it| format!("{}.{} = {}", session.names()[it.node.index()], it.variable, it.value));
+    let values = values.collect::<Vec<_>>().join("; ");
+    for text in [&story.contradiction.en, &values, &story.cause.en].into_iter().filter(|text| !text.is_empty()) {
+        writeln!(out, "{}", input.with_file_lines(&line(text)))?;
     }
-    if explanation.untold > 0 {
-        writeln!(out, "  ({} more steps are not in this list; `--steps N` shows them)", explanation.untold)?;
+    writeln!(out)?;
+    let place = |step: &StoryStep| {
+        format!("{} {}ms", step.event, session.trace().event(step.event).map_or(0, |row| row.at.0 / 1_000_000))
+    };
+    let width = story.steps.last().map_or(0, |last| place(last).len());
+    for (number, step) in (1..).zip(&story.steps) {
+        let mark = if step.is_decisive {
+            '>'
+        } else if step.is_conflict {
+            '!'
+        } else {
+            ' '
+        };
+        let code = step.line.as_ref().map(|(row, code)| format!("  // line {row}: {code}")).unwrap_or_default();
+        writeln!(out, "{mark}{number:>3}  {:width$}  {}{}", place(step), line(&step.text.en), line(&code))?;
     }
-    if let Some(first) = explanation.differing.first() {
-        writeln!(
-            out,
-            "  (this is a replay of the needed events alone; from {first} on, some values differ from the whole run)"
-        )?;
+    writeln!(out)?;
+    [&story.change.en, &story.left_out.en]
+        .into_iter()
+        .filter(|text| !text.is_empty())
+        .try_for_each(|text| writeln!(out, "{}", line(text)))
+}
+
+fn print_all(
+    session: &dyn Session,
+    failure: &Failure,
+    explanation: &Explanation,
+    out: &mut impl Write,
+) -> std::io::Result<()> {
+    writeln!(out, "\n\nthe evidence:")?;
+    explanation.evidence.iter().try_for_each(|sentence| writeln!(out, "  {}", line(&sentence.text.en)))?;
+    out.flush()?;
+    let (needed, all) = all_needed(session, failure, explanation);
+    let (needed_steps, others): (Vec<_>, Vec<_>) =
+        all.iter().partition(|step| needed.as_ref().is_some_and(|it| it.events.contains(&step.event)));
+    let mark = |step: &Step| if Some(step.event) == explanation.marked() { '>' } else { ' ' };
+    writeln!(out, "\n{}", needed.as_ref().map_or(NO_EVENTS.to_owned(), counted))?;
+    needed_steps.iter().try_for_each(|step| print_step(step, mark(step), out))?;
+    if !others.is_empty() {
+        writeln!(out, "\nthe story also has:")?;
+        others.iter().try_for_each(|step| print_step(step, mark(step), out))?;
     }
-    for step in &explanation.steps {
-        print_step(step, if Some(step.event) == explanation.marked() { '>' } else { ' ' }, out)?;
-    }
-    explanation.left_out.iter().try_for_each(|sentence| writeln!(out, "  {}", line(&sentence.text.en)))
+    explanation
+        .neighbour
+        .iter()
+        .try_for_each(|it| writeln!(out, "\nthe run that holds, with this one as its other branch:\n{}", it.link))
 }
 
 fn print_step(step: &Step, mark: char, out: &mut impl Write) -> std::io::Result<()> {

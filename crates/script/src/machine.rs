@@ -48,6 +48,8 @@ pub struct Machine<'a> {
     copies: Copies,
     cost: Cost,
     depth: u32,
+    /// The ghost variables at the first `fail`. An invariant goes on after it, and may change them.
+    pub(crate) ghosts_at_failure: Option<Vec<Value>>,
 }
 
 type Run<T> = Result<T, Box<Mistake>>;
@@ -64,7 +66,19 @@ impl<'a> Machine<'a> {
     /// Ready to run.
     pub fn new(program: &'a Program, state: State<'a>, host: &'a mut dyn Host) -> Machine<'a> {
         let (copies, cost) = (Copies::default(), Cost::default());
-        Machine { program, state, host, names: &[], places: Vec::new(), base: 0, steps: 0, copies, cost, depth: 0 }
+        Machine {
+            program,
+            state,
+            host,
+            names: &[],
+            places: Vec::new(),
+            base: 0,
+            steps: 0,
+            copies,
+            cost,
+            depth: 0,
+            ghosts_at_failure: None,
+        }
     }
 
     /// With the names that nodes have in texts.
@@ -298,6 +312,7 @@ impl<'a> Machine<'a> {
                 for expr in at {
                     nodes.extend(self.nodes(expr)?);
                 }
+                self.ghosts_at_failure.get_or_insert_with(|| self.state.ghosts.to_vec());
                 self.act(Act::Fail(reason, nodes), span)?;
             }
             _ => {}

@@ -6,6 +6,9 @@ use crate::{Script, Value};
 use netsplit_sim::{NodeId, Scene};
 use netsplit_text::internal::SharedSort;
 
+/// A node, the place of its variable, and the value.
+pub(super) type Read = (NodeId, u16, Value);
+
 /// The inputs of one run of an invariant.
 #[derive(Default)]
 pub(super) struct Inputs {
@@ -13,6 +16,8 @@ pub(super) struct Inputs {
     /// latest read.
     variables: Vec<((NodeId, u16), Value, u32)>,
     reads: u32,
+    /// The number of reads before the latest statement but one, and before the latest.
+    statements: [u32; 2],
     /// It read something that is not compared: a clock, what is durable, or a request.
     pub is_incomplete: bool,
     /// It saw that nobody asked or was answered.
@@ -36,11 +41,18 @@ impl Inputs {
             Err(at) => self.variables.insert(at, ((node, place), value.clone(), self.reads)),
         }
     }
-    /// The node and place of each variable, in the order of their latest reads.
-    pub fn in_order(&self) -> Vec<(NodeId, u16)> {
-        let mut all: Vec<_> = self.variables.iter().map(|(key, _, nth)| (*nth, *key)).collect();
-        all.shared_sort_by_key(|(nth, _)| *nth);
-        all.into_iter().map(|(_, key)| key).collect()
+    pub fn begin_statement(&mut self) {
+        self.statements = [self.statements[1], self.reads];
+    }
+    /// What has led to a `fail` at some nodes, in the order of the latest reads.
+    pub fn deciding(&self, nodes: &[NodeId]) -> Vec<Read> {
+        let mut all: Vec<_> = self.variables.iter().collect();
+        all.shared_sort_by_key(|(.., nth)| *nth);
+        // A loop over the nodes has passed those that it read before the named ones, and before the last condition.
+        let named = all.iter().find(|((node, _), ..)| nodes.contains(node)).map_or(0, |(.., nth)| *nth);
+        let first = named.min(self.statements[0] + 1);
+        all.retain(|((node, _), _, nth)| *nth >= first && (nodes.len() < 2 || nodes.contains(node)));
+        all.into_iter().map(|((node, place), value, _)| (*node, *place, value.clone())).collect()
     }
     pub fn held(self, scene: &Scene<Script>, ghosts: Vec<Value>, cost: Cost) -> Option<Held> {
         (!self.is_incomplete).then(|| Held { inputs: self, ghosts, up: up(scene).collect(), cost })

@@ -186,7 +186,7 @@ impl Judge {
                             check.held = inputs.held(scene, ghosts.clone(), cost).map(Arc::new);
                         }
                     }
-                    Outcome::Fails(violation, read) => {
+                    Outcome::Fails(violation, read, ghosts) => {
                         let since = *check.fails_since.get_or_insert(now);
                         let is_late = |deadline: &Deadline| {
                             let awaits_request = !program.requests.is_empty() && scene.history.operations().is_empty();
@@ -194,7 +194,7 @@ impl Judge {
                                 || deadline.has_passed(scene, since, &self.healed)
                         };
                         if check.deadline.as_ref().is_none_or(is_late) {
-                            self.failed.push(Arc::new(Reads::of(scene, design, invariant, &read, ghosts)));
+                            self.failed.push(Arc::new(Reads::of(scene, design, invariant, read, ghosts)));
                             found.push(Err(violation));
                         }
                     }
@@ -206,6 +206,13 @@ impl Judge {
             }
         }
         total
+    }
+
+    /// A ghost variable of the script or exam that has an invariant.
+    pub(super) fn ghost(&self, invariant: &str, name: &str) -> Option<&Value> {
+        let has_it = |it: &&Observed| it.design.program.invariants.iter().any(|known| known.name == invariant);
+        let Observed { design, ghosts, .. } = self.observers.iter().rfind(has_it)?;
+        ghosts.get(design.program.ghosts.names.iter().position(|known| *known == name)?)
     }
 
     /// The names of the variables whose course is kept.

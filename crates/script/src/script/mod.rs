@@ -4,6 +4,7 @@
 mod about;
 mod drawing;
 mod durable;
+mod flow;
 mod inputs;
 mod judge;
 mod limits;
@@ -24,7 +25,8 @@ pub use settings::{PROTOCOL, answers_within};
 /// What the grader and explanations need. It can change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use super::reads::{Reads, lines_that_set, reads};
+    pub use super::flow::{Effect, Flow, Output, Source, flow};
+    pub use super::reads::{Reads, ghost, lines_that_set, reads};
     pub use crate::Value;
     pub use crate::exam::{Domain, ExamRequest, computes_with, mentions, recovery, requests};
 }

@@ -1,7 +1,7 @@
 //! Runs an invariant, which sees all nodes.
 
 use super::durable::Disks;
-use super::inputs::Inputs;
+use super::inputs::{Inputs, Read};
 use crate::cost::Cost;
 use crate::machine::{Act, Host, Machine, State};
 use crate::node::{Deployment, list_of};
@@ -24,14 +24,14 @@ pub(super) struct Observer<'a, 's> {
     running: OnceCell<Value>,
     /// The variables that it has read of which a crash lost a write: node, crash and name.
     losses: RefCell<Vec<(NodeId, EventId, &'static str)>>,
-    failed: Option<(Value, Vec<NodeId>)>,
+    failed: Option<(Value, Vec<NodeId>, Vec<Read>)>,
 }
 
 /// How a run of an invariant ended.
 pub(super) enum Outcome {
     Holds(Inputs),
-    /// With the variables that decided it, by node and place.
-    Fails(Violation, Vec<(NodeId, u16)>),
+    /// With the variables that decided it, and the ghost variables at that moment.
+    Fails(Violation, Vec<Read>, Vec<Value>),
     Mistaken(Box<Mistake>),
 }
 
@@ -60,14 +60,11 @@ impl<'a, 's> Observer<'a, 's> {
         let mut machine = Machine::new(program, state, &mut self).naming(names);
         let done = machine.run(&invariant.handler, []);
         *cost += machine.cost();
+        let ghosts = machine.ghosts_at_failure.take().unwrap_or_default();
         cost.steps += self.running.get().map_or(0, |_| self.scene.world.size() as u64);
-        if let Some((why, nodes)) = self.failed {
-            let mut read = self.inputs.take().in_order();
-            // A loop over the nodes has passed those that it read before the ones that `fail` names.
-            read.drain(..read.iter().position(|(node, _)| nodes.contains(node)).unwrap_or(0));
-            read.retain(|(node, _)| nodes.len() < 2 || nodes.contains(node));
-            let here = self.scene.node.filter(|here| read.is_empty() || read.iter().any(|(node, _)| node == here));
-            let somewhere = here.or(read.last().map(|(node, _)| *node)).unwrap_or(NodeId(0));
+        if let Some((why, nodes, read)) = self.failed {
+            let here = self.scene.node.filter(|here| read.is_empty() || read.iter().any(|(node, ..)| node == here));
+            let somewhere = here.or(read.last().map(|(node, ..)| *node)).unwrap_or(NodeId(0));
             let nodes = if nodes.is_empty() { vec![somewhere] } else { nodes };
             let event = self.scene.event;
             let seen = |node| Evidence::new(node, self.scene.world.latest(node), reason(&why));
@@ -75,7 +72,7 @@ impl<'a, 's> Observer<'a, 's> {
             let mut evidence: Vec<_> = losses.map(lost_write).collect();
             evidence.extend(nodes.into_iter().filter(|node| self.scene.world.has(*node)).map(seen));
             Evidence::sort(&mut evidence);
-            return Outcome::Fails(Violation { invariant: invariant.name, event, evidence }, read);
+            return Outcome::Fails(Violation { invariant: invariant.name, event, evidence }, read, ghosts);
         }
         done.map_or_else(Outcome::Mistaken, |_| Outcome::Holds(self.inputs.take()))
     }
@@ -148,10 +145,16 @@ impl Host for Observer<'_, '_> {
             Known::Me | Known::Peers | Known::Request => Value::None,
         }
     }
+    fn line(&mut self, _line: u16) {
+        self.inputs.get_mut().begin_statement();
+    }
     fn act(&mut self, act: Act) -> Result<(), Wrong> {
         match act {
             Act::Fail(why, nodes) => {
-                self.failed.get_or_insert((why, nodes));
+                if self.failed.is_none() {
+                    let read = self.inputs.get_mut().deciding(&nodes);
+                    self.failed = Some((why, nodes, read));
+                }
                 Ok(())
             }
             _ => Err(Wrong(told!("an invariant only looks: it does nothing", "不变式只能观察，不能操作"))),
@@ -187,6 +190,9 @@ impl Host for Observer<'_, '_> {
                     self.inputs.borrow_mut().is_incomplete = true;
                     let of_another_kind = view.program().disk.names.contains(&name);
                     let value = self.disks.durable(self.scene.world, node, view).look(name);
+                    if let (Some(place), Ok(value)) = (view.place(name), &value) {
+                        self.inputs.borrow_mut().note(node, place, value);
+                    }
                     if of_another_kind { value.or(Ok(Value::None)) } else { value }
                 }
                 None => {

@@ -1,6 +1,7 @@
 //! What a violated invariant read, and which lines set those variables. Explanations follow these values back.
 
 use super::Judge;
+use super::inputs::Read;
 use crate::program::{Block, Deed, Invariant, Variable};
 use crate::{Design, Script, Value};
 use netsplit_common::any::AnyRecording;
@@ -10,8 +11,8 @@ use netsplit_sim::{NodeId, Scene};
 #[derive(Debug)]
 pub struct Reads {
     invariant: &'static str,
-    /// The variables of nodes, in the order in which it last read them.
-    pub variables: Vec<(NodeId, &'static str)>,
+    /// The variables of nodes with their values, in the order in which it last read them.
+    pub variables: Vec<(NodeId, &'static str, Value)>,
     /// The ghost variables that it names, with their values.
     pub ghosts: Vec<(&'static str, Value)>,
     /// Whether it was declared with `eventually`.
@@ -23,18 +24,18 @@ impl Reads {
         scene: &Scene<Script>,
         design: &Design,
         invariant: &Invariant,
-        places: &[(NodeId, u16)],
-        ghosts: &[Value],
+        read: Vec<Read>,
+        ghosts: Vec<Value>,
     ) -> Reads {
-        let variable = |(node, place): &(NodeId, u16)| Some((*node, scene.world.view(*node)?.name_at(*place)?));
+        let variable = |(node, place, value)| Some((node, scene.world.view(node)?.name_at(place)?, value));
         let lines = design.program.lines.get(usize::from(invariant.handler.line)..).unwrap_or_default();
         let own = || lines.iter().take_while(|line| line.block == lines[0].block);
         let is_named =
             |name: &str| own().any(|line| crate::token::tokens(&line.text).iter().any(|it| it.of(&line.text) == name));
-        let ghosts = design.program.ghosts.names.iter().copied().zip(ghosts.iter().cloned());
+        let ghosts = design.program.ghosts.names.iter().copied().zip(ghosts);
         Reads {
             invariant: invariant.name,
-            variables: places.iter().filter_map(variable).collect(),
+            variables: read.into_iter().filter_map(variable).collect(),
             ghosts: ghosts.filter(|(name, _)| is_named(name)).collect(),
             is_liveness: design.eventually.iter().any(|(name, _)| *name == invariant.name),
         }
@@ -45,6 +46,11 @@ impl Reads {
 pub fn reads<'a>(recording: &'a dyn AnyRecording, invariant: &str) -> Option<&'a Reads> {
     let judge = recording.monitor()?.downcast_ref::<Judge>()?;
     judge.failed.iter().rfind(|reads| reads.invariant == invariant).map(|reads| &**reads)
+}
+
+/// A ghost variable of an invariant, after the latest recorded event.
+pub fn ghost<'a>(recording: &'a dyn AnyRecording, invariant: &str, name: &str) -> Option<&'a Value> {
+    recording.monitor()?.downcast_ref::<Judge>()?.ghost(invariant, name)
 }
 
 /// The lines that set a variable of a kind of node, or a part of it, as indices of the program's lines.

@@ -96,7 +96,7 @@ impl Request {
 }
 
 /// What an operation or an answer is called: the name of its variant.
-fn tag(value: &Value) -> &str {
+pub(crate) fn tag(value: &Value) -> &str {
     match value {
         Value::String(name) => name,
         Value::Object(fields) => fields.keys().next().map_or("", String::as_str),

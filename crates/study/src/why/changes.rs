@@ -1,7 +1,7 @@
 //! The differences between two states or messages, in few characters.
 
 use super::observe::State;
-use super::text::{brief, is_empty, whole};
+use super::text::{at, brief, is_empty, named_parts, parts, whole, words};
 use serde_json::Value;
 
 /// A variable is shown whole while its two values together are at most so long, and else part by part.
@@ -21,6 +21,21 @@ impl Change {
     pub fn variable(&self) -> &str {
         self.path.split(['.', '[']).next().unwrap_or_default()
     }
+    /// `term 1 → 2`, or `term = 2` if the old value is not wanted or says nothing.
+    pub fn told(&self, with_old: bool) -> String {
+        let Change { path, was, is } = self;
+        match with_old && !["none", "0", "[]", "{}", "false"].contains(&was.as_str()) {
+            true => format!("{path} {was} → {is}"),
+            false => format!("{path} = {is}"),
+        }
+    }
+    /// Whether a sentence about its node names the value, or both the variable and a part of the value.
+    pub fn is_named(&self, sentence: &str) -> bool {
+        let has = |wanted: &str| words(sentence).skip(1).any(|word| word == wanted);
+        let stem: String = self.variable().chars().take(5).collect();
+        has(&self.is) && self.is.chars().all(char::is_alphabetic)
+            || sentence.contains(&stem) && words(&self.is).any(has)
+    }
     /// Whether it fits into a sentence.
     pub fn is_short(&self) -> bool {
         self.path.len() + self.was.len() + self.is.len() <= WHOLE
@@ -33,6 +48,17 @@ pub(super) fn changes(root: &str, was: &Value, is: &Value) -> Vec<Change> {
     match was.is_object() && is.is_object() {
         true => descend("", was, is, &mut found),
         false => compare(root, was, is, &mut found),
+    }
+    found
+}
+
+/// What differs between two values of a variable. A list or map that only grows is told by what it gains.
+pub(super) fn changes_of(variable: &str, was: &Value, is: &Value) -> Vec<Change> {
+    let mut found = Vec::new();
+    let keeps_all = parts(was).next().is_some() && named_parts(was).all(|(key, part)| at(is, &key) == Some(part));
+    match keeps_all && whole(is).len() > WHOLE / 4 {
+        true => descend(variable, was, is, &mut found),
+        false => compare(variable, was, is, &mut found),
     }
     found
 }

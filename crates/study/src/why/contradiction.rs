@@ -1,12 +1,10 @@
-//! The evidence of a consistency verdict in words, and the way that each of its values took through the nodes.
+//! The evidence of a consistency verdict in words.
 
-use super::history::History;
-use super::text::{Sentence, name, parts};
+use super::text::{Sentence, name};
 use netsplit_check::verdict::{Because, Contradiction, Edge};
 use netsplit_run::verdicts::values;
 use netsplit_run::{OpNow, Session, form};
-use netsplit_sim::{Bilingual, EventId, told};
-use serde_json::Value;
+use netsplit_sim::{Bilingual, told};
 
 /// What is wrong with the answers, as one would say it. Nothing if the history has no such operations.
 pub fn contradiction_in_words(session: &dyn Session, wrong: &Contradiction, history: &[OpNow]) -> Option<Bilingual> {
@@ -82,7 +80,7 @@ pub fn edge_in_words(session: &dyn Session, edge: &Edge, history: &[OpNow]) -> O
 }
 
 /// An operation and its answer: `c1: get x → value 1`.
-fn operation(session: &dyn Session, OpNow { node, op, answer, .. }: &OpNow) -> String {
+pub(super) fn operation(session: &dyn Session, OpNow { node, op, answer, .. }: &OpNow) -> String {
     let answer = answer.as_ref().map_or(String::new(), |(.., answer)| format!(" → {}", form::short(answer)));
     format!("{}: {}{answer}", name(session, *node), form::asked(session.about(), op))
 }
@@ -97,32 +95,4 @@ pub(super) fn dated(session: &dyn Session, op: &OpNow) -> Sentence {
         ),
         None => Sentence::at(asked, told!("{what} (asked at {asked}, no answer)", "{what}（{asked} 请求，没有响应）")),
     }
-}
-
-/// When the value of a write reaches each server and when it is gone again, and these events. Nothing if it is no write, or
-/// no variable shows its value.
-pub(super) fn way_of_value(
-    session: &dyn Session,
-    history: &History,
-    write: &OpNow,
-) -> Option<(Sentence, Vec<EventId>)> {
-    let (key, value) = (form::short(write.op.as_object()?.values().next()?.get("key")?), values(write).1?);
-    let (moves, events) = history.moves(session, |_, held| holds(held, &key, &value))?;
-    let text = told!([moves], "The value {value} of {key} {moves}.", "{key} 的值 {value} {moves}。");
-    Some((Sentence::at(*events.first()?, text), events))
-}
-
-/// Whether a state has a value under a key, or in a record that names the key.
-fn holds(state: &Value, key: &str, value: &str) -> bool {
-    let is_key = |part: &Value| part.as_str() == Some(key);
-    state.get(key).is_some_and(|under| contains(under, value))
-        || (parts(state).any(is_key) && parts(state).any(|part| !is_key(part) && contains(part, value)))
-        || parts(state).any(|part| holds(part, key, value))
-}
-
-/// Numbers count only right under the key: deeper down they are terms and versions.
-fn contains(part: &Value, value: &str) -> bool {
-    part.as_str() == Some(value)
-        || (part.is_number() && form::short(part) == value)
-        || parts(part).any(|inner| !inner.is_number() && contains(inner, value))
 }

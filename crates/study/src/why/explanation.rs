@@ -1,60 +1,51 @@
 //! Explains a failure: a story, and the steps that led there.
 
-use super::contradiction::way_of_value;
+use super::conflict::Conflicts;
 use super::failure::{Failure, Kind};
-use super::fold::{Folded, chain, fold, others, triggers, without_idle};
-use super::goal::{Answers, Goal};
+use super::faults::around;
 use super::history::History;
-use super::mended::{Divergence, divergence, is_cured};
-use super::needs::pasts;
-use super::neighbour::{Neighbour, Search};
-use super::observe::{Observed, find, in_excerpt, in_run};
-use super::origin::{Origins, Tracer};
-use super::step::{Narrator, Step};
-use super::story;
-use super::story_data::{Arrow, Conflict, Story, StoryStep};
-use super::text::{Detail, Sentence};
-use super::waits::{Waits, waits};
-use super::{Answer, Asked, Needs};
-use netsplit_protocols::any::AnyExcerpts;
-use netsplit_protocols::script::internal::{Reads, reads};
-use netsplit_run::internal::Capabilities;
-use netsplit_run::{Recorded, Session};
-use netsplit_sim::trace::{Fate, What};
-use netsplit_sim::{EventId, Localise, MsgId, NodeId, Time, told};
+use super::mended::{Divergence, blame, is_cured};
+use super::narrator::{Narrator, is_lost};
+use super::needs::{Answer, Needs, pasts};
+use super::neighbour::{Neighbour, Search, success};
+use super::observe::{Observed, find, in_run};
+use super::slice::{Reached, Slice};
+use super::spread::Spread;
+use super::step::Step;
+use super::story::{Story, StoryStep};
+use super::telling::Teller;
+use super::text::{Detail, Sentence, clauses};
+use super::waits::Waits;
+use netsplit_protocols::Bug;
+use netsplit_protocols::script::internal::{Output, reads};
+use netsplit_run::{OpNow, Recorded, Session};
+use netsplit_sim::{Bilingual, EventId, Localise, MsgId, NodeId, Time, told};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// So many steps are told if nobody says otherwise.
-pub const USUAL_STEPS: usize = 40;
-/// Of more events than this, only the latest become steps, and they are told as they went in the run.
-const MOST_REPLAYED: usize = 2_000;
-/// So many operations or facts of a failure are followed back.
-const MOST_FOLLOWED: usize = 4;
-/// So many events that are not needed may be shown for their values.
-const MOST_UNNEEDED: usize = 5;
-/// With no more steps than this, all have their lines quoted.
-const FEW_STEPS: usize = 8;
+/// So many steps are told if nobody says otherwise, besides faults.
+pub const USUAL_STEPS: usize = 12;
 
 /// Why a run failed.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Explanation {
-    /// What went wrong, where its values came from, and which change avoids it.
+    /// The contradiction; then its cause and the change that avoids it, as far as they are known.
     pub story: Vec<Sentence>,
-    /// The operations that contradict each other and the ways of their values, or who waits for what.
+    /// The facts or operations that contradict each other, and who waits for what.
     pub evidence: Vec<Sentence>,
     /// The step at which a bug that is switched on makes the difference, with each line that ran.
     pub decisive: Option<Step>,
     /// Always empty. [`Explanation::neighbour`] says what decided the outcome.
     pub chances: Vec<Chance>,
-    /// The events that are enough to cause it. Nothing if no set of events is, as for a wait that never ends.
+    /// The events that are enough to cause it. Nothing if no set of events is, as for a wait that never ends. For a
+    /// program's test, the whole causal past.
     pub needed: Option<Answer>,
     /// The steps that matter, in the order of the run. One step can stand for several events.
     pub steps: Vec<Step>,
     /// How many more steps there are than were asked for.
     pub untold: usize,
-    /// The steps that have other values in the whole run than they have when only the needed events happen.
+    /// Always empty: all steps have the values of the run.
     pub differing: Vec<EventId>,
     /// Every event that the explanation names, in order.
     pub events: Vec<EventId>,
@@ -63,7 +54,7 @@ pub struct Explanation {
     /// The same run with one small change, which holds. Nothing if none was found.
     #[serde(default)]
     pub neighbour: Option<Neighbour>,
-    /// The messages and timers that belong to no step, in one line.
+    /// How many events are no step.
     #[serde(default)]
     pub left_out: Option<Sentence>,
     #[serde(default)]
@@ -73,17 +64,6 @@ pub struct Explanation {
 /// The story of an explanation, with all that a picture of it needs.
 pub fn story_of(explanation: &Explanation) -> &Story {
     &explanation.drawn
-}
-
-/// Like [`explain`], and says now and then how many percent of the work are done.
-pub fn explain_with_progress(
-    session: &mut dyn Session,
-    failure: &Failure,
-    most_steps: usize,
-    progress: &mut dyn FnMut(u8),
-) -> Explanation {
-    progress(10);
-    explain(session, failure, most_steps)
 }
 
 impl Explanation {
@@ -114,26 +94,32 @@ impl Chance {
     }
 }
 
-/// Explains a failure of a run in at most `most_steps` steps, or a few more if its story names them. The work is bounded: some
-/// seconds at most, besides replaying the run a few times. The cursor ends where it was.
+/// Explains a failure of a run in at most `most_steps` steps, besides its faults and the events that its evidence names. The
+/// work is bounded: some seconds at most, besides replaying the run a few times. The cursor ends where it was.
 pub fn explain(session: &mut dyn Session, failure: &Failure, most_steps: usize) -> Explanation {
+    explain_with_progress(session, failure, most_steps, &mut |_| {})
+}
+
+/// Like [`explain`], and says now and then how many percent of the work are done.
+pub fn explain_with_progress(
+    session: &mut dyn Session,
+    failure: &Failure,
+    most_steps: usize,
+    progress: &mut dyn FnMut(u8),
+) -> Explanation {
     let cursor = session.cursor();
-    let goal = match &failure.kind {
-        Kind::Invariant(violation) => Some(Goal::Asked(Asked::of(violation))),
-        Kind::Answers(answers) => Some(Goal::Answers(answers.clone())),
-        Kind::Deadlock => None,
-    };
     session.seek(cursor.events.max(failure.event.0.saturating_add(1)));
-    let (narrator, history) = (Narrator::of(session), History::of(session, failure.event));
-    let roots = goal.as_ref().map(Goal::roots).unwrap_or_default();
-    let mut busy = without_idle(&narrator, &history, &roots, failure.event);
-    let needed =
-        goal.clone().and_then(|goal| Needs::towards(session, goal).and_then(|it| it.guessing(&busy).run()).ok());
-    let past = pasts(session.trace(), &roots);
-    busy.retain(|event| past.contains(event));
-    let bug = blame(session, failure, goal.as_ref().zip(needed.as_ref()));
-    let explanation =
-        Findings::of(&narrator, &history, failure, needed, bug).with_past(&busy, &history).tell(most_steps);
+    let narrator = Narrator::of(session);
+    // A test is judged at its end, long after the operation that shows the failure.
+    let shown = failure.evidence.iter().filter_map(|fact| fact.event).max();
+    let end = shown.filter(|_| narrator.is_test && !failure.culprits(&narrator).is_empty()).unwrap_or(failure.event);
+    let history = History::of(&narrator, end);
+    progress(10);
+    // Each excerpt of a program would start its nodes again.
+    let needed = (!narrator.is_test).then(|| needed(&narrator, &history, failure, progress)).flatten();
+    let findings = Findings::of(&narrator, &history, failure, needed, end);
+    progress(80);
+    let explanation = findings.tell(most_steps);
     session.seek(cursor.events);
     if session.cursor().time < cursor.time {
         session.seek_time(cursor.time);
@@ -141,322 +127,244 @@ pub fn explain(session: &mut dyn Session, failure: &Failure, most_steps: usize) 
     explanation
 }
 
-/// The step at which a bug that is switched on causes the failure.
-fn blame(session: &dyn Session, failure: &Failure, needed: Option<(&Goal, &Answer)>) -> Option<Divergence> {
-    let Recorded::Run(recording) = session.recorded() else { return None };
-    if session.scenario().bugs.is_empty() {
-        return None;
+fn needed(narrator: &Narrator, history: &History, failure: &Failure, progress: &mut dyn FnMut(u8)) -> Option<Answer> {
+    let goal = failure.goal()?;
+    let busy = history.without_idle(narrator, &goal.roots(), failure.event);
+    let (mut needs, mut said) = (Needs::towards(narrator.session, goal).ok()?.guessing(&busy), 0);
+    while !needs.go_on() {
+        let percent = 10 + needs.percent_spent() / 10 * 7;
+        if std::mem::replace(&mut said, percent) != percent {
+            progress(percent);
+        }
     }
-    let of = failure.event.0.saturating_add(1);
-    let mut excerpts = recording.excerpts(of);
-    let among_needed = needed.and_then(|(goal, Answer { events, .. })| {
-        let fails = |excerpts: &dyn AnyExcerpts| goal.replay(excerpts, events, session.names(), &mut 0).is_some();
-        divergence(session, &mut *excerpts, events, &fails)
-    });
-    // No excerpt shows a failure that is about time. Then every divergence counts, if the run is well without the bug.
-    among_needed.or_else(|| {
-        let all: Vec<EventId> = (0..of).map(EventId).collect();
-        divergence(session, &mut *excerpts, &all, &|_| false).filter(|_| is_cured(session, failure))
-    })
+    needs.answer().ok()
 }
 
-/// What the experiments have shown.
+/// The events that a failure needs, searched for also in a program's test. Then these and the story's steps, with all their
+/// details. The cursor must be after the failure.
+pub fn all_needed(session: &dyn Session, failure: &Failure, explanation: &Explanation) -> (Option<Answer>, Vec<Step>) {
+    let narrator = Narrator::of(session);
+    let needed = match narrator.is_test {
+        true => needed(&narrator, &History::default(), failure, &mut |_| {}),
+        false => explanation.needed.clone(),
+    };
+    let others =
+        needed.iter().flat_map(|it| &it.events).filter(|it| explanation.steps.iter().all(|step| step.event != **it));
+    let others = in_run(&narrator, &others.copied().collect()).into_iter().map(|it| narrator.step(&it, false));
+    let all: BTreeMap<_, _> =
+        others.chain(explanation.steps.clone()).chain(explanation.decisive.clone()).map(|it| (it.event, it)).collect();
+    (needed, all.into_values().collect())
+}
+
+/// What is known of a failure before its steps are chosen.
 struct Findings<'a> {
     narrator: &'a Narrator<'a>,
+    history: &'a History,
     failure: &'a Failure,
+    /// The event at which it shows.
+    end: EventId,
     needed: Option<Answer>,
     bug: Option<Divergence>,
+    conflicts: Conflicts,
+    spread: Spread<'a>,
     waits: Waits,
-    origins: Origins,
-    evidence: Vec<Sentence>,
-    neighbour: Option<Neighbour>,
-    /// The events that become steps, in order.
-    events: Vec<EventId>,
-    /// Whether they are all that changed something in the failure's past.
-    is_whole: bool,
 }
 
 impl<'a> Findings<'a> {
     fn of(
         narrator: &'a Narrator<'a>,
-        history: &History,
+        history: &'a History,
         failure: &'a Failure,
         needed: Option<Answer>,
-        bug: Option<Divergence>,
+        end: EventId,
     ) -> Self {
-        let (session, end) = (narrator.session, failure.event);
-        let reads = match session.recorded() {
-            Recorded::Run(recording) => reads(recording, failure.name),
-            Recorded::Log(_) => None,
-        };
-        let (origins, evidence) = origins(narrator, history, failure, reads, needed.is_some());
-        let read: Vec<NodeId> = reads.iter().flat_map(|it| &it.variables).map(|(node, _)| *node).collect();
-        let waits = match (&needed, &failure.kind) {
-            (None, Kind::Invariant(_)) if !read.is_empty() => {
-                Waits::of_variables(narrator, &read, origins.writers.last(), end)
-            }
-            (None, Kind::Invariant(violation)) => waits(narrator, &violation.evidence, end),
-            (_, Kind::Deadlock) => waits(narrator, &[], end),
-            _ => Waits::default(),
-        };
-        let mut events: BTreeSet<EventId> = match &needed {
-            Some(answer) => answer.events.iter().copied().collect(),
-            None => waits
-                .events
-                .keys()
-                .chain(&origins.writers)
-                .chain(bug.iter().map(|it| &it.with.event))
-                .copied()
-                .collect(),
-        };
-        let on_trail = origins.events.iter().chain(&origins.writers).copied().chain([end]).collect();
-        let until = failure.horizon(session, needed.is_none());
-        let neighbour = Search::new(narrator, history, failure, until).run(&events, &on_trail);
-        let changed = neighbour.as_ref().and_then(|it| it.change.event).filter(|_| needed.is_none());
-        events.extend(changed.into_iter().flat_map(|event| triggers(session.trace(), event)));
-        let events = events.into_iter().collect();
-        Findings { narrator, failure, needed, bug, waits, origins, evidence, neighbour, events, is_whole: false }
-    }
-
-    /// Adds the other events of the failure's past that changed something, if they are few. Then each step begins with the
-    /// values that an earlier one left.
-    fn with_past(mut self, past: &[EventId], history: &History) -> Self {
-        let all: BTreeSet<EventId> = self.events.iter().chain(past).copied().collect();
-        let unneeded =
-            past.iter().filter(|event| !history.is_idle(**event) && self.events.binary_search(event).is_err());
-        self.is_whole = self.needed.is_some() && unneeded.count() <= MOST_UNNEEDED;
-        if self.is_whole {
-            self.events = all.into_iter().collect();
-        }
-        self
-    }
-
-    /// The event at which the failure is complete, if some events cause it. A test is judged only later, at its end.
-    fn last(&self) -> Option<EventId> {
-        let is_test = Capabilities::of(self.narrator.session.scenario()).is_maelstrom_test;
-        let shown = self.failure.evidence.iter().filter_map(|fact| fact.event).max().filter(|_| is_test);
-        self.needed.as_ref().map(|_| shown.unwrap_or(self.failure.event))
-    }
-
-    /// The events that the story names. Each is a step of its own, and has its lines quoted.
-    fn named(&self) -> BTreeSet<EventId> {
-        let changed = self.neighbour.as_ref().and_then(|it| it.change.event);
-        let single = [self.last(), changed, self.waits.dead_end, self.bug.as_ref().map(|bug| bug.with.event)];
-        single.into_iter().flatten().chain(self.origins.writers.iter().copied()).collect()
-    }
-
-    /// What the events did in the run; and what they do when only they happen, if that tells another story.
-    fn observe(&self) -> (Vec<Observed>, Vec<Observed>) {
-        let session = self.narrator.session;
-        let latest = self.events.iter().rev().take(MOST_REPLAYED).copied();
-        let whole = in_run(session, &latest.chain(self.named()).collect());
-        let alone = match (session.recorded(), &self.needed) {
-            (Recorded::Run(recording), Some(answer)) if !self.is_whole && answer.events.len() <= MOST_REPLAYED => {
-                in_excerpt(session, &*recording.excerpts(answer.of), &answer.events)
-            }
-            _ => Vec::new(),
-        };
-        // The run's own values are those of the diagram. They tell the same story if each step takes the same path.
-        let same_path = |it: &Observed| find(&alone, it.event).is_none_or(|alone| alone.lines == it.lines);
-        let same_turn = self.bug.as_ref().is_none_or(|bug| find(&whole, bug.with.event) == Some(&bug.with));
-        let alone = if same_turn && whole.iter().all(same_path) { Vec::new() } else { alone };
-        (whole, alone)
-    }
-
-    fn tell(self, most_steps: usize) -> Explanation {
-        let (narrator, trace, named) = (self.narrator, self.narrator.session.trace(), self.named());
-        let (whole, alone) = self.observe();
-        let observed = self.events.iter().filter_map(|event| find(&alone, *event).or_else(|| find(&whole, *event)));
-        let observed: Vec<&Observed> = observed.collect();
-        let all = fold(narrator, &observed, &named);
-        let untold = all.len() + self.events.len() - observed.len();
-        let told = choose(narrator, all, &named, most_steps);
-        let differs = |event: &EventId| {
-            let both = find(&alone, *event).zip(find(&whole, *event));
-            both.is_some_and(|(alone, whole)| narrator.step(alone, false) != narrator.step(whole, false))
-        };
-        let story = self.story(&whole);
-        let sent = self.events.iter().chain(&named).flat_map(|event| trace.sent_by(*event));
-        let lost = sent.filter(|(_, mail)| matches!(mail.fate, Fate::Lost | Fate::Doomed | Fate::NobodyThere));
-        let mut events: BTreeSet<EventId> =
-            self.events.iter().chain(&named).chain(&self.origins.events).copied().collect();
-        events.extend(story.iter().chain(&self.evidence).filter_map(|sentence| sentence.event));
-        events.extend(story::faults(narrator, self.failure.event, &self.events));
-        // A message is drawn from the event that sent it.
-        let received = self.events.iter().filter_map(|event| trace.event(*event));
-        events.extend(received.filter(|row| matches!(row.what, What::Deliver(_))).map(|row| row.cause));
-        let marked = self.bug.as_ref().map(|it| it.with.event);
-        let steps = told.iter().map(|Folded { it, .. }| StoryStep {
-            event: it.event,
-            node: trace.event(it.event).and_then(|row| row.somewhere()),
-            text: narrator.clause(it),
-            value: super::changes::of_states(&it.before, &it.after)
-                .last()
-                .map(|it| format!("{} = {}", it.path, it.is))
-                .unwrap_or_default(),
-            line: (it.lines.iter().rev().filter_map(|line| narrator.line(*line)).find(|(row, _)| *row > 0))
-                .map(|(row, line)| (row, line.text.en.to_owned())),
-            is_crash: it.before.volatile.is_null() != it.after.volatile.is_null(),
-            is_conflict: self.failure.evidence.iter().any(|fact| fact.event == Some(it.event)),
-            is_decisive: marked == Some(it.event),
-        });
-        let steps: Vec<StoryStep> = steps.collect();
-        let index = |event| steps.iter().position(|step| step.event == event);
-        let arrows = trace.messages_in(0..trace.sent()).map(|(_, mail)| Arrow {
-            from: mail.name.from,
-            to: mail.name.to,
-            sent: index(mail.cause),
-            received: if let Fate::Delivered(event) = mail.fate { index(event) } else { None },
-            label: mail.tag.name.to_owned(),
-            is_lost: matches!(mail.fate, Fate::Lost | Fate::Doomed),
-        });
-        let conflicts = steps.iter().filter(|step| step.is_conflict).filter_map(|step| {
-            let (variable, value) = step.value.split_once(" = ").unwrap_or_default();
-            Some(Conflict { node: step.node?, variable: variable.to_owned(), value: value.to_owned() })
-        });
-        let drawn = Story {
-            name: self.failure.name.to_owned(),
-            contradiction: self.failure.told.clone(),
-            conflicts: conflicts.collect(),
-            bug: self.bug.as_ref().map(|it| it.bug.name.to_owned()),
-            cause: self.bug.as_ref().map(|it| it.bug.what.localise()).unwrap_or_default(),
-            arrows: arrows.filter(|it| it.received.is_some() || it.is_lost && it.sent.is_some()).collect(),
-            change: self.neighbour.as_ref().map(|it| it.change.text.clone()).unwrap_or_default(),
-            left_out: others(trace, &self.events, self.failure.event).map(|it| it.text).unwrap_or_default(),
-            steps,
-        };
-        Explanation {
-            drawn,
-            evidence: self.evidence.iter().chain(&self.waits.told).filter(|it| !story.contains(it)).cloned().collect(),
-            story,
-            decisive: self.bug.as_ref().map(|bug| decisive(narrator, bug, &whole)),
-            chances: Vec::new(),
-            steps: told
-                .iter()
-                .map(|step| self.step(step, told.len() <= FEW_STEPS || named.contains(&step.it.event)))
-                .collect(),
-            untold: untold - told.len(),
-            differing: told.iter().map(|step| step.it.event).filter(differs).collect(),
-            events: events.into_iter().collect(),
-            lost: lost.map(|(id, _)| id).collect::<BTreeSet<_>>().into_iter().collect(),
-            left_out: others(trace, &self.events, self.failure.event),
-            neighbour: self.neighbour,
-            needed: self.needed,
-        }
-    }
-
-    fn step(&self, folded: &Folded, in_full: bool) -> Step {
-        let event = folded.it.event;
-        let again = self.waits.events.get(&event).copied().unwrap_or(0);
-        // What repeats in a wait shows by its conditions why nothing changes.
-        let is_quoted = self.narrator.design.is_some() && (in_full || again > 2);
-        let mut step = self.narrator.step(folded.it, is_quoted);
-        step.details.extend(folded.details(self.narrator));
-        if self.needed.as_ref().is_some_and(|it| it.events.binary_search(&event).is_err()) {
-            let text = told!("shown for the values that it leaves", "列出它是为了说明它留下的值");
-            step.details.push(Detail { label: told!("not needed", "非必要"), text });
-        }
-        let text = told!("{again} more like it follow", "此后还有 {again} 次");
-        step.details.extend((again > 0).then(|| Detail { label: told!("again", "重复"), text }));
-        step
-    }
-
-    fn story(&self, whole: &[Observed]) -> Vec<Sentence> {
-        let Findings { narrator, failure, waits, .. } = self;
-        let mut story = vec![Sentence::at(failure.event, failure.told.clone())];
-        if let Some(last) = self.last().and_then(|event| find(whole, event)) {
-            let what = narrator.clause(last);
-            story.push(Sentence::at(last.event, told!([what], "It shows at {what}.", "问题显现于 {what}。")));
-        }
-        story.extend(waits.deadlock.clone().map(Sentence::plain).or_else(|| waits.told.first().cloned()));
-        story.extend(self.origins.told.iter().cloned());
-        story.push(story::setting(narrator, failure.event, &self.events));
-        if let Some(bug) = &self.bug {
-            let (event, what) = (bug.with.event, story::clause(narrator, &bug.with, whole));
-            story.push(Sentence::at(event, told!([what], "The decisive step is {what}.", "决定性的一步是 {what}。")));
-            story.push(Sentence::at(event, bug.instead(narrator)));
+        let reads = if let Recorded::Run(recording) = narrator.session.recorded() {
+            reads(recording, failure.name)
         } else {
-            story.extend(bugs_without_step(narrator.session, failure));
+            None
+        };
+        let mut conflicts = match reads {
+            Some(reads) => Conflicts::of_reads(narrator, history, failure, reads),
+            None => Conflicts::of_evidence(narrator, history, failure),
+        };
+        if reads.is_some_and(|it| !it.is_liveness) && conflicts.makers.iter().all(|it| it.0 != narrator.handler(end)) {
+            conflicts.makers.push((end, narrator.answered(end).map(|_| Output::Answer)));
         }
-        story.extend(self.neighbour.iter().map(|it| it.change.clone()));
-        story
-    }
-}
-
-/// Where the values of a failure came from, and the facts beside the story. `has_causes`: some events are enough to cause it.
-fn origins(
-    narrator: &Narrator,
-    history: &History,
-    failure: &Failure,
-    reads: Option<&Reads>,
-    has_causes: bool,
-) -> (Origins, Vec<Sentence>) {
-    let (session, end) = (narrator.session, failure.event);
-    let (mut tracer, mut evidence) = (Tracer { narrator, history, end, found: Origins::default() }, Vec::new());
-    match (&failure.kind, reads) {
-        (_, Some(reads)) => tracer.of_invariant(reads),
-        (Kind::Answers(Answers { culprits, .. }), _) => {
-            evidence.extend(failure.evidence.iter().take(24).cloned());
-            for op in culprits.iter().take(MOST_FOLLOWED) {
-                tracer.of_answer(op);
-                let (sentence, events) = way_of_value(session, history, op).unzip();
-                evidence.extend(sentence);
-                tracer.found.events.extend(events.into_iter().flatten());
+        let facts = || failure.evidence.iter().filter_map(|fact| fact.event);
+        let nodes = conflicts.values.iter().map(|it| it.node).chain(facts().filter_map(|it| narrator.node(it)));
+        let (nodes, mut culprits): (BTreeSet<NodeId>, _) = (nodes.collect(), failure.culprits(narrator));
+        if narrator.design.is_none() && culprits.is_empty() {
+            culprits.extend(facts().filter_map(|event| narrator.invoked(event).or(narrator.answered(event))));
+        }
+        let waits = match culprits.iter().map(|op| success(op)).max() {
+            _ if matches!(failure.kind, Kind::Deadlock) => Waits::of_requests(narrator, history, Vec::new(), end),
+            _ if reads.is_some_and(|it| it.is_liveness) => Waits::of_nodes(narrator, &nodes, reads, end),
+            _ if needed.is_some() => Waits::default(),
+            Some(best)
+                if best.is_eq() || !narrator.is_test && culprits.iter().all(|op| narrator.answered_at(op) > end) =>
+            {
+                Waits::of_requests(narrator, history, culprits.clone(), end)
             }
-        }
-        // An invariant in Rust names the events that made its facts.
-        (Kind::Invariant(_), _) if has_causes => {
-            let events: BTreeSet<EventId> = failure.evidence.iter().filter_map(|fact| fact.event).collect();
-            let chains = events.into_iter().map(|event| (event, triggers(session.trace(), event)));
-            for (event, triggers) in chains.filter(|(_, triggers)| triggers.len() > 1).take(MOST_FOLLOWED) {
-                let way = chain(narrator, &triggers);
-                let text = told!([way], "{event} comes from {way}.", "{event} 来自 {way}。");
-                tracer.found.told.push(Sentence::at(event, text));
-                tracer.found.events.extend(triggers);
-            }
-        }
-        (Kind::Invariant(_) | Kind::Deadlock, _) => {}
+            Some(best) if best.is_gt() => Waits::default(),
+            _ => Waits::of_nodes(narrator, &nodes, None, end),
+        };
+        let is_needed = |op: &&OpNow| match &needed {
+            Some(needed) => needed.events.binary_search(&op.invoked.0).is_ok(),
+            None => op.invoked.0 <= end && !culprits.is_empty(),
+        };
+        let others: Vec<&OpNow> = narrator.history.iter().filter(is_needed).collect();
+        let spread = Spread::of(&culprits, &others, &format!("{} {}", failure.told.en, conflicts.differing));
+        let spread = spread.follow(narrator, history, &nodes, end);
+        let bug = blame(narrator, failure, failure.goal().as_ref().zip(needed.as_ref()));
+        Findings { narrator, history, failure, end, needed, bug, conflicts, spread, waits }
     }
-    (tracer.found, evidence)
+
+    /// The event at which a bug acts.
+    fn decisive(&self) -> Option<EventId> {
+        self.bug.as_ref().map(|bug| self.narrator.handler(bug.with.event))
+    }
+
+    /// The nearest steps with the faults around them, and how many more steps are near.
+    fn choose(&self, most: usize) -> (BTreeMap<EventId, Reached<'_>>, usize) {
+        let (narrator, needed) = (self.narrator, self.needed.as_ref().map(|it| &it.events[..]));
+        let mut slice = Slice::new(narrator, self.history, needed);
+        let makers = self.conflicts.makers.iter().copied().chain(self.decisive().map(|event| (event, None)));
+        let requests = self.failure.culprits(narrator).into_iter().map(|op| (narrator.asked_at(op), 1));
+        let others = self.spread.events.iter().chain(&self.waits.events).copied().chain(requests);
+        let seeds = makers
+            .map(|(event, output)| (event, output, 0))
+            .chain(others.map(|(event, distance)| (event, None, distance)));
+        seeds.filter(|it| it.0 <= self.end).for_each(|(event, output, distance)| slice.seed(event, output, distance));
+        let (mut steps, untold) = slice.nearest(most);
+        if steps.is_empty() {
+            steps.insert(self.end, Reached::default());
+        }
+        let observed = self.observe(&steps);
+        let teller = self.teller(&steps, &observed);
+        let sent: Vec<_> = steps.keys().flat_map(|event| teller.sent(*event)).map(|(_, mail, _)| mail).collect();
+        for fault in around(narrator, &steps.keys().copied().collect(), needed.unwrap_or_default(), &sent, self.end) {
+            steps.entry(fault).or_default();
+        }
+        (steps, untold)
+    }
+
+    fn observe(&self, steps: &BTreeMap<EventId, Reached>) -> Vec<Observed> {
+        in_run(self.narrator, &steps.keys().flat_map(|event| self.narrator.with_write(*event)).collect())
+    }
+
+    fn teller<'b>(&'b self, steps: &'b BTreeMap<EventId, Reached>, observed: &'b [Observed]) -> Teller<'b> {
+        Teller { narrator: self.narrator, history: self.history, steps, observed, spread: &self.spread, end: self.end }
+    }
+
+    fn tell(&self, most_steps: usize) -> Explanation {
+        let Findings { narrator, failure, .. } = *self;
+        let (steps, untold) = self.choose(most_steps);
+        let (observed, events) = (self.observe(&steps), steps.keys().copied().collect::<Vec<_>>());
+        let (teller, told) =
+            (self.teller(&steps, &observed), || events.iter().filter_map(|event| find(&observed, *event)));
+        let sent: Vec<_> = events.iter().flat_map(|event| teller.sent(*event)).collect();
+        let received = events.iter().filter_map(|event| narrator.mail_of(*event));
+        let others = sent.iter().map(|it| it.1).filter(|it| received.clone().all(|other| other.name != it.name));
+        let messages: Vec<_> = others.chain(received.clone()).collect();
+        let until = failure.horizon(narrator.session, self.needed.is_none());
+        let neighbour = Search::new(narrator, failure, &events, until).run(&messages, self.decisive());
+        let change = neighbour.as_ref().map(|it| it.change.clone());
+        let (bug, marked) = (self.blamed(), self.decisive().or(change.as_ref().and_then(|it| it.event)));
+        let cause = bug.map(|bug| Sentence::plain(bug.what.localise())).or(self.waits.told.first().cloned());
+        let left_out = self.left_out(&steps);
+        let text = |sentence: &Option<Sentence>| sentence.as_ref().map(|it| it.text.clone()).unwrap_or_default();
+        let drawn = Story {
+            name: failure.name.to_owned(),
+            contradiction: failure.told.clone(),
+            conflicts: self.conflicts.values.clone(),
+            bug: bug.map(|bug| bug.name.to_owned()),
+            cause: text(&cause),
+            steps: told()
+                .map(|it| StoryStep { is_decisive: marked == Some(it.event), ..self.step(&teller, it) })
+                .collect(),
+            arrows: teller.arrows(),
+            change: text(&change),
+            left_out: text(&left_out),
+        };
+        let evidence: Vec<Sentence> = failure.evidence.iter().take(24).chain(&self.waits.told).cloned().collect();
+        // A message is drawn from the event that sent it.
+        let named = messages.iter().map(|mail| mail.cause).chain(evidence.iter().filter_map(|it| it.event));
+        Explanation {
+            story: [Sentence::at(self.end, failure.told.clone())].into_iter().chain(cause).chain(change).collect(),
+            decisive: self
+                .bug
+                .as_ref()
+                .and_then(|bug| Some(decisive(narrator, bug, find(&observed, self.decisive()?)?))),
+            chances: Vec::new(),
+            needed: self.needed.clone().or_else(|| narrator.is_test.then(|| self.causal_past())),
+            steps: told().map(|it| narrator.step(it, narrator.design.is_some())).collect(),
+            untold,
+            differing: Vec::new(),
+            events: named.chain(events.clone()).chain([self.end]).collect::<BTreeSet<_>>().into_iter().collect(),
+            lost: sent.iter().filter(|it| is_lost(it.1)).map(|it| it.0).collect::<BTreeSet<_>>().into_iter().collect(),
+            evidence,
+            neighbour,
+            left_out,
+            drawn,
+        }
+    }
+
+    /// A step with what the invariant says of it, how often it repeats, and what the rule would have done.
+    fn step(&self, teller: &Teller, it: &Observed) -> StoryStep {
+        let (narrator, is_here) = (self.narrator, |event| self.narrator.handler(event) == it.event);
+        let has_facts = narrator.design.is_none() && self.failure.culprits(narrator).is_empty();
+        let facts = self.failure.evidence.iter().filter(|fact| has_facts && fact.event.is_some_and(is_here));
+        let facts: Vec<Bilingual> = facts.take(2).map(|fact| fact.text.clone()).collect();
+        let step = teller.step(it, Some(&clauses(&facts)).filter(|_| !facts.is_empty()));
+        let again = self.waits.repeats.get(&it.event).filter(|again| **again > 1);
+        let again =
+            again.map(|again| told!(" This repeats {again} times.", "此后重复 {again} 次。")).unwrap_or_default();
+        // The rule was put back in an excerpt, which may have other values than the run.
+        let bug = self.bug.as_ref().filter(|bug| bug.with.event == it.event && bug.with.lines == it.lines);
+        let instead = bug.and_then(|bug| bug.instead(narrator, it)).unwrap_or_default();
+        let (text, is_conflict) = (&step.text, self.conflicts.makers.iter().any(|(event, _)| is_here(*event)));
+        StoryStep {
+            text: told!([text, again, instead], "{text}{again}{instead}", "{text}{again}{instead}"),
+            is_conflict,
+            ..step
+        }
+    }
+
+    /// The bug that causes the failure. One in how long a timer runs, or in what a node only shows, acts in no step.
+    fn blamed(&self) -> Option<&'static Bug> {
+        let session = self.narrator.session;
+        let only = || session.about().bugs.iter().find(|bug| session.scenario().bugs == [bug.name]);
+        self.bug.as_ref().map(|it| it.bug).or_else(|| only().filter(|_| is_cured(session, self.failure)))
+    }
+
+    fn causal_past(&self) -> Answer {
+        let roots: Vec<EventId> = self.failure.evidence.iter().filter_map(|fact| fact.event).collect();
+        let events: Vec<EventId> = pasts(self.narrator.session.trace(), &roots).into_iter().collect();
+        Answer { minimal: false, of: self.end.0 + 1, past: events.len() as u32, events }
+    }
+
+    fn left_out(&self, steps: &BTreeMap<EventId, Reached>) -> Option<Sentence> {
+        let narrator = self.narrator;
+        let told = steps
+            .iter()
+            .flat_map(|(event, it)| it.alike.iter().copied().chain([*event]).chain(narrator.crash_before(*event)));
+        let told: BTreeSet<EventId> = told.collect();
+        let is_left_out = |event: &EventId| !told.contains(&narrator.handler(*event));
+        let all = (narrator.session.names().len() as u32..=self.end.0).map(EventId).filter(is_left_out).count();
+        let text = match self.needed.iter().flat_map(|it| it.events.iter().copied()).filter(is_left_out).count() {
+            0 => told!("Events left out: {all}.", "未列出的事件：{all} 个。"),
+            needed => told!(
+                "Events left out: {all}. The run needs {needed} of them to get there.",
+                "未列出的事件：{all} 个，其中 {needed} 个是运行到这里所必需的。"
+            ),
+        };
+        (all > 0).then(|| Sentence::plain(text))
+    }
 }
 
-/// A bug in how long a timer runs, or in what a node only shows, changes no state and no message.
-fn bugs_without_step(session: &dyn Session, failure: &Failure) -> Vec<Sentence> {
-    let on = &session.scenario().bugs;
-    if on.is_empty() || !is_cured(session, failure) {
-        return Vec::new();
-    }
-    let told = session.about().bugs.iter().filter(|bug| on.iter().any(|on| on == bug.name)).map(|bug| {
-        let (name, what) = (bug.name, bug.what.localise());
-        told!([what], "The run is well without the bug `{name}`. {what}", "没有缺陷 `{name}` 时运行正常。{what}")
-    });
-    told.map(Sentence::plain).collect()
-}
-
-/// The steps to tell: those that the story names, then the faults, then the latest.
-fn choose<'a>(narrator: &Narrator, all: Vec<Folded<'a>>, named: &BTreeSet<EventId>, most: usize) -> Vec<Folded<'a>> {
-    let latest = || all.iter().rev().map(|step| step.it.event);
-    let mut told: BTreeSet<EventId> = latest().filter(|event| named.contains(event)).collect();
-    let is_fault = |event: &EventId| {
-        let row = narrator.session.trace().event(*event);
-        row.is_some_and(|row| matches!(row.what, What::Fault(_))) && narrator.invoked(*event).is_none()
-    };
-    for event in latest().filter(is_fault).take(most / 4).chain(latest()) {
-        if told.len() < most {
-            told.insert(event);
-        }
-    }
-    all.into_iter().filter(|step| told.contains(&step.it.event)).collect()
-}
-
-/// The step at which a bug makes the difference. If it goes otherwise in the `whole` run, it says so, and how.
-fn decisive(narrator: &Narrator, bug: &Divergence, whole: &[Observed]) -> Step {
-    let mut step = narrator.step(&bug.with, true);
-    if let Some(run) = find(whole, step.event).filter(|run| narrator.step(run, true) != step) {
-        let text = told!("those when only the needed events happen", "只发生必要事件时的值");
-        step.details.insert(0, Detail { label: told!("values", "取值"), text });
-        step.details.push(Detail { label: told!("whole run", "完整运行"), text: narrator.clause(run) });
-    }
+/// The step at which a bug makes the difference, with the rules that it switches off.
+fn decisive(narrator: &Narrator, bug: &Divergence, it: &Observed) -> Step {
+    let mut step = narrator.step(it, true);
     step.details.push(Detail { label: told!("bug", "缺陷"), text: bug.bug.what.localise() });
     let label = || told!("switches off", "关闭了");
     step.details.extend(bug.rules(narrator).into_iter().map(|text| Detail { label: label(), text }));

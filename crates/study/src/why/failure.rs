@@ -1,17 +1,17 @@
 //! The failures of a run that can be explained, each with its evidence.
 
-use super::contradiction::{contradiction_in_words, dated, edge_in_words};
-use super::goal::{Answers, Model};
-use super::step::Narrator;
-use super::text::{NODES, Sentence, at_most, clauses, listed, name};
+use super::contradiction::{contradiction_in_words, dated, edge_in_words, operation};
+use super::goal::{Answers, Asked, Goal, Model};
+use super::narrator::Narrator;
+use super::text::{NODES, Sentence, at_most, clauses, listed, name, same, words};
 use crate::flaws::{binding_promise, deadlock};
 use netsplit_check::transactions::Isolation;
 use netsplit_check::verdict::{Contradiction, Level, Verdict};
 use netsplit_protocols::shared::answers::EVERY_REQUEST;
 use netsplit_run::internal::Capabilities;
 use netsplit_run::transactions::{PROMISED, judge_transactions};
-use netsplit_run::{Expectation, JUDGED_WITHIN, OpNow, Progress, Session, script};
-use netsplit_sim::{Bilingual, EventId, InterventionKind, Localise, OpId, Span, Time, Violation, told};
+use netsplit_run::{Expectation, JUDGED_WITHIN, OpNow, Progress, Session, program, script};
+use netsplit_sim::{Bilingual, EventId, Evidence, InterventionKind, Localise, Span, Time, Violation, told};
 
 /// The name of the failure in which a request waits, and nothing is left to happen.
 pub const DEADLOCK: &str = "deadlock";
@@ -88,10 +88,8 @@ impl Failure {
     /// The deadlock in which a script's run ends, if it does. The cursor must be at the end.
     pub fn deadlock(session: &dyn Session) -> Option<Failure> {
         let (event, _) = deadlock(session)?;
-        let told = told!(
-            "A request still waits, but nothing is left to happen after {event}.",
-            "仍有请求在等待，但 {event} 之后不会再发生任何事。"
-        );
+        let told =
+            told!("A request still waits, but nothing is left to happen.", "仍有请求在等待，但不会再发生任何事。");
         Some(Failure { name: DEADLOCK, event, told, evidence: Vec::new(), kind: Kind::Deadlock })
     }
 
@@ -107,35 +105,35 @@ impl Failure {
 
     fn of_violation(session: &dyn Session, violation: &Violation) -> Failure {
         let Violation { invariant, event, .. } = *violation;
-        let since = |piece: &netsplit_sim::Evidence| {
-            piece.event.some().map(|event| told!(" ({event})", "（{event}）")).unwrap_or_default()
+        let (pieces, mut facts) = (&violation.evidence, Vec::new());
+        let fact = |who: &Bilingual, piece: &Evidence| {
+            let what = Bilingual { en: piece.text.clone(), zh: piece.zh.clone() };
+            told!([who, what], "{who} {what}", "{who} {what}")
         };
-        let fact = |piece: &netsplit_sim::Evidence| {
-            let (who, what) = (name(session, piece.node), Bilingual { en: piece.text.clone(), zh: piece.zh.clone() });
-            let since = since(piece);
-            Sentence::at(piece.event, told!([what, since], "{who} {what}{since}", "{who} {what}{since}"))
-        };
-        let evidence: Vec<Sentence> = violation.evidence.iter().map(fact).collect();
+        let node = |piece: &Evidence| same(name(session, piece.node));
+        let evidence: Vec<Sentence> = pieces.iter().map(|it| Sentence::at(it.event, fact(&node(it), it))).collect();
         // What several nodes show in the same words is said once.
-        let pieces = &violation.evidence;
-        let once =
-            pieces.iter().enumerate().filter(|(nth, it)| pieces[..*nth].iter().all(|other| other.text != it.text));
-        let facts = once.map(|(nth, piece)| {
-            let alike = pieces.iter().filter(|other| other.text == piece.text).map(|other| {
-                let (who, since) = (name(session, other.node), since(other));
-                told!([since], "{who}{since}", "{who}{since}")
-            });
-            let nodes = at_most(alike.collect(), 4, NODES);
-            if nodes.len() == 1 {
-                return evidence[nth].text.clone();
+        for (_, piece) in
+            pieces.iter().enumerate().filter(|(nth, it)| pieces[..*nth].iter().all(|other| other.text != it.text))
+        {
+            let mut nodes: Vec<_> = pieces.iter().filter(|other| other.text == piece.text).map(node).collect();
+            nodes.dedup();
+            let (first, others) = (nodes.remove(0), listed(&at_most(nodes, 3, NODES)));
+            let all = told!([first, others], "{first} as well as {others}", "{first} 和 {others} 都");
+            facts.push(fact(if others.en.is_empty() { &first } else { &all }, piece));
+        }
+        let findings = program::report(session).map(|it| it.report.findings).unwrap_or_default();
+        let finding = findings.into_iter().find(|it| it.property == invariant && it.anomaly.is_some());
+        facts.truncate(facts.len().saturating_sub(usize::from(finding.is_some())));
+        let facts = clauses(&at_most(facts, 3, ("facts", "项事实")));
+        let told = match finding.map(|it| capitalised(it.sentence)) {
+            // The operations supply the values that a workload's sentence lacks.
+            Some(what) if facts.en.is_empty() || what.en.contains(char::is_numeric) => {
+                told!([what], "{what}.", "{what}。")
             }
-            let (nodes, what) = (listed(&nodes), Bilingual { en: piece.text.clone(), zh: piece.zh.clone() });
-            told!([what, nodes], "“{what}” at {nodes}", "{nodes}：{what}")
-        });
-        let facts = clauses(&at_most(facts.collect(), 3, ("facts", "项事实")));
-        let told = match evidence.is_empty() {
-            true => told!("`{invariant}` breaks at {event}.", "`{invariant}` 在 {event} 被违反。"),
-            false => told!([facts], "`{invariant}` breaks: {facts}.", "`{invariant}` 被违反：{facts}。"),
+            Some(what) => told!([what, facts], "{what}: {facts}.", "{what}：{facts}。"),
+            None if evidence.is_empty() => told!("`{invariant}` is violated.", "`{invariant}` 被违反。"),
+            None => told!([facts], "{facts}.", "{facts}。"),
         };
         Failure { name: invariant, event, told, evidence, kind: Kind::Invariant(violation.clone()) }
     }
@@ -148,15 +146,12 @@ impl Failure {
             places.extend(refutation.cycle.iter().map(|edge| edge.from).chain(refutation.stuck));
         }
         let culprits: Vec<OpNow> = places.iter().filter_map(|place| history.get(*place).cloned()).collect();
-        let (count, name) = (culprits.len(), level.name());
+        let (all, name) = (operations(session, &culprits), level.name());
         let told = refutation.contradiction.and_then(|wrong| contradiction_in_words(session, &wrong, &history));
         let is_stale = matches!(refutation.contradiction, Some(Contradiction::Stale { .. }));
         let told = told.map(|it| if is_stale { told!([it], "A stale read: {it}", "过期读：{it}") } else { it });
         let told = told.unwrap_or_else(|| {
-            told!(
-                "The answers to {count} operations cannot all be right under `{name}`.",
-                "按 `{name}`，{count} 个操作的响应不可能全对。"
-            )
+            told!([all], "These answers cannot all be right: {all}.", "这些响应不可能全对：{all}。")
         });
         let edges = refutation.cycle.iter().filter_map(|edge| edge_in_words(session, edge, &history));
         let evidence = culprits.iter().map(|op| dated(session, op)).chain(edges.map(Sentence::plain)).collect();
@@ -171,15 +166,11 @@ impl Failure {
         let (anomaly, answers) = judge_transactions(&history, JUDGED_WITHIN)?.evidence(isolation)?;
         let is_culprit = |op: &&OpNow| op.answer.as_ref().is_some_and(|(event, ..)| answers.contains(event));
         let culprits: Vec<OpNow> = history.iter().filter(is_culprit).cloned().collect();
-        let (what, anomaly) = (anomaly.localise(), anomaly.name());
+        let (what, all) = (capitalised(anomaly.localise()), operations(session, &culprits));
         Some(Failure {
             name: isolation.name(),
             event: last_event(session, &culprits),
-            told: told!(
-                [what],
-                "The clients saw the anomaly {anomaly}: {what}.",
-                "客户端看到了异常 {anomaly}：{what}。"
-            ),
+            told: told!([what, all], "{what}: {all}.", "{what}：{all}。"),
             evidence: culprits.iter().map(|op| dated(session, op)).collect(),
             kind: Kind::Answers(Answers {
                 about: session.about(),
@@ -207,15 +198,24 @@ impl Failure {
     }
 
     /// The requests that it is about: those with the wrong answers, or those that wait.
-    pub(super) fn requests(&self, narrator: &Narrator) -> Vec<OpId> {
-        match &self.kind {
-            Kind::Answers(answers) => {
-                answers.culprits.iter().filter(|op| op.answer.is_some()).map(|op| op.id).collect()
-            }
-            Kind::Invariant(it) if it.invariant == EVERY_REQUEST.name => {
-                it.evidence.iter().filter_map(|piece| narrator.invoked(piece.event)).map(|op| op.id).collect()
+    pub(super) fn culprits<'a>(&'a self, narrator: &'a Narrator) -> Vec<&'a OpNow> {
+        let mut culprits: Vec<&OpNow> = match &self.kind {
+            Kind::Answers(answers) => answers.culprits.iter().collect(),
+            Kind::Invariant(it) if narrator.is_test || it.invariant == EVERY_REQUEST.name => {
+                it.evidence.iter().filter_map(|it| narrator.invoked(it.event).or(narrator.answered(it.event))).collect()
             }
             Kind::Invariant(_) | Kind::Deadlock => Vec::new(),
+        };
+        culprits.dedup_by_key(|op| op.id);
+        culprits
+    }
+
+    /// What an excerpt must bring about.
+    pub(super) fn goal(&self) -> Option<Goal> {
+        match &self.kind {
+            Kind::Invariant(violation) => Some(Goal::Asked(Asked::of(violation))),
+            Kind::Answers(answers) => Some(Goal::Answers(answers.clone())),
+            Kind::Deadlock => None,
         }
     }
 
@@ -240,6 +240,18 @@ impl Failure {
         };
         (failed || progress == Progress::Reached).then_some(failed)
     }
+}
+
+fn operations(session: &dyn Session, ops: &[OpNow]) -> Bilingual {
+    clauses(&at_most(ops.iter().map(|op| same(operation(session, op))).collect(), 3, ("operations", "个操作")))
+}
+
+/// A name such as `n1` stays as it is.
+fn capitalised(mut text: Bilingual) -> Bilingual {
+    if words(&text.en).next().is_some_and(|word| word.chars().all(char::is_alphabetic)) {
+        text.en.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+    }
+    text
 }
 
 /// The last request or answer of some operations; without any, the last event of the run.

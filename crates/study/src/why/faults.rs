@@ -1,9 +1,15 @@
-//! Interventions in words.
+//! Interventions in words, and those that belong to a story.
 
+use super::narrator::{Narrator, part};
 use super::text::name;
 use netsplit_run::Session;
-use netsplit_sim::trace::FaultRow;
-use netsplit_sim::{Bilingual, InterventionKind, NodeId, told};
+use netsplit_sim::trace::{Fate, FaultRow, MessageRow};
+use netsplit_sim::{Bilingual, EventId, InterventionKind, told};
+use netsplit_text::internal::SharedSort;
+use std::collections::BTreeSet;
+
+/// A story gains so many faults, besides their repairs.
+const MOST_FAULTS: usize = 3;
 
 /// An intervention in a few words: `n2 crashes`.
 pub fn fault_in_words(session: &dyn Session, fault: &FaultRow) -> Bilingual {
@@ -11,7 +17,7 @@ pub fn fault_in_words(session: &dyn Session, fault: &FaultRow) -> Bilingual {
     let (node, to) = (nth(0), nth(1));
     let nodes = fault.aim.nodes.iter().map(|node| name(session, *node)).collect::<Vec<_>>().join(", ");
     let message = aimed_at(session, fault).unwrap_or_default();
-    let asks = fault.aim.nodes.first().is_some_and(|node| is_client(session, *node));
+    let asks = fault.aim.nodes.first().is_some_and(|node| part(session, *node) == "client");
     match fault.kind {
         InterventionKind::Crash => told!("{node} crashes", "{node} 崩溃"),
         InterventionKind::Restart => told!("{node} restarts from its disk", "{node} 从磁盘重启"),
@@ -73,8 +79,62 @@ fn aimed_at(session: &dyn Session, fault: &FaultRow) -> Option<Bilingual> {
     })
 }
 
-/// Whether a node is a client, and not a server that somebody asks.
-pub(super) fn is_client(session: &dyn Session, node: NodeId) -> bool {
-    let part = session.parts().get(node.index()).and_then(|part| session.about().parts.get(*part));
-    part.is_some_and(|part| part.name == "client")
+/// The faults that some steps depend on, with their repairs up to the event `end`: those that are `needed` at a step's node, those
+/// that come after a step at their node, and those that lose a step's messages.
+pub(super) fn around(
+    narrator: &Narrator,
+    steps: &BTreeSet<EventId>,
+    needed: &[EventId],
+    sent: &[&MessageRow],
+    end: EventId,
+) -> Vec<EventId> {
+    use InterventionKind::*;
+    let all = || narrator.session.trace().faults().iter().filter(|it| it.event <= end);
+    let repair = |fault: &FaultRow| {
+        all().filter(|it| it.event > fault.event).find(|it| match (fault.kind, it.kind) {
+            (Partition | Cut, Heal) | (Partition, Partition) => true,
+            (Crash | Wipe, Restart) | (Pause, Resume) | (Cut, Mend) => it.aim.nodes == fault.aim.nodes,
+            _ => false,
+        })
+    };
+    let loses = |fault: &FaultRow, mail: &MessageRow| {
+        let hits = match (fault.kind, mail.fate) {
+            (Partition, Fate::Lost | Fate::Doomed) => {
+                [mail.name.from, mail.name.to].iter().any(|it| fault.aim.nodes.contains(it))
+            }
+            (Cut, Fate::Lost | Fate::Doomed) => fault.aim.nodes == [mail.name.from, mail.name.to],
+            (Crash | Wipe, Fate::NobodyThere) => fault.aim.nodes == [mail.name.to],
+            _ => false,
+        };
+        hits && narrator.row(fault.event).is_some_and(|row| row.at <= mail.ends)
+            && repair(fault).is_none_or(|it| it.event > mail.cause)
+    };
+    let is_step =
+        |fault: &FaultRow| steps.contains(&fault.event) || repair(fault).is_some_and(|it| steps.contains(&it.event));
+    let matters = |fault: &&FaultRow| {
+        let mut here =
+            steps.iter().filter(|step| narrator.node(**step).is_some_and(|it| fault.aim.nodes.contains(&it)));
+        let lasts = |step: &EventId| *step > fault.event && repair(fault).is_none_or(|it| it.event > *step);
+        let is_felt = match fault.kind {
+            Crash | Wipe | Pause => here.any(|step| *step < fault.event || needed.contains(&fault.event)),
+            Partition => !narrator.is_test && here.any(lasts),
+            Clock | Silence | Equivocate | Replay | Corrupt | Deceive => {
+                needed.contains(&fault.event) || here.any(lasts)
+            }
+            _ => false,
+        };
+        is_felt || steps.contains(&fault.event) || sent.iter().any(|mail| loses(fault, mail))
+    };
+    let mut faults: Vec<&FaultRow> = all().rev().filter(|it| it.kind.is_fault()).filter(matters).collect();
+    faults
+        .shared_sort_by_key(|it| (!is_step(it), !needed.contains(&it.event), !sent.iter().any(|mail| loses(it, mail))));
+    let told =
+        faults.iter().enumerate().filter(|(nth, it)| *nth < MOST_FAULTS || is_step(it)).flat_map(|(_, fault)| {
+            // A crash and its restart are one step if no other comes between.
+            let repair = repair(fault).map(|it| it.event);
+            let is_brief =
+                fault.kind == Crash && repair.is_some_and(|it| steps.range(fault.event..it).next().is_none());
+            (!is_brief).then_some(fault.event).into_iter().chain(repair)
+        });
+    told.collect()
 }

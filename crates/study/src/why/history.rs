@@ -1,81 +1,72 @@
 //! The values that the nodes' variables had, up to a failure.
 
-use super::faults::is_client;
-use super::text::{at_most, listed, name, parts};
-use netsplit_run::internal::Capabilities;
-use netsplit_run::state::tree;
-use netsplit_run::{Recorded, Session};
-use netsplit_sim::{Bilingual, EventId, NodeId, told};
+use super::changes::{Change, changes_of};
+use super::narrator::Narrator;
+use super::observe::State;
+use super::text::size;
+use netsplit_run::Recorded;
+use netsplit_sim::trace::What;
+use netsplit_sim::{EventId, InterventionKind, NodeId};
 use serde_json::{Map, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// So many of the latest events are looked at.
-const MOST_EVENTS: u32 = 20_000;
+/// So many events are looked at.
+pub(super) const MOST_EVENTS: u32 = 20_000;
 /// When the kept values have so many parts together, the older writes are forgotten.
 const MOST_PARTS: usize = 1_000_000;
-/// So many arrivals and losses of a value are told.
-const MOST_MOVES: usize = 8;
 
-/// A variable gets a value.
-pub(super) struct Write {
-    pub event: EventId,
-    pub node: NodeId,
-    pub variable: String,
-    /// Nothing while a crash has taken it.
-    pub value: Option<Value>,
-    /// Whether the variable may have had the value since an event that was not looked at.
-    pub is_older: bool,
-}
+/// An event, and the value that it gave a variable. A value that is older than the history counts as one of the first start.
+pub(super) type Write = (EventId, Value);
 
-/// The writes of all variables.
+/// The writes of all variables. A crash writes nothing: the restart writes what differs from before the crash.
 #[derive(Default)]
 pub(super) struct History {
-    /// In the order of the run.
-    writes: Vec<Write>,
+    /// For each node and variable, in the order of the run.
+    writes: BTreeMap<NodeId, BTreeMap<String, Vec<Write>>>,
     /// The events that are known to have changed no variable.
     idle: BTreeSet<EventId>,
 }
 
 impl History {
     /// Of the run up to the event `end`.
-    pub fn of(session: &dyn Session, end: EventId) -> History {
-        let Recorded::Run(recording) = session.recorded() else { return History::default() };
-        let (first, mut history, mut kept) = (end.0.saturating_sub(MOST_EVENTS), History::default(), 0);
-        // Nobody sees what a program changes.
-        let shows_changes = !Capabilities::of(session.scenario()).needs_runtime;
-        let mut known: BTreeMap<NodeId, Map<String, Value>> = BTreeMap::new();
-        recording.watch(first..end.0.saturating_add(1), &mut |event, world| {
-            let Some(node) = session.trace().event(event).and_then(|row| row.somewhere()) else { return };
-            let mut now = Map::new();
-            for state in [Some(world.durable(node)), world.volatile(node)].into_iter().flatten() {
-                match tree(state, session.names()) {
+    pub fn of(narrator: &Narrator, end: EventId) -> History {
+        let (session, mut history, mut kept) = (narrator.session, History::default(), 0);
+        let Recorded::Run(recording) = session.recorded() else { return history };
+        recording.watch(end.0.saturating_sub(MOST_EVENTS)..end.0.saturating_add(1), &mut |event, world| {
+            let Some(row) = narrator.row(event).filter(|row| row.somewhere().is_some()) else { return };
+            let State { durable, volatile } = State::of(narrator, world, row.node);
+            if volatile.is_null() {
+                return;
+            }
+            // A program runs one event after its restart, and may show its state later still.
+            let is_restart = narrator.is_test
+                && matches!(row.what, What::Timer(_))
+                && narrator.fault(row.cause).is_some_and(|it| it.kind == InterventionKind::Restart);
+            let shows_all = !narrator.is_test || size(&volatile) > 1;
+            let writer = if is_restart { row.cause } else { event };
+            let writer = if history.writes.contains_key(&row.node) { writer } else { EventId(0) };
+            let (known, before) = (history.writes.entry(row.node).or_default(), kept);
+            let mut now: Map<_, _> = known.keys().filter(|_| shows_all).map(|it| (it.clone(), Value::Null)).collect();
+            for (name, state) in [("disk", durable), ("state", volatile)] {
+                match state {
                     Value::Object(variables) => now.extend(variables),
-                    other => drop(now.insert("disk".to_owned(), other)),
+                    other => drop(now.insert(name.to_owned(), other)),
                 }
             }
-            let (is_older, before) = (first > 0 && !known.contains_key(&node), known.entry(node).or_default());
-            let changed = now.iter().filter(|(name, value)| before.get(*name) != Some(value));
-            let gone = before.keys().filter(|name| !now.contains_key(*name)).map(|name| (name, None));
-            for (variable, value) in changed.map(|(name, value)| (name, Some(value.clone()))).chain(gone) {
-                kept += value.as_ref().map_or(0, size);
-                history.writes.push(Write { event, node, variable: variable.clone(), value, is_older });
+            for (variable, value) in now {
+                let writes = known.entry(variable).or_insert_with(|| vec![(EventId(0), Value::Null)]);
+                if writes.last().is_none_or(|(_, last)| *last != value) {
+                    kept += size(&value);
+                    writes.push((writer, value));
+                }
             }
-            history.idle.extend((shows_changes && *before == now).then_some(event));
-            *before = now;
+            history.idle.extend((kept == before).then_some(event));
             if kept > MOST_PARTS {
-                history.forget_older();
+                history.writes.values_mut().flat_map(BTreeMap::values_mut).for_each(forget_older);
                 kept = 0;
             }
         });
         history
-    }
-
-    /// Of the first half of the writes, keeps only each variable's last.
-    fn forget_older(&mut self) {
-        let (later, mut seen) = (self.writes.split_off(self.writes.len() / 2), BTreeSet::new());
-        let last = self.writes.drain(..).rev().filter(|it| seen.insert((it.node, it.variable.clone())));
-        let last: Vec<Write> = last.map(|it| Write { is_older: true, ..it }).collect();
-        self.writes = last.into_iter().rev().chain(later).collect();
     }
 
     /// Whether an event is known to have changed no variable.
@@ -83,48 +74,55 @@ impl History {
         self.idle.contains(&event)
     }
 
-    /// The writes of a variable up to an event, the latest first.
-    pub fn writes(&self, node: NodeId, variable: &str, upto: EventId) -> impl Iterator<Item = &Write> {
-        self.writes.iter().rev().filter(move |it| it.event <= upto && it.node == node && it.variable == variable)
-    }
-
-    /// The latest write of each variable of a node, up to an event.
-    pub fn variables(&self, node: NodeId, upto: EventId) -> impl Iterator<Item = &Write> {
-        let mut seen = BTreeSet::new();
-        self.writes.iter().rev().filter(move |it| it.event <= upto && it.node == node && seen.insert(&it.variable))
-    }
-
-    /// When something reaches each server and when it is gone again, and these events. `holds` says whether a variable
-    /// has it. Nothing if none ever does.
-    pub fn moves(
-        &self,
-        session: &dyn Session,
-        holds: impl Fn(&str, &Value) -> bool,
-    ) -> Option<(Bilingual, Vec<EventId>)> {
-        let (mut holders, mut told, mut events) = (BTreeSet::new(), Vec::new(), Vec::new());
-        for writes in self.writes.chunk_by(|one, other| one.event == other.event) {
-            let Write { event, node, .. } = writes[0];
-            let has = |holders: &BTreeSet<(NodeId, &str)>| holders.iter().any(|(holder, _)| *holder == node);
-            let had = has(&holders);
-            for Write { variable, value, .. } in writes.iter().filter(|_| !is_client(session, node)) {
-                match value.as_ref().is_some_and(|value| holds(variable, value)) {
-                    true => holders.insert((node, variable)),
-                    false => holders.remove(&(node, variable)),
-                };
+    /// The events up to `end` without idle polls: those that change or answer something, `roots`, and what triggers them.
+    pub fn without_idle(&self, narrator: &Narrator, roots: &[EventId], end: EventId) -> Vec<EventId> {
+        let trace = narrator.session.trace();
+        let mut kept: BTreeSet<EventId> = roots.iter().copied().collect();
+        kept.extend(narrator.history.iter().filter_map(|op| Some(op.answer.as_ref()?.0)));
+        let mut rearming = BTreeSet::new();
+        for (event, row) in trace.events_in(0..end.0.saturating_add(1)).rev() {
+            let is_polling =
+                matches!(row.what, What::Deliver(_) | What::Timer(_) | What::Durable) && self.is_idle(event);
+            match (row.what, is_polling && !kept.contains(&event)) {
+                (What::Timer(_), true) if rearming.contains(&event) => _ = kept.insert(event),
+                (_, true) if !rearming.contains(&event) => {}
+                // A timer that is overdue expires whoever started it, so the chain of a periodic one can end here.
+                (What::Timer(_), _) => _ = (kept.insert(event), rearming.insert(row.cause)),
+                _ => kept.extend([event].into_iter().chain(row.cause.some())),
             }
-            let who = name(session, node);
-            told.push(match (had, has(&holders)) {
-                (false, true) => told!("reaches {who} at {event}", "在 {event} 到达 {who}"),
-                (true, false) => told!("is gone from {who} at {event}", "在 {event} 从 {who} 消失"),
-                _ => continue,
-            });
-            events.push(event);
         }
-        events.truncate(MOST_MOVES + 1);
-        (!events.is_empty()).then(|| (listed(&at_most(told, MOST_MOVES, ("moves", "次变动"))), events))
+        kept.into_iter().filter(|event| *event <= end).collect()
+    }
+
+    /// Each variable of a node, with its writes up to an event.
+    pub fn variables(&self, node: NodeId, upto: EventId) -> impl Iterator<Item = (&str, &[Write])> {
+        let all = self.writes.get(&node).into_iter().flatten();
+        all.map(move |(name, writes)| (name.as_str(), &writes[..writes.partition_point(|it| it.0 <= upto)]))
+    }
+
+    /// The writes of a variable up to an event.
+    pub fn writes(&self, node: NodeId, variable: &str, upto: EventId) -> &[Write] {
+        self.variables(node, upto).find(|(name, _)| *name == variable).map_or(&[], |(_, writes)| writes)
+    }
+
+    /// The variables that an event wrote, with what they were and are.
+    pub fn written(&self, node: NodeId, event: EventId) -> impl Iterator<Item = (&str, &Value, &Value)> {
+        self.variables(node, event).filter_map(move |(name, writes)| match writes {
+            [.., (_, was), (writer, is)] if *writer == event => Some((name, was, is)),
+            _ => None,
+        })
+    }
+
+    /// The same in words, part by part.
+    pub fn changes(&self, node: NodeId, event: EventId) -> Vec<Change> {
+        self.written(node, event).flat_map(|(name, was, is)| changes_of(name, was, is)).collect()
     }
 }
 
-fn size(value: &Value) -> usize {
-    1 + parts(value).map(size).sum::<usize>()
+/// Halves the writes of a variable that takes much room.
+fn forget_older(writes: &mut Vec<Write>) {
+    if writes.len() > 2 && writes.iter().map(|(_, value)| size(value)).sum::<usize>() > MOST_PARTS / 1_000 {
+        writes.drain(..writes.len() / 2);
+        writes[0].0 = EventId(0);
+    }
 }

@@ -3,8 +3,11 @@
 
 use super::changes::{Change, changes, of_states};
 use super::failure::Failure;
+use super::goal::Goal;
+use super::narrator::Narrator;
+use super::needs::Answer;
 use super::observe::{Observed, in_excerpt};
-use super::step::{Narrator, rule};
+use super::step::rule;
 use super::text::{at_most, carried, listed, name};
 use netsplit_protocols::Bug;
 use netsplit_protocols::any::{AnyExcerpts, AnyWorld};
@@ -29,19 +32,40 @@ pub(super) struct Divergence {
     pub without: Option<Observed>,
 }
 
+/// The step at which a bug that is switched on causes the failure.
+pub(super) fn blame(narrator: &Narrator, failure: &Failure, needed: Option<(&Goal, &Answer)>) -> Option<Divergence> {
+    let session = narrator.session;
+    let Recorded::Run(recording) = session.recorded() else { return None };
+    if session.scenario().bugs.is_empty() {
+        return None;
+    }
+    let of = failure.event.0.saturating_add(1);
+    let mut excerpts = recording.excerpts(of);
+    let among_needed = needed.and_then(|(goal, Answer { events, .. })| {
+        let fails = |excerpts: &dyn AnyExcerpts| goal.replay(excerpts, events, session.names(), &mut 0).is_some();
+        divergence(narrator, &mut *excerpts, events, &fails)
+    });
+    // No excerpt shows a failure that is about time. Then every divergence counts, if the run is well without the bug.
+    among_needed.or_else(|| {
+        let all: Vec<EventId> = (0..of).map(EventId).collect();
+        divergence(narrator, &mut *excerpts, &all, &|_| false).filter(|_| is_cured(session, failure))
+    })
+}
+
 /// The divergence that matters to a failure. `fails` says whether the events still cause the failure; nothing is found if
 /// they do so whichever bug is switched off.
-pub(super) fn divergence(
-    session: &dyn Session,
+fn divergence(
+    narrator: &Narrator,
     excerpts: &mut dyn AnyExcerpts,
     events: &[EventId],
     fails: &dyn Fn(&dyn AnyExcerpts) -> bool,
 ) -> Option<Divergence> {
+    let session = narrator.session;
     let bugs = &session.scenario().bugs;
-    if bugs.is_empty() || events.len() > MOST_EVENTS {
+    if events.len() > MOST_EVENTS {
         return None;
     }
-    let (original, with) = (start(session)?, in_excerpt(session, excerpts, events));
+    let (original, with) = (start(session)?, in_excerpt(narrator, excerpts, events));
     let node_of = |event: &EventId| session.trace().event(*event)?.somewhere();
     let active: BTreeSet<NodeId> = events.iter().filter_map(node_of).collect();
     let all: Vec<NodeId> = (0..session.names().len() as u16).map(NodeId).collect();
@@ -51,7 +75,7 @@ pub(super) fn divergence(
         // A divergence at nodes whose rule does not prevent the failure is beside the point.
         let mut mend = |nodes: &[NodeId]| {
             nodes.iter().for_each(|node| excerpts.seat(*node, &*mended));
-            let without = (!fails(excerpts)).then(|| in_excerpt(session, excerpts, events));
+            let without = (!fails(excerpts)).then(|| in_excerpt(narrator, excerpts, events));
             nodes.iter().for_each(|node| excerpts.seat(*node, &*original));
             first_difference(session, bug, &with, &without?)
         };
@@ -91,27 +115,20 @@ fn first_difference(
 }
 
 impl Divergence {
-    /// What the node would do with the rule in place, in a sentence.
-    pub fn instead(&self, narrator: &Narrator) -> Bilingual {
-        let (bug, with) = (self.bug.name, &self.with);
-        let node = narrator.session.trace().event(with.event).map_or("?", |row| name(narrator.session, row.node));
-        let would = match &self.without {
-            Some(without) => {
-                let what = self.otherwise(narrator, without);
-                told!([what], "{node} would {what}", "{node} 会{what}")
-            }
-            None => told!("this would not happen", "这不会发生"),
-        };
-        told!([would], "With the rule that `{bug}` switches off, {would}.", "若保留 `{bug}` 关闭的规则，{would}。")
+    /// What the node would do with the rule in place, in a sentence. Nothing if that does not fit what it did in the `run`.
+    pub fn instead(&self, narrator: &Narrator, run: &Observed) -> Option<Bilingual> {
+        let (without, node) = (self.without.as_ref()?, name(narrator.session, narrator.node(run.event)?));
+        let what = Self::otherwise(narrator, &self.with, without)
+            .filter(|it| Self::otherwise(narrator, run, without).as_ref() == Some(it))?;
+        Some(told!([what], " With the rule, {node} would {what}.", "若规则开启，{node} 会{what}。"))
     }
 
     /// The most visible difference: in the answers, else in the messages, else in the state.
-    fn otherwise(&self, narrator: &Narrator, without: &Observed) -> Bilingual {
-        let with = &self.with;
+    fn otherwise(narrator: &Narrator, with: &Observed, without: &Observed) -> Option<Bilingual> {
         let (sent, answers) = (narrator.would_send(without), narrator.answers(without));
         let kinds = |it: &Observed| it.sent.iter().map(|(mail, kind, _)| (mail.to, *kind)).collect::<Vec<_>>();
         let pairs = with.sent.iter().zip(&without.sent);
-        if with.answers != without.answers {
+        Some(if with.answers != without.answers {
             match without.answers.is_empty() {
                 true => told!("give no answer yet", "暂不响应"),
                 false => told!([answers], "answer {answers}", "响应 {answers}"),
@@ -135,8 +152,8 @@ impl Divergence {
                 false => told!([values], "have on its disk {values}", "在磁盘上有 {values}"),
             }
         } else {
-            told!("follow another rule", "遵循另一条规则")
-        }
+            return None;
+        })
     }
 
     /// The rules that the bug switches off: in a script the lines that ask for it, else those that run only without it.

@@ -2,32 +2,36 @@
 //! [`WriteSearch`] finds the event that wrote a field, and [`Needs`] the events that were necessary. `docs/why.md` defines
 //! the terms.
 //!
-//! It cannot see what a handler means, so it explains by experiments. It does not rank steps by suspicion, because such
-//! guesses are seldom right. Excerpts give the needed events (`needs.rs`). An excerpt with one node's process exchanged
-//! gives the step at which a bug matters (`mended.rs`). Comparing whole runs would give their first divergence, which
-//! is often harmless.
+//! A story begins at the values that conflict (`conflict.rs`). From there `slice.rs` goes back to the events that made them, and
+//! `spread.rs` follows requests forward to where their values were lost. The nearest events become steps (`telling.rs`).
+//!
+//! Whatever else a story claims is the result of a replay. Excerpts give the needed events (`needs.rs`). An excerpt with one
+//! node's process exchanged gives the step at which a bug matters (`mended.rs`). Comparing whole runs would give their first
+//! divergence, which is often harmless.
 //!
 //! An `Explanation` is plain data in both languages. So the command and the page tell the same, and a worker can
 //! compute it.
 
 mod changes;
+mod conflict;
 mod contradiction;
 pub(crate) mod explanation;
 mod failure;
 mod faults;
 mod field;
-mod fold;
 mod goal;
 mod history;
 mod mended;
+mod narrator;
 mod needs;
 mod neighbour;
 mod observe;
-mod origin;
 mod passages;
+mod slice;
+mod spread;
 mod step;
-mod story;
-pub(crate) mod story_data;
+pub(crate) mod story;
+mod telling;
 mod text;
 mod waits;
 mod writes;

@@ -111,6 +111,11 @@ impl Needs {
         self
     }
 
+    /// How much of the usual budget is used up.
+    pub(super) fn percent_spent(&self) -> u8 {
+        (100 * BUDGET.saturating_sub(self.budget) / BUDGET) as u8
+    }
+
     /// Tries one thing more. True if there is no more to try.
     pub fn go_on(&mut self) -> bool {
         let out_of_budget = (self.budget == 0 || self.excerpts.is_spent()) && self.stage != Stage::Begin;

@@ -1,35 +1,32 @@
-//! Finds the loss or the race behind a failure: a smallest change after which the same run holds. Each change is an edit of
-//! the run's interventions, and is replayed. So what the story says of it is no guess.
+//! Finds one change to a story's steps after which the same run holds. Each change is an edit of the run's interventions,
+//! and is replayed. So what the story says of it is no guess.
 //!
 //! The result is a whole run, not an excerpt. So it can show that a wait ends, and it has a link.
 
 use super::failure::Failure;
-use super::faults::fault_in_words;
-use super::fold::triggers;
-use super::history::History;
-use super::step::Narrator;
+use super::narrator::Narrator;
 use super::text::{Sentence, name};
 use crate::flaws::flaws;
+use crate::performance::requests::tag;
 use crate::sweep::work;
+use netsplit_protocols::about::{REFUSALS, UNKNOWN};
 use netsplit_run::branches::Branches;
 use netsplit_run::link::encode;
 use netsplit_run::tree::Tree;
-use netsplit_run::{Link, Recorded, Scenario, Session, View, open, open_to_judge};
-use netsplit_sim::trace::{Fate, FaultRow, MessageRow, What};
+use netsplit_run::{Link, OpNow, Recorded, Scenario, Session, View, open, open_to_judge};
+use netsplit_sim::trace::{Fate, FaultRow, MessageRow};
 use netsplit_sim::{
     Bilingual, EventId, Intervention, InterventionKind, Moment, MsgName, Network, NodeId, Planned, Ratio, Target, Time,
     in_order, told,
 };
 use netsplit_text::internal::SharedSort;
 use serde::{Deserialize, Serialize};
-use std::cmp::Reverse;
+use std::cmp::Ordering;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// The replays of each sort of change may take so much [work]: a few tenths of a second.
-const BUDGET: u64 = 150_000;
-/// Races are looked for at so many of the latest steps.
-const MOST_STEPS: usize = 200;
+/// The replays may take so much [work]: about a second.
+const BUDGET: u64 = 400_000;
 
 /// A run that differs from a failing one by one small change, and holds.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -39,21 +36,6 @@ pub struct Neighbour {
     pub change: Sentence,
     /// The link to it. The failing run is the link's first branch.
     pub link: String,
-}
-
-/// A change that is worth a replay.
-#[derive(Clone, Copy)]
-enum Change<'a> {
-    /// A message passes the cut, partition or lossy link that lost it.
-    Passes(&'a MessageRow),
-    /// A fault does not happen.
-    Without(Fault<'a>),
-    /// A fault comes after the next event at its nodes.
-    Later(Fault<'a>),
-    /// A message arrives just before an event at its receiver.
-    Before(&'a MessageRow, EventId),
-    /// A message arrives just after the next event at its receiver.
-    After(&'a MessageRow, EventId),
 }
 
 /// A fault as it was planned, and as it happened.
@@ -71,29 +53,10 @@ struct Edit<'a> {
 /// The search for a neighbour of one run.
 pub(super) struct Search<'a> {
     narrator: &'a Narrator<'a>,
-    history: &'a History,
     failure: &'a Failure,
+    /// The events of the story's steps, in order.
+    steps: &'a [EventId],
     until: Time,
-    spent: u64,
-}
-
-impl Change<'_> {
-    /// The event that it concerns.
-    fn event(self) -> EventId {
-        match self {
-            Change::Passes(mail) => mail.cause,
-            Change::Without((_, fault)) | Change::Later((_, fault)) => fault.event,
-            Change::Before(_, event) | Change::After(_, event) => event,
-        }
-    }
-
-    /// Of a race, the event that a message passes, and the message's arrival if the run has it.
-    fn swapped(self) -> impl Iterator<Item = EventId> {
-        let (Change::Before(mail, event) | Change::After(mail, event)) = self else {
-            return None.into_iter().chain(None);
-        };
-        Some(event).into_iter().chain(if let Fate::Delivered(arrival) = mail.fate { Some(arrival) } else { None })
-    }
 }
 
 fn planned(at: Time, what: Intervention<Tree>) -> Planned<Tree> {
@@ -111,42 +74,39 @@ fn just_after(at: Time) -> Time {
 
 impl<'a> Search<'a> {
     /// A neighbour must hold `until` a time.
-    pub fn new(narrator: &'a Narrator<'a>, history: &'a History, failure: &'a Failure, until: Time) -> Search<'a> {
-        Search { narrator, history, failure, until, spent: 0 }
+    pub fn new(narrator: &'a Narrator<'a>, failure: &'a Failure, steps: &'a [EventId], until: Time) -> Search<'a> {
+        Search { narrator, failure, steps, until }
     }
 
-    /// Tries first the messages of the `steps` that were lost or overtaken, then the races on the trails of the failure's values,
-    /// then other losses and races, and at last the run without a fault. Each sort is tried from the failure backwards.
-    pub fn run(mut self, steps: &BTreeSet<EventId>, on_trail: &BTreeSet<EventId>) -> Option<Neighbour> {
-        let (of_messages, faults): (Vec<_>, Vec<_>) = self.faults().partition(|(_, row)| row.aim.message.is_some());
-        let (mut losses, other_losses): (Vec<_>, Vec<_>) = self.losses().partition(|it| steps.contains(&it.event()));
-        losses.extend(of_messages.into_iter().map(Change::Without));
-        // Two events that change nothing have the same effect in either order.
-        let can_matter = |race: &Change| race.swapped().filter(|event| self.history.is_idle(*event)).count() < 2;
-        let races = steps.iter().rev().take(MOST_STEPS).flat_map(|step| self.races(*step)).filter(can_matter);
-        let (overtaken, races): (Vec<_>, Vec<_>) = races.partition(|race| self.is_overtaken(*race));
-        losses.extend(overtaken);
-        let (near, mut far): (Vec<_>, Vec<_>) =
-            races.into_iter().partition(|it| it.swapped().any(|event| on_trail.contains(&event)));
-        far.extend(faults.iter().copied().map(Change::Later));
-        let without_faults = faults.into_iter().map(Change::Without).collect();
-        [losses, near, other_losses, far, without_faults].into_iter().find_map(|mut changes| {
-            changes.shared_sort_by_key(|change| Reverse(change.event()));
-            self.spent = 0;
-            changes.into_iter().find_map(|change| (self.spent < BUDGET).then(|| self.try_out(change))?)
-        })
+    /// Tries first the step at which a bug acts. Then the losses among the `messages` of the steps, the faults, and at last the
+    /// races, each from the failure backwards.
+    pub fn run(self, messages: &[&'a MessageRow], bug: Option<EventId>) -> Option<Neighbour> {
+        let losses = messages.iter().rev().filter_map(|mail| self.arrives(mail));
+        let faults = self.faults().rev().filter_map(|fault| self.without(fault, messages));
+        let races = self.steps.iter().rev().flat_map(|step| self.races(*step, messages));
+        let mut edits: Vec<Edit> = losses.chain(faults).chain(races).collect();
+        edits.shared_sort_by_key(|edit| edit.change.event != bug);
+        let (mut spent, each) = (0, work(self.session()));
+        edits.into_iter().find_map(|edit| (spent + each <= BUDGET).then(|| self.try_out(edit, &mut spent))?)
+    }
+
+    /// The event and the number of the step that tells an event. A restart can tell its crash.
+    fn step(&self, event: EventId) -> Option<(EventId, usize)> {
+        let tells =
+            |step: EventId| step == self.narrator.handler(event) || self.narrator.crash_before(step) == Some(event);
+        self.steps.iter().copied().zip(1..).find(|(step, _)| tells(*step))
     }
 
     fn session(&self) -> &'a dyn Session {
         self.narrator.session
     }
 
-    fn planned(&self) -> impl Iterator<Item = &'a Planned<Tree>> + use<'a> {
+    fn planned(&self) -> impl DoubleEndedIterator<Item = &'a Planned<Tree>> + use<'a> {
         self.session().scenario().timeline.iter().chain(self.session().interventions())
     }
 
     /// The faults up to the failure.
-    fn faults(&self) -> impl Iterator<Item = Fault<'a>> + use<'a> {
+    fn faults(&self) -> impl DoubleEndedIterator<Item = Fault<'a>> + use<'a> {
         let (trace, end) = (self.session().trace(), self.failure.event);
         self.planned().filter(|it| it.what.kind().is_fault()).filter_map(move |it| {
             let is_aimed = |row: &FaultRow| {
@@ -164,55 +124,90 @@ impl<'a> Search<'a> {
         })
     }
 
-    fn messages(&self) -> impl Iterator<Item = &'a MessageRow> + use<'a> {
-        let trace = self.session().trace();
-        trace.messages_in(0..trace.sent_before(self.failure.event.0)).map(|(_, mail)| mail)
+    /// A lost message arrives.
+    fn arrives(&self, mail: &MessageRow) -> Option<Edit<'a>> {
+        let ((event, step), what) = (self.step(mail.cause).filter(|_| is_dropped(mail))?, self.narrator.mail(mail));
+        let removed = self.planned().find(|it| it.what == Intervention::Drop(mail.name));
+        let added = if removed.is_some() { Vec::new() } else { self.passage(mail)? };
+        let text = told!(
+            [what],
+            "If {what} of step {step} arrives, the run holds.",
+            "如果第 {step} 步中 {what} 到达，这次运行就不会出错。"
+        );
+        Some(Edit { removed, added, arrives: Some(mail.name), change: Sentence::at(event, text) })
     }
 
-    /// The messages that the network lost by itself.
-    fn losses(&self) -> impl Iterator<Item = Change<'a>> + use<'a> {
-        let dropped = self.planned().filter(|it| matches!(it.what, Intervention::Drop(_)));
-        let dropped: BTreeSet<MsgName> = dropped.filter_map(|it| it.what.message()).collect();
-        self.messages().filter(move |mail| is_lost(mail) && !dropped.contains(&mail.name)).map(Change::Passes)
-    }
-
-    /// The other orders at an event: each message on its way comes first, or the event's own message comes later.
-    fn races(&self, step: EventId) -> Vec<Change<'a>> {
-        let trace = self.session().trace();
-        let Some(row) = trace.event(step) else { return Vec::new() };
-        let is_on_its_way = |mail: &&MessageRow| match mail.fate {
-            _ if mail.name.to != row.node || mail.sent >= row.at => false,
-            Fate::Delivered(arrival) => arrival > step,
-            Fate::InFlight | Fate::NobodyThere => mail.ends >= row.at,
-            Fate::Lost | Fate::Doomed => false,
+    /// A fault does not happen. It must be a step, or delay or copy the message of one.
+    fn without(&self, (entry, fault): Fault<'a>, messages: &[&MessageRow]) -> Option<Edit<'a>> {
+        let Some(aim) = fault.aim.message else {
+            let (event, step) = self.step(fault.event)?;
+            let text = told!("Without step {step}, the run holds.", "没有第 {step} 步，这次运行就不会出错。");
+            return Some(Edit {
+                removed: Some(entry),
+                added: Vec::new(),
+                arrives: None,
+                change: Sentence::at(event, text),
+            });
         };
-        // Only the first of each sender: its link may keep the order.
-        let mut senders = BTreeSet::new();
-        let first = self.messages().filter(is_on_its_way).filter(|mail| senders.insert(mail.name.from));
-        let mut changes: Vec<Change> = first.map(|mail| Change::Before(mail, step)).collect();
-        let next = trace.events_in(step.0 + 1..self.failure.event.0 + 1).find(|(_, next)| next.node == row.node);
-        if let (What::Deliver(id), Some((next, other))) = (row.what, next)
-            && (self.narrator.invoked(next).is_some() || matches!(other.what, What::Timer(_)) && other.cause < step)
-        {
-            changes.extend(trace.message(id).map(|mail| Change::After(mail, next)));
+        let mail = messages.iter().rfind(|mail| MsgName { copy: aim.copy, ..mail.name } == aim)?;
+        let arrival = if let Fate::Delivered(arrival) = mail.fate { self.step(arrival) } else { None };
+        let ((event, step), what) = (arrival.or(self.step(mail.cause))?, self.narrator.mail(mail));
+        let how = match fault.kind {
+            InterventionKind::Delay => told!("on time", "准时到达"),
+            InterventionKind::Duplicate => told!("only once", "只到达一次"),
+            InterventionKind::Damage => told!("undamaged", "完好地到达"),
+            _ => return None,
+        };
+        let text = told!(
+            [what, how],
+            "If {what} of step {step} arrives {how}, the run holds.",
+            "如果第 {step} 步中 {what} {how}，这次运行就不会出错。"
+        );
+        Some(Edit { removed: Some(entry), added: Vec::new(), arrives: Some(aim), change: Sentence::at(event, text) })
+    }
+
+    /// The other orders at a step: another step's message comes first, or a timer that the step stops.
+    fn races(&self, event: EventId, messages: &[&MessageRow]) -> Vec<Edit<'a>> {
+        let (Some(row), Some((_, step)), Recorded::Run(recording)) =
+            (self.narrator.row(event), self.step(event), self.session().recorded())
+        else {
+            return Vec::new();
+        };
+        let race = |first: Bilingual, what: Intervention<Tree>| {
+            let text = told!(
+                [first],
+                "If {first} comes before step {step}, the run holds.",
+                "如果 {first} 早于第 {step} 步，这次运行就不会出错。"
+            );
+            Edit {
+                removed: None,
+                arrives: what.message(),
+                added: vec![planned(just_before(row.at), what)],
+                change: Sentence::at(event, text),
+            }
+        };
+        let on_its_way = messages
+            .iter()
+            .filter(|it| it.name.to == row.node && it.sent < row.at && it.ends > row.at && !is_dropped(it));
+        let mut races: Vec<Edit> =
+            on_its_way.map(|mail| race(self.narrator.mail(mail), Intervention::Deliver(mail.name))).collect();
+        if let Some(mail) = self.narrator.mail_of(event).filter(|_| self.narrator.design.is_some()) {
+            let [before, after] = [event.0, event.0 + 1].map(|events| recording.world_after(events).timers(row.node));
+            let node = name(self.session(), row.node);
+            for (timer, _, due) in before.into_iter().filter(|it| after.iter().all(|kept| kept.0 != it.0)) {
+                let first = told!("{node}'s timer `{timer}`", "{node} 的定时器 `{timer}`");
+                races.push(race(first, Intervention::Delay(mail.name, just_after(due).since(row.at))));
+            }
         }
-        changes
+        races
     }
 
-    /// Whether a race is between a message and a later one of the same sender.
-    fn is_overtaken(&self, race: Change) -> bool {
-        let (Change::Before(mail, event), trace) = (race, self.session().trace()) else { return false };
-        let Some(What::Deliver(id)) = trace.event(event).map(|row| row.what) else { return false };
-        trace.message(id).is_some_and(|first| first.name.from == mail.name.from && first.name.nth > mail.name.nth)
-    }
-
-    fn try_out(&mut self, change: Change<'a>) -> Option<Neighbour> {
-        let edit = self.edit(change)?;
+    fn try_out(&self, edit: Edit<'a>, spent: &mut u64) -> Option<Neighbour> {
         let (scenario, own) = self.split(edit.removed);
         let deeds = in_order([without(&own, edit.removed), edit.added].concat());
         let mut other = start(open_to_judge(scenario.clone()).ok()?, &deeds)?;
         let holds = self.failure.recurs(&mut *other, self.until) == Some(false) && self.is_well(&*other, edit.arrives);
-        self.spent += work(&*other);
+        *spent += work(&*other);
         if !holds {
             return None;
         }
@@ -227,15 +222,23 @@ impl<'a> Search<'a> {
         Some(Neighbour { change: edit.change, link })
     }
 
-    /// Whether nothing else is wrong, and the promise is not kept by silence: its requests still have answers.
+    /// Whether nothing else is wrong, and the promise is not kept by doing less: the story's requests still succeed.
     fn is_well(&self, other: &dyn Session, arrives: Option<MsgName>) -> bool {
         let mut messages = other.trace().messages_in(0..other.trace().sent());
         let has_arrived = |name| messages.any(|(_, mail)| mail.name == name && matches!(mail.fate, Fate::Delivered(_)));
-        let history = other.history();
-        let is_answered = |id| history.iter().any(|op| op.id == id && op.answer.is_some());
-        arrives.is_none_or(has_arrived)
-            && self.failure.requests(self.narrator).into_iter().all(is_answered)
-            && flaws(other).is_empty()
+        let (narrator, history) = (self.narrator, other.history());
+        let (culprits, is_told) = (self.failure.culprits(narrator), |event| self.step(event).is_some());
+        let mut requests =
+            narrator.history.iter().filter(|op| is_told(narrator.asked_at(op)) || is_told(narrator.answered_at(op)));
+        let does_as_well = |op: &OpNow| {
+            let is_same = |it: &&OpNow| it.op == op.op && (it.id == op.id || it.invoked.1 == op.invoked.1);
+            let waits = op.answer.is_none() && culprits.contains(&op);
+            history
+                .iter()
+                .find(is_same)
+                .is_some_and(|it| if waits { it.answer.is_some() } else { success(it) >= success(op) })
+        };
+        arrives.is_none_or(has_arrived) && requests.all(does_as_well) && flaws(other).is_empty()
     }
 
     /// The run as a scenario and interventions. Branches share their scenario, so an entry that is to change leaves the
@@ -248,42 +251,18 @@ impl<'a> Search<'a> {
         (scenario, deeds)
     }
 
-    fn edit(&mut self, change: Change<'a>) -> Option<Edit<'a>> {
-        let time = |event| self.session().trace().event(event).map(|row| row.at);
-        let (removed, added, mail, text) = match change {
-            Change::Passes(mail) => (None, self.passage(mail)?, Some(mail), self.lost(mail)),
-            Change::Without((entry, fault)) => {
-                let mail = self.messages().find(|mail| Some(mail.name) == fault.aim.message);
-                (Some(entry), Vec::new(), mail, self.needless(fault, mail))
-            }
-            Change::Later((entry, fault)) => {
-                let (at, next) = self.next_without((entry, fault))?;
-                let what = entry.what.aimed(&fault.aim.nodes);
-                (Some(entry), vec![planned(just_after(at), what)], None, self.race(fault.event, &next))
-            }
-            Change::Before(mail, event) => {
-                let sooner = planned(just_before(time(event)?), Intervention::Deliver(mail.name));
-                let (what, sent) = (self.narrator.mail(mail), mail.cause);
-                let second = told!([what], "{what}, sent at {sent}", "{what}（在 {sent} 发出）");
-                (None, vec![sooner], Some(mail), self.race(event, &second))
-            }
-            Change::After(mail, next) => {
-                let Fate::Delivered(event) = mail.fate else { return None };
-                let delay = Intervention::Delay(mail.name, just_after(time(next)?).since(mail.ends));
-                let text = self.race(event, &self.narrator.trigger(next));
-                (None, vec![planned(just_before(mail.ends), delay)], Some(mail), text)
-            }
-        };
-        Some(Edit { removed, added, arrives: mail.map(|mail| mail.name), change: text })
-    }
-
     /// The interventions that let one lost message through, and no other. Its link must work when it is sent, and when it
     /// arrives.
     fn passage(&self, mail: &MessageRow) -> Option<Vec<Planned<Tree>>> {
         let Recorded::Run(recording) = self.session().recorded() else { return None };
         let (sent, due) = (recording.world_after(mail.cause.0), self.session().trace().first_after(mail.ends));
         let mut added = opened(sent.network(), mail.name, just_before(mail.sent)..just_after(mail.sent));
-        let siblings = self.messages().filter(|it| it.sent == mail.sent && it.name != mail.name && is_lost(it));
+        let siblings = self
+            .session()
+            .trace()
+            .sent_by(mail.cause)
+            .map(|(_, it)| it)
+            .filter(|it| it.name != mail.name && is_dropped(it));
         added.extend(siblings.map(|it| planned(just_after(mail.sent), Intervention::Drop(it.name))));
         let due = recording.world_after(due);
         if due.network().severed(mail.name.from, mail.name.to) {
@@ -292,97 +271,19 @@ impl<'a> Search<'a> {
         }
         Some(added)
     }
+}
 
-    /// The time and trigger of the event that a fault keeps from coming next at its nodes. Nothing if another
-    /// intervention, such as its repair, comes first.
-    fn next_without(&mut self, (entry, fault): Fault<'a>) -> Option<(Time, Bilingual)> {
-        let (scenario, own) = self.split(Some(entry));
-        let others = self.planned().filter(|it| it.when > entry.when && it.what.kind() != InterventionKind::Invoke);
-        let limit = others.map(|it| it.when.at).min().unwrap_or(self.until);
-        let mut other = start(open_to_judge(scenario).ok()?, &without(&own, Some(entry)))?;
-        other.advance(entry.when.at, u32::MAX);
-        let next = loop {
-            let event = other.step().then(|| other.cursor().latest()).flatten();
-            let row = event.and_then(|event| other.trace().event(event)).filter(|row| just_after(row.at) < limit);
-            match event.zip(row) {
-                Some((_, row)) if !fault.aim.nodes.contains(&row.node) => {}
-                next => break next.map(|(event, row)| (row.at, Narrator::of(&*other).trigger(event))),
-            }
-        };
-        self.spent += work(&*other);
-        next
-    }
-
-    fn lost(&self, mail: &MessageRow) -> Sentence {
-        let (session, MsgName { from, to, .. }, kind) = (self.session(), mail.name, mail.tag.name);
-        let later = || self.messages().filter(|it| (it.name.from, it.name.to) == (from, to) && it.cause > mail.cause);
-        let (from, to, sent, what) = (name(session, from), name(session, to), mail.cause, self.narrator.mail(mail));
-        let again = match (later().next().is_none(), later().all(|it| it.tag.name != kind)) {
-            (true, _) => told!(", and {from} never sent to {to} again", "，此后 {from} 再也没有向 {to} 发送消息"),
-            (_, true) => told!(", and {from} never sent it again", "，此后 {from} 没有重发"),
-            _ => Bilingual::default(),
-        };
-        let request = triggers(session.trace(), sent).into_iter().find_map(|event| self.narrator.invoked(event));
-        let request = request
-            .map(|op| told!(", for the request {}", "，由请求 {} 引起", self.narrator.request(op.id)))
-            .unwrap_or_default();
-        let text = told!(
-            [what, request, again],
-            "{what} ({sent}{request}) was lost{again}. Had it arrived, the run would hold.",
-            "{what}（{sent}{request}）丢失了{again}。如果它到达，这次运行就不会出错。"
-        );
-        Sentence::at(sent, text)
-    }
-
-    /// Says that the run holds without a fault. `mail` is the message that the fault hits.
-    fn needless(&self, fault: &FaultRow, mail: Option<&MessageRow>) -> Sentence {
-        let (what, event) = (fault_in_words(self.session(), fault), fault.event);
-        let text = match (fault.kind, mail.map(|mail| (mail, mail.fate))) {
-            (InterventionKind::Drop, Some((mail, _))) => return self.lost(mail),
-            (InterventionKind::Delay, Some((mail, Fate::Delivered(arrival)))) => {
-                let (what, sent) = (self.narrator.mail(mail), mail.cause);
-                let text = told!(
-                    [what],
-                    "{what} ({sent}) arrived late, at {arrival}. Had it come on time, the run would hold.",
-                    "{what}（{sent}）迟到了，在 {arrival} 才到达。如果它准时到达，这次运行就不会出错。"
-                );
-                return Sentence::at(arrival, text);
-            }
-            _ => told!(
-                [what],
-                "At {event}, {what}. Without that, the run would hold.",
-                "在 {event}，{what}。没有这件事，这次运行就不会出错。"
-            ),
-        };
-        Sentence::at(event, text)
-    }
-
-    /// Says that an event came before something else.
-    fn race(&self, first: EventId, second: &Bilingual) -> Sentence {
-        let faults = self.session().trace().faults();
-        let text = match faults.iter().find(|fault| fault.event == first && fault.kind != InterventionKind::Invoke) {
-            Some(fault) => {
-                let what = fault_in_words(self.session(), fault);
-                told!(
-                    [what, second],
-                    "At {first}, {what}, just before {second}. In the other order, the run would hold.",
-                    "在 {first}，{what}，恰好早于 {second}。如果顺序相反，这次运行就不会出错。"
-                )
-            }
-            None => {
-                let what = self.narrator.trigger(first);
-                told!(
-                    [what, second],
-                    "A race: {what} ({first}) came before {second}. In the other order, the run would hold.",
-                    "竞态：{what}（{first}）早于 {second}。如果顺序相反，这次运行就不会出错。"
-                )
-            }
-        };
-        Sentence::at(first, text)
+/// How a request has ended: less is refused, equal is open or unknown, and greater is served.
+pub(super) fn success(op: &OpNow) -> Ordering {
+    match op.answer.as_ref().map(|(.., said)| tag(said)) {
+        None | Some(UNKNOWN) => Ordering::Equal,
+        Some(said) if REFUSALS.contains(&said) => Ordering::Less,
+        Some(_) => Ordering::Greater,
     }
 }
 
-fn is_lost(mail: &MessageRow) -> bool {
+/// Whether the network loses a message.
+fn is_dropped(mail: &MessageRow) -> bool {
     matches!(mail.fate, Fate::Lost | Fate::Doomed)
 }
 

@@ -1,12 +1,14 @@
 //! Replays events and records what each did: its input, the state before and after, its messages, answers and lines.
 
+use super::narrator::Narrator;
+use super::text::whole;
 use netsplit_protocols::any::{AnyExcerpts, AnyWorld};
+use netsplit_run::Recorded;
+use netsplit_run::script::PRINTED;
 use netsplit_run::state::tree;
-use netsplit_run::{Recorded, Session};
-use netsplit_sim::trace::What;
-use netsplit_sim::{EventId, MsgId, MsgName, OpId};
+use netsplit_sim::{EventId, MsgId, MsgName, NodeId, OpId};
 use netsplit_text::internal::SharedSort;
-use serde_json::Value;
+use serde_json::{Map, Value};
 use std::collections::BTreeSet;
 
 /// What one event did.
@@ -40,8 +42,40 @@ pub(super) struct State {
     pub volatile: Value,
 }
 
+impl State {
+    /// What a node prints is output, and no state. The state of a program is what it shows, and its files.
+    pub fn of(narrator: &Narrator, world: &dyn AnyWorld, node: NodeId) -> State {
+        let names = narrator.session.names();
+        let mut durable = tree(world.durable(node), names);
+        let mut volatile = world.volatile(node).map_or(Value::Null, |state| tree(state, names));
+        if let Value::Object(variables) = &mut volatile {
+            variables.remove(PRINTED);
+            if narrator.is_test {
+                *variables =
+                    if let Some(Value::Object(shown)) = variables.remove("state") { shown } else { Map::new() };
+            }
+        }
+        if let (true, Value::Object(texts)) = (narrator.is_test, &mut durable) {
+            let parsed = |text: &str| serde_json::from_str(text).unwrap_or_else(|_| Value::from(text.trim()));
+            *texts = texts.iter().map(|(key, text)| (whole(&parsed(key)), parsed(&whole(text)))).collect();
+        }
+        State { durable, volatile }
+    }
+}
+
+/// What a message in flight carries. The ids in a program's message only pair it with its reply.
+pub(super) fn content(narrator: &Narrator, world: &dyn AnyWorld, id: MsgId) -> Value {
+    let mut content = Value::Null;
+    world.contents(&|other| other == id, &mut |_, message| content = tree(message.body, narrator.session.names()));
+    if let Some(Value::Object(fields)) = content.as_object_mut().and_then(|it| it.values_mut().next()) {
+        fields.retain(|name, _| !narrator.is_test || name != "msg_id" && name != "in_reply_to");
+    }
+    content
+}
+
 /// What the `wanted` events did in the run.
-pub(super) fn in_run(session: &dyn Session, wanted: &BTreeSet<EventId>) -> Vec<Observed> {
+pub(super) fn in_run(narrator: &Narrator, wanted: &BTreeSet<EventId>) -> Vec<Observed> {
+    let session = narrator.session;
     let (Recorded::Run(recording), Some(first), Some(last)) = (session.recorded(), wanted.first(), wanted.last())
     else {
         return Vec::new();
@@ -49,7 +83,7 @@ pub(super) fn in_run(session: &dyn Session, wanted: &BTreeSet<EventId>) -> Vec<O
     let (mut before, mut all) = (recording.world_after(first.0), Vec::new());
     recording.watch(first.0..last.0.saturating_add(1), &mut |event, world| {
         if wanted.contains(&event) {
-            all.push(observe(session, event, &*before, world));
+            all.push(observe(narrator, event, &*before, world));
         }
         if wanted.contains(&EventId(event.0 + 1)) {
             before = world.fork();
@@ -65,13 +99,14 @@ pub(super) fn in_run(session: &dyn Session, wanted: &BTreeSet<EventId>) -> Vec<O
 }
 
 /// What the events of `keep` do when only they happen, and the starts of the nodes before them.
-pub(super) fn in_excerpt(session: &dyn Session, excerpts: &dyn AnyExcerpts, keep: &[EventId]) -> Vec<Observed> {
+pub(super) fn in_excerpt(narrator: &Narrator, excerpts: &dyn AnyExcerpts, keep: &[EventId]) -> Vec<Observed> {
+    let session = narrator.session;
     let Recorded::Run(recording) = session.recorded() else { return Vec::new() };
     let (mut before, mut all, mut answers) = (recording.world_after(0), Vec::new(), Vec::new());
     let excerpt = excerpts.play_with_history(
         keep,
         &mut |event, world| {
-            all.push(observe(session, event, &*before, world));
+            all.push(observe(narrator, event, &*before, world));
             before = world.fork();
         },
         &mut |op| answers.extend(op.answer.map(|(here, _, answer)| (here, op.id, tree(answer, session.names())))),
@@ -91,22 +126,9 @@ fn note_answer(all: &mut [Observed], event: EventId, op: OpId, answer: impl FnOn
     }
 }
 
-fn observe(session: &dyn Session, event: EventId, before: &dyn AnyWorld, after: &dyn AnyWorld) -> Observed {
-    let (trace, names) = (session.trace(), session.names());
-    let row = trace.event(event);
-    let node = row.and_then(|row| row.somewhere());
-    let state = |world: &dyn AnyWorld| {
-        node.map_or_else(State::default, |node| State {
-            durable: tree(world.durable(node), names),
-            volatile: world.volatile(node).map_or(Value::Null, |state| tree(state, names)),
-        })
-    };
-    let content = |world: &dyn AnyWorld, id: MsgId| {
-        let mut content = Value::Null;
-        world.contents(&|other| other == id, &mut |_, message| content = tree(message.body, names));
-        content
-    };
-    let delivered = row.and_then(|row| if let What::Deliver(id) = row.what { trace.message(id) } else { None });
+fn observe(narrator: &Narrator, event: EventId, before: &dyn AnyWorld, after: &dyn AnyWorld) -> Observed {
+    let (node, delivered) = (narrator.node(event), narrator.mail_of(event));
+    let state = |world| node.map_or_else(State::default, |node| State::of(narrator, world, node));
     // Messages have other numbers in an excerpt, but the same names. There an event may send what it did not send in the
     // run, under the name of a later message. Of two with one name, the one that arrived is no longer in flight.
     let (earlier, mut sent) = (before.in_flight(), after.in_flight());
@@ -117,10 +139,10 @@ fn observe(session: &dyn Session, event: EventId, before: &dyn AnyWorld, after: 
     sent.shared_sort_by_key(|mail| mail.id);
     Observed {
         event,
-        received: received.map(|mail| content(before, mail.id)),
+        received: received.map(|mail| content(narrator, before, mail.id)),
         before: state(before),
         after: state(after),
-        sent: sent.iter().map(|mail| (mail.name, mail.tag.name, content(after, mail.id))).collect(),
+        sent: sent.iter().map(|mail| (mail.name, mail.tag.name, content(narrator, after, mail.id))).collect(),
         answers: Vec::new(),
         lines: Vec::new(),
         figure: node.and_then(|node| after.face(node)?.headline).map(|(_, figure)| figure),

@@ -1,71 +1,82 @@
-//! The sentences of a story that name the faults before a failure, and tell single steps.
+//! The story of a failure as plain data, which the command prints and the page draws.
 
-use super::faults::fault_in_words;
-use super::observe::{Observed, find};
-use super::step::Narrator;
-use super::text::{Sentence, clauses};
-use netsplit_sim::trace::FaultRow;
-use netsplit_sim::{Bilingual, EventId, InterventionKind, told};
+use super::text::Sides;
+use netsplit_sim::{Bilingual, EventId, NodeId};
+use serde::{Deserialize, Serialize};
 
-/// So many faults are named.
-const MOST_FAULTS: usize = 5;
-
-/// An event in a clause. `whole` has the events as they went in the run; if it went otherwise there, the clause says so.
-pub(super) fn clause(narrator: &Narrator, it: &Observed, whole: &[Observed]) -> Bilingual {
-    let what = narrator.clause(it);
-    if find(whole, it.event).is_none_or(|run| narrator.clause(run) == what) {
-        return what;
-    }
-    told!(
-        [what],
-        "{what} (when only the needed events happen; the whole run has other values)",
-        "{what}（这是只发生必要事件时的值，完整的运行中有所不同）"
-    )
+/// A contradiction, the steps that made it, and a change that avoids it.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Story {
+    /// The name of the invariant or the model, for the small print.
+    pub name: String,
+    /// What is wrong, in one sentence.
+    #[serde(with = "Sides")]
+    pub contradiction: Bilingual,
+    /// The values that conflict, as they were when the check failed.
+    pub conflicts: Vec<Conflict>,
+    /// The name of the bug that is switched on and causes the failure.
+    pub bug: Option<String>,
+    /// What that bug does, or who waits for what. Empty if the steps must speak for themselves.
+    #[serde(with = "Sides")]
+    pub cause: Bilingual,
+    /// In the order of the run. Sentences count them from 1.
+    pub steps: Vec<StoryStep>,
+    /// The messages that the steps are about.
+    pub arrows: Vec<Arrow>,
+    /// One change after which the run holds. Empty if none is known.
+    #[serde(with = "Sides")]
+    pub change: Bilingual,
+    /// How many events are no step. Empty if all are.
+    #[serde(with = "Sides")]
+    pub left_out: Bilingual,
 }
 
-/// The faults and restarts before an event.
-fn before<'a>(narrator: &Narrator<'a>, end: EventId) -> impl DoubleEndedIterator<Item = &'a FaultRow> + use<'a> {
-    let all = narrator.session.trace().faults().iter();
-    all.filter(move |fault| fault.event <= end && (fault.kind.is_fault() || fault.kind == InterventionKind::Restart))
+/// A node's part in the contradiction.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Conflict {
+    /// The node.
+    pub node: NodeId,
+    /// Its variable, such as `log`. Empty if the value is in none, as an answer is.
+    pub variable: String,
+    /// The value, as a script would write it.
+    pub value: String,
 }
 
-/// The faults that the story names, in order: those among the steps, then the latest others.
-pub(super) fn faults(narrator: &Narrator, end: EventId, steps: &[EventId]) -> Vec<EventId> {
-    let latest = before(narrator, end).rev().map(|fault| fault.event);
-    let (among, others): (Vec<_>, Vec<_>) = latest.partition(|event| steps.binary_search(event).is_ok());
-    let mut named: Vec<EventId> = among.into_iter().chain(others).take(MOST_FAULTS).collect();
-    named.sort_unstable();
-    named
+/// One line of a story.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct StoryStep {
+    /// The event.
+    pub event: EventId,
+    /// Nothing for a fault of the network.
+    pub node: Option<NodeId>,
+    /// Who does what, in one sentence.
+    #[serde(with = "Sides")]
+    pub text: Bilingual,
+    /// The change that matters, in a few characters: `votedFor = n1`. It may be empty.
+    pub value: String,
+    /// The number and the text of the script's line that made the change.
+    pub line: Option<(u32, String)>,
+    /// Whether the node crashes, or starts again after a crash.
+    pub is_crash: bool,
+    /// Whether it makes or shows one of the values that conflict.
+    pub is_conflict: bool,
+    /// Whether the bug acts here, or else the story's change does.
+    pub is_decisive: bool,
 }
 
-/// The faults before the event `end`, in a sentence.
-pub(super) fn setting(narrator: &Narrator, end: EventId, steps: &[EventId]) -> Sentence {
-    let (named, trace) = (faults(narrator, end, steps), narrator.session.trace());
-    let Some(first) = named.first() else {
-        let sent = trace.messages_in(0..trace.sent_before(end.0));
-        let lost = sent.filter(|(_, mail)| mail.fate == netsplit_sim::trace::Fate::Lost).count();
-        return Sentence::plain(match lost {
-            0 => told!("No node fails and no message is lost before it.", "此前没有节点故障，也没有消息丢失。"),
-            _ => told!(
-                "No node fails before it, but the network loses {lost} of the messages.",
-                "此前没有节点故障，但网络丢失了 {lost} 条消息。"
-            ),
-        });
-    };
-    let told = before(narrator, end).filter(|fault| named.contains(&fault.event)).map(|fault| {
-        let (what, event) = (fault_in_words(narrator.session, fault), fault.event);
-        told!([what], "{what} ({event})", "{what}（{event}）")
-    });
-    let (told, count) = (clauses(&told.collect::<Vec<_>>()), before(narrator, end).count());
-    Sentence::at(
-        *first,
-        match count > named.len() {
-            false => told!([told], "Earlier, {told}.", "在此之前，{told}。"),
-            true => told!(
-                [told],
-                "Earlier come {count} faults and restarts, among them: {told}.",
-                "此前有 {count} 次故障和重启，其中：{told}。"
-            ),
-        },
-    )
+/// A message. At least one of its ends is a step.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Arrow {
+    /// The sender.
+    pub from: NodeId,
+    /// The receiver.
+    pub to: NodeId,
+    /// The index of the step that sends it, if that event is a step.
+    pub sent: Option<usize>,
+    /// The index of the step that receives it, if that event is a step.
+    pub received: Option<usize>,
+    /// Its type, with the fields that matter if they are short: `vote(term: 1)`.
+    pub label: String,
+    /// Whether it never arrives.
+    pub is_lost: bool,
 }

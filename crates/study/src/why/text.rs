@@ -68,16 +68,16 @@ pub(super) fn listed(parts: &[Bilingual]) -> Bilingual {
     joined(parts, ", ", "，")
 }
 
-pub(super) fn joined(parts: &[Bilingual], en: &str, zh: &str) -> Bilingual {
+fn joined(parts: &[Bilingual], en: &str, zh: &str) -> Bilingual {
     Bilingual {
         en: parts.iter().map(|part| part.en.as_str()).collect::<Vec<_>>().join(en),
         zh: parts.iter().map(|part| part.zh.as_str()).collect::<Vec<_>>().join(zh),
     }
 }
 
-/// The names and numbers in a line of a script.
+/// The names and numbers in a text.
 pub(super) fn words(line: &str) -> impl Iterator<Item = &str> {
-    line.split(|letter: char| !letter.is_alphanumeric() && letter != '_')
+    line.split(|letter: char| !letter.is_alphanumeric() && letter != '_').filter(|word| !word.is_empty())
 }
 
 /// What a list consists of: the English plural, and the Chinese with its measure word.
@@ -108,11 +108,15 @@ pub(super) fn whole(value: &Value) -> String {
 
 /// The same, cut off in the middle if it is long: the end of a log matters as much as its start.
 pub(super) fn brief(value: &Value) -> String {
-    let text: Vec<char> = whole(value).chars().collect();
-    if text.len() <= LONGEST {
+    shortened(&whole(value), LONGEST)
+}
+
+pub(super) fn shortened(text: &str, longest: usize) -> String {
+    let text: Vec<char> = text.chars().collect();
+    if text.len() <= longest {
         return text.into_iter().collect();
     }
-    text[..LONGEST / 2].iter().chain(&['…']).chain(&text[text.len() - LONGEST / 2..]).collect()
+    text[..longest / 2].iter().chain(&['…']).chain(&text[text.len() - longest / 2..]).collect()
 }
 
 fn fields(value: &Value, show: fn(&Value) -> String) -> String {
@@ -150,6 +154,22 @@ fn is_variant(value: &Value, kind: &str) -> bool {
 pub(super) fn parts(value: &Value) -> impl Iterator<Item = &Value> {
     let fields = value.as_object().into_iter().flat_map(|fields| fields.values());
     value.as_array().into_iter().flatten().chain(fields)
+}
+
+/// The same, each with its index or key.
+pub(super) fn named_parts(value: &Value) -> impl Iterator<Item = (String, &Value)> {
+    let fields = value.as_object().into_iter().flatten().map(|(name, part)| (name.clone(), part));
+    value.as_array().into_iter().flatten().enumerate().map(|(at, item)| (at.to_string(), item)).chain(fields)
+}
+
+/// The part with that index or key.
+pub(super) fn at<'a>(value: &'a Value, key: &str) -> Option<&'a Value> {
+    value.get(key).or_else(|| value.get(key.parse::<usize>().ok()?))
+}
+
+/// How many parts a value has, with itself.
+pub(super) fn size(value: &Value) -> usize {
+    1 + parts(value).map(size).sum::<usize>()
 }
 
 /// Whether a value is what a variable usually begins with.

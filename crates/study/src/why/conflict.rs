@@ -1,0 +1,139 @@
+//! Finds the values that conflict in a failure, and the events that made them. A story begins with these.
+
+use super::failure::Failure;
+use super::history::{History, Write};
+use super::narrator::Narrator;
+use super::story::Conflict;
+use super::text::{at, brief, is_empty, named_parts, parts, whole, words};
+use netsplit_protocols::script::internal::{Output, Reads, ghost};
+use netsplit_run::state::tree;
+use netsplit_run::{Recorded, form, open_to_judge};
+use netsplit_sim::{EventId, NodeId};
+use netsplit_text::internal::SharedSort;
+use serde_json::Value;
+
+/// So many of the variables that an invariant read last are told. Those that never changed give way to others.
+const MOST_VALUES: usize = 4;
+/// So many operations or facts of a failure are steps.
+const MOST_FACTS: usize = 6;
+
+/// The values that conflict.
+#[derive(Default)]
+pub(super) struct Conflicts {
+    pub values: Vec<Conflict>,
+    /// The events that made or show them, each with the output that counts if that is known.
+    pub makers: Vec<(EventId, Option<Output<'static>>)>,
+    /// The parts of the values that differ, as text.
+    pub differing: String,
+}
+
+impl Conflicts {
+    /// Of wrong answers, or of an invariant in Rust, which names the events that made its facts.
+    pub fn of_evidence(narrator: &Narrator, history: &History, failure: &Failure) -> Conflicts {
+        let (mut found, culprits) = (Conflicts::default(), failure.culprits(narrator));
+        for op in culprits.iter().rev().take(MOST_FACTS).rev() {
+            let event = narrator.answered_at(op);
+            found.makers.push((event, Some(Output::Answer)));
+            let answer = op.answer.as_ref().map(|(.., answer)| brief(&form::short(answer).into()));
+            let both = narrator.node(event).zip(answer);
+            found.values.extend(both.map(|(node, value)| Conflict { node, variable: String::new(), value }));
+        }
+        for fact in failure.evidence.iter().rev().take(MOST_FACTS).rev().filter(|_| culprits.is_empty()) {
+            let Some((event, node)) = fact.event.and_then(|it| Some((it, narrator.node(it)?))) else { continue };
+            found.makers.push((event, None));
+            let named =
+                history.changes(node, narrator.handler(event)).into_iter().filter(|it| it.is_named(&fact.text.en));
+            let value = named.min_by_key(|it| it.is.len()).map(|it| Conflict { node, variable: it.path, value: it.is });
+            let value = value.filter(|it| !found.values.contains(it));
+            found.values.extend(value);
+        }
+        found
+    }
+
+    /// Of a script's invariant: the variables that it read, and those from which it remembers something else.
+    pub fn of_reads(narrator: &Narrator, history: &History, failure: &Failure, reads: &Reads) -> Conflicts {
+        let (mut found, names, end) = (Conflicts::default(), narrator.session.names(), failure.event);
+        let mut read: Vec<_> =
+            reads.variables.iter().rev().map(|(at, name, it)| (*at, *name, tree(it, names))).collect();
+        read.shared_sort_by_key(|(node, name, _)| history.writes(*node, name, end).iter().all(|it| it.0 == EventId(0)));
+        read.truncate(MOST_VALUES);
+        read.shared_sort_by_key(|(node, ..)| *node);
+        let ghosts: Vec<_> = reads.ghosts.iter().map(|(name, value)| (*name, tree(value, names))).collect();
+        for (node, variable, value) in &read {
+            let others = read.iter().filter(|it| it.1 == *variable).map(|it| &it.2);
+            let part = others.chain(ghosts.iter().map(|it| &it.1)).find_map(|rival| differing_part(value, rival));
+            found.note(history.writes(*node, variable, end), (*node, variable, value), part);
+        }
+        for (name, value) in ghosts.iter().filter(|(_, value)| !reads.is_liveness && !is_empty(value)).take(2) {
+            let part = remembered_part(value, &read.iter().map(|it| &it.2).collect::<Vec<_>>(), &failure.told.en);
+            let Some(event) = remembered_at(narrator, failure, name, value, part.as_ref()) else { continue };
+            let Some(node) = narrator.node(event).filter(|_| event < end) else { continue };
+            found.differing +=
+                &format!(" {}", part.as_ref().map_or(whole(value), |(key, it)| format!("{key} {}", whole(it))));
+            found.makers.push((event, narrator.answered(event).map(|_| Output::Answer)));
+            // The invariant is likely to have read the same variables then.
+            for (_, variable, _) in read.iter().filter(|it| it.0 == read[0].0) {
+                let writes = history.writes(node, variable, event);
+                let Some((_, then)) = writes.last() else { continue };
+                let part = part.clone().filter(|(key, part)| at(then, key) == Some(part));
+                found.note(writes, (node, variable, then), part);
+            }
+        }
+        found
+    }
+
+    /// Notes a variable's value, and the write since which it has the `part` that differs, or else the whole value.
+    fn note(&mut self, writes: &[Write], (node, variable, value): (NodeId, &'static str, &Value), part: Option<Part>) {
+        let has = |(_, held): &&Write| part.as_ref().map_or(held == value, |(key, part)| at(held, key) == Some(part));
+        let since = writes.iter().rev().skip_while(|it| !has(it)).take_while(has).last();
+        self.makers.extend(since.map(|(event, _)| (*event, Some(Output::Variable(variable)))));
+        let conflict = match part {
+            Some((key, part)) => Conflict { node, variable: format!("{variable}[{key}]"), value: brief(part) },
+            None => Conflict { node, variable: variable.to_owned(), value: brief(value) },
+        };
+        self.differing += &format!(" {}", conflict.value);
+        if !self.values.contains(&conflict) {
+            self.values.push(conflict);
+        }
+    }
+}
+
+/// An item of a list or map, with its index or key.
+type Part<'a> = (String, &'a Value);
+
+/// The first item of a list or map that a rival has otherwise.
+fn differing_part<'a>(value: &'a Value, rival: &Value) -> Option<Part<'a>> {
+    named_parts(value).find(|(key, part)| at(rival, key).is_some_and(|other| other != *part))
+}
+
+/// The item of a ghost variable that conflicts with the values that were `read`: one that they have otherwise, one that they
+/// or the failure's `sentence` name, or one that they lack.
+fn remembered_part<'a>(ghost: &'a Value, read: &[&Value], sentence: &str) -> Option<Part<'a>> {
+    let is_named = |key: &str| read.iter().any(|it| whole(it) == key) || words(sentence).any(|word| word == key);
+    let is_held = |(key, part): &Part| read.iter().any(|it| at(it, key).is_some() || parts(it).any(|it| it == *part));
+    (read.iter().find_map(|rival| differing_part(ghost, rival)))
+        .or_else(|| named_parts(ghost).find(|(key, _)| ghost.is_object() && is_named(key)))
+        .or_else(|| named_parts(ghost).find(|part| !is_held(part)))
+}
+
+/// The event since which a ghost variable has a part, or else its value. Only the monitor has ghosts, so the run is played again.
+fn remembered_at(
+    narrator: &Narrator,
+    failure: &Failure,
+    name: &str,
+    value: &Value,
+    part: Option<&Part>,
+) -> Option<EventId> {
+    let mut again = open_to_judge(narrator.session.scenario().clone()).ok()?;
+    again.plan(narrator.session.interventions()).ok()?;
+    let (mut known, mut since) = (None, None);
+    while again.cursor().events < failure.event.0 && again.step() {
+        let Recorded::Run(recording) = again.recorded() else { return None };
+        if let Some(now) = ghost(recording, failure.name, name).filter(|now| known.as_ref() != Some(*now)) {
+            let held = tree(now, again.names());
+            let has = part.map_or(held == *value, |(key, part)| at(&held, key) == Some(part));
+            (known, since) = (Some(now.clone()), since.or(again.cursor().latest()).filter(|_| has));
+        }
+    }
+    since
+}

@@ -1,0 +1,114 @@
+//! What an explanation looks up about the events of a run.
+
+use netsplit_protocols::script::internal::{Flow, flow};
+use netsplit_run::internal::Capabilities;
+use netsplit_run::script::{Design, design};
+use netsplit_run::{OpNow, Session, program};
+use netsplit_sim::trace::{EventRow, Fate, FaultRow, MessageRow, What};
+use netsplit_sim::{EventId, InterventionKind, NodeId};
+use std::sync::Arc;
+
+/// Tells events of one run.
+pub(super) struct Narrator<'a> {
+    pub session: &'a dyn Session,
+    pub history: Vec<OpNow>,
+    /// The script, if the protocol is one.
+    pub design: Option<Arc<Design>>,
+    /// Whether the run is a program's test.
+    pub is_test: bool,
+}
+
+impl<'a> Narrator<'a> {
+    /// The cursor must be after the events that it tells.
+    pub fn of(session: &'a dyn Session) -> Narrator<'a> {
+        let is_test = Capabilities::of(session.scenario()).is_maelstrom_test;
+        Narrator { session, history: session.history(), design: design(session.scenario()), is_test }
+    }
+
+    pub fn row(&self, event: EventId) -> Option<&'a EventRow> {
+        self.session.trace().event(event)
+    }
+
+    pub fn node(&self, event: EventId) -> Option<NodeId> {
+        self.row(event)?.somewhere()
+    }
+
+    /// The message that an event receives.
+    pub fn mail_of(&self, event: EventId) -> Option<&'a MessageRow> {
+        if let What::Deliver(id) = self.row(event)?.what { self.session.trace().message(id) } else { None }
+    }
+
+    /// The fault or repair that an event is.
+    pub fn fault(&self, event: EventId) -> Option<&'a FaultRow> {
+        let What::Fault(index) = self.row(event)?.what else { return None };
+        self.session.trace().faults().get(index as usize).filter(|it| it.kind != InterventionKind::Invoke)
+    }
+
+    /// The crash that a restart ends.
+    pub fn crash_before(&self, event: EventId) -> Option<EventId> {
+        use InterventionKind::{Crash, Restart, Wipe};
+        let restart = self.fault(event).filter(|it| it.kind == Restart)?;
+        let mut own =
+            self.session.trace().faults().iter().filter(|it| it.event < event && it.aim.nodes == restart.aim.nodes);
+        own.rfind(|it| matches!(it.kind, Crash | Wipe | Restart)).filter(|it| it.kind != Restart).map(|it| it.event)
+    }
+
+    /// The event itself; for the end of a write, the event that wrote.
+    pub fn handler(&self, event: EventId) -> EventId {
+        self.row(event).filter(|row| row.what == What::Durable).map_or(event, |row| row.cause)
+    }
+
+    /// An event, and the end of its write if that takes time.
+    pub fn with_write(&self, event: EventId) -> impl Iterator<Item = EventId> + use<> {
+        let mut later = self.session.trace().events_in(event.0..self.session.cursor().events);
+        let durable = later.find(|(_, row)| row.what == What::Durable && row.cause == event);
+        std::iter::once(event).chain(durable.map(|(event, _)| event))
+    }
+
+    /// What an event of a script read and did.
+    pub fn flow(&self, event: EventId) -> Option<Flow> {
+        Some(flow(self.design.as_ref()?, &self.session.trace().path_of(event).collect::<Vec<_>>()))
+    }
+
+    pub fn invoked(&self, event: EventId) -> Option<&OpNow> {
+        let place = self.history.binary_search_by_key(&event, |op| op.invoked.0).ok()?;
+        self.history.get(place)
+    }
+
+    pub fn answered(&self, event: EventId) -> Option<&OpNow> {
+        self.history.iter().find(|op| op.answer.as_ref().is_some_and(|it| it.0 == event))
+    }
+
+    /// The event that tells of a request. In a test, that is its arrival at the node.
+    pub fn asked_at(&self, op: &OpNow) -> EventId {
+        match self.session.trace().sent_by(op.invoked.0).next().map(|(_, mail)| mail.fate) {
+            Some(Fate::Delivered(arrival)) if self.is_test => arrival,
+            _ => op.invoked.0,
+        }
+    }
+
+    /// The event that tells of its answer, or of the request if there is none. In a test, that is the node's.
+    pub fn answered_at(&self, op: &OpNow) -> EventId {
+        let sent = |event| if self.is_test { self.mail_of(event).map(|mail| mail.cause) } else { Some(event) };
+        op.answer.as_ref().and_then(|it| sent(it.0)).unwrap_or_else(|| self.asked_at(op))
+    }
+
+    pub fn is_client(&self, node: NodeId) -> bool {
+        part(self.session, node) == program::CLIENT
+    }
+
+    /// Whether a node is one of Maelstrom's services.
+    pub fn is_service(&self, node: NodeId) -> bool {
+        self.is_test && ![program::CLIENT, program::NODE, ""].contains(&part(self.session, node))
+    }
+}
+
+/// The name of a node's part, such as `client`.
+pub(super) fn part(session: &dyn Session, node: NodeId) -> &'static str {
+    session.parts().get(node.index()).and_then(|part| session.about().parts.get(*part)).map_or("", |part| part.name)
+}
+
+/// Whether a message never arrives.
+pub(super) fn is_lost(mail: &MessageRow) -> bool {
+    matches!(mail.fate, Fate::Lost | Fate::Doomed | Fate::NobodyThere)
+}

@@ -1,0 +1,266 @@
+//! Chooses the steps of a story: the events that are nearest to the values that conflict.
+//!
+//! It is a backward slice in which a dependency has a length, and a story takes the nearest events. An event that a value
+//! came from is near, and one that only decided a condition is far (Sridharan, Fink, Bodík: Thin Slicing, 2007).
+//! A script says what each value came from. Of other code, only the trigger and the changed variables are known.
+
+use super::history::History;
+use super::narrator::Narrator;
+use super::text::{parts, whole};
+use netsplit_protocols::script::internal::{Flow, Output, Source};
+use netsplit_sim::trace::{EventRow, What};
+use netsplit_sim::{EventId, Shape};
+use netsplit_text::internal::SharedSort;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The lengths of dependencies. A value came from the event.
+const DATA: u32 = 1;
+/// The event decided an output that no value went into, such as a vote or a role.
+const DECISION: u32 = 2;
+/// It wrote the value that is replaced, or triggered what no value of its own went into.
+const CONTEXT: u32 = 3;
+/// It only decided a condition, or came earlier at the same node.
+const CONTROL: u32 = 4;
+/// Added for an event that the failure does not need, and for one that only passes something on.
+const ASIDE: u32 = 4;
+/// No more events are looked at, in all or for one dependency.
+const MOST_EVENTS: usize = 1_000;
+
+/// Why an event is in the slice.
+#[derive(Clone, Default)]
+pub(super) struct Reached<'a> {
+    distance: u32,
+    /// The variables and fields that matter, the nearest first.
+    pub names: Vec<&'a str>,
+    /// The line of the script that matters most.
+    pub line: Option<u16>,
+    /// The events that do the same, and are told with it.
+    pub alike: Vec<EventId>,
+}
+
+/// The search for the nearest events.
+pub(super) struct Slice<'a> {
+    narrator: &'a Narrator<'a>,
+    history: &'a History,
+    needed: Option<&'a [EventId]>,
+    /// Distance, event, and its output that matters; without one, all do.
+    open: BTreeSet<(u32, Reverse<EventId>, Option<Output<'a>>)>,
+    seeds: BTreeSet<EventId>,
+}
+
+impl<'a> Slice<'a> {
+    pub fn new(narrator: &'a Narrator<'a>, history: &'a History, needed: Option<&'a [EventId]>) -> Self {
+        Slice { narrator, history, needed, open: BTreeSet::new(), seeds: BTreeSet::new() }
+    }
+
+    /// Begins at an event. At distance 0, it is a step whatever the limit.
+    pub fn seed(&mut self, event: EventId, output: Option<Output<'a>>, distance: u32) {
+        let event = self.narrator.handler(event);
+        self.seeds.insert(event);
+        self.open.insert((distance, Reverse(event), output));
+    }
+
+    /// The nearest steps: at most so many, and the fewer the nearer. Also says how many more were near enough.
+    pub fn nearest(mut self, most: usize) -> (BTreeMap<EventId, Reached<'a>>, usize) {
+        let farthest = (most.min(MOST_EVENTS) / 2) as u32;
+        let (mut all, mut seen) = (BTreeMap::<EventId, Reached>::new(), BTreeSet::new());
+        while let Some((distance, Reverse(event), output)) = self.open.pop_first().filter(|it| it.0 <= farthest) {
+            let row = self.narrator.row(event).filter(|row| row.what != What::Boot && all.len() < MOST_EVENTS);
+            if let Some(row) = row.filter(|_| seen.insert((event, output))) {
+                let aside = if self.passes_on(event, row) { ASIDE } else { 0 };
+                let reached = all.entry(event).or_insert(Reached { distance: distance + aside, ..Reached::default() });
+                self.visit((event, row), output, distance, reached);
+            }
+        }
+        // The clients of a test are ours, so the node's step tells the request and the answer.
+        let is_ours =
+            |event| self.narrator.is_test && self.narrator.node(event).is_some_and(|it| self.narrator.is_client(it));
+        let mut all: Vec<_> = all
+            .into_iter()
+            .filter(|(event, it)| it.distance == 0 || it.distance <= farthest && !is_ours(*event))
+            .collect();
+        all.shared_sort_by_key(|(event, it)| (it.distance, Reverse(*event)));
+        let (mut steps, mut untold) = (BTreeMap::<EventId, Reached>::new(), 0);
+        for (event, reached) in all {
+            let has_room = steps.len() < most || reached.distance == 0;
+            match steps.iter_mut().find(|(step, _)| reached.distance > 0 && self.are_alike(**step, event)) {
+                Some((_, step)) => step.alike.push(event),
+                None if has_room => drop(steps.insert(event, reached)),
+                None => untold += 1,
+            }
+        }
+        (steps, untold)
+    }
+
+    fn visit(
+        &mut self,
+        at: (EventId, &EventRow),
+        output: Option<Output<'a>>,
+        distance: u32,
+        reached: &mut Reached<'a>,
+    ) {
+        let (narrator, history, (event, row)) = (self.narrator, self.history, at);
+        if let Some(Output::Variable(name) | Output::Field(_, name)) = output {
+            reached.names.push(name);
+        }
+        let flow = narrator.flow(event);
+        let has_data = flow.as_ref().is_some_and(|flow| self.of_script(at, flow, output, distance, reached));
+        let is_fault = narrator.fault(event).is_some();
+        for (name, ..) in history.written(row.node, event) {
+            if flow.is_none() || output == Some(Output::Variable(name)) {
+                self.to_writer(
+                    at,
+                    name,
+                    distance
+                        + if is_fault {
+                            DATA
+                        } else if flow.is_none() {
+                            DECISION
+                        } else {
+                            CONTEXT
+                        },
+                );
+            }
+        }
+        if let Some(mail) = narrator.mail_of(event) {
+            self.to(mail.cause, Some(Output::Message(mail.tag.name)), distance + if has_data { CONTEXT } else { DATA });
+        }
+        if narrator.is_service(row.node) {
+            return self.of_service(at, distance);
+        }
+        let earlier = std::iter::successors(row.before.some(), |event| narrator.row(*event)?.before.some());
+        let matters = |event: &EventId| self.is_needed(*event) && !history.is_idle(*event);
+        // Of a program that shows nothing, any message may have changed the state.
+        let is_heard = |event: &EventId| {
+            narrator.is_test
+                && distance == 0
+                && narrator.mail_of(*event).is_some_and(|it| it.tag.shape != Shape::Client)
+        };
+        let mut earlier = earlier.take(MOST_EVENTS);
+        if let Some(earlier) =
+            earlier.clone().find(matters).or_else(|| earlier.find(is_heard).filter(|_| self.seeds.len() == 1))
+        {
+            let only_reads = flow.is_none() && history.is_idle(event);
+            self.to(earlier, None, distance + if only_reads { DECISION } else { CONTROL });
+        }
+    }
+
+    /// Goes to what an output was computed from, and to what decided it. Returns whether any value went into it.
+    fn of_script(
+        &mut self,
+        at: (EventId, &EventRow),
+        flow: &Flow,
+        output: Option<Output>,
+        distance: u32,
+        reached: &mut Reached<'a>,
+    ) -> bool {
+        let effect = flow.effects.iter().rfind(|it| output == Some(it.output));
+        let is_change =
+            |output| self.history.written(at.1.node, at.0).any(|(name, ..)| output == Output::Variable(name));
+        let effect = effect.or_else(|| {
+            flow.effects.iter().filter(|it| output.is_none() && is_change(it.output)).max_by_key(|it| it.data.len())
+        });
+        reached.line =
+            reached.line.or(effect.map(|it| it.line)).or(flow.last_test).or(flow.effects.last().map(|it| it.line));
+        let data = effect.iter().flat_map(|it| &it.data);
+        let has_data = data.clone().next().is_some();
+        let tested = effect
+            .map_or(&flow.tested, |it| &it.tested)
+            .iter()
+            .map(|it| (it, if has_data { CONTROL } else { DECISION }));
+        for (source, length) in data.map(|it| (it, DATA)).chain(tested) {
+            let (Source::Variable(name) | Source::Field(name)) = *source;
+            reached.names.extend((length < CONTROL).then_some(name));
+            match (source, self.narrator.mail_of(at.0)) {
+                (Source::Variable(_), _) => self.to_writer(at, name, distance + length),
+                (Source::Field(_), Some(mail)) => {
+                    self.to(mail.cause, Some(Output::Field(mail.tag.name, name)), distance + length)
+                }
+                (Source::Field(_), None) => {}
+            }
+        }
+        has_data
+    }
+
+    /// Goes to the last write of the key that a service is asked for, and to the first that replaced a value unseen.
+    fn of_service(&mut self, (event, row): (EventId, &EventRow), distance: u32) {
+        let (narrator, history) = (self.narrator, self.history);
+        let field = |event, name: &str| match narrator.row(event)?.what {
+            What::Deliver(id) => parts(&narrator.session.message(id)?).next()?.get(name).cloned(),
+            _ => None,
+        };
+        let key = field(event, "key").map(|key| whole(&key));
+        let Some((key, writes)) = history.variables(row.node, event).find(|(name, _)| Some(*name) == key.as_deref())
+        else {
+            return;
+        };
+        let is_lost_update = |was: &serde_json::Value, write: EventId| {
+            let mail = narrator.mail_of(write).filter(|mail| mail.tag.name == "write");
+            let has_read = |cause: &EventId| {
+                narrator
+                    .mail_of(*cause)
+                    .is_some_and(|it| it.name.from == row.node && field(it.cause, "key") == field(write, "key"))
+            };
+            mail.map(|mail| mail.cause)
+                .filter(has_read)
+                .is_some_and(|read| field(read, "value").unwrap_or_default() != *was)
+        };
+        let lost = writes
+            .windows(2)
+            .take(MOST_EVENTS / 10)
+            .find(|pair| distance <= DECISION && is_lost_update(&pair[0].1, pair[1].0));
+        lost.into_iter().flatten().for_each(|(write, _)| self.to(*write, None, distance));
+        self.to_writer((event, row), key, distance + if lost.is_some() { CONTROL } else { DECISION });
+    }
+
+    /// Goes to the last write of a variable before an event, and to the last one that is needed.
+    fn to_writer(&mut self, (event, row): (EventId, &EventRow), variable: &'a str, distance: u32) {
+        let mut writers =
+            self.history.writes(row.node, variable, event).iter().rev().map(|it| it.0).filter(|it| *it < event);
+        for writer in [writers.clone().next(), writers.find(|it| self.is_needed(*it))].into_iter().flatten() {
+            self.to(writer, Some(Output::Variable(variable)), distance);
+        }
+    }
+
+    fn to(&mut self, event: EventId, output: Option<Output<'a>>, distance: u32) {
+        let event = self.narrator.handler(event);
+        self.open.insert((distance + if self.is_needed(event) { 0 } else { ASIDE }, Reverse(event), output));
+    }
+
+    fn is_needed(&self, event: EventId) -> bool {
+        self.needed.is_none_or(|needed| needed.binary_search(&event).is_ok())
+    }
+
+    /// Whether an event only sends something, on a timer or on a reply. The steps before and after it tell that.
+    fn passes_on(&self, event: EventId, row: &EventRow) -> bool {
+        let is_reply =
+            self.narrator.is_test && self.narrator.mail_of(event).is_some_and(|it| it.tag.shape == Shape::Reply);
+        (matches!(row.what, What::Timer(_)) || is_reply) && self.history.is_idle(event) && !self.seeds.contains(&event)
+    }
+
+    /// Whether two events do the same with one broadcast, or with the answers to it.
+    fn are_alike(&self, one: EventId, other: EventId) -> bool {
+        let (narrator, trace) = (self.narrator, self.narrator.session.trace());
+        let Some((first, second)) = narrator.mail_of(one).zip(narrator.mail_of(other)) else { return false };
+        let [ones, others] =
+            [(first, one), (second, other)].map(|(mail, event)| self.history.written(mail.name.to, event));
+        let origin = |cause| narrator.mail_of(narrator.handler(cause)).map(|mail| mail.cause);
+        let kinds = |event| trace.sent_by(event).map(|(_, mail)| mail.tag.name);
+        first.tag.name == second.tag.name
+            && trace.path_of(one).eq(trace.path_of(other))
+            && kinds(one).eq(kinds(other))
+            && match first.name.to == second.name.to {
+                true => {
+                    narrator.design.is_none()
+                        && !narrator.is_test
+                        && first.name.from != second.name.from
+                        && origin(first.cause) == origin(second.cause)
+                }
+                false => {
+                    first.cause == second.cause
+                        && ones.map(|(name, _, is)| (name, is)).eq(others.map(|(name, _, is)| (name, is)))
+                }
+            }
+    }
+}

@@ -1,0 +1,175 @@
+//! Follows the values of requests forward: the messages that carry them, and the variables that gain and lose them.
+//! This finds what a slice cannot, because it is no cause of anything: the message that was lost, or came too late.
+//!
+//! It looks for the key and the value, so it misses a value that a protocol encodes or computes with.
+
+use super::history::{History, MOST_EVENTS};
+use super::narrator::Narrator;
+use super::observe::content;
+use super::text::{named_parts, parts, size, whole, words};
+use netsplit_run::{OpNow, Recorded};
+use netsplit_sim::trace::Fate;
+use netsplit_sim::{EventId, MsgId, NodeId};
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// So many values are followed, through messages with so many parts in all.
+const MOST_VALUES: usize = 3;
+const MOST_PARTS: usize = 2_000_000;
+
+/// A value that a request writes.
+pub(super) struct Written<'a> {
+    pub op: &'a OpNow,
+    key: Option<String>,
+    pub value: String,
+}
+
+/// Where the values went.
+#[derive(Default)]
+pub(super) struct Spread<'a> {
+    pub values: Vec<Written<'a>>,
+    /// Each event with its distance from the failure, in the units of a slice.
+    pub events: Vec<(EventId, u32)>,
+    /// The messages that bring a value to a node that lacks it.
+    pub messages: BTreeSet<MsgId>,
+}
+
+impl<'a> Written<'a> {
+    fn by(op: &'a OpNow) -> Vec<Written<'a>> {
+        let Some(fields) = parts(&op.op).next() else { return Vec::new() };
+        if let Some(steps) = fields["steps"].as_str() {
+            let step = |step: &str| match step.split_whitespace().collect::<Vec<_>>()[..] {
+                [_, key, value] => Some(Written { op, key: Some(key.to_owned()), value: value.to_owned() }),
+                _ => None,
+            };
+            return steps.split(',').filter_map(step).collect();
+        }
+        // By the alphabet, `value` and `to` come after `expect` and `from`.
+        let value = named_parts(fields).filter(|(name, it)| !name.starts_with("key") && size(it) == 1).last();
+        value
+            .map(|(_, value)| Written { op, key: fields.get("key").map(whole), value: whole(value) })
+            .into_iter()
+            .collect()
+    }
+
+    /// The smallest part of a message or a variable that has the value, and its key if there is one.
+    pub fn within<'v>(&self, held: &'v Value) -> Option<&'v Value> {
+        let Some(key) = &self.key else {
+            let is_it = is(held, &self.value) || held.get(&self.value).is_some();
+            return parts(held).find_map(|part| self.within(part)).or(is_it.then_some(held));
+        };
+        // A number is a key only under that name, or beside a word in a list: elsewhere it is a term or an index.
+        let names_key = |(name, part): &(String, &Value)| {
+            is(part, key) && (part.is_string() || name.starts_with('k') || held[0].is_string())
+        };
+        let has_value = |(own, _)| named_parts(held).any(|(name, part)| name != own && contains(part, &self.value));
+        let is_record = || named_parts(held).find(names_key).is_some_and(has_value);
+        (parts(held).find_map(|part| self.within(part)))
+            .or_else(|| held.get(key).filter(|under| contains(under, &self.value)))
+            .or_else(|| (held.is_string() && is(held, key) && is(held, &self.value) || is_record()).then_some(held))
+    }
+}
+
+fn is(value: &Value, wanted: &str) -> bool {
+    match value {
+        Value::String(text) => text == wanted || words(text).any(|word| word == wanted),
+        Value::Number(number) => wanted.parse().is_ok_and(|wanted| number.as_i64() == Some(wanted)),
+        _ => false,
+    }
+}
+
+fn contains(value: &Value, wanted: &str) -> bool {
+    is(value, wanted) || parts(value).any(|part| contains(part, wanted))
+}
+
+impl<'a> Spread<'a> {
+    /// Chooses the values: those that the `culprits` wrote, then those of `others` that the `contradiction` names.
+    pub fn of(culprits: &[&'a OpNow], others: &[&'a OpNow], contradiction: &str) -> Spread<'a> {
+        let names = |word: &String| words(word).all(|word| words(contradiction).any(|it| it == word));
+        let is_named = |it: &Written| names(&it.value) && it.key.as_ref().is_none_or(names);
+        let mut values: Vec<Written> = Vec::new();
+        for mut written in culprits.iter().rev().map(|op| Written::by(op)) {
+            let is_only = written.len() == 1;
+            written.retain(|it| is_only || it.key.as_ref().is_some_and(names));
+            values.extend(written);
+        }
+        for other in others.iter().rev().flat_map(|op| Written::by(op)).filter(is_named) {
+            if values.iter().all(|it| (&it.key, &it.value) != (&other.key, &other.value)) {
+                values.push(other);
+            }
+        }
+        values.truncate(MOST_VALUES);
+        Spread { values, ..Spread::default() }
+    }
+
+    /// Follows them up to the event `end`. What happens at the nodes of the conflict is nearest.
+    pub fn follow(mut self, narrator: &Narrator, history: &History, nodes: &BTreeSet<NodeId>, end: EventId) -> Self {
+        for value in std::mem::take(&mut self.values) {
+            self.events.push((narrator.asked_at(value.op), 1));
+            let holders = self.through_messages(narrator, &value, nodes, end);
+            for node in holders.into_iter().filter(|node| !narrator.is_client(*node)) {
+                let pairs = history.variables(node, end).flat_map(|(_, writes)| writes.windows(2));
+                let mut moves: BTreeMap<EventId, i32> = BTreeMap::new();
+                for pair in pairs.filter(|pair| pair[1].0 >= value.op.invoked.0) {
+                    let [had, has] = [0, 1].map(|nth| i32::from(value.within(&pair[nth].1).is_some()));
+                    *moves.entry(pair[1].0).or_default() += has - had;
+                }
+                let mut copies = 0;
+                for (event, more) in moves.into_iter().filter(|(_, more)| *more != 0).take(4) {
+                    copies += more;
+                    self.events.push((
+                        event,
+                        if copies == 0 {
+                            1
+                        } else if copies == more {
+                            3
+                        } else {
+                            5
+                        },
+                    ));
+                }
+            }
+            self.values.push(value);
+        }
+        self
+    }
+
+    /// Returns the nodes that get the value.
+    fn through_messages(
+        &mut self,
+        narrator: &Narrator,
+        value: &Written,
+        nodes: &BTreeSet<NodeId>,
+        end: EventId,
+    ) -> Vec<NodeId> {
+        let (trace, first) = (narrator.session.trace(), value.op.invoked.0);
+        let Recorded::Run(recording) = narrator.session.recorded() else { return Vec::new() };
+        let (mut holders, mut spent) = (BTreeMap::from([(value.op.node, first)]), 0);
+        // For each link, the forms in which it has carried the value. To repeat one is no news, unless the first was lost.
+        let mut carried: BTreeMap<_, Vec<(Value, bool)>> = BTreeMap::new();
+        recording.watch(first.0..end.0.min(first.0.saturating_add(MOST_EVENTS)) + 1, &mut |event, world| {
+            for (id, mail) in trace.sent_by(event).filter(|(_, mail)| !narrator.is_client(mail.name.to)) {
+                if spent > MOST_PARTS || holders.get(&mail.name.from).is_none_or(|since| *since > event) {
+                    return;
+                }
+                let (body, to) = (content(narrator, world, id), mail.name.to);
+                spent += size(&body);
+                let arrival = if let Fate::Delivered(at) = mail.fate { Some(at).filter(|at| *at <= end) } else { None };
+                let forms = carried.entry((mail.name.from, to)).or_default();
+                let form = value.within(&body).map(|form| (form.clone(), arrival.is_some()));
+                let Some(form) = form.filter(|form| forms.len() < 4 && !forms.contains(form)) else { continue };
+                let is_news = !holders.contains_key(&to);
+                // A node that only sends back what it got adds nothing.
+                let is_echo = !is_news && forms.is_empty();
+                let distance = 2 + u32::from(!nodes.contains(&to)) + u32::from(!is_news);
+                forms.push(form);
+                if !is_echo && (is_news || arrival.is_some()) {
+                    self.events.push((arrival.unwrap_or(event), distance));
+                    self.messages.insert(id);
+                }
+                holders.extend(arrival.filter(|_| is_news).map(|at| (to, at)));
+            }
+        });
+        holders.into_keys().collect()
+    }
+}

@@ -1,0 +1,314 @@
+//! Tells the steps of a story, each in one line: who, on what, the change that matters, and the messages that matter.
+
+use super::changes::Change;
+use super::history::History;
+use super::narrator::{Narrator, is_lost};
+use super::observe::{Observed, find};
+use super::slice::Reached;
+use super::spread::Spread;
+use super::story::{Arrow, StoryStep};
+use super::text::{NODES, at_most, carried, clauses, is_empty, listed, name, named_parts, same, shortened, whole};
+use netsplit_run::form;
+use netsplit_sim::trace::{Fate, MessageRow, What};
+use netsplit_sim::{Bilingual, EventId, InterventionKind, MsgId, NodeId, told};
+use netsplit_text::internal::SharedSort;
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The characters for the changes of a step, for a message in a sentence, and for a label in the picture.
+const CHANGES: usize = 70;
+const MESSAGE: usize = 80;
+const LABEL: usize = 28;
+
+/// Tells the steps of one story.
+pub(super) struct Teller<'a> {
+    pub narrator: &'a Narrator<'a>,
+    pub history: &'a History,
+    pub steps: &'a BTreeMap<EventId, Reached<'a>>,
+    /// What the steps did, and the ends of their writes.
+    pub observed: &'a [Observed],
+    pub spread: &'a Spread<'a>,
+    /// The event at which the failure shows.
+    pub end: EventId,
+}
+
+/// A message of a step, with its content.
+type Sent<'a> = (MsgId, &'a MessageRow, &'a Value);
+
+impl<'a> Teller<'a> {
+    /// A step. `fact` is what the invariant says of it.
+    pub fn step(&self, it: &Observed, fact: Option<&Bilingual>) -> StoryStep {
+        let (narrator, event, node) = (self.narrator, it.event, self.narrator.node(it.event));
+        let (reached, fault) = (&self.steps[&event], narrator.fault(event).map(|fault| fault.kind));
+        // The protocol's sentence for a restart says what should survive, and a bug may have broken just that.
+        let narration =
+            narrator.narration(it).filter(|_| narrator.design.is_none() && !narrator.is_test && fault.is_none());
+        let is_narrated = narration.is_some() && narrator.invoked(event).is_none();
+        let changes = self.changes(event, fact, is_narrated);
+        let told: Vec<_> = changes.iter().map(|change| same(change.told(self.follows_step(event, change)))).collect();
+        let own = narrator.with_write(event).filter_map(|event| find(self.observed, event));
+        let answers: Vec<_> = own.flat_map(|it| &it.answers).take(2).collect();
+        let answer = answers.iter().map(|(op, answer)| {
+            let (op, answer) = (narrator.request(*op), shortened(&form::short(answer), MESSAGE));
+            told!("answers {op} with {answer}", "对 {op} 响应 {answer}")
+        });
+        let mut parts = vec![listed(&told), self.sends(event, is_narrated), self.stale(it)];
+        parts.extend(answer);
+        parts.retain(|part| !part.en.is_empty());
+        if parts.is_empty() && narrator.design.is_some() && fault.is_none() {
+            parts.push(told!("nothing changes", "没有任何变化"));
+        }
+        let head = narration.filter(|_| is_narrated).unwrap_or_else(|| self.input(it));
+        let (odd, read, done, alike) = (narrator.oddity(event), self.read(event), clauses(&parts), self.alike(event));
+        let done = if parts.is_empty() { done } else { told!([done], ": {done}", "：{done}") };
+        let fact = fact.map(|fact| told!([fact], " Here {fact}.", "此时 {fact}。")).unwrap_or_default();
+        let value =
+            (answers.first().map(|(_, answer)| form::short(answer))).or(changes.first().map(|it| it.told(false)));
+        StoryStep {
+            event,
+            node: node.filter(|_| !matches!(fault, Some(InterventionKind::Cut | InterventionKind::Mend))),
+            text: told!(
+                [head, odd, read, done, alike, fact],
+                "{head}{odd}{read}{done}.{alike}{fact}",
+                "{head}{odd}{read}{done}。{alike}{fact}"
+            ),
+            value: shortened(&value.unwrap_or_default(), LABEL),
+            line: reached
+                .line
+                .and_then(|line| narrator.line(line))
+                .map(|(row, line)| (row, line.text.en.trim().to_owned())),
+            is_crash: matches!(
+                fault,
+                Some(InterventionKind::Crash | InterventionKind::Wipe | InterventionKind::Restart)
+            ),
+            is_conflict: false,
+            is_decisive: false,
+        }
+    }
+
+    /// The index of the step that tells an event.
+    fn index(&self, event: EventId) -> Option<usize> {
+        let event = self.narrator.handler(event);
+        self.steps.keys().position(|step| *step == event)
+    }
+
+    fn arrival(&self, mail: &MessageRow) -> Option<usize> {
+        if let Fate::Delivered(event) = mail.fate { self.index(event) } else { None }
+    }
+
+    fn input(&self, it: &Observed) -> Bilingual {
+        let (narrator, session) = (self.narrator, self.narrator.session);
+        let node = narrator.node(it.event).map_or("", |node| name(session, node));
+        if narrator.crash_before(it.event).is_some_and(|crash| self.index(crash).is_none()) {
+            return told!("{node} crashes and restarts", "{node} 崩溃后重启");
+        }
+        let Some(mail) = narrator.mail_of(it.event) else { return narrator.input(it) };
+        let (from, kind) = (name(session, mail.name.from), mail.tag.name);
+        match self.index(mail.cause).filter(|_| narrator.design.is_some() || narrator.is_test).map(|index| index + 1) {
+            Some(step) => {
+                told!("{node} gets {from}'s {kind} of step {step}", "{node} 收到 {from} 在第 {step} 步发出的 {kind}")
+            }
+            None => {
+                let what = self.message(mail, it.received.as_ref().unwrap_or(&Value::Null), MESSAGE);
+                told!("{node} gets {what} from {from}", "{node} 收到 {from} 的 {what}")
+            }
+        }
+    }
+
+    /// The changes that fit into a line: first those that the failure names, then those that the slice follows.
+    fn changes(&self, event: EventId, fact: Option<&Bilingual>, is_narrated: bool) -> Vec<Change> {
+        let Some(node) = self.narrator.node(event) else { return Vec::new() };
+        let has_value = |variable: &str| {
+            let moves =
+                |(_, was, is)| self.spread.values.iter().any(|it| it.within(was).is_some() != it.within(is).is_some());
+            self.history.written(node, event).filter(|it| it.0 == variable).any(moves)
+        };
+        let rank = |change: &Change| {
+            let variable = change.variable();
+            let own = self.steps[&event].names.iter().position(|name| *name == variable);
+            let others = self.steps.values().filter(|step| step.names.contains(&variable)).count();
+            let is_named = fact.is_some_and(|fact| change.is_named(&fact.en))
+                || self.narrator.design.is_none() && has_value(variable);
+            (!is_named, own.unwrap_or(usize::MAX), usize::MAX - others, change.is.len())
+        };
+        let (mut all, mut used) = (self.history.changes(node, event), 0);
+        all.shared_sort_by_key(rank);
+        all.retain(|change| {
+            let (is_first, length) = (used == 0, change.told(true).chars().count());
+            used += length;
+            if is_narrated {
+                used <= CHANGES / 2 || is_first && length <= CHANGES
+            } else {
+                is_first || used <= CHANGES + LABEL
+            }
+        });
+        all
+    }
+
+    /// Whether a change may show its old value. It may not if a step has shown another, and an event between is left out.
+    fn follows_step(&self, event: EventId, change: &Change) -> bool {
+        let writes =
+            self.narrator.node(event).map_or(&[][..], |node| self.history.writes(node, change.variable(), event));
+        writes.iter().rev().skip(1).position(|(writer, _)| self.steps.contains_key(writer)).is_none_or(|nth| nth == 0)
+    }
+
+    /// The variables that a script's step read for what matters, and left as they were.
+    fn read(&self, event: EventId) -> Bilingual {
+        let Some((node, flow)) = self.narrator.node(event).zip(self.narrator.flow(event)) else { return same("") };
+        let (mut seen, mut used) = (BTreeSet::new(), 0);
+        let names = self.steps[&event].names.iter().filter(|name| flow.read.contains(*name) && seen.insert(**name));
+        let told = names.filter_map(|name| {
+            let (_, value) = self.history.writes(node, name, event).last().filter(|it| it.0 < event)?;
+            Some(format!("{name} = {}", whole(value)))
+        });
+        let fits = |text: &String| {
+            used + text.len() <= CHANGES * 2 / 3 && {
+                used += text.len();
+                true
+            }
+        };
+        match listed(&told.filter(fits).map(same).collect::<Vec<_>>()) {
+            read if read.en.is_empty() => read,
+            read => told!([read], ", with {read}", "（此时 {read}）"),
+        }
+    }
+
+    /// Says so if a service answers with a value that it has replaced.
+    fn stale(&self, it: &Observed) -> Bilingual {
+        let stale = || {
+            let kind = self.narrator.mail_of(it.event).filter(|mail| self.narrator.is_service(mail.name.to))?.tag.name;
+            let key = whole(it.received.as_ref()?.get("read")?.get("key")?);
+            let newest = it
+                .before
+                .durable
+                .get(&key)
+                .filter(|newest| it.sent.iter().all(|(.., body)| carried(kind, body)["value"] != **newest))?;
+            let newest = shortened(&whole(newest), MESSAGE);
+            Some(told!("that answer is stale, for {key} is {newest}", "该响应已过期，{key} 的值是 {newest}"))
+        };
+        stale().unwrap_or_default()
+    }
+
+    fn alike(&self, event: EventId) -> Bilingual {
+        let mails =
+            || self.steps[&event].alike.iter().filter_map(|it| self.narrator.mail_of(*it)).map(|mail| mail.name);
+        let is_here = mails().all(|mail| Some(mail.to) == self.narrator.node(event));
+        match self.nodes(mails().map(|mail| if is_here { mail.from } else { mail.to })) {
+            nodes if nodes.en.is_empty() => nodes,
+            nodes if is_here => told!([nodes], " Likewise from {nodes}.", "来自 {nodes} 的也一样。"),
+            nodes => told!([nodes], " Likewise at {nodes}.", "{nodes} 也一样。"),
+        }
+    }
+
+    fn nodes(&self, nodes: impl Iterator<Item = NodeId>) -> Bilingual {
+        let names = nodes.collect::<BTreeSet<_>>().into_iter().map(|node| same(name(self.narrator.session, node)));
+        listed(&at_most(names.collect(), 4, NODES))
+    }
+
+    /// All messages of a step, also those that waited for its write.
+    fn all_sent(&self, event: EventId) -> Vec<Sent<'a>> {
+        let own = self.narrator.with_write(event).filter_map(|event| find(self.observed, event));
+        let sent = own.flat_map(|it| self.narrator.session.trace().sent_by(it.event).map(move |mail| (it, mail)));
+        sent.filter_map(|(it, (id, mail))| Some((id, mail, &it.sent.iter().find(|sent| sent.0 == mail.name)?.2)))
+            .collect()
+    }
+
+    /// The messages of a step that matter: a step receives them, they carry a value or an answer, or a later step misses them.
+    pub fn sent(&self, event: EventId) -> Vec<Sent<'a>> {
+        let (narrator, mut all) = (self.narrator, self.all_sent(event));
+        let acts_later = |node| self.steps.range(event..).any(|(step, _)| narrator.node(*step) == Some(node));
+        let is_only = all.len() == 1;
+        all.retain(|(id, mail, _)| {
+            self.arrival(mail).is_some()
+                || self.spread.messages.contains(id)
+                || narrator.is_test && (is_only || narrator.is_client(mail.name.to))
+                || is_lost(mail) && event < self.end && (is_only || acts_later(mail.name.to))
+        });
+        all
+    }
+
+    /// Equal messages with equal fates are told together. A protocol's own sentence leaves only the failures to tell.
+    fn sends(&self, event: EventId, is_narrated: bool) -> Bilingual {
+        let mut sent = self.sent(event);
+        if sent.is_empty() && !is_narrated && event < self.end {
+            sent = self.all_sent(event);
+        }
+        let mut groups: Vec<(String, Bilingual, Vec<NodeId>)> = Vec::new();
+        for (id, mail, body) in sent {
+            let fate = match mail.fate {
+                Fate::Lost | Fate::Doomed => told!(" (lost)", "（丢失）"),
+                Fate::NobodyThere => told!(" (lost: it is down)", "（对方已崩溃，丢失）"),
+                Fate::Delivered(arrival) if arrival <= self.end => same(""),
+                _ if self.spread.messages.contains(&id) => {
+                    told!(" (still on its way at the end)", "（到最后仍在途中）")
+                }
+                _ => same(""),
+            };
+            let what = self.message(mail, body, if is_narrated { 0 } else { MESSAGE });
+            match groups.iter_mut().find(|it| (&it.0, &it.1) == (&what, &fate)) {
+                Some((.., receivers)) => receivers.push(mail.name.to),
+                None if is_narrated && fate.en.is_empty() => {}
+                None => groups.push((what, fate, vec![mail.name.to])),
+            }
+        }
+        groups.shared_sort_by_key(|(what, ..)| what.clone());
+        let told = groups.iter().enumerate().map(|(nth, (what, fate, receivers))| {
+            let to = self.nodes(receivers.iter().copied());
+            match nth.checked_sub(1).map(|before| groups[before].0 == *what) {
+                None => told!([to, fate], "sends {what} to {to}{fate}", "向 {to} 发送 {what}{fate}"),
+                Some(true) => told!([to, fate], "and to {to}{fate}", "也发给 {to}{fate}"),
+                Some(false) => told!([to, fate], "and {what} to {to}{fate}", "向 {to} 发送 {what}{fate}"),
+            }
+        });
+        listed(&at_most(told.collect(), 3, ("messages", "条消息")))
+    }
+
+    /// A message with the fields that fit into its room, first those that matter. Of a long field, the followed value is shown.
+    fn message(&self, mail: &MessageRow, body: &Value, room: usize) -> String {
+        let kind = mail.tag.name;
+        let ends = [self.index(mail.cause), self.arrival(mail)].into_iter().flatten();
+        let names: Vec<&str> =
+            ends.filter_map(|index| self.steps.values().nth(index)).flat_map(|it| it.names.clone()).collect();
+        let fields = named_parts(carried(kind, body)).enumerate().map(|(nth, (field, value))| {
+            let followed = self.spread.values.iter().find_map(|it| it.within(value));
+            let shown = match (whole(value), followed) {
+                (long, Some(part)) if long.len() > MESSAGE / 2 && part != value => format!("… {} …", whole(part)),
+                (text, _) => text,
+            };
+            let matters = followed.is_some() || names.contains(&field.as_str()) || value.is_boolean();
+            ((!matters, is_empty(value)), nth, format!("{field}: {}", shortened(&shown, MESSAGE * 2 / 3)))
+        });
+        let (mut fields, mut used): (Vec<_>, _) = (fields.collect(), kind.len());
+        let count = fields.len();
+        fields.shared_sort_by_key(|it| it.0);
+        fields.retain(|(.., text)| {
+            used += text.chars().count();
+            used <= room
+        });
+        fields.shared_sort_by_key(|it| it.1);
+        let told = fields.iter().map(|it| it.2.as_str()).chain((fields.len() < count).then_some("…"));
+        if fields.is_empty() { kind.to_owned() } else { format!("{kind}({})", told.collect::<Vec<_>>().join(", ")) }
+    }
+
+    /// The messages that the steps receive, and the others that matter.
+    pub fn arrows(&self) -> Vec<Arrow> {
+        let received = self.steps.keys().filter_map(|event| {
+            let What::Deliver(id) = self.narrator.row(*event)?.what else { return None };
+            Some((
+                id,
+                self.narrator.mail_of(*event)?,
+                find(self.observed, *event)?.received.as_ref().unwrap_or(&Value::Null),
+            ))
+        });
+        let sent = self.steps.keys().flat_map(|event| self.sent(*event).into_iter().take(6));
+        let arrow = |(_, mail, body): Sent| Arrow {
+            from: mail.name.from,
+            to: mail.name.to,
+            sent: self.index(mail.cause),
+            received: self.arrival(mail),
+            label: self.message(mail, body, LABEL),
+            is_lost: is_lost(mail),
+        };
+        received.chain(sent.filter(|(_, mail, _)| self.arrival(mail).is_none())).map(arrow).collect()
+    }
+}
