@@ -58,6 +58,7 @@ commands! {
     Find = OPEN_FINDER, ["f"];
     RunUntil = RUN_UNTIL, [];
     BackTo = BACK_TO, [];
+    Break = TRY_TO_BREAK, [];
     Hunt = OPEN_HUNT, ["4"];
     Explore = EXPLORE_START, [];
     Write = WRITE_PROTOCOL, ["7"];

@@ -327,7 +327,7 @@ fn what_next(lab: &Lab, language: Language) -> Vec<ContextAction> {
         icon,
         act: Act::Give(command),
     };
-    let mut list = vec![command(Command::NewSeed, Icon::Die), command(Command::Hunt, Icon::Search)];
+    let mut list = vec![command(Command::NewSeed, Icon::Die), command(Command::Break, Icon::Search)];
     let here = &lab.session().scenario().name;
     let next = gallery::entries().skip_while(|entry| entry.full_name() != *here).nth(1);
     if let Some((name, scenario)) = next.and_then(|entry| Some((entry.full_name(), entry.scenario().ok()?))) {

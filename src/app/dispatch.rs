@@ -2,7 +2,8 @@
 
 use super::actions::builder;
 use super::actions::{
-    compare, dialog, edit, find, hunt, interventions, lesson, link, program, run, script, show, theory, view,
+    break_rule, compare, dialog, edit, find, hunt, interventions, lesson, link, program, run, script, show, theory,
+    view,
 };
 use super::command::Command;
 use super::handle::App;
@@ -77,6 +78,7 @@ impl Command {
                 find::open(app);
                 find::run_until(app, self == Command::BackTo);
             }
+            Command::Break => break_rule::open(app),
             Command::Hunt => hunt::open(app),
             Command::Explore => hunt::explore(app),
             Command::Write => script::open(app),

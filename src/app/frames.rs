@@ -1,6 +1,6 @@
 //! The frame loop. Each frame advances, draws and measures the run. Some frames also update the panels and the address.
 
-use super::actions::{lesson, link, program, script};
+use super::actions::{break_rule, lesson, link, program, script};
 use super::comparison_state::name_of_number;
 use super::handle::App;
 use super::lesson_state::StepEnd;
@@ -36,6 +36,7 @@ impl Frames {
     pub fn next(&mut self, time: f64, wall: f64) {
         let begun = browser::now();
         let app = &self.app;
+        break_rule::go_on(app);
         program::go_on(app);
         let Some(mut state) = app.borrow_mut() else { return };
         let executed = state.hear_program();

@@ -36,6 +36,7 @@ mod programs;
 mod progress;
 mod releases;
 mod replaced_run;
+mod rule_trial;
 mod run_picture;
 mod settings;
 mod site_files;

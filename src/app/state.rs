@@ -15,6 +15,7 @@ use super::lesson_end::LessonEnd;
 use super::lesson_state::{LessonState, StepEnd, Task};
 use super::open_lab::OpenLab;
 use super::programs::ProgramState;
+use super::rule_trial::RuleTrial;
 use super::theory::Theory;
 use super::ui::{Detail, Diagram, Inspector, Middle, Place, Ui};
 use super::verdict_state::VerdictState;
@@ -36,6 +37,8 @@ pub(crate) struct State {
     pub finder: Finder,
     /// The search for other runs.
     pub hunt: HuntState,
+    /// The rule that was switched last in "Try to break it".
+    pub rule_trial: Option<RuleTrial>,
     /// The script in the editor, if the run is of one.
     pub editor: EditorState,
     /// The scenario that is being built in the form.
@@ -68,6 +71,7 @@ impl State {
             why_state: WhyState::default(),
             finder: Finder::default(),
             hunt: HuntState::default(),
+            rule_trial: None,
             editor: EditorState::default(),
             builder: BuilderState::default(),
             drafts: Drafts::default(),

@@ -28,6 +28,8 @@ pub(crate) enum Text {
     Result,
     Rules,
     Page,
+    /// "Try to break it", which fills the panel.
+    Break,
 }
 
 /// A page of the right panel.

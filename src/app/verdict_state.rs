@@ -44,6 +44,11 @@ impl VerdictState {
         }
     }
 
+    /// Whether all that is recorded has been judged.
+    pub fn is_complete(&self, lab: &Lab) -> bool {
+        self.judged.as_ref().is_some_and(|(then, _)| *then == Recorded::of(lab))
+    }
+
     /// Judges the run if that is due. True if it did.
     pub fn frame(&mut self, lab: &Lab, consistency: &ConsistencyState) -> bool {
         let (now, session) = (Recorded::of(lab), lab.session());

@@ -1,7 +1,7 @@
 //! The page's handle to one web worker (`www/worker.js`), which runs one task at a time.
 
 use super::browser;
-use crate::worker::{ExplainTask, GradeTask, Order, Task};
+use crate::worker::{BugTask, ExplainTask, GradeTask, Order, Task};
 use js_sys::{Object, Reflect, Uint8Array};
 use netsplit_explore::internal::Answer;
 use netsplit_scenario::file;
@@ -118,6 +118,8 @@ pub(crate) trait WorkerTask: serde::Serialize {
         None
     }
 }
+
+impl WorkerTask for BugTask {}
 
 impl WorkerTask for GradeTask {
     fn program(&self) -> Option<Digest> {

@@ -244,7 +244,7 @@ pub(crate) const NOT_MET: Words = words("not met", "未满足");
 pub(crate) const OPEN: Words = words("open", "未定");
 pub(crate) const MUST_HOLD: Words = words("After every event", "每个事件之后");
 pub(crate) fn broken_at(event: impl Display) -> Bilingual { told!("violated at {event}", "在 {event} 被违反") }
-pub(crate) const BUGS: Words = words("Break a rule", "破坏规则");
+pub(crate) const BUGS: Words = words("Bugs to switch on", "可开启的缺陷");
 pub(crate) const BUGS_HOW: Words = words("Switch one on, and the run starts again with this mistake in the code.", "打开一项，运行将带着代码中的这个错误重新开始。");
 pub(crate) fn breaks(name: impl Display) -> Bilingual { told!("Breaks {name}.", "会违反 {name}。") }
 

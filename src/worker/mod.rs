@@ -6,6 +6,7 @@ mod execute;
 mod explain;
 mod explore;
 mod grade;
+mod known_bug;
 mod news;
 mod released;
 mod test_outcome;
@@ -13,6 +14,7 @@ mod test_outcome;
 pub(crate) use execute::{ExecutionNews, Goal, Order};
 pub(crate) use explain::{ExplainTask, explain_link};
 pub(crate) use grade::{GradeTask, Graded};
+pub(crate) use known_bug::BugTask;
 pub(crate) use news::{Exploration, Scope, SearchReport};
 pub use news::{Extent, Found, Limits};
 pub use released::{Coverage, SearchNews};
@@ -88,6 +90,9 @@ pub fn shelve(scenarios: String) {
 /// The task is none.
 #[wasm_bindgen]
 pub fn work(task: &str, say: &Function) -> Result<(), JsError> {
+    if let Ok(task) = serde_json::from_str::<BugTask>(task) {
+        return known_bug::search(&task, say);
+    }
     if let Ok(task) = serde_json::from_str::<GradeTask>(task) {
         return grade::grade(task, say);
     }

@@ -50,9 +50,9 @@ const isInSight = (element) =>
     return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
   });
 
-test("whoever tries to break a protocol sees how far the search is, and can stop it", async () => {
+test("the key 4 starts a search, which shows how far it is and can be stopped", async () => {
   const { page, errors } = await open("#raft/calm");
-  await page.locator('[data-action="hunt"]').click();
+  await page.keyboard.press("4");
   const done = page.locator("[data-hunt-done]");
   await becomes(() => done.textContent(), /[1-9][0-9,]* runs with/);
   assert.ok(await isInSight(done), "on a wide window");

@@ -2,6 +2,7 @@
 //! module sees a run through [`netsplit_run::Session`], and reaches further details only through
 //! [`recorded`](netsplit_run::Session::recorded).
 
+mod bug_rules;
 pub mod compare;
 mod conclusion;
 pub mod curve;
@@ -27,6 +28,7 @@ pub use synonyms as search;
 /// For Netsplit's own crates. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::bug_rules::{BugRule, bug_rules};
     pub use crate::conclusion::Conclusion;
     pub use crate::sweep::early_timeouts::early_timeouts;
     pub use crate::sweep::shrink::{Leeway, open_branch, shrink_within, smallest_within};

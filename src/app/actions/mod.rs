@@ -1,5 +1,6 @@
 //! User actions, one file per feature. Panels and commands call them, and they change the app's state.
 
+pub(crate) mod break_rule;
 pub(crate) mod builder;
 pub(crate) mod compare;
 pub(crate) mod dialog;

@@ -39,6 +39,7 @@ pub(crate) fn replace(app: &App, lab: Lab, playing: bool) {
         state.consistency.dismiss();
         state.verdict = Default::default();
         state.why_state.forget();
+        state.rule_trial.take_if(|trial| trial.is_searching());
         state.programs.drop_pending();
         state.lab.speed = speed;
         state.lab.set_playing(playing && !browser::wants_calm());

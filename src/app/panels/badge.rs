@@ -40,8 +40,9 @@ pub(super) fn badge(app: &App) -> Html {
             if let Some(onclick) = explain {
                 <button type="button" class="link large-only" {onclick}>{ language.of(word::WHY_SHOW) }</button>
             } else if !has_violation && lab.capabilities().can_search {
-                <button type="button" class="link large-only" onclick={run(app, Command::Hunt)} data-action="hunt"
-                    title={Command::Hunt.title(language)}>{ language.of(word::TRY_TO_BREAK) }</button>
+                <button type="button" class="link large-only" onclick={run(app, Command::Break)} data-action="hunt">
+                    { language.of(word::TRY_TO_BREAK) }
+                </button>
             }
         </>
     }

@@ -4,6 +4,7 @@ mod action_list;
 mod badge;
 mod bands;
 mod branches;
+mod break_rule;
 mod builder;
 mod changes;
 mod clients;

@@ -51,6 +51,7 @@ const GROUPS: [(Words, &[Tool]); 5] = [
             (Command::End, Icon::Last, "End"),
             (Command::Again, Icon::Restart, "again"),
             (Command::NewSeed, Icon::Die, "new-seed"),
+            (Command::Break, Icon::Crash, "break"),
             (Command::Find, Icon::Flag, "open-find"),
             (Command::EditScenario, Icon::Edit, "edit-this-scenario"),
             (Command::SaveRun, Icon::Save, "save"),
@@ -91,6 +92,7 @@ pub(super) fn is_on(State { lab, ui, .. }: &State, command: Command) -> Option<b
 fn is_offered(State { lab, lesson, .. }: &State, command: Command) -> bool {
     match command {
         Command::NewSeed | Command::EditScenario => lesson.is_none() && lab.capabilities().can_replay,
+        Command::Break => lesson.is_none() && lab.capabilities().can_search,
         Command::Again => lab.capabilities().can_replay,
         Command::EditNetwork | Command::Gather => lab.capabilities().can_branch,
         Command::FoldMeasures => !lab.about().measures.is_empty() && !browser::is_small(),

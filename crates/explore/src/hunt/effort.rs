@@ -70,7 +70,7 @@ fn needs_bug(catch: Catch) -> Result<bool, Unplayable> {
 }
 
 /// The protocol's first scenario with a bug, and with the settings that the bug needs: those of the scenario that shows it.
-fn with_bug(about: &'static About, bug: &Bug) -> Scenario {
+pub(super) fn with_bug(about: &'static About, bug: &Bug) -> Scenario {
     let shown = gallery::of(about).find(|entry| entry.name == bug.name).and_then(|entry| entry.scenario().ok());
     let base = base(about);
     let config = shown.map_or_else(|| base.config.clone(), |shown| shown.config);

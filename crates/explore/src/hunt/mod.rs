@@ -30,6 +30,7 @@ mod catch;
 mod coverage;
 mod effort;
 mod fault_rule;
+pub(crate) mod known_bug;
 pub(crate) mod needed_faults;
 mod network_profile;
 mod program;

@@ -13,7 +13,7 @@ use std::fmt::{self, Display, Formatter};
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub struct NeededFaults {
-    faults: Vec<String>,
+    pub(super) faults: Vec<String>,
     /// Nothing if the run is no program's test.
     #[serde(skip_serializing_if = "Option::is_none")]
     faults_not_in_test: Option<Vec<String>>,

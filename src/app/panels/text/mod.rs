@@ -6,6 +6,7 @@ mod rules;
 mod sequence;
 mod task;
 
+use super::break_rule::BreakPanel;
 use super::controls::{Tab, icon_button, run, tabs};
 use super::divider::{Divider, Split};
 use super::program::ProgramResult;
@@ -19,6 +20,7 @@ use crate::locale::{Language, word};
 use code::code;
 use netsplit_protocols::Words;
 use netsplit_scenario::script::design;
+use netsplit_study::internal::bug_rules;
 use protocol_page::ProtocolPage;
 use rules::rules;
 use task::task;
@@ -30,6 +32,9 @@ pub(crate) fn text_panel(app: &App) -> Html {
     let fold = icon_button(Icon::PanelLeft, &Command::FoldLeft.title(language), run(app, Command::FoldLeft));
     if !state.ui.left_open {
         return html! { <aside class="text-panel folded" aria-label={language.of(word::TEXT)}>{ fold }</aside> };
+    }
+    if state.ui.text == Some(Text::Break) && !bug_rules(lab.about().name).is_empty() {
+        return html! { <BreakPanel /> };
     }
     let (can_edit, has_result) = (lab.capabilities().can_edit_source, lab.capabilities().is_maelstrom_test);
     let writes = can_edit || design(lab.session().scenario()).is_some();
@@ -92,7 +97,7 @@ pub(crate) fn text_panel(app: &App) -> Html {
                     Text::Task => task(app),
                     Text::Result => html! { <ProgramResult /> },
                     Text::Code => code(app),
-                    Text::Rules => rules(app, lab, language),
+                    Text::Rules | Text::Break => rules(app, lab, language),
                     Text::Page => html! { <ProtocolPage /> },
                 } }
             </div>

@@ -9,8 +9,9 @@ use crate::app::lab::Lab;
 use crate::app::panels::script_settings::settings;
 use crate::app::panels::use_app;
 use crate::locale::{Language, word};
+use netsplit_explore::internal::{scenario_of_bug, without_bug};
 use netsplit_protocols::{Bug, Invariant};
-use netsplit_scenario::{Expectation, Outcome, Scenario, gallery};
+use netsplit_scenario::Outcome;
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 
@@ -75,12 +76,10 @@ fn bug(app: &App, lab: &Lab, bug: &'static Bug, language: Language) -> Html {
         let app = app.clone();
         Callback::from(move |_: Event| {
             interventions::restart_with(&app, |scenario| {
-                scenario.bugs.retain(|name| name != bug.name);
-                if !on {
-                    scenario.bugs.push(bug.name.to_owned());
+                if on {
+                    *scenario = without_bug(scenario.clone(), bug.name);
                 } else {
-                    // Or the mended run would fail for not showing the bug.
-                    scenario.expect.retain(|it| !is_failure(it));
+                    scenario.bugs.push(bug.name.to_owned());
                 }
             });
         })
@@ -98,28 +97,17 @@ fn bug(app: &App, lab: &Lab, bug: &'static Bug, language: Language) -> Html {
     }
 }
 
-fn is_failure(expectation: &Expectation) -> bool {
-    matches!(expectation, Expectation::Violated(_) | Expectation::Consistent(_, false))
-}
-
-/// The scenario of the gallery that shows a bug: one that has it, and fails if any of them does.
-fn showing(protocol: &str, bug: &str) -> Option<Scenario> {
-    let named = gallery::entries().filter(|entry| entry.about.name == protocol && entry.text.contains(bug));
-    let with_bug = named.filter_map(|entry| entry.scenario().ok()).filter(|it| it.bugs.iter().any(|name| name == bug));
-    with_bug.min_by_key(|scenario| (!scenario.expect.iter().any(is_failure), scenario.bugs.len()))
-}
-
 #[derive(Properties, PartialEq)]
 struct BugScenarioProps {
     protocol: &'static str,
     bug: &'static str,
 }
 
-/// The link to that scenario. Most runs never meet the fault that a bug needs, so its switch alone shows nothing.
+/// The link to the scenario that shows a bug. Most runs never meet the fault that it needs, so its switch alone shows nothing.
 #[component]
 fn BugScenario(&BugScenarioProps { protocol, bug }: &BugScenarioProps) -> Html {
     let app = use_app();
-    let found = use_memo((protocol, bug), |(protocol, bug)| showing(protocol, bug));
+    let found = use_memo((protocol, bug), |(protocol, bug)| scenario_of_bug(protocol, bug));
     let (state, language) = (app.state(), app.language());
     let open = state.lab.session().scenario();
     let Some(scenario) = Option::as_ref(&found).filter(|it| it.name != open.name || it.bugs != open.bugs) else {

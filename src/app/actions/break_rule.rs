@@ -1,0 +1,150 @@
+//! "Try to break it": switches a rule off to get a run that fails, and on again to replay that run.
+
+use super::{edit, hunt};
+use crate::app::browser;
+use crate::app::handle::App;
+use crate::app::lab::Lab;
+use crate::app::rule_trial::{Phase, RuleTrial, Source};
+use crate::app::state::State;
+use crate::app::ui::{Detail, Diagram, Place, Small, Text};
+use netsplit_explore::internal::{scenario_of_bug, without_bug};
+use netsplit_scenario::{Prose, Scenario};
+use netsplit_sim::Span;
+use netsplit_study::internal::{BugRule, Conclusion, bug_rules};
+use netsplit_text::{Bilingual, Words, told, words};
+
+/// A replay takes about so many seconds of watching.
+const REPLAY_SECONDS: u64 = 4;
+
+const FOUND: Words = words(
+    "A search found this run. It fails because this rule is off.",
+    "这次运行由搜索找到。它因这条规则被关闭而失败。",
+);
+const REPLAYED: Words = words(
+    "This run has the seed, the faults and the requests of the run without the rule.",
+    "这次运行的种子、故障和请求与关闭规则时的运行相同。",
+);
+
+/// Shows the protocol's rules. Where there are none, or no place for them, it hunts in the scenario as it is.
+pub(crate) fn open(app: &App) {
+    let has_panel = {
+        let State { lab, lesson, ui, .. } = &*app.state();
+        !bug_rules(lab.about().name).is_empty() && lesson.is_none() && !ui.embedded && !ui.presenting
+    };
+    if !has_panel {
+        return hunt::open(app);
+    }
+    app.change_ui(|ui| {
+        (ui.text, ui.left_open, ui.small) = (Some(Text::Break), true, Small::Text);
+    });
+}
+
+/// Closes the panel. The run stays.
+pub(crate) fn close(app: &App) {
+    app.change_ui(|ui| ui.text = None);
+}
+
+/// Searches for a run that fails without a rule. From the replay of such a run, it goes back to that run.
+pub(crate) fn switch_off(app: &App, rule: &'static BugRule) {
+    let is_searching = app.change(|State { lab, rule_trial, hunt, .. }| {
+        hunt.stop();
+        lab.set_playing(false);
+        let is_replayed = |it: &RuleTrial| it.failing.is_some() && matches!(it.phase(lab), Some(Phase::Replaying));
+        let earlier = rule_trial.take().filter(|it| it.rule == rule && is_replayed(it));
+        rule_trial.insert(earlier.unwrap_or_else(|| RuleTrial::search(lab.about().name, rule))).is_searching()
+    });
+    if !is_searching {
+        show_failure(app);
+    }
+}
+
+/// Follows the search for a frame, and opens the failing run at its end.
+pub(crate) fn go_on(app: &App) {
+    let Some(mut state) = app.borrow_mut() else { return };
+    let is_left = state.ui.text != Some(Text::Break) || state.has_theory();
+    let Some(trial) = state.rule_trial.as_mut().filter(|trial| trial.is_searching()) else { return };
+    if is_left {
+        return trial.stop();
+    }
+    if !trial.listen(browser::now()) {
+        return;
+    }
+    let is_over = !trial.is_searching();
+    drop(state);
+    if is_over { show_failure(app) } else { app.notify() }
+}
+
+/// Ends the search, and opens its find with the explanation. Without a find, it opens the gallery's run of the bug.
+pub(crate) fn show_failure(app: &App) {
+    let failing = app.change(|State { lab, rule_trial, .. }| {
+        let trial = rule_trial.as_mut()?;
+        trial.stop();
+        let rule = trial.rule.text;
+        let failing = match trial.failing.take() {
+            Some((found, source @ Source::Search(_))) => {
+                (titled(found, told!([rule], "Rule off: {rule}", "关闭规则：{rule}"), FOUND), source)
+            }
+            _ => (scenario_of_bug(lab.about().name, trial.rule.bug)?, Source::Gallery),
+        };
+        Some(trial.failing.insert(failing).0.clone())
+    });
+    let Some(mut lab) = failing.and_then(|scenario| start(app, scenario)) else { return };
+    lab.reach(lab.session().scenario().until, u32::MAX);
+    let failure = Conclusion::of(lab.session()).failure_name();
+    edit::begin_anew(app, lab, false, None);
+    app.stage().borrow_mut().show_whole();
+    let Some(failure) = failure else { return };
+    app.change(|State { lab, why_state, ui, .. }| {
+        why_state.ask_of(lab, failure);
+        ui.show_diagram(Diagram::SpaceTime);
+        ui.show(Detail::Thing);
+        ui.small = Small::Text;
+    });
+}
+
+/// Ends a search without the rule, or else replays the open run with the rule, and with all that was done to that run.
+pub(crate) fn switch_on(app: &App, rule: &'static BugRule) {
+    let replay = app.change(|State { lab, rule_trial, .. }| {
+        if rule_trial.take_if(|trial| trial.is_searching()).is_some() {
+            return None;
+        }
+        rule_trial.take_if(|trial| trial.rule != rule || trial.phase(lab).is_none());
+        let trial = rule_trial.get_or_insert_with(|| RuleTrial::new(rule));
+        Some(trial.replay.insert(replay_of(lab, rule)).clone())
+    });
+    let Some(lab) = replay.and_then(|scenario| start(app, scenario)) else { return };
+    edit::begin_anew(app, lab, true, None);
+    if browser::wants_calm() {
+        finish_replay(app);
+    }
+}
+
+/// Goes to the end of the replay, where it has a verdict.
+pub(crate) fn finish_replay(app: &App) {
+    app.change(|state| state.lab.go_to_end());
+    app.stage().borrow_mut().show_whole();
+}
+
+fn replay_of(lab: &Lab, &BugRule { bug, text }: &BugRule) -> Scenario {
+    let session = lab.session();
+    let mut scenario = without_bug(session.scenario().clone().with_deeds(session.interventions()), bug);
+    // They describe the run with the bug, such as who leads in it.
+    scenario.expect.clear();
+    scenario.until = scenario.until.max(session.recorded_until());
+    scenario.pace = Span::millis(scenario.until.0.div_ceil(Span::millis(REPLAY_SECONDS).0).max(1));
+    titled(scenario, told!([text], "Rule on: {text}", "开启规则：{text}"), REPLAYED)
+}
+
+fn titled(scenario: Scenario, title: Bilingual, watch: Words) -> Scenario {
+    let prose = |title, watch: &str| Prose { title, watch: watch.to_owned() };
+    Scenario {
+        name: String::new(),
+        prose: prose(title.en, watch.en),
+        prose_zh: Some(prose(title.zh, watch.zh)),
+        ..scenario
+    }
+}
+
+fn start(app: &App, scenario: Scenario) -> Option<Lab> {
+    Lab::start(scenario).map_err(|reason| app.show_error(Place::Intervention, reason)).ok()
+}

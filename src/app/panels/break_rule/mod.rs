@@ -1,0 +1,78 @@
+//! The panel "Try to break it": the protocol's rules, each with a switch. It takes the place of the left panel.
+
+mod outcome;
+
+use super::controls::{icon_button, run};
+use super::use_app;
+use crate::app::actions::break_rule;
+use crate::app::browser;
+use crate::app::command::Command;
+use crate::app::handle::App;
+use crate::app::icons::Icon;
+use crate::locale::word;
+use netsplit_study::internal::{BugRule, bug_rules};
+use netsplit_text::{Words, told, words};
+use yew::prelude::*;
+
+const HEADING: &str = "break-heading";
+const HUNT_AS_IT_IS: Words = words("Search this scenario as it is", "按原样搜索此场景");
+const DEEPER: Words =
+    words("Search for a condition, or try every order of events", "搜索某个条件，或尝试事件的所有顺序");
+
+#[component]
+pub(super) fn BreakPanel() -> Html {
+    let app = use_app();
+    use_effect_with((), |()| {
+        browser::focus(HEADING);
+    });
+    let (about, language) = (app.state().lab.about(), app.language());
+    let protocol = about.title;
+    let how = told!(
+        [protocol],
+        "{protocol}: switch a rule off, and Netsplit tries runs with random faults until one fails.",
+        "{protocol}：关闭一条规则，Netsplit 就会尝试带有随机故障的运行，直到有一次失败。"
+    );
+    html! {
+        <section class="text-panel break" id="panel-text" role="complementary" aria-labelledby={HEADING}>
+            <div class="break-head">
+                <h2 id={HEADING} tabindex="-1">{ language.of(word::TRY_TO_BREAK) }</h2>
+                { icon_button(Icon::Close, language.of(word::CLOSE), act(&app, break_rule::close)) }
+            </div>
+            <p class="faint">{ language.pick(how) }</p>
+            <ul>{ for bug_rules(about.name).iter().map(|it| rule(&app, it)) }</ul>
+            <button type="button" class="link" onclick={run(&app, Command::Hunt)} title={Command::Hunt.title(language)}
+                data-action="hunt-as-it-is">{ language.of(HUNT_AS_IT_IS) }</button>
+            <button type="button" class="link" onclick={run(&app, Command::Find)} title={Command::Find.title(language)}>
+                { language.of(DEEPER) }
+            </button>
+        </section>
+    }
+}
+
+fn rule(app: &App, rule: &'static BugRule) -> Html {
+    let state = app.state();
+    let (lab, language, trial) = (&state.lab, state.ui.language, state.rule_trial.as_ref());
+    let is_off = match trial.filter(|trial| trial.is_searching()) {
+        Some(trial) => trial.rule == rule,
+        None => lab.session().scenario().bugs.iter().any(|name| name == rule.bug),
+    };
+    let switch = if is_off { break_rule::switch_on } else { break_rule::switch_off };
+    let bug = lab.about().bugs.iter().find(|bug| is_off && bug.name == rule.bug);
+    html! {
+        <li class="break-rule" data-rule={rule.bug}>
+            <button type="button" role="switch" id={switch_id(rule)} aria-checked={(!is_off).to_string()}
+                onclick={act(app, move |app| switch(app, rule))}>{ language.of(rule.text) }</button>
+            if let Some(bug) = bug { <p class="faint">{ language.of(bug.what) }</p> }
+            { outcome::outcome(app, trial.filter(|trial| trial.rule == rule)) }
+        </li>
+    }
+}
+
+fn switch_id(rule: &BugRule) -> String {
+    format!("rule-{}", rule.bug)
+}
+
+fn act(app: &App, action: impl Fn(&App) + 'static) -> Callback<MouseEvent> {
+    let app = app.clone();
+    Callback::from(move |_| action(&app))
+}
