@@ -36,6 +36,10 @@ impl Change {
         has(&self.is) && self.is.chars().all(char::is_alphabetic)
             || sentence.contains(&stem) && words(&self.is).any(has)
     }
+    /// Whether it is read at a glance.
+    pub fn is_plain(&self) -> bool {
+        self.path.len() + self.is.len() <= WHOLE * 3 / 5 && self.told(true).matches(['{', '[']).count() <= 2
+    }
     /// Whether it fits into a sentence.
     pub fn is_short(&self) -> bool {
         self.path.len() + self.was.len() + self.is.len() <= WHOLE
@@ -81,7 +85,8 @@ fn compare(path: &str, was: &Value, is: &Value, found: &mut Vec<Change>) {
         return;
     }
     let mut note = |was, is| found.push(Change { path: path.to_owned(), was, is });
-    if whole(was).len() + whole(is).len() <= WHOLE {
+    let is_role = (was.is_string() || is.is_string()) && variant(was).and(variant(is)).is_some();
+    if whole(was).len() + whole(is).len() <= WHOLE && !is_role {
         return note(whole(was), whole(is));
     }
     match (was, is, variant(was).zip(variant(is))) {

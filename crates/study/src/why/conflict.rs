@@ -11,6 +11,7 @@ use netsplit_run::{Recorded, form, open_to_judge};
 use netsplit_sim::{EventId, NodeId};
 use netsplit_text::internal::SharedSort;
 use serde_json::Value;
+use std::mem::discriminant;
 
 /// So many of the variables that an invariant read last are told. Those that never changed give way to others.
 const MOST_VALUES: usize = 4;
@@ -23,6 +24,10 @@ pub(super) struct Conflicts {
     pub values: Vec<Conflict>,
     /// The events that made or show them, each with the output that counts if that is known.
     pub makers: Vec<(EventId, Option<Output<'static>>)>,
+    /// Those of the makers whose values were read, but are not the ones that differ.
+    pub aside: Vec<(EventId, Option<Output<'static>>)>,
+    /// What the invariant's ghost variables hold against the values, unless those show it: `first = 1`.
+    pub remembered: Vec<String>,
     /// The parts of the values that differ, as text.
     pub differing: String,
 }
@@ -41,11 +46,10 @@ impl Conflicts {
         for fact in failure.evidence.iter().rev().take(MOST_FACTS).rev().filter(|_| culprits.is_empty()) {
             let Some((event, node)) = fact.event.and_then(|it| Some((it, narrator.node(it)?))) else { continue };
             found.makers.push((event, None));
-            let named =
-                history.changes(node, narrator.handler(event)).into_iter().filter(|it| it.is_named(&fact.text.en));
-            let value = named.min_by_key(|it| it.is.len()).map(|it| Conflict { node, variable: it.path, value: it.is });
-            let value = value.filter(|it| !found.values.contains(it));
-            found.values.extend(value);
+            let changes = history.changes(node, narrator.handler(event)).into_iter();
+            let named = changes.filter(|it| it.is_plain() && it.is_named(&fact.text.en)).min_by_key(|it| it.is.len());
+            let (variable, value) = named.map(|it| (it.path, it.is)).unwrap_or_default();
+            found.add(Conflict { node, variable, value });
         }
         found
     }
@@ -66,35 +70,48 @@ impl Conflicts {
         }
         for (name, value) in ghosts.iter().filter(|(_, value)| !reads.is_liveness && !is_empty(value)).take(2) {
             let part = remembered_part(value, &read.iter().map(|it| &it.2).collect::<Vec<_>>(), &failure.told.en);
-            let Some(event) = remembered_at(narrator, failure, name, value, part.as_ref()) else { continue };
-            let Some(node) = narrator.node(event).filter(|_| event < end) else { continue };
-            found.differing +=
-                &format!(" {}", part.as_ref().map_or(whole(value), |(key, it)| format!("{key} {}", whole(it))));
-            found.makers.push((event, narrator.answered(event).map(|_| Output::Answer)));
-            // The invariant is likely to have read the same variables then.
-            for (_, variable, _) in read.iter().filter(|it| it.0 == read[0].0) {
-                let writes = history.writes(node, variable, event);
-                let Some((_, then)) = writes.last() else { continue };
-                let part = part.clone().filter(|(key, part)| at(then, key) == Some(part));
-                found.note(writes, (node, variable, then), part);
+            let (place, held) = part.as_ref().map_or((String::new(), value), |(key, it)| (format!("[{key}]"), it));
+            found.differing += &format!(" {place} {}", whole(held));
+            let known = found.values.len();
+            let event = remembered_at(narrator, failure, name, value, part.as_ref()).filter(|event| *event < end);
+            if let Some((event, node)) = event.and_then(|it| Some((it, narrator.node(it)?))) {
+                found.makers.push((event, narrator.answered(event).map(|_| Output::Answer)));
+                // It may come from the same variable at that node.
+                for (_, variable, _) in &read {
+                    let writes = history.writes(node, variable, event);
+                    let has = |(_, then): &&Write| part.as_ref().map_or(Some(then), |it| at(then, &it.0)) == Some(held);
+                    if let Some((_, then)) = writes.last().filter(has).filter(|_| read.iter().all(|it| it.0 != node)) {
+                        found.note(writes, (node, variable, then), part.clone());
+                    }
+                }
             }
+            found.remembered.extend((found.values.len() == known).then(|| format!("{name}{place} = {}", brief(held))));
+        }
+        if found.values.iter().all(|it| !it.variable.ends_with(']')) {
+            found.aside.clear();
         }
         found
+    }
+
+    fn add(&mut self, conflict: Conflict) {
+        if !self.values.contains(&conflict) {
+            self.values.push(conflict);
+        }
     }
 
     /// Notes a variable's value, and the write since which it has the `part` that differs, or else the whole value.
     fn note(&mut self, writes: &[Write], (node, variable, value): (NodeId, &'static str, &Value), part: Option<Part>) {
         let has = |(_, held): &&Write| part.as_ref().map_or(held == value, |(key, part)| at(held, key) == Some(part));
         let since = writes.iter().rev().skip_while(|it| !has(it)).take_while(has).last();
-        self.makers.extend(since.map(|(event, _)| (*event, Some(Output::Variable(variable)))));
+        let maker = since.map(|(event, _)| (*event, Some(Output::Variable(variable))));
+        self.makers.extend(maker);
+        self.aside.extend(maker.filter(|_| part.is_none()));
         let conflict = match part {
             Some((key, part)) => Conflict { node, variable: format!("{variable}[{key}]"), value: brief(part) },
             None => Conflict { node, variable: variable.to_owned(), value: brief(value) },
         };
         self.differing += &format!(" {}", conflict.value);
-        if !self.values.contains(&conflict) {
-            self.values.push(conflict);
-        }
+        self.add(conflict);
     }
 }
 
@@ -103,14 +120,18 @@ type Part<'a> = (String, &'a Value);
 
 /// The first item of a list or map that a rival has otherwise.
 fn differing_part<'a>(value: &'a Value, rival: &Value) -> Option<Part<'a>> {
-    named_parts(value).find(|(key, part)| at(rival, key).is_some_and(|other| other != *part))
+    let shape = |it: &Value| (discriminant(it), it.as_object().map(|it| it.keys().cloned().collect::<Vec<_>>()));
+    named_parts(value).find(|(key, part)| at(rival, key).is_some_and(|it| it != *part && shape(it) == shape(part)))
 }
 
 /// The item of a ghost variable that conflicts with the values that were `read`: one that they have otherwise, one that they
 /// or the failure's `sentence` name, or one that they lack.
 fn remembered_part<'a>(ghost: &'a Value, read: &[&Value], sentence: &str) -> Option<Part<'a>> {
     let is_named = |key: &str| read.iter().any(|it| whole(it) == key) || words(sentence).any(|word| word == key);
-    let is_held = |(key, part): &Part| read.iter().any(|it| at(it, key).is_some() || parts(it).any(|it| it == *part));
+    let all = |value: &Value| words(&whole(value)).map(str::to_owned).collect::<Vec<_>>();
+    let covers = |item: &Value, part: &Value| all(part).iter().all(|word| all(item).contains(word));
+    let is_held =
+        |(key, part): &Part| read.iter().any(|it| it.get(key).is_some() || parts(it).any(|item| covers(item, part)));
     (read.iter().find_map(|rival| differing_part(ghost, rival)))
         .or_else(|| named_parts(ghost).find(|(key, _)| ghost.is_object() && is_named(key)))
         .or_else(|| named_parts(ghost).find(|part| !is_held(part)))

@@ -230,14 +230,16 @@ impl<'a> Findings<'a> {
         let mut slice = Slice::new(narrator, self.history, needed);
         let makers = self.conflicts.makers.iter().copied().chain(self.decisive().map(|event| (event, None)));
         let requests = self.failure.culprits(narrator).into_iter().map(|op| (narrator.asked_at(op), 1));
+        let asked: Vec<_> = needed.into_iter().flatten().filter(|it| narrator.invoked(**it).is_some()).collect();
+        let requests = requests.chain(asked.iter().map(|event| (**event, asked.len() as u32)));
         let others = self.spread.events.iter().chain(&self.waits.events).copied().chain(requests);
         let seeds = makers
-            .map(|(event, output)| (event, output, 0))
+            .map(|(event, output)| (event, output, 3 * u32::from(self.conflicts.aside.contains(&(event, output)))))
             .chain(others.map(|(event, distance)| (event, None, distance)));
         seeds.filter(|it| it.0 <= self.end).for_each(|(event, output, distance)| slice.seed(event, output, distance));
         let (mut steps, untold) = slice.nearest(most);
-        if steps.is_empty() {
-            steps.insert(self.end, Reached::default());
+        if steps.is_empty() || self.conflicts.makers.iter().any(|it| it.0 == self.end) {
+            steps.entry(narrator.handler(self.end)).or_default();
         }
         let observed = self.observe(&steps);
         let teller = self.teller(&steps, &observed);
@@ -275,7 +277,7 @@ impl<'a> Findings<'a> {
         let text = |sentence: &Option<Sentence>| sentence.as_ref().map(|it| it.text.clone()).unwrap_or_default();
         let drawn = Story {
             name: failure.name.to_owned(),
-            contradiction: failure.told.clone(),
+            contradiction: self.contradiction(),
             conflicts: self.conflicts.values.clone(),
             bug: bug.map(|bug| bug.name.to_owned()),
             cause: text(&cause),
@@ -290,7 +292,7 @@ impl<'a> Findings<'a> {
         // A message is drawn from the event that sent it.
         let named = messages.iter().map(|mail| mail.cause).chain(evidence.iter().filter_map(|it| it.event));
         Explanation {
-            story: [Sentence::at(self.end, failure.told.clone())].into_iter().chain(cause).chain(change).collect(),
+            story: [Sentence::at(self.end, self.contradiction())].into_iter().chain(cause).chain(change).collect(),
             decisive: self
                 .bug
                 .as_ref()
@@ -309,13 +311,20 @@ impl<'a> Findings<'a> {
         }
     }
 
+    fn contradiction(&self) -> Bilingual {
+        let (told, ghosts) = (&self.failure.told, self.conflicts.remembered.join(", "));
+        let (en, zh) = (told.en.trim_end_matches('.'), told.zh.trim_end_matches('。'));
+        if ghosts.is_empty() { told.clone() } else { told!("{en}, with {ghosts}.", "{zh}，此时 {ghosts}。") }
+    }
+
     /// A step with what the invariant says of it, how often it repeats, and what the rule would have done.
     fn step(&self, teller: &Teller, it: &Observed) -> StoryStep {
         let (narrator, is_here) = (self.narrator, |event| self.narrator.handler(event) == it.event);
         let has_facts = narrator.design.is_none() && self.failure.culprits(narrator).is_empty();
         let facts = self.failure.evidence.iter().filter(|fact| has_facts && fact.event.is_some_and(is_here));
         let facts: Vec<Bilingual> = facts.take(2).map(|fact| fact.text.clone()).collect();
-        let step = teller.step(it, Some(&clauses(&facts)).filter(|_| !facts.is_empty()));
+        let step =
+            teller.step(it, Some(&clauses(&facts)).filter(|_| !facts.is_empty()), self.decisive() == Some(it.event));
         let again = self.waits.repeats.get(&it.event).filter(|again| **again > 1);
         let again =
             again.map(|again| told!(" This repeats {again} times.", "此后重复 {again} 次。")).unwrap_or_default();

@@ -3,7 +3,7 @@
 use super::contradiction::{contradiction_in_words, dated, edge_in_words, operation};
 use super::goal::{Answers, Asked, Goal, Model};
 use super::narrator::Narrator;
-use super::text::{NODES, Sentence, at_most, clauses, listed, name, same, words};
+use super::text::{Sentence, at_most, clauses, name, same, transaction, words};
 use crate::flaws::{binding_promise, deadlock};
 use netsplit_check::transactions::Isolation;
 use netsplit_check::verdict::{Contradiction, Level, Verdict};
@@ -12,6 +12,8 @@ use netsplit_run::internal::Capabilities;
 use netsplit_run::transactions::{PROMISED, judge_transactions};
 use netsplit_run::{Expectation, JUDGED_WITHIN, OpNow, Progress, Session, program, script};
 use netsplit_sim::{Bilingual, EventId, Evidence, InterventionKind, Localise, Span, Time, Violation, told};
+use netsplit_text::words::listed;
+use std::collections::BTreeSet;
 
 /// The name of the failure in which a request waits, and nothing is left to happen.
 pub const DEADLOCK: &str = "deadlock";
@@ -105,23 +107,9 @@ impl Failure {
 
     fn of_violation(session: &dyn Session, violation: &Violation) -> Failure {
         let Violation { invariant, event, .. } = *violation;
-        let (pieces, mut facts) = (&violation.evidence, Vec::new());
-        let fact = |who: &Bilingual, piece: &Evidence| {
-            let what = Bilingual { en: piece.text.clone(), zh: piece.zh.clone() };
-            told!([who, what], "{who} {what}", "{who} {what}")
-        };
-        let node = |piece: &Evidence| same(name(session, piece.node));
-        let evidence: Vec<Sentence> = pieces.iter().map(|it| Sentence::at(it.event, fact(&node(it), it))).collect();
-        // What several nodes show in the same words is said once.
-        for (_, piece) in
-            pieces.iter().enumerate().filter(|(nth, it)| pieces[..*nth].iter().all(|other| other.text != it.text))
-        {
-            let mut nodes: Vec<_> = pieces.iter().filter(|other| other.text == piece.text).map(node).collect();
-            nodes.dedup();
-            let (first, others) = (nodes.remove(0), listed(&at_most(nodes, 3, NODES)));
-            let all = told!([first, others], "{first} as well as {others}", "{first} 和 {others} 都");
-            facts.push(fact(if others.en.is_empty() { &first } else { &all }, piece));
-        }
+        let evidence: Vec<Sentence> =
+            violation.evidence.iter().map(|it| Sentence::at(it.event, fact(&[name(session, it.node)], it))).collect();
+        let mut facts = facts(session, violation);
         let findings = program::report(session).map(|it| it.report.findings).unwrap_or_default();
         let finding = findings.into_iter().find(|it| it.property == invariant && it.anomaly.is_some());
         facts.truncate(facts.len().saturating_sub(usize::from(finding.is_some())));
@@ -133,7 +121,7 @@ impl Failure {
             }
             Some(what) => told!([what, facts], "{what}: {facts}.", "{what}：{facts}。"),
             None if evidence.is_empty() => told!("`{invariant}` is violated.", "`{invariant}` 被违反。"),
-            None => told!([facts], "{facts}.", "{facts}。"),
+            None => capitalised(told!([facts], "{facts}.", "{facts}。")),
         };
         Failure { name: invariant, event, told, evidence, kind: Kind::Invariant(violation.clone()) }
     }
@@ -240,6 +228,46 @@ impl Failure {
         };
         (failed || progress == Progress::Reached).then_some(failed)
     }
+}
+
+/// What some nodes show in the same words.
+fn fact(nodes: &[&str], piece: &Evidence) -> Bilingual {
+    let more = format!("{} more", nodes.len().saturating_sub(4));
+    let named = || nodes.iter().take(4).copied();
+    let (en, zh) = (listed(named().chain(nodes.get(4).map(|_| more.as_str()))), named().collect::<Vec<_>>().join("、"));
+    let (is_singular, rest) =
+        (words(&piece.text).next().is_some_and(|verb| verb.ends_with('s')), nodes.get(4).map_or("", |_| "等"));
+    let what = Bilingual { en: piece.text.clone(), zh: piece.zh.clone() };
+    match nodes.len() {
+        1 => told!([what], "{en} {what}", "{zh} {what}"),
+        _ if is_singular => told!([what], "each of {en} {what}", "{zh} {rest}都{what}"),
+        2 => told!([what], "{en} both {what}", "{zh} 都{what}"),
+        _ => told!([what], "{en} {what}", "{zh} {rest}都{what}"),
+    }
+}
+
+/// The evidence of a violation, as clauses that are understood without their events.
+fn facts(session: &dyn Session, violation: &Violation) -> Vec<Bilingual> {
+    let (narrator, pieces) = (Narrator::of(session), &violation.evidence);
+    let told = |piece: &Evidence| {
+        let (node, op) = (name(session, piece.node), narrator.invoked(piece.event).or(narrator.answered(piece.event)));
+        if let Some(op) = op.filter(|_| violation.invariant == EVERY_REQUEST.name).map(|op| narrator.request(op.id)) {
+            return told!(
+                "{node} does not answer {op}, although no fault lasts",
+                "没有持续的故障，{node} 却不响应 {op}"
+            );
+        }
+        // The answer to a transaction repeats its request.
+        if let Some(steps) = op.filter(|_| narrator.is_test).and_then(|op| transaction(&op.answer.as_ref()?.2)) {
+            return told!("{node} did `{steps}`", "{node} 执行了 `{steps}`");
+        }
+        let mut nodes: Vec<_> =
+            pieces.iter().filter(|it| it.text == piece.text).map(|it| name(session, it.node)).collect();
+        nodes.dedup();
+        fact(&nodes, piece)
+    };
+    let mut seen = BTreeSet::new();
+    pieces.iter().filter(|it| seen.insert(&it.text)).map(told).collect()
 }
 
 fn operations(session: &dyn Session, ops: &[OpNow]) -> Bilingual {

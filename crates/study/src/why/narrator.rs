@@ -25,6 +25,11 @@ impl<'a> Narrator<'a> {
         Narrator { session, history: session.history(), design: design(session.scenario()), is_test }
     }
 
+    /// Whether the protocol is written in Rust. Then it has sentences for its rules, and few readers know its variables.
+    pub fn is_built_in(&self) -> bool {
+        self.design.is_none() && !self.is_test
+    }
+
     pub fn row(&self, event: EventId) -> Option<&'a EventRow> {
         self.session.trace().event(event)
     }

@@ -9,7 +9,7 @@ use super::narrator::Narrator;
 use super::text::{parts, whole};
 use netsplit_protocols::script::internal::{Flow, Output, Source};
 use netsplit_sim::trace::{EventRow, What};
-use netsplit_sim::{EventId, Shape};
+use netsplit_sim::{EventId, InterventionKind, Shape};
 use netsplit_text::internal::SharedSort;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -76,9 +76,11 @@ impl<'a> Slice<'a> {
         // The clients of a test are ours, so the node's step tells the request and the answer.
         let is_ours =
             |event| self.narrator.is_test && self.narrator.node(event).is_some_and(|it| self.narrator.is_client(it));
+        // Crashes are added to the chosen steps, with their restarts.
+        let is_crash = |event| self.narrator.fault(event).is_some_and(|it| it.kind == InterventionKind::Crash);
         let mut all: Vec<_> = all
             .into_iter()
-            .filter(|(event, it)| it.distance == 0 || it.distance <= farthest && !is_ours(*event))
+            .filter(|(event, it)| it.distance == 0 || it.distance <= farthest && !is_ours(*event) && !is_crash(*event))
             .collect();
         all.shared_sort_by_key(|(event, it)| (it.distance, Reverse(*event)));
         let (mut steps, mut untold) = (BTreeMap::<EventId, Reached>::new(), 0);
@@ -106,21 +108,15 @@ impl<'a> Slice<'a> {
         }
         let flow = narrator.flow(event);
         let has_data = flow.as_ref().is_some_and(|flow| self.of_script(at, flow, output, distance, reached));
-        let is_fault = narrator.fault(event).is_some();
+        let replaced = match (narrator.fault(event), &flow, row.what) {
+            (Some(_), ..) => DATA,
+            (_, None, What::Timer(_)) => CONTROL,
+            (_, None, _) => DECISION,
+            _ => CONTEXT,
+        };
         for (name, ..) in history.written(row.node, event) {
             if flow.is_none() || output == Some(Output::Variable(name)) {
-                self.to_writer(
-                    at,
-                    name,
-                    distance
-                        + if is_fault {
-                            DATA
-                        } else if flow.is_none() {
-                            DECISION
-                        } else {
-                            CONTEXT
-                        },
-                );
+                self.to_writer(at, name, distance + replaced);
             }
         }
         if let Some(mail) = narrator.mail_of(event) {
@@ -234,9 +230,13 @@ impl<'a> Slice<'a> {
 
     /// Whether an event only sends something, on a timer or on a reply. The steps before and after it tell that.
     fn passes_on(&self, event: EventId, row: &EventRow) -> bool {
-        let is_reply =
-            self.narrator.is_test && self.narrator.mail_of(event).is_some_and(|it| it.tag.shape == Shape::Reply);
-        (matches!(row.what, What::Timer(_)) || is_reply) && self.history.is_idle(event) && !self.seeds.contains(&event)
+        let (narrator, mail) = (self.narrator, self.narrator.mail_of(event).filter(|_| self.narrator.is_test));
+        let is_timer = matches!(row.what, What::Timer(_));
+        let is_periodic =
+            is_timer && narrator.is_built_in() && narrator.row(row.cause).is_some_and(|it| it.what == row.what);
+        let is_idle = (is_timer || mail.is_some_and(|it| it.tag.shape == Shape::Reply)) && self.history.is_idle(event);
+        let is_timestamp = narrator.is_service(row.node) && mail.is_some_and(|it| it.tag.name == "ts");
+        (is_idle || is_periodic || is_timestamp) && !self.seeds.contains(&event)
     }
 
     /// Whether two events do the same with one broadcast, or with the answers to it.
@@ -252,8 +252,7 @@ impl<'a> Slice<'a> {
             && kinds(one).eq(kinds(other))
             && match first.name.to == second.name.to {
                 true => {
-                    narrator.design.is_none()
-                        && !narrator.is_test
+                    narrator.is_built_in()
                         && first.name.from != second.name.from
                         && origin(first.cause) == origin(second.cause)
                 }

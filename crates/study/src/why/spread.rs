@@ -86,7 +86,9 @@ impl<'a> Spread<'a> {
     /// Chooses the values: those that the `culprits` wrote, then those of `others` that the `contradiction` names.
     pub fn of(culprits: &[&'a OpNow], others: &[&'a OpNow], contradiction: &str) -> Spread<'a> {
         let names = |word: &String| words(word).all(|word| words(contradiction).any(|it| it == word));
-        let is_named = |it: &Written| names(&it.value) && it.key.as_ref().is_none_or(names);
+        let answers = || culprits.iter().filter_map(|op| op.answer.as_ref());
+        let is_read = |value: &str| answers().next().is_none() || answers().any(|it| contains(&it.2, value));
+        let is_named = |it: &Written| names(&it.value) && is_read(&it.value) && it.key.as_ref().is_none_or(names);
         let mut values: Vec<Written> = Vec::new();
         for mut written in culprits.iter().rev().map(|op| Written::by(op)) {
             let is_only = written.len() == 1;
@@ -117,16 +119,8 @@ impl<'a> Spread<'a> {
                 let mut copies = 0;
                 for (event, more) in moves.into_iter().filter(|(_, more)| *more != 0).take(4) {
                     copies += more;
-                    self.events.push((
-                        event,
-                        if copies == 0 {
-                            1
-                        } else if copies == more {
-                            3
-                        } else {
-                            5
-                        },
-                    ));
+                    // To lose the last copy says most, and to gain a second one least.
+                    self.events.push((event, if copies == 0 { 1 } else { 3 + 2 * u32::from(copies != more) }));
                 }
             }
             self.values.push(value);
@@ -147,16 +141,26 @@ impl<'a> Spread<'a> {
         let (mut holders, mut spent) = (BTreeMap::from([(value.op.node, first)]), 0);
         // For each link, the forms in which it has carried the value. To repeat one is no news, unless the first was lost.
         let mut carried: BTreeMap<_, Vec<(Value, bool)>> = BTreeMap::new();
+        let mut kinds = BTreeSet::new();
         recording.watch(first.0..end.0.min(first.0.saturating_add(MOST_EVENTS)) + 1, &mut |event, world| {
             for (id, mail) in trace.sent_by(event).filter(|(_, mail)| !narrator.is_client(mail.name.to)) {
-                if spent > MOST_PARTS || holders.get(&mail.name.from).is_none_or(|since| *since > event) {
-                    return;
+                let holds = holders.get(&mail.name.from).is_some_and(|since| *since <= event);
+                let may_touch =
+                    narrator.is_test && holders.contains_key(&mail.name.to) && !narrator.is_client(mail.name.from);
+                if spent > MOST_PARTS || !holds && !may_touch {
+                    continue;
                 }
                 let (body, to) = (content(narrator, world, id), mail.name.to);
                 spent += size(&body);
                 let arrival = if let Fate::Delivered(at) = mail.fate { Some(at).filter(|at| *at <= end) } else { None };
                 let forms = carried.entry((mail.name.from, to)).or_default();
-                let form = value.within(&body).map(|form| (form.clone(), arrival.is_some()));
+                // A program may not show what a message about the same key does to the value.
+                let key = parts(&body).next().and_then(|it| it.get("key")).map(whole);
+                if may_touch && key.is_some() && key == value.key && kinds.insert((to, mail.tag.name)) {
+                    self.events.push((arrival.unwrap_or(event), 3));
+                    self.messages.insert(id);
+                }
+                let form = value.within(&body).filter(|_| holds).map(|form| (form.clone(), arrival.is_some()));
                 let Some(form) = form.filter(|form| forms.len() < 4 && !forms.contains(form)) else { continue };
                 let is_news = !holders.contains_key(&to);
                 // A node that only sends back what it got adds nothing.

@@ -7,7 +7,7 @@ use super::observe::{Observed, find};
 use super::slice::Reached;
 use super::spread::Spread;
 use super::story::{Arrow, StoryStep};
-use super::text::{NODES, at_most, carried, clauses, is_empty, listed, name, named_parts, same, shortened, whole};
+use super::text::{NODES, at_most, carried, clauses, listed, name, named_parts, same, shortened, transaction, whole};
 use netsplit_run::form;
 use netsplit_sim::trace::{Fate, MessageRow, What};
 use netsplit_sim::{Bilingual, EventId, InterventionKind, MsgId, NodeId, told};
@@ -15,9 +15,10 @@ use netsplit_text::internal::SharedSort;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The characters for the changes of a step, for a message in a sentence, and for a label in the picture.
-const CHANGES: usize = 70;
+/// The characters for the changes of a step, for a message in a sentence, for one of its fields, and for a label in the picture.
+const CHANGES: usize = 80;
 const MESSAGE: usize = 80;
+const FIELD: usize = 60;
 const LABEL: usize = 28;
 
 /// Tells the steps of one story.
@@ -37,20 +38,23 @@ type Sent<'a> = (MsgId, &'a MessageRow, &'a Value);
 
 impl<'a> Teller<'a> {
     /// A step. `fact` is what the invariant says of it.
-    pub fn step(&self, it: &Observed, fact: Option<&Bilingual>) -> StoryStep {
+    pub fn step(&self, it: &Observed, fact: Option<&Bilingual>, has_bug: bool) -> StoryStep {
         let (narrator, event, node) = (self.narrator, it.event, self.narrator.node(it.event));
         let (reached, fault) = (&self.steps[&event], narrator.fault(event).map(|fault| fault.kind));
-        // The protocol's sentence for a restart says what should survive, and a bug may have broken just that.
-        let narration =
-            narrator.narration(it).filter(|_| narrator.design.is_none() && !narrator.is_test && fault.is_none());
+        // The protocol's sentence says what should happen or survive a crash, and a bug may have broken just that.
+        let narration = narrator.narration(it).filter(|_| narrator.is_built_in() && fault.is_none() && !has_bug);
         let is_narrated = narration.is_some() && narrator.invoked(event).is_none();
-        let changes = self.changes(event, fact, is_narrated);
-        let told: Vec<_> = changes.iter().map(|change| same(change.told(self.follows_step(event, change)))).collect();
+        let changes = self.changes(event, fact);
+        let told = changes.iter().take(if is_narrated { usize::from(fact.is_none()) } else { usize::MAX });
+        let told: Vec<_> = told.map(|change| same(change.told(self.follows_step(event, change)))).collect();
         let own = narrator.with_write(event).filter_map(|event| find(self.observed, event));
         let answers: Vec<_> = own.flat_map(|it| &it.answers).take(2).collect();
         let answer = answers.iter().map(|(op, answer)| {
-            let (op, answer) = (narrator.request(*op), shortened(&form::short(answer), MESSAGE));
-            told!("answers {op} with {answer}", "对 {op} 响应 {answer}")
+            let (request, answer) = (narrator.request(*op), shortened(&form::short(answer), MESSAGE));
+            match narrator.invoked(event).is_some_and(|it| it.id == *op) {
+                true => told!("answers {answer}", "响应 {answer}"),
+                false => told!("answers {request} with {answer}", "对 {request} 响应 {answer}"),
+            }
         });
         let mut parts = vec![listed(&told), self.sends(event, is_narrated), self.stale(it)];
         parts.extend(answer);
@@ -104,7 +108,7 @@ impl<'a> Teller<'a> {
         }
         let Some(mail) = narrator.mail_of(it.event) else { return narrator.input(it) };
         let (from, kind) = (name(session, mail.name.from), mail.tag.name);
-        match self.index(mail.cause).filter(|_| narrator.design.is_some() || narrator.is_test).map(|index| index + 1) {
+        match self.index(mail.cause).filter(|_| !narrator.is_built_in()).map(|index| index + 1) {
             Some(step) => {
                 told!("{node} gets {from}'s {kind} of step {step}", "{node} 收到 {from} 在第 {step} 步发出的 {kind}")
             }
@@ -116,7 +120,7 @@ impl<'a> Teller<'a> {
     }
 
     /// The changes that fit into a line: first those that the failure names, then those that the slice follows.
-    fn changes(&self, event: EventId, fact: Option<&Bilingual>, is_narrated: bool) -> Vec<Change> {
+    fn changes(&self, event: EventId, fact: Option<&Bilingual>) -> Vec<Change> {
         let Some(node) = self.narrator.node(event) else { return Vec::new() };
         let has_value = |variable: &str| {
             let moves =
@@ -133,14 +137,13 @@ impl<'a> Teller<'a> {
         };
         let (mut all, mut used) = (self.history.changes(node, event), 0);
         all.shared_sort_by_key(rank);
+        let is_fault = self.narrator.fault(event).is_some();
+        all.retain(|change| !self.narrator.is_built_in() || is_fault || change.is_plain());
         all.retain(|change| {
-            let (is_first, length) = (used == 0, change.told(true).chars().count());
-            used += length;
-            if is_narrated {
-                used <= CHANGES / 2 || is_first && length <= CHANGES
-            } else {
-                is_first || used <= CHANGES + LABEL
-            }
+            let is_first = used == 0;
+            used += change.told(true).chars().count();
+            // A variable that no step depends on gets less room.
+            is_first || used <= if rank(change).2 < usize::MAX || is_fault { CHANGES } else { CHANGES / 2 }
         });
         all
     }
@@ -162,12 +165,10 @@ impl<'a> Teller<'a> {
             Some(format!("{name} = {}", whole(value)))
         });
         let fits = |text: &String| {
-            used + text.len() <= CHANGES * 2 / 3 && {
-                used += text.len();
-                true
-            }
+            used += text.len();
+            used <= CHANGES / 2
         };
-        match listed(&told.filter(fits).map(same).collect::<Vec<_>>()) {
+        match listed(&told.filter(|text| text.len() <= CHANGES / 2).take_while(fits).map(same).collect::<Vec<_>>()) {
             read if read.en.is_empty() => read,
             read => told!([read], ", with {read}", "（此时 {read}）"),
         }
@@ -222,7 +223,10 @@ impl<'a> Teller<'a> {
             self.arrival(mail).is_some()
                 || self.spread.messages.contains(id)
                 || narrator.is_test && (is_only || narrator.is_client(mail.name.to))
-                || is_lost(mail) && event < self.end && (is_only || acts_later(mail.name.to))
+                || is_lost(mail)
+                    && event < self.end
+                    && (is_only
+                        || acts_later(mail.name.to) && (mail.fate != Fate::NobodyThere || !narrator.is_built_in()))
         });
         all
     }
@@ -230,21 +234,34 @@ impl<'a> Teller<'a> {
     /// Equal messages with equal fates are told together. A protocol's own sentence leaves only the failures to tell.
     fn sends(&self, event: EventId, is_narrated: bool) -> Bilingual {
         let mut sent = self.sent(event);
+        // The receiver's step tells what the message of a protocol in Rust means.
+        let room = if self.narrator.is_built_in() {
+            0
+        } else if sent.is_empty() {
+            MESSAGE / 2
+        } else {
+            MESSAGE
+        };
         if sent.is_empty() && !is_narrated && event < self.end {
             sent = self.all_sent(event);
         }
         let mut groups: Vec<(String, Bilingual, Vec<NodeId>)> = Vec::new();
         for (id, mail, body) in sent {
+            let is_long = self.narrator.is_test && whole(body).len() > MESSAGE && transaction(body).is_none();
+            let lacking =
+                self.spread.values.first().filter(|it| is_long && it.op.invoked.0 < event && it.within(body).is_none());
             let fate = match mail.fate {
                 Fate::Lost | Fate::Doomed => told!(" (lost)", "（丢失）"),
                 Fate::NobodyThere => told!(" (lost: it is down)", "（对方已崩溃，丢失）"),
-                Fate::Delivered(arrival) if arrival <= self.end => same(""),
-                _ if self.spread.messages.contains(&id) => {
+                Fate::Delivered(arrival) if arrival <= self.end => {
+                    lacking.map(|it| told!(" (without {})", "（不含 {}）", it.value)).unwrap_or_default()
+                }
+                _ if self.spread.messages.contains(&id) && event < self.end => {
                     told!(" (still on its way at the end)", "（到最后仍在途中）")
                 }
                 _ => same(""),
             };
-            let what = self.message(mail, body, if is_narrated { 0 } else { MESSAGE });
+            let what = self.message(mail, body, room);
             match groups.iter_mut().find(|it| (&it.0, &it.1) == (&what, &fate)) {
                 Some((.., receivers)) => receivers.push(mail.name.to),
                 None if is_narrated && fate.en.is_empty() => {}
@@ -271,12 +288,12 @@ impl<'a> Teller<'a> {
             ends.filter_map(|index| self.steps.values().nth(index)).flat_map(|it| it.names.clone()).collect();
         let fields = named_parts(carried(kind, body)).enumerate().map(|(nth, (field, value))| {
             let followed = self.spread.values.iter().find_map(|it| it.within(value));
-            let shown = match (whole(value), followed) {
-                (long, Some(part)) if long.len() > MESSAGE / 2 && part != value => format!("… {} …", whole(part)),
+            let shown = match (transaction(value).unwrap_or_else(|| whole(value)), followed) {
+                (long, Some(part)) if long.len() > FIELD && part != value => format!("… {} …", whole(part)),
                 (text, _) => text,
             };
             let matters = followed.is_some() || names.contains(&field.as_str()) || value.is_boolean();
-            ((!matters, is_empty(value)), nth, format!("{field}: {}", shortened(&shown, MESSAGE * 2 / 3)))
+            ((!matters, shown.len()), nth, format!("{field}: {}", shortened(&shown, FIELD)))
         });
         let (mut fields, mut used): (Vec<_>, _) = (fields.collect(), kind.len());
         let count = fields.len();

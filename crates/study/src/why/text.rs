@@ -132,7 +132,24 @@ pub(super) fn carried<'a>(kind: &str, body: &'a Value) -> &'a Value {
     {
         carried = inner;
     }
-    carried
+    // An envelope has the message in one of its fields.
+    parts(carried).filter(|it| is_variant(it, kind)).flat_map(parts).find(|it| it.is_object()).unwrap_or(carried)
+}
+
+/// The steps of a transaction as Maelstrom writes them, if a value has some: `append 7 5, r 7 [5]`.
+pub(super) fn transaction(value: &Value) -> Option<String> {
+    let step = |step: &Value| match &step.as_array()?[..] {
+        [Value::String(what), key @ Value::Number(_), value] => Some(format!("{what} {key} {}", whole(value))),
+        _ => None,
+    };
+    match value {
+        Value::String(text) if text.starts_with("[[") => transaction(&serde_json::from_str(text).ok()?),
+        Value::Array(steps) if !steps.is_empty() => {
+            Some(steps.iter().map(step).collect::<Option<Vec<_>>>()?.join(", "))
+        }
+        Value::Object(case) if case.len() == 1 => transaction(case.values().next()?),
+        _ => None,
+    }
 }
 
 /// A message with what it carries: `vote(term: 2)`.

@@ -50,11 +50,11 @@ impl Invariants {
         }
         let place = scene.trace.event(cause).and_then(|row| row.somewhere()).unwrap_or(node);
         let evidence = vec![
-            Evidence::new(place, cause, told!("did this at time {earlier}", "在时间 {earlier} 做了此事")),
+            Evidence::new(place, cause, told!("had an event at time {earlier}", "在时间 {earlier} 有一个事件")),
             Evidence::new(
                 node,
                 event,
-                told!("did this at time {later}, although it came later", "在时间 {later} 做了此事，尽管它发生在后"),
+                told!("had an event at time {later}, although it came later", "在时间 {later} 有一个事件，尽管它发生在后"),
             ),
         ];
         Err(Violation { invariant: "clock-condition", event, evidence })

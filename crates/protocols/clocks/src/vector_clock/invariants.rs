@@ -82,12 +82,12 @@ fn violation(
     let theirs = words(theirs);
     let truth = match (led, directly) {
         (true, true) => {
-            told!("did this at {theirs}, which directly caused the other", "在 {theirs} 做了此事，它直接引起另一件")
+            told!("had an event at {theirs}, which directly caused the other", "在 {theirs} 有一个事件，它直接引起另一件")
         }
-        (true, false) => told!("did this at {theirs}, which led to the other", "在 {theirs} 做了此事，它导致了另一件"),
+        (true, false) => told!("had an event at {theirs}, which led to the other", "在 {theirs} 有一个事件，它导致了另一件"),
         (false, _) => told!(
-            "did this at {theirs}, which had no influence on the other",
-            "在 {theirs} 做了此事，它对另一件没有影响"
+            "had an event at {theirs}, which had no influence on the other",
+            "在 {theirs} 有一个事件，它对另一件没有影响"
         ),
     };
     let seems = match said {
@@ -104,8 +104,8 @@ fn violation(
             event,
             told!(
                 [said],
-                "did this at {}, but by the vectors they are {said}",
-                "在 {} 做了此事，而按向量两者的关系是“{said}”",
+                "had an event at {}, but by the vectors they are {said}",
+                "在 {} 有一个事件，而按向量两者的关系是“{said}”",
                 words(vector)
             ),
         ),

@@ -299,7 +299,9 @@ fn an_acceptor_that_misreads_a_value_accepts_what_nobody_proposed() {
 
 #[test]
 fn a_lone_server_may_choose_the_value_of_its_client() {
-    assert_eq!(servers(1).ask(0, propose("red")).run(100).last_reply(), chosen("red"));
+    let mut lone = servers(1);
+    lone.ask(0, propose("red")).run(100);
+    assert_eq!((lone.last_reply(), lone.violated()), (chosen("red"), None));
 }
 
 #[test]
