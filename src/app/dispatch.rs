@@ -2,8 +2,8 @@
 
 use super::actions::builder;
 use super::actions::{
-    break_rule, compare, dialog, edit, find, hunt, interventions, lesson, link, program, run, script, show, theory,
-    view,
+    break_rule, compare, dialog, edit, find, hunt, interventions, lesson, link, program, run, script, show, story,
+    theory, view,
 };
 use super::command::Command;
 use super::handle::App;
@@ -144,6 +144,9 @@ impl Command {
     }
 
     fn run_transport(self, app: &App) {
+        if matches!(self, Command::StepBack | Command::StepOn) && story::step(app, self == Command::StepOn) {
+            return;
+        }
         app.change(|state| match self {
             Command::PlayPause => {
                 let playing = state.lab.playing();

@@ -1,6 +1,6 @@
 //! The frame loop. Each frame advances, draws and measures the run. Some frames also update the panels and the address.
 
-use super::actions::{break_rule, lesson, link, program, script};
+use super::actions::{break_rule, lesson, link, program, script, story};
 use super::comparison_state::name_of_number;
 use super::handle::App;
 use super::lesson_state::StepEnd;
@@ -55,8 +55,9 @@ impl Frames {
         let stopped = was_playing && !state.lab.playing();
         let has_loaded_lab = state.open_lab.listen();
         state.sync();
-        if stopped && state.lab.alarm().is_some() {
-            state.ui.detail = Detail::Thing;
+        if stopped && state.lab.alarm().is_some() && state.lesson.is_none() {
+            // The inspector would take the room of the story.
+            state.lab.selection = None;
         }
         let faded = state.ui.fade(begun);
         if stopped && state.lab.at_end() && state.lesson.is_none() {
@@ -69,18 +70,16 @@ impl Frames {
         let moved = moved || state.lab.breakpoints.underway().is_some();
         let pursued = state.lab.pursue(|| browser::now() - begun > BUDGET);
         state.tell_break(begun);
-        let State { lab, consistency, verdict, why_state, hunt, exercise_runner, editor, ui, .. } = &mut *state;
+        let State { lab, consistency, verdict, why_state, hunt, exercise_runner, editor, .. } = &mut *state;
         let hunted = hunt.listen(begun) | has_loaded_lab | exercise_runner.listen();
         let due_script = editor.is_due(begun);
         let learned = why_state.frame(lab, || browser::now() - begun > BUDGET);
-        if learned && why_state.has_just_met_unreported() {
-            ui.detail = Detail::Thing;
-        }
         let mut stage = app.stage().borrow_mut();
         if let Some(lit) = why_state.found().filter(|_| learned) {
             stage.bring(lit, lab.session());
         }
-        let news = consistency.frame(lab, begun) | verdict.frame(lab, consistency) | learned | executed;
+        let judged = consistency.frame(lab, begun) | verdict.frame(lab, consistency);
+        let news = state.notice_failure(judged) | judged | learned | executed;
         if news || moved {
             stage.stale();
         }
@@ -101,6 +100,7 @@ impl Frames {
         if due_script {
             script::rerun(&self.app);
         }
+        story::frame(&self.app);
         self.pace_panels(wall);
         self.breathed = moved && self.app.since_notified() > self.breath;
         let measured = measure(&self.app);

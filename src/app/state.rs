@@ -19,9 +19,12 @@ use super::rule_trial::RuleTrial;
 use super::theory::Theory;
 use super::ui::{Detail, Diagram, Inspector, Middle, Place, Ui};
 use super::verdict_state::VerdictState;
-use super::why::WhyState;
-use crate::locale::word;
+use super::why::{Why, WhyState};
+use crate::locale::{Language, word};
+use netsplit_exchange::internal::Sequence;
 use netsplit_protocols::picture::PictureKind;
+use netsplit_scenario::Selection;
+use netsplit_sim::NodeId;
 use netsplit_study::internal::Conclusion;
 use netsplit_study::lesson::Picking;
 use netsplit_study::lesson::internal::Direction;
@@ -91,6 +94,42 @@ impl State {
     pub fn conclusion(&self) -> Conclusion {
         self.verdict.conclusion(&self.lab, &self.consistency)
     }
+    /// The failure whose story is on the screen.
+    pub fn story(&self) -> Option<&Why> {
+        let is_covered = self.is_comparing() || self.lab.editing || self.editor_fills() || self.ui.presenting;
+        self.why_state.why().filter(|why| why.failure().is_some() && self.ui.story_open && !is_covered)
+    }
+    /// That story, ready to be drawn.
+    pub fn sequence(&self) -> Option<Sequence<'_>> {
+        let (names, is_chinese) = (self.lab.session().names(), self.ui.language == Language::Zh);
+        Some(Sequence { story: self.story()?.story()?, names, is_chinese })
+    }
+    /// Opens the story of a failure at which the run has stopped. True if there is a new one.
+    pub fn notice_failure(&mut self, has_new_verdict: bool) -> bool {
+        let State { lab, ui, .. } = &*self;
+        // No event shows a deadlock or a wrong history, so nothing raises an alarm for them.
+        let is_judged = has_new_verdict && lab.at_end() && lab.session().violations().is_empty();
+        let name = if is_judged { self.conclusion().failure_name() } else { lab.alarm().map(|it| it.invariant) };
+        // The author of a lesson or of an embedded table has chosen what to show.
+        let is_arranged = self.lesson.is_some() || ui.welcome || (ui.embedded && ui.diagram == Diagram::Replicas);
+        let is_new = !lab.moving() && name.is_some_and(|name| self.why_state.notice(&self.lab, name));
+        if is_new && is_arranged {
+            self.ui.story_open = false;
+        } else if is_new {
+            self.ui.show_story();
+            // The notice that the scenario has ended would cover it.
+            self.ui.remark.take_if(|_| is_judged);
+        }
+        is_new
+    }
+    /// The nodes that the picture marks in red, each with its word or value.
+    pub fn wrong_nodes(&self) -> Vec<(NodeId, String)> {
+        match (&self.lesson, self.why_state.why()) {
+            (Some(lesson), _) => lesson.wrong(&self.lab, self.ui.language),
+            (None, Some(why)) if !self.is_comparing() => why.conflicts(self.lab.cursor(), self.ui.language),
+            (None, _) => Vec::new(),
+        }
+    }
     /// The large picture. The network is edited on the cards.
     pub fn picture(&self) -> PictureKind {
         if self.lab.editing { PictureKind::Cards } else { self.lab.picture }
@@ -102,6 +141,7 @@ impl State {
         let has_table = || ui.diagram == Diagram::Replicas && has_replicas(self.lab.session());
         match ui.middle {
             _ if self.picture() == PictureKind::Diagram => Middle::SpaceTime,
+            _ if self.story().is_some() => Middle::Cluster,
             middle if !ui.embedded && !ui.presenting => middle,
             Middle::Both | Middle::SpaceTime if self.lesson.is_some() || has_table() => Middle::Both,
             _ => Middle::Cluster,
@@ -115,11 +155,16 @@ impl State {
             false => Inspector::Folded,
             true if ui.right_pinned || !is_laboratory || browser::is_small() => Inspector::Open,
             true if self.has_something_to_inspect() => Inspector::Inspecting,
+            true if self.story().is_some() => Inspector::Folded,
             true => Inspector::Waiting,
         }
     }
     fn has_something_to_inspect(&self) -> bool {
         let is_refused = matches!(self.ui.trouble, Some((Place::Intervention, _)));
+        if self.story().is_some() {
+            // The story tells its events itself.
+            return is_refused || !matches!(self.lab.selection, None | Some(Selection::Event(_)));
+        }
         let has_failure = self.lab.alarm().is_some() || self.why_state.why().is_some();
         self.lab.selection.is_some() || self.lab.editing || self.is_comparing() || has_failure || is_refused
     }

@@ -1,6 +1,7 @@
 //! The UI state: language, theme, open panels and dialogs. The browser stores part of it between visits.
 
 use super::context_actions::Form;
+use super::editor_state::FIELD;
 use super::import::Import;
 use super::site_files::SitePath;
 use super::{address, browser, progress};
@@ -172,6 +173,10 @@ pub(crate) struct Ui {
     pub detail: Detail,
     pub middle: Middle,
     pub diagram: Diagram,
+    /// The story of a failure, if there is one, takes the place of the diagram.
+    pub story_open: bool,
+    /// The width that the story has, in pixels.
+    pub story_width: i32,
     pub small: Small,
     /// On a small screen, the panel below the cluster takes the cluster's place too.
     pub small_fills: bool,
@@ -226,6 +231,8 @@ impl Ui {
             middle: Middle::Both,
             diagram: Diagram::SpaceTime,
             small: Small::SpaceTime,
+            story_open: false,
+            story_width: 720,
             small_fills: false,
             editor_fills: false,
             given_file: None,
@@ -336,13 +343,25 @@ impl Ui {
     }
     /// Brings the diagram below the cluster into view.
     pub fn bring_diagram(&mut self) {
+        self.story_open = false;
         self.small = Small::SpaceTime;
         if self.middle == Middle::Cluster {
             self.middle = Middle::Both;
         }
     }
+    /// Shows the story of a failure. It takes the inspector's room, unless somebody has chosen a list there.
+    pub fn show_story(&mut self) {
+        self.story_open = true;
+
+        self.right_pinned &= !matches!(self.detail, Detail::Thing | Detail::Nodes);
+        // On a phone it would hide the code that is being typed.
+        if !browser::has_focus(FIELD) {
+            self.small = Small::SpaceTime;
+        }
+    }
     /// Lets one drawing fill the middle, or both share it again.
     pub fn fill(&mut self, middle: Middle) {
+        self.story_open = false;
         self.middle = if self.middle == middle { Middle::Both } else { middle };
     }
 

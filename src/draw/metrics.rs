@@ -2,6 +2,7 @@
 //! tests, they are estimated for the widest of the usual system fonts.
 
 use super::palette::Fonts;
+use netsplit_exchange::internal::letter_width;
 use std::borrow::Cow;
 
 /// A font of the drawings.
@@ -59,22 +60,12 @@ impl Font {
     }
 
     fn estimate(self, letter: char) -> f64 {
-        let (size, weight) = match self {
-            Font::Small => (12.0, 1.0),
-            Font::SmallStrong => (12.0, 1.13),
-            Font::Name => (13.0, 1.13),
-            Font::Data => (13.0, 1.0),
-            Font::Caption => (15.0, 1.13),
+        let size = match self {
+            Font::Small | Font::SmallStrong => 12.0,
+            Font::Name | Font::Data => 13.0,
+            Font::Caption => 15.0,
         };
-        size * match letter {
-            '\u{2e80}'.. => 1.0,
-            _ if self == Font::Data => 0.603,
-            'i' | 'j' | 'l' | 'I' | ' ' | '.' | ',' | ':' | '\'' => 0.31 * weight,
-            'f' | 'r' | 't' | '-' | '(' | ')' => 0.39 * weight,
-            'm' | 'w' | 'M' | 'W' | '…' => 0.92 * weight,
-            'A'..='Z' => 0.7 * weight,
-            _ => 0.62 * weight,
-        }
+        size * letter_width(letter, self != Font::Small, self == Font::Data)
     }
 }
 

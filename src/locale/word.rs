@@ -514,7 +514,6 @@ pub(crate) fn why_ask(field: impl Display) -> Bilingual { told!("Why is {field} 
 pub(crate) fn why_leads(node: impl Display, role: impl Display) -> Bilingual { told!("Why is {node} the {role}?", "{node} 为什么是{role}？") }
 pub(crate) fn next_scenario(title: impl Display) -> Bilingual { told!("Next: {title}", "下一个：{title}") }
 pub(crate) fn why_field(node: impl Display, field: impl Display) -> Bilingual { told!("Why {node} has this {field}", "{node} 的 {field} 为什么是这样") }
-pub(crate) fn why_violated(name: impl Display) -> Bilingual { told!("Why {name} does not hold", "{name} 为什么不成立") }
 pub(crate) const WHY_PUT_AWAY: Words = words("Close this question", "收起这个问题");
 pub(crate) const WHY_SEARCHING: Words = words("Looking for the event that wrote it…", "正在寻找写入者……");
 pub(crate) const WHY_NEVER_WRITTEN: Words = words("No event has written it: it does not exist.", "没有事件写过它：它不存在。");
@@ -526,20 +525,13 @@ pub(crate) const WHY_NEEDED: Words = words("What caused it", "它的原因");
 pub(crate) const WHY_LOOKING: Words = words("Looking for what caused it…", "正在寻找它的原因……");
 pub(crate) fn why_nothing(of: impl Display, count: impl Display) -> Bilingual { told!("Starting the nodes is enough: of {of} events {count} are needed.", "节点启动就已足够：{of} 个事件中需要 {count} 个。") }
 pub(crate) fn why_count(count: impl Display, of: impl Display) -> Bilingual { told!("{count} of {of} events are enough to cause it, and none of them can be left out.", "{of} 个事件中的 {count} 个足以导致它，且一个也不能少。") }
-pub(crate) fn why_short(count: impl Display, of: impl Display) -> Bilingual { told!("{count} of {of} events are enough to cause it", "{of} 个事件中的 {count} 个足以导致它") }
 pub(crate) fn why_count_more(count: impl Display, of: impl Display) -> Bilingual { told!("{count} of {of} events are enough to cause it; perhaps some of them can be left out.", "{of} 个事件中的 {count} 个足以导致它；其中一些或许可以去掉。") }
 pub(crate) const WHY_NO_EVENTS: Words = words("No set of events is enough: the cause is timing, or a message that never arrived.", "没有哪组事件足以导致它：原因是时机，或一条从未到达的消息。");
 pub(crate) const WHY_STEPS: Words = words("Step through these events", "逐个查看这些事件");
 pub(crate) const WHY_BEFORE: Words = words("The one before", "上一个");
 pub(crate) const WHY_AFTER: Words = words("The next one", "下一个");
 pub(crate) fn why_place(count: impl Display, of: impl Display) -> Bilingual { told!("step {count} of {of}", "第 {count} 步，共 {of} 步") }
-pub(crate) const WHY_DEADLOCK: Words = words("Why the run ends in a deadlock", "运行为什么以死锁告终");
-pub(crate) const WHY_DECISIVE: Words = words("The decisive step", "决定性的一步");
-pub(crate) const WHY_EVIDENCE: Words = words("The evidence", "证据");
-pub(crate) const WHY_NEIGHBOUR: Words = words("Compare with the run that holds", "与不出错的运行对比");
 pub(crate) const WHY_HOLDS: Words = words("Holds", "不出错");
-pub(crate) fn why_untold(count: impl Display) -> Bilingual { told!("{count} steps are left out of this list. The diagram shows them.", "此列表略去了 {count} 步。图中显示了全部。") }
-pub(crate) fn why_differing(event: impl Display) -> Bilingual { told!("These are the values when only the needed events happen. In the whole run some differ, first at {event}.", "这些是只发生必要事件时的值。在完整的运行中有些值不同，最早在 {event}。") }
 pub(crate) const WHY_UNEXPLAINED: Words = words("The page could not explain this run. Copy its link and give it to the command “netsplit why”.", "页面无法解释此运行。请复制链接，交给命令“netsplit why”。");
 pub(crate) const WHY_SHOW: Words = words("Show why", "说明原因");
 pub(crate) fn changed_more(count: impl Display) -> Bilingual { told!("and {count} more", "另有 {count} 项") }

@@ -1,10 +1,11 @@
 //! Explains a failure of a linked run.
 
 use netsplit_scenario::{Link, open_link};
-use netsplit_study::why::{Explanation, Failure, USUAL_STEPS, explain};
+use netsplit_study::internal::explain_with_progress;
+use netsplit_study::why::{Explanation, Failure, USUAL_STEPS};
 use serde::{Deserialize, Serialize};
 
-/// Asks a worker to explain a failure. It says an [`Explanation`], or nothing if there is no such failure.
+/// Asks a worker to explain a failure. It says its progress in percent, then an [`Explanation`] if there is such a failure.
 #[derive(Serialize, Deserialize)]
 pub struct ExplainTask {
     /// The run, with its cursor after the failure.
@@ -14,10 +15,10 @@ pub struct ExplainTask {
 }
 
 /// Why an invariant or a consistency model is violated at the link's cursor; nothing if it is not.
-pub fn explain_link(link: &Link, name: &str) -> Option<Explanation> {
+pub fn explain_link(link: &Link, name: &str, progress: &mut dyn FnMut(u8)) -> Option<Explanation> {
     let mut session = open_link(link).ok()?.session;
     let failure = Failure::named(&*session, name)?;
-    Some(explain(&mut *session, &failure, USUAL_STEPS))
+    Some(explain_with_progress(&mut *session, &failure, USUAL_STEPS, progress))
 }
 
 #[cfg(test)]
@@ -35,10 +36,10 @@ mod tests {
             Box::new(Link { scenario, interventions: Vec::new(), cursor, hash, view: View::default(), branches });
         let sent = serde_json::to_string(&ExplainTask { link, name: "election-safety".to_owned() }).unwrap();
         let Ok(ExplainTask { link, name }) = serde_json::from_str(&sent) else { panic!("{sent}") };
-        let explanation = explain_link(&link, &name).expect("it is violated");
+        let explanation = explain_link(&link, &name, &mut |_| ()).expect("it is violated");
         assert!(explanation.decisive.is_some());
         let back: Explanation = serde_json::from_str(&serde_json::to_string(&explanation).unwrap()).unwrap();
         assert_eq!(back, explanation);
-        assert_eq!(explain_link(&link, "log-matching"), None);
+        assert_eq!(explain_link(&link, "log-matching", &mut |_| ()), None);
     }
 }

@@ -97,7 +97,7 @@ pub fn work(task: &str, say: &Function) -> Result<(), JsError> {
         return grade::grade(task, say);
     }
     if let Ok(ExplainTask { link, name }) = serde_json::from_str(task) {
-        explain_link(&link, &name).iter().for_each(|it| tell(say, it));
+        explain_link(&link, &name, &mut |percent| tell(say, &percent)).iter().for_each(|it| tell(say, it));
         return Ok(());
     }
     match serde_json::from_str(task)? {

@@ -109,12 +109,12 @@ async function record(page) {
   await slower(2);
   await filmTo(Infinity);
   await stands(page, { verdict: "violated" });
-  await page.locator('[data-why="violation"][aria-busy="false"]').waitFor();
+  await page.locator('[data-why="violation"][data-busy="false"]').waitFor();
   await tick();
   await shoot(2000);
 
-  await caption("Step back in time, event by event");
-  const decisive = page.locator('[data-why-list="decisive"] [data-event]');
+  await caption("Walk back through the story");
+  const decisive = page.locator(".story-steps [data-event]:has(.seq-decisive)");
   const event = Number(await decisive.getAttribute("data-event"));
   while (Number((await run(page)).events) > event + 1) {
     await changed(page, () => page.keyboard.press("ArrowLeft"));
@@ -122,7 +122,6 @@ async function record(page) {
   }
 
   await caption("Why? n2 answered without checking that it still leads");
-  await decisive.evaluate((element) => element.scrollIntoView({ block: "end" }));
   await shoot(3500);
   return frames;
 }

@@ -93,7 +93,7 @@ test("the failing run of an exercise keeps the edit and the task, in Chinese too
   await append(page, "// my edit");
   await page.locator("[data-action=show-failure]").click();
   await stands(page, { verdict: "violated", standing: "verified" });
-  await becomes(() => page.locator(".alarm").innerText(), /没有收到消息/);
+  await becomes(() => page.locator(".failure-story [data-alarm]").innerText(), /没有收到消息/);
   assert.equal(await page.locator(".story").innerText(), task);
   await page.locator("[data-action=run-edit]").waitFor();
   await holds(page, /my edit$/);

@@ -92,10 +92,10 @@ test("an exploration finds the shortest way to a violation, which opens as a bra
   await finds(page).first().click();
   await page.locator('[data-branches="2"]').waitFor();
   await page.locator("[data-alarm]").waitFor();
-  // A telephone has room for the explanation or for the alarm.
+  // A telephone has room for the story or for the alarm.
   await page.setViewportSize({ width: 390, height: 844 });
-  await becomes(() => isInSight(page.locator("[data-why-story] p").first()), true);
-  await page.locator(".why-head button").click();
+  await becomes(() => isInSight(page.locator(".story-said h2").first()), true);
+  await page.getByRole("button", { name: "Close the story" }).click();
   await page.locator("[data-alarm]").waitFor();
   assert.deepEqual(errors, []);
 });

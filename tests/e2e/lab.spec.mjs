@@ -262,7 +262,8 @@ test("whoever types on at once after asking for the palette loses no letter, how
 test("a violated invariant stops the run, and says which, where and why", async () => {
   const { page, errors } = await open("#raft/figure-8-rule-off");
   await faster(page, 12);
-  const alarm = page.locator("[data-alarm]");
+  await page.getByRole("button", { name: "Close the story" }).click();
+  const alarm = page.locator(".alarm");
   await alarm.waitFor();
   const { events } = await stands(page, { playing: "false", verdict: "violated" });
   await becomes(() => page.locator('[data-chip="verdict"]').innerText(), /violated/);

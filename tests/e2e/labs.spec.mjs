@@ -132,6 +132,8 @@ test("a student reads the task, fails, mends the node, and takes it to the next 
   await click(page, "examine");
   await click(page, "show-failure");
   await becomes(() => run(page), ({ verdict }) => verdict !== "holds");
+  await page.locator(".story-steps").waitFor();
+  assert.doesNotMatch(await page.locator(".text-panel").innerText(), /is violated/, "only the story gives the reason");
   const elsewhere = await open(`#${link}`);
   await stands(elsewhere.page, { standing: "verified", hash: (await run(page)).hash });
   await elsewhere.page.locator('[data-action="examine"]').waitFor();

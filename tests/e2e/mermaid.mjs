@@ -37,6 +37,12 @@ test("Mermaid parses the diagram of a scenario of every protocol", async () => {
   }
 });
 
+test("Mermaid parses the stories of failures", async () => {
+  for (const scenario of ["raft/vote-not-durable", "crdt/clock-reset", "chain-replication/removed-tail"]) {
+    assert.equal(await parsed(netsplit("why", scenario, "--to", "mermaid")), "sequence", scenario);
+  }
+});
+
 test("Mermaid refuses what is no diagram", async () => {
   assert.match(await parsed("sequenceDiagram\n  a->>: b"), /Parse error|Error/);
 });

@@ -13,7 +13,7 @@ const SILENT = { ...CALM, route: ["**/worker.js*", (asked) => asked.fulfill({ co
 const rule = (page, bug) => page.locator(`[data-rule="${bug}"]`).getByRole("switch");
 const outcome = (page, name) => page.locator(`.break [data-outcome="${name}"]`).innerText();
 const press = (page, name) => page.locator(".break").getByRole("button", { name }).click();
-const story = (page) => page.locator("[data-why-story]").waitFor();
+const story = (page) => page.locator(".story-steps").waitFor();
 
 test("without a rule a run fails and is explained, and with the rule the same faults do no harm", async () => {
   const { page, errors } = await open("#raft/calm");

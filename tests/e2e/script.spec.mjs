@@ -44,7 +44,7 @@ test("what goes wrong while it runs stops the run at its line", async () => {
   const { page } = await open("#script/echo");
   await write(page, "disk n = 1\non start { start timer t in 20ms }\non timer t { n = n / 0 }\n");
   await stands(page, { verdict: "violated" });
-  await becomes(() => page.locator(".alarm").innerText(), /line 3 of the script: nothing can be divided by 0/);
+  await becomes(() => page.locator(".failure-story [data-alarm]").innerText(), /line 3 of the script: nothing can be divided by 0/);
 });
 
 test("a division as Python writes it gets a warning", async () => {

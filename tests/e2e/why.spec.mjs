@@ -1,9 +1,9 @@
-// Why: who wrote a field, what that needed, and the same for a violation.
+// Why: who wrote a field, and what that needed.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, changed, faster, lab, picture, play, repainted, run, stands, stop } from "./lab.mjs";
+import { becomes, changed, lab, picture, play, repainted, run, stands, stop } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -84,79 +84,6 @@ test("after a question is put away, the diagram keeps up with the run again", as
   assert.deepEqual(errors, []);
 });
 
-test("a violation is looked into by itself, and can be stepped through", async () => {
-  const { page, errors } = await open("#raft/vote-not-durable");
-  await faster(page, 3);
-  await page.locator('[data-why="violation"][aria-busy="false"]').waitFor();
-  const alarm = page.locator("[data-alarm]");
-  await becomes(() => alarm.innerText(), /\d+ of \d+ events are enough/);
-  await becomes(() => needed(page).count(), (count) => count <= 10);
-  await alarm.getByRole("button", { name: "The one before" }).click();
-  await becomes(() => page.locator('[data-why-list="needed"] [aria-current="true"]').count(), 1);
-  await page.keyboard.press("Escape");
-  await becomes(() => why(page).count(), 0);
-  await page.keyboard.press("End");
-  await page.locator("[data-alarm]").getByRole("button", { name: "Show why" }).click();
-  await page.locator('[data-why="violation"][aria-busy="false"]').waitFor();
-  assert.deepEqual(await violations(page), []);
-  assert.deepEqual(errors, []);
-});
-
-test("a failure is told as a story, and its decisive step leads to the event", async () => {
-  const { page, errors } = await open("#raft/no-up-to-date-check");
-  await faster(page, 5);
-  await page.locator('[data-why="violation"][aria-busy="false"]').waitFor();
-  await becomes(() => page.locator("[data-why-story]").innerText(), /n3 votes for n4[^]*voteGranted = false/);
-  const decisive = page.locator('[data-why-list="decisive"] [data-event]');
-  assert.match(await decisive.innerText(), /RequestVote\(.*lastLogIndex: 0[^]*votedFor: none → n4/);
-  await decisive.click();
-  await stands(page, { events: `${Number(await decisive.getAttribute("data-event")) + 1}` });
-  assert.deepEqual(await violations(page), []);
-  assert.deepEqual(errors, []);
-});
-
-test("answers that are not linearizable are explained from the tab Clients", async () => {
-  const { page, errors } = await open("#raft-kv/lease-under-drift");
-  await faster(page, 5);
-  await page.locator('[data-why="violation"][aria-busy="false"]').waitFor();
-  await page.getByRole("tab", { name: "Clients" }).click();
-  await page.locator('[data-shown="linearizable"]').getByRole("button", { name: "Show why" }).click();
-  await becomes(() => why(page).getAttribute("aria-label"), /linearizable/);
-  await becomes(() => page.locator("[data-why-story]").innerText(), /A stale read[^]*comes from the request put x old/);
-  await becomes(() => page.locator('[data-why-list="evidence"]').innerText(), /get x → value old[^]*The value new of x reaches/);
-  assert.deepEqual(await violations(page), []);
-  assert.deepEqual(errors, []);
-});
-
-// A race adds an intervention to the run. Without a fault of its timeline, a scenario is another one.
-for (const [name, change] of [["raft/vote-not-durable", /n3 crashes, just before/], ["crdt/clock-reset", /n1 crashes. Without that/]]) {
-  test(`one click opens the run that holds beside the failing one: ${name}`, async () => {
-    const { page, errors } = await open(`#${name}`);
-    await faster(page, 5);
-    await becomes(() => page.locator("[data-why-story]").innerText(), change);
-    await page.getByRole("button", { name: "Compare with the run that holds" }).click();
-    await page.locator("#beside").waitFor();
-    await page.locator('.bad[data-chip="verdict"]').waitFor();
-    assert.deepEqual(await violations(page), []);
-    await page.locator("[data-branch]").nth(1).locator(".branch-lane").click();
-    await page.locator('.bad[data-chip="verdict"]').waitFor({ state: "detached" });
-    assert.deepEqual(errors, []);
-  });
-}
-
-test("on a phone the reasons of a violation are one touch away", async () => {
-  const { page, errors } = await open("#raft/vote-not-durable", { viewport: { width: 390, height: 844 }, hasTouch: true });
-  await faster(page, 3);
-  await page.locator("[data-alarm] .alarm-why").waitFor();
-  await page.locator("[data-alarm]").getByRole("button", { name: "Show why" }).click();
-  await page.locator('[data-why="violation"][aria-busy="false"]').waitFor();
-  await needed(page).first().waitFor();
-  const wide = await page.evaluate(() => document.documentElement.scrollWidth);
-  assert.ok(wide <= 390, `the page is ${wide} wide`);
-  assert.deepEqual(await violations(page), []);
-  assert.deepEqual(errors, []);
-});
-
 test("the list of events says who did what, by which rule, and what changed", async () => {
   const { page, errors } = await open("#raft/calm");
   await play(page, 60);
@@ -173,20 +100,5 @@ test("what happens is told from the first event on", async () => {
   const { page, errors } = await open("#device-coordinator/calm");
   await becomes(() => run(page), ({ events }) => Number(events) > 8);
   assert.doesNotMatch(await page.locator("[data-narration]").innerText(), /Nothing has happened/);
-  assert.deepEqual(errors, []);
-});
-
-test("a deadlock turns the verdict red, and the verdict leads to the reasons", async () => {
-  // The end of a run whose script keeps a request and never answers it.
-  const link =
-    "1v0e0EEWMMQ6CQBRE_1ejJnZWlj_boBcw0cSEwmPQ4PIL47KrCxZksxfhFpQcjY4lQJhikpl5GcD9k9NMGfkB2BbSvr8lRjfcaJPxCqcmFjnnxlYkU6XY0oO00ZwEI8u_PxclDQ_nC7kFmRefaAGj8AiwAzg4MeDi7rwP7Tpq2ldcn7prCD0";
-  const { page, errors } = await open(`#${link}`);
-  const chip = page.locator('.bad[data-chip="verdict"]');
-  await becomes(() => chip.innerText(), /Deadlock/);
-  await chip.click();
-  await page.getByRole("button", { name: "Close this question" }).click();
-  await why(page).waitFor({ state: "detached" });
-  await chip.click();
-  await becomes(() => why(page).getAttribute("aria-label"), /deadlock/);
   assert.deepEqual(errors, []);
 });

@@ -226,12 +226,24 @@ pub struct WhyArgs {
     /// Tell at most this many steps of a failure, besides its faults
     #[arg(long, value_name = "N", default_value_t = netsplit_study::why::USUAL_STEPS, conflicts_with = "field")]
     pub steps: usize,
+    /// Print the story as a sequence diagram
+    #[arg(long, value_name = "FORMAT", conflicts_with_all = ["field", "all"])]
+    pub to: Option<StoryFormat>,
     /// After the story, list all needed events in detail, and link the run that holds
     #[arg(long, conflicts_with = "field")]
     pub all: bool,
     /// Switch on a known bug from `netsplit list PROTOCOL` (can be repeated)
     #[arg(long, value_name = "NAME")]
     pub bug: Vec<String>,
+}
+
+/// A format of `why --to`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
+pub enum StoryFormat {
+    /// A picture
+    Svg,
+    /// Text for a `mermaid` block in Markdown
+    Mermaid,
 }
 
 /// What to find.

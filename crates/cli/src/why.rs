@@ -1,9 +1,10 @@
 //! `netsplit why`: explains a failure or a field's value, and lists the events that it depends on.
 
-use crate::args::WhyArgs;
+use crate::args::{StoryFormat, WhyArgs};
 use crate::input::{self, Input, InputError};
 use crate::play::{end, to_the_end};
 use crate::{CommandError, ExitStatus};
+use netsplit_exchange::internal::Sequence;
 use netsplit_scenario::Session;
 use netsplit_sim::{EventId, InterventionKind, NodeId, Time};
 use netsplit_study::internal::{Story, StoryStep, all_needed, story_of};
@@ -38,6 +39,14 @@ fn of_failure(
 ) -> Result<(), CommandError> {
     let (failure, others) = failure(session, how.violation.as_deref().unwrap_or_default())?;
     let explanation = explain(session, &failure, how.steps);
+    if let Some(format) = how.to {
+        let sequence = Sequence { story: story_of(&explanation), names: session.names(), is_chinese: false };
+        let text = match format {
+            StoryFormat::Svg => sequence.svg(),
+            StoryFormat::Mermaid => sequence.mermaid(),
+        };
+        return Ok(out.write_all(text.as_bytes())?);
+    }
     print_story(session, story_of(&explanation), input, out)?;
     match failure.name {
         DEADLOCK => write!(out, "the run ends in a deadlock at {}", failure.event)?,

@@ -14,6 +14,7 @@ mod perfetto;
 mod program_history;
 mod recorded_test;
 pub mod replay;
+mod sequence;
 pub mod shiviz;
 mod story;
 mod svg;
@@ -29,4 +30,6 @@ pub use replay::Replay;
 pub mod internal {
     pub use crate::history::records_as_json_lines;
     pub use crate::recorded_test::{NETWORK, OPERATION, RecordedTest, STDERR, VERDICT};
+    pub use crate::sequence::text::letter_width;
+    pub use crate::sequence::{Sequence, SequenceDrawing};
 }

@@ -87,7 +87,7 @@ fn lines(story: &Story<'_>, scene: Scene<'_>, nodes: usize, about: &mut BTreeSet
 }
 
 /// What would end a text or mean something in it is written by number.
-fn escaped(text: &str) -> String {
+pub(crate) fn escaped(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for c in line(text).chars() {
         match c {

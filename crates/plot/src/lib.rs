@@ -9,6 +9,12 @@ mod svg;
 pub use axis::{Axis, Tick};
 pub use svg::{Theme, size, svg};
 
+/// For Netsplit's own crates. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::svg::element;
+}
+
 /// A plot.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Chart {

@@ -1,6 +1,6 @@
 //! Writes plots as self-contained SVG files, with their own colours.
 
-use crate::{Chart, Outline, TONES};
+use crate::{Chart, Outline, Shape, TONES};
 use netsplit_text::markup;
 use std::fmt::Write;
 
@@ -52,21 +52,24 @@ pub fn svg(charts: &[Chart], theme: Theme) -> String {
         );
         put(&mut svg, format_args!("<g transform=\"translate(0 {})\">", top + TITLE));
         for shape in chart.shapes() {
-            let class = &shape.class;
-            match shape.outline {
-                Outline::Path(d) => put(&mut svg, format_args!("<path class=\"{class}\" d=\"{d}\"/>")),
-                Outline::Text(x, y, anchor, words) => {
-                    let (anchor, words) = (anchor.name(), markup(&words));
-                    let place = format_args!("x=\"{x:.1}\" y=\"{y:.1}\" text-anchor=\"{anchor}\"");
-                    put(&mut svg, format_args!("<text class=\"{class}\" {place}>{words}</text>"));
-                }
-            }
+            put(&mut svg, format_args!("{}", element(&shape)));
         }
         svg.push_str("</g>\n");
         top += chart.size.1 + TITLE;
     }
     svg.push_str("</svg>\n");
     svg
+}
+
+/// A shape as an element of SVG.
+pub fn element(Shape { class, outline }: &Shape) -> String {
+    match outline {
+        Outline::Path(d) => format!("<path class=\"{class}\" d=\"{d}\"/>"),
+        Outline::Text(x, y, anchor, words) => {
+            let (anchor, words) = (anchor.name(), markup(words));
+            format!("<text class=\"{class}\" x=\"{x:.1}\" y=\"{y:.1}\" text-anchor=\"{anchor}\">{words}</text>")
+        }
+    }
 }
 
 fn style(theme: Theme) -> String {

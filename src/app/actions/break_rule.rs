@@ -6,7 +6,7 @@ use crate::app::handle::App;
 use crate::app::lab::Lab;
 use crate::app::rule_trial::{Phase, RuleTrial, Source};
 use crate::app::state::State;
-use crate::app::ui::{Detail, Diagram, Place, Small, Text};
+use crate::app::ui::{Detail, Place, Small, Text};
 use netsplit_explore::internal::{scenario_of_bug, without_bug};
 use netsplit_scenario::{Prose, Scenario};
 use netsplit_sim::Span;
@@ -96,8 +96,8 @@ pub(crate) fn show_failure(app: &App) {
     let Some(failure) = failure else { return };
     app.change(|State { lab, why_state, ui, .. }| {
         why_state.ask_of(lab, failure);
-        ui.show_diagram(Diagram::SpaceTime);
-        ui.show(Detail::Thing);
+        ui.detail = Detail::Thing;
+        ui.show_story();
         ui.small = Small::Text;
     });
 }

@@ -1,7 +1,6 @@
 //! Comparing the run with another branch.
 
 use super::{edit, run};
-use crate::app::browser;
 use crate::app::comparison_state::{ComparisonState, MOST};
 use crate::app::handle::App;
 use crate::app::lab::Lab;
@@ -57,8 +56,6 @@ pub(super) fn show_neighbour(app: &App, link: &Link) -> Result<(), ErrorMessage>
     let name = app.language().of(word::WHY_HOLDS);
     let number = app.change(|state| state.lab.add_branch(link.interventions.clone(), link.cursor, name));
     begin(app, number);
-    // The button may have been far down in the explanation.
-    browser::element("inspector-page").iter().for_each(|page| page.set_scroll_top(0));
     super::link::push(app);
     Ok(())
 }

@@ -20,6 +20,7 @@ pub(crate) mod script;
 pub(crate) mod script_file;
 pub(crate) mod show;
 pub(crate) mod site_file;
+pub(crate) mod story;
 pub(crate) mod theory;
 pub(crate) mod view;
 pub(crate) mod visit;

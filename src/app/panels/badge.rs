@@ -3,6 +3,7 @@
 use super::controls::run;
 use super::why::open_why;
 use crate::app::actions::run::go_to;
+use crate::app::actions::story::SHOW_WHY;
 use crate::app::command::Command;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
@@ -26,7 +27,10 @@ pub(super) fn badge(app: &App) -> Html {
     // A violation has its callout. For other failures the badge is the way to the explanation.
     let has_violation = !lab.session().violations().is_empty();
     let explain = conclusion.failure_name().filter(|_| !has_violation).map(|name| open_why(app, name));
-    let onclick = explain.clone().unwrap_or_else(|| open_rules(app));
+    let onclick = explain.unwrap_or_else(|| open_rules(app));
+    // Before the violation there is no callout, and somebody who has walked the story may stand there.
+    let asked = state.why_state.why().and_then(|why| why.failure()).or(conclusion.failure_name());
+    let reopen = asked.filter(|_| lab.alarm().is_none() && lab.capabilities().can_replay);
     let title = match language {
         _ if conclusion.holds() == Some(true) => None,
         Language::En => Some(conclusion.to_string()),
@@ -37,8 +41,10 @@ pub(super) fn badge(app: &App) -> Html {
             <button type="button" {class} {onclick} {title} data-chip="verdict" aria-label={text.clone()}>
                 { icon(sign) }<span>{ text }</span>
             </button>
-            if let Some(onclick) = explain {
-                <button type="button" class="link large-only" {onclick}>{ language.of(word::WHY_SHOW) }</button>
+            if let Some(onclick) = reopen.map(|name| open_why(app, name)) {
+                if state.story().is_none() {
+                    <button type="button" class="link large-only" id={SHOW_WHY} {onclick}>{ language.of(word::WHY_SHOW) }</button>
+                }
             } else if !has_violation && lab.capabilities().can_search {
                 <button type="button" class="link large-only" onclick={run(app, Command::Break)} data-action="hunt">
                     { language.of(word::TRY_TO_BREAK) }

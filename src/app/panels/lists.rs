@@ -36,7 +36,7 @@ pub(crate) fn nodes(app: &App) -> Html {
     let bands = Bands::of(lab, &nodes);
     nodes.retain(|node| lab.direction().shows_node(node.id));
     let count = nodes.len().min(MOST);
-    let wrong = state.lesson.as_ref().map(|lesson| lesson.wrong(lab, language)).unwrap_or_default();
+    let wrong = state.wrong_nodes();
     let (contents, asked) = (Contents::of(lab, language), state.consistency.as_promised());
     let requests = (count <= MOST_CARDS).then(|| picture::requests(lab.session()));
     let rows = nodes.iter().take(MOST).enumerate().map(|(at, node)| {

@@ -8,9 +8,9 @@ use super::picture_switch;
 use super::replicas::replicas;
 use super::transport::pointer;
 use super::welcome::welcome;
-use super::why::{evidence, in_short};
+use super::why::{evidence, open_why};
 use super::{trouble, use_app};
-use crate::app::actions::{edit, interventions, lesson, pointer};
+use crate::app::actions::{edit, interventions, lesson, pointer, story};
 use crate::app::command::Command;
 use crate::app::comparison_state::name_of_number;
 use crate::app::context_actions;
@@ -69,6 +69,7 @@ pub(crate) fn middle(app: &App) -> Html {
             }
             if filled == Middle::Both && !bare { <Divider of={Split::Cluster} /> }
             if filled != Middle::Cluster && !is_diagram { { below(app, lab, language) } }
+            { super::story::story(app) }
         </main>
     }
 }
@@ -80,6 +81,10 @@ fn narration(app: &App) -> Html {
     if let Some(caption) = state.lesson.as_ref().and_then(|lesson| lesson.caption(lab)) {
         let caption = super::lesson::with_values(language.either(caption), language);
         return html! { <p class="narration caption" data-narration="" data-caption=""><span>{ caption }</span></p> };
+    }
+    // The story has the sentences. The empty line keeps the room for the tools.
+    if state.story().is_some() {
+        return html! { <p class="narration" /> };
     }
     let told = describe::narration(lab, state.ui.welcome, language);
     html! { <p class="narration" data-narration="">{ told.unwrap_or_else(|| language.of(word::NOTHING_YET).to_owned()) }</p> }
@@ -236,7 +241,7 @@ fn to_try(app: &App, lab: &Lab, language: Language) -> Html {
         }
     };
     let actions = context_actions::to_try(lab, language);
-    if actions.is_empty() {
+    if actions.is_empty() || app.state().story().is_some() {
         return Html::default();
     }
     html! {
@@ -271,7 +276,11 @@ pub(super) fn alarm(app: &App, lab: &Lab, language: Language) -> Html {
                     if let Some(statement) = statement { <p class="alarm-statement">{ statement }</p> }
                 </div>
                 { evidence(app, lab, violation, language) }
-                if lab.capabilities().can_replay { { in_short(app, lab, invariant, language) } }
+                if lab.capabilities().can_replay {
+                    <button type="button" class="button alarm-why" id={story::SHOW_WHY} onclick={open_why(app, invariant)}>
+                        { language.of(word::WHY_SHOW) }
+                    </button>
+                }
             </div>
             <div class="alarm-actions">
                 if lab.capabilities().can_replay {

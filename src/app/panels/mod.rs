@@ -19,7 +19,6 @@ mod divider;
 mod drafts;
 mod editor;
 mod events;
-mod explanation;
 mod explore;
 mod find;
 mod fit;
@@ -54,6 +53,8 @@ mod script_settings;
 mod script_source;
 mod search_results;
 mod selection;
+mod shape;
+mod story;
 mod text;
 mod theory;
 mod theory_cards;
@@ -136,7 +137,7 @@ fn frame(app: &App, onpointerdown: Callback<PointerEvent>) -> Html {
     let small = match ui.small {
         // Two diagrams take the place of the cluster, and there is none below.
         Small::SpaceTime if state.compared.is_some() => "inspector",
-        Small::SpaceTime if state.picture() == PictureKind::Diagram => "text",
+        Small::SpaceTime if state.picture() == PictureKind::Diagram && state.story().is_none() => "text",
         Small::SpaceTime => "space-time",
         Small::Inspector => "inspector",
         Small::Measures if lab.about().measures.is_empty() || !ui.measures_open => "space-time",
@@ -145,6 +146,7 @@ fn frame(app: &App, onpointerdown: Callback<PointerEvent>) -> Html {
     };
     let middle = match state.middle() {
         _ if state.compared.is_some() => "comparison",
+        _ if state.story().is_some() => "story",
         Middle::Both => "both",
         Middle::Cluster => "cluster",
         Middle::SpaceTime => "space-time",
@@ -172,7 +174,7 @@ fn frame(app: &App, onpointerdown: Callback<PointerEvent>) -> Html {
             if !bare { { top::top_bar(app) } }
             if state.lesson.is_some() { <lesson::LessonPanel /> } else if !quiet { { text::text_panel(app) } }
             // A lesson marks a violation in the picture, and explains it in its own words.
-            if state.lesson.is_none() { { middle::alarm(app, lab, ui.language) } }
+            if state.lesson.is_none() && state.story().is_none() { { middle::alarm(app, lab, ui.language) } }
             if state.compared.is_some() { { comparison::comparison(app) } } else { { middle::middle(app) } }
             if !bare { { small_tabs(app) } }
             // A first visit keeps no room free for it, so it would push the node from under its menu.
@@ -215,8 +217,11 @@ fn small_tabs(app: &App) -> Html {
     let comparing = app.state().is_comparing();
     let measured = !app.state().lab.about().measures.is_empty();
     let text = if app.state().lesson.is_some() { word::LESSON } else { word::TEXT };
+    let has_story = app.state().story().is_some();
+    let (diagram, panel) =
+        if has_story { (story::STORY, super::actions::story::PANEL) } else { (word::SPACE_TIME, "panel-space-time") };
     let mut choices = vec![
-        Tab { id: Small::SpaceTime, label: language.of(word::SPACE_TIME).into(), panel: "panel-space-time" },
+        Tab { id: Small::SpaceTime, label: language.of(diagram).into(), panel },
         Tab { id: Small::Inspector, label: language.of(word::INSPECTOR).into(), panel: "panel-inspector" },
         Tab { id: Small::Text, label: language.of(text).into(), panel: "panel-text" },
     ];
@@ -224,7 +229,7 @@ fn small_tabs(app: &App) -> Html {
         choices
             .insert(1, Tab { id: Small::Measures, label: language.of(word::MEASURES).into(), panel: "panel-measures" });
     }
-    let is_above = comparing || app.state().picture() == PictureKind::Diagram;
+    let is_above = comparing || (app.state().picture() == PictureKind::Diagram && !has_story);
     choices.retain(|tab| !(is_above && tab.id == Small::SpaceTime));
     let instead = if comparing { Small::Inspector } else { Small::Text };
     let current = if is_above && current == Small::SpaceTime { instead } else { current };

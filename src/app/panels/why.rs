@@ -1,21 +1,19 @@
-//! The panel that explains a value or a failure: which event wrote it, or its story; and which events it needed.
+//! The panel that explains a value: which event wrote it, and which events it needed.
 
 use super::changes::{change, changed};
 use super::controls::{button, icon_button};
-use super::{explanation, use_app};
-use crate::app::actions::run;
-use crate::app::browser;
+use super::use_app;
+use crate::app::actions::{run, story};
 use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::icons::Icon;
 use crate::app::lab::Lab;
 use crate::app::state::State;
-use crate::app::ui::{Detail, Diagram, Small};
 use crate::app::why::{Subject, Why};
 use crate::locale::{Language, word};
 use netsplit_sim::{EventId, Evidence, NodeId, Violation};
 use netsplit_study::internal::TEST_PASSES;
-use netsplit_study::why::{Answer, ChainLink, DEADLOCK, Reason, StateField, Unanswered};
+use netsplit_study::why::{Answer, ChainLink, Reason, StateField, Unanswered};
 use netsplit_text::grouped;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -26,25 +24,18 @@ const MOST: usize = 200;
 /// What the inspector says of it, above what is selected.
 pub(super) fn why(app: &App) -> Html {
     let state = app.state();
-    let Some(why) = state.why_state.why() else { return Html::default() };
+    let Some(why) = state.why_state.why().filter(|why| why.failure().is_none()) else { return Html::default() };
     let key = format!("{:?} {:?}", why.subject, why.at);
-    let asked = matches!(why.subject, Subject::Field(..));
-    html! { <Answered {key} {asked} /> }
-}
-
-#[derive(Properties, PartialEq)]
-struct AnsweredProps {
-    /// Whether a person asked: then this is where to look now.
-    asked: bool,
+    html! { <Answered {key} /> }
 }
 
 #[component]
-fn Answered(props: &AnsweredProps) -> Html {
+fn Answered() -> Html {
     let (app, heading) = (use_app(), use_node_ref());
     {
-        let (heading, asked) = (heading.clone(), props.asked);
+        let heading = heading.clone();
         use_effect_with((), move |()| {
-            if let Some(heading) = heading.cast::<HtmlElement>().filter(|_| asked) {
+            if let Some(heading) = heading.cast::<HtmlElement>() {
                 let _ = heading.focus();
             }
         });
@@ -52,48 +43,26 @@ fn Answered(props: &AnsweredProps) -> Html {
     let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
     let Some(why) = state.why_state.why() else { return Html::default() };
-    let title = match &why.subject {
-        Subject::Field(node, field) => {
-            let path = field.to_string();
-            let name = path.split_once('.').map_or(&*path, |(_, name)| name); // without `volatile` or `durable`
-            language.pick(word::why_field(lab.name(*node), name))
-        }
-        Subject::Violation(DEADLOCK) => language.of(word::WHY_DEADLOCK).to_owned(),
-        Subject::Violation(invariant) => language.pick(word::why_violated(invariant)),
-    };
+    let Subject::Field(node, field) = &why.subject else { return Html::default() };
+    let path = field.to_string();
+    let name = path.split_once('.').map_or(&*path, |(_, name)| name); // without `volatile` or `durable`
+    let title = language.pick(word::why_field(lab.name(*node), name));
     let close = {
         let app = app.clone();
         Callback::from(move |_: MouseEvent| {
             app.change(|state| state.why_state.put_away());
         })
     };
-    let subject = match &why.subject {
-        Subject::Field(..) => "field",
-        Subject::Violation(_) => "violation",
-    };
     html! {
-        <section class="part why" aria-label={title.clone()} data-why={subject} aria-busy={why.works().to_string()}>
+        <section class="part why" aria-label={title.clone()} data-why="field" aria-busy={why.works().to_string()}>
             <div class="why-head">
                 <h2 ref={heading} tabindex="-1">{ title }</h2>
                 { icon_button(Icon::Close, language.of(word::WHY_PUT_AWAY), close) }
             </div>
-            { match &why.subject {
-                Subject::Field(..) => writes(&app, lab, why, language),
-                Subject::Violation(invariant) => match &why.explanation {
-                    Some(found) => explanation::summary(&app, lab, found, language),
-                    None => shown(&app, lab, invariant, language),
-                },
-            } }
+            { writes(&app, lab, why, language) }
             { needed(&app, lab, why, language) }
         </section>
     }
-}
-
-/// What shows a violation, if no callout does.
-fn shown(app: &App, lab: &Lab, invariant: &str, language: Language) -> Html {
-    let called_out = lab.alarm().is_some_and(|violation| violation.invariant == invariant);
-    let violation = lab.session().violations().iter().find(|it| it.invariant == invariant && !called_out);
-    violation.map_or_else(Html::default, |violation| evidence(app, lab, violation, language))
 }
 
 /// What shows a violation.
@@ -162,14 +131,12 @@ fn reason(lab: &Lab, link: &ChainLink, field: &str, language: Language) -> Strin
 
 /// What it needed: by these events alone it comes about, and none can be left out.
 fn needed(app: &App, lab: &Lab, why: &Why, language: Language) -> Html {
-    let is_failure = matches!(why.subject, Subject::Violation(_));
     let said = match (&why.answer, why.works()) {
         (Some(Ok(answer)), _) => counted(answer, language),
         (Some(Err(Unanswered::NoSuchEvents | Unanswered::NotInTheRun)), _) => {
             language.of(word::WHY_NO_EVENTS).to_owned()
         }
-        (None, true) if why.chain.is_some() || is_failure => language.of(word::WHY_LOOKING).to_owned(),
-        (None, false) if is_failure => language.of(word::WHY_UNEXPLAINED).to_owned(),
+        (None, true) if why.chain.is_some() => language.of(word::WHY_LOOKING).to_owned(),
         (None, _) => return Html::default(),
     };
     let found = matches!(why.answer, Some(Ok(_)));
@@ -183,10 +150,7 @@ fn needed(app: &App, lab: &Lab, why: &Why, language: Language) -> Html {
         <>
             <h3 class="why-needed">{ language.of(word::WHY_NEEDED) }</h3>
             <p class="said" role="status" data-why-count="">{ said }</p>
-            if let Some(found) = &why.explanation {
-                { stepper(app, lab, &events, language) }
-                { explanation::steps(app, lab, found, language) }
-            } else if found {
+            if found {
                 { stepper(app, lab, &events, language) }
                 <ol class="rows" data-why-list="needed">{ for events.iter().take(MOST).map(row) }</ol>
             }
@@ -246,48 +210,10 @@ pub(super) fn show_why(app: &App, name: &'static str, language: Language) -> Htm
     button(None, language.of(word::WHY_SHOW), open_why(app, name))
 }
 
-/// Opens the explanation of a failure.
+/// Opens the story of a failure.
 pub(super) fn open_why(app: &App, name: &'static str) -> Callback<MouseEvent> {
     let app = app.clone();
-    Callback::from(move |_: MouseEvent| {
-        app.change(|state| {
-            let State { lab, why_state, ui, .. } = state;
-            lab.set_playing(false);
-            if !why_state.why().is_some_and(|why| why.subject == Subject::Violation(name)) {
-                why_state.ask_of(lab, name);
-            }
-            ui.show_diagram(Diagram::SpaceTime);
-            (ui.detail, ui.small, ui.right_open) = (Detail::Thing, Small::Inspector, true);
-            ui.editor_fills = false;
-            // There the callout would lie over the reasons.
-            if browser::is_small() {
-                lab.dismiss(name);
-            }
-        });
-    })
-}
-
-/// In a violation's callout: how little it needed, and the way through it.
-pub(super) fn in_short(app: &App, lab: &Lab, invariant: &'static str, language: Language) -> Html {
-    let state = app.state();
-    let why = state.why_state.why().filter(|why| why.subject == Subject::Violation(invariant));
-    let said = match why.map(|why| (&why.answer, why.works())) {
-        None => None,
-        Some((Some(Ok(answer)), _)) => {
-            Some(language.pick(word::why_short(grouped(answer.events.len() as u64), grouped(answer.of.into()))))
-        }
-        Some((None, true)) => Some(language.of(word::WHY_LOOKING).to_owned()),
-        Some((None, false)) => None,
-        Some((Some(Err(_)), _)) => Some(language.of(word::WHY_NO_EVENTS).to_owned()),
-    };
-    let events = why.map(Why::events).unwrap_or_default();
-    html! {
-        <div class="alarm-why">
-            if let Some(said) = said { <span>{ said }</span> }
-            if !events.is_empty() { { stepper(app, lab, &events, language) } }
-            { show_why(app, invariant, language) }
-        </div>
-    }
+    Callback::from(move |_: MouseEvent| story::open(&app, name))
 }
 
 /// How the fields of a tree are asked about.

@@ -249,7 +249,7 @@ impl Stage {
             self.fresh = true;
         }
         self.now.look(session);
-        self.now.wrong = state.lesson.as_ref().map(|it| it.wrong(&state.lab, state.ui.language)).unwrap_or_default();
+        self.now.wrong = state.wrong_nodes();
         self.cluster.prepare_for(state.lesson.iter().flat_map(|it| &it.lesson().steps).flat_map(|step| &step.deeds));
         self.cluster.pick(state.lesson.as_ref().map(|lesson| lesson.quorums(&state.lab)).unwrap_or_default());
         (self.timeline.until, self.measures.until) = (state.lesson_end.time(), state.lesson_end.time());

@@ -8,9 +8,7 @@ use super::worker_client::WorkerClient;
 use crate::draw::Lit;
 use netsplit_scenario::{Cursor, Link};
 use netsplit_sim::{EventId, NodeId};
-use netsplit_study::why::{
-    Answer, Chain, DEADLOCK, Explanation, Failure, Needs, Passage, StateField, Unanswered, WriteSearch,
-};
+use netsplit_study::why::{Answer, Chain, Explanation, Needs, Passage, StateField, Unanswered, WriteSearch};
 
 /// What is asked about.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -30,10 +28,15 @@ pub(crate) struct WhyState {
     /// The violations of which nobody wants to know more.
     put_away: Vec<&'static str>,
     worker: Option<WorkerClient>,
-    /// The run whose end has been checked for a failure that no invariant reports.
-    checked: Option<(usize, u32)>,
-    /// The name of that failure.
-    unreported: Option<&'static str>,
+}
+
+/// The steps of a story play by themselves.
+#[derive(Clone, Copy)]
+pub(crate) struct Autoplay {
+    /// The step that is shown.
+    pub at: Cursor,
+    /// When the next one is due, by the browser's clock.
+    pub until: f64,
 }
 
 /// A question, and what is known of its answer.
@@ -50,6 +53,9 @@ pub(crate) struct Why {
     pub answer: Option<Result<Answer, Unanswered>>,
     /// The run that a worker is explaining.
     explaining: Option<Box<Link>>,
+    /// How far the worker has come.
+    pub percent: u8,
+    pub autoplay: Option<Autoplay>,
     /// Why it failed.
     pub explanation: Option<Explanation>,
     /// What stands out in the diagram.
@@ -67,10 +73,11 @@ impl WhyState {
     pub fn found(&self) -> Option<&Lit> {
         self.why.as_ref().filter(|why| !why.works()).map(|why| &why.lit)
     }
-    /// Whether it is looking into a script's deadlock or broken isolation. No callout says so, so the panel must come forward.
-    pub fn has_just_met_unreported(&self) -> bool {
-        let subject = self.unreported.map(Subject::Violation);
-        self.why.as_ref().is_some_and(|why| Some(&why.subject) == subject.as_ref() && why.works())
+    /// Starts or stops playing the story's steps.
+    pub fn set_autoplay(&mut self, autoplay: Option<Autoplay>) {
+        if let Some(why) = &mut self.why {
+            why.autoplay = autoplay;
+        }
     }
     /// Resets the state for another run.
     pub fn forget(&mut self) {
@@ -88,31 +95,18 @@ impl WhyState {
 
     /// Looks further, for as long as there is time; true if there is something new to see.
     pub fn frame(&mut self, lab: &Lab, enough: impl Fn() -> bool) -> bool {
-        let stale = self.why.is_some() && self.of != version(lab);
-        if stale {
-            self.why = None;
+        let (mut stale, branch) = (false, self.of.1);
+        if std::mem::replace(&mut self.of, version(lab)) != self.of {
+            // A story does not come back after each intervention, but a failure on another branch is news.
+            stale = self.put_away();
+            let violations = lab.session().violations();
+            self.put_away.retain(|name| branch == self.of.1 && violations.iter().any(|it| it.invariant == *name));
         }
-        // What a log says of itself has no other reasons.
-        let alarm = lab.alarm().filter(|_| self.why.is_none() && !lab.moving() && lab.capabilities().can_replay);
-        if let Some(violation) = alarm.filter(|violation| !self.put_away.contains(&violation.invariant)) {
-            self.ask_of(lab, violation.invariant);
-            return true;
+        // Whoever plays on beyond a failure wants to see the run.
+        if lab.moving() && self.why().is_some_and(|why| why.failure().is_some() && lab.cursor() > why.at) {
+            stale = self.put_away();
         }
         let session = lab.session();
-        if self.checked != Some(version(lab)) {
-            (self.checked, self.unreported) = (None, None);
-        }
-        // No event shows a deadlock or a broken isolation, so nothing raises an alarm for them.
-        if lab.at_end() && !lab.moving() && self.checked.replace(version(lab)).is_none() {
-            self.unreported = Failure::of_script(session).map(|failure| failure.name);
-            if let Some(name) = self.unreported {
-                // A violation has its own explanation, which may have been put away.
-                if self.why.is_none() && (name == DEADLOCK || session.violations().is_empty()) {
-                    self.ask_of(lab, name);
-                }
-                return true;
-            }
-        }
         stale | self.hear(session) | self.why.as_mut().is_some_and(|why| why.work(session, enough))
     }
 }
@@ -132,6 +126,8 @@ impl Why {
             needs: None,
             answer: None,
             explaining: None,
+            percent: 0,
+            autoplay: None,
             explanation: None,
             lit: Lit::default(),
             passages: Vec::new(),
@@ -143,8 +139,8 @@ impl Why {
     }
     /// The events to step through, in order: the steps of a failure; of a field, those that were needed or else the chain.
     pub fn events(&self) -> Vec<EventId> {
-        if let Some(explanation) = &self.explanation {
-            return explanation.steps.iter().map(|step| step.event).collect();
+        if let Some(story) = self.story() {
+            return story.steps.iter().map(|step| step.event).collect();
         }
         match (&self.answer, &self.chain) {
             (Some(Ok(answer)), _) => answer.events.clone(),

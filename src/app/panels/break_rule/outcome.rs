@@ -149,7 +149,7 @@ fn actions(app: &App, trial: &RuleTrial, phase: &Phase) -> Html {
     match phase {
         Phase::Searching => offer(SHOW_KNOWN, act(app, break_rule::show_failure)),
         Phase::Failing(_) => {
-            let is_hidden = browser::is_small() || state.why_state.why().is_none();
+            let is_hidden = browser::is_small() || state.story().is_none();
             let failure = state.conclusion().failure_name().filter(|_| is_hidden);
             html! {
                 <>

@@ -17,6 +17,7 @@ use yew::prelude::*;
 
 const RUNNING: Words = words("Your code is running…", "你的代码正在运行…");
 const PASSES: Words = words("The test in the picture passes.", "图中的这次测试通过。");
+const FAILS: Words = words("The test in the picture fails.", "图中的这次测试未通过。");
 const SHORT_RUN: Words = words(
     "Nothing is violated in this run, but it is too short for a verdict.",
     "这次运行没有违反任何性质，但它太短，无法得出结论。",
@@ -53,6 +54,10 @@ pub(super) fn said(app: &App, state: &State, language: Language) -> Html {
             Callback::from(move |_: MouseEvent| editor::select_line(&app, line)),
         )
     };
+    // The story gives the reason.
+    if outcome.is_violated && state.story().is_some() {
+        return html! { <p class="wrong" data-outcome="fails">{ language.of(FAILS) }{ for outcome.line.map(to_line) }</p> };
+    }
     let app = app.clone();
     let go = Callback::from(move |_: MouseEvent| program::go_to_outcome(&app));
     html! {

@@ -1,6 +1,7 @@
 //! Renders a plot as DOM elements in the page's colours.
 
-use netsplit_plot::{Chart, Outline, Shape};
+use crate::app::panels::shape::shape;
+use netsplit_plot::Chart;
 use yew::prelude::*;
 
 pub(super) fn plot(chart: &Chart) -> Html {
@@ -12,14 +13,5 @@ pub(super) fn plot(chart: &Chart) -> Html {
                 { for chart.shapes().into_iter().map(shape) }
             </svg>
         </figure>
-    }
-}
-
-fn shape(Shape { class, outline }: Shape) -> Html {
-    match outline {
-        Outline::Path(d) => html! { <path {class} {d} /> },
-        Outline::Text(x, y, anchor, words) => {
-            html! { <text {class} x={format!("{x:.1}")} y={format!("{y:.1}")} text-anchor={anchor.name()}>{ words }</text> }
-        }
     }
 }

@@ -51,7 +51,7 @@ pub(crate) fn ProgramResult() -> Html {
             <section class="part">
                 <h3>{ language.of(VERDICT) }</h3>
                 if let Some(summary) = judged {
-                    { verdict(summary, language) }
+                    { verdict(summary, state.story().and_then(|why| why.failure()), language) }
                 } else {
                     <p class="faint">{ language.of(NOT_YET) }</p>
                     { action("program-end", Icon::Last, TO_END, program::go_to_end) }
@@ -87,11 +87,13 @@ fn sign(holds: Option<bool>) -> (&'static str, Icon, Words) {
     }
 }
 
-fn verdict(summary: &Summary, language: Language) -> Html {
+/// `told` is the property whose story is on the screen. Its reason is not repeated.
+fn verdict(summary: &Summary, told: Option<&str>, language: Language) -> Html {
     let (class, _, said) = sign(summary.holds());
     let findings = summary.report.findings.iter().map(|finding| {
         let (class, which, _) = sign(finding.holds);
-        html! { <li {class}>{ icon(which) }<span><strong>{ finding.property }</strong>{ " " }{ language.either(&finding.sentence).to_owned() }</span></li> }
+let reason = (told != Some(finding.property)).then(|| language.either(&finding.sentence).to_owned());
+        html! { <li {class}>{ icon(which) }<span><strong>{ finding.property }</strong>{ " " }{ for reason }</span></li> }
     });
     html! {
         <>

@@ -54,7 +54,7 @@ pub(super) fn code(app: &App) -> Html {
     let block = |(name, all): &(Words, Vec<(usize, &Line)>)| {
         html! { <section class="code-block"><h3>{ language.of(*name) }</h3><ol>{ for all.iter().map(one) }</ol></section> }
     };
-    html! { <div class="code">{ for blocks.iter().map(block) }</div> }
+    html! { <div class="code">{ for blocks.iter().map(block) }if state.story().is_some() { <FollowLit /> }</div> }
 }
 
 /// A click on a line shows what can be done with it, another one hides that.

@@ -85,7 +85,7 @@ impl Painter<'_> {
         }
     }
 
-    /// Marks the nodes that a lesson says are wrong.
+    /// Marks the nodes that a lesson or the story of a failure says are wrong.
     pub(super) fn wrong_nodes(&self) {
         for (node, word) in &self.glance.now.wrong {
             if let Some(rect) = self.view.rect(*node) {

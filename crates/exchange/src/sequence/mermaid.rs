@@ -1,0 +1,50 @@
+//! Writes a story as a Mermaid sequence diagram. Each step is a note.
+
+use super::text::Font;
+use super::{Sequence, columns};
+use crate::mermaid::escaped;
+use netsplit_sim::NodeId;
+use netsplit_study::internal::Arrow;
+
+/// Mermaid makes a note as wide as its longest line.
+const NOTE_WIDTH: f64 = 280.0;
+/// Backgrounds are translucent, so that they suit light and dark pages.
+const CONFLICT: &str = "rgba(220, 60, 20, 0.2)";
+const DECISIVE: &str = "rgba(230, 160, 0, 0.2)";
+
+impl Sequence<'_> {
+    /// The whole story as Mermaid's text.
+    pub fn mermaid(self) -> String {
+        let story = self.story;
+        let mut nodes = columns::order(story);
+        if nodes.is_empty() {
+            nodes.push(NodeId(0)); // a note needs a participant
+        }
+        let all = format!("p{},p{}", nodes[0].0, nodes[nodes.len() - 1].0);
+        let mut lines = vec!["sequenceDiagram".to_owned()];
+        lines.extend(nodes.iter().map(|node| format!("participant p{} as {}", node.0, escaped(self.name(*node)))));
+        lines.push(note(&all, &[self.say(&story.contradiction), self.values(), self.say(&story.cause)]));
+        for (index, step) in story.steps.iter().enumerate() {
+            let colour = step.is_conflict.then_some(CONFLICT).or(step.is_decisive.then_some(DECISIVE));
+            let over = step.node.map_or_else(|| all.clone(), |node| format!("p{}", node.0));
+            let code = step.line.as_ref().map(|line| self.code(line)).unwrap_or_default();
+            lines.extend(colour.map(|colour| format!("rect {colour}")));
+            lines.extend(self.arrows_at(index).filter(|it| it.received.is_some()).map(|it| self.message(it)));
+            lines.push(note(&over, &[format!("{}. {}", index + 1, self.say(&step.text)), step.value.clone(), code]));
+            lines.extend(self.arrows_at(index).filter(|it| it.received.is_none()).map(|it| self.message(it)));
+            lines.extend(colour.map(|_| "end".to_owned()));
+        }
+        lines.push(note(&all, &[self.say(&story.change), self.small_print(), self.say(&story.left_out)]));
+        lines.join("\n  ") + "\n"
+    }
+
+    fn message(self, arrow: &Arrow) -> String {
+        let line = if arrow.is_lost { "--x" } else { "->>" };
+        format!("p{}{line}p{}: {}", arrow.from.0, arrow.to.0, escaped(&self.label_in_row(arrow)))
+    }
+}
+
+fn note(over: &str, texts: &[String]) -> String {
+    let lines = texts.iter().flat_map(|text| Font::Sentence.wrapped(text, NOTE_WIDTH)).map(|line| escaped(&line));
+    format!("Note over {over}: {}", lines.collect::<Vec<_>>().join("<br/>"))
+}

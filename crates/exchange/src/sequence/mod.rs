@@ -1,0 +1,131 @@
+//! Draws the story of a failure as a sequence diagram: a column for each node that takes part, and a row for each step.
+//!
+//! The result is plain shapes, which the page and the SVG file both show with `sequence.css`. In a wide diagram, sentences
+//! stand beside the columns, and an arrow runs from the step that sends to the step that receives. In a narrow one, each
+//! sentence stands below its step. An arrow would cross the sentences there, so it stays within one row.
+
+mod arrows;
+mod columns;
+mod mermaid;
+mod rows;
+mod shapes;
+mod svg;
+#[cfg(test)]
+mod tests;
+pub(crate) mod text;
+
+use columns::Columns;
+use netsplit_plot::Shape;
+use netsplit_sim::NodeId;
+use netsplit_study::internal::{Arrow, Story};
+use netsplit_text::{Bilingual, told};
+
+/// A story, with the names and the language in which to draw it.
+#[derive(Clone, Copy)]
+pub struct Sequence<'a> {
+    /// The story.
+    pub story: &'a Story,
+    /// The names of the run's nodes.
+    pub names: &'a [String],
+    /// Chinese instead of English.
+    pub is_chinese: bool,
+}
+
+/// A story's diagram for one width, in pixels.
+pub struct SequenceDrawing {
+    /// The names above the columns. They have their own coordinates, so that they can stay while the rows scroll.
+    pub heads: Vec<Shape>,
+    /// For each step, the background of its row.
+    pub bands: Vec<Shape>,
+    /// Everything on top of the bands, the lowest first.
+    pub shapes: Vec<Shape>,
+    /// The height of all rows.
+    pub height: f64,
+}
+
+impl SequenceDrawing {
+    /// The height of the names above the columns.
+    pub const HEAD_HEIGHT: f64 = 28.0;
+}
+
+impl Sequence<'_> {
+    /// Lays the diagram out for a width. A long text is cut, unless its step is marked or `is_expanded` says so of its index.
+    pub fn draw(self, width: f64, is_expanded: &dyn Fn(usize) -> bool) -> SequenceDrawing {
+        let columns = Columns::new(self.story, width);
+        let rows = rows::lay_out(self, &columns, is_expanded);
+        let mut shapes: Vec<Shape> = rows.iter().map(|row| row.lifelines(&columns)).collect();
+        shapes.extend(arrows::draw(self, &columns, &rows));
+        shapes.extend(rows.iter().flat_map(|row| row.shapes(&columns)));
+        SequenceDrawing {
+            heads: columns.heads(self),
+            bands: rows.iter().map(|row| row.band(width)).collect(),
+            shapes,
+            height: rows.last().map_or(0.0, |row| row.bottom),
+        }
+    }
+
+    /// All that the row of a step shows, for people who do not see it.
+    pub fn describe(self, index: usize) -> String {
+        let step = &self.story.steps[index];
+        let mut parts = vec![format!("{}. {}", index + 1, self.say(&step.text)), step.value.clone()];
+        parts.extend(self.arrows_at(index).map(|arrow| {
+            let (label, from, to) = (self.label_in_row(arrow), self.name(arrow.from), self.name(arrow.to));
+            self.say(&told!("{label} from {from} to {to}", "{from} 发给 {to} 的 {label}"))
+        }));
+        parts.extend(step.line.as_ref().map(|line| self.code(line)));
+        parts.extend(step.is_conflict.then(|| self.say(&told!("Part of the contradiction", "矛盾的一方"))));
+        parts.extend(step.is_decisive.then(|| self.say(&told!("The decisive step", "决定性的一步"))));
+        let parts = parts.iter().map(|part| part.trim_end_matches(['.', '。'])).filter(|part| !part.is_empty());
+        parts.collect::<Vec<_>>().join(". ")
+    }
+
+    /// A text in the diagram's language, without the backticks that mark code.
+    pub fn say(self, text: &Bilingual) -> String {
+        if self.is_chinese && !text.zh.is_empty() { &text.zh } else { &text.en }.replace('`', "")
+    }
+
+    /// The variables that conflict, with their values. Empty if no variable does.
+    pub fn values(self) -> String {
+        let named = self.story.conflicts.iter().filter(|it| !it.variable.is_empty());
+        named.map(|it| format!("{}.{} = {}", self.name(it.node), it.variable, it.value)).collect::<Vec<_>>().join("; ")
+    }
+
+    /// The names of the check and of the bug.
+    pub fn small_print(self) -> String {
+        let name = &self.story.name;
+        self.say(&match &self.story.bug {
+            Some(bug) => told!("Check: {name}. Bug: {bug}.", "检查项：{name}。缺陷：{bug}。"),
+            None => told!("Check: {name}.", "检查项：{name}。"),
+        })
+    }
+
+    fn name(&self, node: NodeId) -> &str {
+        self.names.get(node.index()).map_or("?", String::as_str)
+    }
+
+    fn code(self, (number, code): &(u32, String)) -> String {
+        let code = code.trim();
+        self.say(&told!("line {number}: {code}", "第 {number} 行：{code}"))
+    }
+
+    /// The arrows that a step receives, then those that it sends and no step receives.
+    fn arrows_at(&self, index: usize) -> impl Iterator<Item = &Arrow> {
+        let all = self.story.arrows.iter();
+        let sent = all.clone().filter(move |arrow| arrow.received.is_none() && arrow.sent == Some(index));
+        all.filter(move |arrow| arrow.received == Some(index)).chain(sent)
+    }
+
+    fn label(self, arrow: &Arrow) -> String {
+        let label = &arrow.label;
+        if arrow.is_lost { self.say(&told!("lost: {label}", "丢失：{label}")) } else { label.clone() }
+    }
+
+    /// An arrow within one row cannot show that other steps came while it was in flight, so its label says so.
+    fn label_in_row(self, arrow: &Arrow) -> String {
+        let label = self.label(arrow);
+        match arrow.sent.map(|sent| sent + 1).filter(|next| Some(*next) < arrow.received) {
+            Some(number) => self.say(&told!("{label}, sent in step {number}", "{label}，发于第 {number} 步")),
+            None => label,
+        }
+    }
+}

@@ -1,0 +1,117 @@
+//! Opens the story of a failure, walks its steps, and exports it.
+
+use super::run;
+use crate::app::browser;
+use crate::app::handle::App;
+use crate::app::ui::Diagram;
+use crate::app::why::{Autoplay, Why};
+use netsplit_text::{Words, words};
+
+/// The id of the story's panel.
+pub(crate) const PANEL: &str = "panel-story";
+/// The id of the part that holds the diagram.
+pub(crate) const BODY: &str = "story-body";
+/// The id of the button that opens the story.
+pub(crate) const SHOW_WHY: &str = "show-why";
+/// The time to read a step, in milliseconds.
+const STEP_TIME: f64 = 2200.0;
+
+const COPIED: Words = words("The story is copied. Paste it into Markdown.", "故障经过已复制，可粘贴到 Markdown 中。");
+const SAVED_INSTEAD: Words = words(
+    "The browser does not allow copying, so the story is saved as a file.",
+    "浏览器不允许复制，故障经过已保存为文件。",
+);
+
+/// Shows the story of a violated invariant or consistency model.
+pub(crate) fn open(app: &App, name: &'static str) {
+    app.change(|state| {
+        state.lab.set_playing(false);
+        if state.why_state.why().and_then(Why::failure) != Some(name) {
+            state.why_state.ask_of(&state.lab, name);
+        }
+        (state.compared, state.lab.editing, state.ui.editor_fills) = (None, false, false);
+        state.ui.leave_comparison();
+        state.ui.end_welcome();
+        state.ui.show_story();
+    });
+    focus_later(PANEL);
+}
+
+/// Closes the story, and stops a search for it.
+pub(crate) fn close(app: &App) {
+    app.change(|state| state.why_state.put_away());
+    focus_later(SHOW_WHY);
+}
+
+/// Shows the space-time diagram, in which the story's events stand out.
+pub(crate) fn show_whole_run(app: &App) {
+    app.change(|state| state.ui.show_diagram(Diagram::SpaceTime));
+    app.stage().borrow_mut().show_whole();
+    focus_later(SHOW_WHY);
+}
+
+/// The button that was pressed leaves the page, and its successor is not rendered yet.
+fn focus_later(id: &'static str) {
+    wasm_bindgen_futures::spawn_local(async move {
+        browser::after_painting().await;
+        browser::focus(id);
+    });
+}
+
+/// Goes to the next step or the previous one. False if there is none, or no story is shown.
+pub(crate) fn step(app: &App, is_forward: bool) -> bool {
+    let here = app.state().lab.cursor().latest();
+    let mut events = app.state().story().map(Why::events).unwrap_or_default().into_iter();
+    let to = if is_forward { events.find(|it| Some(*it) > here) } else { events.rfind(|it| Some(*it) < here) };
+    to.inspect(|event| run::go_to(app, *event)).is_some()
+}
+
+/// Plays the steps from the first one, or stops that.
+pub(crate) fn play(app: &App) {
+    let first = app.state().story().filter(|why| why.autoplay.is_none()).and_then(|why| why.events().first().copied());
+    first.into_iter().for_each(|event| run::go_to(app, event));
+    set_autoplay(app, first.is_some());
+}
+
+fn set_autoplay(app: &App, is_on: bool) {
+    app.change(|state| {
+        let autoplay = Autoplay { at: state.lab.cursor(), until: browser::now() + STEP_TIME };
+        state.why_state.set_autoplay(is_on.then_some(autoplay));
+    });
+}
+
+/// Fits the diagram to its panel, and plays the next step when it is due.
+pub(crate) fn frame(app: &App) {
+    let Some(autoplay) = app.state().story().map(|why| why.autoplay) else { return };
+    let width = browser::element(BODY).map_or(0, |body| body.client_width());
+    if width > 0 && width != app.state().ui.story_width {
+        app.change_ui(|ui| ui.story_width = width);
+    }
+    let cursor = app.state().lab.cursor();
+    match autoplay {
+        // The reader has gone elsewhere.
+        Some(Autoplay { at, .. }) if at != cursor => set_autoplay(app, false),
+        Some(Autoplay { until, .. }) if until < browser::now() => set_autoplay(app, step(app, true)),
+        _ => {}
+    }
+}
+
+/// Saves the story as a picture.
+pub(crate) fn save_svg(app: &App) {
+    let state = app.state();
+    if let Some(sequence) = state.sequence() {
+        browser::save(&format!("{}-story.svg", state.lab.file_name()), "image/svg+xml", &sequence.svg());
+    }
+}
+
+/// Copies the story as a block of Markdown.
+pub(crate) fn copy_mermaid(app: &App) {
+    let Some(text) = app.state().sequence().map(|sequence| sequence.mermaid()) else { return };
+    let app = app.clone();
+    browser::copy(&format!("```mermaid\n{text}```\n"), move |is_copied| {
+        if !is_copied {
+            browser::save(&format!("{}-story.mmd", app.state().lab.file_name()), "text/plain", &text);
+        }
+        app.remark(if is_copied { COPIED } else { SAVED_INSTEAD });
+    });
+}

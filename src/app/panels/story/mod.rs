@@ -1,0 +1,128 @@
+//! The story of a failure: the contradiction, the steps as a sequence diagram, and the change after which the run holds.
+
+mod diagram;
+
+use super::controls::{button, icon_button};
+use super::why::evidence;
+use crate::app::actions::{break_rule, compare, story};
+use crate::app::browser;
+use crate::app::handle::App;
+use crate::app::icons::Icon;
+use crate::app::state::State;
+use crate::app::ui::Text;
+use crate::app::why::Why;
+use crate::locale::word;
+use netsplit_exchange::internal::Sequence;
+use netsplit_study::internal::bug_rules;
+use netsplit_study::why::DEADLOCK;
+use netsplit_text::{Words, words};
+use yew::prelude::*;
+
+pub(super) const STORY: Words = words("Story", "经过");
+const CLOSE: Words = words("Close the story", "收起故障经过");
+const PLAY: Words = words("Play the steps", "逐步播放");
+const STOP: Words = words("Stop the steps", "停止播放");
+const SWITCH_ON: Words = words("Switch the rule on", "开启这条规则");
+const COMPARE: Words = words("Compare with the run that holds", "与不出错的运行对比");
+const WHOLE_RUN: Words = words("Show the whole run", "显示完整的运行");
+const SAVE_SVG: Words = words("Save as SVG", "保存为 SVG");
+const COPY_MERMAID: Words = words("Copy as Mermaid", "复制为 Mermaid");
+
+/// It takes the place of the space-time diagram and of the callout.
+pub(super) fn story(app: &App) -> Html {
+    let state = app.state();
+    let Some((why, name)) = state.story().and_then(|why| Some((why, why.failure()?))) else { return Html::default() };
+    let (language, sequence) = (state.ui.language, state.sequence());
+    let title = match sequence {
+        Some(sequence) => sequence.say(&sequence.story.contradiction),
+        None if name == DEADLOCK => language.of(word::DEADLOCK).to_owned(),
+        None => language.pick(word::one_broken(name)),
+    };
+    let cause = sequence.map(|it| it.say(&it.story.cause)).filter(|cause| !cause.is_empty());
+    let (sign, play) = if why.autoplay.is_some() { (Icon::Pause, STOP) } else { (Icon::Play, PLAY) };
+    html! {
+        <section class="failure-story" id={story::PANEL} tabindex="-1" aria-label={language.of(STORY)}
+            data-why="violation" data-busy={why.works().to_string()}>
+            <div class="story-banner" data-alarm={name}>
+                <div class="story-said" role="alert">
+                    <h2>{ title }</h2>
+                    <code class="large-only">{ for sequence.map(Sequence::values) }</code>
+                    if let Some(cause) = cause { <p data-story-cause="">{ cause }</p> }
+                </div>
+                <div class="story-actions">
+                    if why.events().len() > 1 { { button(Some(sign), language.of(play), on(app, story::play)) } }
+                    { for switch_on(app, &state, why) }
+                </div>
+                { icon_button(Icon::Close, language.of(CLOSE), on(app, story::close)) }
+            </div>
+            <div class="story-body" id={story::BODY}>
+                if let Some(sequence) = sequence {
+                    if !sequence.story.steps.is_empty() { <diagram::Diagram /> }
+                    { footer(app, why, sequence) }
+                } else {
+                    { without_story(app, &state, why) }
+                }
+            </div>
+        </section>
+    }
+}
+
+fn on(app: &App, act: fn(&App)) -> Callback<MouseEvent> {
+    let app = app.clone();
+    Callback::from(move |_| act(&app))
+}
+
+/// The button that replays the run without its bug, unless the panel of rules is in view or has no room.
+fn switch_on(app: &App, State { lab, ui, lesson, .. }: &State, why: &Why) -> Option<Html> {
+    let bug = why.story()?.bug.as_deref()?;
+    let rule = bug_rules(lab.about().name).iter().find(|rule| rule.bug == bug)?;
+    let is_in_view = ui.text == Some(Text::Break) && ui.left_open && !browser::is_small();
+    let app = app.clone();
+    let onclick = Callback::from(move |_| {
+        break_rule::open(&app);
+        break_rule::switch_on(&app, rule);
+    });
+    (!is_in_view && !ui.embedded && lesson.is_none()).then(|| button(None, ui.language.of(SWITCH_ON), onclick))
+}
+
+/// The check's own evidence, while the worker searches or after it has given up.
+fn without_story(app: &App, state: &State, why: &Why) -> Html {
+    let (lab, language) = (&state.lab, state.ui.language);
+    let violation = lab.session().violations().iter().find(|it| Some(it.invariant) == why.failure());
+    html! {
+        <div class="story-notes">
+            if why.works() {
+                <label>{ language.of(word::WHY_LOOKING) }<progress max="100" value={why.percent.to_string()} /></label>
+            } else {
+                <p role="status">{ language.of(word::WHY_UNEXPLAINED) }</p>
+            }
+            { for violation.map(|violation| evidence(app, lab, violation, language)) }
+        </div>
+    }
+}
+
+fn footer(app: &App, why: &Why, sequence: Sequence) -> Html {
+    let link = |label: Words, onclick: Callback<MouseEvent>| {
+        html! { <button type="button" class="link" {onclick}>{ app.say(label) }</button> }
+    };
+    // An embedded page has no room for two runs.
+    let neighbour = why.explanation.as_ref().and_then(|it| it.neighbour.as_ref()).filter(|_| !app.state().ui.embedded);
+    let compare = neighbour.map(|neighbour| {
+        let (app, run) = (app.clone(), neighbour.link.clone());
+        link(COMPARE, Callback::from(move |_| compare::with_neighbour(&app, &run)))
+    });
+    let change = sequence.say(&sequence.story.change);
+    html! {
+        <div class="story-notes">
+            if !change.is_empty() { <p data-story-change=""><strong>{ change }</strong>{ " " }{ for compare }</p> }
+            <p class="faint">
+                <span data-story-names="">{ sequence.small_print() }</span>{ " " }{ sequence.say(&sequence.story.left_out) }
+            </p>
+            <p class="story-links">
+                { link(WHOLE_RUN, on(app, story::show_whole_run)) }
+                { link(SAVE_SVG, on(app, story::save_svg)) }
+                { link(COPY_MERMAID, on(app, story::copy_mermaid)) }
+            </p>
+        </div>
+    }
+}

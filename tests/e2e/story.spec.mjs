@@ -1,0 +1,158 @@
+// The story of a failure, as a sequence diagram.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { violations } from "./axe.mjs";
+import { becomes, faster, lab, painted, stands } from "./lab.mjs";
+
+const { open } = lab();
+
+const TWO_LEADERS = "#raft/vote-not-durable";
+const story = (page) => page.locator(".failure-story");
+const steps = (page) => story(page).getByRole("option");
+const press = (page, name) => page.getByRole("button", { name }).click();
+
+async function failed(address, options) {
+  const opened = await open(address, options);
+  await faster(opened.page, 12);
+  await steps(opened.page).first().waitFor();
+  return opened;
+}
+
+/** Waits until the story and the run are at a step. -1 is the last one. */
+async function isAt(page, index) {
+  const step = steps(page).nth(index);
+  await becomes(() => step.getAttribute("aria-selected"), "true");
+  await stands(page, { events: `${Number(await step.getAttribute("data-event")) + 1}` });
+}
+
+/** The texts of the diagram that reach beyond its edges. */
+const cutOff = (page) =>
+  page.locator(".story-steps").evaluate((list) => {
+    const edges = list.getBoundingClientRect();
+    const isOutside = ({ left, right }) => left < edges.left || right > Math.min(edges.right, innerWidth);
+    return [...list.querySelectorAll("text")].filter((it) => isOutside(it.getBoundingClientRect())).map((it) => it.textContent);
+  });
+
+test("a failure opens as a diagram, is said once, and keys walk its steps", async () => {
+  const { page, errors } = await failed(TWO_LEADERS);
+  assert.deepEqual(await page.locator(".story-heads text").allTextContents(), ["n1", "n3", "n2"]);
+  assert.equal(await page.locator("[data-alarm]").count(), 1);
+  assert.match((await page.locator(".seq-on-conflict").allTextContents()).join(), /leader.*leader/);
+  const lit = () => page.locator(".code-line.lit").allInnerTexts();
+  const atEnd = (await lit()).join();
+  await page.getByRole("listbox").focus();
+  for (const [key, index] of [["Home", 0], ["ArrowDown", 1], ["ArrowRight", 2], ["ArrowLeft", 1], ["ArrowUp", 0]]) {
+    await page.keyboard.press(key);
+    await isAt(page, index);
+  }
+  await becomes(lit, (lines) => lines.length > 0 && lines.join() !== atEnd);
+  assert.deepEqual([await cutOff(page), await violations(page), errors], [[], [], []]);
+});
+
+test("the cluster marks the conflicting values only once they are there", async () => {
+  const { page } = await failed(TWO_LEADERS);
+  await page.keyboard.press("1");
+  const marks = page.locator(".node-row > .item-no");
+  await becomes(async () => (await marks.allInnerTexts()).join(), /leader[^]*leader/);
+  await steps(page).first().click();
+  await becomes(() => marks.count(), 0);
+});
+
+test("the steps play by themselves, and the story gives way to the whole run and comes back", async () => {
+  const { page, errors } = await failed(TWO_LEADERS);
+  await press(page, "Play the steps");
+  await page.locator('[role="option"][aria-selected="true"]:not(:first-child, :nth-last-child(2))').waitFor();
+  await steps(page).first().click();
+  await page.getByRole("button", { name: "Play the steps" }).waitFor();
+  for (const leave of [() => press(page, "Show the whole run"), () => page.keyboard.press("Escape")]) {
+    await leave();
+    await page.locator("#space-time").waitFor();
+    await press(page, "Show why");
+    await steps(page).last().click();
+  }
+  assert.deepEqual(errors, []);
+});
+
+test("the story of a known bug offers to replay the run with the rule", async () => {
+  const { page } = await failed(TWO_LEADERS);
+  await press(page, "Switch the rule on");
+  await page.locator('.break [data-outcome="holds"]').waitFor();
+});
+
+test("while the worker searches, the page shows progress and the evidence", async () => {
+  const { promise: mayLoad, resolve: load } = Promise.withResolvers();
+  const { page } = await open(TWO_LEADERS, { route: [/worker.*\.js/, (asked) => mayLoad.then(() => asked.continue())] });
+  await faster(page, 12);
+  await story(page).getByRole("progressbar").waitFor();
+  assert.match(await story(page).innerText(), /n1 became leader/);
+  load();
+  await steps(page).first().waitFor();
+});
+
+test("the story is saved as SVG and copied as Mermaid", async () => {
+  const { page, errors } = await failed(TWO_LEADERS, { permissions: ["clipboard-read", "clipboard-write"] });
+  const [file] = await Promise.all([page.waitForEvent("download"), press(page, "Save as SVG")]);
+  const svg = readFileSync(await file.path(), "utf8");
+  assert.equal(svg.match(/class="seq-band/g).length, await steps(page).count());
+  await press(page, "Copy as Mermaid");
+  await becomes(() => page.evaluate(() => navigator.clipboard.readText()), /^```mermaid\nsequenceDiagram[^]*->>[^]*```\n$/);
+  assert.deepEqual(errors, []);
+});
+
+test("a failure that only the history shows opens at the end of the run", async () => {
+  const { page } = await failed("#chain-replication/removed-tail");
+  await story(page).locator('[data-alarm="linearizable"]').waitFor();
+  assert.match((await page.locator(".seq-code").allTextContents()).join(), /line \d+: /);
+});
+
+test("the tab Clients leads to the story of a consistency model", async () => {
+  const { page, errors } = await failed("#raft-kv/lease-under-drift");
+  await page.keyboard.press("3");
+  await page.locator('[data-shown="linearizable"]').getByRole("button", { name: "Show why" }).click();
+  await page.locator('[data-busy="false"] [data-alarm="linearizable"]').waitFor();
+  assert.deepEqual([await violations(page), errors], [[], []]);
+});
+
+for (const [where, query, width, height, locale] of [["a phone", "", 390, 844, "zh-CN"], ["a frame", "?embed", 640, 420, "en"]]) {
+  test(`the story fits ${where}, and scrolls to the current step`, async () => {
+    const { page, errors } = await failed(query + TWO_LEADERS, { viewport: { width, height }, locale });
+    await becomes(() => cutOff(page), []);
+    await page.keyboard.press("ArrowLeft");
+    await painted(page);
+    await page.keyboard.press("ArrowRight");
+    await isAt(page, -1);
+    const panel = await story(page).boundingBox();
+    await becomes(() => steps(page).last().boundingBox(), (it) => it.y >= panel.y && it.y + it.height <= panel.y + panel.height);
+    assert.deepEqual([await violations(page), errors], [[], []]);
+  });
+}
+
+for (const name of ["raft/vote-not-durable", "crdt/clock-reset"]) {
+  test(`one click opens the run that holds beside the failing one: ${name}`, async () => {
+    const { page, errors } = await open(`#${name}`);
+    await faster(page, 5);
+    await page.getByRole("button", { name: "Compare with the run that holds" }).click();
+    await page.locator("#beside").waitFor();
+    await page.locator('.bad[data-chip="verdict"]').waitFor();
+    assert.deepEqual(await violations(page), []);
+    await page.locator("[data-branch]").nth(1).locator(".branch-lane").click();
+    await page.locator('.bad[data-chip="verdict"]').waitFor({ state: "detached" });
+    assert.deepEqual(errors, []);
+  });
+}
+
+test("a deadlock turns the verdict red, and the verdict leads to the reasons", async () => {
+  // The end of a run whose script keeps a request and never answers it.
+  const link =
+    "1v0e0EEWMMQ6CQBRE_1ejJnZWlj_boBcw0cSEwmPQ4PIL47KrCxZksxfhFpQcjY4lQJhikpl5GcD9k9NMGfkB2BbSvr8lRjfcaJPxCqcmFjnnxlYkU6XY0oO00ZwEI8u_PxclDQ_nC7kFmRefaAGj8AiwAzg4MeDi7rwP7Tpq2ldcn7prCD0";
+  const { page, errors } = await open(`#${link}`);
+  const chip = page.locator('.bad[data-chip="verdict"]');
+  await becomes(() => chip.innerText(), /Deadlock/);
+  await page.getByRole("button", { name: "Close the story" }).click();
+  await story(page).waitFor({ state: "detached" });
+  await chip.click();
+  await becomes(() => story(page).locator("[data-alarm]").getAttribute("data-alarm"), /deadlock/);
+  assert.deepEqual(errors, []);
+});
