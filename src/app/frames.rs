@@ -5,7 +5,7 @@ use super::comparison_state::name_of_number;
 use super::handle::App;
 use super::lesson_state::StepEnd;
 use super::state::State;
-use super::ui::{Detail, Dialog};
+use super::ui::{Detail, Dialog, Text};
 use super::{browser, describe};
 use crate::locale::word;
 
@@ -60,7 +60,8 @@ impl Frames {
             state.lab.selection = None;
         }
         let faded = state.ui.fade(begun);
-        if stopped && state.lab.at_end() && state.lesson.is_none() {
+        // The remark would cover the verdict on a replay.
+        if stopped && state.lab.at_end() && state.lesson.is_none() && state.ui.text != Some(Text::Break) {
             let text = state.ui.language.of(word::END_REACHED).to_owned();
             state.ui.remark(text, begun);
         }

@@ -100,6 +100,8 @@ test("it works on a phone, in Chinese", async () => {
   await useTool(page, "break");
   await page.getByRole("switch", { name: "等待超过半数的服务器" }).click();
   assert.match(await outcome(page, "found"), /次运行失败/);
+  const bottom = (selector) => page.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
+  await becomes(async () => (await bottom(".break-count")) <= (await bottom(".break")), true, "the outcome is scrolled into view");
   await press(page, "说明原因");
   await story(page);
   await page.locator('.small-tabs [aria-controls="panel-text"]').click();

@@ -9,7 +9,7 @@ use crate::app::state::State;
 use crate::app::ui::{Detail, Place, Small, Text};
 use netsplit_explore::internal::{scenario_of_bug, without_bug};
 use netsplit_scenario::{Prose, Scenario};
-use netsplit_sim::Span;
+use netsplit_sim::{EventId, Span, Time};
 use netsplit_study::internal::{BugRule, Conclusion, bug_rules};
 use netsplit_text::{Bilingual, Words, told, words};
 
@@ -42,6 +42,8 @@ pub(crate) fn open(app: &App) {
 /// Closes the panel. The run stays.
 pub(crate) fn close(app: &App) {
     app.change_ui(|ui| ui.text = None);
+    // The menu Tools opens it again, on every screen.
+    browser::focus("more");
 }
 
 /// Searches for a run that fails without a rule. From the replay of such a run, it goes back to that run.
@@ -98,12 +100,14 @@ pub(crate) fn show_failure(app: &App) {
         why_state.ask_of(lab, failure);
         ui.detail = Detail::Thing;
         ui.show_story();
+        // A phone has room for one of the two, and the panel says where the run comes from.
         ui.small = Small::Text;
     });
 }
 
 /// Ends a search without the rule, or else replays the open run with the rule, and with all that was done to that run.
 pub(crate) fn switch_on(app: &App, rule: &'static BugRule) {
+    let idle_until = idle_until(&app.state().lab);
     let replay = app.change(|State { lab, rule_trial, .. }| {
         if rule_trial.take_if(|trial| trial.is_searching()).is_some() {
             return None;
@@ -112,7 +116,8 @@ pub(crate) fn switch_on(app: &App, rule: &'static BugRule) {
         let trial = rule_trial.get_or_insert_with(|| RuleTrial::new(rule));
         Some(trial.replay.insert(replay_of(lab, rule)).clone())
     });
-    let Some(lab) = replay.and_then(|scenario| start(app, scenario)) else { return };
+    let Some(mut lab) = replay.and_then(|scenario| start(app, scenario)) else { return };
+    lab.reach(idle_until, u32::MAX);
     edit::begin_anew(app, lab, true, None);
     if browser::wants_calm() {
         finish_replay(app);
@@ -131,8 +136,15 @@ fn replay_of(lab: &Lab, &BugRule { bug, text }: &BugRule) -> Scenario {
     // They describe the run with the bug, such as who leads in it.
     scenario.expect.clear();
     scenario.until = scenario.until.max(session.recorded_until());
-    scenario.pace = Span::millis(scenario.until.0.div_ceil(Span::millis(REPLAY_SECONDS).0).max(1));
+    let watched = scenario.until.since(idle_until(lab));
+    scenario.pace = Span::millis(watched.0.div_ceil(Span::millis(REPLAY_SECONDS).0).max(1));
     titled(scenario, told!([text], "Rule on: {text}", "开启规则：{text}"), REPLAYED)
+}
+
+/// The last moment before anything follows the start. Most of a short run can be the wait for its first timeout.
+fn idle_until(lab: &Lab) -> Time {
+    let trace = lab.session().trace();
+    trace.event(EventId(trace.first_after(Time::ZERO))).map_or(Time::ZERO, |row| Time(row.at.0 - 1))
 }
 
 fn titled(scenario: Scenario, title: Bilingual, watch: Words) -> Scenario {

@@ -10,6 +10,8 @@ use serde::{Deserialize, Serialize};
 
 /// The [work](netsplit_study::sweep::work) that searching may take, and shrinking again. Somebody is watching.
 const MOST_WORK: u64 = 500_000;
+/// A run with more events is hard to follow and slow to explain, so it gets the shrinker's whole budget.
+const READABLE: u64 = 200;
 
 /// A step of the search.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -45,7 +47,7 @@ pub fn hunt_bug(about: &'static About, bug: &Bug, report: &mut dyn FnMut(BugRepo
                 fewest = shrinking.events;
                 report(BugReport::Shrinking(fewest));
             }
-            shrinking.spent < MOST_WORK
+            shrinking.spent < MOST_WORK || fewest > READABLE
         })?;
         // Shrinking can arrive at a run that fails for another reason.
         let small = if holds_without(&small.scenario, bug) { small } else { caught.shrink_with(&mut |_| false)? };

@@ -25,6 +25,14 @@ pub(super) fn BreakPanel() -> Html {
     use_effect_with((), |()| {
         browser::focus(HEADING);
     });
+    let shown = {
+        let state = app.state();
+        state.rule_trial.as_ref().and_then(|trial| {
+            let (name, _) = outcome::status(&state, trial, &trial.phase(&state.lab)?);
+            Some((trial.rule, name, trial.runs > 0))
+        })
+    };
+    use_effect_with(shown, |shown| shown.iter().for_each(|(rule, ..)| reveal_outcome(rule)));
     let (about, language) = (app.state().lab.about(), app.language());
     let protocol = about.title;
     let how = told!(
@@ -66,6 +74,15 @@ fn rule(app: &App, rule: &'static BugRule) -> Html {
             { outcome::outcome(app, trial.filter(|trial| trial.rule == rule)) }
         </li>
     }
+}
+
+/// Scrolls to what stands below a rule, but not so far that its switch is hidden.
+fn reveal_outcome(rule: &BugRule) {
+    let item = browser::element(&switch_id(rule)).and_then(|switch| switch.parent_element());
+    let Some((item, panel)) = item.zip(browser::element("panel-text")) else { return };
+    let (inner, outer) = (item.get_bounding_client_rect(), panel.get_bounding_client_rect());
+    let hidden = (inner.bottom() - outer.bottom()).max(0.0).min(inner.top() - outer.top());
+    panel.set_scroll_top(panel.scroll_top() + hidden as i32);
 }
 
 fn switch_id(rule: &BugRule) -> String {

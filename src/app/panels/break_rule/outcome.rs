@@ -29,16 +29,17 @@ pub(super) fn outcome(app: &App, trial: Option<&RuleTrial>) -> Html {
     let (name, sentence) = shown.as_ref().map(|(trial, phase)| status(&state, trial, phase)).unzip();
     html! {
         <>
-            if let Some((trial, phase)) = &shown { { tried(trial, phase, language) } }
             // Screen readers announce changes only of an element that was there before.
             <p role="status" data-outcome={name}>{ for sentence.map(|it| language.pick(it)) }</p>
             if let Some((trial, phase)) = &shown { <div class="find-actions">{ actions(app, trial, phase) }</div> }
+            // The marks grow, and would push a button from under the pointer.
+            if let Some((trial, phase)) = &shown { { tried(trial, phase, language) } }
         </>
     }
 }
 
 /// The outcome's name for styles and tests, and its sentence.
-fn status(state: &State, trial: &RuleTrial, phase: &Phase) -> (&'static str, Bilingual) {
+pub(super) fn status(state: &State, trial: &RuleTrial, phase: &Phase) -> (&'static str, Bilingual) {
     let number = grouped(trial.runs);
     match phase {
         Phase::Searching if trial.shrunk_to.is_none() => ("searching", told!("Trying runs…", "正在尝试运行…")),
