@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, lab, run, stands, useTool } from "./lab.mjs";
+import { becomes, faster, lab, run, stands, useTool } from "./lab.mjs";
 
 const { open } = lab();
 const CALM = { reducedMotion: "reduce" };
@@ -37,6 +37,7 @@ test("without a rule a run fails and is explained, and with the rule the same fa
   await press(page, "Close");
   await page.getByRole("tab", { name: "Rules" }).click();
   await page.locator('[data-bug="vote-not-durable"]').click();
+  await faster(page, 5);
   await stands(page, { verdict: "violated", hash: failing.hash });
   assert.deepEqual(errors, []);
 });

@@ -65,7 +65,8 @@ fn rule(app: &App, rule: &'static BugRule) -> Html {
         None => lab.session().scenario().bugs.iter().any(|name| name == rule.bug),
     };
     let switch = if is_off { break_rule::switch_on } else { break_rule::switch_off };
-    let bug = lab.about().bugs.iter().find(|bug| is_off && bug.name == rule.bug);
+    // A story says itself what the bug does.
+    let bug = lab.about().bugs.iter().find(|bug| is_off && state.story().is_none() && bug.name == rule.bug);
     html! {
         <li class="break-rule" data-rule={rule.bug}>
             <button type="button" role="switch" id={switch_id(rule)} aria-checked={(!is_off).to_string()}
