@@ -171,3 +171,55 @@ test("the page takes the files of a node, gives the command's hash, and shows th
   await becomes(() => page.locator(".inspector").innerText(), /n0\s+node\s+count\s+\d+\s+latest/);
   assert.deepEqual(errors, []);
 });
+
+/** What `why` prints for a failing test of a node that logs every message, and answers with what `handle(body)` resolves to. */
+function storyOf(handle, flags) {
+  const bin = written(`
+    let me, all, id = 0;
+    const waiting = new Map(), held = new Map();
+    const send = (dest, body) => console.log(JSON.stringify({ src: me, dest, body }));
+    const call = (dest, body) => new Promise((done) => { waiting.set(++id, done); send(dest, { ...body, msg_id: id }); });
+    async function handle(body) { ${handle} }
+    require("readline").createInterface({ input: process.stdin }).on("line", async (line) => {
+      console.error("logged", line);
+      const { src, body } = JSON.parse(line);
+      if (body.in_reply_to) return waiting.get(body.in_reply_to)(body);
+      if (body.type === "init") [me, all] = [body.node_id, body.node_ids];
+      const more = await handle(body);
+      if (body.msg_id) send(src, { type: body.type + "_ok", in_reply_to: body.msg_id, ...more });
+    });`);
+  const story = netsplit("why", join(simulated(bin, flags).folder, "run.netsplit"));
+  assert.doesNotMatch(story, /logged/);
+  assert.ok(story.split("\n").length <= 25, story);
+  return story;
+}
+
+test("the story of a lost broadcast is the request, the lost messages and the read", () => {
+  const handle = `
+    if (body.type === "read") return { messages: [...held.keys()] };
+    if ("message" in body) held.set(body.message);
+    if (body.type === "broadcast") for (const other of all) if (other !== me) send(other, { type: "tell", message: body.message });`;
+  const story = storyOf(handle, "-w broadcast --node-count 3 --time-limit 4 --rate 10 --nemesis partition --nemesis-interval 1");
+  assert.match(story, /^A final read lacks (\d+),[^]*gets broadcast\(message: \1\).*tell\(message: \1\).*\(lost\)[^]*gets read from/);
+});
+
+test("a story ends at the operation that shows the failure, however long the test goes on", () => {
+  const handle = `
+    if (body.type === "write") held.set(body.key, body.value);
+    if (body.type === "cas") return { type: "error", code: 11 };
+    if (body.type === "read") return held.has(body.key) ? { value: held.get(body.key) } : { type: "error", code: 20 };`;
+  const times = [...storyOf(handle, "-w lin-kv --node-count 2 --time-limit 20 --rate 10").matchAll(/#\d+ (\d+)ms/g)];
+  assert.ok(Number(times.at(-1)[1]) < 5000, times.join());
+});
+
+test("a stale answer of seq-kv is a step", () => {
+  const handle = `
+    const read = async () => (await call("seq-kv", { type: "read", key: "sum" })).value ?? 0;
+    if (body.type === "read") return { value: await read() };
+    while (body.type === "add") {
+      const from = await read();
+      const cas = { type: "cas", key: "sum", from, to: from + body.delta, create_if_not_exists: true };
+      if ((await call("seq-kv", cas)).type === "cas_ok") break;
+    }`;
+  assert.match(storyOf(handle, "-w g-counter --node-count 5 --time-limit 2 --rate 20"), /that answer is stale, for sum is \d+/);
+});

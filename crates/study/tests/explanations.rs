@@ -5,6 +5,7 @@ use netsplit_run::{Progress, Scenario, Session, file, gallery, open, open_link};
 use netsplit_sim::EventId;
 use netsplit_sim::trace::What;
 use netsplit_study::flaws::flaws;
+use netsplit_study::internal::{all_needed, story_of};
 use netsplit_study::why::{Explanation, Failure, Sentence, Step, USUAL_STEPS, explain, steps};
 
 fn played(scenario: Scenario) -> Box<dyn Session> {
@@ -29,6 +30,17 @@ fn explained(scenario: Scenario, name: &str) -> (Box<dyn Session>, Explanation) 
         assert!(event.is_none_or(|event| events.contains(&event)), "the diagram lacks {text:?}");
     }
     assert!(steps.iter().chain(decisive).all(|step| events.contains(&step.event)), "{name}");
+    let drawn = story_of(&explanation);
+    assert!(drawn.steps.iter().map(|it| it.event).eq(steps.iter().map(|it| it.event)), "{name}");
+    assert!(
+        steps.is_sorted_by_key(|it| it.event) && steps.last().is_some_and(|it| it.event <= failure.event),
+        "{name}"
+    );
+    assert!(!lines(&explanation).contains('#'), "a story counts steps, not events: {}", lines(&explanation));
+    for arrow in &drawn.arrows {
+        let ends = [(arrow.sent, arrow.from), (arrow.received, arrow.to)];
+        assert!(ends.iter().all(|(step, node)| step.is_none_or(|it| drawn.steps[it].node == Some(*node))), "{arrow:?}");
+    }
     (session, explanation)
 }
 
@@ -61,6 +73,15 @@ fn english(sentences: &[Sentence]) -> String {
     sentences.iter().map(|sentence| sentence.text.en.as_str()).collect::<Vec<_>>().join("\n")
 }
 
+/// The whole story, with a line for each step.
+fn lines(why: &Explanation) -> String {
+    let steps = story_of(why).steps.iter().zip(1..).map(|(step, number)| {
+        let code = step.line.as_ref().map(|(row, code)| format!(" // {row}: {code}")).unwrap_or_default();
+        format!("\n{number} {}{code}", step.text.en)
+    });
+    english(&why.story) + &steps.collect::<String>()
+}
+
 fn told(step: &Step) -> String {
     let details = step.details.iter().map(|detail| format!("\n{}: {}", detail.label.en, detail.text.en));
     step.text.en.clone() + &details.collect::<String>()
@@ -74,7 +95,7 @@ fn says(text: &str, parts: &[&str]) {
 #[test]
 fn with_a_bug_the_decisive_step_is_the_one_that_the_rule_would_have_prevented() {
     let (_, why) = explained(of_gallery("raft/no-up-to-date-check"), "leader-completeness");
-    says(&english(&why.story), &["n3 votes for n4", "`no-up-to-date-check`", "voteGranted = false instead of true"]);
+    says(&lines(&why), &["Servers vote for any candidate", "voteGranted = false instead of true"]);
     says(&told(&why.decisive.unwrap()), &["RequestVote(", "lastLogIndex: 0", "votedFor: none → n4"]);
 }
 
@@ -121,8 +142,8 @@ fn a_duplicate_is_named_and_a_fault_that_does_not_matter_is_not() {
     let faults = r#", { at = "105ms", duplicate = { from = "n1", to = "n2", nth = 0 } },
         { at = "106ms", crash = "n1" }, { at = "107ms", restart = "n1" }"#;
     let (_, why) = explained(of_script(&script, &(adds(&["b"]) + faults)), "once");
-    says(change(&why), &["add n1 → n2 is duplicated. Without that, the run would hold."]);
-    says(&told(why.steps.last().unwrap()), &["(a duplicate)", "line 10: tally[name] += 1"]);
+    says(change(&why), &["If n1's `add` to n2 of step", "arrives only once, the run holds."]);
+    says(&told(why.steps.last().unwrap()), &["(a duplicate message)", "line 10: tally[name] += 1"]);
 }
 
 /// n1 owns a size, and n2 polls it. Nothing keeps an old answer from replacing a newer one.
@@ -152,24 +173,94 @@ fn with_a_late_answer() -> Explanation {
 }
 
 #[test]
-fn values_are_followed_back_to_their_requests_and_a_stale_one_is_called_stale() {
-    let why = with_a_late_answer();
-    let trail = |start| &why.story.iter().find(|it| it.text.en.starts_with(start)).expect("it was read").text.en;
-    let stale = "It is stale: n1.size was 1, and is 2 since #";
-    says(trail("n2.copy = 1"), &["the request `add a` at n1 → n1.size (#", "line 4) → `state` → n2.copy (#", stale]);
-    says(trail("n2.highest = 2"), &["the request `add bb` at n1 → n1.size", "line 12)"]);
-    assert!(!trail("n2.highest = 2").contains("stale"));
-    says(change(&why), &["A race: n1's `state` to n2 (#24) came before n1's `state` to n2, sent at #16."]);
+fn values_are_followed_back_to_their_requests() {
+    let late = "(a late message, overtaken by a newer one): copy 2 → 1. // 11: copy = n";
+    says(
+        &lines(&with_a_late_answer()),
+        &["the request `add a`: size = 1", "`add bb`: size 1 → 2", late, "arrives on time"],
+    );
 }
 
 #[test]
-fn polls_are_told_with_the_step_that_they_lead_to_or_counted_in_one_line() {
+fn polls_are_counted_and_not_shown() {
     let why = with_a_late_answer();
-    let steps: Vec<String> = why.steps.iter().map(told).collect();
-    assert_eq!(steps.len(), 5, "two requests, and the three answers that change the copy: {steps:#?}");
-    says(&steps[0], &["the request `add a`", "not needed: "]);
-    says(&steps[4], &["receives state(n: 1", "via: n2's timer `poll` (#", "n2's `fetch` to n1 (#", "lines 9)"]);
-    says(&why.left_out.unwrap().text.en, &["× `poll`", "× `fetch`", "× `state`"]);
+    assert!(why.steps.len() <= 8 && !lines(&why).contains("`poll`"), "{}", lines(&why));
+    says(&why.left_out.unwrap().text.en, &["Events left out: ", "The run needs"]);
+}
+
+#[test]
+fn two_leaders_are_seven_steps() {
+    let (session, why) = explained(of_gallery("raft/vote-not-durable"), "election-safety");
+    let story = story_of(&why);
+    assert_eq!((story.contradiction.en.as_str(), story.steps.len()), ("n1 and n2 both became leader of term 1.", 7));
+    says(&lines(&why), &["3 n3 votes for n1", "5 n3 crashes and restarts: votedFor n1 → none", "Without step 5,"]);
+    let (needed, all) = all_needed(&*session, &Failure::all(&*session)[0], &why);
+    assert_eq!(all.iter().map(|it| it.event).collect::<Vec<_>>(), needed.unwrap().events);
+}
+
+#[test]
+fn a_ghost_has_the_value_that_it_had_at_the_failure() {
+    let script = "\
+memory x = 1
+on start { start timer change in 10ms }
+on timer change { x = 2 }
+ghost first = none
+invariant stays {
+    if first != none and first != nodes[0].x { fail \"has changed x\" at nodes[0] }
+    first = nodes[0].x
+}
+";
+    says(&lines(&explained(of_script(script, ""), "stays").1), &["n1 has changed x, with first = 1.", "x 1 → 2"]);
+}
+
+#[test]
+fn a_durable_value_is_followed_and_only_what_was_read_is_called_read() {
+    let script = "\
+disk x = \"good\"
+memory role = \"leader\"
+memory leader = \"nobody\"
+memory link = 7
+memory info = {link: 1}
+on request add(name) { send copy(name) to peers; reply }
+on copy(name) { if role == \"leader\" and info.link == 1 or link == 7 { x = name } }
+invariant good { for node in nodes { if durable(node.x) != \"good\" { fail \"is spoilt\" at node } } }
+";
+    let (_, why) = explained(of_script(script, &adds(&["bad"])), "good");
+    says(&lines(&why), &["1 n1 gets the request `add bad`", "x good → bad"]);
+    says(&told(&why.steps[1]), &["reads: info = {link: 1}, role = leader\n"]);
+}
+
+#[test]
+fn what_waits_for_another_handlers_write_is_told_with_its_own_handler() {
+    let script = "\
+disk count = 0
+memory got = none
+on request add(name) { if name == \"a\" { count += 1 }
+    send tell(name) to peers
+    reply name }
+on tell(name) { got = name }
+invariant no_b { for node in nodes { if node.got == \"b\" { fail \"has b\" at node } } }
+";
+    let timeline = format!(r#"{{ at = "1ms", disk = "n1", write = "500ms" }}, {}"#, adds(&["a", "b"]));
+    let story = lines(&explained(of_script(script, &timeline), "no_b").1);
+    says(&story, &["the request `add b`: sends tell(name: b) to n2; answers value b."]);
+    assert_eq!((story.matches("tell(name: b)").count(), story.matches("value b").count()), (1, 1), "{story}");
+}
+
+#[test]
+fn a_race_that_only_gets_the_request_refused_is_no_change() {
+    let script = "\
+memory closed = false
+memory count = 0
+on start { if me == nodes[1] { start timer close in 95ms } }
+on timer close { send close() to peers }
+on close() { closed = true }
+on request add(name) { if closed { refuse \"closed\" } else { count += 1; reply } }
+invariant empty { for node in nodes { if node.closed and node.count > 0 { fail \"is not empty\" at node } } }
+";
+    let neighbour = |script: &str| explained(of_script(script, &adds(&["a"])), "empty").1.neighbour;
+    assert_eq!(neighbour(script), None);
+    assert!(neighbour(&script.replace("refuse \"closed\"", "reply")).is_some());
 }
 
 #[test]
@@ -206,14 +297,13 @@ invariant few {
 ";
     let text = format!("timeline = [{}]\n[protocol]\nscript = '''\n{script}'''\n[nodes]\nnode = 5\n", adds(&["a"]));
     let (_, why) = explained(file::parse(&text).unwrap(), "few");
-    let folded =
-        why.steps.iter().map(|step| told(step).split_once("likewise").map_or(0, |(_, it)| it.matches('#').count()));
-    assert_eq!((folded.collect::<Vec<_>>(), why.needed.unwrap().events.len()), (vec![0, 3, 2, 0], 9));
+    assert_eq!(lines(&why).matches("voted = true").count() - lines(&why).matches("{ voted = true").count(), 1);
+    says(&lines(&why), &["Likewise at n"]);
 }
 
 #[test]
-fn a_message_shows_what_its_sender_sent_when_an_excerpt_has_two_of_one_name() {
-    // Without `a`, the request `b` sends a message that it does not send in the run. There are too many `a` to show them.
+fn steps_have_the_values_of_the_run_and_not_those_of_the_needed_events_alone() {
+    // Without `a`, the request `b` sends a message that it does not send in the run.
     let script = "\
 memory quiet = false
 memory often = 0
@@ -231,7 +321,7 @@ invariant few {
 }
 ";
     let (_, why) = explained(of_script(script, &adds(&["a", "a", "a", "a", "a", "a", "b", "c"])), "few");
-    says(&told(&why.steps[0]), &["tell(n: 1) to n2"]);
+    assert!(!lines(&why).contains("tell(n: 1)"), "{}", lines(&why));
     says(&told(why.steps.last().unwrap()), &["receives tell(n: 2)", "got: 0 → 2"]);
 }
 
@@ -240,8 +330,8 @@ fn a_bug_that_is_not_the_cause_is_not_blamed() {
     let mut scenario = of_gallery("raft/lost-disk");
     scenario.bugs.push("vote-not-durable".to_owned());
     let (_, why) = explained(scenario, "leader-completeness");
-    assert!(!english(&why.story).contains("vote-not-durable"), "{}", english(&why.story));
-    says(change(&why), &["n1's `AppendEntries` to n3", "for the request `put x 1`) was lost"]);
+    assert_eq!((&story_of(&why).bug, &why.decisive), (&None, &None));
+    says(change(&why), &["If n1's `AppendEntries` to n3 of step"]);
     assert!(why.steps.iter().any(|step| step.text.en == "n2 stops and loses its disk"));
 }
 
@@ -270,7 +360,8 @@ fn a_lost_message_is_named_whatever_lost_it() {
     ];
     for loss in losses {
         let (_, why) = explained(of_script(COPIED, &format!("{PUT_AND_GET}, {loss}")), "linearizable");
-        says(change(&why), &["n1's `copy` to n2 (#", ") was lost, and n1 never sent to n2 again. Had it arrived"]);
+        says(&lines(&why), &["sends copy(key: x, value: 7) to n2 (lost)", "If n1's `copy` to n2 of step"]);
+        assert_eq!(lines(&why).contains("the network heals"), loss.contains("heal"));
     }
 }
 
@@ -279,7 +370,7 @@ fn a_delayed_message_is_named() {
     let timeline =
         format!(r#"{PUT_AND_GET}, {{ at = "101ms", delay = {{ from = "n1", to = "n2", nth = 0, by = "1s" }} }}"#);
     let (_, why) = explained(of_script(COPIED, &timeline), "linearizable");
-    says(change(&why), &["n1's `copy` to n2", "arrived late", "Had it come on time"]);
+    says(change(&why), &["n1's `copy` to n2", "arrives on time"]);
 }
 
 #[test]
@@ -290,18 +381,18 @@ fn no_change_is_named_that_only_postpones_the_failure_or_leaves_another() {
 }
 
 #[test]
-fn a_crash_can_come_a_step_later() {
+fn a_crash_that_loses_a_message_is_a_step_with_its_restart() {
     let script = COPIED.replace("memory store", "disk store");
     let timeline = format!(r#"{PUT_AND_GET}, {{ at = "50ms", crash = "n2" }}, {{ at = "200ms", restart = "n2" }}"#);
     let (_, why) = explained(of_script(&script, &timeline), "linearizable");
-    says(change(&why), &["n2 crashes, just before n1's `copy` to n2. In the other order"]);
+    says(&lines(&why), &["1 n2 crashes.", "to n2 (lost: it is down)", "3 n2 restarts", "Without step 1,"]);
 }
 
 #[test]
 fn a_value_that_a_refused_request_wrote_is_not_said_to_come_from_nowhere() {
     let script = COPIED.replace("    reply\n}", "    refuse \"timed out\"\n}");
     let (_, why) = explained(of_script(&script, PUT_AND_GET), "linearizable");
-    says(&english(&why.story), &["which only a refused request wrote", "comes from the request `put x 7` at n1"]);
+    says(&lines(&why), &["which only a refused request wrote", "n1 gets the request `put x 7`"]);
 }
 
 #[test]
@@ -312,10 +403,10 @@ fn a_stale_read_is_told_with_its_operations_and_the_way_of_the_value() {
         { at = "105ms", invoke = "n2", op = { get = { key = "x" } } }"#;
     let (session, why) = explained(of_script(script, timeline), "linearizable");
     says(&english(&why.story), &["A stale read: n2 read absent although n1 had written 7"]);
-    says(change(&why), &["the request `get x` at n2 (#5) came before n1's `copy` to n2"]);
-    says(&english(&why.evidence), &["n1: put x 7", "n2: get x → absent", "The value 7 of x reaches n1 at #4."]);
+    says(change(&why), &["If n1's `copy` to n2 comes before step"]);
+    says(&english(&why.evidence), &["n1: put x 7", "n2: get x → absent"]);
     assert_eq!(why.needed.unwrap().events, [EventId(4), EventId(5)]);
-    says(&told(&why.steps[2]), &["line 4: store[key] = value", "copy(key: x, value: 7) to n2"]);
+    says(&lines(&why), &["copy(key: x, value: 7) to n2 (still on its way at the end)"]);
     says(&told(&steps(&*session, &[EventId(4)])[0]), &["lines: 4-6"]);
 }
 
@@ -338,7 +429,7 @@ const LOCK: &str = r#"{ at = "100ms", invoke = "n1", op = { lock = {} } }"#;
 fn a_deadlock_names_who_waits_for_whom() {
     let (_, why) = explained(of_script(POLITE, &format!("{LOCK}, {}", LOCK.replace("n1", "n2"))), "deadlock");
     says(&english(&why.story), &["n1, n2 wait for each other"]);
-    says(&english(&why.evidence), &["n1 has not answered `lock` of #2: it sent ask to n2", "it sent ask to n1"]);
+    says(&english(&why.evidence), &["n1 has not answered `lock`: it sent ask to n2", "it sent ask to n1"]);
     assert!(why.steps.iter().any(|step| told(step).contains("`caller == none` is false")));
 }
 
@@ -348,7 +439,7 @@ fn an_unanswered_request_names_the_lost_message() {
         format!("{POLITE}on start {{ start timer tick in 100ms }}\non timer tick {{ start timer tick in 100ms }}\n");
     let timeline = format!(r#"{LOCK}, {{ at = "115ms", drop = {{ from = "n2", to = "n1", nth = 0 }} }}"#);
     let (session, why) = explained(of_script(&script, &timeline), "every-request-answered");
-    says(change(&why), &["n2's `grant` to n1 (#", "was lost, and n2 never sent to n1 again"]);
+    says(&lines(&why), &["n1 does not answer `lock`", "sends grant to n1 (lost)", "If n2's `grant` to n1 of step"]);
     assert_eq!(why.lost.iter().map(|id| session.trace().message(*id).unwrap().tag.name).collect::<Vec<_>>(), ["grant"]);
 }
 
@@ -366,12 +457,9 @@ eventually finishes {
 }
 ";
     let (session, why) = explained(of_script(script, ""), "finishes");
-    says(
-        &english(&why.story),
-        &["waits for n1.done, which stays false from the start. It changes only in line 5 of `on hello(n)`"],
-    );
+    says(&english(&why.story), &["waits for n1.done, which changes only in line 5 of `on hello(n)`"]);
     assert!(why.steps.len() < 8 && session.violations()[0].event.0 > 50);
-    says(&why.steps.iter().map(told).collect::<String>(), &["more like it follow", "`n > 1` is false"]);
+    says(&lines(&why), &["nothing changes.", "more like it follow", "if n > 1"]);
 }
 
 #[test]
@@ -393,7 +481,7 @@ eventually settled {
 '''";
     let (_, why) = explained(file::parse(text).unwrap(), "settled");
     let all = english(&why.story) + &why.steps.iter().map(told).collect::<String>();
-    says(&all, &["b1 is not paid", "b1.paid, which stays false", "line 4", "p1 receives bill from b1"]);
+    says(&all, &["b1 is not paid", "waits for b1.paid", "line 4", "p1 receives bill from b1"]);
     assert!(!all.contains("w1"), "{all}");
 }
 
@@ -402,7 +490,7 @@ fn a_long_explanation_keeps_the_steps_of_its_story() {
     let mut session = played(of_gallery("raft-kv/stale-read"));
     let failure = Failure::all(&*session).remove(0);
     let why = explain(&mut *session, &failure, 10);
-    assert_eq!((why.steps.len(), 10 + why.untold), (10, explain(&mut *session, &failure, 1_000).steps.len()));
+    assert!(why.untold > 0 && why.steps.len() < explain(&mut *session, &failure, 1_000).steps.len());
     let decisive = why.decisive.unwrap().event;
     assert!(matches!(session.trace().event(decisive).unwrap().what, What::Deliver(_)));
     assert!([decisive, failure.event].iter().all(|event| why.steps.iter().any(|step| step.event == *event)));
@@ -410,14 +498,13 @@ fn a_long_explanation_keeps_the_steps_of_its_story() {
 }
 
 #[test]
-fn values_that_are_not_those_of_the_run_are_marked() {
-    let (session, why) = explained(of_gallery("primary-backup/two-primaries"), "no_write_lost");
-    let decisive = why.decisive.unwrap();
-    let in_run = told(&steps(&*session, &[decisive.event])[0]);
-    assert!(!in_run.contains("log: [] →"), "{in_run}");
-    says(&told(&decisive), &["log: [] →", "values: those when only the needed events happen", "whole run: #"]);
-    let sentence = why.story.iter().find(|sentence| sentence.text.en.starts_with("The decisive step")).unwrap();
-    says(&sentence.text.en, &["log: [] →", "the whole run has other values"]);
+#[ignore = "long"]
+fn every_failure_of_the_gallery_has_a_short_story() {
+    for scenario in gallery::entries().map(|entry| of_gallery(&entry.full_name())) {
+        let Some(failure) = Failure::all(&*played(scenario.clone())).into_iter().next() else { continue };
+        let (_, why) = explained(scenario, failure.name);
+        assert!((1..=25).contains(&why.steps.len()), "{}", lines(&why));
+    }
 }
 
 #[test]

@@ -193,6 +193,6 @@ fn a_find_is_saved_with_its_program_and_says_whether_the_test_asked_for_its_faul
     assert!(code(&again) == 1 && err(&again).contains("verified"), "{}", err(&again));
     assert!(out(&run(&["show", &found])).contains("It needs partitions, which the test asked for."));
     let why = out(&run(&["why", &found]));
-    assert!(why.contains("for the request `broadcast") && why.contains("Had it arrived, the run would hold."), "{why}");
+    assert!(why.contains("gets broadcast(") && why.contains("(lost)") && why.contains("the run holds."), "{why}");
     refused(&["hunt", &tested, "--save", "find.toml"], &["NAME.netsplit"]);
 }

@@ -155,6 +155,11 @@ pub trait AnyWorld {
     fn timers(&self, node: NodeId) -> Vec<(&'static str, EventId, Time)>;
     /// How many writes of a node are not durable yet.
     fn unsynced(&self, node: NodeId) -> usize;
+    /// What waits for a write to be durable, at all nodes: the operation of each answer, and `None` for each message.
+    #[doc(hidden)]
+    fn unreleased(&self) -> Vec<Option<OpId>> {
+        Vec::new()
+    }
     /// A node's latest event.
     fn latest(&self, node: NodeId) -> EventId;
     /// A node's clock.

@@ -24,7 +24,7 @@ impl Change {
     /// `term 1 → 2`, or `term = 2` if the old value is not wanted or says nothing.
     pub fn told(&self, with_old: bool) -> String {
         let Change { path, was, is } = self;
-        match with_old && !["none", "0", "[]", "{}", "false"].contains(&was.as_str()) {
+        match with_old && was.len() + is.len() <= WHOLE && !["none", "0", "[]", "{}", "false"].contains(&was.as_str()) {
             true => format!("{path} {was} → {is}"),
             false => format!("{path} = {is}"),
         }
@@ -38,7 +38,9 @@ impl Change {
     }
     /// Whether it is read at a glance.
     pub fn is_plain(&self) -> bool {
-        self.path.len() + self.is.len() <= WHOLE * 3 / 5 && self.told(true).matches(['{', '[']).count() <= 2
+        self.path.len() + self.is.len() <= WHOLE * 3 / 5
+            && !self.path.contains("].")
+            && self.told(true).matches(['{', '[']).count() <= 2
     }
     /// Whether it fits into a sentence.
     pub fn is_short(&self) -> bool {
@@ -63,6 +65,10 @@ pub(super) fn changes_of(variable: &str, was: &Value, is: &Value) -> Vec<Change>
     match keeps_all && whole(is).len() > WHOLE / 4 {
         true => descend(variable, was, is, &mut found),
         false => compare(variable, was, is, &mut found),
+    }
+    // When the items of a list shift, each place differs.
+    if is.is_array() && found.len() > 2 && !keeps_all {
+        return vec![Change { path: variable.to_owned(), was: brief(was), is: brief(is) }];
     }
     found
 }

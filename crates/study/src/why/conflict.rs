@@ -3,14 +3,19 @@
 use super::failure::Failure;
 use super::history::{History, Write};
 use super::narrator::Narrator;
+use super::neighbour::success;
+use super::spread::delta;
 use super::story::Conflict;
-use super::text::{at, brief, is_empty, named_parts, parts, whole, words};
+use super::text::{
+    NODES, Sentence, at, at_most, brief, is_empty, listed, name, named_parts, parts, same, whole, words,
+};
 use netsplit_protocols::script::internal::{Output, Reads, ghost};
 use netsplit_run::state::tree;
 use netsplit_run::{Recorded, form, open_to_judge};
-use netsplit_sim::{EventId, NodeId};
+use netsplit_sim::{EventId, NodeId, told};
 use netsplit_text::internal::SharedSort;
 use serde_json::Value;
+use std::collections::BTreeMap;
 use std::mem::discriminant;
 
 /// So many of the variables that an invariant read last are told. Those that never changed give way to others.
@@ -47,7 +52,9 @@ impl Conflicts {
             let Some((event, node)) = fact.event.and_then(|it| Some((it, narrator.node(it)?))) else { continue };
             found.makers.push((event, None));
             let changes = history.changes(node, narrator.handler(event)).into_iter();
-            let named = changes.filter(|it| it.is_plain() && it.is_named(&fact.text.en)).min_by_key(|it| it.is.len());
+            let named = changes
+                .filter(|it| it.is_plain() && it.is_named(&fact.text.en))
+                .min_by_key(|it| (it.is.len(), it.path.len()));
             let (variable, value) = named.map(|it| (it.path, it.is)).unwrap_or_default();
             found.add(Conflict { node, variable, value });
         }
@@ -75,7 +82,10 @@ impl Conflicts {
             let known = found.values.len();
             let event = remembered_at(narrator, failure, name, value, part.as_ref()).filter(|event| *event < end);
             if let Some((event, node)) = event.and_then(|it| Some((it, narrator.node(it)?))) {
-                found.makers.push((event, narrator.answered(event).map(|_| Output::Answer)));
+                let written = read.iter().find(|it| history.written(node, event).any(|(name, ..)| name == it.1));
+                found
+                    .makers
+                    .push(written.map_or(shown_by(narrator, event), |it| (event, Some(Output::Variable(it.1)))));
                 // It may come from the same variable at that node.
                 for (_, variable, _) in &read {
                     let writes = history.writes(node, variable, event);
@@ -85,7 +95,10 @@ impl Conflicts {
                     }
                 }
             }
-            found.remembered.extend((found.values.len() == known).then(|| format!("{name}{place} = {}", brief(held))));
+            found.remembered.extend(
+                (found.values.len() == known && found.remembered.is_empty())
+                    .then(|| format!("{name}{place} = {}", brief(held))),
+            );
         }
         if found.values.iter().all(|it| !it.variable.ends_with(']')) {
             found.aside.clear();
@@ -115,6 +128,30 @@ impl Conflicts {
     }
 }
 
+/// No single update can be followed through a counter. So this says what each node has acknowledged up to the event `end`.
+pub(super) fn sums(narrator: &Narrator, end: EventId) -> Option<Sentence> {
+    let mut sums: BTreeMap<NodeId, i128> = BTreeMap::new();
+    for op in narrator.history.iter().filter(|op| narrator.is_test && success(op).is_gt() && op.invoked.0 < end) {
+        if let Some(delta) = delta(op) {
+            *sums.entry(narrator.node(narrator.asked_at(op))?).or_default() += i128::from(delta);
+        }
+    }
+    let told = sums.iter().map(|(node, sum)| same(format!("{}: {sum}", name(narrator.session, *node))));
+    let told = listed(&at_most(told.collect(), 8, NODES));
+    (!sums.is_empty()).then(|| {
+        Sentence::plain(told!(
+            [told],
+            "The updates that each node acknowledged add up to {told}.",
+            "各节点确认的更新之和为 {told}。"
+        ))
+    })
+}
+
+/// An event as a maker. If it answers a request, that is what counts.
+pub(super) fn shown_by(narrator: &Narrator, event: EventId) -> (EventId, Option<Output<'static>>) {
+    narrator.answered(event).map_or((event, None), |op| (narrator.answered_at(op), Some(Output::Answer)))
+}
+
 /// An item of a list or map, with its index or key.
 type Part<'a> = (String, &'a Value);
 
@@ -130,8 +167,10 @@ fn remembered_part<'a>(ghost: &'a Value, read: &[&Value], sentence: &str) -> Opt
     let is_named = |key: &str| read.iter().any(|it| whole(it) == key) || words(sentence).any(|word| word == key);
     let all = |value: &Value| words(&whole(value)).map(str::to_owned).collect::<Vec<_>>();
     let covers = |item: &Value, part: &Value| all(part).iter().all(|word| all(item).contains(word));
-    let is_held =
-        |(key, part): &Part| read.iter().any(|it| it.get(key).is_some() || parts(it).any(|item| covers(item, part)));
+    let is_held = |(key, part): &Part| {
+        let wanted = if ghost.is_object() { &Value::from(key.as_str()) } else { *part };
+        read.iter().any(|it| it.get(key).is_some() || parts(it).any(|item| covers(item, wanted)))
+    };
     (read.iter().find_map(|rival| differing_part(ghost, rival)))
         .or_else(|| named_parts(ghost).find(|(key, _)| ghost.is_object() && is_named(key)))
         .or_else(|| named_parts(ghost).find(|part| !is_held(part)))

@@ -1,6 +1,6 @@
 //! Explains a failure: a story, and the steps that led there.
 
-use super::conflict::Conflicts;
+use super::conflict::{Conflicts, shown_by, sums};
 use super::failure::{Failure, Kind};
 use super::faults::around;
 use super::history::History;
@@ -17,7 +17,7 @@ use super::telling::Teller;
 use super::text::{Detail, Sentence, clauses};
 use super::waits::Waits;
 use netsplit_protocols::Bug;
-use netsplit_protocols::script::internal::{Output, reads};
+use netsplit_protocols::script::internal::reads;
 use netsplit_run::{OpNow, Recorded, Session};
 use netsplit_sim::{Bilingual, EventId, Localise, MsgId, NodeId, Time, told};
 use serde::{Deserialize, Serialize};
@@ -111,8 +111,9 @@ pub fn explain_with_progress(
     session.seek(cursor.events.max(failure.event.0.saturating_add(1)));
     let narrator = Narrator::of(session);
     // A test is judged at its end, long after the operation that shows the failure.
-    let shown = failure.evidence.iter().filter_map(|fact| fact.event).max();
-    let end = shown.filter(|_| narrator.is_test && !failure.culprits(&narrator).is_empty()).unwrap_or(failure.event);
+    let shown = failure.culprits(&narrator).iter().map(|op| op.answer.as_ref().map_or(op.invoked.0, |it| it.0)).max();
+    let shown = shown.and_then(|last| failure.evidence.iter().filter_map(|fact| fact.event).chain([last]).max());
+    let end = shown.filter(|_| narrator.is_test).unwrap_or(failure.event);
     let history = History::of(&narrator, end);
     progress(10);
     // Each excerpt of a program would start its nodes again.
@@ -188,10 +189,12 @@ impl<'a> Findings<'a> {
             None => Conflicts::of_evidence(narrator, history, failure),
         };
         if reads.is_some_and(|it| !it.is_liveness) && conflicts.makers.iter().all(|it| it.0 != narrator.handler(end)) {
-            conflicts.makers.push((end, narrator.answered(end).map(|_| Output::Answer)));
+            conflicts.makers.push(shown_by(narrator, end));
         }
         let facts = || failure.evidence.iter().filter_map(|fact| fact.event);
-        let nodes = conflicts.values.iter().map(|it| it.node).chain(facts().filter_map(|it| narrator.node(it)));
+        let nodes = conflicts.values.iter().map(|it| it.node).chain(
+            facts().filter_map(|it| narrator.node(it)).filter(|it| !narrator.is_test || !narrator.is_client(*it)),
+        );
         let (nodes, mut culprits): (BTreeSet<NodeId>, _) = (nodes.collect(), failure.culprits(narrator));
         if narrator.design.is_none() && culprits.is_empty() {
             culprits.extend(facts().filter_map(|event| narrator.invoked(event).or(narrator.answered(event))));
@@ -234,8 +237,9 @@ impl<'a> Findings<'a> {
         let requests = requests.chain(asked.iter().map(|event| (**event, asked.len() as u32)));
         let others = self.spread.events.iter().chain(&self.waits.events).copied().chain(requests);
         let seeds = makers
-            .map(|(event, output)| (event, output, 3 * u32::from(self.conflicts.aside.contains(&(event, output)))))
-            .chain(others.map(|(event, distance)| (event, None, distance)));
+            .map(|(event, output)| (event, output, 2 * u32::from(self.conflicts.aside.contains(&(event, output)))))
+            .chain(others.map(|(event, distance)| (event, None, distance)))
+            .chain(self.spread.writes.iter().copied());
         seeds.filter(|it| it.0 <= self.end).for_each(|(event, output, distance)| slice.seed(event, output, distance));
         let (mut steps, untold) = slice.nearest(most);
         if steps.is_empty() || self.conflicts.makers.iter().any(|it| it.0 == self.end) {
@@ -272,7 +276,10 @@ impl<'a> Findings<'a> {
         let neighbour = Search::new(narrator, failure, &events, until).run(&messages, self.decisive());
         let change = neighbour.as_ref().map(|it| it.change.clone());
         let (bug, marked) = (self.blamed(), self.decisive().or(change.as_ref().and_then(|it| it.event)));
-        let cause = bug.map(|bug| Sentence::plain(bug.what.localise())).or(self.waits.told.first().cloned());
+        let cause = bug
+            .map(|bug| Sentence::plain(bug.what.localise()))
+            .or(self.waits.told.first().cloned())
+            .or_else(|| sums(narrator, self.end));
         let left_out = self.left_out(&steps);
         let text = |sentence: &Option<Sentence>| sentence.as_ref().map(|it| it.text.clone()).unwrap_or_default();
         let drawn = Story {
@@ -326,8 +333,9 @@ impl<'a> Findings<'a> {
         let step =
             teller.step(it, Some(&clauses(&facts)).filter(|_| !facts.is_empty()), self.decisive() == Some(it.event));
         let again = self.waits.repeats.get(&it.event).filter(|again| **again > 1);
-        let again =
-            again.map(|again| told!(" This repeats {again} times.", "此后重复 {again} 次。")).unwrap_or_default();
+        let again = again
+            .map(|again| told!(" {again} more like it follow.", "此后类似的事又发生 {again} 次。"))
+            .unwrap_or_default();
         // The rule was put back in an excerpt, which may have other values than the run.
         let bug = self.bug.as_ref().filter(|bug| bug.with.event == it.event && bug.with.lines == it.lines);
         let instead = bug.and_then(|bug| bug.instead(narrator, it)).unwrap_or_default();

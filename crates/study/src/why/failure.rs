@@ -3,6 +3,7 @@
 use super::contradiction::{contradiction_in_words, dated, edge_in_words, operation};
 use super::goal::{Answers, Asked, Goal, Model};
 use super::narrator::Narrator;
+use super::neighbour::success;
 use super::text::{Sentence, at_most, clauses, name, same, transaction, words};
 use crate::flaws::{binding_promise, deadlock};
 use netsplit_check::transactions::Isolation;
@@ -195,6 +196,10 @@ impl Failure {
             Kind::Invariant(_) | Kind::Deadlock => Vec::new(),
         };
         culprits.dedup_by_key(|op| op.id);
+        // A right node, too, refuses its first requests. The last refusal comes after all that has kept it from serving.
+        if narrator.is_test && culprits.len() > 1 && culprits.iter().all(|op| success(op).is_lt()) {
+            return narrator.history.iter().rfind(|op| success(op).is_lt()).into_iter().collect();
+        }
         culprits
     }
 
@@ -261,10 +266,8 @@ fn facts(session: &dyn Session, violation: &Violation) -> Vec<Bilingual> {
         if let Some(steps) = op.filter(|_| narrator.is_test).and_then(|op| transaction(&op.answer.as_ref()?.2)) {
             return told!("{node} did `{steps}`", "{node} 执行了 `{steps}`");
         }
-        let mut nodes: Vec<_> =
-            pieces.iter().filter(|it| it.text == piece.text).map(|it| name(session, it.node)).collect();
-        nodes.dedup();
-        fact(&nodes, piece)
+        let nodes: BTreeSet<_> = pieces.iter().filter(|it| it.text == piece.text).map(|it| it.node).collect();
+        fact(&nodes.into_iter().map(|node| name(session, node)).collect::<Vec<_>>(), piece)
     };
     let mut seen = BTreeSet::new();
     pieces.iter().filter(|it| seen.insert(&it.text)).map(told).collect()

@@ -131,10 +131,11 @@ pub(super) fn around(
     let told =
         faults.iter().enumerate().filter(|(nth, it)| *nth < MOST_FAULTS || is_step(it)).flat_map(|(_, fault)| {
             // A crash and its restart are one step if no other comes between.
-            let repair = repair(fault).map(|it| it.event);
-            let is_brief =
-                fault.kind == Crash && repair.is_some_and(|it| steps.range(fault.event..it).next().is_none());
-            (!is_brief).then_some(fault.event).into_iter().chain(repair)
+            let repairs = std::iter::successors(repair(fault), |it| repair(it).filter(|_| !it.aim.nodes.is_empty()));
+            let repairs = repairs.take(MOST_FAULTS).map(|it| it.event);
+            let is_brief = fault.kind == Crash
+                && repair(fault).is_some_and(|it| steps.range(fault.event..it.event).next().is_none());
+            (!is_brief).then_some(fault.event).into_iter().chain(repairs.collect::<Vec<_>>())
         });
     told.collect()
 }

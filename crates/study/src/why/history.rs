@@ -60,7 +60,7 @@ impl History {
                     writes.push((writer, value));
                 }
             }
-            history.idle.extend((kept == before).then_some(event));
+            history.idle.extend((kept == before || is_restart).then_some(event));
             if kept > MOST_PARTS {
                 history.writes.values_mut().flat_map(BTreeMap::values_mut).for_each(forget_older);
                 kept = 0;

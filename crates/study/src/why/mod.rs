@@ -20,6 +20,7 @@ mod failure;
 mod faults;
 mod field;
 mod goal;
+mod held_back;
 mod history;
 mod mended;
 mod narrator;

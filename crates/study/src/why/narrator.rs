@@ -1,11 +1,13 @@
 //! What an explanation looks up about the events of a run.
 
+use super::held_back::HeldBack;
 use netsplit_protocols::script::internal::{Flow, flow};
 use netsplit_run::internal::Capabilities;
 use netsplit_run::script::{Design, design};
 use netsplit_run::{OpNow, Session, program};
 use netsplit_sim::trace::{EventRow, Fate, FaultRow, MessageRow, What};
-use netsplit_sim::{EventId, InterventionKind, NodeId};
+use netsplit_sim::{EventId, InterventionKind, MsgId, MsgName, NodeId};
+use std::cell::OnceCell;
 use std::sync::Arc;
 
 /// Tells events of one run.
@@ -16,13 +18,20 @@ pub(super) struct Narrator<'a> {
     pub design: Option<Arc<Design>>,
     /// Whether the run is a program's test.
     pub is_test: bool,
+    held_back: OnceCell<HeldBack>,
 }
 
 impl<'a> Narrator<'a> {
     /// The cursor must be after the events that it tells.
     pub fn of(session: &'a dyn Session) -> Narrator<'a> {
         let is_test = Capabilities::of(session.scenario()).is_maelstrom_test;
-        Narrator { session, history: session.history(), design: design(session.scenario()), is_test }
+        Narrator {
+            session,
+            history: session.history(),
+            design: design(session.scenario()),
+            is_test,
+            held_back: OnceCell::new(),
+        }
     }
 
     /// Whether the protocol is written in Rust. Then it has sentences for its rules, and few readers know its variables.
@@ -63,11 +72,24 @@ impl<'a> Narrator<'a> {
         self.row(event).filter(|row| row.what == What::Durable).map_or(event, |row| row.cause)
     }
 
-    /// An event, and the end of its write if that takes time.
+    fn held_back(&self) -> &HeldBack {
+        self.held_back.get_or_init(|| HeldBack::of(self.session))
+    }
+
+    /// The event whose handler sent a message.
+    pub fn sender(&self, mail: &MessageRow) -> EventId {
+        self.held_back().messages.get(&MsgName { copy: 0, ..mail.name }).copied().unwrap_or(self.handler(mail.cause))
+    }
+
+    /// An event, and the end of the write that its messages waited for.
     pub fn with_write(&self, event: EventId) -> impl Iterator<Item = EventId> + use<> {
-        let mut later = self.session.trace().events_in(event.0..self.session.cursor().events);
-        let durable = later.find(|(_, row)| row.what == What::Durable && row.cause == event);
-        std::iter::once(event).chain(durable.map(|(event, _)| event))
+        std::iter::once(event).chain(self.held_back().releases.get(&event).copied())
+    }
+
+    /// The messages that an event's handler sent.
+    pub fn sent_by(&self, event: EventId) -> impl Iterator<Item = (MsgId, &'a MessageRow)> {
+        let all = self.with_write(event).flat_map(|event| self.session.trace().sent_by(event));
+        all.filter(move |(_, mail)| self.sender(mail) == event)
     }
 
     /// What an event of a script read and did.
@@ -94,7 +116,10 @@ impl<'a> Narrator<'a> {
 
     /// The event that tells of its answer, or of the request if there is none. In a test, that is the node's.
     pub fn answered_at(&self, op: &OpNow) -> EventId {
-        let sent = |event| if self.is_test { self.mail_of(event).map(|mail| mail.cause) } else { Some(event) };
+        let sent = |event| match self.is_test {
+            true => self.mail_of(event).map(|mail| self.sender(mail)),
+            false => Some(self.held_back().answers.get(&op.id).copied().unwrap_or(event)),
+        };
         op.answer.as_ref().and_then(|it| sent(it.0)).unwrap_or_else(|| self.asked_at(op))
     }
 

@@ -126,7 +126,8 @@ impl<'a> Search<'a> {
 
     /// A lost message arrives.
     fn arrives(&self, mail: &MessageRow) -> Option<Edit<'a>> {
-        let ((event, step), what) = (self.step(mail.cause).filter(|_| is_dropped(mail))?, self.narrator.mail(mail));
+        let ((event, step), what) =
+            (self.step(self.narrator.sender(mail)).filter(|_| is_dropped(mail))?, self.narrator.mail(mail));
         let removed = self.planned().find(|it| it.what == Intervention::Drop(mail.name));
         let added = if removed.is_some() { Vec::new() } else { self.passage(mail)? };
         let text = told!(
@@ -151,7 +152,7 @@ impl<'a> Search<'a> {
         };
         let mail = messages.iter().rfind(|mail| MsgName { copy: aim.copy, ..mail.name } == aim)?;
         let arrival = if let Fate::Delivered(arrival) = mail.fate { self.step(arrival) } else { None };
-        let ((event, step), what) = (arrival.or(self.step(mail.cause))?, self.narrator.mail(mail));
+        let ((event, step), what) = (arrival.or(self.step(self.narrator.sender(mail)))?, self.narrator.mail(mail));
         let how = match fault.kind {
             InterventionKind::Delay => told!("on time", "准时到达"),
             InterventionKind::Duplicate => told!("only once", "只到达一次"),

@@ -56,17 +56,23 @@ impl State {
             }
         }
         if let (true, Value::Object(texts)) = (narrator.is_test, &mut durable) {
-            let parsed = |text: &str| serde_json::from_str(text).unwrap_or_else(|_| Value::from(text.trim()));
+            let parsed =
+                |text: &str| serde_json::from_str(text).unwrap_or_else(|_| Value::from(text.trim().replace('\n', " ")));
             *texts = texts.iter().map(|(key, text)| (whole(&parsed(key)), parsed(&whole(text)))).collect();
         }
         State { durable, volatile }
     }
 }
 
-/// What a message in flight carries. The ids in a program's message only pair it with its reply.
+/// What a message in flight carries.
 pub(super) fn content(narrator: &Narrator, world: &dyn AnyWorld, id: MsgId) -> Value {
     let mut content = Value::Null;
     world.contents(&|other| other == id, &mut |_, message| content = tree(message.body, narrator.session.names()));
+    without_ids(narrator, content)
+}
+
+/// The ids in a program's message only pair it with its reply.
+pub(super) fn without_ids(narrator: &Narrator, mut content: Value) -> Value {
     if let Some(Value::Object(fields)) = content.as_object_mut().and_then(|it| it.values_mut().next()) {
         fields.retain(|name, _| !narrator.is_test || name != "msg_id" && name != "in_reply_to");
     }

@@ -6,9 +6,10 @@
 
 use super::history::History;
 use super::narrator::Narrator;
+use super::observe::without_ids;
 use super::text::{parts, whole};
 use netsplit_protocols::script::internal::{Flow, Output, Source};
-use netsplit_sim::trace::{EventRow, What};
+use netsplit_sim::trace::{EventRow, Fate, What};
 use netsplit_sim::{EventId, InterventionKind, Shape};
 use netsplit_text::internal::SharedSort;
 use std::cmp::Reverse;
@@ -24,6 +25,8 @@ const CONTEXT: u32 = 3;
 const CONTROL: u32 = 4;
 /// Added for an event that the failure does not need, and for one that only passes something on.
 const ASIDE: u32 = 4;
+/// Added in a program, where any state may be hidden.
+const GUESS: u32 = 2;
 /// No more events are looked at, in all or for one dependency.
 const MOST_EVENTS: usize = 1_000;
 
@@ -66,7 +69,7 @@ impl<'a> Slice<'a> {
         let farthest = (most.min(MOST_EVENTS) / 2) as u32;
         let (mut all, mut seen) = (BTreeMap::<EventId, Reached>::new(), BTreeSet::new());
         while let Some((distance, Reverse(event), output)) = self.open.pop_first().filter(|it| it.0 <= farthest) {
-            let row = self.narrator.row(event).filter(|row| row.what != What::Boot && all.len() < MOST_EVENTS);
+            let row = self.narrator.row(event).filter(|row| !self.is_start(row) && all.len() < MOST_EVENTS);
             if let Some(row) = row.filter(|_| seen.insert((event, output))) {
                 let aside = if self.passes_on(event, row) { ASIDE } else { 0 };
                 let reached = all.entry(event).or_insert(Reached { distance: distance + aside, ..Reached::default() });
@@ -84,9 +87,16 @@ impl<'a> Slice<'a> {
             .collect();
         all.shared_sort_by_key(|(event, it)| (it.distance, Reverse(*event)));
         let (mut steps, mut untold) = (BTreeMap::<EventId, Reached>::new(), 0);
+        let events: BTreeSet<EventId> = all.iter().map(|it| it.0).collect();
+        let keeps_order = |step: EventId, event: EventId| {
+            let mut between = events.range(step.min(event)..step.max(event)).skip(1);
+            between.all(|it| self.narrator.node(*it) != self.narrator.node(event) || self.are_alike(*it, event))
+        };
         for (event, reached) in all {
             let has_room = steps.len() < most || reached.distance == 0;
-            match steps.iter_mut().find(|(step, _)| reached.distance > 0 && self.are_alike(**step, event)) {
+            match steps.iter_mut().find(|(step, _)| {
+                reached.distance > DATA && keeps_order(**step, event) && self.are_alike(**step, event)
+            }) {
                 Some((_, step)) => step.alike.push(event),
                 None if has_room => drop(steps.insert(event, reached)),
                 None => untold += 1,
@@ -111,6 +121,7 @@ impl<'a> Slice<'a> {
         let replaced = match (narrator.fault(event), &flow, row.what) {
             (Some(_), ..) => DATA,
             (_, None, What::Timer(_)) => CONTROL,
+            (_, None, _) if narrator.is_test => CONTEXT + GUESS,
             (_, None, _) => DECISION,
             _ => CONTEXT,
         };
@@ -120,7 +131,22 @@ impl<'a> Slice<'a> {
             }
         }
         if let Some(mail) = narrator.mail_of(event) {
-            self.to(mail.cause, Some(Output::Message(mail.tag.name)), distance + if has_data { CONTEXT } else { DATA });
+            self.to(
+                narrator.sender(mail),
+                Some(Output::Message(mail.tag.name)),
+                distance + if has_data { CONTEXT } else { DATA },
+            );
+        }
+        // A reply may be the last of several that the handler waited for.
+        let call =
+            narrator.mail_of(event).filter(|it| narrator.is_test && it.tag.shape == Shape::Reply && distance == 0);
+        let caller = call.and_then(|reply| narrator.mail_of(reply.cause)).map(|call| narrator.sender(call));
+        for (_, other) in caller.into_iter().flat_map(|caller| narrator.sent_by(caller)) {
+            if let Fate::Delivered(arrival) = other.fate
+                && arrival < event
+            {
+                self.to(arrival, None, DATA);
+            }
         }
         if narrator.is_service(row.node) {
             return self.of_service(at, distance);
@@ -137,8 +163,12 @@ impl<'a> Slice<'a> {
         if let Some(earlier) =
             earlier.clone().find(matters).or_else(|| earlier.find(is_heard).filter(|_| self.seeds.len() == 1))
         {
-            let only_reads = flow.is_none() && history.is_idle(event);
-            self.to(earlier, None, distance + if only_reads { DECISION } else { CONTROL });
+            let only_reads = narrator.is_built_in() && history.is_idle(event);
+            self.to(
+                earlier,
+                None,
+                distance + if only_reads { DECISION } else { CONTROL } + if narrator.is_test { GUESS } else { 0 },
+            );
         }
     }
 
@@ -152,10 +182,14 @@ impl<'a> Slice<'a> {
         reached: &mut Reached<'a>,
     ) -> bool {
         let effect = flow.effects.iter().rfind(|it| output == Some(it.output));
+        let is_field = |it: &Source| matches!(it, Source::Field(_));
         let is_change =
             |output| self.history.written(at.1.node, at.0).any(|(name, ..)| output == Output::Variable(name));
         let effect = effect.or_else(|| {
-            flow.effects.iter().filter(|it| output.is_none() && is_change(it.output)).max_by_key(|it| it.data.len())
+            flow.effects
+                .iter()
+                .filter(|it| output.is_none() && is_change(it.output))
+                .max_by_key(|it| (it.data.iter().any(is_field), it.data.len()))
         });
         reached.line =
             reached.line.or(effect.map(|it| it.line)).or(flow.last_test).or(flow.effects.last().map(|it| it.line));
@@ -165,13 +199,17 @@ impl<'a> Slice<'a> {
             .map_or(&flow.tested, |it| &it.tested)
             .iter()
             .map(|it| (it, if has_data { CONTROL } else { DECISION }));
+        // A value that a request brings begins there.
+        let is_brought = output != Some(Output::Answer) && data.clone().any(is_field);
+        let further =
+            if self.narrator.invoked(at.0).is_some() && (is_brought || output.is_none()) { CONTEXT } else { 0 };
         for (source, length) in data.map(|it| (it, DATA)).chain(tested) {
             let (Source::Variable(name) | Source::Field(name)) = *source;
             reached.names.extend((length < CONTROL).then_some(name));
             match (source, self.narrator.mail_of(at.0)) {
-                (Source::Variable(_), _) => self.to_writer(at, name, distance + length),
+                (Source::Variable(_), _) => self.to_writer(at, name, distance + length + further),
                 (Source::Field(_), Some(mail)) => {
-                    self.to(mail.cause, Some(Output::Field(mail.tag.name, name)), distance + length)
+                    self.to(self.narrator.sender(mail), Some(Output::Field(mail.tag.name, name)), distance + length)
                 }
                 (Source::Field(_), None) => {}
             }
@@ -215,13 +253,21 @@ impl<'a> Slice<'a> {
         let mut writers =
             self.history.writes(row.node, variable, event).iter().rev().map(|it| it.0).filter(|it| *it < event);
         for writer in [writers.clone().next(), writers.find(|it| self.is_needed(*it))].into_iter().flatten() {
-            self.to(writer, Some(Output::Variable(variable)), distance);
+            // In a program, each request of a kind tends to change the same counter or file.
+            let kind = |event| self.narrator.mail_of(event).map(|mail| (mail.tag.name, mail.name.from));
+            let is_routine = self.narrator.is_test && kind(writer) == kind(event);
+            self.to(writer, Some(Output::Variable(variable)), distance + if is_routine { CONTEXT } else { 0 });
         }
     }
 
     fn to(&mut self, event: EventId, output: Option<Output<'a>>, distance: u32) {
         let event = self.narrator.handler(event);
         self.open.insert((distance + if self.is_needed(event) { 0 } else { ASIDE }, Reverse(event), output));
+    }
+
+    /// A program runs for the first time one event after its node has started.
+    fn is_start(&self, row: &EventRow) -> bool {
+        row.what == What::Boot || self.narrator.is_test && row.what == What::Timer("begin")
     }
 
     fn is_needed(&self, event: EventId) -> bool {
@@ -246,7 +292,14 @@ impl<'a> Slice<'a> {
         let [ones, others] =
             [(first, one), (second, other)].map(|(mail, event)| self.history.written(mail.name.to, event));
         let origin = |cause| narrator.mail_of(narrator.handler(cause)).map(|mail| mail.cause);
-        let kinds = |event| trace.sent_by(event).map(|(_, mail)| mail.tag.name);
+        // The messages of a protocol in Rust name their senders, and its sentences leave the contents out.
+        let contents = |event| {
+            let received =
+                narrator.row(event).and_then(|row| if let What::Deliver(id) = row.what { Some(id) } else { None });
+            let all = narrator.sent_by(event).map(|(id, _)| id).chain(received).filter(|_| !narrator.is_built_in());
+            all.map(|id| narrator.session.message(id).map(|it| without_ids(narrator, it)))
+        };
+        let kinds = |event| narrator.sent_by(event).map(|(_, mail)| mail.tag.name);
         first.tag.name == second.tag.name
             && trace.path_of(one).eq(trace.path_of(other))
             && kinds(one).eq(kinds(other))
@@ -259,6 +312,7 @@ impl<'a> Slice<'a> {
                 false => {
                     first.cause == second.cause
                         && ones.map(|(name, _, is)| (name, is)).eq(others.map(|(name, _, is)| (name, is)))
+                        && contents(one).eq(contents(other))
                 }
             }
     }

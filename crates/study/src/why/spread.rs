@@ -7,9 +7,10 @@ use super::history::{History, MOST_EVENTS};
 use super::narrator::Narrator;
 use super::observe::content;
 use super::text::{named_parts, parts, size, whole, words};
+use netsplit_protocols::script::internal::Output;
 use netsplit_run::{OpNow, Recorded};
-use netsplit_sim::trace::Fate;
-use netsplit_sim::{EventId, MsgId, NodeId};
+use netsplit_sim::trace::{Fate, MessageRow};
+use netsplit_sim::{EventId, MsgId, NodeId, Shape};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,6 +31,8 @@ pub(super) struct Spread<'a> {
     pub values: Vec<Written<'a>>,
     /// Each event with its distance from the failure, in the units of a slice.
     pub events: Vec<(EventId, u32)>,
+    /// The same for the variables that gain or lose a value.
+    pub writes: Vec<(EventId, Option<Output<'a>>, u32)>,
     /// The messages that bring a value to a node that lacks it.
     pub messages: BTreeSet<MsgId>,
 }
@@ -70,6 +73,11 @@ impl<'a> Written<'a> {
     }
 }
 
+/// What a request adds to a counter.
+pub(super) fn delta(op: &OpNow) -> Option<i64> {
+    whole(&op.op["add"]["delta"]).parse().ok()
+}
+
 fn is(value: &Value, wanted: &str) -> bool {
     match value {
         Value::String(text) => text == wanted || words(text).any(|word| word == wanted),
@@ -87,7 +95,8 @@ impl<'a> Spread<'a> {
     pub fn of(culprits: &[&'a OpNow], others: &[&'a OpNow], contradiction: &str) -> Spread<'a> {
         let names = |word: &String| words(word).all(|word| words(contradiction).any(|it| it == word));
         let answers = || culprits.iter().filter_map(|op| op.answer.as_ref());
-        let is_read = |value: &str| answers().next().is_none() || answers().any(|it| contains(&it.2, value));
+        let only_read = culprits.iter().all(|op| Written::by(op).is_empty());
+        let is_read = |value: &str| only_read || answers().any(|it| contains(&it.2, value));
         let is_named = |it: &Written| names(&it.value) && is_read(&it.value) && it.key.as_ref().is_none_or(names);
         let mut values: Vec<Written> = Vec::new();
         for mut written in culprits.iter().rev().map(|op| Written::by(op)) {
@@ -105,33 +114,47 @@ impl<'a> Spread<'a> {
     }
 
     /// Follows them up to the event `end`. What happens at the nodes of the conflict is nearest.
-    pub fn follow(mut self, narrator: &Narrator, history: &History, nodes: &BTreeSet<NodeId>, end: EventId) -> Self {
+    pub fn follow(mut self, narrator: &Narrator, history: &'a History, nodes: &BTreeSet<NodeId>, end: EventId) -> Self {
         for value in std::mem::take(&mut self.values) {
             self.events.push((narrator.asked_at(value.op), 1));
-            let holders = self.through_messages(narrator, &value, nodes, end);
-            for node in holders.into_iter().filter(|node| !narrator.is_client(*node)) {
-                let pairs = history.variables(node, end).flat_map(|(_, writes)| writes.windows(2));
-                let mut moves: BTreeMap<EventId, i32> = BTreeMap::new();
-                for pair in pairs.filter(|pair| pair[1].0 >= value.op.invoked.0) {
-                    let [had, has] = [0, 1].map(|nth| i32::from(value.within(&pair[nth].1).is_some()));
-                    *moves.entry(pair[1].0).or_default() += has - had;
-                }
-                let mut copies = 0;
-                for (event, more) in moves.into_iter().filter(|(_, more)| *more != 0).take(4) {
-                    copies += more;
-                    // To lose the last copy says most, and to gain a second one least.
-                    self.events.push((event, if copies == 0 { 1 } else { 3 + 2 * u32::from(copies != more) }));
-                }
+            for node in self.through_messages(narrator, history, &value, nodes, end) {
+                self.through_variables(history, &value, node, u32::from(!nodes.contains(&node)), end);
             }
             self.values.push(value);
         }
         self
     }
 
-    /// Returns the nodes that get the value.
+    fn through_variables(&mut self, history: &'a History, value: &Written, node: NodeId, further: u32, end: EventId) {
+        let mut moves: BTreeMap<EventId, (i32, &str)> = BTreeMap::new();
+        for (name, writes) in history.variables(node, end) {
+            for pair in writes.windows(2).filter(|pair| pair[1].0 >= value.op.invoked.0) {
+                let [had, has] = [0, 1].map(|nth| i32::from(value.within(&pair[nth].1).is_some()));
+                if had != has {
+                    moves.entry(pair[1].0).or_insert((0, name)).0 += has - had;
+                }
+            }
+        }
+        let (is_lost, mut copies) = (moves.values().map(|it| it.0).sum::<i32>() == 0, 0);
+        for (event, (more, name)) in moves.into_iter().filter(|(_, it)| it.0 != 0).take(4) {
+            let is_only_copy = copies == 0 || copies + more == 0;
+            copies += more;
+            let distance = if !is_only_copy {
+                5
+            } else if is_lost {
+                1
+            } else {
+                3
+            };
+            self.writes.push((event, Some(Output::Variable(name)), distance + further));
+        }
+    }
+
+    /// Returns the servers that get the value.
     fn through_messages(
         &mut self,
         narrator: &Narrator,
+        history: &History,
         value: &Written,
         nodes: &BTreeSet<NodeId>,
         end: EventId,
@@ -139,8 +162,11 @@ impl<'a> Spread<'a> {
         let (trace, first) = (narrator.session.trace(), value.op.invoked.0);
         let Recorded::Run(recording) = narrator.session.recorded() else { return Vec::new() };
         let (mut holders, mut spent) = (BTreeMap::from([(value.op.node, first)]), 0);
-        // For each link, the forms in which it has carried the value. To repeat one is no news, unless the first was lost.
+        // For each link, the forms in which it has carried the value. To repeat one is no news, unless the first was lost,
+        // or a counter may add it again.
         let mut carried: BTreeMap<_, Vec<(Value, bool)>> = BTreeMap::new();
+        let arrives =
+            |mail: &MessageRow| if let Fate::Delivered(at) = mail.fate { (at <= end).then_some(at) } else { None };
         let mut kinds = BTreeSet::new();
         recording.watch(first.0..end.0.min(first.0.saturating_add(MOST_EVENTS)) + 1, &mut |event, world| {
             for (id, mail) in trace.sent_by(event).filter(|(_, mail)| !narrator.is_client(mail.name.to)) {
@@ -152,7 +178,7 @@ impl<'a> Spread<'a> {
                 }
                 let (body, to) = (content(narrator, world, id), mail.name.to);
                 spent += size(&body);
-                let arrival = if let Fate::Delivered(at) = mail.fate { Some(at).filter(|at| *at <= end) } else { None };
+                let arrival = arrives(mail);
                 let forms = carried.entry((mail.name.from, to)).or_default();
                 // A program may not show what a message about the same key does to the value.
                 let key = parts(&body).next().and_then(|it| it.get("key")).map(whole);
@@ -161,19 +187,32 @@ impl<'a> Spread<'a> {
                     self.messages.insert(id);
                 }
                 let form = value.within(&body).filter(|_| holds).map(|form| (form.clone(), arrival.is_some()));
-                let Some(form) = form.filter(|form| forms.len() < 4 && !forms.contains(form)) else { continue };
                 let is_news = !holders.contains_key(&to);
+                // After a loss, the next message on the link and its reply show why the value is not sent again.
+                let is_next = is_news && form.is_none() && !forms.is_empty() && nodes.contains(&to);
+                if let Some(arrival) =
+                    arrival.filter(|_| is_next && mail.tag.shape != Shape::Reply && kinds.insert((to, "")))
+                {
+                    let reply = narrator.sent_by(arrival).find_map(|(_, it)| arrives(it));
+                    self.events.extend(reply.into_iter().flat_map(|reply| [(arrival, 4), (reply, 4)]));
+                }
+                let is_fresh = |form: &(Value, bool)| {
+                    forms.iter().filter(|it| *it == form).count() <= usize::from(form.1 && delta(value.op).is_some())
+                };
+                let Some(form) = form.filter(|form| forms.len() < 4 && is_fresh(form)) else { continue };
                 // A node that only sends back what it got adds nothing.
                 let is_echo = !is_news && forms.is_empty();
-                let distance = 2 + u32::from(!nodes.contains(&to)) + u32::from(!is_news);
-                forms.push(form);
+                let is_ignored = !narrator.is_test
+                    && arrival.is_some_and(|it| history.is_idle(it) && narrator.sent_by(it).count() == 0);
+                let distance = 2 + u32::from(!nodes.contains(&to)) + 2 * u32::from(!is_news || is_ignored);
+                forms.push((form.0, form.1 && !is_ignored));
                 if !is_echo && (is_news || arrival.is_some()) {
-                    self.events.push((arrival.unwrap_or(event), distance));
+                    self.events.push((arrival.unwrap_or(narrator.sender(mail)), distance));
                     self.messages.insert(id);
                 }
-                holders.extend(arrival.filter(|_| is_news).map(|at| (to, at)));
+                holders.extend(arrival.filter(|_| is_news && !is_ignored).map(|at| (to, at)));
             }
         });
-        holders.into_keys().collect()
+        holders.into_keys().filter(|node| !narrator.is_client(*node)).collect()
     }
 }

@@ -7,7 +7,9 @@ use super::observe::{Observed, find};
 use super::slice::Reached;
 use super::spread::Spread;
 use super::story::{Arrow, StoryStep};
-use super::text::{NODES, at_most, carried, clauses, listed, name, named_parts, same, shortened, transaction, whole};
+use super::text::{
+    NODES, at_most, carried, clauses, listed, name, named_parts, same, shortened, transaction, whole, words,
+};
 use netsplit_run::form;
 use netsplit_sim::trace::{Fate, MessageRow, What};
 use netsplit_sim::{Bilingual, EventId, InterventionKind, MsgId, NodeId, told};
@@ -45,10 +47,15 @@ impl<'a> Teller<'a> {
         let narration = narrator.narration(it).filter(|_| narrator.is_built_in() && fault.is_none() && !has_bug);
         let is_narrated = narration.is_some() && narrator.invoked(event).is_none();
         let changes = self.changes(event, fact);
-        let told = changes.iter().take(if is_narrated { usize::from(fact.is_none()) } else { usize::MAX });
+        let most = match narrator.invoked(event) {
+            _ if is_narrated => usize::from(fact.is_none()),
+            Some(_) if narrator.is_built_in() => 1,
+            _ => usize::MAX,
+        };
+        let told = changes.iter().take(most);
         let told: Vec<_> = told.map(|change| same(change.told(self.follows_step(event, change)))).collect();
-        let own = narrator.with_write(event).filter_map(|event| find(self.observed, event));
-        let answers: Vec<_> = own.flat_map(|it| &it.answers).take(2).collect();
+        let own = narrator.history.iter().filter(|op| Some(op.node) == node && narrator.answered_at(op) == event);
+        let answers: Vec<_> = own.filter_map(|op| Some((op.id, &op.answer.as_ref()?.2))).take(2).collect();
         let answer = answers.iter().map(|(op, answer)| {
             let (request, answer) = (narrator.request(*op), shortened(&form::short(answer), MESSAGE));
             match narrator.invoked(event).is_some_and(|it| it.id == *op) {
@@ -108,7 +115,10 @@ impl<'a> Teller<'a> {
         }
         let Some(mail) = narrator.mail_of(it.event) else { return narrator.input(it) };
         let (from, kind) = (name(session, mail.name.from), mail.tag.name);
-        match self.index(mail.cause).filter(|_| !narrator.is_built_in()).map(|index| index + 1) {
+        let is_like =
+            |(_, it): &(MsgId, &MessageRow)| (it.name.to, it.tag.name, it.name.copy) == (mail.name.to, kind, 0);
+        let is_told = !narrator.is_built_in() && narrator.sent_by(narrator.sender(mail)).filter(is_like).count() == 1;
+        match self.index(narrator.sender(mail)).filter(|_| is_told).map(|index| index + 1) {
             Some(step) => {
                 told!("{node} gets {from}'s {kind} of step {step}", "{node} 收到 {from} 在第 {step} 步发出的 {kind}")
             }
@@ -127,12 +137,13 @@ impl<'a> Teller<'a> {
                 |(_, was, is)| self.spread.values.iter().any(|it| it.within(was).is_some() != it.within(is).is_some());
             self.history.written(node, event).filter(|it| it.0 == variable).any(moves)
         };
+        let line = self.steps[&event].line.and_then(|line| self.narrator.line(line)).map_or("", |(_, it)| it.text.en);
         let rank = |change: &Change| {
             let variable = change.variable();
             let own = self.steps[&event].names.iter().position(|name| *name == variable);
+            let own = own.or(words(line).any(|word| word == variable).then_some(usize::MAX - 1));
             let others = self.steps.values().filter(|step| step.names.contains(&variable)).count();
-            let is_named = fact.is_some_and(|fact| change.is_named(&fact.en))
-                || self.narrator.design.is_none() && has_value(variable);
+            let is_named = fact.is_some_and(|fact| change.is_named(&fact.en)) || has_value(variable);
             (!is_named, own.unwrap_or(usize::MAX), usize::MAX - others, change.is.len())
         };
         let (mut all, mut used) = (self.history.changes(node, event), 0);
@@ -143,7 +154,9 @@ impl<'a> Teller<'a> {
             let is_first = used == 0;
             used += change.told(true).chars().count();
             // A variable that no step depends on gets less room.
-            is_first || used <= if rank(change).2 < usize::MAX || is_fault { CHANGES } else { CHANGES / 2 }
+            is_first
+                || used
+                    <= if rank(change).1.min(rank(change).2) < usize::MAX || is_fault { CHANGES } else { CHANGES / 2 }
         });
         all
     }
@@ -208,10 +221,8 @@ impl<'a> Teller<'a> {
 
     /// All messages of a step, also those that waited for its write.
     fn all_sent(&self, event: EventId) -> Vec<Sent<'a>> {
-        let own = self.narrator.with_write(event).filter_map(|event| find(self.observed, event));
-        let sent = own.flat_map(|it| self.narrator.session.trace().sent_by(it.event).map(move |mail| (it, mail)));
-        sent.filter_map(|(it, (id, mail))| Some((id, mail, &it.sent.iter().find(|sent| sent.0 == mail.name)?.2)))
-            .collect()
+        let content = |mail: &MessageRow| find(self.observed, mail.cause)?.sent.iter().find(|it| it.0 == mail.name);
+        self.narrator.sent_by(event).filter_map(|(id, mail)| Some((id, mail, &content(mail)?.2))).collect()
     }
 
     /// The messages of a step that matter: a step receives them, they carry a value or an answer, or a later step misses them.
@@ -247,7 +258,10 @@ impl<'a> Teller<'a> {
         }
         let mut groups: Vec<(String, Bilingual, Vec<NodeId>)> = Vec::new();
         for (id, mail, body) in sent {
-            let is_long = self.narrator.is_test && whole(body).len() > MESSAGE && transaction(body).is_none();
+            let is_long = self.narrator.is_test
+                && self.narrator.is_client(mail.name.to)
+                && whole(body).len() > MESSAGE
+                && transaction(body).is_none();
             let lacking =
                 self.spread.values.first().filter(|it| is_long && it.op.invoked.0 < event && it.within(body).is_none());
             let fate = match mail.fate {
@@ -283,13 +297,15 @@ impl<'a> Teller<'a> {
     /// A message with the fields that fit into its room, first those that matter. Of a long field, the followed value is shown.
     fn message(&self, mail: &MessageRow, body: &Value, room: usize) -> String {
         let kind = mail.tag.name;
-        let ends = [self.index(mail.cause), self.arrival(mail)].into_iter().flatten();
+        let ends = [self.index(self.narrator.sender(mail)), self.arrival(mail)].into_iter().flatten();
         let names: Vec<&str> =
             ends.filter_map(|index| self.steps.values().nth(index)).flat_map(|it| it.names.clone()).collect();
         let fields = named_parts(carried(kind, body)).enumerate().map(|(nth, (field, value))| {
             let followed = self.spread.values.iter().find_map(|it| it.within(value));
             let shown = match (transaction(value).unwrap_or_else(|| whole(value)), followed) {
-                (long, Some(part)) if long.len() > FIELD && part != value => format!("… {} …", whole(part)),
+                (long, Some(part)) if long.len() > FIELD && transaction(value).is_none() && part != value => {
+                    format!("… {} …", whole(part))
+                }
                 (text, _) => text,
             };
             let matters = followed.is_some() || names.contains(&field.as_str()) || value.is_boolean();
@@ -321,7 +337,7 @@ impl<'a> Teller<'a> {
         let arrow = |(_, mail, body): Sent| Arrow {
             from: mail.name.from,
             to: mail.name.to,
-            sent: self.index(mail.cause),
+            sent: self.index(self.narrator.sender(mail)),
             received: self.arrival(mail),
             label: self.message(mail, body, LABEL),
             is_lost: is_lost(mail),

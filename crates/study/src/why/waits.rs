@@ -6,7 +6,9 @@ use super::text::{NODES, Sentence, at_most, listed, name, same};
 use netsplit_protocols::script::internal::{Reads, lines_that_set};
 use netsplit_run::OpNow;
 use netsplit_sim::trace::{EventRow, Fate, MessageRow, Trace, What};
-use netsplit_sim::{Bilingual, EventId, InterventionKind, NodeId, told};
+use netsplit_sim::{Bilingual, EventId, InterventionKind, NodeId, Shape, told};
+use netsplit_text::internal::SharedSort;
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// So many waits are told, the oldest first...
@@ -150,6 +152,10 @@ impl Waits {
         // Of a dead end that repeats, the first time is told.
         let first = dead_end.and_then(|last| effects.iter().find(|it| kind(trace, **it) == kind(trace, last)));
         self.events.extend([asked].iter().chain(first).map(|event| (*event, distance)));
+        // A node that never got the message keeps nobody waiting.
+        awaited.retain(|node| {
+            sent().any(|(_, it)| it.name.to == *node && matches!(it.fate, Fate::Delivered(_)) && ended(it))
+        });
         (here, awaited)
     }
 
@@ -157,9 +163,13 @@ impl Waits {
     fn of_node(&mut self, trace: &Trace, node: NodeId, end: EventId, distance: u32) {
         let is_its =
             |row: &EventRow| row.node == node || trace.event(row.cause).is_some_and(|cause| cause.node == node);
+        let is_between_servers = |row: &EventRow| match row.what {
+            What::Deliver(id) => trace.message(id).is_some_and(|mail| mail.tag.shape != Shape::Client),
+            what => matches!(what, What::Timer(_)),
+        };
         let from = |first: u32| {
             let own = trace.events_in(first..end.0.saturating_add(1)).filter(|(_, row)| is_its(row));
-            own.filter(|(_, row)| matches!(row.what, What::Deliver(_) | What::Timer(_))).map(|(event, _)| event)
+            own.filter(|(_, row)| is_between_servers(row)).map(|(event, _)| event)
         };
         let is_much = first_of_each_kind(trace, from(0)).len() > MOST_EVENTS;
         let fault = trace.faults().iter().rfind(|it| is_much && it.event <= end && it.kind != InterventionKind::Invoke);
@@ -169,24 +179,25 @@ impl Waits {
     /// Adds the first of all events of one kind, and counts the others.
     fn fold(&mut self, trace: &Trace, events: impl Iterator<Item = EventId>, distance: u32) {
         let mut folded = first_of_each_kind(trace, events);
-        // The first events began the wait, and the last ones keep it up.
+        // The first events began the wait, and those that repeat keep it up.
         if folded.len() > MOST_EVENTS {
-            folded.drain(MOST_EVENTS / 2..folded.len() - MOST_EVENTS / 2);
+            folded[MOST_EVENTS / 2..].shared_sort_by_key(|(event, again)| Reverse((*again, *event)));
+            folded.truncate(MOST_EVENTS);
         }
         self.events.extend(folded.iter().map(|(event, _)| (*event, distance)));
         self.repeats.extend(folded);
     }
 }
 
-/// An event's node, input and lines.
-fn kind(trace: &Trace, event: EventId) -> Option<(NodeId, &'static str, Vec<u16>)> {
+/// An event's node, input and lines, and the type of its first message.
+fn kind(trace: &Trace, event: EventId) -> Option<(NodeId, &'static str, Vec<u16>, Option<&'static str>)> {
     let row = trace.event(event)?;
     let input = match row.what {
         What::Deliver(id) => trace.message(id)?.tag.name,
         What::Timer(timer) => timer,
         What::Fault(_) | What::Durable | What::Boot => "",
     };
-    Some((row.node, input, trace.path_of(event).collect()))
+    Some((row.node, input, trace.path_of(event).collect(), trace.sent_by(event).next().map(|(_, mail)| mail.tag.name)))
 }
 
 /// Of events of one kind the first, with the number of the others; in order.

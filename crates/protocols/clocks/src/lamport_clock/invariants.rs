@@ -54,7 +54,10 @@ impl Invariants {
             Evidence::new(
                 node,
                 event,
-                told!("had an event at time {later}, although it came later", "在时间 {later} 有一个事件，尽管它发生在后"),
+                told!(
+                    "had an event at time {later}, although it came later",
+                    "在时间 {later} 有一个事件，尽管它发生在后"
+                ),
             ),
         ];
         Err(Violation { invariant: "clock-condition", event, evidence })

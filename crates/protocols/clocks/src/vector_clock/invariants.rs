@@ -82,9 +82,14 @@ fn violation(
     let theirs = words(theirs);
     let truth = match (led, directly) {
         (true, true) => {
-            told!("had an event at {theirs}, which directly caused the other", "在 {theirs} 有一个事件，它直接引起另一件")
+            told!(
+                "had an event at {theirs}, which directly caused the other",
+                "在 {theirs} 有一个事件，它直接引起另一件"
+            )
         }
-        (true, false) => told!("had an event at {theirs}, which led to the other", "在 {theirs} 有一个事件，它导致了另一件"),
+        (true, false) => {
+            told!("had an event at {theirs}, which led to the other", "在 {theirs} 有一个事件，它导致了另一件")
+        }
         (false, _) => told!(
             "had an event at {theirs}, which had no influence on the other",
             "在 {theirs} 有一个事件，它对另一件没有影响"

@@ -8,8 +8,9 @@ use crate::{Entry, HashRing};
 use netsplit_sim::card::{Card, Content, Item, Quorum, Row};
 use netsplit_sim::process::ErasedSerialize;
 use netsplit_sim::{
-    Clock, Condition, EventId, Excerpt, Excerpts, Face, Intervention, Mail, Manner, Moment, MsgId, MsgName, Network,
-    NodeId, OpId, Planned, Played, Recorder, Recording, Sample, Seed, Sent, Span, Time, Trace, Violation, World,
+    Clock, Condition, Effect, EventId, Excerpt, Excerpts, Face, Intervention, Mail, Manner, Moment, MsgId, MsgName,
+    Network, NodeId, OpId, Planned, Played, Recorder, Recording, Sample, Seed, Sent, Span, Time, Trace, Violation,
+    World,
 };
 use serde_json::{Error, Value};
 use std::cell::RefCell;
@@ -236,6 +237,9 @@ impl<P: Entry> AnyWorld for World<P> {
     }
     fn timers(&self, node: NodeId) -> Vec<(&'static str, EventId, Time)> {
         self.timers(node).map(|(timer, cause, due)| (P::timer_name(timer), cause, due)).collect()
+    }
+    fn unreleased(&self) -> Vec<Option<OpId>> {
+        self.held_back().map(|effect| if let Effect::Reply(op, _) = effect { Some(*op) } else { None }).collect()
     }
     fn unsynced(&self, node: NodeId) -> usize {
         self.unsynced(node)
