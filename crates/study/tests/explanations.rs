@@ -498,7 +498,6 @@ fn a_long_explanation_keeps_the_steps_of_its_story() {
 }
 
 #[test]
-#[ignore = "long"]
 fn every_failure_of_the_gallery_has_a_short_story() {
     for scenario in gallery::entries().map(|entry| of_gallery(&entry.full_name())) {
         let Some(failure) = Failure::all(&*played(scenario.clone())).into_iter().next() else { continue };

@@ -122,6 +122,7 @@ pub const SUITES: &[Step] = &[
 
 /// Parts of the names of the native tests that only `--long` runs. Most try thousands of runs.
 const LONG: &[&str] = &[
+    "every_failure_of_the_gallery_has_a_short_story",
     "collections::queues_are_decided",
     "exercises::every_first_version_fails",
     "exercises::right_solutions",
