@@ -153,7 +153,7 @@ impl HuntState {
 /// Keeps the shortest run of each kind.
 fn keep(finds: &mut Vec<Found>, found: Found) {
     match finds.iter_mut().find(|known| (&known.kind, &known.subject) == (&found.kind, &found.subject)) {
-        Some(known) if known.events <= found.events => {}
+        Some(known) if (known.events, known.gave_up) <= (found.events, found.gave_up) => {}
         Some(known) => *known = found,
         None => finds.push(found),
     }
@@ -171,6 +171,7 @@ mod tests {
             events,
             link: String::new(),
             is_branch: true,
+            gave_up: false,
         };
         let mut finds = Vec::new();
         for (subject, events) in [("a", 30), ("b", 9), ("a", 12), ("a", 20)] {

@@ -566,6 +566,7 @@ pub(crate) const HUNT_ALL_RAN: Words = words("Every line of the protocol ran.", 
 pub(crate) fn hunt_never_ran(lines: impl Display) -> Bilingual { told!("Lines that never ran: {lines}", "从未执行的行：{lines}") }
 pub(crate) fn hunt_never_ran_or_taken(lines: impl Display, branches: impl Display) -> Bilingual { told!("Lines that never ran: {lines}. Branches never taken: {branches}", "从未执行的行：{lines}；从未走过的分支：{branches}") }
 pub(crate) fn hunt_shrinking(count: impl Display) -> Bilingual { told!("shrinking: {count} events", "正在缩减：{count} 个事件") }
+pub(crate) fn hunt_gave_up(count: impl Display) -> Bilingual { told!("{count} events, not fully shrunk", "{count} 个事件，未缩减完") }
 pub(crate) const HUNT_FINDS: Words = words("Runs that were found", "找到的运行");
 pub(crate) fn hunt_events(count: impl Display) -> Bilingual { told!("{count} events", "{count} 个事件") }
 pub(crate) fn hunt_failed(reason: impl Display) -> Bilingual { told!("The search stopped. {reason}", "搜索已停止。{reason}") }

@@ -57,7 +57,12 @@ pub fn explore(base: &Scenario, limits: Limits, tell: &mut dyn FnMut(SearchRepor
     let hunter = Hunter::new(base.clone(), None, 0, 1)?;
     let alone = hunter.replay(0, &run)?;
     if let Some(caught) = hunter.among_branches().replay(0, &run)?.or(alone) {
-        tell(SearchReport::Found(Found::of(&caught, caught.shrink()?)));
+        let mut gave_up = false;
+        let small = caught.shrink_with(&mut |shrinking| {
+            gave_up = shrinking.gave_up;
+            true
+        })?;
+        tell(SearchReport::Found(Found::of(&caught, small, gave_up)));
     }
     Ok(())
 }

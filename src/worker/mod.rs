@@ -134,15 +134,17 @@ fn hunt(mut hunt: Hunter, runs: u64, say: &Function) -> Result<(), JsError> {
         let Some(caught) = caught else { continue };
         if is_first {
             // Stopping ends a worker at once, so the page gets a run that it can open before shrinking begins.
-            tell(say, &SearchReport::Caught(Found::of(&caught, caught.shrink_with(&mut |_| false)?)));
+            tell(say, &SearchReport::Caught(Found::of(&caught, caught.shrink_with(&mut |_| false)?, true)));
         }
+        let mut gave_up = false;
         let small = hunt.news_with(&caught, &mut |shrinking| {
+            gave_up = shrinking.gave_up;
             if is_first && pace.is_due() {
                 tell(say, &SearchReport::Shrunk(shrinking.events));
             }
             true
         })?;
-        small.into_iter().for_each(|small| tell(say, &SearchReport::Found(Found::of(&caught, small))));
+        small.into_iter().for_each(|small| tell(say, &SearchReport::Found(Found::of(&caught, small, gave_up))));
     }
     tell(say, &done(&hunt));
     Ok(())

@@ -81,13 +81,15 @@ pub struct Found {
     pub link: String,
     /// Whether that is the scenario that was searched, with interventions.
     pub is_branch: bool,
+    /// Whether its shrinking ran out of budget, or has not ended.
+    pub gave_up: bool,
 }
 
 impl Found {
-    pub(super) fn of(caught: &Catch, Small { events, link, is_branch, .. }: Small) -> Found {
+    pub(super) fn of(caught: &Catch, Small { events, link, is_branch, .. }: Small, gave_up: bool) -> Found {
         let kind = caught.flaw.as_ref().map(|flaw| flaw.kind().to_owned());
         let subject = caught.flaw.as_ref().map_or_else(|| caught.subject(), |flaw| flaw.subject());
-        Found { kind, subject, events, link, is_branch }
+        Found { kind, subject, events, link, is_branch, gave_up }
     }
 }
 

@@ -23,8 +23,8 @@ enum News {
     First(String, u64, u32),
     /// How far the shrinking of such a catch is.
     Shrinking(String, Shrinking),
-    /// A catch; made small, if it is worth telling.
-    Caught(Box<(Catch, Option<Small>)>),
+    /// A catch; made small, if it is worth telling; and whether shrinking gave up.
+    Caught(Box<(Catch, Option<Small>, bool)>),
     /// It has ended, and came so far.
     Over(Tally, Covered),
     Refused(Unplayable),
@@ -102,15 +102,17 @@ fn go_on(
         if is_first {
             tell(News::First(caught.subject(), caught.number, caught.events));
         }
+        let mut gave_up = false;
         // The first find is worth shrinking beyond the time limit. Only Ctrl-C settles for the smallest run so far.
         let small = hunter.news_with(&caught, &mut |shrinking| {
             if is_first {
                 tell(News::Shrinking(caught.subject(), shrinking));
             }
             let is_enough = if is_first { patience.is_interrupted() } else { patience.is_over() };
+            gave_up = shrinking.gave_up || is_enough;
             !is_enough
         })?;
-        tell(News::Caught((caught, small).into()));
+        tell(News::Caught((caught, small, gave_up).into()));
         if how.first {
             break;
         }
@@ -149,7 +151,7 @@ fn hear(
             News::Shrinking(what, shrinking) if shortest.get(&what) == Some(&u32::MAX) => report.show(shrinking),
             News::First(..) | News::Shrinking(..) => {}
             News::Caught(caught) => {
-                let (caught, small) = *caught;
+                let (caught, small, gave_up) = *caught;
                 let what = caught.subject();
                 *summary.finds.entry(what.clone()).or_insert(0) += 1;
                 let shortest = shortest.entry(what.clone()).or_insert(u32::MAX);
@@ -159,6 +161,9 @@ fn hear(
                         "find": what, "run": caught.number, "events": small.events, "seconds": seconds(started.elapsed()),
                         "link": small.link,
                     });
+                    if gave_up {
+                        find["shrinking-gave-up"] = true.into();
+                    }
                     let needed = json!(NeededFaults::of(&small.scenario, base));
                     needed.as_object().into_iter().flatten().for_each(|(key, faults)| find[key] = faults.clone());
                     progress::clear();

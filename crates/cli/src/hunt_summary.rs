@@ -5,6 +5,7 @@ use crate::{ExitStatus, never_ran};
 use netsplit_explore::hunt::Covered;
 use netsplit_explore::internal::NeededFaults;
 use netsplit_scenario::{Scenario, check, gallery};
+use netsplit_study::internal::shrinking_gave_up;
 use netsplit_text::line;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -18,7 +19,11 @@ pub fn tell(find: &Value, json: bool, out: &mut impl Write) -> std::io::Result<(
         let text = |key: &str| line(find[key].as_str().unwrap_or_default());
         let (run, events) = (&find["run"], &find["events"]);
         writeln!(out, "found: {} (run {run}, {events} events)\n  {}", text("find"), text("link"))?;
-        serde_json::from_value::<NeededFaults>(find.clone()).iter().try_for_each(|needs| writeln!(out, "  {needs}"))?;
+        if find["shrinking-gave-up"] == true {
+            writeln!(out, "  {}", shrinking_gave_up().en)?;
+        } else if let Ok(needs) = serde_json::from_value::<NeededFaults>(find.clone()) {
+            writeln!(out, "  {needs}")?;
+        }
     }
     out.flush()
 }

@@ -20,6 +20,7 @@ mod javascript;
 mod lesson;
 mod list;
 mod log_file;
+mod mended;
 mod merge;
 mod models;
 mod never_ran;

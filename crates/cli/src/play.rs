@@ -2,7 +2,7 @@
 
 use crate::args::{OutputForm, RunArgs};
 use crate::input::{self, Input, InputError};
-use crate::{CommandError, ExitStatus, remark};
+use crate::{CommandError, ExitStatus, mended, remark};
 use netsplit_scenario::branches::Branches;
 use netsplit_scenario::{Cursor, Link, Progress, Session, View, file, link as codec, script};
 use netsplit_sim::{EventId, Span, Time};
@@ -48,14 +48,19 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
     }
     let summary = transcript::summary(&*session);
     let conclusion = conclude(&*session, summary.flaws.clone());
+    let comparison = conclusion.holds().is_none().then(|| mended::comparison(&input, &*session)).flatten();
     if how.json {
+        comparison.iter().for_each(|said| remark(said));
         in_json(&summary, out)?;
         let performance = report::json(&measure(&*session, how.limit), session.names());
         writeln!(out, "{}", conclusion.added_to(json!({ "performance": performance })))?;
     } else {
         out.write_all(input.with_file_lines(&summary.text()).as_bytes())?;
         measures(&*session, how.limit, OutputForm::Table, out)?;
-        writeln!(out, "verdict: {conclusion}")?;
+        match comparison {
+            Some(said) => writeln!(out, "verdict: {}: {said}", conclusion.word())?,
+            None => writeln!(out, "verdict: {conclusion}")?,
+        }
     }
     Ok(ExitStatus::of(&conclusion))
 }

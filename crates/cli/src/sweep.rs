@@ -10,6 +10,7 @@ use netsplit_scenario::check::check;
 use netsplit_scenario::link::{Link, decode, encode};
 use netsplit_scenario::tolerance::Tolerance;
 use netsplit_study::flaws::Flaw;
+use netsplit_study::internal::shrinking_gave_up;
 use netsplit_study::sweep::{self, Failure, Report, Sweep, Tried};
 use netsplit_text::line;
 use serde_json::{Value, json};
@@ -96,12 +97,17 @@ impl InOrder {
 /// The link to a seed's run. Ctrl-C ends its shrinking, with the smallest run so far.
 fn link(sweep: &Sweep, stated: &Tolerance, seed: u64) -> Result<String, InputError> {
     let (patience, mut report) = (patience::until_interrupted(None), ShrinkingReport::on_a_terminal());
+    let mut gave_up = false;
     let link = sweep::link_with(&sweep.base, seed, sweep.as_written, &mut |shrinking| {
         report.show(shrinking);
+        gave_up = shrinking.gave_up || patience.is_interrupted();
         !patience.is_interrupted()
     });
     progress::clear();
     let link = link?;
+    if gave_up {
+        crate::remark(&shrinking_gave_up().en);
+    }
     // The link says what the protocol tolerates, and not what `--only` has left of it.
     let restored = |link: Link| encode(&Link { scenario: link.scenario.clone().with_tolerance(stated), ..link });
     Ok(decode(&link).ok().filter(|_| *stated != sweep.base.tolerates()).map_or(link, restored))

@@ -15,6 +15,7 @@ use crate::hunt::{Catch, Covered, FaultBudget, Hunter};
 use netsplit_scenario::internal::exam;
 use netsplit_scenario::{Prose, Scenario, Unplayable, check::check, gallery, link, names, open_link, script};
 use netsplit_sim::NodeId;
+use netsplit_study::internal::shrinking_gave_up;
 use netsplit_text::{Bilingual, Localise, told};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -195,6 +196,17 @@ impl Failure {
         Failure { reason: en, reason_zh: zh, run: None }
     }
 
+    /// Adds to the reason that the shrinking of its run gave up, if it did.
+    fn noting_shrinking(mut self, gave_up: bool) -> Failure {
+        let Bilingual { en, zh } = shrinking_gave_up();
+        for (reason, stop, note) in [(&mut self.reason, ". ", en), (&mut self.reason_zh, "。", zh)] {
+            if gave_up && !reason.is_empty() {
+                reason.extend([stop, note.trim_end_matches(['.', '。'])]);
+            }
+        }
+        self
+    }
+
     /// A run that broke off has not passed, and neither has one whose check gave up.
     fn of_missing_verdict(covered: Covered) -> Option<Failure> {
         let why = covered.first_without_verdict?;
@@ -253,7 +265,11 @@ impl Solution {
         let own = &self.exercise.scenario;
         // The page finds the gallery's exercises by their name. The link to any other must hold all of it.
         catch.trunk = (!self.in_gallery).then(|| Scenario { seed: catch.scenario.seed, ..own.clone() });
-        let small = catch.shrink()?;
+        let mut gave_up = false;
+        let small = catch.shrink_with(&mut |state| {
+            gave_up = state.gave_up;
+            true
+        })?;
         let subject = catch.flaw.as_ref().map(|flaw| flaw.subject()).unwrap_or_default();
         let mut run = FailingRun { subject, events: small.events, link: small.link };
         let mut reason = catch.subject();
@@ -268,7 +284,7 @@ impl Solution {
                 reason = format!("{reason}: {node} {}", fact.text);
             }
         }
-        Ok(Failure { reason, reason_zh: String::new(), run: Some(run) })
+        Ok(Failure { reason, reason_zh: String::new(), run: Some(run) }.noting_shrinking(gave_up))
     }
 }
 

@@ -2,9 +2,9 @@
 
 use netsplit_explore::hunt::{Catch, FaultKind, Hunter, Small, Wanted, effort_to_find};
 use netsplit_scenario::link::decode;
-use netsplit_scenario::{Scenario, Verdict, catalogue, open, open_link};
+use netsplit_scenario::{Scenario, Tree, Verdict, catalogue, open, open_link};
 use netsplit_sim::trace::{Fate, MessageRow};
-use netsplit_sim::{Fork, Seed, Target};
+use netsplit_sim::{Fork, Intervention, Moment, NodeId, Planned, Seed, Span, Target, Time};
 use netsplit_study::find::{Lexicon, Query};
 use netsplit_study::flaws::Flaw;
 use netsplit_study::sweep;
@@ -177,6 +177,55 @@ fn shrinking_reports_its_progress_and_stops_when_asked() {
     assert!(few.len() == 2 && early.scenario.timeline.len() > small.scenario.timeline.len());
     assert!(all.is_sorted_by_key(|state| state.spent) && all[all.len() - 1].entries < all[0].entries);
     assert!(!open_link(&decode(&early.link).unwrap()).unwrap().session.violations().is_empty());
+    let claims = |it: &Small| ["only the faults", "gave up"].map(|words| it.scenario.prose.watch.contains(words));
+    assert_eq!((claims(&small), claims(&early)), ([true, false], [false, true]));
+}
+
+#[test]
+fn the_last_report_says_whether_the_budget_ran_out() {
+    let gives_up = |entries: usize| {
+        let timeline = format!("timeline = [{}]", "{ at = '1ms', crash = 'n1' },".repeat(entries));
+        let whole = scripted("memory x = 0", &timeline);
+        let (session, mut last) = (open(whole.clone()).unwrap(), None);
+        // No entry can go, and every replay costs as much as the first.
+        let mut replay =
+            |it: &Scenario| sweep::Replay::of(&*session, (it.timeline.len() == entries).then_some(it.until));
+        sweep::smallest_with(whole, true, &mut replay, &mut |state| {
+            last = Some(state.gave_up);
+            true
+        });
+        last
+    };
+    assert_eq!((gives_up(10), gives_up(900)), (Some(false), Some(true)));
+}
+
+#[test]
+fn a_large_find_first_loses_all_requests_that_its_story_does_not_need() {
+    let script = "memory count = 0
+        on request idle() { reply }
+        on request add() { count += 1  reply }
+        invariant few { for node in nodes { if node.count == 10 { fail \"has ten\" at node } } }";
+    let mut scenario = scripted(script, "until = '1s'\nnodes = { node = 1 }");
+    scenario.timeline.extend((1..=300).map(|nth| {
+        let op = Tree::Map([(if nth % 30 == 0 { "add" } else { "idle" }.to_owned(), Tree::Map([].into()))].into());
+        let when = Moment { at: Time::ZERO + Span::millis(nth), after: 0 };
+        Planned { when, what: Intervention::Invoke(NodeId(0).into(), op) }
+    }));
+    let mut entries = Vec::new();
+    sweep::shrink_with(scenario, &Flaw::Invariant("few"), &mut |state| {
+        entries.push(state.entries);
+        true
+    });
+    entries.dedup();
+    assert_eq!(entries, [300, 10]);
+}
+
+#[test]
+fn a_find_whose_faults_all_affect_its_timing_is_steered_through_its_story() {
+    let base = netsplit_scenario::file::parse(include_str!("zab.toml")).unwrap();
+    let caught = first(Hunter::new(base, None, 0, 1).unwrap(), 200);
+    let small = caught.shrink().unwrap();
+    assert!(caught.events > 800 && small.events < 100, "{} of {} events", small.events, caught.events);
 }
 
 #[test]

@@ -11,6 +11,7 @@ use netsplit_scenario::sweep::{Sweep, link_to};
 use netsplit_scenario::{Progress, Scenario, Session, Verdict, file, link, open, open_link, script};
 use netsplit_sim::trace::{Fate, What};
 use netsplit_sim::{EventId, Intervention, NodeId, Shape, Span, Time};
+use netsplit_study::internal::{Leeway, shrink_within};
 
 struct Wasi;
 struct Module(netsplit_wasi::Program);
@@ -265,6 +266,20 @@ fn a_hunt_finds_what_a_calm_run_misses_and_shrinks_it() {
     assert_eq!(wrong(small.scenario.clone()), [Flaw::Invariant("convergent")]);
     let right = program::with_program(small.scenario, "node.wasm", add("broadcast", "any"));
     assert!(!wrong(right).iter().any(Flaw::is_failure));
+}
+
+#[test]
+fn a_test_of_a_lab_loses_its_idle_clients_and_keeps_what_a_mended_program_needs() {
+    for (workload, flaw) in [("lin-kv", "linearizable"), ("g-set", "convergent")] {
+        let (whole, flaw) = (written(&format!("{workload} alone"), "client = 15"), Flaw::Invariant(flaw));
+        let small = shrink_within(whole, &flaw, Leeway::Lab, &mut |_| true);
+        let test = program::test_of(&small).expect("a test");
+        assert!(test.nodes == 3 && test.concurrency <= 3 && small.timeline.len() <= 2, "{}", file::print(&small));
+        assert_eq!(test.recovery > 0, workload == "g-set", "only a set needs time to converge");
+        assert_eq!(wrong(small.clone()), [flaw]);
+        let right = program::with_program(small, "node.wasm", add(workload, "any"));
+        assert!(!wrong(right).iter().any(Flaw::is_failure));
+    }
 }
 
 #[test]

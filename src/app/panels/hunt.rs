@@ -121,6 +121,7 @@ fn finds(app: &App, hunt: &HuntState, language: Language) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| hunt::show_find(&app, &chosen, &what(&chosen, language)));
         let events = match hunt.shrinking(found) {
             Some(events) => language.pick(word::hunt_shrinking(grouped(events))),
+            None if found.gave_up => language.pick(word::hunt_gave_up(grouped(found.events.into()))),
             None => language.pick(word::hunt_events(grouped(found.events.into()))),
         };
         html! {

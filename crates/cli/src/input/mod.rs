@@ -20,7 +20,7 @@ use netsplit_scenario::check::check;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::internal::lab::LabFile;
 use netsplit_scenario::{Cursor, Scenario, Session, Tree, file, gallery, open, program};
-use netsplit_sim::{Planned, Time};
+use netsplit_sim::{Planned, Span, Time};
 use netsplit_study::lesson;
 use script_file::{scenario_of_script, with_script};
 
@@ -37,6 +37,8 @@ pub struct Input {
     pub claim: Option<(Cursor, u64)>,
     /// The file of the lesson that was given, and the step that its link names, from 0. The run is then the lesson's.
     pub lesson: Option<(String, usize)>,
+    /// The scenario with its own program, if it is a shrunk find and has been given another.
+    pub replaced_find: Option<Scenario>,
     /// The file that the script stands in, and the number of lines above it there.
     script_in: Option<(String, u32)>,
     /// The scenario file, if it names a program.
@@ -154,15 +156,30 @@ fn unknown(run: &str) -> String {
 
 impl From<Scenario> for Input {
     fn from(scenario: Scenario) -> Input {
-        Input { scenario, interventions: Vec::new(), claim: None, lesson: None, script_in: None, names_program: None }
+        Input {
+            scenario,
+            interventions: Vec::new(),
+            claim: None,
+            lesson: None,
+            replaced_find: None,
+            script_in: None,
+            names_program: None,
+        }
     }
 }
 
 impl Input {
     /// Loads the program, if the run has one. With another program than its own, what a link claims is void.
     fn load_program(&mut self) -> Result<(), ProgramError> {
+        let own = self.scenario.clone();
         if programs::provide(&mut self.scenario, self.names_program.as_deref())? {
             self.claim = None;
+            // A shrunk find has all its requests on the timeline. It ends at its failure, and a mended program needs the rest.
+            if let Some(test) = program::test_of(&own).filter(|test| test.period.is_none()) {
+                let whole = program::with_time_limit(own.clone(), Span::micros(test.time_limit));
+                self.scenario.until = own.until.max(whole.until);
+                self.replaced_find = Some(own);
+            }
         }
         Ok(())
     }
@@ -171,6 +188,7 @@ impl Input {
     pub fn reseed(&mut self, seed: Option<u64>) {
         if let Some(seed) = seed.filter(|seed| *seed != self.scenario.seed) {
             self.scenario.seed = seed;
+            self.replaced_find = None;
             self.claim = None;
         }
     }

@@ -78,6 +78,22 @@ fn a_failure_is_saved_with_its_program_and_can_be_tried_with_a_mended_one() {
 }
 
 #[test]
+fn a_mended_program_is_told_that_the_failure_of_a_find_is_gone_unless_it_answers_less() {
+    let (whole, found) = (file("gone-whole.netsplit", b""), file("gone-found.netsplit", b""));
+    let bin = node("gone.wasm", "unique-ids constant");
+    run(&["test", "--bin", &bin, "-w", "unique-ids", "--time-limit", "2", "--save", &whole]);
+    run(&["hunt", &whole, "--first", "--threads", "1", "--save", &found]);
+    for (switch, said) in [
+        ("unique-ids", "verdict: unknown: the failure is gone: unique is no longer violated, and 2 of 2"),
+        ("unique-ids mute", "verdict: unknown: unique is no longer violated, but only 0 of 2"),
+        ("unique-ids constant", "verdict: fails"),
+    ] {
+        let output = run(&["run", &found, "--quiet", "--program", &node("gone-other.wasm", switch)]);
+        assert!(last_line(&output).starts_with(said), "{}{}", out(&output), err(&output));
+    }
+}
+
+#[test]
 fn a_failure_names_its_operations_and_leaves_a_folder_and_a_pass_leaves_nothing() {
     let temporary = format!("{}/left-by-tests", env!("CARGO_TARGET_TMPDIR"));
     let _ = std::fs::remove_dir_all(&temporary);

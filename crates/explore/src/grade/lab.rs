@@ -13,8 +13,6 @@ use netsplit_text::{Bilingual, Localise, told};
 
 /// A test with more events fails. A flood that timers feed would otherwise take minutes.
 const MOST_EVENTS: u32 = 100_000;
-/// Every replay starts the nodes again, and somebody waits for the result. It is counted, so that the run is the same everywhere.
-const MOST_REPLAYS: u32 = 40;
 /// A smaller run would fail it for no good reason, such as one request before the first election.
 const AVAILABLE: &str = "available";
 
@@ -63,12 +61,17 @@ impl LabSolution {
             Ok(catch) => *catch,
             Err(failure) => return failure,
         };
-        let mut replays = 0..MOST_REPLAYS;
-        let shrunk = |flaw| shrink_within(scenario.clone(), &flaw, Leeway::SameSeed, &mut |_| replays.next().is_some());
+        let mut gave_up = false;
+        let shrunk = |flaw| {
+            shrink_within(scenario.clone(), &flaw, Leeway::Lab, &mut |state| {
+                gave_up = state.gave_up;
+                true
+            })
+        };
         let small = flaw.map(shrunk).unwrap_or(scenario);
         // The shrinker ends a run soon after its violation, and mended code needs the rest of the test.
         let limit = program::test_of(&small).map_or(Span::ZERO, |test| Span::micros(test.time_limit));
-        with_run(self.lab.with_prose(program::with_time_limit(small, limit)), None)
+        with_run(self.lab.with_prose(program::with_time_limit(small, limit)), None).noting_shrinking(gave_up)
     }
 }
 

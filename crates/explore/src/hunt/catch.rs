@@ -9,7 +9,7 @@ use netsplit_scenario::{Progress, Prose, Scenario, Session, Unplayable, open, op
 use netsplit_sim::Time;
 use netsplit_study::find::{Lexicon, Pursued, Pursuit, Way};
 use netsplit_study::flaws::Flaw;
-use netsplit_study::internal::{Leeway, open_branch, shrink_within, smallest_within};
+use netsplit_study::internal::{Leeway, open_branch, shrink_within, shrinking_gave_up, smallest_within};
 use netsplit_study::sweep::{Replay, SHRINK_BUDGET, Shrinking, fails_at, link_to};
 
 /// A condition that is looked for.
@@ -108,11 +108,19 @@ impl Catch {
         let prose = Prose { title, watch: String::new() };
         let whole = Scenario { name: String::new(), prose, prose_zh: None, ..self.scenario.clone() };
         let mut replay = |scenario: &Scenario| self.replay(open_to_judge(scenario.clone()).ok());
+        let mut gave_up = false;
+        let progress = &mut |state: Shrinking| {
+            let goes_on = progress(state);
+            gave_up = state.gave_up || !goes_on;
+            goes_on
+        };
         let mut scenario = match &self.flaw {
             Some(flaw) => shrink_within(whole, flaw, Leeway::Any(base), progress),
             None => smallest_within(whole, true, Leeway::Any(base), &mut replay, progress),
         };
-        if Capabilities::of(base).is_maelstrom_test && self.flaw.is_some() {
+        if gave_up && self.flaw.is_none() {
+            scenario.prose.watch = shrinking_gave_up().en;
+        } else if !gave_up && self.flaw.is_some() && Capabilities::of(base).is_maelstrom_test {
             scenario.prose.watch += &format!(" It {}.", NeededFaults::of(&scenario, base));
         }
         let mut session = open(scenario.clone())?;

@@ -15,13 +15,17 @@ impl Hunter {
     /// The smallest run that is to be had for the catch of the latest turn.
     pub(super) fn smallest(&mut self, catch: &Catch, progress: Progress) -> Result<Small, Unplayable> {
         let (shorter, mut spent) = self.last_phase_alone(catch.clone(), progress)?;
-        let small = self.shrunk(&shorter, &mut spent, progress)?;
+        let mut gave_up = false;
+        let small = self.shrunk(&shorter, &mut spent, &mut |state| {
+            gave_up = state.gave_up;
+            progress(state)
+        })?;
         if small.scenario.timeline.len() <= MOST_ENTRIES {
             return Ok(small);
         }
         // In such a run, every fault changes the timing of all later ones.
         let (mut state, begun) = (Shrinking::of(&small.scenario, small.events), self.work);
-        (state.spent, state.budget) = (spent, spent + 2 * u64::from(SHRINK_BUDGET));
+        (state.spent, state.budget, state.gave_up) = (spent, spent + 2 * u64::from(SHRINK_BUDGET), gave_up);
         while state.spent < state.budget && progress(state) {
             let other = self.turn()?;
             state.spent = spent + self.work - begun;

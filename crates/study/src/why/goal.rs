@@ -61,6 +61,8 @@ pub(super) struct Answers {
 #[derive(Clone, Debug)]
 pub(super) enum Goal {
     Asked(Asked),
+    /// Any violation of the same invariant. The same evidence may need many earlier rounds, only for their numbers.
+    Invariant(Violation),
     Answers(Answers),
 }
 
@@ -138,6 +140,7 @@ impl Goal {
     pub fn roots(&self) -> Vec<EventId> {
         match self {
             Goal::Asked(asked) => asked.roots(),
+            Goal::Invariant(violation) => Asked::of(violation).roots(),
             Goal::Answers(answers) => answers.events().collect(),
         }
     }
@@ -146,6 +149,7 @@ impl Goal {
     pub fn event(&self) -> Option<EventId> {
         match self {
             Goal::Asked(asked) => Some(asked.event()),
+            Goal::Invariant(violation) => Some(violation.event),
             Goal::Answers(answers) => answers.events().max(),
         }
     }
@@ -182,6 +186,11 @@ impl Goal {
                         .all(|piece| evidence.iter().any(|(node, _, text)| (*node, text) == (piece.node, &piece.text)));
                 let roots = Asked::of(found).roots();
                 same.then_some((excerpt, roots))
+            }
+            Goal::Invariant(Violation { invariant, .. }) => {
+                let excerpt = excerpts.play(keep, &mut |_, _| *played += 1);
+                let roots = Asked::of(excerpt.violations.iter().find(|found| found.invariant == *invariant)?).roots();
+                Some((excerpt, roots))
             }
             Goal::Answers(answers) => answers.come_again(excerpts, keep, names, played),
         }

@@ -77,6 +77,15 @@ impl Needs {
     pub fn new(session: &dyn Session, asked: Asked) -> Result<Needs, Unanswered> {
         Needs::towards(session, Goal::Asked(asked))
     }
+    /// About the first promise that a run breaks, with whatever values. Nothing for a deadlock.
+    pub(crate) fn of_first_failure(session: &dyn Session) -> Option<Needs> {
+        let violated = session.violations().first().cloned().map(Goal::Invariant);
+        Needs::towards(session, violated.or_else(|| super::Failure::all(session).first()?.goal())?).ok()
+    }
+    /// How many events may still be played.
+    pub(crate) fn budget_left(&self) -> u64 {
+        self.budget
+    }
     pub(super) fn towards(session: &dyn Session, goal: Goal) -> Result<Needs, Unanswered> {
         let of = goal.event().ok_or(Unanswered::NotInTheRun)?.0.saturating_add(1);
         let trace = session.trace();

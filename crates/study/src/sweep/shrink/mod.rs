@@ -4,10 +4,14 @@
 //!
 //! In a long run, removing any one fault changes the timing of everything after it. So the shrinker also removes whole
 //! kinds of fault, and cuts whole time ranges out of the run. Then it tries random variants of what is left
-//! (`variants.rs`), and at last fewer nodes (`nodes.rs`).
+//! (`variants.rs`), and at last fewer nodes (`nodes.rs`). A large run begins with what its story needs (`story.rs`), and a
+//! program's test has stages of its own (`program.rs`).
 
+mod enact;
 mod nodes;
+mod program;
 mod steps;
+mod story;
 mod variants;
 
 use super::cut_short;
@@ -15,14 +19,15 @@ use super::early_timeouts::early_timeouts;
 use super::replay::{Replay, fails_at};
 use super::request_rate::count_too_close;
 use crate::flaws::{Flaw, FlawKind};
+use netsplit_run::OpNow;
 use netsplit_run::model::{Prose, Scenario};
 use netsplit_run::open::open_to_judge;
-use netsplit_run::program;
+use netsplit_run::program::with_clients_beside_nodes;
 use netsplit_run::session::Session;
 use netsplit_run::tree::Tree;
 use netsplit_sim::intervention::DEEDS;
 use netsplit_sim::{Intervention, Link, Moment, Planned, Ratio, Span, Time, in_order};
-use netsplit_text::Localise;
+use netsplit_text::{Bilingual, Localise, told};
 use std::ops::Range;
 
 /// How much [work](super::work) the replays may take in all: some seconds.
@@ -33,8 +38,10 @@ const PAUSE: Span = Span::millis(20);
 const FEW: usize = 12;
 /// More requests of workloads than this are not put on the timeline.
 const MOST_REQUESTS: usize = 200;
-/// The same for a program's test, whose requests cannot be left out in any other way.
-const MOST_TEST_REQUESTS: usize = 1_000;
+/// The budget of a lab's test, besides a few replays of all of it. A student waits for the result.
+const LAB_BUDGET: u64 = 1_500_000;
+/// Each replay of a lab's test may start its nodes again, which counts as this much work.
+const LAB_START: u64 = 10_000;
 
 /// What shrinking may change, besides leaving out workloads and moving or leaving out entries of the timeline.
 #[derive(Clone, Copy, Debug)]
@@ -45,6 +52,8 @@ pub enum Leeway<'a> {
     Branch(&'a Scenario),
     /// The messages that entries name.
     SameSeed,
+    /// The same within a smaller budget. Nodes and services stay, because the student's next version may need them.
+    Lab,
     /// Also the seed, and the network and disks may become those of this scenario.
     Any(&'a Scenario),
 }
@@ -55,7 +64,7 @@ impl Leeway<'_> {
         match self {
             Leeway::None => None,
             Leeway::Branch(trunk) => open_branch(trunk, scenario),
-            Leeway::SameSeed | Leeway::Any(_) => open_to_judge(scenario.clone()).ok(),
+            Leeway::SameSeed | Leeway::Lab | Leeway::Any(_) => open_to_judge(scenario.clone()).ok(),
         }
     }
 }
@@ -79,14 +88,24 @@ pub struct Shrinking {
     pub spent: u64,
     /// Shrinking ends at this much work, and as a rule long before.
     pub budget: u64,
+    /// Whether the budget ran out while there was more to try. The last report says so.
+    pub gave_up: bool,
 }
 
 impl Shrinking {
     /// The beginning, with a run of so many events.
     pub fn of(scenario: &Scenario, events: u32) -> Shrinking {
         let entries = scenario.timeline.len() as u64;
-        Shrinking { events: events.into(), entries, spent: 0, budget: SHRINK_BUDGET.into() }
+        Shrinking { events: events.into(), entries, spent: 0, budget: SHRINK_BUDGET.into(), gave_up: false }
     }
+}
+
+/// The sentence for a run whose shrinking ran out of budget, or was stopped.
+pub fn shrinking_gave_up() -> Bilingual {
+    told!(
+        "Shrinking gave up, so the run may have faults and requests that it does not need.",
+        "缩减未能完成，因此这次运行可能含有不必要的故障和请求。"
+    )
 }
 
 /// The scenario with what it takes to fail like this, and little else. It ends soon after.
@@ -113,17 +132,19 @@ pub fn shrink_within(
     };
     let mut smaller = reduced(scenario, flaw.is_final(), leeway, &mut replay, progress);
     // What a scenario expects, like a condition, can count its nodes.
-    if !matches!(flaw, Flaw::Expectation(_)) {
+    if !matches!(flaw, Flaw::Expectation(_)) && !matches!(leeway, Leeway::Lab) {
         smaller.drop_nodes();
     }
+    let needed = told!("It has only the faults and requests that this takes.", "其中只留下了造成它所需的故障和请求。");
+    let Bilingual { en, zh } = if smaller.state.gave_up { shrinking_gave_up() } else { needed };
     let scenario = smaller.finish();
     let (bugs, bugs_zh) = match scenario.bugs.join(", ") {
         none if none.is_empty() => Default::default(),
         bugs => (format!(" Switched-on bug: {bugs}."), format!("已开启的缺陷：{bugs}。")),
     };
-    let watch = format!("A search found this run: {flaw}. It has only the faults and requests that this takes.{bugs}");
+    let watch = format!("A search found this run: {flaw}. {en}{bugs}");
     let found = FlawKind::from(flaw).localise().zh;
-    let watch_zh = format!("这次运行由搜索找到：{found}。其中只留下了造成它所需的故障和请求。{bugs_zh}");
+    let watch_zh = format!("这次运行由搜索找到：{found}。{zh}{bugs_zh}");
     Scenario {
         prose: Prose { watch, ..scenario.prose },
         prose_zh: scenario.prose_zh.map(|prose| Prose { watch: watch_zh, ..prose }),
@@ -169,7 +190,8 @@ fn reduced<'a>(
     let first = replay(&scenario);
     // Without its restart, a node stays down while others fail.
     let most_down = scenario.tolerates().down.map_or(usize::MAX, |most| first.down.max(most.into()));
-    let state = Shrinking { spent: first.work, ..Shrinking::of(&scenario, first.events) };
+    let budget = if matches!(leeway, Leeway::Lab) { LAB_BUDGET + 8 * first.work } else { SHRINK_BUDGET.into() };
+    let state = Shrinking { spent: first.work, budget, ..Shrinking::of(&scenario, first.events) };
     let mut smaller = Smaller {
         scenario: scenario.clone(),
         end: Time::ZERO,
@@ -183,12 +205,18 @@ fn reduced<'a>(
         replay,
         progress,
     };
-    let Some(end) = first.at else { return Smaller { stopped: true, ..smaller } };
+    let Some(end) = first.at else {
+        return Smaller { stopped: true, state: Shrinking { gave_up: true, ..state }, ..smaller };
+    };
     smaller.accept(scenario, end, first.events);
     if fires_at_resume(&smaller.scenario) {
         smaller.most_early = smaller.early_timeouts(smaller.scenario.clone());
     }
-    smaller.run();
+    if smaller.time_limit().is_some() {
+        smaller.run_test();
+    } else {
+        smaller.run();
+    }
     smaller
 }
 
@@ -203,9 +231,13 @@ fn move_up(scenario: &mut Scenario, from: Time, by: Span) {
 fn without_workloads(scenario: &Scenario) -> Option<Scenario> {
     let mut session = open_to_judge(scenario.clone()).ok()?;
     session.advance(scenario.until, SHRINK_BUDGET);
+    with_requests(scenario, session.history())
+}
+
+/// The scenario with some requests of its run in place of its workloads.
+fn with_requests(scenario: &Scenario, mut history: Vec<OpNow>) -> Option<Scenario> {
     let asks_at =
         |planned: &Planned<Tree>, at| planned.when.at == at && matches!(planned.what, Intervention::Invoke(..));
-    let mut history = session.history();
     history.retain(|op| !scenario.timeline.iter().any(|planned| asks_at(planned, op.invoked.1)));
     if history.len() > MOST_REQUESTS {
         return None;
@@ -260,15 +292,14 @@ impl Smaller<'_> {
     /// All stages. The first ones leave some of the budget to the later ones.
     fn run(&mut self) {
         let budget = self.state.budget;
-        // A program's test has a time limit that its timeline must fit, and each of its variants would be executed anew.
-        let can_vary = !matches!(self.leeway, Leeway::None) && self.time_limit().is_none();
+        let can_vary = !matches!(self.leeway, Leeway::None);
         self.limit = budget / 2;
         self.drop_workloads();
-        self.halve_time_limit();
-        self.list_requests();
         if can_vary && self.is_large() {
-            // Most variants of a large run are far cheaper to play than the run itself.
             self.limit = budget / 8;
+            self.follow_story();
+            // Most variants of a large run are far cheaper to play than the run itself.
+            self.limit = (self.state.spent + budget / 8).min(budget / 2);
             self.try_variants();
             self.limit = budget / 2;
         }
@@ -281,12 +312,15 @@ impl Smaller<'_> {
             self.drop_workloads();
             self.reduce();
         }
-        self.halve_time_limit();
+        self.state.gave_up = self.is_over();
         self.end_early();
     }
 
     fn finish(mut self) -> Scenario {
-        self.try_changed(|scenario| *scenario = program::with_clients_beside_nodes(scenario.clone()));
+        self.try_changed(|scenario| *scenario = with_clients_beside_nodes(scenario.clone()));
+        if self.state.gave_up {
+            self.report();
+        }
         self.scenario
     }
 
@@ -318,40 +352,12 @@ impl Smaller<'_> {
         }
     }
 
-    /// Halves the time limit of a program's test while that works.
-    fn halve_time_limit(&mut self) {
-        while let Some(half) = self.time_limit().map(|limit| limit.scale(1, 2)).filter(|half| *half >= PAUSE)
-            && self.try_time_limit(half)
-        {}
-    }
-
-    /// Puts the requests of a program's test on the timeline.
-    fn list_requests(&mut self) {
-        if let Some(listed) = program::with_listed_requests(&self.scenario, MOST_TEST_REQUESTS) {
-            self.try_changed(|scenario| *scenario = listed);
-        }
-    }
-
-    /// Lets the time limit of a program's test come right after the last entry of the timeline. A run that is judged at its
-    /// end, ends when its failure shows.
+    /// Lets a run that is judged at its end, end when its failure shows.
     fn end_early(&mut self) {
         let end = Time::ZERO + Span::millis(self.end.0 / 1_000_000 + 1);
         if !self.settled && end < self.scenario.until {
             self.try_changed(|scenario| scenario.until = end);
         }
-        let last = self.scenario.timeline.iter().map(|planned| planned.when.at).max().unwrap_or_default();
-        let limit = Span::millis(last.0 / 1_000_000 + 1);
-        if self.time_limit().is_some_and(|own| limit < own) {
-            self.try_time_limit(limit);
-        }
-    }
-
-    fn time_limit(&self) -> Option<Span> {
-        program::test_of(&self.scenario).map(|test| Span::micros(test.time_limit))
-    }
-
-    fn try_time_limit(&mut self, limit: Span) -> bool {
-        self.try_changed(|scenario| *scenario = program::with_time_limit(scenario.clone(), limit))
     }
 
     /// Tries the searched network, one without random faults, and requests without repeats; says whether anything has changed.
@@ -467,9 +473,21 @@ impl Smaller<'_> {
     /// When it happens in a scenario, and the events of that run.
     fn happens(&mut self, scenario: &Scenario) -> Option<(Time, u32)> {
         let replay = (self.replay)(scenario);
-        self.state.spent += replay.work;
-        self.stopped |= !(self.progress)(self.state);
+        self.state.spent += replay.work + if matches!(self.leeway, Leeway::Lab) { LAB_START } else { 0 };
+        self.report();
         Some((replay.at.filter(|_| replay.down <= self.most_down)?, replay.events))
+    }
+
+    fn report(&mut self) {
+        self.stopped = self.stopped || !(self.progress)(self.state);
+    }
+
+    /// The smallest run, played to its first violation or its end. Nothing if the stage is over.
+    fn played(&mut self) -> Option<Box<dyn Session>> {
+        let mut session = (!self.is_over()).then(|| self.leeway.open(&self.scenario))??;
+        session.advance(self.scenario.until, SHRINK_BUDGET);
+        self.state.spent += super::work(&*session);
+        Some(session)
     }
 
     /// Takes a scenario in which it happens at `end`, up to there.

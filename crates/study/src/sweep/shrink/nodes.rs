@@ -32,7 +32,7 @@ impl Smaller<'_> {
     }
 }
 
-fn is_request(planned: &Planned<Tree>) -> bool {
+pub(super) fn is_request(planned: &Planned<Tree>) -> bool {
     matches!(planned.what, Intervention::Invoke(..))
 }
 
@@ -47,7 +47,7 @@ fn can_lose_nodes(scenario: &Scenario) -> bool {
 }
 
 /// The scenario without the last node of a part, and without the entries about it.
-fn without_last(about: &About, part: usize, scenario: &Scenario) -> Option<Scenario> {
+pub(super) fn without_last(about: &About, part: usize, scenario: &Scenario) -> Option<Scenario> {
     let counts: Vec<u16> = about.parts.iter().map(|part| names::count(scenario, part)).collect();
     let left = counts[part].checked_sub(1).filter(|left| *left >= about.parts[part].least)?;
     let gone = NodeId(counts[..part].iter().sum::<u16>() + left);

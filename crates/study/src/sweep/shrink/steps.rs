@@ -8,7 +8,7 @@ use netsplit_sim::trace::{EventRow, What};
 use netsplit_sim::{EventId, Intervention, MsgName, NodeId, Planned, Span, Time, Trace, in_order};
 
 /// A step waits for its event at least so much longer than it did.
-const PATIENCE: Span = Span::millis(200);
+pub const PATIENCE: Span = Span::millis(200);
 
 /// An entry of a timeline, relative to the one before it.
 #[derive(Clone)]
@@ -22,9 +22,9 @@ pub struct Step {
 }
 
 /// A node, the sender of what arrives there, and the name of that message or of a timer.
-type EventKind = (NodeId, Option<NodeId>, &'static str);
+pub type EventKind = (NodeId, Option<NodeId>, &'static str);
 
-fn kind_of(trace: &Trace, row: &EventRow) -> Option<EventKind> {
+pub fn kind_of(trace: &Trace, row: &EventRow) -> Option<EventKind> {
     match row.what {
         What::Deliver(id) => trace.message(id).map(|message| (row.node, Some(message.name.from), message.tag.name)),
         What::Timer(name) => Some((row.node, None, name)),

@@ -5,6 +5,7 @@ use super::steps::{Step, carry_out, rounded_up, steps_of};
 use super::{Leeway, Smaller};
 use crate::sweep::{Draw, work};
 use netsplit_run::model::Scenario;
+use netsplit_run::session::Session;
 use netsplit_sim::{Span, Time};
 
 /// An entry of the timeline is as much to read as so many events.
@@ -30,9 +31,7 @@ impl Smaller<'_> {
         while misses < size.min(MOST_MISSES) && self.state.spent - spent < MOST_WORK && !self.is_over() {
             misses += 1;
             let Some(other) = self.variant(&steps, &mut draw) else { continue };
-            let Some((end, events)) = self.admitted(&other) else { continue };
-            if self.size_of(&other, events.into()) < self.size() {
-                self.accept(other, end, events);
+            if self.accept_if_smaller(other) {
                 steps = self.steps();
             }
             if self.size() < size - size / 20 {
@@ -40,6 +39,12 @@ impl Smaller<'_> {
             }
         }
         self.size() < first
+    }
+
+    /// Takes a run in which it happens, if that has less to read; says whether it did.
+    pub(super) fn accept_if_smaller(&mut self, other: Scenario) -> bool {
+        let found = self.admitted(&other).filter(|(_, events)| self.size_of(&other, (*events).into()) < self.size());
+        found.map(|(end, events)| self.accept(other, end, events)).is_some()
     }
 
     pub(super) fn is_large(&self) -> bool {
@@ -66,9 +71,7 @@ impl Smaller<'_> {
 
     /// The run with a change or two. Nothing if it is no shorter.
     fn variant(&mut self, steps: &[Step], draw: &mut Draw) -> Option<Scenario> {
-        let (mut other, mut steps) = (Scenario { timeline: Vec::new(), ..self.scenario.clone() }, steps.to_vec());
-        let last = |scenario: &Scenario| scenario.timeline.iter().map(|it| it.when.at).max().unwrap_or(Time::ZERO);
-        let tail = other.until.since(last(&self.scenario));
+        let mut steps = steps.to_vec();
         let length = |steps: &[Step]| steps.iter().map(|step| step.gap.0).sum::<u64>();
         let most = if self.is_large() { (length(&steps) / 3 * 2) >> draw.0.below(3) } else { u64::MAX };
         for _ in 0..draw.between(1, 2) {
@@ -77,6 +80,18 @@ impl Smaller<'_> {
         if length(&steps) > most {
             return None;
         }
+        self.steered(self.scenario.clone(), draw, &|session, most| carry_out(&steps, session, most))
+    }
+
+    /// A scenario whose timeline is what `steer` does, perhaps with other luck. Nothing if it is no shorter than the run.
+    pub(super) fn steered(
+        &mut self,
+        mut other: Scenario,
+        draw: &mut Draw,
+        steer: &dyn Fn(&mut dyn Session, u32) -> bool,
+    ) -> Option<Scenario> {
+        let last = other.timeline.drain(..).map(|it| it.when.at).max().unwrap_or(Time::ZERO);
+        let tail = other.until.since(last);
         if let Leeway::Any(base) = self.leeway {
             if !draw.one_in(3) {
                 other.seed = draw.0.below(10_000);
@@ -89,7 +104,7 @@ impl Smaller<'_> {
             other.workload.remove(draw.0.below(other.workload.len() as u64) as usize);
         }
         let mut session = self.leeway.open(&other)?;
-        let is_short = carry_out(&steps, &mut *session, self.size() as u32);
+        let is_short = steer(&mut *session, self.size() as u32);
         self.state.spent += work(&*session);
         other.timeline = session.interventions().to_vec();
         other.until = rounded_up(session.cursor().time + tail);
