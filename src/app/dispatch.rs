@@ -144,7 +144,7 @@ impl Command {
     }
 
     fn run_transport(self, app: &App) {
-        if matches!(self, Command::StepBack | Command::StepOn) && story::step(app, self == Command::StepOn) {
+        if matches!(self, Command::StepBack | Command::StepOn) && story::walk(app, self == Command::StepOn) {
             return;
         }
         app.change(|state| match self {

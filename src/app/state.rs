@@ -104,6 +104,10 @@ impl State {
         let (names, is_chinese) = (self.lab.session().names(), self.ui.language == Language::Zh);
         Some(Sequence { story: self.story()?.story()?, names, is_chinese })
     }
+    /// The failure whose reason other panels need not repeat. On a phone they hide its story.
+    pub fn told_failure(&self) -> Option<&'static str> {
+        self.story().filter(|_| !browser::is_small())?.failure()
+    }
     /// Opens the story of a failure at which the run has stopped. True if there is a new one.
     pub fn notice_failure(&mut self, has_new_verdict: bool) -> bool {
         let State { lab, ui, .. } = &*self;

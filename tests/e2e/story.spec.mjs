@@ -43,7 +43,7 @@ test("a failure opens as a diagram, is said once, and keys walk its steps", asyn
   const lit = () => page.locator(".code-line.lit").allInnerTexts();
   const atEnd = (await lit()).join();
   await page.getByRole("listbox").focus();
-  for (const [key, index] of [["Home", 0], ["ArrowDown", 1], ["ArrowRight", 2], ["ArrowLeft", 1], ["ArrowUp", 0]]) {
+  for (const [key, index] of [["Home", 0], ["End", -1], ["ArrowRight", 0], ["ArrowDown", 1], ["ArrowRight", 2], ["ArrowLeft", 1], ["ArrowUp", 0]]) {
     await page.keyboard.press(key);
     await isAt(page, index);
   }
@@ -82,7 +82,8 @@ test("the story of a known bug offers to replay the run with the rule", async ()
 });
 
 test("while the worker searches, the page shows progress and the evidence", async () => {
-  const { promise: mayLoad, resolve: load } = Promise.withResolvers();
+  let load;
+  const mayLoad = new Promise((resolve) => (load = resolve));
   const { page } = await open(TWO_LEADERS, { route: [/worker.*\.js/, (asked) => mayLoad.then(() => asked.continue())] });
   await faster(page, 12);
   await story(page).getByRole("progressbar").waitFor();

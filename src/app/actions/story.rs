@@ -58,8 +58,17 @@ fn focus_later(id: &'static str) {
     });
 }
 
-/// Goes to the next step or the previous one. False if there is none, or no story is shown.
-pub(crate) fn step(app: &App, is_forward: bool) -> bool {
+/// Follows an arrow key. A story opens at its end, so the first step follows the last. False if no steps are shown.
+pub(crate) fn walk(app: &App, is_forward: bool) -> bool {
+    let Some(first) = app.state().story().and_then(|why| why.events().first().copied()) else { return false };
+    if !step(app, is_forward) {
+        run::go_to(app, first);
+    }
+    true
+}
+
+/// Goes to the next step or the previous one. False if there is none.
+fn step(app: &App, is_forward: bool) -> bool {
     let here = app.state().lab.cursor().latest();
     let mut events = app.state().story().map(Why::events).unwrap_or_default().into_iter();
     let to = if is_forward { events.find(|it| Some(*it) > here) } else { events.rfind(|it| Some(*it) < here) };

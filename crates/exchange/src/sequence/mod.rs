@@ -79,9 +79,11 @@ impl Sequence<'_> {
         parts.collect::<Vec<_>>().join(". ")
     }
 
-    /// A text in the diagram's language, without the backticks that mark code.
+    /// A text in the diagram's language, with quotes for the backticks that mark code.
     pub fn say(self, text: &Bilingual) -> String {
-        if self.is_chinese && !text.zh.is_empty() { &text.zh } else { &text.en }.replace('`', "")
+        let text = if self.is_chinese && !text.zh.is_empty() { &text.zh } else { &text.en };
+        let mut quotes = ['“', '”'].into_iter().cycle();
+        text.chars().filter_map(|letter| if letter == '`' { quotes.next() } else { Some(letter) }).collect()
     }
 
     /// The variables that conflict, with their values. Empty if no variable does.
@@ -104,8 +106,7 @@ impl Sequence<'_> {
     }
 
     fn code(self, (number, code): &(u32, String)) -> String {
-        let code = code.trim();
-        self.say(&told!("line {number}: {code}", "第 {number} 行：{code}"))
+        self.say(&told!("line {number}: ", "第 {number} 行：")) + code.trim()
     }
 
     /// The arrows that a step receives, then those that it sends and no step receives.

@@ -101,7 +101,7 @@ pub(super) fn exercise(app: &App, state: &State, language: Language) -> Html {
             <div role="status">
                 if let Some((failure, found)) = exercise_runner.failure().and_then(|it| Some((it, it.run.as_ref()?))) {
                     <p class="wrong">{ language.pick(match exercise_runner.passed() + 1 {
-                        level if is_told(state, found) => told!("Level {level} is not passed.", "第 {level} 级未通过。"),
+                        level if state.told_failure() == Some(&found.subject) => told!("Level {level} is not passed.", "第 {level} 级未通过。"),
                         level if is_lab => told!("Level {level} is not passed: {}", "第 {level} 级未通过：{}", language.told(&failure.reason, &failure.reason_zh)),
                         level => word::solution_fails(level, broken(state, found, language)),
                     }) }</p>
@@ -147,11 +147,6 @@ fn origin(origin: &Origin, onclick: Callback<MouseEvent>, language: Language) ->
             if let Some(offer) = offer { { " " }<button type="button" class="link" {onclick}>{ language.of(offer) }</button> }
         </p>
     }
-}
-
-/// Whether the story on the screen already says what the run breaks.
-fn is_told(state: &State, found: &FailingRun) -> bool {
-    state.story().is_some_and(|why| why.failure() == Some(&found.subject))
 }
 
 /// What a run breaks: an invariant in its own words, or a consistency model.

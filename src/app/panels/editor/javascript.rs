@@ -55,7 +55,7 @@ pub(super) fn said(app: &App, state: &State, language: Language) -> Html {
         )
     };
     // The story gives the reason.
-    if outcome.is_violated && state.story().is_some() {
+    if outcome.is_violated && state.told_failure().is_some() {
         return html! { <p class="wrong" data-outcome="fails">{ language.of(FAILS) }{ for outcome.line.map(to_line) }</p> };
     }
     let app = app.clone();

@@ -51,7 +51,7 @@ pub(crate) fn ProgramResult() -> Html {
             <section class="part">
                 <h3>{ language.of(VERDICT) }</h3>
                 if let Some(summary) = judged {
-                    { verdict(summary, state.story().and_then(|why| why.failure()), language) }
+                    { verdict(summary, state.told_failure(), language) }
                 } else {
                     <p class="faint">{ language.of(NOT_YET) }</p>
                     { action("program-end", Icon::Last, TO_END, program::go_to_end) }

@@ -38,7 +38,7 @@ pub(super) fn Diagram() -> Html {
         let app = app.clone();
         move |event: KeyboardEvent| {
             match (event.key().as_str(), events.as_slice()) {
-                (key @ ("ArrowUp" | "ArrowDown"), _) => _ = story::step(&app, key == "ArrowDown"),
+                (key @ ("ArrowUp" | "ArrowDown"), _) => _ = story::walk(&app, key == "ArrowDown"),
                 ("Home", [to, ..]) | ("End", [.., to]) => run::go_to(&app, *to),
                 _ => return,
             }
