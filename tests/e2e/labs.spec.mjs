@@ -109,13 +109,16 @@ test("a teacher's lab grades programs, saved runs and links, and says what is no
 const editor = (page) => page.locator("#script-editor");
 const click = (page, action) => page.locator(`[data-action="${action}"]`).click();
 
-/** Types a node, and resolves with what the page says of its test. */
+/** Types a node, and waits for the outcome of its test. */
 async function type(page, source, outcome) {
   const before = page.url();
   await editor(page).fill(source);
   await becomes(() => page.url(), (url) => url !== before);
-  return page.locator(`[data-outcome="${outcome}"]`).innerText();
+  await page.locator(`[data-outcome="${outcome}"]`).waitFor();
 }
+
+/** Why the test fails. That stands below the code until the run comes to the failure, and then in its story. */
+const reason = async (page) => (await page.locator('[data-outcome="fails"], .failure-story').allInnerTexts()).join("\n");
 
 test("a student reads the task, fails, mends the node, and takes it to the next lab", async () => {
   const { page, errors } = await open("", { newcomer: true, reducedMotion: "reduce" });
@@ -125,7 +128,7 @@ test("a student reads the task, fails, mends the node, and takes it to the next 
   await becomes(() => page.locator(".task-hints > ol > li").count(), 1);
   assert.deepEqual(await violations(page), []);
   await click(page, "to-code");
-  assert.match(await page.locator('[data-outcome="fails"]').innerText(), /convergent is violated/);
+  await becomes(() => reason(page), /convergent/);
 
   // The page and the command find the same shrunk run.
   const [{ link }] = graded("lab/broadcast", page.url());
@@ -140,10 +143,12 @@ test("a student reads the task, fails, mends the node, and takes it to the next 
   await elsewhere.context.close();
 
   const solution = text(SOLUTIONS, "broadcast", "solution.mjs");
-  assert.match(await type(page, `\n\nnull.x;\n${solution}`, "fails"), /threw an exception at node\.mjs:3: TypeError/);
+  await type(page, `\n\nnull.x;\n${solution}`, "fails");
+  await becomes(() => reason(page), /threw an exception at node\.mjs:3: TypeError/);
   assert.equal(await page.locator(".editor-line.thrown").innerText(), "null.x;\n");
   assert.deepEqual(await violations(page), []);
-  assert.match(await type(page, "for (;;);", "fails"), /never gives control back/);
+  await type(page, "for (;;);", "fails");
+  await becomes(() => reason(page), /never gives control back/);
   await type(page, solution, "passes");
   await page.reload();
   await click(page, "examine");

@@ -107,7 +107,7 @@ test("whoever moves the divider decides, also at the next visit", async () => {
 });
 
 test("on a telephone the cluster keeps its room with every tab, until somebody enlarges the panel", async () => {
-  const { page, errors } = await open("#raft/figure-8-rule-off", PHONE);
+  const { page, errors } = await open("#raft/figure-8-rule-off", { ...PHONE, reducedMotion: "reduce" });
   const withEveryTab = async () => {
     for (const tab of await page.locator('.small-tabs [role="tab"]').all()) {
       await tab.tap();
@@ -116,6 +116,7 @@ test("on a telephone the cluster keeps its room with every tab, until somebody e
     }
   };
   await withEveryTab();
+  await page.locator(".transport .play").tap();
   await faster(page, 12);
   await page.locator("[data-alarm]").waitFor();
   await page.keyboard.press("h");
