@@ -15,6 +15,8 @@ use netsplit_text::line;
 use netsplit_text::words::Misspelt;
 use std::io::Write;
 
+const LEGEND: &str =
+    "! makes a value that conflicts, > decides. `--steps N` tells more, `--all` lists all needed events";
 const NO_EVENTS: &str = "no set of events is enough: the cause is timing, or a message that never arrived";
 
 /// Says why, in causal order.
@@ -54,7 +56,7 @@ fn of_failure(
     }
     match how.all {
         true => print_all(session, &failure, &explanation, out)?,
-        false => writeln!(out, ". `--steps N` tells more, and `--all` lists all needed events")?,
+        false => writeln!(out, "\n{LEGEND}")?,
     }
     if !others.is_empty() {
         writeln!(out, "also violated: {}. `--violation NAME` explains one", line(&others.join(", ")))?;

@@ -179,7 +179,8 @@ impl Walk<'_> {
     }
 
     fn note(&mut self, output: Output<'static>, line: u16, data: Sources, frame: &Frame) {
-        let line = frame.last_test.filter(|_| data.is_empty()).unwrap_or(line);
+        let is_decided = !frame.enclosing.is_empty() || !matches!(output, Output::Variable(_));
+        let line = frame.last_test.filter(|_| data.is_empty() && is_decided).unwrap_or(line);
         self.flow.effects.push(Effect { output, line, data, tested: self.flow.tested.clone() });
     }
 

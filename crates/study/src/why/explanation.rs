@@ -110,10 +110,7 @@ pub fn explain_with_progress(
     let cursor = session.cursor();
     session.seek(cursor.events.max(failure.event.0.saturating_add(1)));
     let narrator = Narrator::of(session);
-    // A test is judged at its end, long after the operation that shows the failure.
-    let shown = failure.culprits(&narrator).iter().map(|op| op.answer.as_ref().map_or(op.invoked.0, |it| it.0)).max();
-    let shown = shown.and_then(|last| failure.evidence.iter().filter_map(|fact| fact.event).chain([last]).max());
-    let end = shown.filter(|_| narrator.is_test).unwrap_or(failure.event);
+    let end = failure.shows_at(&narrator);
     let history = History::of(&narrator, end);
     progress(10);
     // Each excerpt of a program would start its nodes again.
@@ -299,7 +296,7 @@ impl<'a> Findings<'a> {
         // A message is drawn from the event that sent it.
         let named = messages.iter().map(|mail| mail.cause).chain(evidence.iter().filter_map(|it| it.event));
         Explanation {
-            story: [Sentence::at(self.end, self.contradiction())].into_iter().chain(cause).chain(change).collect(),
+            story: [Sentence::at(failure.event, self.contradiction())].into_iter().chain(cause).chain(change).collect(),
             decisive: self
                 .bug
                 .as_ref()
@@ -309,7 +306,7 @@ impl<'a> Findings<'a> {
             steps: told().map(|it| narrator.step(it, narrator.design.is_some())).collect(),
             untold,
             differing: Vec::new(),
-            events: named.chain(events.clone()).chain([self.end]).collect::<BTreeSet<_>>().into_iter().collect(),
+            events: named.chain(events.clone()).chain([failure.event]).collect::<BTreeSet<_>>().into_iter().collect(),
             lost: sent.iter().filter(|it| is_lost(it.1)).map(|it| it.0).collect::<BTreeSet<_>>().into_iter().collect(),
             evidence,
             neighbour,

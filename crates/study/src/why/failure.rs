@@ -6,6 +6,7 @@ use super::narrator::Narrator;
 use super::neighbour::success;
 use super::text::{Sentence, at_most, clauses, name, same, transaction, words};
 use crate::flaws::{binding_promise, deadlock};
+use crate::performance::requests::tag;
 use netsplit_check::transactions::Isolation;
 use netsplit_check::verdict::{Contradiction, Level, Verdict};
 use netsplit_protocols::shared::answers::EVERY_REQUEST;
@@ -201,6 +202,22 @@ impl Failure {
             return narrator.history.iter().rfind(|op| success(op).is_lt()).into_iter().collect();
         }
         culprits
+    }
+
+    /// The event at which a story ends. A test is judged long after it, and a write may be acknowledged after the read that
+    /// contradicts it.
+    pub(super) fn shows_at(&self, narrator: &Narrator) -> EventId {
+        let culprits = self.culprits(narrator);
+        let is_write = |op: &OpNow| matches!(tag(&op.op), "put" | "write") && success(op).is_gt();
+        let has_read = !culprits.iter().all(|op| is_write(op));
+        let shown = |op: &&OpNow| match &op.answer {
+            _ if has_read && is_write(op) => narrator.asked_at(op),
+            Some((answer, ..)) => *answer,
+            None if narrator.is_test => self.event,
+            None => op.invoked.0,
+        };
+        let is_about_answers = narrator.is_test || matches!(self.kind, Kind::Answers(_));
+        culprits.iter().map(shown).max().filter(|_| is_about_answers).unwrap_or(self.event)
     }
 
     /// What an excerpt must bring about.

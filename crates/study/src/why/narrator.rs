@@ -117,7 +117,13 @@ impl<'a> Narrator<'a> {
     /// The event that tells of its answer, or of the request if there is none. In a test, that is the node's.
     pub fn answered_at(&self, op: &OpNow) -> EventId {
         let sent = |event| match self.is_test {
-            true => self.mail_of(event).map(|mail| self.sender(mail)),
+            // A poll takes several calls, and the first has its messages.
+            true => {
+                let own = std::iter::successors(Some(event), |it| self.row(*it)?.before.some());
+                let replies = own.take_while(|it| *it > op.invoked.0).filter_map(|it| self.mail_of(it));
+                let reply = replies.filter(|it| it.tag.name == "poll_ok").last();
+                reply.or(self.mail_of(event)).map(|mail| self.sender(mail))
+            }
             false => Some(self.held_back().answers.get(&op.id).copied().unwrap_or(event)),
         };
         op.answer.as_ref().and_then(|it| sent(it.0)).unwrap_or_else(|| self.asked_at(op))

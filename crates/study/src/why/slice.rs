@@ -9,7 +9,7 @@ use super::narrator::Narrator;
 use super::observe::without_ids;
 use super::text::{parts, whole};
 use netsplit_protocols::script::internal::{Flow, Output, Source};
-use netsplit_sim::trace::{EventRow, Fate, What};
+use netsplit_sim::trace::{EventRow, What};
 use netsplit_sim::{EventId, InterventionKind, Shape};
 use netsplit_text::internal::SharedSort;
 use std::cmp::Reverse;
@@ -27,13 +27,15 @@ const CONTROL: u32 = 4;
 const ASIDE: u32 = 4;
 /// Added in a program, where any state may be hidden.
 const GUESS: u32 = 2;
+/// So many messages are shown for one answer of a program.
+const MOST_HEARD: usize = 4;
 /// No more events are looked at, in all or for one dependency.
 const MOST_EVENTS: usize = 1_000;
 
 /// Why an event is in the slice.
 #[derive(Clone, Default)]
 pub(super) struct Reached<'a> {
-    distance: u32,
+    pub distance: u32,
     /// The variables and fields that matter, the nearest first.
     pub names: Vec<&'a str>,
     /// The line of the script that matters most.
@@ -137,38 +139,45 @@ impl<'a> Slice<'a> {
                 distance + if has_data { CONTEXT } else { DATA },
             );
         }
-        // A reply may be the last of several that the handler waited for.
-        let call =
-            narrator.mail_of(event).filter(|it| narrator.is_test && it.tag.shape == Shape::Reply && distance == 0);
-        let caller = call.and_then(|reply| narrator.mail_of(reply.cause)).map(|call| narrator.sender(call));
-        for (_, other) in caller.into_iter().flat_map(|caller| narrator.sent_by(caller)) {
-            if let Fate::Delivered(arrival) = other.fate
-                && arrival < event
-            {
-                self.to(arrival, None, DATA);
-            }
+        if narrator.is_test && distance == 0 {
+            self.of_answer(at);
         }
         if narrator.is_service(row.node) {
             return self.of_service(at, distance);
         }
-        let earlier = std::iter::successors(row.before.some(), |event| narrator.row(*event)?.before.some());
-        let matters = |event: &EventId| self.is_needed(*event) && !history.is_idle(*event);
-        // Of a program that shows nothing, any message may have changed the state.
-        let is_heard = |event: &EventId| {
-            narrator.is_test
-                && distance == 0
-                && narrator.mail_of(*event).is_some_and(|it| it.tag.shape != Shape::Client)
-        };
-        let mut earlier = earlier.take(MOST_EVENTS);
-        if let Some(earlier) =
-            earlier.clone().find(matters).or_else(|| earlier.find(is_heard).filter(|_| self.seeds.len() == 1))
-        {
+        if let Some(earlier) = self.earlier(row).find(|event| self.is_needed(*event) && !history.is_idle(*event)) {
             let only_reads = narrator.is_built_in() && history.is_idle(event);
             self.to(
                 earlier,
                 None,
                 distance + if only_reads { DECISION } else { CONTROL } + if narrator.is_test { GUESS } else { 0 },
             );
+        }
+    }
+
+    /// The earlier events of an event's node, the latest first.
+    fn earlier(&self, row: &EventRow) -> impl Iterator<Item = EventId> + use<'a> {
+        let narrator = self.narrator;
+        std::iter::successors(row.before.some(), move |event| narrator.row(*event)?.before.some()).take(MOST_EVENTS)
+    }
+
+    /// Goes to what a program's answer may be made of: the replies that it waited for, or else what the node heard last.
+    fn of_answer(&mut self, (event, row): (EventId, &EventRow)) {
+        let narrator = self.narrator;
+        let caller = |reply| {
+            let reply = narrator.mail_of(reply).filter(|it| it.tag.shape == Shape::Reply)?;
+            narrator.mail_of(reply.cause).map(|call| narrator.sender(call))
+        };
+        let heard = self.earlier(row).filter_map(|it| Some((it, narrator.mail_of(it)?)));
+        let mut heard: Vec<_> = heard.filter(|(_, mail)| mail.tag.shape != Shape::Client).collect();
+        if caller(event).is_some() {
+            heard.retain(|(other, _)| caller(*other) == caller(event));
+            let told = heard.iter().filter(|(_, mail)| heard.len() <= MOST_HEARD || mail.tag.name == "error");
+            told.take(MOST_HEARD).for_each(|(_, mail)| self.to(narrator.sender(mail), None, DATA));
+        } else if self.seeds.len() == 1 {
+            let mut seen = BTreeSet::new();
+            heard.retain(|(_, mail)| seen.insert((mail.name.from, mail.tag.name)));
+            heard.iter().take(MOST_HEARD).for_each(|(event, _)| self.seed(*event, None, CONTROL + GUESS));
         }
     }
 

@@ -7,6 +7,7 @@ use super::history::{History, MOST_EVENTS};
 use super::narrator::Narrator;
 use super::observe::content;
 use super::text::{named_parts, parts, size, whole, words};
+use crate::performance::requests::tag;
 use netsplit_protocols::script::internal::Output;
 use netsplit_run::{OpNow, Recorded};
 use netsplit_sim::trace::{Fate, MessageRow};
@@ -97,7 +98,17 @@ impl<'a> Spread<'a> {
         let answers = || culprits.iter().filter_map(|op| op.answer.as_ref());
         let only_read = culprits.iter().all(|op| Written::by(op).is_empty());
         let is_read = |value: &str| only_read || answers().any(|it| contains(&it.2, value));
-        let is_named = |it: &Written| names(&it.value) && is_read(&it.value) && it.key.as_ref().is_none_or(names);
+        let key = words(contradiction).skip_while(|word| *word != "key").nth(1).filter(|it| it.parse::<u64>().is_ok());
+        let names_key = |own: &String| key.map_or(names(own), |key| key == own);
+        let is_named = |it: &Written| match &it.op.answer {
+            // A log's messages are known by their offsets.
+            Some((.., offset)) if key.is_some() && tag(&it.op.op) == "send" => {
+                words(contradiction).any(|word| contains(offset, word))
+            }
+            _ if delta(it.op).is_some() => others.iter().filter_map(|op| delta(op)).nth(MOST_VALUES).is_none(),
+            _ => names(&it.value) && is_read(&it.value),
+        };
+        let is_named = |it: &Written| it.key.as_ref().is_none_or(names_key) && is_named(it);
         let mut values: Vec<Written> = Vec::new();
         for mut written in culprits.iter().rev().map(|op| Written::by(op)) {
             let is_only = written.len() == 1;

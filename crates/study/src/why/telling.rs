@@ -10,6 +10,7 @@ use super::story::{Arrow, StoryStep};
 use super::text::{
     NODES, at_most, carried, clauses, listed, name, named_parts, same, shortened, transaction, whole, words,
 };
+use netsplit_protocols::script::internal::Source;
 use netsplit_run::form;
 use netsplit_sim::trace::{Fate, MessageRow, What};
 use netsplit_sim::{Bilingual, EventId, InterventionKind, MsgId, NodeId, told};
@@ -53,7 +54,10 @@ impl<'a> Teller<'a> {
             _ => usize::MAX,
         };
         let told = changes.iter().take(most);
-        let told: Vec<_> = told.map(|change| same(change.told(self.follows_step(event, change)))).collect();
+        let has_more =
+            !narrator.is_built_in() && node.is_some_and(|it| self.history.changes(it, event).len() > changes.len());
+        let told = told.map(|change| same(change.told(self.follows_step(event, change))));
+        let told: Vec<_> = told.chain(has_more.then(|| told!("and more", "等"))).collect();
         let own = narrator.history.iter().filter(|op| Some(op.node) == node && narrator.answered_at(op) == event);
         let answers: Vec<_> = own.filter_map(|op| Some((op.id, &op.answer.as_ref()?.2))).take(2).collect();
         let answer = answers.iter().map(|(op, answer)| {
@@ -143,7 +147,9 @@ impl<'a> Teller<'a> {
             let own = self.steps[&event].names.iter().position(|name| *name == variable);
             let own = own.or(words(line).any(|word| word == variable).then_some(usize::MAX - 1));
             let others = self.steps.values().filter(|step| step.names.contains(&variable)).count();
-            let is_named = fact.is_some_and(|fact| change.is_named(&fact.en)) || has_value(variable);
+            let is_named = fact.is_some_and(|fact| change.is_named(&fact.en))
+                || has_value(variable)
+                || words(line).next() == Some(variable);
             (!is_named, own.unwrap_or(usize::MAX), usize::MAX - others, change.is.len())
         };
         let (mut all, mut used) = (self.history.changes(node, event), 0);
@@ -170,9 +176,14 @@ impl<'a> Teller<'a> {
 
     /// The variables that a script's step read for what matters, and left as they were.
     fn read(&self, event: EventId) -> Bilingual {
-        let Some((node, flow)) = self.narrator.node(event).zip(self.narrator.flow(event)) else { return same("") };
+        let Some(node) = self.narrator.node(event) else { return same("") };
+        let Some(flow) = self.narrator.flow(event) else { return self.shown(node, event) };
+        // The conditions say why a step sends nothing.
+        let is_silent = self.narrator.sent_by(event).next().is_none();
+        let tested = flow.read.iter().filter(|name| is_silent && flow.tested.contains(&Source::Variable(name)));
         let (mut seen, mut used) = (BTreeSet::new(), 0);
-        let names = self.steps[&event].names.iter().filter(|name| flow.read.contains(*name) && seen.insert(**name));
+        let names = self.steps[&event].names.iter().filter_map(|name| flow.read.get(*name)).chain(tested).copied();
+        let names = names.filter(|name| seen.insert(*name));
         let told = names.filter_map(|name| {
             let (_, value) = self.history.writes(node, name, event).last().filter(|it| it.0 < event)?;
             Some(format!("{name} = {}", whole(value)))
@@ -184,6 +195,17 @@ impl<'a> Teller<'a> {
         match listed(&told.filter(|text| text.len() <= CHANGES / 2).take_while(fits).map(same).collect::<Vec<_>>()) {
             read if read.en.is_empty() => read,
             read => told!([read], ", with {read}", "（此时 {read}）"),
+        }
+    }
+
+    /// The state of a program that gives a wrong answer and changes nothing, if that state is small.
+    fn shown(&self, node: NodeId, event: EventId) -> Bilingual {
+        let all = self.history.variables(node, event).filter_map(|(name, writes)| Some((name, &writes.last()?.1)));
+        let all = all.filter(|it| !it.1.is_null()).map(|(name, value)| same(format!("{name} = {}", whole(value))));
+        let is_wrong = self.narrator.is_test && self.steps[&event].distance == 0 && self.history.is_idle(event);
+        match listed(&all.take_while(|_| is_wrong).collect::<Vec<_>>()) {
+            all if all.en.is_empty() || all.en.len() > CHANGES + LABEL => same(""),
+            all => told!([all], ", while it has {all}", "（此时有 {all}）"),
         }
     }
 
@@ -255,6 +277,8 @@ impl<'a> Teller<'a> {
         };
         if sent.is_empty() && !is_narrated && event < self.end {
             sent = self.all_sent(event);
+        } else if !is_narrated {
+            sent = self.all_sent(event).into_iter().filter(|it| sent.iter().any(|told| told.2 == it.2)).collect();
         }
         let mut groups: Vec<(String, Bilingual, Vec<NodeId>)> = Vec::new();
         for (id, mail, body) in sent {

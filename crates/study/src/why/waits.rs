@@ -81,13 +81,13 @@ impl Waits {
                 (name(narrator.session, *node), listed(&at_most(setters.collect(), 3, ("lines", "行"))));
             waits.told.push(Sentence::plain(match setters.en.is_empty() {
                 true => told!(
-                    "The promise waits for {node}.{variable}, which no line sets.",
-                    "承诺在等待 {node}.{variable}，但没有哪一行给它赋值。"
+                    "The check waits for {node}.{variable}, which no line sets.",
+                    "该检查在等待 {node}.{variable}，但没有哪一行给它赋值。"
                 ),
                 false => told!(
                     [setters],
-                    "The promise waits for {node}.{variable}, which changes only in {setters}.",
-                    "承诺在等待 {node}.{variable}，只有{setters}会改变它。"
+                    "The check waits for {node}.{variable}, which changes only in {setters}.",
+                    "该检查在等待 {node}.{variable}，只有{setters}会改变它。"
                 ),
             }));
         }
