@@ -129,7 +129,9 @@ impl Narrator<'_> {
             _ if trace.is_lie(id) => told!(" (the message is a lie)", "（该消息是谎言）"),
             _ if mail.name.copy > 0 => told!(" (a duplicate message)", "（重复的消息）"),
             Some(_) => told!(" (a message from before the crash)", "（崩溃之前发出的消息）"),
-            None if overtaken => told!(" (a late message, overtaken by a newer one)", "（迟到：被更新的消息超过）"),
+            None if overtaken && !self.is_service(mail.name.from) && !self.is_service(mail.name.to) => {
+                told!(" (a late message, overtaken by a newer one)", "（迟到：被更新的消息超过）")
+            }
             None => Bilingual::default(),
         }
     }
