@@ -405,7 +405,7 @@ fn a_stale_read_is_told_with_its_operations_and_the_way_of_the_value() {
     says(&english(&why.story), &["A stale read: n2 read absent although n1 had written 7"]);
     says(change(&why), &["If n1's `copy` to n2 comes before step"]);
     says(&english(&why.evidence), &["n1: put x 7", "n2: get x → absent"]);
-    assert_eq!(why.needed.unwrap().events, [EventId(4), EventId(5)]);
+    assert_eq!(why.needed.as_ref().unwrap().events, [EventId(4), EventId(5)]);
     says(&lines(&why), &["copy(key: x, value: 7) to n2 (still on its way at the end)"]);
     says(&told(&steps(&*session, &[EventId(4)])[0]), &["lines: 4-6"]);
 }

@@ -333,7 +333,7 @@ impl<'a> Teller<'a> {
                 (text, _) => text,
             };
             let matters = followed.is_some() || names.contains(&field.as_str()) || value.is_boolean();
-            ((!matters, shown.len()), nth, format!("{field}: {}", shortened(&shown, FIELD)))
+            ((!matters, field.len() + shown.len()), nth, format!("{field}: {}", shortened(&shown, FIELD)))
         });
         let (mut fields, mut used): (Vec<_>, _) = (fields.collect(), kind.len());
         let count = fields.len();

@@ -2,13 +2,13 @@
 //! timers early, but only as far as the original run did such things.
 
 use super::steps::{EventKind, PATIENCE, kind_of};
-use super::story::Story;
+use super::story::NeededEvents;
 use netsplit_run::session::{Progress, Session};
 use netsplit_sim::trace::{EventRow, What};
 use netsplit_sim::{Intervention, InterventionKind, Time};
 
 /// Steers a run that has not begun, up to a violation. False if that takes `most` events or more.
-pub fn enact(story: &Story, session: &mut dyn Session, most: u32) -> bool {
+pub fn enact(story: &NeededEvents, session: &mut dyn Session, most: u32) -> bool {
     let of_kind = |kind| story.timeline.iter().filter(move |planned| planned.what.kind() == kind);
     let timer_at = |at| story.trace.events().find(|(_, row)| row.at == at && matches!(row.what, What::Timer(_)));
     let fired = of_kind(InterventionKind::Fire).filter_map(|planned| timer_at(planned.when.at));
@@ -49,7 +49,7 @@ pub fn enact(story: &Story, session: &mut dyn Session, most: u32) -> bool {
 }
 
 struct Steered<'a> {
-    story: &'a Story<'a>,
+    story: &'a NeededEvents<'a>,
     session: &'a mut dyn Session,
     /// For each needed event: whether it has happened, or is no longer waited for.
     done: Vec<bool>,
@@ -78,7 +78,7 @@ impl Steered<'_> {
 
     /// The next needed event of a kind, if the node that causes it has come far enough.
     fn awaited(&self, kind: EventKind) -> Option<usize> {
-        let Story { trace, needed, .. } = self.story;
+        let NeededEvents { trace, needed, .. } = self.story;
         let open = || needed.iter().enumerate().filter(|(nth, _)| !self.done[*nth]);
         let (nth, row) = open().find(|(_, row)| kind_of(trace, row) == Some(kind))?;
         let cause = trace.event(row.cause)?;

@@ -34,7 +34,7 @@ impl Smaller<'_> {
             |it: &Planned<Tree>| matches!(it.what, Intervention::Network(link) if link.loss > own.link.loss);
         let has_added_loss = whole.link.loss > own.link.loss || whole.timeline.iter().any(adds_loss);
         let timeline = in_order(whole.timeline.clone());
-        let story = Story { trace, needed, steps: steps_of(&timeline, trace), timeline, has_added_loss };
+        let story = NeededEvents { trace, needed, steps: steps_of(&timeline, trace), timeline, has_added_loss };
         self.try_changed(|it| it.timeline.retain(|it| !is_request(it) || story.needs(it)));
         let mut draw = Draw::new(self.state.events);
         for nth in 0..CANDIDATES {
@@ -64,7 +64,7 @@ impl Smaller<'_> {
 }
 
 /// A run with the events that its failure needs.
-pub struct Story<'a> {
+pub struct NeededEvents<'a> {
     pub trace: &'a Trace,
     pub needed: Vec<EventRow>,
     pub timeline: Vec<Planned<Tree>>,
@@ -74,7 +74,7 @@ pub struct Story<'a> {
     steps: Vec<Step>,
 }
 
-impl Story<'_> {
+impl NeededEvents<'_> {
     fn needs(&self, planned: &Planned<Tree>) -> bool {
         self.needed.iter().any(|row| row.at == planned.when.at)
     }
