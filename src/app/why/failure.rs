@@ -103,6 +103,9 @@ impl Why {
         let passed = &story.steps[..story.steps.partition_point(|step| step.event.0 < cursor.events)];
         // The story's own list holds only at its end. Before that, each node's latest step counts.
         let at_end = story.conflicts.iter().filter(|_| passed.len() == story.steps.len()).map(|it| {
+            // A variable may conflict with its own earlier value.
+            let it =
+                story.conflicts.iter().rfind(|last| last.node == it.node && last.variable == it.variable).unwrap_or(it);
             let sign = if it.variable.is_empty() { "" } else { " = " };
             (it.node, Some(format!("{}{sign}{}", it.variable, it.value)))
         });

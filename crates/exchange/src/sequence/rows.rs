@@ -88,9 +88,11 @@ fn value(sequence: Sequence, index: usize, columns: &Columns, y: f64) -> Option<
         let has_room = (columns.left..columns.right).contains(&(x + side * reach));
         has_room && ends.clone().all(|end| (end - x) * side <= 0.0)
     };
+    // In a narrow row, a long label passes right above the mark.
+    let beside = if columns.is_narrow { y + 6.0 } else { y };
     let side = [1.0, -1.0].into_iter().find(is_free);
     let centre =
-        side.map_or((x, if is_above { y - LINE } else { y + LINE }), |side| (x + side * (reach - width / 2.0), y));
+        side.map_or((x, if is_above { y - LINE } else { y + LINE }), |side| (x + side * (reach - width / 2.0), beside));
     Some((Rect { centre, width, height: LINE + 2.0 }.within(columns.left, columns.right), words))
 }
 
