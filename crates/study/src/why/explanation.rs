@@ -17,7 +17,7 @@ use super::telling::Teller;
 use super::text::{Detail, Sentence, clauses};
 use super::waits::Waits;
 use netsplit_protocols::Bug;
-use netsplit_protocols::script::internal::reads;
+use netsplit_protocols::script::internal::{Output, reads};
 use netsplit_run::{OpNow, Recorded, Session};
 use netsplit_sim::{Bilingual, EventId, Localise, MsgId, NodeId, Time, told};
 use serde::{Deserialize, Serialize};
@@ -224,20 +224,32 @@ impl<'a> Findings<'a> {
         self.bug.as_ref().map(|bug| self.narrator.handler(bug.with.event))
     }
 
+    /// Where the slice begins: each event with its output that matters, and its distance.
+    fn seeds(&self) -> Vec<(EventId, Option<Output<'a>>, u32)> {
+        let (narrator, Conflicts { makers, aside, .. }) = (self.narrator, &self.conflicts);
+        let mut seeds = self.spread.writes.clone();
+        seeds.extend(makers.iter().map(|it| (it.0, it.1, if aside.contains(it) { 2 } else { 0 })));
+        if let Some((bug, event)) = self.bug.as_ref().zip(self.decisive()) {
+            let written = narrator.node(event).into_iter().flat_map(|node| self.history.written(node, event));
+            let affected = written.filter(|it| bug.affects(it.0)).map(|it| Some(Output::Variable(it.0)));
+            seeds.extend(affected.chain([None]).map(|output| (event, output, 0)));
+        }
+        seeds.extend(self.failure.culprits(narrator).into_iter().map(|op| (narrator.asked_at(op), None, 1)));
+        // The fewer requests a failure needs, the more each of them says.
+        let needed = self.needed.iter().flat_map(|it| &it.events);
+        let asked: Vec<_> = needed.filter(|it| narrator.invoked(**it).is_some()).collect();
+        seeds.extend(asked.iter().map(|event| (**event, None, asked.len() as u32)));
+        seeds.extend(self.spread.events.iter().chain(&self.waits.events).map(|it| (it.0, None, it.1)));
+        seeds
+    }
+
     /// The nearest steps with the faults around them, and how many more steps are near.
     fn choose(&self, most: usize) -> (BTreeMap<EventId, Reached<'_>>, usize) {
         let (narrator, needed) = (self.narrator, self.needed.as_ref().map(|it| &it.events[..]));
         let mut slice = Slice::new(narrator, self.history, needed);
-        let makers = self.conflicts.makers.iter().copied().chain(self.decisive().map(|event| (event, None)));
-        let requests = self.failure.culprits(narrator).into_iter().map(|op| (narrator.asked_at(op), 1));
-        let asked: Vec<_> = needed.into_iter().flatten().filter(|it| narrator.invoked(**it).is_some()).collect();
-        let requests = requests.chain(asked.iter().map(|event| (**event, asked.len() as u32)));
-        let others = self.spread.events.iter().chain(&self.waits.events).copied().chain(requests);
-        let seeds = makers
-            .map(|(event, output)| (event, output, 2 * u32::from(self.conflicts.aside.contains(&(event, output)))))
-            .chain(others.map(|(event, distance)| (event, None, distance)))
-            .chain(self.spread.writes.iter().copied());
-        seeds.filter(|it| it.0 <= self.end).for_each(|(event, output, distance)| slice.seed(event, output, distance));
+        for (event, output, distance) in self.seeds().into_iter().filter(|it| it.0 <= self.end) {
+            slice.seed(event, output, distance);
+        }
         let (mut steps, untold) = slice.nearest(most);
         if steps.is_empty() || self.conflicts.makers.iter().any(|it| it.0 == self.end) {
             steps.entry(narrator.handler(self.end)).or_default();

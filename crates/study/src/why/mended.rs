@@ -123,6 +123,11 @@ impl Divergence {
         Some(told!([what], " With the rule, {node} would {what}.", "若规则开启，{node} 会{what}。"))
     }
 
+    /// Whether a variable would have another value with the rule in place.
+    pub fn affects(&self, variable: &str) -> bool {
+        self.without.iter().flat_map(|it| of_states(&self.with.after, &it.after)).any(|it| it.variable() == variable)
+    }
+
     /// The most visible difference: in the answers, else in the messages, else in the state.
     fn otherwise(narrator: &Narrator, with: &Observed, without: &Observed) -> Option<Bilingual> {
         let (sent, answers) = (narrator.would_send(without), narrator.answers(without));

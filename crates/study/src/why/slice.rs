@@ -129,11 +129,11 @@ impl<'a> Slice<'a> {
         };
         for (name, ..) in history.written(row.node, event) {
             if flow.is_none() || output == Some(Output::Variable(name)) {
-                self.to_writer(at, name, distance + replaced);
+                self.reach_writer(at, name, distance + replaced);
             }
         }
         if let Some(mail) = narrator.mail_of(event) {
-            self.to(
+            self.reach(
                 narrator.sender(mail),
                 Some(Output::Message(mail.tag.name)),
                 distance + if has_data { CONTEXT } else { DATA },
@@ -147,7 +147,7 @@ impl<'a> Slice<'a> {
         }
         if let Some(earlier) = self.earlier(row).find(|event| self.is_needed(*event) && !history.is_idle(*event)) {
             let only_reads = narrator.is_built_in() && history.is_idle(event);
-            self.to(
+            self.reach(
                 earlier,
                 None,
                 distance + if only_reads { DECISION } else { CONTROL } + if narrator.is_test { GUESS } else { 0 },
@@ -173,7 +173,7 @@ impl<'a> Slice<'a> {
         if caller(event).is_some() {
             heard.retain(|(other, _)| caller(*other) == caller(event));
             let told = heard.iter().filter(|(_, mail)| heard.len() <= MOST_HEARD || mail.tag.name == "error");
-            told.take(MOST_HEARD).for_each(|(_, mail)| self.to(narrator.sender(mail), None, DATA));
+            told.take(MOST_HEARD).for_each(|(_, mail)| self.reach(narrator.sender(mail), None, DATA));
         } else if self.seeds.len() == 1 {
             let mut seen = BTreeSet::new();
             heard.retain(|(_, mail)| seen.insert((mail.name.from, mail.tag.name)));
@@ -216,9 +216,9 @@ impl<'a> Slice<'a> {
             let (Source::Variable(name) | Source::Field(name)) = *source;
             reached.names.extend((length < CONTROL).then_some(name));
             match (source, self.narrator.mail_of(at.0)) {
-                (Source::Variable(_), _) => self.to_writer(at, name, distance + length + further),
+                (Source::Variable(_), _) => self.reach_writer(at, name, distance + length + further),
                 (Source::Field(_), Some(mail)) => {
-                    self.to(self.narrator.sender(mail), Some(Output::Field(mail.tag.name, name)), distance + length)
+                    self.reach(self.narrator.sender(mail), Some(Output::Field(mail.tag.name, name)), distance + length)
                 }
                 (Source::Field(_), None) => {}
             }
@@ -253,23 +253,23 @@ impl<'a> Slice<'a> {
             .windows(2)
             .take(MOST_EVENTS / 10)
             .find(|pair| distance <= DECISION && is_lost_update(&pair[0].1, pair[1].0));
-        lost.into_iter().flatten().for_each(|(write, _)| self.to(*write, None, distance));
-        self.to_writer((event, row), key, distance + if lost.is_some() { CONTROL } else { DECISION });
+        lost.into_iter().flatten().for_each(|(write, _)| self.reach(*write, None, distance));
+        self.reach_writer((event, row), key, distance + if lost.is_some() { CONTROL } else { DECISION });
     }
 
     /// Goes to the last write of a variable before an event, and to the last one that is needed.
-    fn to_writer(&mut self, (event, row): (EventId, &EventRow), variable: &'a str, distance: u32) {
+    fn reach_writer(&mut self, (event, row): (EventId, &EventRow), variable: &'a str, distance: u32) {
         let mut writers =
             self.history.writes(row.node, variable, event).iter().rev().map(|it| it.0).filter(|it| *it < event);
         for writer in [writers.clone().next(), writers.find(|it| self.is_needed(*it))].into_iter().flatten() {
             // In a program, each request of a kind tends to change the same counter or file.
             let kind = |event| self.narrator.mail_of(event).map(|mail| (mail.tag.name, mail.name.from));
             let is_routine = self.narrator.is_test && kind(writer) == kind(event);
-            self.to(writer, Some(Output::Variable(variable)), distance + if is_routine { CONTEXT } else { 0 });
+            self.reach(writer, Some(Output::Variable(variable)), distance + if is_routine { CONTEXT } else { 0 });
         }
     }
 
-    fn to(&mut self, event: EventId, output: Option<Output<'a>>, distance: u32) {
+    fn reach(&mut self, event: EventId, output: Option<Output<'a>>, distance: u32) {
         let event = self.narrator.handler(event);
         self.open.insert((distance + if self.is_needed(event) { 0 } else { ASIDE }, Reverse(event), output));
     }

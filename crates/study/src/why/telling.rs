@@ -12,8 +12,9 @@ use super::text::{
 };
 use netsplit_protocols::script::internal::Source;
 use netsplit_run::form;
+use netsplit_sim::InterventionKind::{Crash, Cut, Mend, Partition, Relink, Restart, Wipe};
 use netsplit_sim::trace::{Fate, MessageRow, What};
-use netsplit_sim::{Bilingual, EventId, InterventionKind, MsgId, NodeId, told};
+use netsplit_sim::{Bilingual, EventId, MsgId, NodeId, told};
 use netsplit_text::internal::SharedSort;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -81,7 +82,7 @@ impl<'a> Teller<'a> {
             (answers.first().map(|(_, answer)| form::short(answer))).or(changes.first().map(|it| it.told(false)));
         StoryStep {
             event,
-            node: node.filter(|_| !matches!(fault, Some(InterventionKind::Cut | InterventionKind::Mend))),
+            node: node.filter(|_| !matches!(fault, Some(Cut | Mend | Partition | Relink))),
             text: told!(
                 [head, odd, read, done, alike, fact],
                 "{head}{odd}{read}{done}.{alike}{fact}",
@@ -92,10 +93,7 @@ impl<'a> Teller<'a> {
                 .line
                 .and_then(|line| narrator.line(line))
                 .map(|(row, line)| (row, line.text.en.trim().to_owned())),
-            is_crash: matches!(
-                fault,
-                Some(InterventionKind::Crash | InterventionKind::Wipe | InterventionKind::Restart)
-            ),
+            is_crash: matches!(fault, Some(Crash | Wipe | Restart)),
             is_conflict: false,
             is_decisive: false,
         }
