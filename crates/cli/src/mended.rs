@@ -2,19 +2,20 @@
 //! that the failure is gone.
 
 use crate::input::Input;
-use crate::{play, programs};
+use crate::programs;
 use netsplit_scenario::internal::held;
 use netsplit_scenario::{Session, open_to_judge, program};
+use netsplit_sim::Time;
 
 /// What became of the failure, in a run that has no verdict. Nothing if `--program` has replaced no program that fails.
-pub fn comparison(input: &Input, mended: &dyn Session) -> Option<String> {
+pub fn comparison(input: &Input, mended: &dyn Session, until: Time) -> Option<String> {
     let find = input.replaced_find.clone().filter(|_| program::report(mended).is_some_and(|it| it.is_complete))?;
     if let Some(bundle) = held::bundle_of(&find) {
         programs::add(&program::named(&find)?.name, bundle).ok()?;
     }
     let mut original = open_to_judge(find).ok()?;
     original.plan(&input.interventions).ok()?;
-    original.advance(play::end(input), u32::MAX);
+    original.advance(until, u32::MAX);
     let failure = original.violations().first()?.invariant;
     let (before, after) = (program::report(&*original)?.statistics, program::report(mended)?.statistics);
     let served = format!("{} of {} requests succeeded", after.ok, after.operations);

@@ -48,7 +48,7 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
     }
     let summary = transcript::summary(&*session);
     let conclusion = conclude(&*session, summary.flaws.clone());
-    let comparison = conclusion.holds().is_none().then(|| mended::comparison(&input, &*session)).flatten();
+    let comparison = conclusion.holds().is_none().then(|| mended::comparison(&input, &*session, end(&input))).flatten();
     if how.json {
         comparison.iter().for_each(|said| remark(said));
         in_json(&summary, out)?;

@@ -20,6 +20,7 @@
 mod cost;
 mod design;
 mod exam;
+mod flow;
 mod intern;
 mod intrinsic;
 pub mod machine;

@@ -26,7 +26,10 @@ fn explained(scenario: Scenario, name: &str) -> (Box<dyn Session>, Explanation) 
     assert_eq!(story[0].event, Some(failure.event));
     explanation.neighbour.iter().for_each(|it| has_a_failing_and_a_holding_branch(&it.link, name));
     for Sentence { text, event, .. } in story.iter().chain(evidence) {
-        assert!(!text.zh.is_ascii(), "no Chinese: {text:?}");
+        // A script's `fail` and its bugs are in its author's words.
+        let is_quoted =
+            text.en.split_once(' ').is_some_and(|(_, words)| file::print(session.scenario()).contains(words));
+        assert!(!text.zh.is_ascii() || is_quoted, "no Chinese: {text:?}");
         assert!(event.is_none_or(|event| events.contains(&event)), "the diagram lacks {text:?}");
     }
     assert!(steps.iter().chain(decisive).all(|step| events.contains(&step.event)), "{name}");
@@ -96,7 +99,7 @@ fn says(text: &str, parts: &[&str]) {
 fn with_a_bug_the_decisive_step_is_the_one_that_the_rule_would_have_prevented() {
     let (_, why) = explained(of_gallery("raft/no-up-to-date-check"), "leader-completeness");
     says(&lines(&why), &["Servers vote for any candidate", "voteGranted = false instead of true"]);
-    says(&told(&why.decisive.unwrap()), &["RequestVote(", "lastLogIndex: 0", "votedFor: none → n4"]);
+    says(&told(&why.decisive.unwrap()), &["RequestVote(", "lastLogIndex: 0", "votedFor: n1 → n4"]);
 }
 
 /// n2 counts a message twice only with the bug. The invariant is about the second tally.

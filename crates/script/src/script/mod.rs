@@ -4,7 +4,6 @@
 mod about;
 mod drawing;
 mod durable;
-mod flow;
 mod inputs;
 mod judge;
 mod limits;
@@ -25,10 +24,10 @@ pub use settings::{PROTOCOL, answers_within};
 /// What the grader and explanations need. It can change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use super::flow::{Effect, Flow, Output, Source, flow};
     pub use super::reads::{Reads, ghost, lines_that_set, reads};
     pub use crate::Value;
     pub use crate::exam::{Domain, ExamRequest, computes_with, mentions, recovery, requests};
+    pub use crate::flow::{Effect, Flow, Output, Source, flow};
 }
 
 use crate::node::{Deployed, Deployment};

@@ -2,8 +2,7 @@
 
 use super::failure::Failure;
 use super::history::{History, Write};
-use super::narrator::Narrator;
-use super::neighbour::success;
+use super::narrator::{Narrator, success};
 use super::spread::delta;
 use super::story::Conflict;
 use super::text::{

@@ -5,9 +5,9 @@ use super::failure::{Failure, Kind};
 use super::faults::around;
 use super::history::History;
 use super::mended::{Divergence, blame, is_cured};
-use super::narrator::{Narrator, is_lost};
+use super::narrator::{Narrator, is_lost, success};
 use super::needs::{Answer, Needs, pasts};
-use super::neighbour::{Neighbour, Search, success};
+use super::neighbour::{Neighbour, Search};
 use super::observe::{Observed, find, in_run};
 use super::slice::{Reached, Slice};
 use super::spread::Spread;
@@ -185,7 +185,11 @@ impl<'a> Findings<'a> {
             Some(reads) => Conflicts::of_reads(narrator, history, failure, reads),
             None => Conflicts::of_evidence(narrator, history, failure),
         };
-        if reads.is_some_and(|it| !it.is_liveness) && conflicts.makers.iter().all(|it| it.0 != narrator.handler(end)) {
+        let is_limit =
+            narrator.design.is_some() && !failure.evidence.is_empty() && failure.culprits(narrator).is_empty();
+        if reads.map_or(is_limit, |it| !it.is_liveness)
+            && conflicts.makers.iter().all(|it| it.0 != narrator.handler(end))
+        {
             conflicts.makers.push(shown_by(narrator, end));
         }
         let facts = || failure.evidence.iter().filter_map(|fact| fact.event);

@@ -2,8 +2,7 @@
 
 use super::contradiction::{contradiction_in_words, dated, edge_in_words, operation};
 use super::goal::{Answers, Asked, Goal, Model};
-use super::narrator::Narrator;
-use super::neighbour::success;
+use super::narrator::{Narrator, success};
 use super::text::{Sentence, at_most, clauses, name, same, transaction, words};
 use crate::flaws::{binding_promise, deadlock};
 use crate::performance::requests::tag;
@@ -259,8 +258,10 @@ fn fact(nodes: &[&str], piece: &Evidence) -> Bilingual {
     let (en, zh) = (listed(named().chain(nodes.get(4).map(|_| more.as_str()))), named().collect::<Vec<_>>().join("、"));
     let (is_singular, rest) =
         (words(&piece.text).next().is_some_and(|verb| verb.ends_with('s')), nodes.get(4).map_or("", |_| "等"));
-    let what = Bilingual { en: piece.text.clone(), zh: piece.zh.clone() };
+    let text = piece.text.strip_suffix(", too").filter(|_| nodes.len() > 1).unwrap_or(&piece.text);
+    let what = Bilingual { en: text.to_owned(), zh: piece.zh.clone() };
     match nodes.len() {
+        1 if text.starts_with("line ") => told!([what], "{en} fails in {what}", "{zh} {what}"),
         1 => told!([what], "{en} {what}", "{zh} {what}"),
         _ if is_singular => told!([what], "each of {en} {what}", "{zh} {rest}都{what}"),
         2 => told!([what], "{en} both {what}", "{zh} 都{what}"),

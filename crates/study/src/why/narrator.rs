@@ -1,6 +1,8 @@
 //! What an explanation looks up about the events of a run.
 
 use super::held_back::HeldBack;
+use crate::performance::requests::tag;
+use netsplit_protocols::about::{REFUSALS, UNKNOWN};
 use netsplit_protocols::script::internal::{Flow, flow};
 use netsplit_run::internal::Capabilities;
 use netsplit_run::script::{Design, design};
@@ -8,6 +10,7 @@ use netsplit_run::{OpNow, Session, program};
 use netsplit_sim::trace::{EventRow, Fate, FaultRow, MessageRow, What};
 use netsplit_sim::{EventId, InterventionKind, MsgId, MsgName, NodeId};
 use std::cell::OnceCell;
+use std::cmp::Ordering;
 use std::sync::Arc;
 
 /// Tells events of one run.
@@ -142,6 +145,15 @@ impl<'a> Narrator<'a> {
 /// The name of a node's part, such as `client`.
 pub(super) fn part(session: &dyn Session, node: NodeId) -> &'static str {
     session.parts().get(node.index()).and_then(|part| session.about().parts.get(*part)).map_or("", |part| part.name)
+}
+
+/// How a request has ended: less is refused, equal is open or unknown, and greater is served.
+pub(super) fn success(op: &OpNow) -> Ordering {
+    match op.answer.as_ref().map(|(.., said)| tag(said)) {
+        None | Some(UNKNOWN) => Ordering::Equal,
+        Some(said) if REFUSALS.contains(&said) => Ordering::Less,
+        Some(_) => Ordering::Greater,
+    }
 }
 
 /// Whether a message never arrives.

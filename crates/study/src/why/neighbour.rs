@@ -4,12 +4,10 @@
 //! The result is a whole run, not an excerpt. So it can show that a wait ends, and it has a link.
 
 use super::failure::Failure;
-use super::narrator::Narrator;
+use super::narrator::{Narrator, success};
 use super::text::{Sentence, name};
 use crate::flaws::flaws;
-use crate::performance::requests::tag;
 use crate::sweep::work;
-use netsplit_protocols::about::{REFUSALS, UNKNOWN};
 use netsplit_run::branches::Branches;
 use netsplit_run::link::encode;
 use netsplit_run::tree::Tree;
@@ -21,7 +19,6 @@ use netsplit_sim::{
 };
 use netsplit_text::internal::SharedSort;
 use serde::{Deserialize, Serialize};
-use std::cmp::Ordering;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -271,15 +268,6 @@ impl<'a> Search<'a> {
             added.push(planned(just_before(mail.ends), Intervention::Deliver(mail.name)));
         }
         Some(added)
-    }
-}
-
-/// How a request has ended: less is refused, equal is open or unknown, and greater is served.
-pub(super) fn success(op: &OpNow) -> Ordering {
-    match op.answer.as_ref().map(|(.., said)| tag(said)) {
-        None | Some(UNKNOWN) => Ordering::Equal,
-        Some(said) if REFUSALS.contains(&said) => Ordering::Less,
-        Some(_) => Ordering::Greater,
     }
 }
 

@@ -1,11 +1,22 @@
 //! Steers a new run through the events that a failure needs, without the time between them. It drops other messages and fires
 //! timers early, but only as far as the original run did such things.
 
-use super::steps::{EventKind, PATIENCE, kind_of};
-use super::story::NeededEvents;
+use super::steps::{EventKind, PATIENCE, Step, kind_of};
 use netsplit_run::session::{Progress, Session};
+use netsplit_run::tree::Tree;
 use netsplit_sim::trace::{EventRow, What};
-use netsplit_sim::{Intervention, InterventionKind, Time};
+use netsplit_sim::{Intervention, InterventionKind, Planned, Time, Trace};
+
+/// A run with the events that its failure needs.
+pub struct NeededEvents<'a> {
+    pub trace: &'a Trace,
+    pub needed: Vec<EventRow>,
+    pub timeline: Vec<Planned<Tree>>,
+    /// Whether the search made the network lose messages at random. It does so only if any number may be lost.
+    pub has_added_loss: bool,
+    /// One for each entry of the timeline.
+    pub steps: Vec<Step>,
+}
 
 /// Steers a run that has not begun, up to a violation. False if that takes `most` events or more.
 pub fn enact(story: &NeededEvents, session: &mut dyn Session, most: u32) -> bool {

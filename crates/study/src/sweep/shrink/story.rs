@@ -3,7 +3,7 @@
 //! The needed events are no scenario: between them, messages are lost and timers are late without any fault. So they only
 //! guide the search. Every candidate is replayed, and has no kind of fault that the run did not have.
 
-use super::enact::enact;
+use super::enact::{NeededEvents, enact};
 use super::nodes::is_request;
 use super::steps::{Step, carry_out, steps_of};
 use super::{Leeway, Smaller, with_requests};
@@ -13,7 +13,7 @@ use netsplit_run::fault_budget::FaultKind;
 use netsplit_run::session::Session;
 use netsplit_run::tree::Tree;
 use netsplit_sim::trace::EventRow;
-use netsplit_sim::{Intervention, Planned, Time, Trace, in_order};
+use netsplit_sim::{Intervention, Planned, Time, in_order};
 
 /// The search for the needed events plays at most so many.
 const MOST_EVENTS: u64 = 200_000;
@@ -61,17 +61,6 @@ impl Smaller<'_> {
         }
         needs.answer().ok()?.events.into_iter().map(|event| session.trace().event(event).copied()).collect()
     }
-}
-
-/// A run with the events that its failure needs.
-pub struct NeededEvents<'a> {
-    pub trace: &'a Trace,
-    pub needed: Vec<EventRow>,
-    pub timeline: Vec<Planned<Tree>>,
-    /// Whether the search made the network lose messages at random. It does so only if any number may be lost.
-    pub has_added_loss: bool,
-    /// One for each entry of the timeline.
-    steps: Vec<Step>,
 }
 
 impl NeededEvents<'_> {
