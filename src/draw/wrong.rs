@@ -13,8 +13,8 @@ pub(super) fn paint(surface: &Surface, palette: &Palette, node: Rect, word: &str
     surface.stroke(&palette.danger, 2.5);
     let size = point(Font::SmallStrong.width(word) + 29.0, 18.0);
     let corner = node.at(1.0, 1.0);
-    // A node at the lower edge of the picture keeps its tag in view.
-    let y = (corner.y + 10.0).min(corner.y.max(surface.height()) - size.y / 2.0);
+    // A node at the lower edge of the picture has its tag on top.
+    let y = if corner.y + size.y <= surface.height() { corner.y + 10.0 } else { node.corner().y - 10.0 };
     let tag = Rect { middle: point((corner.x - size.x / 2.0 - 6.0).max(node.middle.x).max(size.x / 2.0), y), size };
     let apart = point((size.x - node.size.x) / 2.0, (node.size.y + size.y) / 2.0 + 2.0);
     let places = [(0.0, -1.0), (1.0, -1.0), (-1.0, -1.0), (0.0, 1.0), (1.0, 1.0), (-1.0, 1.0)];

@@ -132,7 +132,7 @@ pub enum Command {
     Vary(VaryArgs),
     /// Explain why a run failed, or why a field has its value
     ///
-    /// Prints the story of the failure, the steps that matter, and a link to the same run with one small change that holds.
+    /// Prints the story of the failure: the contradiction, the steps that made it, and one change after which the run holds.
     Why(WhyArgs),
     /// Play a lesson as it is meant, and print what comes of each step
     ///

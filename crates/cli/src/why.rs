@@ -7,7 +7,7 @@ use crate::{CommandError, ExitStatus};
 use netsplit_exchange::internal::Sequence;
 use netsplit_scenario::Session;
 use netsplit_sim::{EventId, InterventionKind, NodeId, Time};
-use netsplit_study::internal::{Story, StoryStep, all_needed, story_of};
+use netsplit_study::internal::{Conclusion, Story, StoryStep, all_needed, story_of};
 use netsplit_study::why::{
     Answer, Asked, Chain, DEADLOCK, Explanation, Failure, Needs, StateField, Step, WriteSearch, explain, steps,
 };
@@ -68,7 +68,14 @@ fn of_failure(
 fn failure(session: &dyn Session, wanted: &str) -> Result<(Failure, Vec<&'static str>), InputError> {
     if wanted.is_empty() {
         let mut all = Failure::all(session).into_iter();
-        let none = || InputError::Unknown("no invariant is violated in this run, and no promise is broken".to_owned());
+        let none = || {
+            InputError::Unknown(match Conclusion::of(session).holds() {
+                Some(_) => "no invariant is violated in this run, and no promise is broken".to_owned(),
+                None => {
+                    "this run has no failure to explain, but its verdict is unknown: `netsplit run` says why".to_owned()
+                }
+            })
+        };
         return Ok((all.next().ok_or_else(none)?, all.map(|other| other.name).collect()));
     }
     let known = Failure::names(session);

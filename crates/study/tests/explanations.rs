@@ -197,6 +197,10 @@ fn two_leaders_are_seven_steps() {
     let story = story_of(&why);
     assert_eq!((story.contradiction.en.as_str(), story.steps.len()), ("n1 and n2 both became leader of term 1.", 7));
     says(&lines(&why), &["3 n3 votes for n1", "5 n3 crashes and restarts: votedFor n1 → none", "Without step 5,"]);
+    assert_eq!(
+        (story.steps[2].summary.en.as_str(), story.steps[2].value.as_str()),
+        ("n3 votes for n1 in term 1.", "votedFor = n1")
+    );
     let (needed, all) = all_needed(&*session, &Failure::all(&*session)[0], &why);
     assert_eq!(all.iter().map(|it| it.event).collect::<Vec<_>>(), needed.unwrap().events);
 }
@@ -248,6 +252,22 @@ invariant no_b { for node in nodes { if node.got == \"b\" { fail \"has b\" at no
     let story = lines(&explained(of_script(script, &timeline), "no_b").1);
     says(&story, &["the request `add b`: sends tell(name: b) to n2; answers value b."]);
     assert_eq!((story.matches("tell(name: b)").count(), story.matches("value b").count()), (1, 1), "{story}");
+}
+
+#[test]
+fn a_start_is_a_step_if_a_value_comes_from_it() {
+    let script = "memory x = 0\nmemory n = 1\non start { n = 0; send a(n) to peers }\non a(v) { x = 5 / v }\n";
+    says(
+        &lines(&explained(of_script(script, ""), "no-mistakes").1),
+        &["fails in line 4", "starts: n = 0; sends a(v: 0)"],
+    );
+}
+
+#[test]
+fn a_flood_shows_the_handler_that_feeds_it() {
+    let script = "on start { send a() to nodes }\non a() { send a() to nodes }\n";
+    let story = lines(&explained(of_script(script, ""), "messages-bounded").1);
+    assert!(story.ends_with("sends a to n1, n2. // 2: on a() { send a() to nodes }"), "{story}");
 }
 
 #[test]
@@ -364,7 +384,7 @@ fn a_lost_message_is_named_whatever_lost_it() {
     for loss in losses {
         let (_, why) = explained(of_script(COPIED, &format!("{PUT_AND_GET}, {loss}")), "linearizable");
         says(&lines(&why), &["sends copy(key: x, value: 7) to n2 (lost)", "If n1's `copy` to n2 of step"]);
-        assert_eq!(lines(&why).contains("the network heals"), loss.contains("heal"));
+        assert_eq!(lines(&why).contains("The network heals"), loss.contains("heal"));
     }
 }
 

@@ -68,7 +68,8 @@ fn lines(sequence: Sequence, step: &StoryStep, width: f64, is_expanded: bool) ->
         Some(_) => (2, 1),
         None => (3, 1),
     };
-    let sentence = font.clamped(&sequence.say(&step.text), width, most).into_iter().map(|line| (class, line));
+    let text = if is_expanded { &step.text } else { &step.summary };
+    let sentence = font.clamped(&sequence.say(text), width, most).into_iter().map(|line| (class, line));
     let code = step.line.iter().flat_map(|line| Font::Code.clamped(&sequence.code(line), width, most_code));
     sentence.chain(code.map(|line| ("seq-code seq-muted", line))).collect()
 }

@@ -10,6 +10,7 @@ fn story(words: &str) -> Story {
         event: EventId(node.into()),
         node: Some(NodeId(node)),
         text: told!("{words}", "{words}"),
+        summary: told!("{words}", "{words}"),
         value: words.to_owned(),
         line: Some((7, words.to_owned())),
         is_crash: false,

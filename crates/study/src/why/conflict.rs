@@ -65,7 +65,20 @@ impl Conflicts {
         let (mut found, names, end) = (Conflicts::default(), narrator.session.names(), failure.event);
         let mut read: Vec<_> =
             reads.variables.iter().rev().map(|(at, name, it)| (*at, *name, tree(it, names))).collect();
-        read.shared_sort_by_key(|(node, name, _)| history.writes(*node, name, end).iter().all(|it| it.0 == EventId(0)));
+        // A variable on which a node that did not fail agrees with the others was only a condition of the check.
+        let has_failed =
+            |node| failure.evidence.iter().any(|it| it.event.and_then(|it| narrator.node(it)) == Some(node));
+        let all = read.clone();
+        let is_agreed = |name| {
+            let same: Vec<_> = all.iter().filter(|it| it.1 == name).collect();
+            same.len() > 1
+                && same.len() < all.len()
+                && same.iter().all(|it| it.2 == same[0].2)
+                && same.iter().any(|it| !has_failed(it.0))
+        };
+        read.retain(|it| !is_agreed(it.1));
+        let is_unchanged = |node, name| history.writes(node, name, end).iter().all(|it| narrator.is_start(it.0));
+        read.shared_sort_by_key(|(node, name, _)| (is_unchanged(*node, *name), !has_failed(*node)));
         read.truncate(MOST_VALUES);
         read.shared_sort_by_key(|(node, ..)| *node);
         let ghosts: Vec<_> = reads.ghosts.iter().map(|(name, value)| (*name, tree(value, names))).collect();
@@ -74,10 +87,14 @@ impl Conflicts {
             let part = others.chain(ghosts.iter().map(|it| &it.1)).find_map(|rival| differing_part(value, rival));
             found.note(history.writes(*node, variable, end), (*node, variable, value), part);
         }
-        for (name, value) in ghosts.iter().filter(|(_, value)| !reads.is_liveness && !is_empty(value)).take(2) {
+        for (nth, (name, value)) in
+            ghosts.iter().filter(|it| !reads.is_liveness && !is_empty(&it.1)).take(2).enumerate()
+        {
             let part = remembered_part(value, &read.iter().map(|it| &it.2).collect::<Vec<_>>(), &failure.told.en);
             let (place, held) = part.as_ref().map_or((String::new(), value), |(key, it)| (format!("[{key}]"), it));
             found.differing += &format!(" {place} {}", whole(held));
+            let is_said = words(&format!("{place} {}", whole(held)))
+                .any(|word| words(&failure.told.en).skip(1).any(|it| it == word));
             let known = found.values.len();
             let event = remembered_at(narrator, failure, name, value, part.as_ref()).filter(|event| *event < end);
             if let Some((event, node)) = event.and_then(|it| Some((it, narrator.node(it)?))) {
@@ -95,7 +112,7 @@ impl Conflicts {
                 }
             }
             found.remembered.extend(
-                (found.values.len() == known && found.remembered.is_empty())
+                (nth == 0 && found.values.len() == known && !is_said)
                     .then(|| format!("{name}{place} = {}", brief(held))),
             );
         }

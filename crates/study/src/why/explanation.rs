@@ -352,12 +352,10 @@ impl<'a> Findings<'a> {
         // The rule was put back in an excerpt, which may have other values than the run.
         let bug = self.bug.as_ref().filter(|bug| bug.with.event == it.event && bug.with.lines == it.lines);
         let instead = bug.and_then(|bug| bug.instead(narrator, it)).unwrap_or_default();
-        let (text, is_conflict) = (&step.text, self.conflicts.makers.iter().any(|(event, _)| is_here(*event)));
-        StoryStep {
-            text: told!([text, again, instead], "{text}{again}{instead}", "{text}{again}{instead}"),
-            is_conflict,
-            ..step
-        }
+        let (again, instead) = (&again, &instead);
+        let [text, summary] = [&step.text, &step.summary]
+            .map(|text| told!([text, again, instead], "{text}{again}{instead}", "{text}{again}{instead}"));
+        StoryStep { text, summary, is_conflict: self.conflicts.makers.iter().any(|(event, _)| is_here(*event)), ..step }
     }
 
     /// The bug that causes the failure. One in how long a timer runs, or in what a node only shows, acts in no step.
@@ -381,7 +379,14 @@ impl<'a> Findings<'a> {
         let told: BTreeSet<EventId> = told.collect();
         let is_left_out = |event: &EventId| !told.contains(&narrator.handler(*event));
         let all = (narrator.session.names().len() as u32..=self.end.0).map(EventId).filter(is_left_out).count();
-        let text = match self.needed.iter().flat_map(|it| it.events.iter().copied()).filter(is_left_out).count() {
+        let text = match self
+            .needed
+            .iter()
+            .filter(|it| it.minimal)
+            .flat_map(|it| it.events.iter().copied())
+            .filter(is_left_out)
+            .count()
+        {
             0 => told!("Events left out: {all}.", "未列出的事件：{all} 个。"),
             needed => told!(
                 "Events left out: {all}. The run needs {needed} of them to get there.",

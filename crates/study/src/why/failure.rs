@@ -3,7 +3,7 @@
 use super::contradiction::{contradiction_in_words, dated, edge_in_words, operation};
 use super::goal::{Answers, Asked, Goal, Model};
 use super::narrator::{Narrator, success};
-use super::text::{Sentence, at_most, clauses, name, same, transaction, words};
+use super::text::{Sentence, at_most, capitalised, clauses, name, same, shortened, transaction, words};
 use crate::flaws::{binding_promise, deadlock};
 use crate::performance::requests::tag;
 use netsplit_check::transactions::Isolation;
@@ -22,6 +22,9 @@ pub const DEADLOCK: &str = "deadlock";
 const GRACE: Span = Span::secs(1);
 /// ...but for at most so many events.
 const LONGEST: u32 = 200_000;
+
+/// A longer fact is cut in the middle.
+const LONGEST_FACT: usize = 200;
 
 /// Something that went wrong in a run: a violated invariant, answers that a consistency model forbids, or a deadlock.
 #[derive(Clone, Debug)]
@@ -259,7 +262,7 @@ fn fact(nodes: &[&str], piece: &Evidence) -> Bilingual {
     let (is_singular, rest) =
         (words(&piece.text).next().is_some_and(|verb| verb.ends_with('s')), nodes.get(4).map_or("", |_| "等"));
     let text = piece.text.strip_suffix(", too").filter(|_| nodes.len() > 1).unwrap_or(&piece.text);
-    let what = Bilingual { en: text.to_owned(), zh: piece.zh.clone() };
+    let what = Bilingual { en: shortened(text, LONGEST_FACT), zh: shortened(&piece.zh, LONGEST_FACT) };
     match nodes.len() {
         1 if text.starts_with("line ") => told!([what], "{en} fails in {what}", "{zh} {what}"),
         1 => told!([what], "{en} {what}", "{zh} {what}"),
@@ -288,19 +291,14 @@ fn facts(session: &dyn Session, violation: &Violation) -> Vec<Bilingual> {
         fact(&nodes.into_iter().map(|node| name(session, node)).collect::<Vec<_>>(), piece)
     };
     let mut seen = BTreeSet::new();
-    pieces.iter().filter(|it| seen.insert(&it.text)).map(told).collect()
+    // After the reason why a program stopped come its last lines of output.
+    let has_stopped =
+        narrator.is_test && pieces.iter().all(|it| it.event == pieces[0].event && !narrator.is_client(it.node));
+    pieces.iter().filter(|it| seen.insert(&it.text)).take(if has_stopped { 1 } else { usize::MAX }).map(told).collect()
 }
 
 fn operations(session: &dyn Session, ops: &[OpNow]) -> Bilingual {
     clauses(&at_most(ops.iter().map(|op| same(operation(session, op))).collect(), 3, ("operations", "个操作")))
-}
-
-/// A name such as `n1` stays as it is.
-fn capitalised(mut text: Bilingual) -> Bilingual {
-    if words(&text.en).next().is_some_and(|word| word.chars().all(char::is_alphabetic)) {
-        text.en.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
-    }
-    text
 }
 
 /// The last request or answer of some operations; without any, the last event of the run.

@@ -44,7 +44,8 @@ impl History {
                 && narrator.fault(row.cause).is_some_and(|it| it.kind == InterventionKind::Restart);
             let shows_all = !narrator.is_test || size(&volatile) > 1;
             let writer = if is_restart { row.cause } else { event };
-            let writer = if history.writes.contains_key(&row.node) { writer } else { EventId(0) };
+            let writer =
+                if row.what == What::Boot || history.writes.contains_key(&row.node) { writer } else { EventId(0) };
             let (known, before) = (history.writes.entry(row.node).or_default(), kept);
             let mut now: Map<_, _> = known.keys().filter(|_| shows_all).map(|it| (it.clone(), Value::Null)).collect();
             for (name, state) in [("disk", durable), ("state", volatile)] {

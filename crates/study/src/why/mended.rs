@@ -120,7 +120,7 @@ impl Divergence {
         let (without, node) = (self.without.as_ref()?, name(narrator.session, narrator.node(run.event)?));
         let what = Self::otherwise(narrator, &self.with, without)
             .filter(|it| Self::otherwise(narrator, run, without).as_ref() == Some(it))?;
-        Some(told!([what], " With the rule, {node} would {what}.", "若规则开启，{node} 会{what}。"))
+        Some(told!([what], " Without the bug, {node} would {what}.", "若没有这个缺陷，{node} 会{what}。"))
     }
 
     /// Whether a variable would have another value with the rule in place.
@@ -130,7 +130,7 @@ impl Divergence {
 
     /// The most visible difference: in the answers, else in the messages, else in the state.
     fn otherwise(narrator: &Narrator, with: &Observed, without: &Observed) -> Option<Bilingual> {
-        let (sent, answers) = (narrator.would_send(without), narrator.answers(without));
+        let answers = narrator.answers(without);
         let kinds = |it: &Observed| it.sent.iter().map(|(mail, kind, _)| (mail.to, *kind)).collect::<Vec<_>>();
         let pairs = with.sent.iter().zip(&without.sent);
         Some(if with.answers != without.answers {
@@ -139,9 +139,13 @@ impl Divergence {
                 false => told!([answers], "answer {answers}", "响应 {answers}"),
             }
         } else if kinds(with) != kinds(without) {
-            match without.sent.is_empty() {
-                true => told!("send nothing", "不发送消息"),
-                false => told!([sent], "send {sent}", "发送 {sent}"),
+            let only = |one: &Observed, other: &Observed| {
+                let sent = one.sent.iter().filter(|it| !kinds(other).contains(&(it.0.to, it.1))).cloned().collect();
+                Some(narrator.would_send(&Observed { sent, ..one.clone() })).filter(|it| !it.en.is_empty())
+            };
+            match (only(without, with), only(with, without)) {
+                (None, Some(sent)) => told!([sent], "not send {sent}", "不发送 {sent}"),
+                (sent, _) => sent.map(|sent| told!([sent], "send {sent}", "发送 {sent}"))?,
             }
         } else if let Some(((_, kind, one), (.., other))) = pairs.into_iter().find(|(one, other)| one.2 != other.2) {
             let last_name =
@@ -152,7 +156,7 @@ impl Divergence {
             told!([values], "send {kind} with {values}", "发送 {kind}，其中 {values}")
         } else if with.after != without.after {
             let values = in_place_of(of_states(&with.after, &without.after));
-            match with.after.durable == without.after.durable {
+            match with.after.durable == without.after.durable || !with.after.durable.is_object() {
                 true => told!([values], "have {values}", "有 {values}"),
                 false => told!([values], "have on its disk {values}", "在磁盘上有 {values}"),
             }

@@ -50,6 +50,11 @@ impl<'a> Narrator<'a> {
         self.row(event)?.somewhere()
     }
 
+    /// Whether a node runs for the first time. A program does so one event after its node has started.
+    pub fn is_start(&self, event: EventId) -> bool {
+        self.row(event).is_some_and(|row| row.what == What::Boot || self.is_test && row.what == What::Timer("begin"))
+    }
+
     /// The message that an event receives.
     pub fn mail_of(&self, event: EventId) -> Option<&'a MessageRow> {
         if let What::Deliver(id) = self.row(event)?.what { self.session.trace().message(id) } else { None }

@@ -71,7 +71,8 @@ impl<'a> Slice<'a> {
         let farthest = (most.min(MOST_EVENTS) / 2) as u32;
         let (mut all, mut seen) = (BTreeMap::<EventId, Reached>::new(), BTreeSet::new());
         while let Some((distance, Reverse(event), output)) = self.open.pop_first().filter(|it| it.0 <= farthest) {
-            let row = self.narrator.row(event).filter(|row| !self.is_start(row) && all.len() < MOST_EVENTS);
+            let row =
+                self.narrator.row(event).filter(|_| !self.is_plain_start(event, output) && all.len() < MOST_EVENTS);
             if let Some(row) = row.filter(|_| seen.insert((event, output))) {
                 let aside = if self.passes_on(event, row) { ASIDE } else { 0 };
                 let reached = all.entry(event).or_insert(Reached { distance: distance + aside, ..Reached::default() });
@@ -274,13 +275,16 @@ impl<'a> Slice<'a> {
         self.open.insert((distance + if self.is_needed(event) { 0 } else { ASIDE }, Reverse(event), output));
     }
 
-    /// A program runs for the first time one event after its node has started.
-    fn is_start(&self, row: &EventRow) -> bool {
-        row.what == What::Boot || self.narrator.is_test && row.what == What::Timer("begin")
+    /// A start gives every variable a value, but is a step only if its handler made the output.
+    fn is_plain_start(&self, event: EventId, output: Option<Output>) -> bool {
+        let makes = |flow: Flow| {
+            flow.effects.iter().any(|it| output.map_or(self.seeds.contains(&event), |own| own == it.output))
+        };
+        self.narrator.is_start(event) && !self.narrator.flow(event).is_some_and(makes)
     }
 
     fn is_needed(&self, event: EventId) -> bool {
-        self.needed.is_none_or(|needed| needed.binary_search(&event).is_ok())
+        self.needed.is_none_or(|needed| needed.binary_search(&event).is_ok()) || self.narrator.is_start(event)
     }
 
     /// Whether an event only sends something, on a timer or on a reply. The steps before and after it tell that.

@@ -79,6 +79,7 @@ impl Narrator<'_> {
         match row.what {
             What::Boot => told!("{node} starts", "{node} 启动"),
             What::Durable => told!("{node}'s write of {cause} is durable", "{node} 在 {cause} 的写入已持久"),
+            What::Timer(_) if self.is_start(it.event) => told!("{node}'s program starts", "{node} 的程序启动"),
             What::Timer(timer) => told!("{node}'s timer `{timer}` expires", "{node} 的定时器 `{timer}` 到期"),
             What::Deliver(id) => {
                 let Some(mail) = trace.message(id) else { return Bilingual::default() };

@@ -52,6 +52,9 @@ pub struct StoryStep {
     /// Who does what, in one sentence.
     #[serde(with = "Sides")]
     pub text: Bilingual,
+    /// The same without the values that a picture has beside it.
+    #[serde(with = "Sides")]
+    pub summary: Bilingual,
     /// The change that matters, in a few characters: `votedFor = n1`. It may be empty.
     pub value: String,
     /// The number and the text of the script's line that made the change.

@@ -8,9 +8,10 @@ use super::slice::Reached;
 use super::spread::Spread;
 use super::story::{Arrow, StoryStep};
 use super::text::{
-    NODES, at_most, carried, clauses, listed, name, named_parts, same, shortened, transaction, whole, words,
+    NODES, at_most, capitalised, carried, clauses, listed, name, named_parts, same, shortened, transaction, whole,
+    words,
 };
-use netsplit_protocols::script::internal::Source;
+use netsplit_protocols::script::internal::{Output, Source};
 use netsplit_run::form;
 use netsplit_sim::InterventionKind::{Crash, Cut, Mend, Partition, Relink, Restart, Wipe};
 use netsplit_sim::trace::{Fate, MessageRow, What};
@@ -55,39 +56,57 @@ impl<'a> Teller<'a> {
             _ => usize::MAX,
         };
         let told = changes.iter().take(most);
-        let has_more =
-            !narrator.is_built_in() && node.is_some_and(|it| self.history.changes(it, event).len() > changes.len());
+        let has_more = !narrator.is_built_in()
+            && !narrator.is_start(event)
+            && node.is_some_and(|it| self.history.changes(it, event).len() > changes.len());
         let told = told.map(|change| same(change.told(self.follows_step(event, change))));
         let told: Vec<_> = told.chain(has_more.then(|| told!("and more", "等"))).collect();
         let own = narrator.history.iter().filter(|op| Some(op.node) == node && narrator.answered_at(op) == event);
-        let answers: Vec<_> = own.filter_map(|op| Some((op.id, &op.answer.as_ref()?.2))).take(2).collect();
+        let answers: Vec<_> = own.filter_map(|op| Some((op, &op.answer.as_ref()?.2))).take(2).collect();
         let answer = answers.iter().map(|(op, answer)| {
-            let (request, answer) = (narrator.request(*op), shortened(&form::short(answer), MESSAGE));
-            match narrator.invoked(event).is_some_and(|it| it.id == *op) {
-                true => told!("answers {answer}", "响应 {answer}"),
-                false => told!("answers {request} with {answer}", "对 {request} 响应 {answer}"),
+            let (request, answer) = (narrator.request(op.id), shortened(&form::short(answer), MESSAGE));
+            let equal = self
+                .steps
+                .keys()
+                .filter_map(|it| narrator.invoked(*it))
+                .filter(|it| (it.node, &it.op) == (op.node, &op.op));
+            match self.index(op.invoked.0).filter(|_| equal.count() > 1).map(|index| index + 1) {
+                _ if op.invoked.0 == event => told!("answers {answer}", "响应 {answer}"),
+                Some(step) => {
+                    told!("answers {request} of step {step} with {answer}", "对第 {step} 步的 {request} 响应 {answer}")
+                }
+                None => told!("answers {request} with {answer}", "对 {request} 响应 {answer}"),
             }
         });
-        let mut parts = vec![listed(&told), self.sends(event, is_narrated), self.stale(it)];
-        parts.extend(answer);
-        parts.retain(|part| !part.en.is_empty());
-        if parts.is_empty() && narrator.design.is_some() && fault.is_none() {
-            parts.push(told!("nothing changes", "没有任何变化"));
-        }
-        let head = narration.filter(|_| is_narrated).unwrap_or_else(|| self.input(it));
-        let (odd, read, done, alike) = (narrator.oddity(event), self.read(event), clauses(&parts), self.alike(event));
-        let done = if parts.is_empty() { done } else { told!([done], ": {done}", "：{done}") };
+        let answer: Vec<_> = [self.stale(it)].into_iter().chain(answer).collect();
+        let narration = narration.filter(|_| is_narrated);
+        let (odd, alike) = (narrator.oddity(event), self.alike(event));
         let fact = fact.map(|fact| told!([fact], " Here {fact}.", "此时 {fact}。")).unwrap_or_default();
+        let sentence = |in_full: bool| {
+            let room = if in_full || narrator.is_test { MESSAGE } else { 0 };
+            let mut parts = vec![listed(if in_full { &told } else { &[] }), self.sends(event, is_narrated, room)];
+            parts.extend(answer.clone());
+            parts.retain(|part| !part.en.is_empty());
+            if parts.is_empty() && changes.is_empty() && narrator.design.is_some() && fault.is_none() {
+                parts.push(told!("nothing changes", "没有任何变化"));
+            }
+            let head = narration.clone().unwrap_or_else(|| self.input(it));
+            let (read, done) = (if in_full { self.read(event) } else { same("") }, clauses(&parts));
+            let done = if parts.is_empty() { done } else { told!([done], ": {done}", "：{done}") };
+            let (odd, alike, fact) = (&odd, &alike, &fact);
+            told!(
+                [head, odd, read, done, alike, fact],
+                "{head}{odd}{read}{done}.{alike}{fact}",
+                "{head}{odd}{read}{done}。{alike}{fact}"
+            )
+        };
         let value =
             (answers.first().map(|(_, answer)| form::short(answer))).or(changes.first().map(|it| it.told(false)));
         StoryStep {
             event,
             node: node.filter(|_| !matches!(fault, Some(Cut | Mend | Partition | Relink))),
-            text: told!(
-                [head, odd, read, done, alike, fact],
-                "{head}{odd}{read}{done}.{alike}{fact}",
-                "{head}{odd}{read}{done}。{alike}{fact}"
-            ),
+            text: sentence(true),
+            summary: sentence(fault.is_some()),
             value: shortened(&value.unwrap_or_default(), LABEL),
             line: reached
                 .line
@@ -115,7 +134,7 @@ impl<'a> Teller<'a> {
         if narrator.crash_before(it.event).is_some_and(|crash| self.index(crash).is_none()) {
             return told!("{node} crashes and restarts", "{node} 崩溃后重启");
         }
-        let Some(mail) = narrator.mail_of(it.event) else { return narrator.input(it) };
+        let Some(mail) = narrator.mail_of(it.event) else { return capitalised(narrator.input(it)) };
         let (from, kind) = (name(session, mail.name.from), mail.tag.name);
         let is_like =
             |(_, it): &(MsgId, &MessageRow)| (it.name.to, it.tag.name, it.name.copy) == (mail.name.to, kind, 0);
@@ -153,6 +172,9 @@ impl<'a> Teller<'a> {
         let (mut all, mut used) = (self.history.changes(node, event), 0);
         all.shared_sort_by_key(rank);
         let is_fault = self.narrator.fault(event).is_some();
+        if let Some(flow) = self.narrator.flow(event).filter(|_| self.narrator.is_start(event)) {
+            all.retain(|change| flow.effects.iter().any(|it| it.output == Output::Variable(change.variable())));
+        }
         all.retain(|change| !self.narrator.is_built_in() || is_fault || change.is_plain());
         all.retain(|change| {
             let is_first = used == 0;
@@ -253,6 +275,7 @@ impl<'a> Teller<'a> {
         all.retain(|(id, mail, _)| {
             self.arrival(mail).is_some()
                 || self.spread.messages.contains(id)
+                || is_only && event < self.end && self.steps[&event].distance == 0
                 || narrator.is_test && (is_only || narrator.is_client(mail.name.to))
                 || is_lost(mail)
                     && event < self.end
@@ -263,17 +286,11 @@ impl<'a> Teller<'a> {
     }
 
     /// Equal messages with equal fates are told together. A protocol's own sentence leaves only the failures to tell.
-    fn sends(&self, event: EventId, is_narrated: bool) -> Bilingual {
+    fn sends(&self, event: EventId, is_narrated: bool, room: usize) -> Bilingual {
         let mut sent = self.sent(event);
         // The receiver's step tells what the message of a protocol in Rust means.
-        let room = if self.narrator.is_built_in() {
-            0
-        } else if sent.is_empty() {
-            MESSAGE / 2
-        } else {
-            MESSAGE
-        };
-        if sent.is_empty() && !is_narrated && event < self.end {
+        let room = if self.narrator.is_built_in() { 0 } else { room / if sent.is_empty() { 2 } else { 1 } };
+        if sent.is_empty() && !is_narrated {
             sent = self.all_sent(event);
         } else if !is_narrated {
             sent = self.all_sent(event).into_iter().filter(|it| sent.iter().any(|told| told.2 == it.2)).collect();
@@ -304,7 +321,8 @@ impl<'a> Teller<'a> {
                 None => groups.push((what, fate, vec![mail.name.to])),
             }
         }
-        groups.shared_sort_by_key(|(what, ..)| what.clone());
+        let order: Vec<String> = groups.iter().map(|it| it.0.clone()).collect();
+        groups.shared_sort_by_key(|(what, ..)| order.iter().position(|it| it == what));
         let told = groups.iter().enumerate().map(|(nth, (what, fate, receivers))| {
             let to = self.nodes(receivers.iter().copied());
             match nth.checked_sub(1).map(|before| groups[before].0 == *what) {

@@ -75,6 +75,14 @@ fn joined(parts: &[Bilingual], en: &str, zh: &str) -> Bilingual {
     }
 }
 
+/// A name such as `n1` or `lin-kv` stays as it is.
+pub(super) fn capitalised(mut text: Bilingual) -> Bilingual {
+    if text.en.split(' ').next().is_some_and(|word| word.chars().all(char::is_alphabetic)) {
+        text.en.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+    }
+    text
+}
+
 /// The names and numbers in a text.
 pub(super) fn words(line: &str) -> impl Iterator<Item = &str> {
     line.split(|letter: char| !letter.is_alphanumeric() && letter != '_').filter(|word| !word.is_empty())

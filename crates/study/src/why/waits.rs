@@ -55,7 +55,7 @@ impl Waits {
     ) -> Waits {
         let mut waits = Waits::default();
         for op in narrator.history.iter().filter(|op| is_waiting(narrator.session.trace(), op, end)) {
-            if requests.iter().all(|known| known.node != op.node) {
+            if requests.iter().all(|known| known.node != op.node && op.invoked.0 < end) {
                 requests.push(op);
             }
         }
