@@ -41,6 +41,11 @@ export async function serve(root, base = "/lab/netsplit/", intercept = () => fal
     requests.push(pathname);
     if (intercept(pathname, response)) return;
     const file = await resolve(root, base, pathname).catch(() => undefined);
+    // A browser may ask for it when it shows a file that is no page, and would log its absence as an error.
+    if (pathname === "/favicon.ico") {
+      response.writeHead(204).end();
+      return;
+    }
     if (!file) {
       response.writeHead(404, { "content-type": "text/plain" }).end("not found\n");
       return;

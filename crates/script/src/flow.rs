@@ -5,7 +5,8 @@
 
 use crate::Design;
 use crate::intrinsic::Intrinsic;
-use crate::program::{Block, Deed, Expr, Handler, Step, Term, Variable};
+use crate::program::{Block, Deed, Expr, Handler, Operator, Step, Term, Variable};
+use crate::value::Value;
 use netsplit_sim::Trace;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -63,10 +64,10 @@ pub struct Flow {
     pub last_test: Option<u16>,
 }
 
-/// The flow of the event that took a path, as [`Trace::path_of`] gives it.
-pub fn flow(design: &Design, path: &[u16]) -> Flow {
+/// The flow of the event that took a path, as [`Trace::path_of`] gives it, in a run with these `bugs`.
+pub fn flow(design: &Design, bugs: &[String], path: &[u16]) -> Flow {
     let program = &design.program;
-    let mut walk = Walk { design, path, flow: Flow::default(), written: BTreeMap::new(), calls: 0 };
+    let mut walk = Walk { design, bugs, path, flow: Flow::default(), written: BTreeMap::new(), calls: 0 };
     let starts = program.start.iter().chain(design.kinds.iter().filter_map(|kind| kind.start.as_ref()));
     let plain = starts.chain(program.timers.iter().map(|(_, handler)| handler)).map(|handler| (handler, &[][..]));
     let with_fields = program.messages.iter().chain(&program.requests).map(|it| (&it.handler, it.fields));
@@ -78,6 +79,7 @@ pub fn flow(design: &Design, path: &[u16]) -> Flow {
 
 struct Walk<'a> {
     design: &'a Design,
+    bugs: &'a [String],
     path: &'a [u16],
     flow: Flow,
     written: BTreeMap<&'static str, Sources>,
@@ -184,7 +186,7 @@ impl Walk<'_> {
         self.flow.effects.push(Effect { output, line, data, tested: self.flow.tested.clone() });
     }
 
-    /// What a condition read, whether it was ever true, and whether it was ever false. A path does not record constants.
+    /// What a condition read, whether it was ever true, and whether it was ever false.
     fn test(&mut self, condition: &Expr, frame: &mut Frame) -> (Sources, bool, bool) {
         match &condition.term {
             Term::Not(inner) => {
@@ -200,10 +202,36 @@ impl Walk<'_> {
             _ => {
                 let [was_true, was_false] = [true, false].map(|outcome| {
                     let branch = self.design.branch(&condition.span, outcome);
-                    branch.is_none_or(|branch| self.path.contains(&(Trace::BRANCH | branch)))
+                    self.constant(condition) != Some(!outcome)
+                        && branch.is_none_or(|branch| self.path.contains(&(Trace::BRANCH | branch)))
                 });
                 (self.sources((was_true || was_false).then_some(condition), frame), was_true, was_false)
             }
+        }
+    }
+
+    /// The outcome of a condition on a bug or a setting, which a path does not record.
+    fn constant(&self, condition: &Expr) -> Option<bool> {
+        let value = |it: &Expr| if let Term::Value(value) = &it.term { Some(value.clone()) } else { None };
+        match &condition.term {
+            Term::Value(Value::Bool(outcome)) => Some(*outcome),
+            Term::Call(number, given) if Intrinsic::of(*number) == Some(Intrinsic::Bug) => {
+                let Value::Number(nth) = value(given.first()?)? else { return None };
+                self.design.bugs.get(nth as usize).map(|bug| self.bugs.iter().any(|on| on == bug.name))
+            }
+            Term::Both(operator, pair) => {
+                let order = value(&pair.0)?.cmp(&value(&pair.1)?);
+                match operator {
+                    Operator::Equal => Some(order.is_eq()),
+                    Operator::Unequal => Some(order.is_ne()),
+                    Operator::Less => Some(order.is_lt()),
+                    Operator::AtMost => Some(order.is_le()),
+                    Operator::More => Some(order.is_gt()),
+                    Operator::AtLeast => Some(order.is_ge()),
+                    _ => None,
+                }
+            }
+            _ => None,
         }
     }
 

@@ -229,7 +229,10 @@ memory leader = \"nobody\"
 memory link = 7
 memory info = {link: 1}
 on request add(name) { send copy(name) to peers; reply }
-on copy(name) { if role == \"leader\" and info.link == 1 or link == 7 { x = name } }
+on copy(name) { if role == \"leader\" and info.link == 1 or link == 7 { x = name }
+    if bug odd { x = leader }
+    if 2 < 1 { x = link } }
+bug odd breaks good
 invariant good { for node in nodes { if durable(node.x) != \"good\" { fail \"is spoilt\" at node } } }
 ";
     let (_, why) = explained(of_script(script, &adds(&["bad"])), "good");

@@ -31,7 +31,7 @@ const SMALL_GHOST: u32 = 256;
 /// Watches a run of a script.
 #[derive(Clone, Default)]
 pub struct Judge {
-    deployment: Option<Fixed<Deployment>>,
+    pub(super) deployment: Option<Fixed<Deployment>>,
     observers: Vec<Observed>,
     /// That of answers, if the script promises them.
     deadline: Option<Deadline>,

@@ -6,6 +6,7 @@ use crate::program::{Block, Deed, Invariant, Variable};
 use crate::{Design, Script, Value};
 use netsplit_common::any::AnyRecording;
 use netsplit_sim::{NodeId, Scene};
+use std::sync::Arc;
 
 /// What an invariant read when it failed.
 #[derive(Debug)]
@@ -46,6 +47,11 @@ impl Reads {
 pub fn reads<'a>(recording: &'a dyn AnyRecording, invariant: &str) -> Option<&'a Reads> {
     let judge = recording.monitor()?.downcast_ref::<Judge>()?;
     judge.failed.iter().rfind(|reads| reads.invariant == invariant).map(|reads| &**reads)
+}
+
+/// The script of a run that has begun, with the scenario's settings in place of the defaults.
+pub fn running_design(recording: &dyn AnyRecording) -> Option<Arc<Design>> {
+    Some(recording.monitor()?.downcast_ref::<Judge>()?.deployment.as_ref()?.design.clone())
 }
 
 /// A ghost variable of an invariant, after the latest recorded event.

@@ -3,10 +3,10 @@
 use super::held_back::HeldBack;
 use crate::performance::requests::tag;
 use netsplit_protocols::about::{REFUSALS, UNKNOWN};
-use netsplit_protocols::script::internal::{Flow, flow};
+use netsplit_protocols::script::internal::{Flow, flow, running_design};
 use netsplit_run::internal::Capabilities;
-use netsplit_run::script::{Design, design};
-use netsplit_run::{OpNow, Session, program};
+use netsplit_run::script::Design;
+use netsplit_run::{OpNow, Recorded, Session, program};
 use netsplit_sim::trace::{EventRow, Fate, FaultRow, MessageRow, What};
 use netsplit_sim::{EventId, InterventionKind, MsgId, MsgName, NodeId};
 use std::cell::OnceCell;
@@ -27,14 +27,9 @@ pub(super) struct Narrator<'a> {
 impl<'a> Narrator<'a> {
     /// The cursor must be after the events that it tells.
     pub fn of(session: &'a dyn Session) -> Narrator<'a> {
+        let design = if let Recorded::Run(recording) = session.recorded() { running_design(recording) } else { None };
         let is_test = Capabilities::of(session.scenario()).is_maelstrom_test;
-        Narrator {
-            session,
-            history: session.history(),
-            design: design(session.scenario()),
-            is_test,
-            held_back: OnceCell::new(),
-        }
+        Narrator { session, history: session.history(), design, is_test, held_back: OnceCell::new() }
     }
 
     /// Whether the protocol is written in Rust. Then it has sentences for its rules, and few readers know its variables.
@@ -102,7 +97,11 @@ impl<'a> Narrator<'a> {
 
     /// What an event of a script read and did.
     pub fn flow(&self, event: EventId) -> Option<Flow> {
-        Some(flow(self.design.as_ref()?, &self.session.trace().path_of(event).collect::<Vec<_>>()))
+        Some(flow(
+            self.design.as_ref()?,
+            &self.session.scenario().bugs,
+            &self.session.trace().path_of(event).collect::<Vec<_>>(),
+        ))
     }
 
     pub fn invoked(&self, event: EventId) -> Option<&OpNow> {

@@ -7,7 +7,7 @@
 use super::history::History;
 use super::narrator::Narrator;
 use super::observe::without_ids;
-use super::text::{parts, whole};
+use super::text::{is_empty, parts, whole};
 use netsplit_protocols::script::internal::{Flow, Output, Source};
 use netsplit_sim::trace::{EventRow, What};
 use netsplit_sim::{EventId, InterventionKind, Shape};
@@ -199,6 +199,7 @@ impl<'a> Slice<'a> {
             flow.effects
                 .iter()
                 .filter(|it| output.is_none() && is_change(it.output))
+                .rev()
                 .max_by_key(|it| (it.data.iter().any(is_field), it.data.len()))
         });
         reached.line =
@@ -275,12 +276,15 @@ impl<'a> Slice<'a> {
         self.open.insert((distance + if self.is_needed(event) { 0 } else { ASIDE }, Reverse(event), output));
     }
 
-    /// A start gives every variable a value, but is a step only if its handler made the output.
+    /// A start gives every variable a value, but is a step only if its handler made the output, and that is not empty.
     fn is_plain_start(&self, event: EventId, output: Option<Output>) -> bool {
         let makes = |flow: Flow| {
             flow.effects.iter().any(|it| output.map_or(self.seeds.contains(&event), |own| own == it.output))
         };
-        self.narrator.is_start(event) && !self.narrator.flow(event).is_some_and(makes)
+        let mut written = self.narrator.node(event).into_iter().flat_map(|node| self.history.written(node, event));
+        self.narrator.is_start(event)
+            && (!self.narrator.flow(event).is_some_and(makes)
+                || written.any(|(name, _, is)| output == Some(Output::Variable(name)) && is_empty(is)))
     }
 
     fn is_needed(&self, event: EventId) -> bool {

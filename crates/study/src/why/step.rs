@@ -6,7 +6,6 @@ use super::narrator::{Narrator, part};
 use super::observe::{Observed, State, in_run};
 use super::text::{CHANGES, Detail, NODES, Noun, Sides, at_most, brief, clauses, listed, message, name, same};
 use netsplit_protocols::Line;
-use netsplit_protocols::script::internal::flow;
 use netsplit_run::script::SourceLine;
 use netsplit_run::{Session, form, program};
 use netsplit_sim::trace::{Fate, MessageRow, What};
@@ -259,7 +258,7 @@ impl Narrator<'_> {
 
     /// The variables that a script read and did not change, with their values.
     fn read(&self, it: &Observed) -> Vec<Bilingual> {
-        let read = self.design.iter().flat_map(|design| flow(design, &it.lines).read);
+        let read = self.flow(it.event).into_iter().flat_map(|flow| flow.read);
         let value = |state: &State, name| state.durable.get(name).or(state.volatile.get(name)).map(brief);
         let kept = read.filter(|name| value(&it.before, *name) == value(&it.after, *name));
         kept.filter_map(|name| Some(same(format!("{name} = {}", value(&it.before, name)?)))).collect()
