@@ -5,7 +5,7 @@ use super::browser;
 use super::lab::Lab;
 use super::programs;
 use super::worker_pool::WorkerPool;
-use crate::worker::{Exploration, Found, Limits, Task};
+use crate::worker::{Exploration, FoundRun, Limits, Task};
 use netsplit_explore::hunt::FaultBudget;
 use netsplit_explore::unreached::Unreached;
 use netsplit_scenario::link::Link;
@@ -18,7 +18,7 @@ pub(crate) struct HuntState {
     /// The condition to search for; `None` means any violation.
     pub condition: Option<String>,
     /// What was found, in the order of finding.
-    pub finds: Vec<Found>,
+    pub finds: Vec<FoundRun>,
     /// The lines and branches that no run has reached.
     pub unreached: Unreached,
     /// So many runs ended without a verdict, the first for this reason, in English.
@@ -65,7 +65,7 @@ impl HuntState {
     }
 
     /// The events of the smallest run of a find so far, while a worker shrinks the run that is listed.
-    pub fn shrinking(&self, found: &Found) -> Option<u64> {
+    pub fn shrinking(&self, found: &FoundRun) -> Option<u64> {
         let mut all = self.pool.shrinking().filter(|_| self.is_running());
         all.find(|(shrunk, _)| shrunk == found).map(|(_, events)| *events)
     }
@@ -151,7 +151,7 @@ impl HuntState {
 }
 
 /// Keeps the shortest run of each kind.
-fn keep(finds: &mut Vec<Found>, found: Found) {
+fn keep(finds: &mut Vec<FoundRun>, found: FoundRun) {
     match finds.iter_mut().find(|known| (&known.kind, &known.subject) == (&found.kind, &found.subject)) {
         Some(known) if (known.events, known.gave_up) <= (found.events, found.gave_up) => {}
         Some(known) => *known = found,
@@ -165,7 +165,7 @@ mod tests {
 
     #[test]
     fn the_shortest_run_of_each_kind_is_kept() {
-        let found = |subject: &str, events| Found {
+        let found = |subject: &str, events| FoundRun {
             kind: Some("invariant".to_owned()),
             subject: subject.to_owned(),
             events,

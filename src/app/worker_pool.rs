@@ -2,7 +2,7 @@
 
 use super::browser;
 use super::worker_client::{WorkerClient, WorkerMessage, WorkerTask};
-use crate::worker::{Exploration, Found, Graded, SearchReport};
+use crate::worker::{Exploration, FoundRun, Graded, SearchReport};
 use netsplit_explore::hunt::Covered;
 
 /// More workers than this are never started.
@@ -17,7 +17,7 @@ pub(crate) struct WorkerPool {
     /// The lines that ran in each, and its runs without a verdict.
     covered: Vec<Covered>,
     /// The find that each is shrinking, with the events of its smallest run so far.
-    shrinking: Vec<Option<(Found, u64)>>,
+    shrinking: Vec<Option<(FoundRun, u64)>>,
     /// What an exploration has gone through.
     pub coverage: Option<Exploration>,
     /// The batches of a grade that have ended, until somebody takes them.
@@ -62,7 +62,7 @@ impl WorkerPool {
         all
     }
     /// The finds that are being shrunk, or were when the workers stopped, each with the events of its smallest run so far.
-    pub fn shrinking(&self) -> impl Iterator<Item = &(Found, u64)> {
+    pub fn shrinking(&self) -> impl Iterator<Item = &(FoundRun, u64)> {
         self.shrinking.iter().flatten()
     }
     /// Terminates all workers.
@@ -71,7 +71,7 @@ impl WorkerPool {
     }
 
     /// Takes the unread findings; `None` if no worker has sent a message.
-    pub fn listen(&mut self) -> Option<Vec<Found>> {
+    pub fn listen(&mut self) -> Option<Vec<FoundRun>> {
         let mut finds = None;
         for (nth, client) in self.clients.iter_mut().enumerate() {
             for message in client.listen() {

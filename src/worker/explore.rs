@@ -2,7 +2,7 @@
 //!
 //! Workers could share the visited states only with HTTP headers that a plain host does not send.
 
-use super::news::{Exploration, Extent, Found, Limits, Pace, Scope, SearchReport};
+use super::news::{Exploration, Extent, FoundRun, Limits, Pace, Scope, SearchReport};
 use netsplit_explore::hunt::Hunter;
 use netsplit_explore::space::{self, Bounds, MOST_NODES, Standing, requests, shared, tolerated};
 use netsplit_scenario::{Scenario, Unplayable, check::check, names};
@@ -62,7 +62,7 @@ pub fn explore(base: &Scenario, limits: Limits, tell: &mut dyn FnMut(SearchRepor
             gave_up = shrinking.gave_up;
             true
         })?;
-        tell(SearchReport::Found(Found::of(&caught, small, gave_up)));
+        tell(SearchReport::Found(FoundRun::of(&caught, small, gave_up)));
     }
     Ok(())
 }

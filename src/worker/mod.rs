@@ -15,9 +15,9 @@ pub(crate) use execute::{ExecutionNews, Goal, Order};
 pub(crate) use explain::{ExplainTask, explain_link};
 pub(crate) use grade::{GradeTask, Graded};
 pub(crate) use known_bug::BugTask;
-pub(crate) use news::{Exploration, Scope, SearchReport};
-pub use news::{Extent, Found, Limits};
-pub use released::{Coverage, SearchNews};
+pub(crate) use news::{Exploration, FoundRun, Scope, SearchReport};
+pub use news::{Extent, Limits};
+pub use released::{Coverage, Found, SearchNews};
 pub(crate) use test_outcome::TestOutcome;
 
 /// For the page's `main` and `www/worker.js`. It may change in any release.
@@ -134,7 +134,7 @@ fn hunt(mut hunt: Hunter, runs: u64, say: &Function) -> Result<(), JsError> {
         let Some(caught) = caught else { continue };
         if is_first {
             // Stopping ends a worker at once, so the page gets a run that it can open before shrinking begins.
-            tell(say, &SearchReport::Caught(Found::of(&caught, caught.shrink_with(&mut |_| false)?, true)));
+            tell(say, &SearchReport::Caught(FoundRun::of(&caught, caught.shrink_with(&mut |_| false)?, true)));
         }
         let mut gave_up = false;
         let small = hunt.news_with(&caught, &mut |shrinking| {
@@ -144,7 +144,7 @@ fn hunt(mut hunt: Hunter, runs: u64, say: &Function) -> Result<(), JsError> {
             }
             true
         })?;
-        small.into_iter().for_each(|small| tell(say, &SearchReport::Found(Found::of(&caught, small, gave_up))));
+        small.into_iter().for_each(|small| tell(say, &SearchReport::Found(FoundRun::of(&caught, small, gave_up))));
     }
     tell(say, &done(&hunt));
     Ok(())

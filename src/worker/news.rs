@@ -59,18 +59,18 @@ pub enum SearchReport {
         covered: Covered,
     },
     /// A hunt has found something that it had not found before, and shrinks this run of it.
-    Caught(Found),
+    Caught(FoundRun),
     /// The smallest run of that so far has so many events.
     Shrunk(u64),
     /// How far an exploration is.
     Explored(Exploration),
     /// A find as small as it gets, or a much shorter run of an earlier one.
-    Found(Found),
+    Found(FoundRun),
 }
 
 /// A run in which what was looked for is so.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Found {
+pub struct FoundRun {
     /// What is wrong in it, as [`Flaw::kind`](netsplit_study::flaws::Flaw::kind) has it; nothing if a condition was looked for.
     pub kind: Option<String>,
     /// What that is about: an invariant, a consistency model, a condition.
@@ -85,11 +85,11 @@ pub struct Found {
     pub gave_up: bool,
 }
 
-impl Found {
-    pub(super) fn of(caught: &Catch, Small { events, link, is_branch, .. }: Small, gave_up: bool) -> Found {
+impl FoundRun {
+    pub(super) fn of(caught: &Catch, Small { events, link, is_branch, .. }: Small, gave_up: bool) -> FoundRun {
         let kind = caught.flaw.as_ref().map(|flaw| flaw.kind().to_owned());
         let subject = caught.flaw.as_ref().map_or_else(|| caught.subject(), |flaw| flaw.subject());
-        Found { kind, subject, events, link, is_branch, gave_up }
+        FoundRun { kind, subject, events, link, is_branch, gave_up }
     }
 }
 

@@ -1,7 +1,7 @@
 //! What programs outside the page read of a search's reports. These types are released and cannot grow, so the page reads the
 //! same JSON with its own (`news.rs`).
 
-use super::news::{Extent, Found};
+use super::news::Extent;
 use serde::{Deserialize, Serialize};
 
 /// What a search says. It also says things that are none of these; a reader skips them.
@@ -36,6 +36,21 @@ pub struct Coverage {
     pub requests: u8,
     /// Whether some random choices had more results than were tried.
     pub gambled: bool,
+}
+
+/// A run in which what was looked for is so.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Found {
+    /// What is wrong in it, as [`Flaw::kind`](netsplit_study::flaws::Flaw::kind) has it; nothing if a condition was looked for.
+    pub kind: Option<String>,
+    /// What that is about: an invariant, a consistency model, a condition.
+    pub subject: String,
+    /// How many events it has.
+    pub events: u32,
+    /// The link to it.
+    pub link: String,
+    /// Whether that is the scenario that was searched, with interventions.
+    pub is_branch: bool,
 }
 
 #[cfg(test)]

@@ -81,8 +81,9 @@ test("the list says which answer the checker blames, as the cluster does", async
   await page.keyboard.press("3");
   await page.locator('[data-level="linearizable"][data-holds="bad"]').waitFor();
   await page.keyboard.press("1");
-  await becomes(() => page.locator('.node-row:has([data-node="c3"]) .item-no').count(), 1);
-  assert.equal(await page.locator(".node-row .item-no").count(), 1);
+  // The story's own marks stand beside the cards.
+  await becomes(() => page.locator('.node-row:has([data-node="c3"]) > * .item-no').count(), 1);
+  assert.equal(await page.locator(".node-row > * .item-no").count(), 1);
   assert.deepEqual(errors, []);
 });
 

@@ -7,7 +7,7 @@ use crate::app::programs::{Pending, digest};
 use crate::app::state::State;
 use crate::app::ui::{Detail, Place};
 use crate::locale::{ErrorMessage, word};
-use crate::worker::Found;
+use crate::worker::FoundRun;
 use netsplit_scenario::link::{Link, decode};
 
 /// Opens the panel, and searches for any broken promise if nobody has hunted yet.
@@ -55,7 +55,7 @@ pub(crate) fn stop(app: &App) {
 }
 
 /// Opens a run that was found, as a branch of this name.
-pub(crate) fn show_find(app: &App, found: &Found, name: &str) {
+pub(crate) fn show_find(app: &App, found: &FoundRun, name: &str) {
     if let Ok(find) = link_of(app, found)
         && let Some(program) = digest(&find.scenario)
     {
@@ -74,7 +74,7 @@ pub(crate) fn show_find(app: &App, found: &Found, name: &str) {
 }
 
 /// The link to a find. That of a script keeps its name and its task, and with them its drafts.
-fn link_of(app: &App, found: &Found) -> Result<Link, ErrorMessage> {
+fn link_of(app: &App, found: &FoundRun) -> Result<Link, ErrorMessage> {
     let mut find = decode(&found.link)?;
     let state = app.state();
     let searched = state.lab.session().scenario();
@@ -86,7 +86,7 @@ fn link_of(app: &App, found: &Found) -> Result<Link, ErrorMessage> {
 }
 
 /// A find that is no branch of the current run takes its place, which can be undone.
-fn open_find(app: &App, found: &Found, name: &str) -> Result<(), ErrorMessage> {
+fn open_find(app: &App, found: &FoundRun, name: &str) -> Result<(), ErrorMessage> {
     let find = link_of(app, found)?;
     let interventions = app.state().hunt.branch(&find, app.state().lab.session().scenario());
     match interventions.filter(|_| found.is_branch) {

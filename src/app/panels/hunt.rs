@@ -9,7 +9,7 @@ use crate::app::handle::App;
 use crate::app::hunt_state::HuntState;
 use crate::app::icons::{Icon, icon};
 use crate::locale::{Language, word};
-use crate::worker::Found;
+use crate::worker::FoundRun;
 use netsplit_explore::unreached::{Place, Unreached};
 use netsplit_sim::{Localise, Span};
 use netsplit_text::grouped;
@@ -116,7 +116,7 @@ fn finds(app: &App, hunt: &HuntState, language: Language) -> Html {
     if hunt.finds.is_empty() {
         return Html::default();
     }
-    let one = |(place, found): (usize, &Found)| {
+    let one = |(place, found): (usize, &FoundRun)| {
         let (app, chosen) = (app.clone(), found.clone());
         let onclick = Callback::from(move |_: MouseEvent| hunt::show_find(&app, &chosen, &what(&chosen, language)));
         let events = match hunt.shrinking(found) {
@@ -135,7 +135,7 @@ fn finds(app: &App, hunt: &HuntState, language: Language) -> Html {
     }
 }
 
-fn what(found: &Found, language: Language) -> String {
+fn what(found: &FoundRun, language: Language) -> String {
     language.pick(match found.kind.as_deref() {
         None => word::found_condition(&found.subject),
         Some("invariant") => word::found_invariant(&found.subject),
