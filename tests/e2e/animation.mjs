@@ -9,7 +9,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import sharp from "sharp";
 import { launch } from "./browser.mjs";
-import { DIST, changed, faster, openPage, painted, run, stands, started } from "./lab.mjs";
+import { DIST, ROOT, changed, faster, openPage, painted, run, stands, started } from "./lab.mjs";
 import { serve } from "./server.mjs";
 
 const FILE = "docs/pictures/stale-read.gif";
@@ -140,7 +140,7 @@ try {
   const delay = frames.map((frame) => frame.delay);
   const { size } = await sharp(frames.map((frame) => frame.picture), { join: { animated: true } })
     .gif({ delay, dither: 0, interFrameMaxError: 2, interPaletteMaxError: 0 })
-    .toFile(join(DIST, "..", FILE));
+    .toFile(join(ROOT, FILE));
   const seconds = delay.reduce((sum, each) => sum + each) / 1000;
   console.log([`${FILE}: ${frames.length} frames, ${seconds} s, ${size} bytes`, ...errors].join("\n  "));
   if (size > LARGEST_BYTES) throw new Error(`${FILE} must have at most ${LARGEST_BYTES} bytes`);
