@@ -88,9 +88,7 @@ fn failure(session: &dyn Session, wanted: &str) -> Result<(Failure, Vec<&'static
 
 /// `!` marks the steps that make the values that conflict, and `>` the decisive one.
 fn print_story(session: &dyn Session, story: &Story, input: &Input, out: &mut impl Write) -> std::io::Result<()> {
-    let values = story.conflicts.iter().filter(|it| !it.variable.is_empty());
-    let values = values.map(|it| format!("{}.{} = {}", session.names()[it.node.index()], it.variable, it.value));
-    let values = values.collect::<Vec<_>>().join("; ");
+    let values = Sequence { story, names: session.names(), is_chinese: false }.values();
     for text in [&story.contradiction.en, &values, &story.cause.en].into_iter().filter(|text| !text.is_empty()) {
         writeln!(out, "{}", input.with_file_lines(&line(text)))?;
     }
