@@ -51,6 +51,9 @@ pub struct Test {
     /// The times at which faults end. After each, the clients read again what was written before.
     #[serde(default)]
     pub repairs: Vec<u64>,
+    /// Whether the test asks more than Maelstrom's does (docs/workloads.md, "Thorough tests").
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub thorough: bool,
 }
 
 impl Test {
@@ -71,6 +74,7 @@ impl Test {
             max_txn_length: 4,
             max_writes_per_key: 16,
             repairs: Vec::new(),
+            thorough: false,
         }
     }
 

@@ -43,6 +43,7 @@ pub struct Config {
     /// When faults end. A setting, and not read from the timeline, so that a fault which is added moves no request.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     repairs: Vec<Span>,
+    thorough: bool,
     /// How long an election may take, if elections are judged.
     pub(crate) elects_within: Option<Span>,
     /// The text of the main file, if the scenario holds its JavaScript. `netsplit_run::program` makes the program of it.
@@ -82,6 +83,7 @@ impl Config {
             mean_latency: span(if has_timeouts { test.latency } else { 0 }),
             instruction_limit: Limits::default().fuel,
             repairs: test.repairs.iter().copied().map(span).collect(),
+            thorough: test.thorough,
             elects_within: None,
             source: None,
             imports: None,
@@ -112,6 +114,7 @@ impl Config {
         test.key_count = self.key_count;
         test.max_txn_length = self.max_txn_length;
         test.max_writes_per_key = self.max_writes_per_key;
+        test.thorough = self.thorough;
         test.latency = micros(self.mean_latency);
         test.repairs = self.repairs.iter().copied().map(micros).collect();
         if test.period.is_some_and(|period| test.time_limit > period.saturating_mul(MOST_REQUESTS)) {

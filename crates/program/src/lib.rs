@@ -53,6 +53,7 @@ pub mod internal {
     pub use crate::activity::Activity;
     pub use crate::config::millionths;
     pub use crate::judge::activity;
+    pub use crate::shown::SHOWN_ROLES;
 
     /// Nodes in JavaScript.
     pub mod javascript {

@@ -83,6 +83,9 @@ impl Protocol for Program {
         };
         other().unwrap_or(node)
     }
+    fn rank_in_role(view: View<'_>, role: &str) -> Option<u64> {
+        view.shown.filter(|shown| shown.role().as_deref() == Some(role)).map(|shown| shown.claim().term)
+    }
     /// All are among the labels that protocols share, which have their Chinese.
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

@@ -18,6 +18,10 @@ const LOG: &str = "log";
 const FIRST: &str = "first";
 const COMMITTED: &str = "committed";
 
+/// The roles by which a fault can name a node. Any other word is more likely a misspelt name.
+pub const SHOWN_ROLES: [&str; 9] =
+    ["leader", "follower", "candidate", "primary", "backup", "coordinator", "participant", "proposer", "acceptor"];
+
 /// More would not be read, and are still in the inspector.
 const MOST_ROWS: usize = 8;
 const LONGEST_LABEL: usize = 9;
@@ -68,9 +72,13 @@ impl Shown {
         self.object().map_or(Json::Null, |object| letter::object(&object, &[]))
     }
 
+    /// In small letters.
+    pub fn role(&self) -> Option<String> {
+        self.object()?.field(ROLE).map(|role| short(role).to_lowercase())
+    }
+
     pub fn prominence(&self) -> Prominence {
-        let role = self.object().and_then(|object| object.field(ROLE).map(|role| short(role).to_lowercase()));
-        match role.as_deref() {
+        match self.role().as_deref() {
             Some("leader" | "primary" | "coordinator") => Prominence::Leading,
             Some("candidate" | "proposer") => Prominence::Striving,
             _ => Prominence::Plain,

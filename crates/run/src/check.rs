@@ -446,9 +446,10 @@ impl Checker<'_> {
     }
 }
 
-/// The roles that scenarios can name a node by: those of the protocol, and `down`.
+/// The roles that scenarios can name a node by: those of the protocol, those that a program may show, and `down`.
 pub(crate) fn target_roles(about: &About) -> Vec<&'static str> {
-    about.roles.iter().map(|role| role.name).chain(["down"]).collect()
+    let shown = netsplit_program::internal::SHOWN_ROLES.into_iter().filter(|_| about.name == netsplit_program::PROGRAM);
+    about.roles.iter().map(|role| role.name).chain(shown).chain(["down"]).collect()
 }
 
 /// How many operations a workload generates; in a closed loop, if all are answered at once.

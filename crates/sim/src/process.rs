@@ -75,6 +75,12 @@ pub trait Protocol: Copy + Debug + 'static {
         node
     }
 
+    /// If a node has a role that its face does not name: the figure that decides between several such nodes.
+    #[doc(hidden)]
+    fn rank_in_role(_view: Self::View<'_>, _role: &str) -> Option<u64> {
+        None
+    }
+
     /// Alters a message for a liar. It must change only the sender's own claims, not what other nodes have signed. If
     /// it changes nothing, the liar sends an earlier message of the same type instead.
     fn forge(_msg: &mut Self::Msg, _forger: &mut Forger) {}

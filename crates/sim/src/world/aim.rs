@@ -19,6 +19,7 @@ pub(super) trait Nodes {
     fn count(&self) -> usize;
     fn is_down(&self, node: NodeId) -> bool;
     fn face_of(&self, node: NodeId) -> Option<Face>;
+    fn rank_in_role(&self, node: NodeId, role: &str) -> Option<u64>;
 }
 
 impl dyn Nodes + '_ {
@@ -56,8 +57,9 @@ impl dyn Nodes + '_ {
             Target::Role(role) if role == "down" => free.find(|node| self.is_down(*node)),
             Target::Role(role) => {
                 let figure = |node: NodeId| {
-                    let face = self.face_of(node).filter(|face| face.role == role.as_str())?;
-                    Some((face.headline.map_or(0, |(_, figure)| figure), Reverse(node)))
+                    let face = self.face_of(node).filter(|face| face.role == role.as_str());
+                    let headline = face.map(|face| face.headline.map_or(0, |(_, figure)| figure));
+                    Some((headline.or_else(|| self.rank_in_role(node, role))?, Reverse(node)))
                 };
                 free.filter_map(figure).max().map(|(_, Reverse(node))| node)
             }

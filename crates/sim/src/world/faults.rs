@@ -229,4 +229,7 @@ impl<P: Protocol> Nodes for World<P> {
     fn face_of(&self, node: NodeId) -> Option<Face> {
         self.face(node)
     }
+    fn rank_in_role(&self, node: NodeId, role: &str) -> Option<u64> {
+        P::rank_in_role(self.view(node)?, role)
+    }
 }

@@ -96,7 +96,7 @@ impl Allowance {
         let Some(nodes) = self.networked.filter(|_| !matches!(what, Intervention::Partition(_))) else { return true };
         let is_node = |target: &Target| match target {
             Target::Node(node) => node.0 < nodes,
-            Target::Role(role) => role == program::NODE,
+            Target::Role(role) => role == program::NODE || program::internal::SHOWN_ROLES.contains(&role.as_str()),
         };
         let is_delay = matches!(what, Intervention::Delay(..));
         let is_exposed = |node: NodeId| node.0 < nodes || is_delay && node.0 >= self.first_service;

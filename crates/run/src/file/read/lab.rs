@@ -198,6 +198,7 @@ fn test(fields: &mut Fields<'_, '_>, test: &mut Test) -> Read<()> {
         Consistency::strongest_of(it.text()?).map_err(|why| it.wrong(mistake(why)))
     })?;
     set(fields, "key-count", &mut test.key_count, |it| count(it).map(Some))?;
+    set(fields, "thorough", &mut test.thorough, Value::bool)?;
     set(fields, "max-txn-length", &mut test.max_txn_length, count)?;
     set(fields, "max-writes-per-key", &mut test.max_writes_per_key, count)
 }
