@@ -374,6 +374,8 @@ pub struct HuntArgs {
     /// Add only these faults to a run: crash=2,lost is up to two crashes and any number of dropped messages
     #[arg(long, value_name = "KIND[=N],...")]
     pub only: Option<FaultBudget>,
+    #[command(flatten)]
+    pub checks: test::CheckOptions,
     /// Stop at the first find, once it is shrunk
     #[arg(long)]
     pub first: bool,

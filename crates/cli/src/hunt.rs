@@ -9,7 +9,7 @@ use crate::threads::threads;
 use crate::{CommandError, ExitStatus, hunt_save, only, remark};
 use netsplit_explore::hunt::{Catch, Covered, FaultBudget, Hunter, Shrinking, Small, Tally, Wanted};
 use netsplit_explore::internal::NeededFaults;
-use netsplit_scenario::{Scenario, Unplayable, check::check};
+use netsplit_scenario::{Scenario, Unplayable, check::check, program};
 use netsplit_study::sweep::link_to;
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -35,7 +35,12 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
     let run = how.run.as_deref().unwrap_or_default();
     let mut input = input::read(run)?;
     input.add_bugs(&how.bug);
-    let base = input.scenario.with_deeds(&input.interventions);
+    let mut base = input.scenario.with_deeds(&input.interventions);
+    if let Some(checks) = how.checks.given() {
+        let why = "--rules, --elects-within and --serves-within are for the runs of `netsplit test`";
+        program::test_of(&base).ok_or_else(|| InputError::Unknown(why.to_owned()))?;
+        base = program::with_checks(base, checks);
+    }
     check(&base).map_err(InputError::Unplayable)?;
     // A mistake in it is told before anything else happens.
     how.find.as_deref().map(|text| condition(text, &base)).transpose()?;

@@ -32,6 +32,8 @@ const SEED: u64 = 1;
 pub struct Exercise {
     scenario: Scenario,
     levels: Vec<&'static [&'static str]>,
+    /// Decides its runs. It is 0, unless a teacher grades with another.
+    seed: u32,
 }
 
 /// What in an exercise is not as in another.
@@ -50,7 +52,7 @@ impl Exercise {
     /// Nothing if the scenario has no exam with a level.
     pub fn new(scenario: Scenario) -> Option<Exercise> {
         let levels = script::levels(&scenario);
-        (!levels.is_empty()).then_some(Exercise { scenario, levels })
+        (!levels.is_empty()).then_some(Exercise { scenario, levels, seed: 0 })
     }
     /// Its scenario, with the first version of the script.
     pub fn scenario(&self) -> &Scenario {
@@ -131,7 +133,7 @@ impl Exercise {
         }
         self.check_handlers(&scenario)?;
         let in_gallery = gallery::find(&scenario.name).as_ref() == Some(&self.scenario);
-        Ok(Solution { exercise: Exercise { scenario, levels: self.levels.clone() }, in_gallery })
+        Ok(Solution { exercise: Exercise { scenario, levels: self.levels.clone(), seed: self.seed }, in_gallery })
     }
 
     /// Checks that a solution takes each request of the exam, at every node at which the first version takes it.
@@ -239,12 +241,12 @@ impl Solution {
     }
 
     fn hunt(&self, batch: usize) -> Result<Option<Box<Catch>>, Failure> {
-        let Exercise { scenario, levels } = &self.exercise;
+        let Exercise { scenario, levels, seed } = &self.exercise;
         let budget = levels[batch / BATCHES].join(",").parse::<FaultBudget>();
         let budget = budget.map_err(|error| Failure::without_run(told!("the exam: {error}", "考题：{error}")))?;
         let exam = exam::design(scenario).unwrap_or_default();
-        let mut hunter =
-            Hunter::new(scenario.clone(), None, (batch % BATCHES) as u64, BATCHES as u64)?.grading(exam, budget);
+        let first = u64::from(*seed) * RUNS + (batch % BATCHES) as u64;
+        let mut hunter = Hunter::new(scenario.clone(), None, first, BATCHES as u64)?.grading(exam, budget);
         while hunter.done.runs < RUNS / BATCHES as u64 {
             if let Some(catch) = hunter.turn()? {
                 return Ok(Some(Box::new(catch)));

@@ -1,6 +1,5 @@
 //! The description of the protocol. Requests and invariants depend on the workload.
 
-use crate::election;
 use crate::request::forms;
 use netsplit_common::shared::flood::BOUNDED;
 use netsplit_common::{About, Invariant, Part, Role, Words, lines, words};
@@ -97,17 +96,18 @@ lines! {
     }
 }
 
-/// The description for a test. There are a few dozen, and each is kept.
-pub(crate) fn of(test: &Test, elects: bool) -> &'static About {
-    type Known = BTreeMap<(Workload, Vec<&'static str>, bool), &'static About>;
+/// The description for a test that has these further invariants. There are a few dozen, and each is kept.
+pub(crate) fn of(test: &Test, checked: &[Invariant]) -> &'static About {
+    type Known = BTreeMap<(Workload, Vec<&'static str>, Vec<&'static str>), &'static About>;
     static KNOWN: Mutex<Known> = Mutex::new(BTreeMap::new());
     let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
-    known.entry((test.workload, test.properties(), elects)).or_insert_with_key(|(workload, properties, _)| {
+    let names = checked.iter().map(|it| it.name).collect();
+    known.entry((test.workload, test.properties(), names)).or_insert_with_key(|(workload, properties, _)| {
         // A node that fails its set-up stops.
         let judged = properties.iter().filter(|name| **name != "set-up");
         let judged =
             judged.map(|name| Invariant { name, statement: statement(name, *workload), source: "docs/workloads.md" });
-        let judged = judged.chain(election::INVARIANTS.into_iter().filter(|_| elects));
+        let judged = judged.chain(checked.iter().copied());
         let invariants = [RUNNING].into_iter().chain(judged).chain([BOUNDED]).collect::<Vec<_>>().leak();
         Box::leak(Box::new(About { invariants, ops: forms(*workload), ..ABOUT }))
     })

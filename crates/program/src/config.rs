@@ -1,5 +1,6 @@
 //! The settings of the protocol: the program, and Maelstrom's test.
 
+use crate::deployment::{Checks, Rules};
 use crate::execution::digest::Digest;
 use netsplit_common::impossible::within;
 use netsplit_common::{Impossible, words};
@@ -44,8 +45,11 @@ pub struct Config {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     repairs: Vec<Span>,
     thorough: bool,
-    /// How long an election may take, if elections are judged.
-    pub(crate) elects_within: Option<Span>,
+    rules: Option<Rules>,
+    elects_within: Option<Span>,
+    serves_within: Option<Span>,
+    /// The most instructions of all nodes together.
+    pub(crate) instruction_budget: Option<u64>,
     /// The text of the main file, if the scenario holds its JavaScript. `netsplit_run::program` makes the program of it.
     source: Option<String>,
     /// The other files, as a JSON object. A link can hold a long text, but no large table.
@@ -84,11 +88,15 @@ impl Config {
             instruction_limit: Limits::default().fuel,
             repairs: test.repairs.iter().copied().map(span).collect(),
             thorough: test.thorough,
-            elects_within: None,
+            rules: None, elects_within: None, serves_within: None, instruction_budget: None,
             source: None,
             imports: None,
             lab: None,
         }
+    }
+
+    pub(crate) fn checks(&self) -> Checks {
+        Checks { rules: self.rules, elects_within: self.elects_within, serves_within: self.serves_within }
     }
 
     /// The limits at which a node is stopped.

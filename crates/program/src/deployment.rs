@@ -4,6 +4,7 @@ use crate::execution::interpreter::Module;
 use netsplit_maelstrom::{Address, ServiceKind, Test};
 use netsplit_sim::{NodeId, Span, Time};
 use netsplit_wasi_types::Limits;
+use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// The nodes have the first ids, then come the clients, and then the services.
@@ -12,10 +13,49 @@ pub(crate) struct Deployment {
     pub limits: Limits,
     pub test: Test,
     pub services: Vec<ServiceKind>,
-    /// How long an election may take, if elections are judged.
-    pub elects_within: Option<Span>,
+    pub checks: Checks,
+    /// The most instructions of all nodes together.
+    pub instruction_budget: Option<u64>,
     /// Whether a lab has decided the test.
     pub is_lab: bool,
+}
+
+/// What a simulated test judges beside its workload.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Checks {
+    /// The rules that the nodes' states must keep.
+    pub rules: Option<Rules>,
+    /// How long a connected majority may take to agree on a leader.
+    pub elects_within: Option<Span>,
+    /// How long it may take to serve its clients.
+    pub serves_within: Option<Span>,
+}
+
+impl Checks {
+    /// Whether the nodes must show their elections.
+    pub fn has_leaders(self) -> bool {
+        self.rules.is_some() || self.elects_within.is_some()
+    }
+}
+
+/// A part of Raft's rules.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Rules {
+    /// Those for terms and votes.
+    Election,
+    /// Those for logs, too.
+    Raft,
+}
+
+impl Rules {
+    /// All of them.
+    pub const ALL: [Rules; 2] = [Rules::Election, Rules::Raft];
+
+    /// Its name as an option.
+    pub fn name(self) -> &'static str {
+        ["election", "raft"][self as usize]
+    }
 }
 
 impl Deployment {

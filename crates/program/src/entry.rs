@@ -1,6 +1,7 @@
 //! Makes the processes of a run from its settings.
 
 use crate::about::{self, ABOUT};
+use crate::checks;
 use crate::config::Config;
 use crate::deployment::Deployment;
 use crate::execution::interpreter::module;
@@ -36,7 +37,7 @@ impl Entry for Program {
                 words("name the program's file: program = \"node.wasm\"", "请写明程序文件：program = \"node.wasm\"");
             return Err(Impossible::new("program", words));
         }
-        Ok(about::of(&config.test(1, 1)?, config.elects_within.is_some()))
+        Ok(about::of(&config.test(1, 1)?, &checks::invariants(config.checks())))
     }
 
     fn processes(
@@ -57,8 +58,9 @@ impl Entry for Program {
         })?;
         let (node, client) = (Seat::<Self, Node>::new, Seat::<Self, Client>::new);
         let service = Seat::<Self, Service>::new;
-        let (limits, elects_within, is_lab) = (config.limits()?, config.elects_within, config.lab.is_some());
-        let deployment = Arc::new(Arc::new(Deployment { module, limits, test, services, elects_within, is_lab }));
+        let (limits, instruction_budget) = (config.limits()?, config.instruction_budget);
+let (checks, is_lab) = (config.checks(), config.lab.is_some());
+        let deployment = Arc::new(Arc::new(Deployment { module, limits, test, services, checks, instruction_budget, is_lab }));
         cast.seats(&ABOUT, &deployment, &[node, client, service, service, service, service])
     }
 }

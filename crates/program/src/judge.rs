@@ -1,4 +1,5 @@
-//! The monitor. It reports a stopped node, a flood or a wrong election at once, and judges the clients' history when the test is over.
+//! The monitor. It reports a stopped node, a flood or a failed check at once, and judges the clients' history when the test is over.
+//! A thorough test also judges it each time that it has doubled.
 //!
 //! People and searches can move faults and requests anywhere. So final reads count only if the recovery before them
 //! was undisturbed. Otherwise a right program would fail, for a partition that the shrinker left open.
@@ -6,7 +7,7 @@
 use crate::about::KEEPS_RUNNING;
 use crate::activity::Activity;
 use crate::deployment::Deployment;
-use crate::election::ElectionWatch;
+use crate::checks::Watches;
 use crate::flood::FloodWatch;
 use crate::list::List;
 use crate::protocol::{Program, View};
@@ -27,6 +28,8 @@ const MOST_MEGABYTES: u64 = 768;
 /// An event of a program counts as so many [steps](Monitor::steps), and one more for each byte of its output. That is far
 /// less than it takes: most events of a replay are remembered.
 const STEPS: u64 = 2_000;
+/// In a test with a budget, instructions count as steps too, so that a slow program cannot make its shrinking long.
+const INSTRUCTIONS_PER_STEP: u64 = 1_000;
 /// The evidence for a stopped node has so many lines of its standard error.
 const QUOTED_LINES: usize = 6;
 
@@ -74,9 +77,12 @@ pub(crate) struct Judge {
     /// What happened in the latest event.
     activity: Activity,
     flood: FloodWatch,
-    election: ElectionWatch,
+    watches: Watches,
     /// Each invocation and each answer. Checkpoints share them.
     history: List<Record>,
+    answers: u32,
+    /// The property that has failed before the end.
+    failed_early: Option<&'static str>,
     /// The time of the latest fault, repair, ordinary request or very late message.
     disturbed: Time,
     /// The time of the latest fault or repair; of the end, if a fault lasts until then.
@@ -88,6 +94,7 @@ pub(crate) struct Judge {
     unreported: Vec<Violation>,
     steps: u64,
     bytes: u64,
+    instructions: u64,
     limit: Option<Rc<Bilingual>>,
 }
 
@@ -99,15 +106,14 @@ pub fn summary(recording: &dyn AnyRecording) -> Option<Summary> {
         Some(result) => (result.0.clone(), result.1),
         None => judge.results(deployment, &history(recording)),
     };
-    report.findings.extend(deployment.elects_within.iter().flat_map(|_| judge.election.findings()));
+    report.findings.extend(judge.watches.findings(deployment.checks));
     Some(Summary { report, statistics, stopped: judge.stopped.to_vec(), is_complete: judge.result.is_some() })
 }
 
 /// The clients' history of a recording, as it is judged: with the final reads only once they are known to count.
 pub fn history(recording: &dyn AnyRecording) -> Vec<Record> {
     let Some(judge) = recording.monitor().and_then(|it| it.downcast_ref::<Judge>()) else { return Vec::new() };
-    let so_far = || judge.records().into_iter().filter(|record| !record.op.is_final()).collect();
-    judge.result.as_ref().map_or_else(so_far, |result| result.2.clone())
+    judge.result.as_ref().map_or_else(|| judge.records_so_far(), |result| result.2.clone())
 }
 
 /// What happened in the latest event of a recording. Nothing if it is of another protocol.
@@ -128,12 +134,13 @@ impl Monitor<Program> for Judge {
         if let Some(deployment) = self.deployment.clone().filter(|_| self.result.is_none()) {
             self.watch(&deployment, scene);
             self.note_flood(&deployment, scene);
-            if let Some(within) = deployment.elects_within.filter(|_| self.stopped.is_empty()) {
-                self.unreported.extend(self.election.after(&deployment, within, scene));
-            }
+if self.stopped.is_empty() { self.unreported.extend(self.watches.after(&deployment, scene, &self.activity)); }
+let answers = self.answers;
             self.note_operations(&deployment, scene);
             if is_over(&deployment, scene.world) {
                 self.conclude(&deployment, scene);
+            } else if deployment.test.thorough && self.answers > answers && self.answers.is_power_of_two() {
+                self.judge_so_far(&deployment, scene);
             }
         }
         self.unreported.pop().map_or(Ok(()), |violation| Err(Violation { event: scene.event, ..violation }))
@@ -152,11 +159,25 @@ impl Judge {
         if view.output > 0 && scene.trace.lines_of(scene.event).next().is_some() {
             self.steps += STEPS + view.output;
             self.bytes += view.output;
+            self.count_instructions(view);
         }
         if self.bytes > MOST_MEGABYTES << 20 && self.limit.is_none() {
             self.limit = Some(Rc::new(told!(
                 "a program's nodes can write {MOST_MEGABYTES} MB of messages, logs and files in one run",
                 "一次运行中，程序的各节点最多写出 {MOST_MEGABYTES} MB 的消息、日志和文件"
+            )));
+        }
+    }
+
+    fn count_instructions(&mut self, view: View) {
+        let Some(budget) = view.deployment.instruction_budget else { return };
+        self.instructions += view.instructions;
+        self.steps += view.instructions / INSTRUCTIONS_PER_STEP;
+        if self.instructions > budget && self.limit.is_none() {
+            let millions = budget / 1_000_000;
+            self.limit = Some(Rc::new(told!(
+                "the nodes have used up their budget of {millions} million instructions. Look for a busy loop, a very short timer, or data that is sent or saved far too often",
+                "各节点用完了 {millions} 百万条指令的预算。请检查是否有忙循环、过短的定时器，或过于频繁地发送或保存数据"
             )));
         }
     }
@@ -216,6 +237,7 @@ impl Judge {
             let answer = operation.answer.as_ref().filter(|(event, ..)| *event == scene.event);
             let completed = answer.map(|(event, at, answer)| (moment(*event, *at), answer.outcome.clone()));
             let invoked = moment(operation.invoked.0, operation.invoked.1);
+            self.answers += u32::from(completed.as_ref().is_some_and(|(_, outcome)| *outcome != Outcome::Skipped));
             self.history.push(Record { client, op: operation.op.0.clone(), invoked, completed });
         }
     }
@@ -227,6 +249,24 @@ impl Judge {
             records.entry(record.invoked).or_insert_with(|| record.clone());
         }
         records.into_values().collect()
+    }
+
+    /// Final reads are left out, because nobody knows yet whether they count.
+    fn records_so_far(&self) -> Vec<Record> {
+        self.records().into_iter().filter(|record| !record.op.is_final()).collect()
+    }
+
+    fn judge_so_far(&mut self, deployment: &Deployment, scene: &Scene<Program>) {
+        if self.failed_early.is_some() {
+            return;
+        }
+        let (records, mut test) = (self.records_so_far(), deployment.test.clone());
+        // Later answers can still make up for a share that is too small.
+        test.availability = None;
+        if let Some(finding) = maelstrom::judge(&test, &records).failure() {
+            self.failed_early = Some(finding.property);
+            self.unreported.push(violation(deployment, finding, &records, scene));
+        }
     }
 
     fn conclude(&mut self, deployment: &Deployment, scene: &Scene<Program>) {
@@ -249,7 +289,8 @@ impl Judge {
                 "最终读取不算数：时限 {limit} 之后仍有故障或请求，或有故障持续到时限之后"
             ));
         }
-        let failures = report.findings.iter().rev().filter(|finding| finding.holds == Some(false));
+        let is_news = |it: &&Finding| it.holds == Some(false) && Some(it.property) != self.failed_early;
+        let failures = report.findings.iter().rev().filter(is_news);
         self.unreported.extend(failures.map(|finding| violation(deployment, finding, &records, scene)));
         self.result = Some(Rc::new((report, statistics, records)));
     }

@@ -23,7 +23,7 @@ mod about;
 mod activity;
 mod config;
 mod deployment;
-mod election;
+mod checks;
 mod entry;
 mod execution;
 mod flood;
@@ -52,6 +52,7 @@ pub use request::request;
 pub mod internal {
     pub use crate::activity::Activity;
     pub use crate::config::millionths;
+    pub use crate::deployment::{Checks, Rules};
     pub use crate::judge::activity;
     pub use crate::shown::SHOWN_ROLES;
 

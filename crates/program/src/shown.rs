@@ -10,13 +10,15 @@ use serde_json::value::RawValue;
 use std::sync::Arc;
 
 const PREFIX: &str = "netsplit:state ";
-const ROLE: &str = "role";
-const TERM: &str = "term";
-const LEADER: &str = "leader";
+pub(crate) const ROLE: &str = "role";
+pub(crate) const TERM: &str = "term";
+pub(crate) const LEADER: &str = "leader";
 /// The entries of a log, the index of the first of them, and the index of the last one that is committed.
-const LOG: &str = "log";
-const FIRST: &str = "first";
-const COMMITTED: &str = "committed";
+pub(crate) const LOG: &str = "log";
+pub(crate) const FIRST: &str = "first";
+pub(crate) const COMMITTED: &str = "committed";
+/// What an entry with a term holds.
+pub(crate) const OP: &str = "op";
 
 /// The roles by which a fault can name a node. Any other word is more likely a misspelt name.
 pub const SHOWN_ROLES: [&str; 9] =
@@ -108,7 +110,7 @@ impl Shown {
             let label = Bilingual { zh: label.clone(), en: label };
             if let (LOG, Some(entries)) = (name, &log) {
                 let (first, committed) = (index(FIRST).unwrap_or(1).max(1), index(COMMITTED).unwrap_or(u64::MAX));
-                let entry = |at: u64| value(entries[(at - first) as usize]).settled(at <= committed).into();
+                let entry = |at: u64| log_entry(entries[(at - first) as usize]).settled(at <= committed).into();
                 Row::log(label, first, first + entries.len() as u64 - 1, entry)
             } else if let Some(items) = elements(text) {
                 Row::new(label, items.into_iter().map(|it| value(it).into()))
@@ -127,6 +129,16 @@ impl Shown {
 
 fn value(json: &str) -> Value {
     Value::new(short(json))
+}
+
+/// An entry with a term shows its operation: of a request, the values without their names.
+fn log_entry(json: &str) -> Value {
+    let entry = Body::parse(json).ok();
+    let Some((entry, term)) = entry.as_ref().and_then(|it| Some((it, short(it.field(TERM)?)))) else { return value(json) };
+    let Some(op) = entry.field(OP) else { return Value::new(format!("t{term}")) };
+    let values = |op: Body| op.fields().filter(|(name, _)| name != "msg_id").map(|(_, it)| short(it)).collect::<Vec<_>>();
+    let text = Body::parse(op).map_or_else(|_| op.to_owned(), |op| values(op).join(" "));
+    Value { detail: Some(told!("term {term}", "任期 {term}")), ..value(&text) }
 }
 
 fn elements(json: &str) -> Option<Vec<&str>> {

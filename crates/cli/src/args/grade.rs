@@ -11,6 +11,9 @@ pub struct GradeArgs {
     /// Links, scripts, JavaScript, .wasm programs, scenario files, CSV files with a name and a link in each row, or -
     #[arg(value_name = "SOLUTION", required = true)]
     pub solutions: Vec<String>,
+    /// Grade with other runs than those of the page, which has the seed 0
+    #[arg(long, value_name = "N", default_value_t = 0)]
+    pub seed: u32,
     /// Print a table for a spreadsheet
     #[arg(long, conflicts_with = "json")]
     pub csv: bool,

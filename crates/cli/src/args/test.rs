@@ -2,6 +2,7 @@
 
 use super::values::seed;
 use clap::Args;
+use netsplit_scenario::program::internal::{Checks, Rules};
 use netsplit_scenario::program::maelstrom::{Consistency, Test, Topology, Workload};
 use netsplit_scenario::program::{LatencyDist, Nemesis, Options};
 use netsplit_sim::Span;
@@ -73,6 +74,11 @@ pub struct TestArgs {
     /// The most writes to one key
     #[arg(long, value_name = "N", value_parser = count, default_value = "16")]
     max_writes_per_key: u32,
+    /// Ask more than Maelstrom does: use values that cannot be guessed, and judge early reads too
+    #[arg(long)]
+    thorough: bool,
+    #[command(flatten)]
+    pub checks: CheckOptions,
     /// The most instructions that a simulated node may run without waiting [default: 2e9]
     #[arg(long, value_name = "N", value_parser = instructions)]
     instruction_limit: Option<u64>,
@@ -117,6 +123,7 @@ impl TestArgs {
         (test.topology, test.availability) = (self.topology, self.availability);
         (test.consistency, test.key_count) = (self.consistency_models, self.key_count);
         (test.max_txn_length, test.max_writes_per_key) = (self.max_txn_length, self.max_writes_per_key);
+        test.thorough = self.thorough;
         let mut options = Options::new(test);
         (options.latency_dist, options.nemesis_interval) = (self.latency_dist, self.nemesis_interval);
         options.nemesis = Nemesis::ALL.into_iter().filter(|fault| self.nemesis.contains(fault)).collect();
@@ -124,6 +131,33 @@ impl TestArgs {
         options.instruction_limit = self.instruction_limit.unwrap_or(options.instruction_limit);
         options
     }
+}
+
+/// What a test or a hunt judges of a simulated program, beside its workload. Times are in microseconds.
+#[derive(Debug, Args)]
+pub struct CheckOptions {
+    /// Check Raft's rules on the states that a program's nodes show: election, or raft for the log too
+    #[arg(long, value_name = "NAME", value_parser = rules)]
+    rules: Option<Rules>,
+    /// A program's connected majority must show one leader after this time, and keep it
+    #[arg(long, value_name = "SECONDS", value_parser = seconds)]
+    elects_within: Option<u64>,
+    /// A program's connected majority must serve its clients after this time
+    #[arg(long, value_name = "SECONDS", value_parser = seconds)]
+    serves_within: Option<u64>,
+}
+
+impl CheckOptions {
+    /// Nothing if no option is given.
+    pub fn given(&self) -> Option<Checks> {
+        let span = |micros: u64| Span(micros.saturating_mul(1_000));
+        let (elects_within, serves_within) = (self.elects_within.map(span), self.serves_within.map(span));
+        Some(Checks { rules: self.rules, elects_within, serves_within }).filter(|it| *it != Checks::default())
+    }
+}
+
+fn rules(text: &str) -> Result<Rules, String> {
+    one_of(Rules::ALL.into_iter().find(|it| it.name() == text), &Rules::ALL.map(Rules::name))
 }
 
 /// A number of clients.

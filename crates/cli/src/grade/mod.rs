@@ -22,7 +22,7 @@ use std::io::{ErrorKind, Write};
 
 /// Grades all solutions, and prints each grade as soon as those before it are known.
 pub fn grade(how: &GradeArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
-    let assignment = assignment(&how.exercise)?;
+    let assignment = assignment(&how.exercise)?.with_seed(how.seed);
     let (table, submissions) = if let Some(path) = &how.table {
         let (table, submissions) = solutions::read_table(path, how).map_err(InputError::Unknown)?;
         (Some(table), submissions)

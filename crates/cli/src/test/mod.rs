@@ -29,6 +29,10 @@ pub fn test(how: &TestArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
             InputError::Unknown("`netsplit test` takes its program from --bin, not --program".to_owned()).into()
         );
     }
+    if how.checks.given().is_some() && !how.simulate && !is_webassembly(&how.bin) {
+        let why = "--rules, --elects-within and --serves-within need the simulation: a .wasm program, or JavaScript with --simulate";
+        return Err(InputError::Unknown(why.to_owned()).into());
+    }
     for left in (0..how.test_count.get()).rev() {
         let (begun, in_engine) = (Instant::now(), programs::time_in_engine());
         let mut outcome = run(how, &options)?;

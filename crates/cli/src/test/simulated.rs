@@ -35,6 +35,7 @@ pub fn run(how: &TestArgs, options: &Options, folder: &mut Folder) -> Result<Out
     let digest = programs::load(&how.bin).map_err(InputError::from)?;
     let name = how.bin.file_name().unwrap_or_default().to_string_lossy();
     let scenario = program::scenario(&name, digest, options).map_err(|why| InputError::Unknown(why.en.to_string()))?;
+    let scenario = program::with_checks(scenario, how.checks.given().unwrap_or_default());
     let until = scenario.until;
     let mut session = Input::from(scenario).start()?;
     let asked = save::create(how)?;

@@ -44,6 +44,16 @@ pub enum Candidate {
 }
 
 impl Assignment {
+    /// The same with other runs. The page grades with the seed 0.
+    #[must_use]
+    pub fn with_seed(mut self, seed: u32) -> Assignment {
+        match &mut self {
+            Assignment::Exercise(exercise) => exercise.seed = seed,
+            Assignment::Lab(lab) => lab.seed = seed,
+        }
+        self
+    }
+
     /// What each level is called.
     pub fn levels(&self) -> Vec<Bilingual> {
         match self {

@@ -1,8 +1,8 @@
-//! Plays the tests of a lab. They are no hunt: a program's runs are too slow for hundreds of them, and a student can read a
-//! level's options and play each of its tests.
+//! Plays the tests of a lab. A program's runs are too slow for hundreds of them, so a level names its aims, where an exercise draws them.
 
 use super::{FailingRun, Failure, Finding};
 use crate::hunt::Catch;
+use crate::hunt::aimed_test::play_aimed;
 use netsplit_scenario::internal::lab::{Costs, LabFile, costs};
 use netsplit_scenario::program::{self, Digest};
 use netsplit_scenario::{Link, Recorded, Scenario, Session, View, link, open, open_to_judge};
@@ -36,12 +36,11 @@ pub struct Played {
 impl LabSolution {
     pub(super) fn play(&self, test: usize) -> Played {
         let failed = |failure| Played { finding: Some(Finding(Err(failure))), costs: None };
-        let session = self.lab.test(test, &self.name, self.digest).and_then(|it| played(it, open_to_judge));
-        let session = match session {
+        let session = match self.played(test) {
             Ok(session) => session,
             Err(reason) => return failed(Failure::without_run(reason)),
         };
-        let scenario = session.scenario().clone();
+        let scenario = program::with_clients_beside_nodes(session.scenario().clone().with_deeds(session.interventions()));
         if let Some(violation) = session.violations().first().filter(|it| it.invariant != AVAILABLE) {
             let (flaw, events) = (Some(Flaw::Invariant(violation.invariant)), session.cursor().events);
             let catch = Catch { number: test as u64, flaw, scenario, events, wanted: None, trunk: None };
@@ -51,9 +50,20 @@ impl LabSolution {
             return failed(with_run(scenario, Some(reason)));
         }
         let costs = costs(&*session);
-        let excess = costs.and_then(|costs| self.lab.level_of(test).excess(costs));
+        let excess = costs.and_then(|costs| self.lab.level_of(test).0.excess(costs));
         let finding = excess.map(|reason| Finding(Err(with_run(scenario, Some(reason)))));
         Played { finding, costs }
+    }
+
+    /// A test, played to its first violation or to its end.
+    fn played(&self, test: usize) -> Result<Box<dyn Session>, Bilingual> {
+        let (level, nth) = self.lab.level_of(test);
+        let mut session = open_to_judge(self.lab.test(test, &self.name, self.digest)?).map_err(|error| error.localise())?;
+        if let Some((aim, turn)) = level.aim(nth) {
+            session = play_aimed(session, level, aim, turn);
+        }
+        play_on(&mut *session);
+        Ok(session)
     }
 
     pub(super) fn explain(&self, Finding(found): Finding) -> Failure {
@@ -75,23 +85,19 @@ impl LabSolution {
     }
 }
 
-/// A test, played to its first violation or to its end.
-fn played<E: Localise>(
-    scenario: Scenario,
-    open: fn(Scenario) -> Result<Box<dyn Session>, E>,
-) -> Result<Box<dyn Session>, Bilingual> {
-    let until = scenario.until;
-    let mut session = open(scenario).map_err(|error| error.localise())?;
-    session.advance(until, MOST_EVENTS);
-    Ok(session)
+fn play_on(session: &mut dyn Session) {
+    if session.violations().is_empty() {
+        session.advance(session.scenario().until, MOST_EVENTS.saturating_sub(session.cursor().events));
+    }
 }
 
 /// A failure with the link to its run. Without a `reason`, the run gives it.
 fn with_run(scenario: Scenario, reason: Option<Bilingual>) -> Failure {
-    let session = match played(scenario.clone(), open) {
+    let mut session = match open(scenario.clone()) {
         Ok(session) => session,
-        Err(reason) => return Failure::without_run(reason),
+        Err(error) => return Failure::without_run(error.localise()),
     };
+    play_on(&mut *session);
     let (cursor, hash) = (session.cursor(), session.hash());
     let link =
         Link { scenario, interventions: Vec::new(), cursor, hash, view: View::default(), branches: Default::default() };

@@ -1,5 +1,6 @@
 //! Plays a run and injects faults: checks every event against the fault rules, and schedules the actions of those that fire.
 
+mod aims;
 mod client_load;
 mod exam_load;
 mod exam_steps;
@@ -50,6 +51,8 @@ pub struct Attack {
     pub requests_left: u32,
     /// What clients ask, if the run is graded.
     pub exam_load: Option<ExamLoad>,
+    /// When faults must end, if the run is a test of a lab.
+    pub time_limit: Option<Time>,
     /// Whether a graded run had too many events to come to its end.
     pub is_too_busy: bool,
     /// What goes wrong at the moment.
@@ -117,7 +120,7 @@ impl Attack {
             changes: false,
             requests_left: u32::MAX,
             exam_load: None,
-            is_too_busy: false,
+            time_limit: None, is_too_busy: false,
             phase: Phase::default(),
             reorders: false,
             lasting: Vec::new(),

@@ -25,6 +25,7 @@
 //! A branch shares the scenario's seed, timeline and workloads. So a hunt in the page changes even the network by
 //! interventions (`Hunter::among_branches`), and links need no format for branches of different scenarios.
 
+pub(crate) mod aimed_test;
 mod attack;
 mod catch;
 mod coverage;
@@ -194,7 +195,8 @@ impl Hunter {
         self.latest = None;
         let draw = Draw::new(number ^ HUNTING);
         let is_test = Capabilities::of(&self.base).is_maelstrom_test;
-        if number == 0 && (is_test || self.only && self.wanted.is_none()) {
+        let is_first = if self.exam.is_some() { self.done.runs == 0 && number.is_multiple_of(self.step) } else { number == 0 };
+        if is_first && (is_test || self.only && self.wanted.is_none()) {
             return self.as_written(self.base.clone(), draw, number);
         }
         if let Some(exam) = self.exam.clone() {

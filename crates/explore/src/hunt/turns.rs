@@ -8,6 +8,7 @@ use crate::space::Walker;
 use netsplit_query::Watch;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::internal::exam::recovery;
+use netsplit_scenario::internal::lab::Aim;
 use netsplit_scenario::script::Design;
 use netsplit_scenario::{Scenario, Tree, Unplayable, locals, names, open_to_judge};
 use netsplit_sim::{Planned, Span, Time};
@@ -129,23 +130,29 @@ impl Hunter {
         Ok(self.judge(number, attack))
     }
 
-    /// A run of a grade: random faults, a long outage, restarts, or a slow network. Then every node is asked.
+    /// A run of a grade: random or aimed faults. Then every node is asked.
     pub(super) fn graded(&mut self, exam: &Design, mut draw: Draw, number: u64) -> Turn {
         let mut attack = self.begin(&network_profile::endless(&self.base, number), &mut draw)?;
         // Exercises are written for the order in which the engine resumes a node.
         (attack.changes, attack.reorders) = (false, false);
         let outage = draw.0.pick(&attack.outages()).copied();
-        match (draw.0.below(8), outage) {
-            (0..2, Some(kind)) => {
-                attack.warm_up(&self.base);
-                attack.long_outage(kind);
-            }
-            (2, _) if self.allowance.allows(FaultKind::Crash) => {
-                attack.warm_up(&self.base);
-                attack.restarts();
-            }
-            (3, _) if self.allowance.allows(FaultKind::Hold) => attack.slow_network(),
-            _ => self.random_faults(&mut attack, &mut draw),
+        let allows = |kind| self.allowance.allows(kind);
+        let aim = match draw.0.below(8) {
+            0 if outage.is_some() => Some(Aim::Minority),
+            1 if outage.is_some() => Some(if draw.one_in(2) { Aim::Minority } else { Aim::EachNode }),
+            2 if allows(FaultKind::Crash) => Some(Aim::Restarts),
+            3 if allows(FaultKind::Hold) => Some(Aim::LateMessages),
+            4 if outage == Some(FaultKind::Part) => Some(if draw.one_in(4) { Aim::FormerLeader } else { Aim::Rotation }),
+            4 if outage.is_some() && attack.coverage.has_leaders => Some(Aim::RoleChanges),
+            _ => None,
+        };
+        // Late messages do most harm to the very first round.
+        if aim.is_some_and(|aim| aim != Aim::LateMessages) {
+            attack.warm_up(&self.base);
+        }
+        match aim {
+            Some(aim) => attack.aim(aim, outage.unwrap_or(FaultKind::Part), self.done.runs as usize),
+            None => self.random_faults(&mut attack, &mut draw),
         }
         attack.final_requests(&self.base, recovery(exam));
         let is_too_busy = attack.is_too_busy;

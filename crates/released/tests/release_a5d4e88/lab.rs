@@ -44,7 +44,7 @@ fn its_lab_file_keeps_its_levels() {
     let lab = opened();
     let [plain, full, election] = &lab.levels[..] else { panic!("{} levels", lab.levels.len()) };
     assert_eq!((&plain.title, plain.runs, plain.options.test.concurrency), (&told!("No faults", "没有故障"), 1, 2));
-    assert_eq!((plain.elects_within, election.elects_within), (None, Some(Span::millis(1500))));
+    assert_eq!((plain.checks.elects_within, election.checks.elects_within), (None, Some(Span::millis(1500))));
 
     assert_eq!((full.runs, full.loss, full.duplicate), (2, Ratio::new(1, 10), Ratio::new(1, 20)));
     assert_eq!(Vec::from_iter(full.services.iter().map(|it| it.name())), ["lin-kv"]);

@@ -4,9 +4,11 @@
 //! both without another format. The source decides, and the program's digest is computed from it. The library travels
 //! in the link too, so a later library changes no stored run.
 
+mod aim;
 mod level;
 mod origin;
 
+pub use aim::Aim;
 pub use level::{Cost, Costs, Level, costs};
 pub use origin::{NAMES, Origin, PREFIX, origin, path_in_site};
 
@@ -18,6 +20,8 @@ use netsplit_text::Bilingual;
 
 /// The main file of every node that is written in a lab.
 pub const MAIN: &str = "node.mjs";
+/// Each seed of a grade has so many seeds of tests to itself. No lab has more tests.
+const SEEDS: u64 = 10_000;
 
 /// A lab. Its Chinese is the English where nobody has translated it.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -42,6 +46,8 @@ pub struct LabFile {
     pub after: Option<String>,
     /// At least one.
     pub levels: Vec<Level>,
+    /// Decides the seeds of its tests. It is 0, unless a teacher grades with another.
+    pub seed: u32,
 }
 
 /// A line of a sequence diagram.
@@ -69,15 +75,16 @@ impl LabFile {
         self.levels.iter().take(level).map(|level| level.runs).sum()
     }
 
-    /// The level of a test.
-    pub fn level_of(&self, test: usize) -> &Level {
-        &self.levels[(1..self.levels.len()).take_while(|level| self.first_test(*level) <= test).count()]
+    /// The level of a test, and its number within that.
+    pub fn level_of(&self, test: usize) -> (&Level, usize) {
+        let level = (1..self.levels.len()).take_while(|level| self.first_test(*level) <= test).count();
+        (&self.levels[level], test - self.first_test(level))
     }
 
     /// The level that a run is a test of, by its seed. Nothing if it has other requests, as a shrunk run has.
     pub fn level_of_run(&self, scenario: &Scenario) -> Option<&Level> {
-        let level = self.level_of(usize::try_from(scenario.seed.checked_sub(1)?).ok()?);
-        let shape = |test: &Test| (test.workload, test.nodes, test.time_limit, test.period);
+        let (level, _) = self.level_of((scenario.seed % SEEDS).checked_sub(1)? as usize);
+        let shape = |test: &Test| (test.workload, test.time_limit, test.period);
         (shape(&program::test_of(scenario)?) == shape(&level.options.test)).then_some(level)
     }
 
@@ -86,7 +93,8 @@ impl LabFile {
     /// # Errors
     /// The level's options are impossible.
     pub fn test(&self, test: usize, name: &str, digest: Digest) -> Result<Scenario, Bilingual> {
-        let scenario = self.level_of(test).scenario(test as u64 + 1, name, digest)?;
+        let (level, nth) = self.level_of(test);
+let scenario = level.scenario(nth, u64::from(self.seed) * SEEDS + test as u64 + 1, name, digest)?;
         Ok(origin::with_origin(self.with_prose(scenario), self.address.as_deref(), &self.written))
     }
 

@@ -1,104 +1,56 @@
-//! The fixed parts of a graded run. Random faults seldom last long or strike all nodes, and they are counted in events,
-//! which a busy solution can use up. These steps are counted in time, and choose their victims by role or at random.
+//! The steps that graded runs are made of. They are counted in time, because a busy solution could use up a number of events.
 
 use super::{Attack, Phase};
-use crate::hunt::fault_rule::{Action, FaultRule, Share, Trigger};
-use crate::hunt::{FaultKind, MOST_EVENTS};
+use crate::hunt::MOST_EVENTS;
 use netsplit_scenario::Scenario;
-use netsplit_sim::{Intervention, NodeId, Span, Target, Time};
+use netsplit_sim::trace::{Fate, What};
+use netsplit_sim::{EventId, Intervention, NodeId, Prominence, Span, Time};
 
-/// An outage lasts so long before every node is asked: a little more than exams allow for an election.
-const OUTAGE: Span = Span::millis(2_200);
-/// Now and then it goes on for so long without requests, to outlast generous leases and a limited number of retries.
-const LONG_OUTAGE: Span = Span::secs(10);
+/// Most elections take no longer than this.
+const ELECTION: Span = Span::millis(2_200);
 /// Most answers take no longer than this...
-const USUAL_ANSWER: Span = Span::millis(200);
+pub(super) const USUAL_ANSWER: Span = Span::millis(200);
 /// ...and one that takes this long is late.
 const LATE_ANSWER: Span = Span::millis(1_200);
 /// Late messages are awaited for so long at the end.
 const LATEST_MESSAGE: Span = Span::secs(5);
 
-impl Attack {
-    /// The kinds of faults that may take a node out of this run.
-    pub fn outages(&self) -> Vec<FaultKind> {
-        let kinds = [FaultKind::Crash, FaultKind::Pause, FaultKind::Part];
-        kinds.into_iter().filter(|kind| self.allowance.allows(*kind)).collect()
-    }
+/// An event of a server.
+#[derive(Clone, Copy)]
+pub(super) struct Seen {
+    pub event: EventId,
+    pub node: NodeId,
+    pub what: What,
+    /// What the node has become in it, if its role has changed.
+    pub changed: Option<Prominence>,
+}
 
+impl Seen {
+    pub fn becomes(self, prominence: Prominence) -> bool {
+        self.changed == Some(prominence)
+    }
+}
+
+impl Attack {
     /// Clients ask for a while, until the scenario's own faults are over.
     pub fn warm_up(&mut self, base: &Scenario) {
         let planned = base.timeline.iter().map(|planned| planned.when.at).max().unwrap_or_default();
         let length = self.draw.millis(100, 1_400).max(planned.since(Time::ZERO) + Span::millis(1));
-        self.wait(length, Some(Span::millis(100)));
+        if let Some(limit) = self.time_limit {
+            self.await_leader();
+            self.wait(length.scale(1, 2).min(limit.since(Time::ZERO).scale(1, 4)), None);
+        } else {
+            self.wait(length, Some(Span::millis(100)));
+        }
         self.repair(base);
     }
 
-    /// A minority of the nodes fails for seconds, leaders first, each right after an answer. Clients go on asking.
-    pub fn long_outage(&mut self, kind: FaultKind) {
-        let minority = (self.shown.len() as u64).saturating_sub(1) / 2;
-        let mut victims: Vec<Target> = Vec::new();
-        for nth in 0..self.draw.between(1, minority.max(1)) {
-            if nth > 0 && self.draw.one_in(2) {
-                self.wait(Span::millis(600), Some(Span::millis(200)));
+    /// Delivers at once the messages that were made late.
+    pub fn deliver_late_messages(&mut self) {
+        for (name, id) in std::mem::take(&mut self.late) {
+            if self.session.trace().message(id).is_some_and(|it| it.fate == Fate::InFlight) {
+                self.intervene(Intervention::Deliver(name));
             }
-            let leader = self.leader().filter(|it| !victims.contains(&(*it).into()) && !self.draw.one_in(4));
-            let victim = leader.unwrap_or_else(|| self.anybody());
-            if victims.contains(&victim.into()) {
-                continue;
-            }
-            victims.push(victim.into());
-            self.await_answer(victim);
-            if self.draw.one_in(2) {
-                self.fire(None, victim, &[(Span::ZERO, Action::Blackout)]);
-            }
-            let fault = match kind {
-                FaultKind::Crash => Intervention::Crash(victim.into()),
-                FaultKind::Pause => Intervention::Pause(victim.into()),
-                _ => Intervention::Partition(vec![victims.clone()]),
-            };
-            self.carry_out((fault, None), true);
-        }
-        self.wait(OUTAGE, Some(Span::millis(200)));
-        self.ask_everybody();
-        if self.draw.one_in(4) {
-            self.wait(LONG_OUTAGE, None);
-            if self.draw.one_in(4) {
-                self.ask_everybody();
-            }
-        }
-    }
-
-    /// For some seconds from the start, most messages are late by more than a usual timeout. So answers arrive in a later
-    /// round than their question.
-    pub fn slow_network(&mut self) {
-        for _ in 0..12 {
-            let (by, until) = (self.draw.millis(1, 1_500), self.now() + self.draw.millis(100, 400));
-            let actions = vec![(Span::ZERO, Action::Hold(Share::Most, by))];
-            let (left, rest, ready) = (u32::MAX, Span::ZERO, Time::ZERO);
-            let rules = vec![FaultRule { trigger: Trigger::Anything, at: None, odds: 1, left, rest, ready, actions }];
-            self.play_until(Phase { rules, pace: Some(Span::millis(300)), ..Phase::default() }, until, MOST_EVENTS);
-        }
-    }
-
-    /// One node or all of them restart three times, and one is asked the same each time. If clocks may be wrong, theirs
-    /// show the same time at each start.
-    pub fn restarts(&mut self) {
-        let asked = self.leader().filter(|_| self.draw.one_in(2)).unwrap_or_else(|| self.anybody());
-        let victims = if self.draw.one_in(2) { vec![asked] } else { self.everybody() };
-        let before = if self.draw.one_in(2) { Span::ZERO } else { self.draw.any_millis(1, 400) };
-        let after = if self.draw.one_in(4) { Span::ZERO } else { self.draw.any_millis(1, 400) };
-        for nth in 0..3 {
-            victims.iter().for_each(|node| self.carry_out((Intervention::Crash((*node).into()), None), true));
-            for node in &victims {
-                if nth > 0 {
-                    let back = Intervention::Clock((*node).into(), -((before + after).0 as i64), 0);
-                    self.carry_out((back, None), true);
-                }
-                self.intervene(Intervention::Restart((*node).into()));
-            }
-            self.wait(before, None);
-            self.ask_each_request(&[asked, asked]);
-            self.wait(after, None);
         }
     }
 
@@ -115,7 +67,7 @@ impl Attack {
     }
 
     /// Sends every request to every node at once, and waits for the answers.
-    fn ask_everybody(&mut self) {
+    pub(super) fn ask_everybody(&mut self) {
         let asked = self.now();
         self.ask_each_request(&self.everybody());
         self.wait(USUAL_ANSWER, None);
@@ -126,7 +78,7 @@ impl Attack {
         }
     }
 
-    fn ask_each_request(&mut self, nodes: &[NodeId]) {
+    pub(super) fn ask_each_request(&mut self, nodes: &[NodeId]) {
         for name in self.exam_load.as_ref().map(|load| load.names()).unwrap_or_default() {
             for node in nodes {
                 let request = self.completed(name.clone());
@@ -135,9 +87,16 @@ impl Attack {
         }
     }
 
-    /// Sends a request to a node, and plays until just after its answer.
-    fn await_answer(&mut self, node: NodeId) {
+    /// Sends a request to a node, and plays until just after its answer. A lab's test has its own requests.
+    pub(super) fn await_answer(&mut self, node: NodeId) {
         const STEP: Span = Span::millis(4);
+        if self.time_limit.is_some() {
+            self.await_event(USUAL_ANSWER.scale(3, 1), |it, seen| {
+                let mut sent = it.session.trace().sent_by(seen.event);
+                seen.node == node && sent.any(|(_, answer)| it.clients.contains(&answer.name.to))
+            });
+            return;
+        }
         let asked = self.now();
         self.ask(node).into_iter().for_each(|request| self.carry_out((request, None), false));
         for _ in 0..USUAL_ANSWER.0 / STEP.0 {
@@ -148,18 +107,67 @@ impl Attack {
         }
     }
 
+    /// Plays until some node leads, if there are leaders.
+    pub(super) fn await_leader(&mut self) {
+        if self.leader().is_none() {
+            self.await_event(self.election_time(), |_, seen| seen.becomes(Prominence::Leading));
+        }
+    }
+
+    pub(super) fn election_time(&self) -> Span {
+        if self.coverage.has_leaders { ELECTION } else { Span::ZERO }
+    }
+
+    /// Plays until just after an event that is wanted, and returns its node. Nothing if none comes within a time.
+    pub(super) fn await_event(&mut self, longest: Span, mut is_wanted: impl FnMut(&mut Attack, Seen) -> bool) -> Option<NodeId> {
+        let (until, end) = (self.after(longest), self.seen + MOST_EVENTS);
+        while !self.is_too_busy {
+            let (event, before) = (EventId(self.seen), self.shown.clone());
+            self.play_until(Phase { pace: self.exam_load.as_ref().map(|_| USUAL_ANSWER), ..Phase::default() }, until, 1);
+            self.is_too_busy = self.seen >= end;
+            let row = self.session.trace().event(event).filter(|_| self.seen > event.0)?;
+            let Some(node) = row.somewhere().filter(|node| u64::from(node.0) < self.servers) else { continue };
+            let changed = self.prominence(node).filter(|now| before[node.index()].is_some_and(|it| it.prominence != *now));
+            let seen = Seen { event, node, what: row.what, changed };
+            if is_wanted(self, seen) {
+                return Some(node);
+            }
+        }
+        None
+    }
+
+    pub(super) fn prominence(&self, node: NodeId) -> Option<Prominence> {
+        self.shown[node.index()].map(|it| it.prominence)
+    }
+
+    /// Whose message arrives in an event.
+    pub(super) fn sender(&self, seen: Seen) -> Option<NodeId> {
+        let What::Deliver(id) = seen.what else { return None };
+        Some(self.session.trace().message(id)?.name.from)
+    }
+
+    /// Whether a node passes something on to all others in an event, and no timer is the cause.
+    pub(super) fn is_relay(&self, seen: Seen) -> bool {
+        !matches!(seen.what, What::Timer(_)) && self.session.trace().sent_by(seen.event).count() as u64 + 1 >= self.servers
+    }
+
+    /// The time so much later, or a test's time limit if that comes first.
+    pub(super) fn after(&self, length: Span) -> Time {
+        (self.now() + length).min(self.time_limit.unwrap_or(Time::NEVER))
+    }
+
     /// Whether a request from this time on has no answer.
     fn is_waiting(&self, since: Time) -> bool {
         self.session.history().iter().any(|op| op.invoked.1 >= since && op.answer.is_none())
     }
 
-    fn everybody(&self) -> Vec<NodeId> {
-        (0..self.shown.len() as u16).map(NodeId).collect()
+    pub(super) fn everybody(&self) -> Vec<NodeId> {
+        (0..self.servers as u16).map(NodeId).collect()
     }
 
     /// Plays without new faults. `pace` is the average time between two requests.
-    fn wait(&mut self, length: Span, pace: Option<Span>) {
-        let (until, before) = (self.now() + length, self.session.cursor().events);
+    pub(super) fn wait(&mut self, length: Span, pace: Option<Span>) {
+        let (until, before) = (self.after(length), self.session.cursor().events);
         if !self.is_too_busy {
             self.play_until(Phase { pace, ..Phase::default() }, until, MOST_EVENTS);
             self.is_too_busy = self.session.cursor().events - before >= MOST_EVENTS;

@@ -67,7 +67,8 @@ impl Attack {
                 triggers.extend([Trigger::Rare, Trigger::Spoke, Trigger::Broadcast].into_iter().take(1 + sent));
             }
         }
-        if input.is_none() || !sort.is_routine() {
+        // A program's events look alike whether or not its role changes, and a lab's faults wait for that.
+        if input.is_none() || self.time_limit.is_some() || !sort.is_routine() {
             let shown = world.face(node).map(|face| Shown::of(&face));
             self.shown[node.index()] = shown;
             sort.changes |= shown != before;

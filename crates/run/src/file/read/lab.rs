@@ -4,11 +4,11 @@ use super::lesson::bilingual;
 use crate::check::{LONGEST_NAME, LONGEST_TEXT, check};
 use crate::file::misread::Misread;
 use crate::file::value::{Fields, Read, Value};
-use crate::internal::lab::{Cost, LabFile, Level, MAIN, Stroke};
+use crate::internal::lab::{Aim, Cost, LabFile, Level, MAIN, Stroke};
 use crate::problem::Problem;
 use crate::program::{Digest, LatencyDist, Nemesis, Options};
 use netsplit_maelstrom::{Consistency, ServiceKind, Test, Topology, Workload};
-use netsplit_program::internal::millionths;
+use netsplit_program::internal::{Checks, Rules, millionths};
 use netsplit_protocols::{Impossible, words};
 use netsplit_query::words::{Misspelt, quoted};
 use netsplit_sim::Ratio;
@@ -19,6 +19,9 @@ use toml::de::DeTable;
 const MOST_LEVELS: usize = 20;
 const MOST_RUNS: usize = 200;
 const USUAL_RUNS: usize = 3;
+/// The instructions of one test: some seconds of work.
+const USUAL_BUDGET: u64 = 30_000_000_000;
+const INSTRUCTIONS: std::ops::RangeInclusive<u64> = 1_000_000..=1_000_000_000_000;
 /// More would not fit beside each other on a telephone.
 const MOST_PARTICIPANTS: usize = 6;
 
@@ -60,6 +63,7 @@ pub(in crate::file) fn lab(written: &str, document: &Spanned<DeTable<'_>>) -> Re
         first_version,
         after,
         levels,
+ seed: 0,
     })
 }
 
@@ -135,7 +139,7 @@ fn levels(test: Value<'_, '_>, levels: Value<'_, '_>) -> Read<Vec<Level>> {
         loss: Ratio::ZERO,
         duplicate: Ratio::ZERO,
         services: Vec::new(),
-        elects_within: None,
+        sizes: Vec::new(), aims: Vec::new(), checks: Checks::default(), instruction_budget: USUAL_BUDGET,
         bounds: Vec::new(),
     };
     // Unless somebody says otherwise, each node has one client.
@@ -149,29 +153,56 @@ fn level(mut fields: Fields<'_, '_>, mut level: Level) -> Read<Level> {
     level.title = bilingual(short(fields.need("title")?, LONGEST_NAME)?, fields.read("zh", Value::string)?);
     options(&mut fields, &mut level)?;
     let test = &mut level.options.test;
-    if test.concurrency == 0 {
-        test.concurrency = test.nodes;
+    if level.sizes.is_empty() {
+        level.sizes.push((test.nodes, 0));
     }
-    let scenario = level.scenario(1, MAIN, Digest::of(&[]));
-    if let Err(why) = scenario.and_then(|scenario| check(&scenario).map_err(|error| error.problem.localise())) {
+    for (nodes, clients) in &mut level.sizes {
+        *clients = if test.concurrency == 0 { *nodes } else { test.concurrency };
+    }
+    (test.nodes, test.concurrency) = level.sizes[0];
+    if let Err(why) = check_level(&level) {
         return fields.bad(mistake(why));
     }
     fields.done().map(|()| level)
 }
 
+fn check_level(level: &Level) -> Result<(), Bilingual> {
+    for nth in 0..level.sizes.len().min(level.runs) {
+        check(&level.scenario(nth, 1, MAIN, Digest::of(&[]))?).map_err(|error| error.problem.localise())?;
+    }
+    let has = |needs: &[Nemesis]| needs.is_empty() || needs.iter().any(|it| level.options.nemesis.contains(it));
+    if let Some(aim) = level.aims.iter().find(|aim| !has(aim.needs())) {
+        let (aim, needs) = (aim.name(), aim.needs().iter().map(|it| it.name()).collect::<Vec<_>>());
+        let (en, zh) = (needs.join(" or "), needs.join(" 或 "));
+        return Err(told!("the aim {aim} needs {en} in `nemesis`", "目标 {aim} 要求 `nemesis` 中有 {zh}"));
+    }
+    match level.sizes.len().max(level.aims.len() + 1) {
+        least if level.runs < least => Err(told!(
+            "`runs` must be at least {least}, so that each size and each aim gets a test; the first test has no aim",
+            "`runs` 至少要是 {least}，每种规模和每个目标才都能轮到；第一个测试没有目标"
+        )),
+        _ => Ok(()),
+    }
+}
+
 /// Changes the options that a table names.
 fn options(fields: &mut Fields<'_, '_>, level: &mut Level) -> Read<()> {
     test(fields, &mut level.options.test)?;
-    let Level { runs, options, loss, duplicate, services, elects_within, bounds, .. } = level;
+    let Level { runs, options, loss, duplicate, services, sizes, aims, checks, instruction_budget, bounds, .. } = level;
     set(fields, "latency-dist", &mut options.latency_dist, |it| choice(it, &LatencyDist::ALL, LatencyDist::name))?;
     set(fields, "nemesis", &mut options.nemesis, |it| choices(it, &Nemesis::ALL, Nemesis::name))?;
     set(fields, "nemesis-interval", &mut options.nemesis_interval, micros)?;
-    set(fields, "instruction-limit", &mut options.instruction_limit, |it| it.whole(1_000_000..=1_000_000_000_000))?;
+    set(fields, "instruction-limit", &mut options.instruction_limit, |it| it.whole(INSTRUCTIONS))?;
+    set(fields, "instruction-budget", instruction_budget, |it| it.whole(INSTRUCTIONS))?;
+    set(fields, "node-count", sizes, |it| one_or_many(it)?.into_iter().map(|it| Ok((count(it)?, 0))).collect())?;
+    set(fields, "aim", aims, |it| choices(it, &Aim::ALL, Aim::name))?;
     set(fields, "runs", runs, |it| it.whole(1..=MOST_RUNS))?;
     set(fields, "loss", loss, Value::ratio)?;
     set(fields, "duplicate", duplicate, Value::ratio)?;
     set(fields, "services", services, |it| choices(it, &ServiceKind::ALL, ServiceKind::name))?;
-    set(fields, "elects-within", elects_within, |it| it.span().map(Some))?;
+    set(fields, "elects-within", &mut checks.elects_within, |it| it.span().map(Some))?;
+    set(fields, "serves-within", &mut checks.serves_within, |it| it.span().map(Some))?;
+    set(fields, "rules", &mut checks.rules, |it| choice(it, &Rules::ALL, Rules::name).map(Some))?;
     let messages = fields.read("messages-per-operation", |it| it.whole(0..=1_000_000_u64))?;
     let given = [
         (Cost::Messages, messages.map(|most| most * 100)),
@@ -184,9 +215,7 @@ fn options(fields: &mut Fields<'_, '_>, level: &mut Level) -> Read<()> {
 }
 
 fn test(fields: &mut Fields<'_, '_>, test: &mut Test) -> Read<()> {
-    let count = |value: Value<'_, '_>| value.whole(1..=1_000_000_u32);
     set(fields, "workload", &mut test.workload, |it| choice(it, &Workload::ALL, Workload::name))?;
-    set(fields, "node-count", &mut test.nodes, count)?;
     set(fields, "concurrency", &mut test.concurrency, count)?;
     set(fields, "time-limit", &mut test.time_limit, micros)?;
     set(fields, "rate", &mut test.period, |it| Ok(Some(1_000_000 / u64::from(count(it)?))))?;
@@ -215,6 +244,14 @@ fn set<'a, 't, T>(
     Ok(())
 }
 
+fn count(value: Value<'_, '_>) -> Read<u32> {
+    value.whole(1..=1_000_000)
+}
+
+fn one_or_many<'a, 't>(value: Value<'a, 't>) -> Read<Vec<Value<'a, 't>>> {
+    if value.is_list() { value.list() } else { Ok(vec![value]) }
+}
+
 fn micros(value: Value<'_, '_>) -> Read<u64> {
     value.span().map(|span| span.0 / 1_000)
 }
@@ -230,6 +267,5 @@ fn choice<T: Copy>(value: Value<'_, '_>, all: &[T], name: fn(T) -> &'static str)
 
 /// A list, or a single name.
 fn choices<T: Copy>(value: Value<'_, '_>, all: &[T], name: fn(T) -> &'static str) -> Read<Vec<T>> {
-    let names = if value.is_text() { vec![value] } else { value.list()? };
-    names.into_iter().map(|value| choice(value, all, name)).collect()
+one_or_many(value)?.into_iter().map(|value| choice(value, all, name)).collect()
 }

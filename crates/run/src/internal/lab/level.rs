@@ -1,14 +1,16 @@
 //! A level of a lab: its tests, and the bounds on what they may cost.
 
+use super::aim::Aim;
+use netsplit_program::internal::Checks;
 use crate::model::Scenario;
 use crate::program::{self, Digest, Options};
 use crate::session::Session;
 use crate::tree::Tree;
 use netsplit_maelstrom::{ServiceKind, Statistics, Workload};
-use netsplit_sim::{Ratio, Span};
+use netsplit_sim::Ratio;
 use netsplit_text::{Bilingual, told};
 
-/// Some tests that differ only in their seeds.
+/// Some tests that differ in their seeds, sizes and aims.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Level {
     /// What it is called.
@@ -23,8 +25,14 @@ pub struct Level {
     pub duplicate: Ratio,
     /// The services that nodes may use.
     pub services: Vec<ServiceKind>,
-    /// How long an election may take, if elections are judged.
-    pub elects_within: Option<Span>,
+    /// The numbers of nodes and clients, which its tests take in turn. At least one.
+    pub sizes: Vec<(u32, u32)>,
+    /// The tests after the first take these in turn, in place of the nemesis's random faults.
+    pub aims: Vec<Aim>,
+    /// What is judged beside the workload.
+    pub checks: Checks,
+    /// The most instructions of all nodes in one test.
+    pub instruction_budget: u64,
     /// The most that a test may cost.
     pub bounds: Vec<(Cost, u64)>,
 }
@@ -91,16 +99,25 @@ impl Level {
         Some(told!([name], "{name}: {figure}, and the bound is {most}", "{name}：{figure}，而上限是 {most}"))
     }
 
-    /// One of its tests.
-    pub(crate) fn scenario(&self, seed: u64, name: &str, digest: Digest) -> Result<Scenario, Bilingual> {
+    /// The aim of its nth test, and the number of earlier tests with that aim.
+    pub fn aim(&self, nth: usize) -> Option<(Aim, usize)> {
+        let (all, before) = (self.aims.iter().cycle(), nth.checked_sub(1)?);
+        let aim = all.clone().nth(before)?;
+        Some((*aim, all.take(before).filter(|it| *it == aim).count()))
+    }
+
+    /// Its nth test. One with an aim has no faults yet.
+    pub(crate) fn scenario(&self, nth: usize, seed: u64, name: &str, digest: Digest) -> Result<Scenario, Bilingual> {
         let mut options = self.options.clone();
-        options.seed = seed;
+        (options.seed, (options.test.nodes, options.test.concurrency)) = (seed, self.sizes[nth % self.sizes.len()]);
         let mut scenario = program::scenario(name, digest, &options)?;
+        if self.aim(nth).is_some() {
+            scenario.timeline.clear();
+        }
         (scenario.link.loss, scenario.link.duplicate) = (self.loss, self.duplicate);
         let count = |service: ServiceKind| (service.name().to_owned(), self.services.contains(&service).into());
         scenario.nodes.extend(ServiceKind::ALL.map(count));
-        let within = self.elects_within.map(|within| ("elects-within".to_owned(), Tree::Text(within.exact())));
-        scenario.config.extend(within);
-        Ok(scenario)
+        scenario.config.insert("instruction-budget".to_owned(), Tree::Int(self.instruction_budget.cast_signed()));
+        Ok(program::with_checks(scenario, self.checks))
     }
 }

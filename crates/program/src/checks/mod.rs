@@ -1,0 +1,85 @@
+//! What a simulated test can judge beside its workload, after every event (docs/workloads.md, "Elections and Raft"). Clients see
+//! neither an election nor a partition, so no history could show these failures.
+
+mod breach;
+mod calm;
+mod election;
+mod raft;
+mod serving;
+
+use crate::activity::Activity;
+use crate::deployment::{Checks, Deployment, Rules};
+use crate::protocol::Program;
+use breach::Checked;
+use election::ElectionWatch;
+use netsplit_common::Invariant;
+use netsplit_maelstrom::Finding;
+use netsplit_maelstrom::internal::finding;
+use netsplit_sim::{Bilingual, Evidence, Localise, Scene, Violation, told};
+use raft::RaftWatch;
+use serving::ServingWatch;
+use std::rc::Rc;
+
+/// The verdict has the last so many facts of a violation, and its evidence has all.
+const TOLD_FACTS: usize = 4;
+
+/// The invariants that these checks add.
+pub(crate) fn invariants(checks: Checks) -> Vec<Invariant> {
+    let all: [(bool, &[Invariant]); 5] = [
+        (checks.has_leaders(), &[election::ONE_LEADER, election::BY_MAJORITY]),
+        (checks.elects_within.is_some(), &[election::STABLE]),
+        (checks.rules.is_some(), &raft::OF_VOTES),
+        (checks.rules == Some(Rules::Raft), &raft::OF_LOGS),
+        (checks.serves_within.is_some(), &[serving::SERVES]),
+    ];
+    all.into_iter().filter(|(is_asked, _)| *is_asked).flat_map(|(_, invariants)| invariants).copied().collect()
+}
+
+#[derive(Clone, Default)]
+pub(crate) struct Watches {
+    election: ElectionWatch,
+    raft: RaftWatch,
+    serving: ServingWatch,
+    /// The first violation.
+    broken: Option<Rc<(&'static str, Bilingual)>>,
+}
+
+impl Watches {
+    /// Looks at an event. Only the first violation of a run is returned.
+    pub fn after(&mut self, deployment: &Deployment, scene: &Scene<Program>, activity: &Activity) -> Option<Violation> {
+        if self.broken.is_some() {
+            return None;
+        }
+        let (invariant, facts) = self.check(deployment, scene, activity).err()?;
+        let sentences = facts.iter().skip(facts.len().saturating_sub(TOLD_FACTS)).map(|(at, fact)| {
+            let name = deployment.address(at.node);
+            told!([fact], "{name} {fact}", "{name} {fact}")
+        });
+        let all = sentences.reduce(|all, next| told!([all, next], "{all}; {next}", "{all}；{next}"))?;
+        self.broken = Some(Rc::new((invariant, all)));
+        let evidence = facts.into_iter().map(|(at, fact)| Evidence::new(at.node, at.event, fact)).collect();
+        Some(Violation { invariant, event: scene.event, evidence })
+    }
+
+    fn check(&mut self, deployment: &Deployment, scene: &Scene<Program>, activity: &Activity) -> Checked {
+        let checks = deployment.checks;
+        if checks.has_leaders() {
+            self.election.note_claim(deployment, scene)?;
+        }
+        if let Some(rules) = checks.rules {
+            self.raft.after(rules, deployment, scene, activity)?;
+        }
+        if let Some(within) = checks.elects_within {
+            self.election.check_stability(deployment, within, scene)?;
+        }
+        checks.serves_within.map_or(Ok(()), |within| self.serving.after(deployment, within, scene))
+    }
+
+    /// The violated invariant, or else all of them.
+    pub fn findings(&self, checks: Checks) -> Vec<Finding> {
+        match self.broken.as_deref() {
+            Some((invariant, sentence)) => vec![finding(invariant, false, sentence.clone())],
+            None => invariants(checks).iter().map(|it| finding(it.name, true, it.statement.localise())).collect(),
+        }
+    }
+}

@@ -1,0 +1,217 @@
+//! Checks each change of a node's state against Raft's rules.
+
+use super::entries::{Entries, Position};
+use super::invariants::{ANSWERS, COMPLETE, KEEPS, MATCHING, ON_MAJORITY, ONE_VOTE, OWN_TERM, RESTART, TERMS, VOTED_IN};
+use super::state::State;
+use crate::checks::breach::{At, Checked, Fact, breach};
+use netsplit_sim::{EventId, Localise, NodeId, told};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A node's persistent state, and the events in which its parts last changed.
+#[derive(Clone, Copy, Default)]
+struct Server {
+    term: u64,
+    vote: Option<NodeId>,
+    voted: Option<At>,
+    log: Position,
+    logged: Option<At>,
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Cluster {
+    /// A node that is down counts with its latest state.
+    servers: Vec<Server>,
+    /// What each had when it last told something to another. Until then, it need not have written it to a file.
+    promised: Vec<Server>,
+    /// The voters for each term and candidate.
+    voters: BTreeMap<(u64, NodeId), BTreeSet<NodeId>>,
+    /// The log of each candidate of a term.
+    candidates: BTreeMap<(u64, NodeId), (At, Position)>,
+    entries: Entries,
+    /// The last entry that was committed in each term.
+    commits: BTreeMap<u64, (At, Position)>,
+    committed: Position,
+}
+
+impl Cluster {
+    pub fn new(nodes: usize) -> Cluster {
+        let servers = vec![Server::default(); nodes];
+        Cluster { promised: servers.clone(), servers, ..Cluster::default() }
+    }
+
+    /// A node shows a state, perhaps the first since its start.
+    pub fn shows(&mut self, at: At, state: &State, is_first: bool) -> Checked {
+        let before = self.servers[at.node.index()];
+        let promised = if is_first { self.promised[at.node.index()] } else { before };
+        self.check_term_and_vote(at, state, &promised, is_first)?;
+        let votes = (state.term, state.vote) != (before.term, before.vote);
+        if votes {
+            self.count_vote(at, state, before.log)?;
+        }
+        if state.leads {
+            self.check_election(at, state.term, before.log)?;
+            self.entries.note_leader(at, state, before.log);
+        }
+        let log = self.entries.identify(at, state, [self.committed, before.log])?;
+        let (voted, logged) = (votes.then_some(at).or(before.voted), (log != before.log).then_some(at).or(before.logged));
+        self.servers[at.node.index()] = Server { term: state.term, vote: state.vote, voted, log, logged };
+        if is_first {
+            self.check_restored_log(at, log, &promised)?;
+        } else {
+            self.check_changed_log(at, state.term, log, &before)?;
+        }
+        self.check_commit(at, state, log)
+    }
+
+    /// A node sends something to another.
+    pub fn tells(&mut self, node: NodeId) {
+        self.promised[node.index()] = self.servers[node.index()];
+    }
+
+    /// A node acknowledges a write that a client asked for in an event. One entry may hold many writes, so all that is sure
+    /// is that an entry which was made since then must be committed.
+    pub fn acknowledges(&self, at: At, op: &str, asked: EventId) -> Checked {
+        if self.entries.made(self.committed).is_some_and(|made| made.event > asked) {
+            return Ok(());
+        }
+        let fact = match self.entries.first_since(asked) {
+            Some(entry) => {
+                let (count, all) = (self.copies(entry), self.servers.len());
+                told!(
+                    "acknowledges {op}, but its entry is on {count} of {all} nodes, and none shows it as committed",
+                    "确认了 {op}，但它的条目只在 {all} 个节点中的 {count} 个上，且没有节点显示它已提交"
+                )
+            }
+            None => told!("acknowledges {op}, which is in no log", "确认了 {op}，但它不在任何日志里"),
+        };
+        breach(ANSWERS, [(at, fact)])
+    }
+
+    fn copies(&self, entry: Position) -> usize {
+        self.servers.iter().filter(|server| self.entries.has(server.log, entry)).count()
+    }
+
+    fn is_majority(&self, count: usize) -> bool {
+        2 * count > self.servers.len()
+    }
+
+    /// A vote for the node that leads the term already decides nothing.
+    fn is_for_leader(&self, state: &State) -> bool {
+        self.entries.terms.get(&state.term).is_some_and(|led| Some(led.leader) == state.vote)
+    }
+
+    fn check_term_and_vote(&self, at: At, state: &State, before: &Server, is_first: bool) -> Checked {
+        let (term, earlier) = (state.term, before.term);
+        let vote = |vote: Option<NodeId>| match vote {
+            Some(NodeId(id)) => told!("votes for n{id} in term {term}", "在任期 {term} 投票给 n{id}"),
+            None => told!("has no vote in term {term}", "在任期 {term} 没有投票记录"),
+        };
+        let (invariant, then, now) = if term < earlier {
+            (TERMS, told!("is in term {earlier}", "处于任期 {earlier}"), told!("is back in term {term}", "回到了任期 {term}"))
+        } else if term == earlier && before.vote.is_some() && state.vote != before.vote && !self.is_for_leader(state) {
+            (ONE_VOTE, vote(before.vote), vote(state.vote))
+        } else {
+            return Ok(());
+        };
+        let then = (before.voted.unwrap_or(at), then);
+        match is_first {
+            true => breach(RESTART, [then, (at, told!([now], "{now} after its restart", "重启后{now}"))]),
+            false => breach(invariant, [then, (at, told!([now], "then {now}", "随后{now}"))]),
+        }
+    }
+
+    fn count_vote(&mut self, at: At, state: &State, log: Position) -> Checked {
+        let Some(candidate) = state.vote.filter(|_| !self.is_for_leader(state)) else { return Ok(()) };
+        let (key, term, id) = ((state.term, candidate), state.term, candidate.0);
+        self.voters.entry(key).or_default().insert(at.node);
+        if candidate == at.node {
+            self.candidates.insert(key, (at, log));
+        }
+        let Some((asked, behind)) = self.candidates.get(&key).filter(|(_, other)| *other < log) else { return Ok(()) };
+        let (behind, own) = (behind.localise(), log.localise());
+        let asks = told!([behind], "is a candidate in term {term}, and its log ends with {behind}", "是任期 {term} 的候选人，日志末尾：{behind}");
+        let votes = told!([own], "votes for n{id}, although its own log ends with {own}", "投票给 n{id}，而自己的日志末尾是{own}");
+        breach(COMPLETE, [(*asked, asks), (at, votes)])
+    }
+
+    fn check_election(&self, at: At, term: u64, log: Position) -> Checked {
+        if self.entries.terms.contains_key(&term) {
+            return Ok(());
+        }
+        let (count, all) = (self.voters.get(&(term, at.node)).map_or(0, BTreeSet::len), self.servers.len());
+        if !self.is_majority(count) {
+            let fact = told!(
+                "leads term {term}, but only {count} of {all} nodes have shown it as `votedFor` in that term",
+                "成为任期 {term} 的领导者，但 {all} 个节点中只有 {count} 个在该任期把它显示为 `votedFor`"
+            );
+            return breach(VOTED_IN, [(at, fact)]);
+        }
+        // Votes can be so late that a later term has committed more meanwhile.
+        match self.commits.range(..term).find(|(_, (_, entry))| !self.entries.has(log, *entry)) {
+            Some((_, (then, entry))) => {
+                let fact = told!("leads term {term} without that entry", "没有该条目却成为任期 {term} 的领导者");
+                breach(COMPLETE, [commits(*then, *entry), (at, fact)])
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// An entry that nobody has committed may have been waiting for its write. If a leader counts it later, that fails.
+    fn check_restored_log(&self, at: At, log: Position, promised: &Server) -> Checked {
+        let needed = self.entries.common(promised.log, self.committed);
+        if self.entries.has(log, needed) {
+            return Ok(());
+        }
+        let (needed, log) = (needed.localise(), log.localise());
+        let had = told!([needed], "has {needed}, which gets committed", "有{needed}，该条目已提交");
+        let lost = told!([log], "restarts with a log that ends with {log}", "重启后的日志末尾：{log}");
+        breach(RESTART, [(promised.logged.unwrap_or(at), had), (at, lost)])
+    }
+
+    fn check_changed_log(&self, at: At, term: u64, log: Position, before: &Server) -> Checked {
+        let of_leader = self.entries.terms.get(&term).map(|led| led.end).unwrap_or_default();
+        if !self.entries.has(before.log, log) && !self.entries.has(of_leader, log) {
+            let entry = log.localise();
+            let fact = told!([entry], "is in term {term}, and takes {entry}, which no leader of term {term} has", "处于任期 {term}，却接受了{entry}，而任期 {term} 的领导者没有它");
+            return breach(MATCHING, [(at, fact)]);
+        }
+        let needed = self.entries.common(before.log, of_leader).max(self.entries.common(before.log, self.committed));
+        if self.entries.has(log, needed) {
+            return Ok(());
+        }
+        let fact = match self.entries.has(self.committed, needed) {
+            true => told!("removes that entry, although it is committed", "删除了该条目，尽管它已提交"),
+            false => told!("removes that entry, although the leader of term {term} has it", "删除了该条目，尽管任期 {term} 的领导者有它"),
+        };
+        let entry = needed.localise();
+        breach(KEEPS, [(before.logged.unwrap_or(at), told!([entry], "has {entry}", "有{entry}")), (at, fact)])
+    }
+
+    fn check_commit(&mut self, at: At, &State { term, committed, last, .. }: &State, log: Position) -> Checked {
+        let Some(entry) = self.entries.entry(log, committed) else {
+            let fact = told!("commits up to index {committed}, but its log ends at index {last}", "提交到索引 {committed}，但它的日志只到索引 {last}");
+            return breach(ON_MAJORITY, [(at, fact)]);
+        };
+        if self.entries.has(self.committed, entry) {
+            return Ok(());
+        }
+        let ((_, what), count, all) = (commits(at, entry), self.copies(entry), self.servers.len());
+        if !self.is_majority(count) {
+            let fact = told!([what], "{what}, which only {count} of {all} nodes have shown", "{what}，但 {all} 个节点中只有 {count} 个显示有它");
+            return breach(ON_MAJORITY, [(at, fact)]);
+        }
+        let first_own = self.entries.terms.get(&term).map(|led| Position { term, index: led.base.index + 1 });
+        if !first_own.is_some_and(|own| self.is_majority(self.copies(own))) {
+            let fact = told!([what], "{what} in term {term}, before a majority has an entry of term {term}", "在任期 {term} {what}，而多数节点还没有任期 {term} 的条目");
+            return breach(OWN_TERM, [(at, fact)]);
+        }
+        self.commits.insert(term, (at, entry));
+        self.committed = entry;
+        Ok(())
+    }
+}
+
+fn commits(at: At, entry: Position) -> Fact {
+    let entry = entry.localise();
+    (at, told!([entry], "commits {entry}", "提交了{entry}"))
+}

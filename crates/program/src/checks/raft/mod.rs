@@ -1,0 +1,92 @@
+//! Judges Raft's own rules by the states that nodes show. A bug then fails at its first wrong step, and needs no rare race to
+//! reach a client. Messages between nodes are never read, because their form is the program's own.
+
+mod cluster;
+mod entries;
+mod invariants;
+mod state;
+#[cfg(test)]
+mod tests;
+
+pub(super) use invariants::{OF_LOGS, OF_VOTES};
+
+use super::breach::{At, Checked, breach};
+use crate::activity::Activity;
+use crate::deployment::{Deployment, Rules};
+use crate::protocol::Program;
+use crate::shown::Shown;
+use cluster::Cluster;
+use invariants::SHOWS;
+use netsplit_maelstrom::{Address, Message, Op};
+use netsplit_sim::{EventId, NodeId, Scene, told};
+use state::State;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+#[derive(Clone, Default)]
+pub(super) struct RaftWatch {
+    /// Checkpoints share it until it changes.
+    cluster: Option<Rc<Cluster>>,
+    /// What each node has shown last since its start.
+    shown: BTreeMap<NodeId, Shown>,
+    /// Each client's latest write.
+    writes: BTreeMap<NodeId, Write>,
+}
+
+#[derive(Clone)]
+struct Write {
+    op: Op,
+    msg_id: Option<u64>,
+    asked: EventId,
+}
+
+impl RaftWatch {
+    pub fn after(&mut self, rules: Rules, deployment: &Deployment, scene: &Scene<Program>, activity: &Activity) -> Checked {
+        let Some(node) = scene.node else { return Ok(()) };
+        let (at, nodes) = (At { node, event: scene.event }, deployment.test.nodes as usize);
+        if node.index() >= nodes {
+            self.writes.extend(write(scene, activity).filter(|_| rules == Rules::Raft).map(|it| (node, it)));
+            return Ok(());
+        }
+        let cluster = Rc::make_mut(self.cluster.get_or_insert_with(|| Cluster::new(nodes).into()));
+        let Some(shown) = scene.world.view(node).and_then(|view| view.shown) else {
+            self.shown.remove(&node);
+            if activity.sent.iter().all(|it| it.body.kind().as_deref() == Some("error")) {
+                return Ok(());
+            }
+            let fact = told!(
+                "sends a message before it has shown its state. Show it in `init`, and whenever it changes",
+                "还没有显示状态就发送了消息。请在 `init` 时以及每次状态变化时显示它"
+            );
+            return breach(SHOWS, [(at, fact)]);
+        };
+        let before = self.shown.insert(node, shown.clone());
+        if before.as_ref() != Some(shown) {
+            let state = State::read(&shown.json(), rules, nodes).or_else(|fact| breach(SHOWS, [(at, fact)]))?;
+            cluster.shows(at, &state, before.is_none())?;
+        }
+        // A follower that passes a request on promises nothing with it.
+        let forwards = activity.received.as_ref().is_some_and(|it| matches!(it.src, Address::Client(_))) && !shown.claim().is_leader;
+        let tells = activity.sent.iter().any(|it| matches!(it.dest, Address::Node(_)));
+        if tells && !forwards && scene.world.unsynced(node) == 0 {
+            cluster.tells(node);
+        }
+        for Message { dest, body, .. } in &activity.sent {
+            if let Some(write) = deployment.id(*dest).and_then(|client| self.writes.get(&client))
+                && body.in_reply_to() == write.msg_id
+                && body.kind().is_some_and(|kind| kind.ends_with("_ok"))
+            {
+                cluster.acknowledges(at, &write.op.to_string(), write.asked)?;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// The write that a client sends in this event.
+fn write(scene: &Scene<Program>, activity: &Activity) -> Option<Write> {
+    let op = &scene.history.invoked_in(scene.event)?.op.0;
+    let msg_id = activity.sent.first()?.body.field("msg_id")?.parse().ok();
+    let changes = matches!(op, Op::Write { .. }) || matches!(op, Op::Cas { from, to, .. } if from != to);
+    changes.then(|| Write { op: op.clone(), msg_id, asked: scene.event })
+}
