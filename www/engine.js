@@ -135,6 +135,11 @@ class Instance {
     return this.#process.output();
   }
 
+  /** The fuel that the latest step has used. @returns {bigint} */
+  instructions() {
+    return this.#process.instructions();
+  }
+
   /** Runs the program to its end, in however many steps. */
   async #run() {
     this.#process.start(this.#guest);
@@ -197,8 +202,11 @@ class Program {
     const started = (interpreter ??= imported("netsplit-interpreter.js")).then((loaded) =>
       (this.#interpreted ??= loaded.load(this.#wasm)).start(boot),
     );
+    /** @type {any} */
+    let running;
     return {
-      step: (/** @type {string} */ input) => started.then((instance) => instance.step(input)),
+      step: (/** @type {string} */ input) => started.then((instance) => (running = instance).step(input)),
+      instructions: () => running.instructions(),
       free: () => void started.then((instance) => instance.free()),
     };
   }

@@ -28,6 +28,8 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn step(this: &JsInstance, input: &str) -> JsValue;
     #[wasm_bindgen(method)]
+    fn instructions(this: &JsInstance) -> u64;
+    #[wasm_bindgen(method)]
     fn free(this: &JsInstance);
 }
 
@@ -83,6 +85,10 @@ impl Instance for Running {
         let output = self.0.step(&serde_json::to_string(input).expect("an input is plain data"));
         let output = SETTLED.get()(output).as_string().unwrap_or_default();
         serde_json::from_str(&output).expect("the engine's host was built from the same types")
+    }
+
+    fn instructions(&self) -> u64 {
+        self.0.instructions()
     }
 }
 

@@ -71,6 +71,10 @@ impl Instance for Running {
     fn step(&mut self, input: &wasi::Input) -> wasi::Output {
         timed(|| self.0.step(input))
     }
+
+    fn instructions(&self) -> u64 {
+        self.0.instructions()
+    }
 }
 
 fn timed<T>(work: impl FnOnce() -> T) -> T {

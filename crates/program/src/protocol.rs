@@ -41,11 +41,22 @@ pub(crate) struct View<'a> {
     pub shown: Option<&'a Shown>,
     /// The bytes of a program's output in its latest event.
     pub output: u64,
+    /// The instructions that a program has run in its latest event.
+    pub instructions: u64,
 }
 
 impl<'a> View<'a> {
     pub fn idle(deployment: &'a Arc<Deployment>, activity: &'a Activity) -> View<'a> {
-        View { deployment, is_waiting: false, setting_up: None, stop: None, activity, shown: None, output: 0 }
+        View {
+            deployment,
+            is_waiting: false,
+            setting_up: None,
+            stop: None,
+            activity,
+            shown: None,
+            output: 0,
+            instructions: 0,
+        }
     }
 }
 

@@ -30,6 +30,7 @@ pub struct Process {
     limits: Limits,
     stderr: StderrTail,
     state: State,
+    instructions: u64,
 }
 
 impl Process {
@@ -38,7 +39,7 @@ impl Process {
         let limits = boot.limits;
         let fits = module.fits(page_limit(limits));
         let state = if fits { State::Running } else { State::Stopped(Reason::Memory { limit: limits.memory }) };
-        Process { host: Host::new(boot), limits, stderr: StderrTail::default(), state }
+        Process { host: Host::new(boot), limits, stderr: StderrTail::default(), state, instructions: 0 }
     }
 
     /// Whether none of its code may run any more.
@@ -48,6 +49,7 @@ impl Process {
 
     /// Sets the clocks, and adds to standard input.
     pub fn begin_step(&mut self, input: &Input) {
+        self.instructions = 0;
         if !self.has_stopped() {
             self.host.begin_step(input);
         }
@@ -67,8 +69,12 @@ impl Process {
         given: impl Iterator<Item = i64>,
     ) -> Option<i32> {
         self.host.call_began = self.host.clock.now();
-        let (errno, price) = self.attempt(guest, call, call.args(given))?;
-        let left = guest.get(Global::Fuel).saturating_sub_unsigned(price);
+        let left = guest.get(Global::Fuel);
+        let Some((errno, price)) = self.attempt(guest, call, call.args(given)) else {
+            self.instructions = if self.has_stopped() { 0 } else { self.full_fuel().abs_diff(left) };
+            return None;
+        };
+        let left = left.saturating_sub_unsigned(price);
         if left < 0 {
             self.stop(Reason::Looped { fuel: self.limits.fuel });
             return None;
@@ -105,6 +111,12 @@ impl Process {
         self.limits
     }
 
+    /// The fuel that this step has used. It is 0 if the program has stopped, because engines overflow their stacks at
+    /// different depths.
+    pub fn instructions(&self) -> u64 {
+        self.instructions
+    }
+
     /// Takes what the program printed and stored in this step.
     pub fn output(&mut self) -> Output {
         let Host { streams, storage, .. } = &mut self.host;
@@ -135,7 +147,11 @@ impl Process {
     }
 
     fn refuel(&self, guest: &mut dyn Guest) {
-        guest.set(Global::Fuel, i64::try_from(self.limits.fuel).unwrap_or(i64::MAX));
+        guest.set(Global::Fuel, self.full_fuel());
+    }
+
+    fn full_fuel(&self) -> i64 {
+        i64::try_from(self.limits.fuel).unwrap_or(i64::MAX)
     }
 }
 

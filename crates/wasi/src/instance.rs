@@ -28,4 +28,10 @@ impl Instance {
         }
         output
     }
+
+    /// The fuel that the latest step has used, or 0 if the program has stopped. For Netsplit's own crates.
+    #[doc(hidden)]
+    pub fn instructions(&self) -> u64 {
+        self.process.lock().instructions()
+    }
 }

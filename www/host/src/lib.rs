@@ -137,4 +137,9 @@ impl Process {
     pub fn output(&mut self) -> Result<String, JsError> {
         Ok(serde_json::to_string(&self.0.output())?)
     }
+
+    /// The fuel that the latest step has used.
+    pub fn instructions(&self) -> u64 {
+        self.0.instructions()
+    }
 }

@@ -42,4 +42,9 @@ impl Instance {
     pub fn step(&mut self, input: &str) -> Result<String, JsError> {
         Ok(serde_json::to_string(&self.0.step(&serde_json::from_str(input)?))?)
     }
+
+    /// The fuel that the latest step has used.
+    pub fn instructions(&self) -> u64 {
+        self.0.instructions()
+    }
 }

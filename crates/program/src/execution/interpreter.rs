@@ -27,6 +27,12 @@ pub trait Loaded: Send + Sync {
 pub trait Instance {
     /// Runs it until it waits again.
     fn step(&mut self, input: &Input) -> Output;
+
+    /// The fuel that the latest step has used, or 0 if the program has stopped. For Netsplit's own crates.
+    #[doc(hidden)]
+    fn instructions(&self) -> u64 {
+        0
+    }
 }
 
 /// A program that was added.

@@ -91,14 +91,15 @@ impl Execution {
             };
             let explain =
                 if deployment.module.is_javascript() { reasons::javascript_stopped } else { reasons::stopped };
-            let reaction = Arc::new(Reaction::of(self.execute(deployment, &**loaded), &deployment.test, explain));
+            let (output, instructions) = self.execute(deployment, &**loaded);
+            let reaction = Arc::new(Reaction::of(output, instructions, &deployment.test, explain));
             memo::keep(self.key, &reaction);
             Some(reaction)
         })
     }
 
-    /// Brings an instance up to the latest input, and returns its last output.
-    fn execute(&self, deployment: &Deployment, loaded: &dyn Loaded) -> Output {
+    /// Brings an instance up to the latest input, and returns the output and the instructions of its last step.
+    fn execute(&self, deployment: &Deployment, loaded: &dyn Loaded) -> (Output, u64) {
         let (module, limits, nodes) = (&deployment.module, deployment.limits, deployment.test.nodes as usize);
         INSTANCES.with_borrow_mut(|instances| {
             let mut missing = Vec::new();
@@ -116,10 +117,11 @@ impl Execution {
             };
             module.executions.fetch_add(missing.len() as u64, Ordering::Relaxed);
             let output = missing.iter().rev().fold(Output::default(), |_, step| instance.step(&step.input()));
+            let instructions = instance.instructions();
             if output.stop.is_none() {
                 instances.push_back((self.key, instance));
             }
-            output
+            (output, instructions)
         })
     }
 }

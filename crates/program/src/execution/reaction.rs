@@ -26,6 +26,9 @@ pub(crate) struct Reaction {
     pub digest: u64,
     /// About how much memory it takes. It is the same on every platform.
     pub bytes: u64,
+    /// The fuel that the step has used. It is the same in every engine, and no part of the run's hash.
+    #[serde(default)]
+    pub instructions: u64,
 }
 
 /// Why a node has stopped.
@@ -56,7 +59,12 @@ impl Hash for Stop {
 
 impl Reaction {
     /// The messages up to the first line that is none. That line stops the node. `explain` says why a program has stopped.
-    pub fn of(output: Output, test: &Test, explain: fn(&netsplit_wasi_types::Stop) -> Bilingual) -> Reaction {
+    pub fn of(
+        output: Output,
+        instructions: u64,
+        test: &Test,
+        explain: fn(&netsplit_wasi_types::Stop) -> Bilingual,
+    ) -> Reaction {
         let change = |change: &DiskChange| match change {
             DiskChange::Write { path, bytes, .. } => path.len() + bytes.len(),
             DiskChange::Resize { path, .. } | DiskChange::MakeDirectory { path } | DiskChange::Remove { path } => {
@@ -79,7 +87,16 @@ impl Reaction {
             }
         }
         let stderr = output.stderr.into_iter().map(Arc::from).collect();
-        Reaction { messages, stderr, wake_at: output.wake_at, changes: output.disk.into(), stop, digest, bytes }
+        Reaction {
+            messages,
+            stderr,
+            wake_at: output.wake_at,
+            changes: output.disk.into(),
+            stop,
+            digest,
+            bytes,
+            instructions,
+        }
     }
 }
 

@@ -257,9 +257,10 @@ impl Process<Program> for Node {
 
     fn view(&self) -> View<'_> {
         let output = self.latest.iter().map(|reaction| reaction.bytes).sum();
+        let instructions = self.latest.iter().map(|reaction| reaction.instructions).sum();
         let setting_up = if let Stage::SettingUp(client, _) = &self.stage { client.op() } else { None };
         let (stop, shown) = (self.stopped(), self.shown.as_ref());
-        View { setting_up, stop, shown, output, ..View::idle(&self.deployment, &self.activity) }
+        View { setting_up, stop, shown, output, instructions, ..View::idle(&self.deployment, &self.activity) }
     }
 
     fn face(&self) -> Face {

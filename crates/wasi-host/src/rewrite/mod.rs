@@ -5,7 +5,7 @@
 //! `unreachable`. `function.rs` says what an instruction costs. Nothing else changes: the added globals come last, so every
 //! index keeps its meaning, and valid code cannot name them.
 //!
-//! The count only stops a program. It moves no clock, and is no part of a run's hash. The depth of the stack is left to
+//! The count only serves limits. It moves no clock, and is no part of a run's hash. The depth of the stack is left to
 //! the engine: counting it would slow every call, and the limit would have to be the browsers' low one. The tests of
 //! `crates/wasi` run each program in all engines at once, and compare every output.
 
