@@ -15,6 +15,9 @@ use std::hash::{Hash, Hasher};
 /// A schedule sends about half as many messages as it has requests. A short one may have more by chance.
 const SPARE_MESSAGES: u64 = 100;
 
+/// A file can plan a final poll of any number of logs. No schedule has more than these.
+const MOST_LOGS: u32 = 1_000_000;
+
 /// A final read is tried so many times more. One error must not leave a whole test without a verdict.
 const RETRIES: u8 = 8;
 
@@ -106,6 +109,7 @@ impl Client {
         let offsets = match &op {
             // A new log is read from its beginning, not from its committed offset: the judge must see every message.
             Op::Assign(keys) => keys.iter().map(|key| (*key, self.offsets.get(key).copied().unwrap_or(0))).collect(),
+            Op::FinalPoll(logs) if test.thorough => (0..MOST_LOGS.min(*logs)).map(|key| (key, 0)).collect(),
             Op::FinalPoll(logs) => self.known.0.range(..logs).map(|key| (*key, 0)).collect(),
             _ => self.offsets.clone(),
         };

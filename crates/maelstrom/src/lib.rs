@@ -45,6 +45,7 @@ mod service;
 mod settings;
 mod sightings;
 mod statistics;
+mod values;
 
 pub use address::Address;
 pub use body::{Body, NoMessage};

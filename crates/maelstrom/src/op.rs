@@ -60,6 +60,7 @@ pub enum Op {
     /// Polls the client's logs from where it left off, and commits the offsets that it got.
     Poll,
     /// Polls from their beginning, until nothing more comes, the logs below this number that the client knows to have messages.
+    /// In a thorough test, it polls all of them.
     FinalPoll(u32),
     /// Runs a transaction.
     Txn(Arc<[Micro]>),

@@ -7,6 +7,7 @@ use crate::choices::Workload;
 use crate::op::{Micro, Op};
 use crate::random::Random;
 use crate::settings::Test;
+use crate::values::Values;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -66,13 +67,14 @@ struct Generator<'a> {
     unread: (Vec<u32>, usize),
     /// For each client of `kafka` that has logs: whether it has polled them.
     has_polled: BTreeMap<u32, bool>,
+    values: Values,
 }
 
 impl<'a> Generator<'a> {
     fn new(test: &'a Test, random: Random<'a>) -> Generator<'a> {
         let (keys, fresh) = ((0..test.keys()).map(|key| (key, 0)).collect(), test.keys());
-        let (retired, unread, has_polled) = Default::default();
-        Generator { test, random, keys, retired, fresh, unread, has_polled }
+        let (retired, unread, has_polled, values) = Default::default();
+        Generator { test, random, keys, retired, fresh, unread, has_polled, values }
     }
 
     fn below(&mut self, bound: u32) -> u32 {
@@ -80,6 +82,11 @@ impl<'a> Generator<'a> {
     }
 
     fn op(&mut self, client: u32) -> Op {
+        let op = self.maelstrom_op(client);
+        if self.test.thorough { self.values.redraw(self.test.workload, op, self.random) } else { op }
+    }
+
+    fn maelstrom_op(&mut self, client: u32) -> Op {
         let (workload, reads) = (self.test.workload, self.below(8) < 4);
         // The keys in use are read at once, before another write hides a loss.
         if self.test.is_store()
@@ -107,7 +114,10 @@ impl<'a> Generator<'a> {
                     Op::Cas { key, from: self.below(5), to: value }
                 }
             }
-            Workload::Kafka if self.below(64) == 0 => self.assign(client, Vec::new()),
+            // An assignment lists the committed offsets, which a thorough test judges.
+            Workload::Kafka if self.below(if self.test.thorough { 10 } else { 64 }) == 0 => {
+                self.assign(client, Vec::new())
+            }
             Workload::Kafka if reads => self.consume(client),
             Workload::Kafka => {
                 let (key, message) = self.write();
@@ -179,7 +189,9 @@ impl<'a> Generator<'a> {
             Workload::LinKv | Workload::TxnRwRegister | Workload::TxnListAppend => return self.read_all_keys(),
         };
         let at = self.test.last_request();
-        (0..self.test.concurrency).map(|client| Planned { at, client, op: op.clone() }).collect()
+        let Test { nodes, concurrency, thorough, .. } = *self.test;
+        let clients = if thorough { nodes.min(concurrency) } else { concurrency };
+        (0..clients).map(|client| Planned { at, client, op: op.clone() }).collect()
     }
 
     /// Reads each written key at several nodes. The reads are spread evenly, and are no slower than the test's requests.

@@ -158,9 +158,9 @@ impl Test {
     /// From when to when the final reads are due.
     pub(crate) fn final_reads(&self) -> RangeInclusive<u64> {
         // An ordinary request would go to another node, if its client still waited for one from before the time limit.
-        let are_ordinary = self.is_store() || matches!(self.workload, Workload::Echo | Workload::UniqueIds);
-        let first =
-            self.time_limit.saturating_add(self.recovery.max(if are_ordinary { self.usual_timeout() } else { 0 }));
+        // Any other would be skipped.
+        let waits = self.thorough || self.is_store() || matches!(self.workload, Workload::Echo | Workload::UniqueIds);
+        let first = self.time_limit.saturating_add(self.recovery.max(if waits { self.usual_timeout() } else { 0 }));
         first..=first.saturating_add(if self.is_store() { LONGEST_FINAL_READS.min(self.time_limit / 4) } else { 0 })
     }
 

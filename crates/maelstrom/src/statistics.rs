@@ -1,6 +1,7 @@
 //! The figures of a test: operations, messages and latencies.
 
 use crate::address::Address;
+use crate::op::Op;
 use crate::outcome::Outcome;
 use crate::record::Record;
 use crate::settings::Test;
@@ -80,10 +81,10 @@ pub struct Statistics {
     pub skipped: u64,
     /// The messages.
     pub traffic: Traffic,
-    /// How long the successful operations took.
+    /// How long the successful operations took. A thorough test counts timeouts, too.
     pub latency: Option<Quantiles>,
     /// For the elements of a set: the time from the first answer that shows an element to the invocation of the last
-    /// read that lacks it. Elements that the last read lacks are left out.
+    /// read that lacks it. Elements that the last read lacks are left out. A thorough test counts the clients' waiting, too.
     pub stable_latency: Option<Quantiles>,
 }
 
@@ -95,6 +96,9 @@ impl Statistics {
         let ok = begun().filter_map(Record::succeeded).count() as u64;
         let failed = begun().filter(|record| record.is_refused()).count() as u64;
         let elements = sightings(test.workload, records).elements;
+        let is_timed =
+            |it: &&Record| it.succeeded().is_some() || test.thorough && it.outcome() == Some(&Outcome::Timeout);
+        let stable = |element| if test.thorough { thorough_latency(element, records) } else { stable_latency(element) };
         Statistics {
             operations,
             ok,
@@ -102,8 +106,8 @@ impl Statistics {
             indefinite: operations - ok - failed,
             skipped: records.iter().filter(|record| record.outcome() == Some(&Outcome::Skipped)).count() as u64,
             traffic,
-            latency: Quantiles::of(begun().filter_map(|it| Some(it.succeeded()?.at.saturating_sub(it.invoked.at)))),
-            stable_latency: Quantiles::of(elements.values().filter_map(stable_latency)),
+            latency: Quantiles::of(begun().filter(is_timed).filter_map(duration)),
+            stable_latency: Quantiles::of(elements.values().filter_map(stable)),
         }
     }
 
@@ -138,6 +142,21 @@ impl Statistics {
         }
         lines
     }
+}
+
+fn duration(record: &Record) -> Option<u64> {
+    Some(record.completed.as_ref()?.0.at.saturating_sub(record.invoked.at))
+}
+
+/// A stable latency that no late answer improves. It counts from the add's invocation, includes the wait for the first read
+/// from which on all have the element, and is no less than the add took.
+fn thorough_latency(element: &Sighting, records: &[Record]) -> Option<u64> {
+    let add = (element.last_present > element.last_absent).then(|| &records[element.add])?;
+    let absent = element.last_absent.map_or(add.invoked, |absent| absent.max(add.invoked));
+    let later = &records[records.partition_point(|record| record.invoked <= absent)..];
+    let read = later.iter().find(|record| matches!(record.op, Op::Read | Op::FinalRead) && record.is_served());
+    let visible = absent.at.saturating_sub(add.invoked.at) + read.and_then(duration).unwrap_or(0);
+    Some(visible.max(duration(add).unwrap_or(0)))
 }
 
 fn stable_latency(element: &Sighting) -> Option<u64> {

@@ -5,16 +5,16 @@ use netsplit_maelstrom::{
     Address, Moment, Op, Outcome, Record, ServiceKind, Statistics, Test, Traffic, Workload, judge,
 };
 
-fn ok(fields: &str) -> Outcome {
+pub fn ok(fields: &str) -> Outcome {
     Outcome::Ok(body(&format!("{{{fields}}}")))
 }
 
-fn error(code: u32) -> Outcome {
+pub fn error(code: u32) -> Outcome {
     Outcome::Failed(body(&format!(r#"{{"code":{code}}}"#)))
 }
 
 /// Operations of client 0, one every 10 ms; each takes 1 ms.
-fn history(operations: impl IntoIterator<Item = (Op, Outcome)>) -> Vec<Record> {
+pub fn history(operations: impl IntoIterator<Item = (Op, Outcome)>) -> Vec<Record> {
     let moment = |at| Moment { order: at, at: at * 1_000 };
     let record = |(at, (op, outcome)): (u64, _)| Record {
         client: 0,
@@ -26,7 +26,7 @@ fn history(operations: impl IntoIterator<Item = (Op, Outcome)>) -> Vec<Record> {
 }
 
 /// "holds", the reason why that is unknown, or the anomaly with its operations.
-fn verdict(test: &Test, operations: impl IntoIterator<Item = (Op, Outcome)>) -> String {
+pub fn verdict(test: &Test, operations: impl IntoIterator<Item = (Op, Outcome)>) -> String {
     let report = judge(test, &history(operations));
     assert_eq!(report.findings.iter().map(|finding| finding.property).collect::<Vec<_>>(), test.properties());
     match (report.failure(), report.holds()) {
@@ -164,6 +164,9 @@ fn a_verdict_needs_more_than_a_few_lucky_operations() {
     assert_eq!([with(3, 3), with(3, 30), with(10, 1_000)], ["holds"; 3]);
     assert_eq!(with(9, 100), "generate succeeded only 9 of 100 times");
     assert!(with(2, 2).starts_with("too few operations"));
+    assert_eq!(with(2, 5), "too few operations succeeded for a verdict: 2");
+    let slow = [ok(r#""id":1"#), Outcome::Skipped, ok(r#""id":2"#)].map(|outcome| (Op::Generate, outcome));
+    assert_eq!(verdict(&Test::new(Workload::UniqueIds), slow), "holds");
 }
 
 #[test]

@@ -5,6 +5,7 @@ mod judging;
 mod messages;
 mod schedules;
 mod services;
+mod thorough;
 
 use netsplit_maelstrom::Body;
 

@@ -7,7 +7,7 @@ use crate::settings::Test;
 use netsplit_text::{Bilingual, told};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// No verdict rests on fewer operations.
+/// A test with fewer requests has no verdict.
 const FEWEST: usize = 3;
 /// An operation was tried too little if it succeeded fewer times than this, and in less than one case out of so many.
 const FEW: usize = 10;
@@ -91,12 +91,16 @@ fn seldom_served(records: &[Record]) -> Option<Bilingual> {
         return Some(what);
     }
     let all: usize = counts.values().map(|(_, served)| served).sum();
-    (all < FEWEST).then(|| {
-        told!(
-            "too few operations succeeded for a verdict: {all}. Raise the rate or the time limit",
-            "成功的操作太少，无法得出结论：只有 {all} 个。请调高速率或时限"
-        )
-    })
+    if all >= FEWEST {
+        return None;
+    }
+    let what =
+        told!("too few operations succeeded for a verdict: {all}", "成功的操作太少，无法得出结论：只有 {all} 个");
+    if records.iter().filter(|record| !record.op.is_set_up()).count() < FEWEST {
+        return Some(told!([what], "{what}. Raise the rate or the time limit", "{what}。请调高速率或时限"));
+    }
+    // A slow node that has served all it was asked is not to blame for the requests that its clients skipped.
+    counts.values().any(|(begun, served)| served < begun).then_some(what)
 }
 
 /// Says so if final reads were due, but none succeeded. Where each node must converge, each must answer one.
@@ -111,6 +115,14 @@ fn unread(test: &Test, records: &[Record]) -> Option<Bilingual> {
     };
     let names: Vec<String> = nodes(false).difference(&nodes(true)).map(|node| format!("n{node}")).collect();
     let list = Bilingual::list(&names);
+    let is_unread = |record: &&Record| names.contains(&format!("n{}", test.node_of(record.client)));
+    if !names.is_empty() && !finals().filter(is_unread).any(Record::counts) {
+        return Some(told!(
+            [list],
+            "no final read was made at {list}, whose clients still waited for answers: the recovery is too short",
+            "{list} 上没有进行最终读取，因为其客户端仍在等待响应：恢复期太短"
+        ));
+    }
     (!names.is_empty()).then(|| told!([list], "no final read succeeded at {list}", "{list} 上没有任何最终读取成功"))
 }
 

@@ -2,8 +2,10 @@
 
 mod basis;
 mod calls;
+mod early_reads;
 mod finding;
 mod keys;
+mod logs;
 mod promise;
 
 pub use finding::{Finding, Report, finding};
@@ -30,6 +32,8 @@ impl Test {
 }
 
 /// Judges a history, or the beginning of one. The records are in the order of invocation.
+///
+/// A failure of a beginning is one of the whole history, except that an availability below 100% may yet be reached.
 pub fn judge(test: &Test, records: &[Record]) -> Report {
     judge_within(test, records, Budget { steps: 20_000_000, bytes: 256 << 20 })
 }

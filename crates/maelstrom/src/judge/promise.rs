@@ -1,18 +1,16 @@
 //! Judges what the workload promises. `netsplit-check` does that for all workloads but `echo`.
 
-use super::calls;
 use super::finding::Finding;
+use super::{calls, early_reads, logs};
 use crate::choices::Workload;
 use crate::json;
 use crate::op::{self, Op};
 use crate::record::Record;
 use crate::settings::Test;
-use crate::sightings::{Sightings, sightings};
 use netsplit_check::object::{Object, Standard};
 use netsplit_check::verdict::{Budget, Contradiction, Refutation, Verdict};
 use netsplit_check::workload::{self as check, Options, Promise};
 use netsplit_text::{Bilingual, Localise, told};
-use std::collections::BTreeSet;
 
 const ECHOED: &str = "echoed";
 
@@ -36,7 +34,7 @@ pub fn name(test: &Test) -> &'static str {
 pub fn judge(test: &Test, records: &[Record], budget: Budget) -> (Finding, Vec<Bilingual>) {
     let Some((workload, promise)) = checker(test) else { return (judge_echoes(records), Vec::new()) };
     let property = promise.name();
-    if let Some(finding) = invented(property, test, records) {
+    if let Some(finding) = early_reads::impossible(property, test, records) {
         return (finding, Vec::new());
     }
     // Without marked final reads, the checker would take each client's latest read for one.
@@ -48,7 +46,7 @@ pub fn judge(test: &Test, records: &[Record], budget: Budget) -> (Finding, Vec<B
     options.explain = true;
     let finding = match workload.judge(promise, &history, &options) {
         Ok(check::Finding::Verdict(Verdict::Holds { .. }, _)) => {
-            unseen(property, records).unwrap_or_else(|| Finding::kept(property, kept(test)))
+            logs::judge(property, test, records).unwrap_or_else(|| Finding::kept(property, kept(test)))
         }
         Ok(check::Finding::Verdict(Verdict::Fails(refutation), anomaly)) => {
             let refutation = refutation.in_places(&places);
@@ -122,63 +120,6 @@ fn contradiction(refutation: &Refutation) -> (&'static str, Bilingual) {
             ),
         ),
     }
-}
-
-/// Finds a read of a set with an element that it cannot have. The checker looks for those only in the final reads.
-fn invented(property: &'static str, test: &Test, records: &[Record]) -> Option<Finding> {
-    let Sightings { elements, invented } = sightings(test.workload, records);
-    let (read, element) = invented?;
-    let add = elements.get(&element).map(|sighting| sighting.add);
-    let (anomaly, sentence) = match add.map(|add| records[add].is_refused()) {
-        None => ("thin-air", told!("a read has {element}, which nobody added", "某次读取含有从未添加的 {element}")),
-        Some(true) => (
-            "thin-air",
-            told!(
-                "a read has {element}, although its addition was refused",
-                "某次读取含有 {element}，但它的添加已被拒绝"
-            ),
-        ),
-        Some(false) => (
-            "future-read",
-            told!("a read has {element} before anybody added it", "某次读取在 {element} 被添加之前就含有它"),
-        ),
-    };
-    let operations = add.into_iter().chain([read]).collect::<BTreeSet<usize>>();
-    Some(Finding::broken(property, anomaly, sentence, operations.into_iter().collect()))
-}
-
-/// Finds a message of `kafka` that was acknowledged, and that no final poll returned. The checker lets the end of a log
-/// stay unseen for any time, but here the message's own client has asked for it.
-fn unseen(property: &'static str, records: &[Record]) -> Option<Finding> {
-    let polls = records.iter().filter(|record| record.op.is_final());
-    let logs = polls.filter_map(|poll| json::fields(poll.result(Workload::Kafka)?)).flatten();
-    let mut polled = BTreeSet::new();
-    for (key, log) in logs {
-        let pairs = json::elements(log).into_iter().flatten().filter_map(json::tuple);
-        polled.extend(pairs.filter_map(|[_, message]| key.parse::<u32>().ok().zip(message.parse::<u32>().ok())));
-    }
-    let (send, key, message, acknowledged) =
-        records.iter().enumerate().find_map(|(place, record)| match record.op {
-            Op::Send { key, message } if !polled.contains(&(key, message)) => {
-                Some((place, key, message, record.succeeded()?))
-            }
-            _ => None,
-        })?;
-    let asks = |poll: &Record| {
-        let is_later = poll.client == records[send].client && poll.invoked > acknowledged;
-        is_later && matches!(poll.op, Op::FinalPoll(logs) if key < logs)
-    };
-    let is_over = records.iter().all(|record| record.completed.is_some() || !asks(record));
-    Some(match records.iter().position(|record| asks(record) && record.succeeded().is_some()).filter(|_| is_over) {
-        Some(poll) => {
-            let sentence = told!(
-                "message {message} of key {key} was acknowledged, but no final poll returned it",
-                "键 {key} 的消息 {message} 已确认，但没有任何最终拉取返回它"
-            );
-            Finding::broken(property, "unseen", sentence, vec![send, poll])
-        }
-        None => Finding::unknown(property, told!("the final polls were not answered", "最终拉取没有得到响应")),
-    })
 }
 
 fn judge_echoes(records: &[Record]) -> Finding {

@@ -9,7 +9,7 @@ use crate::model::{Prose, Scenario};
 use crate::program_test::{end, test_of};
 use crate::tolerance::Tolerance;
 use crate::tree::Tree;
-use netsplit_maelstrom::{ServiceKind, Test, Workload};
+use netsplit_maelstrom::{Op, ServiceKind, Test, Workload};
 use netsplit_program::{CLIENT, Config, Digest, NODE, PROGRAM, program_bytes};
 use netsplit_sim::{Bilingual, Intervention, Latency, Link, Localise, NodeId, Planned, Span, Target, told};
 use serde_json::Value;
@@ -95,7 +95,7 @@ impl Options {
 /// An option is out of bounds.
 pub fn scenario(name: &str, digest: Digest, options: &Options) -> Result<Scenario, Bilingual> {
     options.test.check()?;
-    let test = &options.test_with_repairs();
+    let test = &with_free_clients_at_end(options.test_with_repairs());
     let (nodes, clients) = (test.nodes as u16, test.concurrency as u16);
     let (file, workload): (String, _) = (name.chars().take(60).collect(), test.workload.name());
     let watch = told!(
@@ -142,6 +142,16 @@ pub fn scenario(name: &str, digest: Digest, options: &Options) -> Result<Scenari
     Ok(scenario)
 }
 
+/// A simulated client skips a final read while it still waits for a node that a fault had struck. The recovery gets longer
+/// here, and not in the schedule, so that stored runs stay as they are.
+fn with_free_clients_at_end(mut test: Test) -> Test {
+    use Workload::{Broadcast, GCounter, GSet, Kafka, PnCounter};
+    if !test.repairs.is_empty() && matches!(test.workload, Broadcast | GSet | GCounter | PnCounter | Kafka) {
+        test.recovery = test.recovery.max(test.timeout(&Op::Read));
+    }
+    test
+}
+
 /// Whether a scenario gets a service. Idle services crowd the picture, so the workloads that need none have only those
 /// whose names occur in the program.
 fn may_use(digest: Digest, workload: Workload, service: ServiceKind) -> bool {
@@ -172,4 +182,18 @@ pub fn with_clients_beside_nodes(mut scenario: Scenario) -> Scenario {
 /// The faults of the nemesis, in the order of time. The first comes early, and all are repaired by the time limit.
 pub fn faults(options: &Options) -> Vec<Planned<Tree>> {
     nemesis::plan(&options.nemesis, &options.test, options.nemesis_interval, options.seed)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn after_faults_the_final_reads_wait_for_the_timeouts_of_clients() {
+        let mut test = Test::new(Workload::GCounter);
+        (test.time_limit, test.recovery) = (3_000_000, 1_000_000);
+        assert_eq!(with_free_clients_at_end(test.clone()).last_request(), 4_000_000);
+        test.repairs.push(3_000_000);
+        assert_eq!(with_free_clients_at_end(test).last_request(), 8_000_000);
+    }
 }
