@@ -97,7 +97,7 @@ lines! {
 }
 
 /// The description for a test that has these further invariants. There are a few dozen, and each is kept.
-pub(crate) fn of(test: &Test, checked: &[Invariant]) -> &'static About {
+pub(crate) fn of(test: &Test, checked: &[&Invariant]) -> &'static About {
     type Known = BTreeMap<(Workload, Vec<&'static str>, Vec<&'static str>), &'static About>;
     static KNOWN: Mutex<Known> = Mutex::new(BTreeMap::new());
     let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
@@ -107,7 +107,7 @@ pub(crate) fn of(test: &Test, checked: &[Invariant]) -> &'static About {
         let judged = properties.iter().filter(|name| **name != "set-up");
         let judged =
             judged.map(|name| Invariant { name, statement: statement(name, *workload), source: "docs/workloads.md" });
-        let judged = judged.chain(checked.iter().copied());
+        let judged = judged.chain(checked.iter().map(|it| Invariant { ..**it }));
         let invariants = [RUNNING].into_iter().chain(judged).chain([BOUNDED]).collect::<Vec<_>>().leak();
         Box::leak(Box::new(About { invariants, ops: forms(*workload), ..ABOUT }))
     })

@@ -59,8 +59,9 @@ impl Entry for Program {
         let (node, client) = (Seat::<Self, Node>::new, Seat::<Self, Client>::new);
         let service = Seat::<Self, Service>::new;
         let (limits, instruction_budget) = (config.limits()?, config.instruction_budget);
-let (checks, is_lab) = (config.checks(), config.lab.is_some());
-        let deployment = Arc::new(Arc::new(Deployment { module, limits, test, services, checks, instruction_budget, is_lab }));
+        let (checks, is_lab) = (config.checks(), config.lab.is_some());
+        let deployment =
+            Arc::new(Arc::new(Deployment { module, limits, test, services, checks, instruction_budget, is_lab }));
         cast.seats(&ABOUT, &deployment, &[node, client, service, service, service, service])
     }
 }

@@ -6,8 +6,8 @@
 
 use crate::about::KEEPS_RUNNING;
 use crate::activity::Activity;
-use crate::deployment::Deployment;
 use crate::checks::Watches;
+use crate::deployment::Deployment;
 use crate::flood::FloodWatch;
 use crate::list::List;
 use crate::protocol::{Program, View};
@@ -134,8 +134,10 @@ impl Monitor<Program> for Judge {
         if let Some(deployment) = self.deployment.clone().filter(|_| self.result.is_none()) {
             self.watch(&deployment, scene);
             self.note_flood(&deployment, scene);
-if self.stopped.is_empty() { self.unreported.extend(self.watches.after(&deployment, scene, &self.activity)); }
-let answers = self.answers;
+            if self.stopped.is_empty() {
+                self.unreported.extend(self.watches.after(&deployment, scene, &self.activity));
+            }
+            let answers = self.answers;
             self.note_operations(&deployment, scene);
             if is_over(&deployment, scene.world) {
                 self.conclude(&deployment, scene);

@@ -21,9 +21,9 @@
 
 mod about;
 mod activity;
+mod checks;
 mod config;
 mod deployment;
-mod checks;
 mod entry;
 mod execution;
 mod flood;

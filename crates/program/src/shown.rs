@@ -134,11 +134,14 @@ fn value(json: &str) -> Value {
 /// An entry with a term shows its operation: of a request, the values without their names.
 fn log_entry(json: &str) -> Value {
     let entry = Body::parse(json).ok();
-    let Some((entry, term)) = entry.as_ref().and_then(|it| Some((it, short(it.field(TERM)?)))) else { return value(json) };
+    let Some((entry, term)) = entry.as_ref().and_then(|it| Some((it, short(it.field(TERM)?)))) else {
+        return value(json);
+    };
     let Some(op) = entry.field(OP) else { return Value::new(format!("t{term}")) };
-    let values = |op: Body| op.fields().filter(|(name, _)| name != "msg_id").map(|(_, it)| short(it)).collect::<Vec<_>>();
+    let values =
+        |op: Body| op.fields().filter(|(name, _)| name != "msg_id").map(|(_, it)| short(it)).collect::<Vec<_>>();
     let text = Body::parse(op).map_or_else(|_| op.to_owned(), |op| values(op).join(" "));
-    Value { detail: Some(told!("term {term}", "任期 {term}")), ..value(&text) }
+    value(&text).detail(told!("term {term}", "任期 {term}"))
 }
 
 fn elements(json: &str) -> Option<Vec<&str>> {

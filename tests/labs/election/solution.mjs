@@ -17,6 +17,7 @@ let votes = new Set();
 let timer;
 
 const file = () => `${node.id}.json`;
+const showState = () => show({ role, term, votedFor, leader });
 
 /** The renaming is one step, so a kill cannot leave half a file. */
 function save() {
@@ -27,7 +28,7 @@ function save() {
 function become(newRole, newLeader) {
     role = newRole;
     leader = newLeader;
-    show({ role, term, leader });
+    showState();
 }
 
 function resetTimer() {
@@ -73,6 +74,7 @@ onCurrent("request_vote", (candidate) => {
     if (votedFor !== null && votedFor !== candidate) return;
     votedFor = candidate;
     save();
+    showState();
     resetTimer();
     send(candidate, { type: "vote", term });
 });

@@ -1,6 +1,7 @@
-// No votes, no random timeouts and no disk: the terms belong to the nodes in turn, as the ballots of Paxos do.
-// A term's owner leads once a majority has joined the term. Of several candidates, the one with the latest term wins.
+// No random timeouts: the terms belong to the nodes in turn, as the ballots of Paxos do. Whoever joins a term votes for its owner.
+// Of several candidates, the one with the latest term wins.
 
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { node, on, reply, send, show } from "./maelstrom.mjs";
 
 const TICK = 200;
@@ -14,7 +15,7 @@ let joined = new Set();
 let silentTicks = 0;
 
 function showState() {
-    show({ role: leader === node.id ? "leader" : joined.size > 0 ? "candidate" : "follower", term, leader });
+    show({ role: leader === node.id ? "leader" : joined.size > 0 ? "candidate" : "follower", term, votedFor: all[term % all.length], leader });
 }
 
 function announce() {
@@ -23,6 +24,7 @@ function announce() {
 
 function enter(later) {
     [term, leader, joined, silentTicks] = [later, null, new Set(), 0];
+    writeFileSync(node.id, String(term));
 }
 
 function tick() {
@@ -50,6 +52,7 @@ on("joined", (body, { src }) => {
 
 on("init", ({ node_ids }) => {
     all = node_ids;
+    if (existsSync(node.id)) term = Number(readFileSync(node.id, "utf8"));
     showState();
     setInterval(tick, TICK);
 });

@@ -37,9 +37,8 @@ function save() {
 }
 
 function showState() {
-    const first = Math.max(1, log.length - 5);
-    const end = log.slice(first).map(({ request }) => `${request.type} ${request.key}`);
-    show({ role, term, leader, data, log: end, first, committed: commitIndex });
+    const first = Math.max(1, log.length - 8);
+    show({ role, term, votedFor, leader, log: log.slice(first), first, committed: commitIndex });
 }
 
 function become(newRole, newLeader) {
@@ -79,7 +78,7 @@ function commitUpTo(index) {
     if (index <= commitIndex) return;
     commitIndex = index;
     while (lastApplied < commitIndex) {
-        const answer = apply(log[++lastApplied].request);
+        const answer = apply(log[++lastApplied].op);
         if (waiting.has(lastApplied)) reply(waiting.get(lastApplied), answer);
         waiting.delete(lastApplied);
     }
@@ -115,6 +114,7 @@ on("request_vote", (body, message) => {
     if (granted) {
         votedFor = message.src;
         save();
+        showState();
         resetTimer();
     }
     reply(message, { term, granted });
@@ -192,7 +192,7 @@ function apply({ type, key, value, from, to }) {
 
 async function serve({ msg_id, ...request }, message) {
     if (role === "leader") {
-        log.push({ term, request });
+        log.push({ term, op: request });
         save();
         waiting.set(lastIndex(), message);
         showState();

@@ -1,53 +1,59 @@
-// No log: the leader sends all its data, with a version, and answers a request once a majority has stored the version after it.
-// As in Paxos, the terms belong to the nodes in turn, and a new leader takes the newest data that a majority reports.
+// Raft with what Ongaro's thesis adds: PreVote, many writes in one entry, ReadIndex, and a snapshot after every commit.
+// A leader sends its snapshot and all later entries on each tick. Followers refuse requests.
 
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import { node, on, reply, rpc, send, show } from "./maelstrom.mjs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { node, on, reply, send, show } from "./maelstrom.mjs";
 
-const TICK = 150;
+const TICK = 120;
+const PATIENCE = 500;
 
-let all = [];
-let term = 0;
-/** The data, with the term that wrote it and a version within that term. */
-let copy = { term: 0, version: 0, data: {} };
-let role = "follower";
-let leader = null;
-let deadline = 0;
-/** By node: for a candidate the copy that it reported, for a leader the version that it has stored. */
-let heard = {};
-let waiting = [];
+let [term, votedFor, log] = [0, null, []];
+let snapshot = { index: 0, term: 0, data: {} };
+let [role, leader, heardAt, deadline, round] = ["follower", null, 0, 0, 0];
+/** By node: its answer to what this node asks in its role. */
+let answers = {};
+/** The requests since the last tick, and those of earlier ticks with the round and the entry that they wait for. */
+let [queue, batches] = [[], []];
 
-const isNewer = (a, b) => a.term > b.term || (a.term === b.term && a.version > b.version);
-const isMajorityWithMe = (others) => 2 * (others.length + 1) > all.length;
-const wait = () => (deadline = Date.now() + 500 + Math.random() * 500);
+const lastIndex = () => snapshot.index + log.length;
+const termAt = (index) => (index === snapshot.index ? snapshot : log[index - snapshot.index - 1])?.term;
+const isMajority = (holds) => 2 * (1 + Object.values(answers).filter(holds).length) > node.peers.length + 1;
 const toAll = (body) => node.peers.forEach((peer) => send(peer, { ...body, term }));
+const isRead = ({ body }) => body.type === "read";
 
 function save() {
-    writeFileSync(`${node.id}.new`, JSON.stringify({ term, copy }));
-    renameSync(`${node.id}.new`, `${node.id}.json`);
+    writeFileSync(node.id, JSON.stringify({ term, votedFor, snapshot, log }));
+    show({ role, term, votedFor, leader, log: log.slice(-1), first: lastIndex() + (log.length ? 0 : 1), committed: snapshot.index });
 }
 
 function become(newRole, newLeader) {
-    [role, leader, heard, waiting] = [newRole, newLeader, {}, []];
+    [role, leader, answers, queue, batches] = [newRole, newLeader, {}, [], []];
+    deadline = Date.now() + PATIENCE * (1 + Math.random());
     save();
-    wait();
-    show({ role, term, leader });
+}
+
+function campaign(as) {
+    if (as === "candidate") [term, votedFor] = [term + 1, node.id];
+    become(as, null);
+    toAll({ type: "ask", as, last: lastIndex(), lastTerm: termAt(lastIndex()) });
 }
 
 function tick() {
-    if (role === "leader") return toAll({ type: "store", copy });
-    if (Date.now() >= deadline) {
-        do term++;
-        while (all[term % all.length] !== node.id);
-        become("candidate", null);
+    setTimeout(tick, TICK * (0.5 + Math.random() / 2));
+    if (role !== "leader") return Date.now() >= deadline && campaign("pre-candidate");
+    const writes = queue.filter((it) => !isRead(it));
+    if (writes.length > 0 || termAt(lastIndex()) !== term) {
+        log.push({ term, op: writes.map(({ body }) => body) });
+        save();
     }
-    if (role === "candidate") toAll({ type: "prepare" });
+    batches.push({ round: ++round, index: lastIndex(), writes, reads: queue.splice(0).filter(isRead) });
+    toAll({ type: "append", round, snapshot, log });
 }
 
 function onCurrent(type, handler) {
     on(type, (body, { src }) => {
         if (body.term > term) {
-            term = body.term;
+            [term, votedFor] = [body.term, null];
             become("follower", null);
         }
         if (body.term === term) handler(body, src);
@@ -56,38 +62,48 @@ function onCurrent(type, handler) {
 }
 
 onCurrent("later_term", () => {});
-onCurrent("prepare", (_, src) => send(src, { type: "promise", term, copy }));
 
-onCurrent("promise", (body, src) => {
-    if (role !== "candidate") return;
-    heard[src] = body.copy;
-    if (!isMajorityWithMe(Object.keys(heard))) return;
-    const { data } = Object.values(heard).reduce((newest, other) => (isNewer(other, newest) ? other : newest), copy);
-    copy = { term, version: 0, data };
-    become("leader", node.id);
-    toAll({ type: "store", copy });
+onCurrent("ask", ({ as, last, lastTerm }, src) => {
+    if ((lastTerm - termAt(lastIndex()) || last - lastIndex()) < 0) return;
+    if (as === "candidate") {
+        if ((votedFor ??= src) !== src) return;
+        become("follower", leader);
+    } else if (role === "leader" || Date.now() - heardAt < PATIENCE) return;
+    send(src, { type: "yes", term, as });
 });
 
-onCurrent("store", (body, src) => {
-    if (leader !== src) become("follower", src);
-    wait();
-    if (isNewer(body.copy, copy)) {
-        copy = body.copy;
-        save();
-    }
-    send(src, { type: "stored", term, version: copy.version });
+onCurrent("yes", ({ as }, src) => {
+    if (role !== as) return;
+    answers[src] = true;
+    if (!isMajority(Boolean)) return;
+    if (role === "candidate") become("leader", node.id);
+    else campaign("candidate");
 });
 
-onCurrent("stored", ({ version }, src) => {
+onCurrent("append", (body, src) => {
+    const last = body.snapshot.index + body.log.length;
+    // Within a term, a longer log is a later one.
+    if (termAt(lastIndex()) !== term || last >= lastIndex()) ({ snapshot, log } = body);
+    heardAt = Date.now();
+    become("follower", src);
+    send(src, { type: "appended", term, round: body.round });
+});
+
+onCurrent("appended", (body, src) => {
     if (role !== "leader") return;
-    heard[src] = Math.max(heard[src] ?? 0, version);
-    while (waiting.length > 0 && isMajorityWithMe(node.peers.filter((peer) => heard[peer] >= waiting[0].version))) {
-        const { message, answer } = waiting.shift();
-        reply(message, answer);
+    answers[src] = Math.max(answers[src] ?? 0, body.round);
+    while (batches.length > 0 && isMajority((it) => it >= batches[0].round)) {
+        const { index, writes, reads } = batches.shift();
+        const results = log.splice(0, index - snapshot.index).map(({ op }) => op.map(apply));
+        snapshot = { ...snapshot, index, term };
+        if (results.length > 0) save();
+        writes.forEach((message, nth) => reply(message, results.at(-1)[nth]));
+        reads.forEach((message) => reply(message, apply(message.body)));
     }
 });
 
-function apply(data, { type, key, value, from, to }) {
+function apply({ type, key, value, from, to }) {
+    const { data } = snapshot;
     if (type !== "write" && !(key in data)) return { type: "error", code: 20 };
     if (type === "read") return { value: data[key] };
     if (type === "cas" && data[key] !== from) return { type: "error", code: 22 };
@@ -95,19 +111,12 @@ function apply(data, { type, key, value, from, to }) {
     return {};
 }
 
-async function serve(body, message) {
-    if (leader === null) return reply(message, { type: "error", code: 11 });
-    if (role !== "leader") return reply(message, { ...(await rpc(leader, body, 800)), in_reply_to: body.msg_id });
-    waiting.push({ message, answer: apply(copy.data, body), version: ++copy.version });
-    save();
-    toAll({ type: "store", copy });
+for (const type of ["read", "write", "cas"]) {
+    on(type, (_, message) => (role === "leader" ? queue.push(message) : reply(message, { type: "error", code: 11 })));
 }
 
-for (const type of ["read", "write", "cas"]) on(type, serve);
-
-on("init", ({ node_ids }) => {
-    all = node_ids;
-    if (existsSync(`${node.id}.json`)) ({ term, copy } = JSON.parse(readFileSync(`${node.id}.json`, "utf8")));
+on("init", () => {
+    if (existsSync(node.id)) ({ term, votedFor, snapshot, log } = JSON.parse(readFileSync(node.id, "utf8")));
     become("follower", null);
-    setInterval(tick, TICK);
+    tick();
 });

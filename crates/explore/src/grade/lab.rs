@@ -40,7 +40,8 @@ impl LabSolution {
             Ok(session) => session,
             Err(reason) => return failed(Failure::without_run(reason)),
         };
-        let scenario = program::with_clients_beside_nodes(session.scenario().clone().with_deeds(session.interventions()));
+        let scenario =
+            program::with_clients_beside_nodes(session.scenario().clone().with_deeds(session.interventions()));
         if let Some(violation) = session.violations().first().filter(|it| it.invariant != AVAILABLE) {
             let (flaw, events) = (Some(Flaw::Invariant(violation.invariant)), session.cursor().events);
             let catch = Catch { number: test as u64, flaw, scenario, events, wanted: None, trunk: None };
@@ -58,7 +59,8 @@ impl LabSolution {
     /// A test, played to its first violation or to its end.
     fn played(&self, test: usize) -> Result<Box<dyn Session>, Bilingual> {
         let (level, nth) = self.lab.level_of(test);
-        let mut session = open_to_judge(self.lab.test(test, &self.name, self.digest)?).map_err(|error| error.localise())?;
+        let mut session =
+            open_to_judge(self.lab.test(test, &self.name, self.digest)?).map_err(|error| error.localise())?;
         if let Some((aim, turn)) = level.aim(nth) {
             session = play_aimed(session, level, aim, turn);
         }

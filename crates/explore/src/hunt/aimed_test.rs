@@ -2,10 +2,10 @@
 
 use super::attack::Attack;
 use super::{FaultBudget, FaultKind};
+use netsplit_scenario::Session;
 use netsplit_scenario::internal::lab::{Aim, Level};
 use netsplit_scenario::program::Nemesis;
 use netsplit_scenario::tolerance::Tolerance;
-use netsplit_scenario::Session;
 use netsplit_sim::{Span, Time};
 use netsplit_study::sweep::{Allowance, Draw};
 

@@ -195,7 +195,8 @@ impl Hunter {
         self.latest = None;
         let draw = Draw::new(number ^ HUNTING);
         let is_test = Capabilities::of(&self.base).is_maelstrom_test;
-        let is_first = if self.exam.is_some() { self.done.runs == 0 && number.is_multiple_of(self.step) } else { number == 0 };
+        let is_first =
+            if self.exam.is_some() { self.done.runs == 0 && number.is_multiple_of(self.step) } else { number == 0 };
         if is_first && (is_test || self.only && self.wanted.is_none()) {
             return self.as_written(self.base.clone(), draw, number);
         }

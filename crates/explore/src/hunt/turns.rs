@@ -142,7 +142,9 @@ impl Hunter {
             1 if outage.is_some() => Some(if draw.one_in(2) { Aim::Minority } else { Aim::EachNode }),
             2 if allows(FaultKind::Crash) => Some(Aim::Restarts),
             3 if allows(FaultKind::Hold) => Some(Aim::LateMessages),
-            4 if outage == Some(FaultKind::Part) => Some(if draw.one_in(4) { Aim::FormerLeader } else { Aim::Rotation }),
+            4 if outage == Some(FaultKind::Part) => {
+                Some(if draw.one_in(4) { Aim::FormerLeader } else { Aim::Rotation })
+            }
             4 if outage.is_some() && attack.coverage.has_leaders => Some(Aim::RoleChanges),
             _ => None,
         };

@@ -16,8 +16,8 @@ pub(super) type Fact = (At, Bilingual);
 /// The error is an invariant's name with the facts that violate it. The last fact sums them up.
 pub(super) type Checked<T = ()> = Result<T, (&'static str, Vec<Fact>)>;
 
-pub(super) fn breach<T>(invariant: Invariant, facts: impl IntoIterator<Item = Fact>) -> Checked<T> {
-    Err((invariant.name, facts.into_iter().collect()))
+pub(super) fn breach<T>(Invariant { name, .. }: Invariant, facts: impl IntoIterator<Item = Fact>) -> Checked<T> {
+    Err((name, facts.into_iter().collect()))
 }
 
 pub(super) const fn invariant(name: &'static str, en: &'static str, zh: &'static str) -> Invariant {

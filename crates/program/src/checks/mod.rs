@@ -24,7 +24,7 @@ use std::rc::Rc;
 const TOLD_FACTS: usize = 4;
 
 /// The invariants that these checks add.
-pub(crate) fn invariants(checks: Checks) -> Vec<Invariant> {
+pub(crate) fn invariants(checks: Checks) -> Vec<&'static Invariant> {
     let all: [(bool, &[Invariant]); 5] = [
         (checks.has_leaders(), &[election::ONE_LEADER, election::BY_MAJORITY]),
         (checks.elects_within.is_some(), &[election::STABLE]),
@@ -32,7 +32,7 @@ pub(crate) fn invariants(checks: Checks) -> Vec<Invariant> {
         (checks.rules == Some(Rules::Raft), &raft::OF_LOGS),
         (checks.serves_within.is_some(), &[serving::SERVES]),
     ];
-    all.into_iter().filter(|(is_asked, _)| *is_asked).flat_map(|(_, invariants)| invariants).copied().collect()
+    all.into_iter().filter(|(is_asked, _)| *is_asked).flat_map(|(_, invariants)| invariants).collect()
 }
 
 #[derive(Clone, Default)]

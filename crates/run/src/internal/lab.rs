@@ -94,7 +94,7 @@ impl LabFile {
     /// The level's options are impossible.
     pub fn test(&self, test: usize, name: &str, digest: Digest) -> Result<Scenario, Bilingual> {
         let (level, nth) = self.level_of(test);
-let scenario = level.scenario(nth, u64::from(self.seed) * SEEDS + test as u64 + 1, name, digest)?;
+        let scenario = level.scenario(nth, u64::from(self.seed) * SEEDS + test as u64 + 1, name, digest)?;
         Ok(origin::with_origin(self.with_prose(scenario), self.address.as_deref(), &self.written))
     }
 

@@ -45,7 +45,8 @@ impl Attack {
             if nth > 0 && self.draw.one_in(2) {
                 self.wait(Span::millis(600), PACE);
             }
-            let leader = self.leader().filter(|it| !victims.contains(&(*it).into()) && (is_lab || !self.draw.one_in(4)));
+            let leader =
+                self.leader().filter(|it| !victims.contains(&(*it).into()) && (is_lab || !self.draw.one_in(4)));
             let mut victim = only.or(leader).unwrap_or_else(|| self.server());
             while victims.contains(&victim.into()) {
                 victim = self.server();
@@ -147,7 +148,9 @@ impl Attack {
             let victim = changed.or_else(|| self.leader()).unwrap_or_else(|| self.server());
             let (kinds, length) = (self.outages(), self.draw.millis(100, 1_000));
             let action = match self.draw.0.pick(&kinds) {
-                _ if changed.is_some() && kinds.contains(&FaultKind::Crash) => Action::Crash(Selector::Here, Span::ZERO),
+                _ if changed.is_some() && kinds.contains(&FaultKind::Crash) => {
+                    Action::Crash(Selector::Here, Span::ZERO)
+                }
                 Some(FaultKind::Crash) => Action::Crash(Selector::Here, length),
                 Some(FaultKind::Pause) => Action::Pause(Selector::Here, length),
                 _ => Action::Part(Selector::Here, 0, length),

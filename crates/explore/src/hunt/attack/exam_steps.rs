@@ -119,15 +119,24 @@ impl Attack {
     }
 
     /// Plays until just after an event that is wanted, and returns its node. Nothing if none comes within a time.
-    pub(super) fn await_event(&mut self, longest: Span, mut is_wanted: impl FnMut(&mut Attack, Seen) -> bool) -> Option<NodeId> {
+    pub(super) fn await_event(
+        &mut self,
+        longest: Span,
+        mut is_wanted: impl FnMut(&mut Attack, Seen) -> bool,
+    ) -> Option<NodeId> {
         let (until, end) = (self.after(longest), self.seen + MOST_EVENTS);
         while !self.is_too_busy {
             let (event, before) = (EventId(self.seen), self.shown.clone());
-            self.play_until(Phase { pace: self.exam_load.as_ref().map(|_| USUAL_ANSWER), ..Phase::default() }, until, 1);
+            self.play_until(
+                Phase { pace: self.exam_load.as_ref().map(|_| USUAL_ANSWER), ..Phase::default() },
+                until,
+                1,
+            );
             self.is_too_busy = self.seen >= end;
             let row = self.session.trace().event(event).filter(|_| self.seen > event.0)?;
             let Some(node) = row.somewhere().filter(|node| u64::from(node.0) < self.servers) else { continue };
-            let changed = self.prominence(node).filter(|now| before[node.index()].is_some_and(|it| it.prominence != *now));
+            let changed =
+                self.prominence(node).filter(|now| before[node.index()].is_some_and(|it| it.prominence != *now));
             let seen = Seen { event, node, what: row.what, changed };
             if is_wanted(self, seen) {
                 return Some(node);
@@ -148,7 +157,8 @@ impl Attack {
 
     /// Whether a node passes something on to all others in an event, and no timer is the cause.
     pub(super) fn is_relay(&self, seen: Seen) -> bool {
-        !matches!(seen.what, What::Timer(_)) && self.session.trace().sent_by(seen.event).count() as u64 + 1 >= self.servers
+        !matches!(seen.what, What::Timer(_))
+            && self.session.trace().sent_by(seen.event).count() as u64 + 1 >= self.servers
     }
 
     /// The time so much later, or a test's time limit if that comes first.

@@ -1,7 +1,9 @@
 //! Checks each change of a node's state against Raft's rules.
 
 use super::entries::{Entries, Position};
-use super::invariants::{ANSWERS, COMPLETE, KEEPS, MATCHING, ON_MAJORITY, ONE_VOTE, OWN_TERM, RESTART, TERMS, VOTED_IN};
+use super::invariants::{
+    ANSWERS, COMPLETE, KEEPS, MATCHING, ON_MAJORITY, ONE_VOTE, OWN_TERM, RESTART, TERMS, VOTED_IN,
+};
 use super::state::State;
 use crate::checks::breach::{At, Checked, Fact, breach};
 use netsplit_sim::{EventId, Localise, NodeId, told};
@@ -53,7 +55,8 @@ impl Cluster {
             self.entries.note_leader(at, state, before.log);
         }
         let log = self.entries.identify(at, state, [self.committed, before.log])?;
-        let (voted, logged) = (votes.then_some(at).or(before.voted), (log != before.log).then_some(at).or(before.logged));
+        let (voted, logged) =
+            (votes.then_some(at).or(before.voted), (log != before.log).then_some(at).or(before.logged));
         self.servers[at.node.index()] = Server { term: state.term, vote: state.vote, voted, log, logged };
         if is_first {
             self.check_restored_log(at, log, &promised)?;
@@ -107,7 +110,11 @@ impl Cluster {
             None => told!("has no vote in term {term}", "在任期 {term} 没有投票记录"),
         };
         let (invariant, then, now) = if term < earlier {
-            (TERMS, told!("is in term {earlier}", "处于任期 {earlier}"), told!("is back in term {term}", "回到了任期 {term}"))
+            (
+                TERMS,
+                told!("is in term {earlier}", "处于任期 {earlier}"),
+                told!("is back in term {term}", "回到了任期 {term}"),
+            )
         } else if term == earlier && before.vote.is_some() && state.vote != before.vote && !self.is_for_leader(state) {
             (ONE_VOTE, vote(before.vote), vote(state.vote))
         } else {
@@ -129,8 +136,16 @@ impl Cluster {
         }
         let Some((asked, behind)) = self.candidates.get(&key).filter(|(_, other)| *other < log) else { return Ok(()) };
         let (behind, own) = (behind.localise(), log.localise());
-        let asks = told!([behind], "is a candidate in term {term}, and its log ends with {behind}", "是任期 {term} 的候选人，日志末尾：{behind}");
-        let votes = told!([own], "votes for n{id}, although its own log ends with {own}", "投票给 n{id}，而自己的日志末尾是{own}");
+        let asks = told!(
+            [behind],
+            "is a candidate in term {term}, and its log ends with {behind}",
+            "是任期 {term} 的候选人，日志末尾：{behind}"
+        );
+        let votes = told!(
+            [own],
+            "votes for n{id}, although its own log ends with {own}",
+            "投票给 n{id}，而自己的日志末尾是{own}"
+        );
         breach(COMPLETE, [(*asked, asks), (at, votes)])
     }
 
@@ -172,7 +187,11 @@ impl Cluster {
         let of_leader = self.entries.terms.get(&term).map(|led| led.end).unwrap_or_default();
         if !self.entries.has(before.log, log) && !self.entries.has(of_leader, log) {
             let entry = log.localise();
-            let fact = told!([entry], "is in term {term}, and takes {entry}, which no leader of term {term} has", "处于任期 {term}，却接受了{entry}，而任期 {term} 的领导者没有它");
+            let fact = told!(
+                [entry],
+                "is in term {term}, and takes {entry}, which no leader of term {term} has",
+                "处于任期 {term}，却接受了{entry}，而任期 {term} 的领导者没有它"
+            );
             return breach(MATCHING, [(at, fact)]);
         }
         let needed = self.entries.common(before.log, of_leader).max(self.entries.common(before.log, self.committed));
@@ -181,7 +200,10 @@ impl Cluster {
         }
         let fact = match self.entries.has(self.committed, needed) {
             true => told!("removes that entry, although it is committed", "删除了该条目，尽管它已提交"),
-            false => told!("removes that entry, although the leader of term {term} has it", "删除了该条目，尽管任期 {term} 的领导者有它"),
+            false => told!(
+                "removes that entry, although the leader of term {term} has it",
+                "删除了该条目，尽管任期 {term} 的领导者有它"
+            ),
         };
         let entry = needed.localise();
         breach(KEEPS, [(before.logged.unwrap_or(at), told!([entry], "has {entry}", "有{entry}")), (at, fact)])
@@ -189,7 +211,10 @@ impl Cluster {
 
     fn check_commit(&mut self, at: At, &State { term, committed, last, .. }: &State, log: Position) -> Checked {
         let Some(entry) = self.entries.entry(log, committed) else {
-            let fact = told!("commits up to index {committed}, but its log ends at index {last}", "提交到索引 {committed}，但它的日志只到索引 {last}");
+            let fact = told!(
+                "commits up to index {committed}, but its log ends at index {last}",
+                "提交到索引 {committed}，但它的日志只到索引 {last}"
+            );
             return breach(ON_MAJORITY, [(at, fact)]);
         };
         if self.entries.has(self.committed, entry) {
@@ -197,12 +222,20 @@ impl Cluster {
         }
         let ((_, what), count, all) = (commits(at, entry), self.copies(entry), self.servers.len());
         if !self.is_majority(count) {
-            let fact = told!([what], "{what}, which only {count} of {all} nodes have shown", "{what}，但 {all} 个节点中只有 {count} 个显示有它");
+            let fact = told!(
+                [what],
+                "{what}, which only {count} of {all} nodes have shown",
+                "{what}，但 {all} 个节点中只有 {count} 个显示有它"
+            );
             return breach(ON_MAJORITY, [(at, fact)]);
         }
         let first_own = self.entries.terms.get(&term).map(|led| Position { term, index: led.base.index + 1 });
         if !first_own.is_some_and(|own| self.is_majority(self.copies(own))) {
-            let fact = told!([what], "{what} in term {term}, before a majority has an entry of term {term}", "在任期 {term} {what}，而多数节点还没有任期 {term} 的条目");
+            let fact = told!(
+                [what],
+                "{what} in term {term}, before a majority has an entry of term {term}",
+                "在任期 {term} {what}，而多数节点还没有任期 {term} 的条目"
+            );
             return breach(OWN_TERM, [(at, fact)]);
         }
         self.commits.insert(term, (at, entry));

@@ -105,7 +105,10 @@ impl Entries {
         let last = state.last;
         match previous.or_else(|| known.into_iter().find_map(|log| self.entry(log, last))) {
             Some(log) => Ok(log),
-            None => breach(SHOWS, [(at, told!("does not show entry {last}, the last of its log", "没有显示日志的最后一个条目 {last}"))]),
+            None => breach(
+                SHOWS,
+                [(at, told!("does not show entry {last}, the last of its log", "没有显示日志的最后一个条目 {last}"))],
+            ),
         }
     }
 
@@ -123,7 +126,11 @@ impl Entries {
             return Ok(position);
         }
         let entry = position.localise();
-        let fact = told!([entry], "has {entry}, which no leader of that term has shown", "有{entry}，但该任期的领导者从未显示过它");
+        let fact = told!(
+            [entry],
+            "has {entry}, which no leader of that term has shown",
+            "有{entry}，但该任期的领导者从未显示过它"
+        );
         breach(MATCHING, [(at, fact)])
     }
 

@@ -3,8 +3,11 @@
 use crate::checks::breach::invariant;
 use netsplit_common::Invariant;
 
-pub(super) const SHOWS: Invariant =
-    invariant("shows-state", "Every node shows the state that the rules are about.", "每个节点都显示规则所涉及的状态。");
+pub(super) const SHOWS: Invariant = invariant(
+    "shows-state",
+    "Every node shows the state that the rules are about.",
+    "每个节点都显示规则所涉及的状态。",
+);
 pub(super) const TERMS: Invariant =
     invariant("terms-never-fall", "A node never goes back to an earlier term.", "节点不会回到更早的任期。");
 pub(super) const ONE_VOTE: Invariant =

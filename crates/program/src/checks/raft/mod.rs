@@ -41,7 +41,13 @@ struct Write {
 }
 
 impl RaftWatch {
-    pub fn after(&mut self, rules: Rules, deployment: &Deployment, scene: &Scene<Program>, activity: &Activity) -> Checked {
+    pub fn after(
+        &mut self,
+        rules: Rules,
+        deployment: &Deployment,
+        scene: &Scene<Program>,
+        activity: &Activity,
+    ) -> Checked {
         let Some(node) = scene.node else { return Ok(()) };
         let (at, nodes) = (At { node, event: scene.event }, deployment.test.nodes as usize);
         if node.index() >= nodes {
@@ -66,7 +72,8 @@ impl RaftWatch {
             cluster.shows(at, &state, before.is_none())?;
         }
         // A follower that passes a request on promises nothing with it.
-        let forwards = activity.received.as_ref().is_some_and(|it| matches!(it.src, Address::Client(_))) && !shown.claim().is_leader;
+        let forwards = activity.received.as_ref().is_some_and(|it| matches!(it.src, Address::Client(_)))
+            && !shown.claim().is_leader;
         let tells = activity.sent.iter().any(|it| matches!(it.dest, Address::Node(_)));
         if tells && !forwards && scene.world.unsynced(node) == 0 {
             cluster.tells(node);

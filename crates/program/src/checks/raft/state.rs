@@ -31,8 +31,16 @@ impl State {
     /// The error is a clause that says what is missing.
     pub fn read(shown: &Json, rules: Rules, nodes: usize) -> Result<State, Bilingual> {
         let wrong = |name: &str, wanted: Bilingual| match shown.get(name).map(|it| short(&it.to_string())) {
-            Some(it) => told!([wanted], "shows {it} as `{name}`, which must be {wanted}", "显示的 `{name}` 是 {it}，但它必须是{wanted}"),
-            None => told!([wanted], "shows a state without `{name}`, which must be {wanted}", "显示的状态缺少 `{name}`，它必须是{wanted}"),
+            Some(it) => told!(
+                [wanted],
+                "shows {it} as `{name}`, which must be {wanted}",
+                "显示的 `{name}` 是 {it}，但它必须是{wanted}"
+            ),
+            None => told!(
+                [wanted],
+                "shows a state without `{name}`, which must be {wanted}",
+                "显示的状态缺少 `{name}`，它必须是{wanted}"
+            ),
         };
         let number = |name| {
             let number = shown[name].as_u64().filter(|it| *it < 1 << 53);
@@ -48,7 +56,9 @@ impl State {
         if rules == Rules::Election {
             return Ok(state);
         }
-        let log = shown[LOG].as_array().ok_or_else(|| wrong(LOG, told!("a list of its last entries", "最后几个条目的列表")))?;
+        let log = shown[LOG]
+            .as_array()
+            .ok_or_else(|| wrong(LOG, told!("a list of its last entries", "最后几个条目的列表")))?;
         let term_of = |entry: &Json| entry.get(TERM).unwrap_or(entry).as_u64();
         let has_placeholder = log.first().is_some_and(|entry| entry.is_null() || term_of(entry) == Some(0));
         let first = if shown[FIRST].is_null() { (!has_placeholder).into() } else { number(FIRST)? };

@@ -11,9 +11,12 @@ const SECOND_TERM: &str = "1 c 2 n1 11 0; 2 f 2 n1 - 0; 1 leader 2 n1 11 0";
 fn played(steps: &str) -> Checked<Cluster> {
     let mut cluster = Cluster::new(3);
     for (event, step) in (0..).zip(BEGINNING.split(';').chain(steps.split(';'))) {
-        let [node, role, term, vote, log, committed] = step.split_whitespace().collect::<Vec<_>>()[..] else { continue };
+        let [node, role, term, vote, log, committed] = step.split_whitespace().collect::<Vec<_>>()[..] else {
+            continue;
+        };
         let number = |text: &str| text.parse::<u16>().unwrap();
-        let entries: Vec<_> = log.chars().filter_map(|it| it.to_digit(10)).map(|term| json!({ "term": term })).collect();
+        let entries: Vec<_> =
+            log.chars().filter_map(|it| it.to_digit(10)).map(|term| json!({ "term": term })).collect();
         let shown = json!({ "role": role, "term": number(term), "votedFor": vote.trim_matches('-'), "log": entries,
             "first": 1 + log.matches('.').count(), "committed": number(committed) });
         let at = At { node: NodeId(number(node)), event: EventId(event) };
@@ -62,7 +65,9 @@ fn snapshots_late_writes_and_conflicts_break_no_rule() {
         "0 leader 1 n0 .. 2; 2 f 1 - .. 2; 2 restarted 1 - .. 2; 0 leader 1 n0 ....1 2",
         "2 silent 5 - - 0; 2 restarted 0 - - 0",
         "2 c 1 n2 - 0; 2 f 1 n0 - 0",
-        &format!("0 leader 1 n0 1111 1; {SECOND_TERM}; 1 leader 2 n1 112 0; 0 f 2 - 111 1; 0 f 2 - 112 1; 1 leader 2 n1 112 2"),
+        &format!(
+            "0 leader 1 n0 1111 1; {SECOND_TERM}; 1 leader 2 n1 112 0; 0 f 2 - 111 1; 0 f 2 - 112 1; 1 leader 2 n1 112 2"
+        ),
     ] {
         assert_eq!(broken(played(steps)), None, "{steps}");
     }

@@ -63,7 +63,7 @@ pub(in crate::file) fn lab(written: &str, document: &Spanned<DeTable<'_>>) -> Re
         first_version,
         after,
         levels,
- seed: 0,
+        seed: 0,
     })
 }
 
@@ -139,7 +139,10 @@ fn levels(test: Value<'_, '_>, levels: Value<'_, '_>) -> Read<Vec<Level>> {
         loss: Ratio::ZERO,
         duplicate: Ratio::ZERO,
         services: Vec::new(),
-        sizes: Vec::new(), aims: Vec::new(), checks: Checks::default(), instruction_budget: USUAL_BUDGET,
+        sizes: Vec::new(),
+        aims: Vec::new(),
+        checks: Checks::default(),
+        instruction_budget: USUAL_BUDGET,
         bounds: Vec::new(),
     };
     // Unless somebody says otherwise, each node has one client.
@@ -267,5 +270,5 @@ fn choice<T: Copy>(value: Value<'_, '_>, all: &[T], name: fn(T) -> &'static str)
 
 /// A list, or a single name.
 fn choices<T: Copy>(value: Value<'_, '_>, all: &[T], name: fn(T) -> &'static str) -> Read<Vec<T>> {
-one_or_many(value)?.into_iter().map(|value| choice(value, all, name)).collect()
+    one_or_many(value)?.into_iter().map(|value| choice(value, all, name)).collect()
 }

@@ -23,12 +23,20 @@ pub enum Aim {
 
 impl Aim {
     /// All of them.
-    pub const ALL: [Aim; 7] =
-        [Aim::Minority, Aim::EachNode, Aim::Restarts, Aim::LateMessages, Aim::Rotation, Aim::RoleChanges, Aim::FormerLeader];
+    pub const ALL: [Aim; 7] = [
+        Aim::Minority,
+        Aim::EachNode,
+        Aim::Restarts,
+        Aim::LateMessages,
+        Aim::Rotation,
+        Aim::RoleChanges,
+        Aim::FormerLeader,
+    ];
 
     /// Its name in a lab's file.
     pub fn name(self) -> &'static str {
-        ["minority", "each-node", "restarts", "late-messages", "rotation", "role-changes", "former-leader"][self as usize]
+        ["minority", "each-node", "restarts", "late-messages", "rotation", "role-changes", "former-leader"]
+            [self as usize]
     }
 
     /// It needs one of these kinds of faults, if there are any.

@@ -1,12 +1,12 @@
 //! A level of a lab: its tests, and the bounds on what they may cost.
 
 use super::aim::Aim;
-use netsplit_program::internal::Checks;
 use crate::model::Scenario;
 use crate::program::{self, Digest, Options};
 use crate::session::Session;
 use crate::tree::Tree;
 use netsplit_maelstrom::{ServiceKind, Statistics, Workload};
+use netsplit_program::internal::Checks;
 use netsplit_sim::Ratio;
 use netsplit_text::{Bilingual, told};
 
