@@ -30,7 +30,8 @@ async function answer(line) {
       return keep(await inEach(window.kept[0], (engine) => engine.load(wasm)));
     }
     if (start) return keep(await inEach(window.kept[start], (program) => program.start(boot)));
-    if (step) return JSON.stringify(await inEach(window.kept[step], (instance) => instance.step(input)));
+    const stepped = async (instance) => `[${await instance.step(input)},${instance.instructions()}]`;
+    if (step) return JSON.stringify(await inEach(window.kept[step], stepped));
     await inEach(window.kept[free], (instance) => instance.free());
     delete window.kept[free];
     return "null";

@@ -59,7 +59,17 @@ struct Module(netsplit_wasi::Program, Engine);
 
 impl Loaded for Module {
     fn start(&self, boot: wasi::Boot) -> Box<dyn Instance> {
-        let (instance, engine) = timed(|| start_in(self.1, &self.0, boot));
+        self.start_in(self.1, boot)
+    }
+
+    fn start_with_full_stack(&self, boot: wasi::Boot) -> Option<Box<dyn Instance>> {
+        matches!(self.1, Engine::Wasmtime | Engine::Cranelift).then(|| self.start_in(Engine::Winch, boot))
+    }
+}
+
+impl Module {
+    fn start_in(&self, wanted: Engine, boot: wasi::Boot) -> Box<dyn Instance> {
+        let (instance, engine) = timed(|| start_in(wanted, &self.0, boot));
         HAS_INTERPRETED.fetch_or(engine == Engine::Wasmi, Ordering::Relaxed);
         Box::new(Running(instance))
     }
@@ -99,7 +109,7 @@ pub fn install(given: Option<PathBuf>) {
     let wanted = std::env::var(ENGINE).unwrap_or_default();
     let engine = Engine::ALL.into_iter().find(|engine| engine.name() == wanted);
     if engine.is_none() && !wanted.is_empty() {
-        remark(&format!("{ENGINE} is ignored: expected wasmtime or wasmi, and not {wanted:?}"));
+        remark(&format!("{ENGINE} is ignored: expected wasmtime, winch, cranelift or wasmi, and not {wanted:?}"));
     }
     program::install(Box::new(Wasi(engine.unwrap_or(Engine::Wasmtime))));
     if let Some(given) = given {

@@ -322,6 +322,14 @@ fn a_hunt_repeats_the_test_with_other_seeds_and_their_faults() {
 }
 
 #[test]
+fn a_hunt_plays_a_long_test_once_and_then_shortens_it() {
+    let base = program::with_time_limit(program::with_requests(written("echo", ""), 50), Span::secs(100));
+    let tests = hunted(base, "100ms", 40).into_iter().filter_map(|run| program::test_of(&run));
+    let limits: Vec<_> = tests.filter(|test| test.period == Some(20_000)).map(|test| test.time_limit).collect();
+    assert!(limits[0] == 100_000_000 && limits.contains(&4_000_000) && limits.contains(&8_000_000), "{limits:?}");
+}
+
+#[test]
 fn a_hunt_has_faults_that_outlast_the_test_it_was_given() {
     let is_long = |run: &Scenario| matches!(&run.timeline[..], [fault] if fault.when.at <= Time::ZERO + Span::secs(2));
     assert!(hunted(written("echo", ""), "16s", 24).iter().any(is_long));

@@ -1,8 +1,8 @@
 //! A module that can be started, and the choice of its engine.
 
-use crate::engines::wasmi::Interpreted;
 #[cfg(has_compiler)]
-use crate::engines::wasmtime::Compiled;
+use crate::engines::tiers::Tiers;
+use crate::engines::wasmi::Interpreted;
 use crate::engines::{Engine, Machine, Shared};
 use crate::instance::Instance;
 use netsplit_wasi_host::internal::{Module, Process};
@@ -15,9 +15,9 @@ pub struct Program(Arc<Code>);
 
 /// An engine gets the module when it first runs it. Nothing is there if it cannot take it.
 struct Code {
-    module: Module,
+    module: Arc<Module>,
     #[cfg(has_compiler)]
-    compiled: OnceLock<Option<Compiled>>,
+    compiled: OnceLock<Option<Arc<Tiers>>>,
     interpreted: OnceLock<Option<Interpreted>>,
 }
 
@@ -29,7 +29,7 @@ impl Program {
     /// The file is no such module, or it is damaged.
     pub fn load(wasm: &[u8]) -> Result<Self, Refusal> {
         Ok(Program(Arc::new(Code {
-            module: Module::new(wasm)?,
+            module: Arc::new(Module::new(wasm)?),
             #[cfg(has_compiler)]
             compiled: OnceLock::new(),
             interpreted: OnceLock::new(),
@@ -38,7 +38,7 @@ impl Program {
 
     /// Makes an instance. It runs nothing before its first step.
     pub fn start(&self, boot: Boot) -> Instance {
-        start_in(Engine::Wasmtime, self, boot).0
+        start_in(Engine::Winch, self, boot).0
     }
 }
 
@@ -49,8 +49,8 @@ pub fn start_in(wanted: Engine, Program(code): &Program, boot: Boot) -> (Instanc
     if process.lock().has_stopped() {
         return (Instance::new(process, None), wanted);
     }
-    if wanted == Engine::Wasmtime
-        && let Some(machine) = code.compile(&process)
+    if wanted != Engine::Wasmi
+        && let Some(machine) = code.compile(wanted, &process)
     {
         return (Instance::new(process, Some(machine)), wanted);
     }
@@ -60,12 +60,17 @@ pub fn start_in(wanted: Engine, Program(code): &Program, boot: Boot) -> (Instanc
 
 impl Code {
     #[cfg(has_compiler)]
-    fn compile(&self, process: &Shared) -> Option<Box<dyn Machine>> {
-        self.compiled.get_or_init(|| Compiled::new(self.module.wasm()).ok()).as_ref()?.start(process).ok()
+    fn compile(&self, engine: Engine, process: &Shared) -> Option<Box<dyn Machine>> {
+        let tiers = self.compiled.get_or_init(|| Tiers::new(&self.module)).as_ref()?;
+        match engine {
+            Engine::Winch => tiers.start_baseline(process),
+            Engine::Cranelift => tiers.start_optimised(process),
+            _ => tiers.start_fastest(process),
+        }
     }
 
     #[cfg(not(has_compiler))]
-    fn compile(&self, _: &Shared) -> Option<Box<dyn Machine>> {
+    fn compile(&self, _: Engine, _: &Shared) -> Option<Box<dyn Machine>> {
         None
     }
 

@@ -33,7 +33,11 @@ fn ask(request: impl FnOnce() -> Value) -> Value {
     answer
 }
 
+/// Cranelift is not optimised in tests, and would take minutes for a compiler's output.
+const MOST_BYTES_FOR_CRANELIFT: usize = 10_000;
+
 pub struct Program {
+    engines: Vec<Engine>,
     native: netsplit_wasi::Program,
     in_browser: Value,
 }
@@ -43,36 +47,45 @@ impl Program {
     pub fn load(wasm: &[u8]) -> Result<Program, Refusal> {
         let native = netsplit_wasi::Program::load(wasm)?;
         let digits = || wasm.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
-        Ok(Program { native, in_browser: ask(|| json!({ "load": digits() })) })
+        let mut engines = vec![Engine::Wasmi, Engine::Winch];
+        engines.extend((wasm.len() <= MOST_BYTES_FOR_CRANELIFT).then_some(Engine::Cranelift));
+        Ok(Program { engines, native, in_browser: ask(|| json!({ "load": digits() })) })
     }
 
     pub fn start(&self, boot: Boot) -> Instance {
         let in_browser = ask(|| json!({ "start": self.in_browser, "boot": json!(boot).to_string() }));
-        Instance { native: Engine::ALL.map(|engine| start_in(engine, &self.native, boot.clone())), in_browser }
+        let native = self.engines.iter().map(|engine| start_in(*engine, &self.native, boot.clone())).collect();
+        Instance { native, in_browser }
     }
 }
 
 pub struct Instance {
-    native: [(netsplit_wasi::Instance, Engine); 2],
+    native: Vec<(netsplit_wasi::Instance, Engine)>,
     in_browser: Value,
 }
 
 impl Instance {
     /// The engines that run it natively.
-    pub fn engines(&self) -> [Engine; 2] {
-        self.native.each_ref().map(|(_, engine)| *engine)
+    pub fn engines(&self) -> Vec<Engine> {
+        self.native.iter().map(|(_, engine)| *engine).collect()
+    }
+
+    pub fn instructions(&self) -> u64 {
+        self.native[0].0.instructions()
     }
 
     #[track_caller]
     pub fn step(&mut self, input: &Input) -> Output {
-        let [compiled, interpreted] = self.native.each_mut().map(|(instance, _)| instance.step(input));
-        assert_eq!(compiled, interpreted, "wasmtime and wasmi differ");
+        let interpreted = (self.native[0].0.step(input), self.instructions());
+        for (instance, engine) in &mut self.native[1..] {
+            assert_eq!((instance.step(input), instance.instructions()), interpreted, "{engine:?} and wasmi differ");
+        }
         let in_browser = ask(|| json!({ "step": self.in_browser, "input": json!(input).to_string() }));
         for (engine, output) in in_browser.as_object().into_iter().flatten() {
-            let output: Output = serde_json::from_str(output.as_str().expect("a text")).expect("an output");
+            let output: (Output, u64) = serde_json::from_str(output.as_str().expect("a text")).expect("an output");
             assert_eq!(output, interpreted, "the page's {engine} and wasmi differ");
         }
-        interpreted
+        interpreted.0
     }
 }
 

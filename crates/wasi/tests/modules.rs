@@ -182,8 +182,9 @@ fn a_stack_may_overflow_in_the_middle_of_a_call() {
 #[test]
 fn what_cannot_be_compiled_is_interpreted() {
     let engines = |code: &[u8]| Program::load(&command(code)).expect("a program").start(Boot::default()).engines();
-    assert_eq!(engines(&[]), [if cfg!(has_compiler) { Engine::Wasmtime } else { Engine::Wasmi }, Engine::Wasmi]);
-    assert_eq!(engines(&[0x12, 1]), [Engine::Wasmi; 2]); // return_call
+    let all = if cfg!(has_compiler) { [Engine::Wasmi, Engine::Winch, Engine::Cranelift] } else { [Engine::Wasmi; 3] };
+    assert_eq!(engines(&[]), all);
+    assert_eq!(engines(&[0x12, 1]), [Engine::Wasmi; 3]); // return_call
 }
 
 #[test]

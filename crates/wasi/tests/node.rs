@@ -22,7 +22,7 @@ pub fn compiled(mut compiler: Command, source: &str) -> Program {
 }
 
 pub struct Node {
-    instance: Instance,
+    pub instance: Instance,
     pub now: u64,
     /// The disk that it would find after a crash.
     pub disk: Disk,

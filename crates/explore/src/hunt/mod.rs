@@ -207,7 +207,7 @@ impl Hunter {
         let (strategy, nth) = self.shares.next(if is_test { u64::MAX } else { self.done.events });
         let (work, news) = (self.work, self.coverage.news);
         let caught = match strategy {
-            Strategy::Repeat => self.own_test(draw, number),
+            Strategy::Repeat => self.own_test(draw, number, nth),
             Strategy::Short if is_test => self.short_test(draw, number),
             Strategy::Long if is_test => self.long_test(draw, number),
             Strategy::Short => self.short(draw, number),

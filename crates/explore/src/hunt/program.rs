@@ -15,6 +15,10 @@ use netsplit_study::sweep::Draw;
 
 /// The setting with the times after which a test reads again.
 const REPAIRS: &str = "repairs";
+/// The shortest repeat of a test has so many requests, if its time limit is then within these bounds.
+const REPEAT_REQUESTS: u64 = 200;
+const REPEAT_AT_LEAST: Span = Span::secs(1);
+const REPEAT_AT_MOST: Span = Span::secs(10);
 
 impl Hunter {
     /// A short test with one phase.
@@ -52,15 +56,15 @@ impl Hunter {
         Ok(self.judge(number, attack))
     }
 
-    /// The person's own test with another seed. Three times in four, its nemesis draws other faults.
-    pub(super) fn own_test(&mut self, mut draw: Draw, number: u64) -> Turn {
+    /// The nth repeat of the person's own test, with another seed. Three times in four, its nemesis draws other faults.
+    pub(super) fn own_test(&mut self, mut draw: Draw, number: u64, nth: u64) -> Turn {
         let scenario = Scenario { seed: self.base.seed.wrapping_add(number), ..self.base.clone() };
         let is_allowed = |other: &Scenario| {
             let mut allowance = self.allowance.clone();
             allowance.tolerance().down.is_none() && other.timeline.iter().all(|it| allowance.admit(&it.what, &[], 0))
         };
         let redrawn = with_other_faults(&scenario).filter(|other| !draw.one_in(4) && is_allowed(other));
-        self.as_written(redrawn.unwrap_or(scenario), draw, number)
+        self.as_written(shortened(redrawn.unwrap_or(scenario), nth), draw, number)
     }
 
     /// The test with a time limit, about so many requests, and no faults.
@@ -70,6 +74,16 @@ impl Hunter {
             Scenario { seed, timeline: Vec::new(), workload: Vec::new(), expect: Vec::new(), ..self.base.clone() };
         with_time_limit(with_requests(calm, rate), limit)
     }
+}
+
+/// A long test, cut short for its nth repeat. Lengths go 1, 2, 1, 4, 1, 2, 1, 8, so each gets the same share of the work.
+fn shortened(scenario: Scenario, nth: u64) -> Scenario {
+    let Some((Some(period), time_limit)) = program::test_of(&scenario).map(|it| (it.period, it.time_limit)) else {
+        return scenario;
+    };
+    let shortest = Span::micros(period).0.saturating_mul(REPEAT_REQUESTS).clamp(REPEAT_AT_LEAST.0, REPEAT_AT_MOST.0);
+    let limit = Span(shortest.saturating_mul(1 << nth.trailing_ones()));
+    if limit < Span::micros(time_limit) { with_time_limit(scenario, limit) } else { scenario }
 }
 
 /// The test with the faults that a nemesis draws from its seed. A scenario holds the faults and not the nemesis, so its kinds and

@@ -21,6 +21,13 @@ pub trait Interpreter: Send + Sync {
 pub trait Loaded: Send + Sync {
     /// A new instance, which has not run yet.
     fn start(&self, boot: Boot) -> Box<dyn Instance>;
+
+    /// An instance that repeats the inputs of one whose stack has overflowed. Nothing if all instances have the same
+    /// stack. For Netsplit's own crates.
+    #[doc(hidden)]
+    fn start_with_full_stack(&self, _: Boot) -> Option<Box<dyn Instance>> {
+        None
+    }
 }
 
 /// A running program. Its outputs must depend only on its boot and its inputs.

@@ -24,7 +24,7 @@ use key::Key;
 
 use netsplit_maelstrom::Message;
 use netsplit_sim::{Span, Time};
-use netsplit_wasi_types::{Boot, Input, Limits, Output};
+use netsplit_wasi_types::{Boot, Input, Limits, Output, Reason, Trap};
 use reaction::Reaction;
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -101,6 +101,10 @@ impl Execution {
     /// Brings an instance up to the latest input, and returns the output and the instructions of its last step.
     fn execute(&self, deployment: &Deployment, loaded: &dyn Loaded) -> (Output, u64) {
         let (module, limits, nodes) = (&deployment.module, deployment.limits, deployment.test.nodes as usize);
+        let boot = || {
+            let (args, env, disk) = (module.arguments(), module.environment(), self.files.disk());
+            Boot { args, env, seed: self.seed, disk, limits }
+        };
         INSTANCES.with_borrow_mut(|instances| {
             let mut missing = Vec::new();
             let place = self.steps.backwards().find_map(|step| {
@@ -111,12 +115,17 @@ impl Execution {
                 Some((_, instance)) => instance,
                 None => {
                     instances.drain(..(instances.len() + 1).saturating_sub(nodes + SPARE_INSTANCES));
-                    let (args, env, disk) = (module.arguments(), module.environment(), self.files.disk());
-                    loaded.start(Boot { args, env, seed: self.seed, disk, limits })
+                    loaded.start(boot())
                 }
             };
             module.executions.fetch_add(missing.len() as u64, Ordering::Relaxed);
-            let output = missing.iter().rev().fold(Output::default(), |_, step| instance.step(&step.input()));
+            let mut output = last_output(&mut *instance, &missing);
+            if output.stop.as_ref().is_some_and(|stop| stop.reason == Reason::Trapped(Trap::StackOverflow))
+                && let Some(other) = loaded.start_with_full_stack(boot())
+            {
+                instance = other;
+                output = last_output(&mut *instance, &self.steps.backwards().collect::<Vec<_>>());
+            }
             let instructions = instance.instructions();
             if output.stop.is_none() {
                 instances.push_back((self.key, instance));
@@ -124,6 +133,11 @@ impl Execution {
             (output, instructions)
         })
     }
+}
+
+/// Executes steps, which are listed from the latest to the earliest.
+fn last_output(instance: &mut dyn Instance, steps: &[&Step]) -> Output {
+    steps.iter().rev().fold(Output::default(), |_, step| instance.step(&step.input()))
 }
 
 impl Step {

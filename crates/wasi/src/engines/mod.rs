@@ -1,5 +1,7 @@
 //! The engines. Each passes a program's calls to its `Process`, and suspends the program where that has no answer.
 
+#[cfg(has_compiler)]
+pub mod tiers;
 pub mod wasmi;
 #[cfg(has_compiler)]
 pub mod wasmtime;
@@ -10,20 +12,26 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 /// What executes a program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Engine {
-    /// wasmtime, with its compiler Winch.
+    /// wasmtime with Winch, and with Cranelift once the module has run for long enough.
     Wasmtime,
+    /// wasmtime with the compiler that takes little time.
+    Winch,
+    /// wasmtime with the compiler that makes fast code. Its stack is small: repeat with Winch what overflows it.
+    Cranelift,
     /// The interpreter.
     Wasmi,
 }
 
 impl Engine {
     /// All engines, whether or not this build has them.
-    pub const ALL: [Engine; 2] = [Engine::Wasmtime, Engine::Wasmi];
+    pub const ALL: [Engine; 4] = [Engine::Wasmtime, Engine::Winch, Engine::Cranelift, Engine::Wasmi];
 
-    /// The name of its crate.
+    /// Its name in lower case.
     pub fn name(self) -> &'static str {
         match self {
             Engine::Wasmtime => "wasmtime",
+            Engine::Winch => "winch",
+            Engine::Cranelift => "cranelift",
             Engine::Wasmi => "wasmi",
         }
     }

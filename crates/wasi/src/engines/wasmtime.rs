@@ -1,6 +1,5 @@
-//! Compiles a program with Winch. It runs as a future on a stack of its own, and each step polls that once.
+//! Compiles a program. It runs as a future on a stack of its own, and each step polls that once.
 //!
-//! Cranelift's code is faster than Winch's, but compiling takes some seconds more, which pays only in a hunt.
 //! Loading compiled code from a cache would need `unsafe`.
 
 use super::{Machine, Shared};
@@ -15,8 +14,17 @@ use wasmtime::{
 
 /// No less than wasmi allows. The system provides the pages when they are first used.
 const STACK_BYTES: usize = 16 << 20;
+/// The compilers' frames differ in size. With so much less stack, a recursion that Winch's code would not survive
+/// overflows in Cranelift's too. It is then repeated with Winch, which alone decides.
+const OPTIMISED_STACK_BYTES: usize = STACK_BYTES / 64;
 /// The calls run on top of the program's stack.
 const HOST_STACK_BYTES: usize = 1 << 20;
+
+#[derive(Clone, Copy)]
+pub enum Compiler {
+    Winch,
+    Cranelift,
+}
 
 /// Machine code with its imports.
 pub struct Compiled(InstancePre<Data>);
@@ -30,9 +38,13 @@ struct Data {
 struct Running(Pin<Box<dyn Future<Output = ()> + Send>>);
 
 impl Compiled {
-    pub fn new(wasm: &[u8]) -> Result<Self> {
+    pub fn new(wasm: &[u8], compiler: Compiler) -> Result<Self> {
+        let (strategy, stack) = match compiler {
+            Compiler::Winch => (Strategy::Winch, STACK_BYTES),
+            Compiler::Cranelift => (Strategy::Cranelift, OPTIMISED_STACK_BYTES),
+        };
         let mut config = Config::new();
-        config.strategy(Strategy::Winch).max_wasm_stack(STACK_BYTES).async_stack_size(STACK_BYTES + HOST_STACK_BYTES);
+        config.strategy(strategy).max_wasm_stack(stack).async_stack_size(stack + HOST_STACK_BYTES);
         // Nobody reads where a trap happened.
         config.wasm_backtrace_max_frames(None).generate_address_map(false);
         let engine = Engine::new(&config)?;
