@@ -141,7 +141,7 @@ fn log_entry(json: &str) -> Value {
     let values =
         |op: Body| op.fields().filter(|(name, _)| name != "msg_id").map(|(_, it)| short(it)).collect::<Vec<_>>();
     let text = Body::parse(op).map_or_else(|_| op.to_owned(), |op| values(op).join(" "));
-    value(&text).detail(told!("term {term}", "任期 {term}"))
+    value(&text).detailed(told!("term {term}", "任期 {term}"))
 }
 
 fn elements(json: &str) -> Option<Vec<&str>> {
