@@ -66,5 +66,5 @@ pub use statistics::{Quantiles, Statistics, Traffic};
 #[doc(hidden)]
 pub mod internal {
     pub use crate::flood::Repeats;
-    pub use crate::judge::finding;
+    pub use crate::judge::{finding, judge_excusing_outages};
 }

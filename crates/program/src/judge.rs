@@ -14,6 +14,7 @@ use crate::protocol::{Program, View};
 use crate::reasons;
 use netsplit_common::any::AnyRecording;
 use netsplit_common::shared::flood::BOUNDED;
+use netsplit_maelstrom::internal::judge_excusing_outages;
 use netsplit_maelstrom::{self as maelstrom, Address, Finding, Moment, Outcome, Record, Report, Statistics, Traffic};
 use netsplit_sim::trace::What;
 use netsplit_sim::{
@@ -297,11 +298,16 @@ impl Judge {
         self.result = Some(Rc::new((report, statistics, records)));
     }
 
-    fn results(&self, Deployment { module, test, .. }: &Deployment, records: &[Record]) -> (Report, Statistics) {
+    fn results(
+        &self,
+        Deployment { module, test, checks, .. }: &Deployment,
+        records: &[Record],
+    ) -> (Report, Statistics) {
         // The settings know only the nemesis's faults. Those of people and searches excuse a silent node, too.
         let mut as_played = test.clone();
         as_played.repairs.extend(self.last_fault.map(|at| at.0 / 1_000));
-        let mut report = maelstrom::judge(&as_played, records);
+        let judge = if checks.serves_within.is_some() { judge_excusing_outages } else { maelstrom::judge };
+        let mut report = judge(&as_played, records);
         let has_duplicates = report.findings.iter().any(|it| it.property == "unique" && it.holds == Some(false));
         if has_duplicates && module.mentions("runtime.goexit") {
             report.remarks.push(crate::reasons::same_process_id());

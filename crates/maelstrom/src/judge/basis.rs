@@ -50,10 +50,11 @@ pub fn describe(test: &Test, records: &[Record], keys: &Keys) -> Bilingual {
 }
 
 /// Why the history is too little for a verdict, if it is.
-pub fn lacking(test: &Test, records: &[Record], keys: &Keys) -> Option<Bilingual> {
+pub fn lacking(test: &Test, records: &[Record], keys: &Keys, may_serve_little: bool) -> Option<Bilingual> {
     never_served(records)
+        .filter(|_| !may_serve_little)
         .or_else(|| unread(test, records))
-        .or_else(|| seldom_served(records))
+        .or_else(|| seldom_served(records).filter(|_| !may_serve_little))
         .or_else(|| stopped_serving(test, records))
         .or_else(|| keys.unshared())
 }

@@ -21,6 +21,8 @@ const SET_UP: &str = "set-up";
 const WELL_FORMED: &str = "well-formed";
 const AVAILABLE: &str = "available";
 
+const BUDGET: Budget = Budget { steps: 20_000_000, bytes: 256 << 20 };
+
 /// So many operations show a lack of availability.
 const SHOWN: usize = 3;
 
@@ -35,15 +37,26 @@ impl Test {
 ///
 /// A failure of a beginning is one of the whole history, except that an availability below 100% may yet be reached.
 pub fn judge(test: &Test, records: &[Record]) -> Report {
-    judge_within(test, records, Budget { steps: 20_000_000, bytes: 256 << 20 })
+    judge_within(test, records, BUDGET)
+}
+
+/// The same for a caller that knows the faults, and judges for itself when the nodes must serve. However few operations
+/// have succeeded under the faults, one after the recovery is then enough for a verdict.
+pub fn judge_excusing_outages(test: &Test, records: &[Record]) -> Report {
+    report(test, records, BUDGET, records.iter().any(|record| record.is_final(test) && record.is_served()))
 }
 
 /// The same with another budget for the checker's searches.
 pub fn judge_within(test: &Test, records: &[Record], budget: Budget) -> Report {
+    report(test, records, budget, false)
+}
+
+fn report(test: &Test, records: &[Record], budget: Budget, may_serve_little: bool) -> Report {
     let (mut promised, mut remarks) = promise::judge(test, records, budget);
     let keys = Keys::of(test, records);
     // A node that does next to nothing, or has stopped answering, breaks no promise, but must not pass.
-    if let Some(why) = basis::lacking(test, records, &keys).filter(|_| promised.holds != Some(false)) {
+    if let Some(why) = basis::lacking(test, records, &keys, may_serve_little).filter(|_| promised.holds != Some(false))
+    {
         promised = Finding::unknown(promised.property, why);
     }
     if promised.holds == Some(true) {
