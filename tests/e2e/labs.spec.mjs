@@ -157,6 +157,8 @@ test("a student reads the task, fails, mends the node, and takes it to the next 
   await becomes(() => editor(page).inputValue(), solution);
 
   await page.goto(page.url().replace(/#.*/, "#lab/broadcast"));
+  // `goto` also returns when the page writes its own address, and a reload would then load the lab that was left.
+  await page.locator('[data-action="next-lab"]').waitFor();
   await page.reload();
   await becomes(() => editor(page).inputValue(), solution);
   await page.locator('[data-action="next-lab"]').waitFor();
