@@ -227,7 +227,9 @@ fn mark(text: &str, before: Option<char>) -> Option<(Piece<'_>, usize)> {
         let end = rest.find(close).filter(|end| *end > 0)?;
         Some((&rest[..end], open.len() + end + close.len()))
     };
-    let at_word = before.is_none_or(|c| !c.is_alphanumeric());
+    // A mark within a word is none, as in `2*n*m` and `snake_case_name`.
+    let at_word =
+        before.is_none_or(|c| !c.is_alphanumeric() || is_unspaced(c)) || text.chars().nth(1).is_some_and(is_unspaced);
     if let Some((code, len)) = between("`", "`") {
         return Some((Piece::Code(code), len));
     }
@@ -253,6 +255,11 @@ fn mark(text: &str, before: Option<char>) -> Option<(Piece<'_>, usize)> {
         return None;
     };
     Some((piece, len + end + 2))
+}
+
+/// Whether a character is Chinese or Japanese. These have no spaces, so a word may begin anywhere.
+fn is_unspaced(c: char) -> bool {
+    matches!(c, '\u{3040}'..='\u{9fff}' | '\u{f900}'..='\u{faff}' | '\u{20000}'..='\u{3ffff}')
 }
 
 /// Whether a text begins with the address of a web page. No other kind becomes a link: `javascript:` would run.
@@ -349,6 +356,15 @@ mod tests {
     fn a_link_to_another_page_of_the_docs_is_its_text() {
         let told = [Piece::Text("see "), Piece::Text("ABD"), Piece::Text(".")];
         assert_eq!(pieces("see [ABD](abd.md)."), told);
+    }
+
+    #[test]
+    fn emphasis_needs_no_space_in_chinese() {
+        for (before, word) in [("叫作", "任期"), ("叫作", "CRDT"), ("Raft", "日志")] {
+            let text = format!("{before}*{word}*的");
+            assert_eq!(pieces(&text), [Piece::Text(before), Piece::Emphasis(word), Piece::Text("的")]);
+        }
+        assert_eq!(pieces("共2*n*m条"), [Piece::Text("共2*n*m条")]);
     }
 
     #[test]

@@ -49,7 +49,7 @@ pub fn scenario(
         expect: vec![Expectation::Violated(invariant.to_owned())],
         name: String::new(),
         prose: Prose { title: format!("{invariant} is violated"), watch: String::new() },
-        prose_zh: Some(Prose { title: format!("{invariant} 被违反"), watch: String::new() }),
+        prose_zh: Some(Prose { title: format!("{invariant} 被破坏"), watch: String::new() }),
         ..base.clone()
     };
     let tossed = way.iter().any(|event| !event.choices.is_empty());

@@ -82,7 +82,7 @@ impl Count {
             Count::Sold(_) => words("articles sold", "卖出的商品"),
             Count::Oversold(_) => words("oversold", "超卖"),
             Count::Messages => words("messages", "消息"),
-            Count::Broken => words("invariants violated", "被违反的不变式"),
+            Count::Broken => words("invariants violated", "被破坏的不变式"),
             Count::Liars => words("liars", "说谎者"),
             Count::CutOff => words("nodes cut off", "被隔离的节点"),
             Count::Leaders => words("leaders now", "当前领导者"),
@@ -92,7 +92,7 @@ impl Count {
             Count::Latency => words("request took", "请求耗时"),
             Count::RoundTrips(_) => words("round trips", "往返"),
             Count::Explained(level) => words(level.name(), level.name()),
-            Count::SessionsBroken => words("broken session guarantees", "被违反的会话保证"),
+            Count::SessionsBroken => words("broken session guarantees", "被破坏的会话保证"),
             Count::Drawn(500) => words("median of 100 seeds", "100 个种子的中位数"),
             Count::Drawn(_) => words("99 of 100 seeds within", "100 个种子中 99 个不超过"),
         }

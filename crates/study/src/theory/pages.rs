@@ -182,14 +182,14 @@ const BYZANTINE: Page = Page {
         Goal {
             what: words(
                 "Violate an invariant with one liar among three replicas.",
-                "用三个副本中的一个说谎者违反一条不变式。",
+                "用三个副本中的一个说谎者破坏一条不变式。",
             ),
             when: &[Holds::AtLeast(0, Count::Broken, 1), Holds::AtMost(0, Count::Liars, 1)],
         },
         Goal {
             what: words(
                 "With the same liar among four replicas, 20 requests are answered and no invariant is violated.",
-                "四个副本中有同样的说谎者时，20 个请求得到响应，没有违反不变式。",
+                "四个副本中有同样的说谎者时，20 个请求得到响应，没有破坏不变式。",
             ),
             when: &[
                 Holds::AtLeast(1, Count::Liars, 1),

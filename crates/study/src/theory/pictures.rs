@@ -11,7 +11,7 @@ use netsplit_sim::{InterventionKind, NodeId, Span, Time};
 use std::ops::Range;
 
 const STALE: Words = words("old value", "旧值");
-const BROKEN: Words = words("invariant violated", "违反不变式");
+const BROKEN: Words = words("invariant violated", "破坏不变式");
 
 const BEFORE_REQUEST: Span = Span::millis(5);
 const AFTER_REQUEST: Span = Span::millis(50);

@@ -124,7 +124,7 @@ impl Failure {
                 told!([what], "{what}.", "{what}。")
             }
             Some(what) => told!([what, facts], "{what}: {facts}.", "{what}：{facts}。"),
-            None if evidence.is_empty() => told!("`{invariant}` is violated.", "`{invariant}` 被违反。"),
+            None if evidence.is_empty() => told!("`{invariant}` is violated.", "`{invariant}` 被破坏。"),
             None => capitalised(told!([facts], "{facts}.", "{facts}。")),
         };
         Failure { name: invariant, event, told, evidence, kind: Kind::Invariant(violation.clone()) }

@@ -20,7 +20,7 @@ const PASSES: Words = words("The test in the picture passes.", "图中的这次�
 const FAILS: Words = words("The test in the picture fails.", "图中的这次测试未通过。");
 const SHORT_RUN: Words = words(
     "Nothing is violated in this run, but it is too short for a verdict.",
-    "这次运行没有违反任何性质，但它太短，无法得出结论。",
+    "这次运行没有破坏任何性质，但它太短，无法得出结论。",
 );
 const LATER: Words = words("Later in this run: ", "这次运行稍后：");
 const GO_THERE: Words = words("Go there", "前往该处");
