@@ -9,7 +9,7 @@ use super::lab::{Lab, Standing};
 use super::site_files;
 use crate::locale::ErrorMessage;
 use netsplit_scenario::internal::held;
-use netsplit_scenario::internal::lab::{self, Origin};
+use netsplit_scenario::internal::lab::{self, Origin, SiteLab};
 use netsplit_scenario::script::with_other_script;
 use netsplit_scenario::{Scenario, gallery};
 use netsplit_script::token::Token;
@@ -79,14 +79,19 @@ pub(crate) struct EditorState {
     typed: Option<f64>,
 }
 
-/// What the browser keeps a script's drafts and passed levels under: its lab, its name in the gallery, or else its title.
+/// What the browser keeps a script's drafts under: its lab, its name in the gallery, or else its title.
 pub(crate) fn key_of(scenario: &Scenario) -> String {
     match lab::origin(scenario) {
-        Some(Origin::Address(address)) => address.to_owned(),
+        Some(Origin::Address(address)) => key_of_lab(address),
         Some(Origin::Text(text)) => format!("own/{:x}", digest(text)),
         None if scenario.name.is_empty() => format!("own/{}", scenario.prose.title),
         None => scenario.name.clone(),
     }
+}
+
+/// The same for the lab at an address. All its versions share their drafts.
+pub(crate) fn key_of_lab(address: String) -> String {
+    SiteLab::at(&address).map_or(address, SiteLab::current_address)
 }
 
 /// What the editor shows of a scenario.

@@ -1,18 +1,13 @@
 //! Checks the solution of an exercise or a lab. Workers play the batches of the grader that `netsplit grade` has, too.
-//!
-//! A link can hold any exam under any name. So the open exercise is compared with its original: the gallery's, or the
-//! file beside the page that its name stands for.
-//!
-//! That only informs an honest reader. A grade comes from the command, which takes nothing but the solution from a
-//! link.
 
 use super::editor_state::key_of;
+use super::exam::Exam;
+use super::exercise_origin::{Origin, to_check};
 use super::programs::most_workers;
-use super::progress;
 use super::site_files::{self, SitePath};
 use super::worker_pool::WorkerPool;
 use crate::worker::GradeTask;
-use netsplit_explore::grade::{Difference, Exercise, Failure, Grading};
+use netsplit_explore::grade::{Exercise, Failure, Grading};
 use netsplit_explore::internal::{Answer, Assignment};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::internal::lab::{self, Cost, Costs, LabFile};
@@ -21,24 +16,6 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
-
-/// How the open exercise stands to its original.
-#[derive(Clone, Default, PartialEq, Debug)]
-pub(crate) enum Origin {
-    /// It is the original.
-    #[default]
-    Original,
-    /// It has the original's name and exam in another run, such as one that a check has found. The original is checked.
-    OtherRun,
-    /// It is the original of an earlier release, and is checked by its own exam. This one has replaced it.
-    Earlier(Box<Exercise>),
-    /// It differs so from this original, and is checked as it is.
-    Changed(Difference, Box<Exercise>),
-    /// There is no original to compare it with.
-    Unknown,
-    /// The original is on its way.
-    Loading,
-}
 
 /// An exercise, and the user's progress in it.
 #[derive(Default)]
@@ -51,9 +28,11 @@ pub(crate) struct ExerciseRunner {
     assignment: Option<Assignment>,
     pub origin: Origin,
     /// Under which the browser keeps the passed levels.
-    key: String,
+    exam: Exam,
     /// So many levels have been passed at best, on this browser.
     pub best: usize,
+    /// The same for its earlier versions.
+    pub best_earlier: usize,
     /// The script of the latest check, and its results.
     checked: Option<(String, Grading<Failure>)>,
     /// What its batches have cost.
@@ -71,10 +50,13 @@ impl ExerciseRunner {
             return;
         }
         (self.opened, self.loaded) = (opened.cloned(), Rc::default());
-        let Some(open) = self.opened.clone().and_then(Exercise::new) else { return self.turn_to(None, String::new()) };
+        let Some(open) = self.opened.clone().and_then(Exercise::new) else {
+            return self.turn_to(None, Exam::default());
+        };
         let Some(path) = SitePath::of_scenario(open.scenario()) else { return self.compare(open.namesake()) };
-        if self.key != key_of(open.scenario()) {
-            self.turn_to(Some(Assignment::Exercise(open.clone().into())), key_of(open.scenario()));
+        if self.exam.name != key_of(open.scenario()) {
+            let exam = Exam::of_exercise(open.scenario(), &Origin::Loading);
+            self.turn_to(Some(Assignment::Exercise(open.into())), exam);
         }
         self.origin = Origin::Loading;
         let loaded = self.loaded.clone();
@@ -85,38 +67,36 @@ impl ExerciseRunner {
     fn follow_lab(&mut self, opened: &Scenario, lab: Option<&LabFile>) {
         if self.opened.is_some() || self.lab() != lab {
             (self.opened, self.loaded) = Default::default();
-            self.turn_to(lab.map(|lab| Assignment::Lab(lab.clone().into())), key_of(opened));
-            self.origin = if lab.is_some_and(|lab| lab.address.is_none()) { Origin::Unknown } else { Origin::Original };
+            let exam = lab.map(|lab| Exam::of_lab(lab, key_of(opened))).unwrap_or_default();
+            self.turn_to(lab.map(|lab| Assignment::Lab(lab.clone().into())), exam);
+            self.origin = match lab {
+                Some(lab) if lab.address.is_none() => Origin::Unknown,
+                Some(lab) if lab.newer_address().is_some() => Origin::EarlierLab,
+                _ => Origin::Original,
+            };
         }
     }
 
     /// Decides what is checked.
     fn compare(&mut self, original: Option<Exercise>) {
         let Some(open) = self.opened.clone().and_then(Exercise::new) else { return };
-        let (exercise, origin) = match original.map(|original| (open.difference(&original), original)) {
-            None => (open, Origin::Unknown),
-            Some((None, original)) => (original, Origin::Original),
-            Some((Some(Difference::Scenario), original)) if !open.scenario().name.is_empty() => {
-                (original, Origin::OtherRun)
-            }
-            Some((Some(difference), original)) => (open, Origin::Changed(difference, original.into())),
-        };
-        let newer = exercise.newer_version().filter(|_| matches!(origin, Origin::Original | Origin::OtherRun));
-        let origin = newer.map_or(origin, |newer| Origin::Earlier(newer.into()));
-        let key = progress_key(exercise.scenario(), &origin);
-        let is_same = self.key == key && self.exercise().is_some_and(|it| it.difference(&exercise).is_none());
+        let (exercise, origin) = to_check(open, original);
+        let exam = Exam::of_exercise(exercise.scenario(), &origin);
+        let is_same = self.exam == exam && self.exercise().is_some_and(|it| it.difference(&exercise).is_none());
         let assignment = Some(Assignment::Exercise(exercise.into()));
         if !is_same {
-            self.turn_to(assignment, key);
+            self.turn_to(assignment, exam);
         } else if matches!(origin, Origin::Original | Origin::OtherRun) {
             self.assignment = assignment;
         }
         self.origin = origin;
     }
 
-    fn turn_to(&mut self, assignment: Option<Assignment>, key: String) {
-        self.best = assignment.as_ref().map_or(0, |it| progress::levels(&key).min(it.levels().len()));
-        (self.assignment, self.key, self.checked, self.pool) = (assignment, key, None, WorkerPool::default());
+    fn turn_to(&mut self, assignment: Option<Assignment>, exam: Exam) {
+        let passed = exam.passed();
+        self.best_earlier = passed.earlier;
+        self.best = assignment.as_ref().map_or(0, |it| passed.levels.min(it.levels().len()));
+        (self.assignment, self.exam, self.checked, self.pool) = (assignment, exam, None, WorkerPool::default());
     }
 
     fn exercise(&self) -> Option<&Exercise> {
@@ -197,6 +177,7 @@ impl ExerciseRunner {
             return true;
         }
         let (Some(_), Some((_, grading))) = (self.pool.listen(), &mut self.checked) else { return false };
+        let before = grading.levels_passed();
         for graded in self.pool.graded.drain(..) {
             grading.record(graded.batch, graded.failure);
             self.costs.extend(graded.costs.map(|costs| (graded.batch, costs)));
@@ -204,37 +185,14 @@ impl ExerciseRunner {
         if grading.is_over() {
             self.pool.stop();
         }
-        if grading.levels_passed() > self.best {
-            self.best = grading.levels_passed();
-            progress::pass(&self.key, self.best);
+        if grading.levels_passed() > before {
+            self.best = self.best.max(grading.levels_passed());
+            self.exam.pass(grading.levels_passed());
         }
         true
     }
 }
 
-/// Under which the passed levels are kept. They count for an original only if the exercise is known to be that.
-fn progress_key(scenario: &Scenario, origin: &Origin) -> String {
-    let may_differ = match origin {
-        Origin::Changed(..) | Origin::Earlier(_) => true,
-        Origin::Unknown => scenario.name.starts_with(site_files::PREFIX),
-        _ => false,
-    };
-    if may_differ { key_of(&Scenario { name: String::new(), ..scenario.clone() }) } else { key_of(scenario) }
-}
-
 async fn load(path: &SitePath) -> Option<Exercise> {
     Exercise::new(site_files::scenario(path, &site_files::text(path).await.ok()?).await.ok()?)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn levels_count_for_a_file_only_if_it_was_compared() {
-        let calm = netsplit_scenario::file::parse("protocol = 'raft'\nuntil = '1s'").unwrap();
-        let scenario = Scenario { name: "file/week1/hello".to_owned(), ..calm };
-        assert_eq!(progress_key(&scenario, &Origin::Original), scenario.name);
-        assert_ne!(progress_key(&scenario, &Origin::Unknown), scenario.name);
-    }
 }

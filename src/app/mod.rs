@@ -14,6 +14,8 @@ mod dispatch;
 mod drafts;
 mod editing;
 mod editor_state;
+mod exam;
+mod exercise_origin;
 mod exercise_runner;
 mod failure;
 mod file_errors;

@@ -5,7 +5,7 @@ use super::editor_state::key_of;
 use super::site_files::{self, SitePath};
 use crate::locale::ErrorMessage;
 use netsplit_scenario::Scenario;
-use netsplit_scenario::internal::lab::{self, LabFile, NAMES, Origin, PREFIX};
+use netsplit_scenario::internal::lab::{self, LabFile, NAMES, Origin, SiteLab};
 use netsplit_text::told;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -16,7 +16,7 @@ type Loaded = Result<LabFile, ErrorMessage>;
 /// A lab, as far as it is loaded.
 #[derive(Default)]
 pub(crate) struct OpenLab {
-    /// Under which its drafts and passed levels are kept; nothing if no lab is open.
+    /// Tells it from other labs and from its other versions; nothing if no lab is open.
     key: Option<String>,
     loading: Rc<RefCell<Option<Loaded>>>,
     loaded: Option<Loaded>,
@@ -27,15 +27,15 @@ pub(crate) struct OpenLab {
 impl OpenLab {
     /// Turns to the lab of the scenario in the editor, if it has one.
     pub fn follow(&mut self, opened: Option<&Scenario>) {
-        let (origin, key) = opened.and_then(|it| Some((lab::origin(it)?, key_of(it)))).unzip();
+        let key = opened.and_then(versioned_key);
         if key == self.key {
             return;
         }
         *self = OpenLab { key, ..OpenLab::default() };
-        match origin {
+        match opened.and_then(lab::origin) {
             Some(Origin::Text(text)) => self.loaded = Some(LabFile::read(text, None).map_err(ErrorMessage::from)),
             Some(Origin::Address(address)) => {
-                let (loading, address) = (self.loading.clone(), address.to_owned());
+                let loading = self.loading.clone();
                 spawn_local(async move { drop(loading.replace(Some(load(&address).await))) });
             }
             None => {}
@@ -43,7 +43,7 @@ impl OpenLab {
     }
     /// Takes a lab that is about to open, and need not be loaded again.
     pub fn take(&mut self, lab: LabFile, first_test: &Scenario) {
-        *self = OpenLab { key: Some(key_of(first_test)), loaded: Some(Ok(lab)), ..OpenLab::default() };
+        *self = OpenLab { key: versioned_key(first_test), loaded: Some(Ok(lab)), ..OpenLab::default() };
     }
     /// Takes the file if it has come; true if so.
     pub fn listen(&mut self) -> bool {
@@ -64,9 +64,15 @@ impl OpenLab {
     }
     /// The address of the site's next lab.
     pub fn next(&self) -> Option<String> {
-        let name = self.key()?.strip_prefix(PREFIX)?;
-        NAMES.iter().skip_while(|it| **it != name).nth(1).map(|next| format!("{PREFIX}{next}"))
+        SiteLab::at(self.key()?)?.next_address()
     }
+}
+
+fn versioned_key(scenario: &Scenario) -> Option<String> {
+    Some(match lab::origin(scenario)? {
+        Origin::Address(address) => address,
+        Origin::Text(_) => key_of(scenario),
+    })
 }
 
 /// The lab at an address: one of the site's, or a file beside the page.
@@ -79,7 +85,7 @@ pub(crate) async fn load(address: &str) -> Loaded {
     let unknown =
         || told!("There is no lab {address}. The labs are: {known}.", "没有实验 {address}。现有的实验：{known}。");
     let unreachable = || told!("The lab cannot be loaded. Check your connection.", "无法加载该实验。请检查网络连接。");
-    let text = browser::fetch(&lab::path_in_site(address).ok_or_else(unknown)?).await.ok_or_else(unreachable)?;
+    let text = browser::fetch(&SiteLab::at(address).ok_or_else(unknown)?.path()).await.ok_or_else(unreachable)?;
     Ok(LabFile::read(&text, Some(address))?)
 }
 

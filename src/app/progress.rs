@@ -1,4 +1,4 @@
-//! What the browser remembers of somebody's way through lessons, exercises and a course.
+//! What the browser remembers of somebody's way through lessons and a course. `exam.rs` has the passed levels.
 
 use super::site_files::SitePath;
 use super::{browser, releases};
@@ -44,15 +44,6 @@ pub(crate) fn is_opened(address: &str) -> bool {
 /// Notes that it was.
 pub(crate) fn open(address: &str) {
     add(OPENED, address);
-}
-
-/// The most levels that were passed of the exercise with this key.
-pub(crate) fn levels(key: &str) -> usize {
-    browser::recall(&format!("exercise.{key}")).and_then(|best| best.parse().ok()).unwrap_or(0)
-}
-/// Notes that so many were passed. Another tab may have come further.
-pub(crate) fn pass(key: &str, passed: usize) {
-    browser::remember(&format!("exercise.{key}"), &passed.max(levels(key)).to_string());
 }
 
 /// The course that was opened last on this site.

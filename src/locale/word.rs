@@ -64,8 +64,8 @@ pub(crate) const TEST_PASSED: Words = words("The test has passed", "测试通过
 pub(crate) const TEST_FAILED: Words = words("The test has failed", "测试失败");
 pub(crate) const CLOCKS_AGREE: Words = words("The log's clocks agree", "日志的时钟互不矛盾");
 pub(crate) const DEADLOCK: Words = words("Deadlock", "死锁");
-pub(crate) fn one_broken(name: impl Display) -> Bilingual { told!("{name} is violated", "违反 {name}") }
-pub(crate) fn some_broken(name: impl Display, more: impl Display) -> Bilingual { told!("{name} and {more} more are violated", "违反 {name} 及另外 {more} 条") }
+pub(crate) fn one_broken(name: impl Display) -> Bilingual { told!("{name} is violated", "破坏 {name}") }
+pub(crate) fn some_broken(name: impl Display, more: impl Display) -> Bilingual { told!("{name} and {more} more are violated", "破坏 {name} 及另外 {more} 条") }
 pub(crate) const VERIFIED: Words = words("Verified", "已验证");
 pub(crate) const VERIFIED_WHY: Words = words("This is, event by event, the run that the link was made from", "与生成链接时的运行逐事件一致");
 pub(crate) const DIFFERS: Words = words("This build behaves differently", "此版本的行为不同");
@@ -204,7 +204,7 @@ pub(crate) fn try_cut_off(nodes: impl Display) -> Bilingual { told!("Cut off {no
 pub(crate) const GATHER_HOW: Words = words("Click nodes, or draw a line around them", "点击节点，或画线圈住它们");
 pub(crate) const NOTHING_GATHERED: Words = words("No nodes are gathered: Shift-click some first", "没有选取节点：请先按住 Shift 点击");
 pub(crate) fn gather_node(node: impl Display) -> Bilingual { told!("Gather {node}", "选取 {node}") }
-pub(crate) fn violated(name: impl Display, event: impl Display, nodes: impl Display) -> Bilingual { told!("{name} is violated at event {event}: see {nodes}", "{name} 在事件 {event} 被违反：见 {nodes}") }
+pub(crate) fn violated(name: impl Display, event: impl Display, nodes: impl Display) -> Bilingual { told!("{name} is violated at event {event}: see {nodes}", "{name} 在事件 {event} 被破坏：见 {nodes}") }
 pub(crate) fn go_to_event(event: impl Display) -> Bilingual { told!("go to {event}", "前往 {event}") }
 
 // Work on the network.
@@ -243,10 +243,10 @@ pub(crate) const MET: Words = words("met", "满足");
 pub(crate) const NOT_MET: Words = words("not met", "未满足");
 pub(crate) const OPEN: Words = words("open", "未定");
 pub(crate) const MUST_HOLD: Words = words("After every event", "每个事件之后");
-pub(crate) fn broken_at(event: impl Display) -> Bilingual { told!("violated at {event}", "在 {event} 被违反") }
+pub(crate) fn broken_at(event: impl Display) -> Bilingual { told!("violated at {event}", "在 {event} 被破坏") }
 pub(crate) const BUGS: Words = words("Bugs to switch on", "可开启的缺陷");
 pub(crate) const BUGS_HOW: Words = words("Switch one on, and the run starts again with this mistake in the code.", "打开一项，运行将带着代码中的这个错误重新开始。");
-pub(crate) fn breaks(name: impl Display) -> Bilingual { told!("Breaks {name}.", "会违反 {name}。") }
+pub(crate) fn breaks(name: impl Display) -> Bilingual { told!("Breaks {name}.", "会破坏 {name}。") }
 
 // The inspector.
 pub(crate) const SELECTION: Words = words("Selected", "所选");
@@ -579,9 +579,9 @@ pub(crate) const EXPLORE_CRASHES: Words = words("crashes with a restart", "崩�
 pub(crate) fn explored_some(states: impl Display, rate: impl Display, depth: impl Display) -> Bilingual { told!("Nothing found in the first {states} states ({rate} a second). All orders are checked up to step {depth}.", "前 {states} 个状态中没有发现（每秒 {rate} 个）。第 {depth} 步以内的所有顺序均已检查。") }
 pub(crate) fn explored_all(states: impl Display) -> Bilingual { told!("Nothing found in all {states} states.", "全部 {states} 个状态中都没有发现。") }
 pub(crate) fn explored_full(states: impl Display, depth: impl Display) -> Bilingual { told!("Nothing found in the first {states} states, and there is no memory for more. All orders are checked up to step {depth}. Try fewer nodes or lower limits.", "前 {states} 个状态中没有发现，内存已容不下更多状态。第 {depth} 步以内的所有顺序均已检查。请减少节点或降低限制。") }
-pub(crate) fn explored_violated(invariant: impl Display, step: impl Display) -> Bilingual { told!("{invariant} can be violated at step {step}, and no sooner.", "{invariant} 最早可在第 {step} 步被违反。") }
+pub(crate) fn explored_violated(invariant: impl Display, step: impl Display) -> Bilingual { told!("{invariant} can be violated at step {step}, and no sooner.", "{invariant} 最早可在第 {step} 步被破坏。") }
 pub(crate) fn explore_within(requests: impl Display, timeouts: impl Display, crashes: impl Display) -> Bilingual { told!("Limits: requests {requests}, timeouts {timeouts}, crashes {crashes}. Messages may be reordered, duplicated or lost. Clocks stand still.", "限制：请求 {requests}，超时 {timeouts}，崩溃 {crashes}。消息可以按任意顺序到达、重复到达或永不到达。时钟静止。") }
-pub(crate) fn explored_violated_at_start(invariant: impl Display) -> Bilingual { told!("{invariant} is violated as soon as the nodes have started.", "节点一启动，{invariant} 就被违反。") }
+pub(crate) fn explored_violated_at_start(invariant: impl Display) -> Bilingual { told!("{invariant} is violated as soon as the nodes have started.", "节点一启动，{invariant} 就被破坏。") }
 pub(crate) const EXPLORE_NO_PROMISE: Words = words("No promise of this script can be checked here, only that it makes no mistake. Use “Search other runs”.", "这里无法检查此脚本的任何承诺，只能检查它是否出错。请使用“搜索其他运行”。");
 pub(crate) fn explore_checked(names: impl Display) -> Bilingual { told!("Checked: {names}", "已检查：{names}") }
 pub(crate) fn explore_unchecked(names: impl Display) -> Bilingual { told!("Not checked: {names}", "未检查：{names}") }
@@ -591,7 +591,7 @@ pub(crate) const EXPLORE_GAMBLED: Words = words("Some random choices have so man
 pub(crate) const EXPLORE_NO_INVARIANTS: Words = words("The invariants of this protocol need more than the nodes' states. Use “Search other runs”.", "此协议的不变式不能只凭节点状态检查。请使用“搜索其他运行”。");
 pub(crate) fn explore_too_large(nodes: impl Display) -> Bilingual { told!("With more than {nodes} nodes, there are too many orders to try. Use “Search other runs”.", "节点超过 {nodes} 个时，事件顺序太多。请使用“搜索其他运行”。") }
 pub(crate) const NO_WORKER: Words = words("This browser cannot search: it did not start a worker.", "此浏览器无法搜索：没有启动工作线程。");
-pub(crate) fn found_invariant(subject: impl Display) -> Bilingual { told!("{subject} is violated", "{subject} 被违反") }
+pub(crate) fn found_invariant(subject: impl Display) -> Bilingual { told!("{subject} is violated", "{subject} 被破坏") }
 pub(crate) fn found_consistency(subject: impl Display) -> Bilingual { told!("What clients saw is not {subject}", "客户端所见不满足 {subject}") }
 pub(crate) fn found_expectation(subject: impl Display) -> Bilingual { told!("This does not hold: {subject}", "这一点不成立：{subject}") }
 pub(crate) fn found_condition(subject: impl Display) -> Bilingual { told!("{subject}", "{subject}") }
@@ -735,6 +735,7 @@ pub(crate) fn solution_fails(level: impl Display, subject: impl Display) -> Bili
 pub(crate) fn show_failure(count: impl Display) -> Bilingual { told!("Show the run ({count} events)", "查看这次运行（{count} 个事件）") }
 pub(crate) const ALL_PASSED: Words = words("All levels are passed.", "已通过全部级别。");
 pub(crate) const EDITED_SINCE_CHECK: Words = words("You have changed the code since this check.", "这次检验之后，你又修改了代码。");
+pub(crate) fn passed_earlier(level: impl Display) -> Bilingual { told!("You passed an earlier version up to level {level}.", "你曾通过较早版本的前 {level} 级。") }
 pub(crate) fn best_so_far(count: impl Display, all: impl Display) -> Bilingual { told!("Your best check so far passed {count} of {all} levels.", "你目前的最好成绩：通过 {all} 级中的 {count} 级。") }
 pub(crate) const SHOW_SOLUTION: Words = words("Show a solution", "查看参考解答");
 pub(crate) const SOLUTION_UNREACHABLE: Words = words("The solution cannot be loaded. Check your connection.", "无法加载参考解答。请检查网络连接。");

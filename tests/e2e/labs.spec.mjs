@@ -61,7 +61,7 @@ const rightOne = (name, file) => ({ file, path: join(SOLUTIONS, name, file) });
 
 test("the site lists every lab, in both languages and without its solutions", () => {
   assert.deepEqual([...fileOf("course").matchAll(/"lab\/(.*?)"/g)].map(([, name]) => name).sort(), NAMES.toSorted());
-  assert.deepEqual(readdirSync(join(DIST, "labs")).sort(), [...NAMES, "course"].map((name) => `${name}.toml`).sort());
+  assert.deepEqual(readdirSync(join(DIST, "labs")).sort(), [...NAMES.map((name) => `${name}.toml`), "course.toml", "v1"].sort());
   for (const name of NAMES) {
     const count = (pattern) => fileOf(name).match(pattern)?.length;
     for (const key of ["about", "text", "picture", "hints"]) assert.equal(count(new RegExp(`^${key} = `, "gm")), 2, `${name}: ${key}`);

@@ -1,10 +1,11 @@
 // What people stored with release a5d4e88 and needs the site's JavaScript runtime. The files are frozen: if a test fails, mend the product.
 
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { netsplit } from "./command.mjs";
+import { COMMAND, netsplit } from "./command.mjs";
 import { DIST, ROOT, becomes, lab, stands } from "./lab.mjs";
 
 const { open } = lab();
@@ -15,6 +16,7 @@ const CALM = { reducedMotion: "reduce" };
 const path = (name) => join(ROOT, "crates/released/tests/release_a5d4e88", name);
 const text = (name) => readFileSync(path(name), "utf8").trim();
 const code = (page) => () => page.locator("#script-editor").inputValue();
+const passed = (page, levels, hasText) => page.locator(`.exercise[data-passed="${levels}"]`, { hasText }).waitFor();
 
 // The node has two files. It is killed, and uses a file, a timer, the clock and random numbers.
 test("a run of JavaScript keeps its hash as a saved run, a scenario file and a link", async () => {
@@ -54,11 +56,44 @@ test("a browser still has the code and the passed levels of the site's lab and o
   await page.evaluate((stored) => void Object.assign(localStorage, stored), JSON.parse(text("storage.json")));
   await page.goto(`${url}#lab/echo`);
   await becomes(code(page), /^\/\/ Typed in the site's lab/);
-  await page.locator('.exercise[data-passed="3"]').waitFor();
+  await passed(page, 0, "You passed an earlier version up to level 3.");
+  await page.goto(`${url}#${text("solution.link")}`);
+  await passed(page, 3, "This lab is from an earlier release");
   await page.goto(`${url}#${text("lab.link")}`);
-  await page.locator('.exercise[data-passed="2"]').waitFor();
+  await passed(page, 2);
   // A link shows its own code, and offers what was typed.
   await page.locator(".versions button").first().click();
   await becomes(code(page), /^\/\/ Typed in a teacher's lab/);
+  assert.deepEqual(errors, []);
+});
+
+test("a link to one of the site's labs keeps its levels, and takes its code to the current lab", async () => {
+  const { page, errors, requests } = await open(`#${text("solution.link")}`, CALM);
+  const files = () => requests.flatMap((url) => url.match(/labs\/.*/) ?? []);
+  await passed(page, 0, "This lab is from an earlier release");
+  await page.locator("#script-editor").fill("// Mine.");
+  await page.getByRole("button", { name: "Open the current lab with my code" }).click();
+  await page.locator(".exercise-origin").waitFor({ state: "detached" });
+  await becomes(code(page), "// Mine.");
+  assert.deepEqual([...new Set(files())], ["labs/v1/echo.toml", "labs/echo.toml"]);
+  assert.match(netsplit("show", await page.evaluate(() => location.href)), /^lab = "lab\/echo@2"/m);
+  assert.deepEqual(errors, []);
+});
+
+test("the command warns that such a link has the levels of its release", () => {
+  // A script is refused at once, so no test is played.
+  const warning = (assignment) => spawnSync(COMMAND, ["grade", assignment, "script/broadcast"], { encoding: "utf8" }).stderr;
+  assert.match(warning(text("solution.link")), /lab\/echo of an earlier release/);
+  assert.doesNotMatch(warning("lab/echo"), /earlier release/);
+});
+
+test("the levels that 3d5d598 stored count for its exam, and not for the current one", async () => {
+  const { page, errors, url } = await open("#ping/hello", CALM);
+  await page.evaluate(() => localStorage.setItem("netsplit.exercise.script/register", "5"));
+  const [, link] = text("../release_3d5d598/links.tsv").match(/^script\/register\t.*\t(.*)$/m);
+  await page.goto(`${url}#${link}`);
+  await passed(page, 5, "This exercise is from an earlier release");
+  await page.getByRole("button", { name: "Open the current exercise with my script" }).click();
+  await passed(page, 0, "You passed an earlier version up to level 5.");
   assert.deepEqual(errors, []);
 });

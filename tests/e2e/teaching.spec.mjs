@@ -122,6 +122,14 @@ async function solve(page, script) {
   return Number(await page.locator(".exercise").getAttribute("data-passed"));
 }
 
+/** Loads the course again, and resolves with what it says of the exercise. */
+async function exerciseCard(page) {
+  await page.evaluate(() => (location.hash = "raft/calm"));
+  await page.locator(".course").waitFor({ state: "detached" });
+  await page.evaluate(() => (location.hash = "file/course.toml"));
+  return page.locator(".course .card", { hasText: "Say hello" }).innerText();
+}
+
 test("a scenario is built and becomes a lesson, whose link opens at its step anywhere", async (t) => {
   const { page, errors } = await visit(t, "");
   await buildScenario(page, { protocol: "raft", nodes: { server: 7 }, loss: "5", sites: 3, title: "Three sites" });
@@ -193,6 +201,7 @@ test("three students solve an exercise, and the command gives the grades and the
   await ada.page.goto(grades[1].link);
   await stands(ada.page, { verdict: "violated", standing: "verified", hash: failing.hash });
   assert.deepEqual([...ada.errors, ...bo.errors, ...cy.errors], []);
+  assert.match(await exerciseCard(cy.page), /0 of 2 levels$/, "a changed exam is no version of the original");
 });
 
 test("an exercise of the gallery says what was weakened, and leads back to its original", async (t) => {
@@ -233,6 +242,24 @@ test("a course lists its files in order, keeps the progress, and shows a changed
   files.set("week 1/lesson.toml", LESSON.replace("Who leads?", "Who leads now?"));
   await page.goto(`${site.url}?again#file/course.toml`);
   await becomes(() => list.innerText(), /2 of 4 done[^]*Who leads now\?/);
+});
+
+test("passed levels stay through a change of texts, and become those of an earlier version with the exam", async (t) => {
+  t.after(() => files.set("week 1/hello.toml", EXERCISE));
+  const { page } = await visit(t, "#raft/calm", { reducedMotion: "reduce" });
+  const cardWith = (from, to) => {
+    files.set("week 1/hello.toml", EXERCISE.replace(from, to));
+    return exerciseCard(page);
+  };
+  // As releases up to a5d4e88 stored it.
+  await page.evaluate(() => localStorage.setItem("netsplit.exercise.file/week 1/hello", "1"));
+  assert.match(await exerciseCard(page), /1 of 2 levels$/);
+  await page.getByRole("link", { name: "Say hello" }).click();
+  assert.equal(await solve(page, SOLVED), 2);
+  assert.match(await cardWith(/hello"([^]*level lost)/, 'hello to all"$1 // Harder.'), /2 of 2 levels$/);
+  for (const change of [["level lost", "level lost, crash"], ["node = 2", "node = 3"]]) {
+    assert.match(await cardWith(...change), /0 of 2 levels\s+You passed an earlier version up to level 2/);
+  }
 });
 
 test("an address cannot make the page ask outside its folder", async (t) => {

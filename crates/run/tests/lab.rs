@@ -1,7 +1,7 @@
 //! The files of labs, and the JavaScript that a scenario holds.
 
 use netsplit_run::file::{self, Kind};
-use netsplit_run::internal::lab::{Cost, LabFile, Origin, origin};
+use netsplit_run::internal::lab::{Cost, LabFile, Origin, SiteLab, origin};
 use netsplit_run::internal::{Capabilities, held};
 use netsplit_run::program::{self, Digest};
 
@@ -78,4 +78,26 @@ fn a_scenario_keeps_its_code_and_its_lab_through_its_file() {
 fn a_figure_above_its_bound_does_not_read_like_it() {
     assert_eq!([2_000, 2_001].map(|it| Cost::Messages.written(it)), ["20", "20.1"]);
     assert_eq!(Cost::MaximumLatency.written(600_001), "601 ms");
+}
+
+#[test]
+fn the_digest_of_an_exam_changes_with_its_levels_and_not_with_its_texts() {
+    let digest = |from, to| LabFile::read(&LAB.replace(from, to), None).unwrap().exam_digest();
+    let reordered = ("node-count = 4\nloss = \"10%\"", "loss='10%' # often\nnode-count = 4");
+    for (from, to) in [("Sets", "A set"), ("second", "last"), ("\"Calm\"", "'Quiet'\nzh = '平静'"), reordered] {
+        assert_eq!(digest(from, to), digest("", ""), "{to}");
+    }
+    for (from, to) in [("10%", "20%"), ("node-count = 3", "node-count = 5"), ("lin-kv", "seq-kv")] {
+        assert_ne!(digest(from, to), digest("", ""), "{to}");
+    }
+}
+
+#[test]
+fn a_test_leads_back_to_the_version_of_its_lab() {
+    for (address, path) in [("lab/raft", "labs/raft.toml"), ("lab/raft@1", "labs/v1/raft.toml")] {
+        let scenario = LabFile::read(LAB, Some(address)).unwrap().test(0, "a.wasm", Digest::of(&[])).unwrap();
+        assert_eq!(origin(&scenario), Some(Origin::Address(address.to_owned())));
+        assert_eq!(SiteLab::at(address).unwrap().path(), path);
+    }
+    assert_eq!(["lab/raft@0", "lab/raft@999", "lab/raft@", "lab/course"].map(SiteLab::at), [None; 4]);
 }

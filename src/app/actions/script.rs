@@ -3,7 +3,7 @@
 use super::{edit, editor, link, run, view};
 use crate::app::browser;
 use crate::app::editor_state::FIELD;
-use crate::app::exercise_runner::Origin;
+use crate::app::exercise_origin::Origin;
 use crate::app::handle::App;
 use crate::app::lab::Lab;
 use crate::app::programs::{Pending, digest};

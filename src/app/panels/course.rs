@@ -4,17 +4,20 @@ use super::use_app;
 use crate::app::actions::dialog::close;
 use crate::app::address::{self, Route};
 use crate::app::browser;
-use crate::app::editor_state::key_of;
+use crate::app::editor_state::key_of_lab;
+use crate::app::exam::Exam;
+use crate::app::exercise_origin::to_check;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::site_files::{self, SitePath};
 use crate::app::ui::Dialog;
 use crate::app::{describe, open_lab, progress};
 use crate::locale::{ErrorMessage, Language, word};
+use netsplit_explore::grade::Exercise;
+use netsplit_scenario::Scenario;
 use netsplit_scenario::course::{Course, Section};
 use netsplit_scenario::file::{self, Kind};
 use netsplit_scenario::internal::lab::LabFile;
-use netsplit_scenario::{Scenario, script};
 use netsplit_text::{Bilingual, Localise, Words, told, words};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -46,8 +49,8 @@ struct Item {
 enum Goal {
     /// A lesson of so many minutes: at its last step.
     Take(u32),
-    /// An exercise or a lab, which is called so and has this key: when so many levels are passed.
-    Pass(Words, String, usize),
+    /// An exercise or a lab, which is called so and has this exam: when so many levels are passed.
+    Pass(Words, Exam, usize),
     /// Anything else, which is called so: when it was opened.
     Open(Words),
 }
@@ -104,11 +107,15 @@ fn card(app: &App, item: &Item, is_next: bool, language: Language) -> Html {
     };
     let note = match &item.goal {
         Goal::Take(minutes) => told!("Lesson · {minutes} min", "课 · {minutes} 分钟"),
-        Goal::Pass(kind, key, all) => {
-            let (kind, passed) = (kind.localise(), progress::levels(key).min(*all));
+        Goal::Pass(kind, exam, all) => {
+            let (kind, passed) = (kind.localise(), exam.passed().levels.min(*all));
             told!([kind], "{kind} · {passed} of {all} levels", "{kind} · 通过 {all} 级中的 {passed} 级")
         }
         Goal::Open(kind) => kind.localise(),
+    };
+    let earlier = match &item.goal {
+        Goal::Pass(_, exam, _) if !item.is_done() => exam.passed().earlier,
+        _ => 0,
     };
     html! {
         <li><a class="card" href={format!("#{}", item.address)} {onclick} aria-current={is_next.then_some("true")}>
@@ -118,6 +125,7 @@ fn card(app: &App, item: &Item, is_next: bool, language: Language) -> Html {
                 if item.is_done() { { icon(Icon::Check) }{ language.of(word::TAKEN) }{ " · " } }
                 { language.either(&note) }
             </span>
+            if earlier > 0 { <span class="card-note">{ language.pick(word::passed_earlier(earlier)) }</span> }
         </a></li>
     }
 }
@@ -182,7 +190,8 @@ impl Item {
     }
 
     fn of_lab(address: String, lab: LabFile) -> Item {
-        let goal = Goal::Pass(LAB, lab.address.unwrap_or_default(), lab.levels.len());
+        let goal =
+            Goal::Pass(LAB, Exam::of_lab(&lab, key_of_lab(lab.address.clone().unwrap_or_default())), lab.levels.len());
         Item { address, title: lab.title, about: lab.about, goal }
     }
 
@@ -191,17 +200,20 @@ impl Item {
             en: text(scenario, Language::En).to_owned(),
             zh: text(scenario, Language::Zh).to_owned(),
         };
-        let goal = match script::levels(scenario).len() {
-            0 => Goal::Open(RUN),
-            levels => Goal::Pass(EXERCISE, key_of(scenario), levels),
-        };
+        let goal = Exercise::new(scenario.clone()).map_or(Goal::Open(RUN), |open| {
+            // The course's own file is the original.
+            let original =
+                if scenario.name.starts_with(site_files::PREFIX) { Some(open.clone()) } else { open.namesake() };
+            let (exercise, origin) = to_check(open, original);
+            Goal::Pass(EXERCISE, Exam::of_exercise(exercise.scenario(), &origin), exercise.levels().len())
+        });
         Item { address, title: both(describe::title), about: both(describe::watch), goal }
     }
 
     fn is_done(&self) -> bool {
         match &self.goal {
             Goal::Take(_) => progress::is_taken(&self.address),
-            Goal::Pass(_, key, all) => progress::levels(key) >= *all,
+            Goal::Pass(_, exam, all) => exam.passed().levels >= *all,
             Goal::Open(_) => progress::is_opened(&self.address),
         }
     }

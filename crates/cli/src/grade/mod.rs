@@ -76,8 +76,14 @@ pub fn grade(how: &GradeArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
 
 fn assignment(given: &str) -> Result<Assignment, InputError> {
     let scenario = input::read(given)?.scenario;
-    if let Some(lab) = labs::of(&scenario) {
-        return Ok(Assignment::Lab(lab?.into()));
+    if let Some(lab) = labs::of(&scenario).transpose()? {
+        if let Some(name) = lab.newer_address() {
+            remark(&format!(
+                "warning: this is {name} of an earlier release, and its own levels count. Today's are stricter: use \
+                 `netsplit grade {name}` for those"
+            ));
+        }
+        return Ok(Assignment::Lab(lab.into()));
     }
     let exercise = Exercise::new(scenario).ok_or_else(|| {
         let known = gallery::entries().filter_map(|entry| Exercise::new(entry.scenario().ok()?));

@@ -4,14 +4,14 @@ use super::error::InputError;
 use super::files::file_text;
 use crate::site;
 use netsplit_scenario::Scenario;
-use netsplit_scenario::internal::lab::{self, LabFile, NAMES, Origin, PREFIX};
+use netsplit_scenario::internal::lab::{self, LabFile, NAMES, Origin, PREFIX, SiteLab};
 
 /// The site's lab at an address such as `lab/echo`. Nothing if the address does not begin so.
 pub fn at(address: &str) -> Option<Result<LabFile, InputError>> {
     address.starts_with(PREFIX).then(|| {
         let known =
             || format!("there is no lab {address:?}. The labs are {PREFIX}{}", NAMES.join(&format!(", {PREFIX}")));
-        let path = lab::path_in_site(address).ok_or_else(|| InputError::Unknown(known()))?;
+        let path = SiteLab::at(address).ok_or_else(|| InputError::Unknown(known()))?.path();
         let site =
             site::find(None).map_err(|why| InputError::Unknown(format!("labs are files of the site, but {why}")))?;
         let path = site.join(path).display().to_string();
@@ -24,7 +24,7 @@ pub fn at(address: &str) -> Option<Result<LabFile, InputError>> {
 pub fn of(scenario: &Scenario) -> Option<Result<LabFile, InputError>> {
     Some(match lab::origin(scenario)? {
         Origin::Text(text) => LabFile::read(text, None).map_err(|error| InputError::File("the lab".to_owned(), error)),
-        Origin::Address(address) => at(address).unwrap_or_else(|| {
+        Origin::Address(address) => at(&address).unwrap_or_else(|| {
             Err(InputError::Unknown(format!("this run names the lab {address:?}, and does not hold it: give its file")))
         }),
     })

@@ -30,7 +30,7 @@ pub fn read(run: &str) -> Result<Opened, CommandError> {
     let without_program = |opened: Result<Opened, CommandError>| {
         if is_program_given { Err(InputError::from(ProgramError::Unwanted(run.to_owned())).into()) } else { opened }
     };
-    if lab::path_in_site(run).is_some() && !is_program_given {
+    if lab::SiteLab::at(run).is_some() && !is_program_given {
         return at(run.to_owned());
     }
     if gallery::find(run).is_some() {

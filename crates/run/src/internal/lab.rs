@@ -5,12 +5,13 @@
 //! in the link too, so a later library changes no stored run.
 
 mod aim;
+mod exam;
 mod level;
 mod origin;
 
 pub use aim::Aim;
 pub use level::{Cost, Costs, Level, costs};
-pub use origin::{NAMES, Origin, PREFIX, origin, path_in_site};
+pub use origin::{NAMES, Origin, PREFIX, SiteLab, origin};
 
 use crate::model::{Prose, Scenario};
 use crate::program::{self, Digest, held};

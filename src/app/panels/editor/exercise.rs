@@ -1,8 +1,9 @@
 //! Above the code of an exercise or a lab: its levels, and how the solution does.
 
 use super::toolbar::keep_focus;
-use crate::app::actions::{lab_code, script};
-use crate::app::exercise_runner::{ExerciseRunner, Origin};
+use crate::app::actions::{lab_code, open_lab, script};
+use crate::app::exercise_origin::Origin;
+use crate::app::exercise_runner::ExerciseRunner;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::panels::clients;
@@ -31,6 +32,11 @@ const EARLIER: Words = words(
     "这份练习来自较早的版本，仍使用它自己的考题。当前版本的考题更严格。",
 );
 const OPEN_CURRENT: Words = words("Open the current exercise with my script", "用我的脚本打开当前版本的练习");
+const EARLIER_LAB: Words = words(
+    "This lab is from an earlier release, and keeps its own task and levels. The current levels are stricter.",
+    "这个实验来自较早的版本，仍使用它自己的任务和级别。当前版本的级别更严格。",
+);
+const OPEN_CURRENT_LAB: Words = words("Open the current lab with my code", "用我的代码打开当前版本的实验");
 const NO_ORIGINAL: Words = words(
     "This exam comes from a link or a file. The page has no original to compare it with.",
     "这份考题来自链接或文件。本页没有可供比对的原题。",
@@ -80,7 +86,7 @@ pub(super) fn exercise(app: &App, state: &State, language: Language) -> Html {
     html! {
         <section class="exercise" data-passed={exercise_runner.shown_as_passed().to_string()} data-busy={exercise_runner.is_busy().to_string()}>
             <h3>{ language.of(if is_lab { LEVELS } else { word::EXERCISE_LEVELS }) }</h3>
-            { origin(&exercise_runner.origin, act(script::open_original), language) }
+            { origin(&exercise_runner.origin, act(if is_lab { open_lab::open_current } else { script::open_original }), language) }
             <ol class="verdicts" onmousedown={keep_focus()}>{ for levels.iter().enumerate().map(level) }</ol>
             <div class="find-actions" onmousedown={keep_focus()}>
                 if exercise_runner.is_busy() {
@@ -121,6 +127,9 @@ pub(super) fn exercise(app: &App, state: &State, language: Language) -> Html {
                 if exercise_runner.best > exercise_runner.passed() && !exercise_runner.is_busy() {
                     <p class="faint">{ language.pick(word::best_so_far(exercise_runner.best, all)) }</p>
                 }
+                if exercise_runner.best_earlier > 0 && exercise_runner.best < all {
+                    <p class="faint">{ language.pick(word::passed_earlier(exercise_runner.best_earlier)) }</p>
+                }
                 if let Some(reason) = exercise_runner.failed() { <p class="wrong">{ language.pick(word::hunt_failed(reason)) }</p> }
             </div>
         </section>
@@ -129,18 +138,17 @@ pub(super) fn exercise(app: &App, state: &State, language: Language) -> Html {
 
 /// Says so if the exercise is not its original, or has none.
 fn origin(origin: &Origin, onclick: Callback<MouseEvent>, language: Language) -> Html {
-    let words = match origin {
+    let (words, offer) = match origin {
         Origin::Original | Origin::Loading => return Html::default(),
-        Origin::OtherRun => OTHER_RUN,
-        Origin::Earlier(_) => EARLIER,
-        Origin::Unknown => NO_ORIGINAL,
-        Origin::Changed(Difference::Levels, _) => OTHER_LEVELS,
-        Origin::Changed(Difference::Exam, _) => OTHER_EXAM,
-        Origin::Changed(..) => OTHER_SCENARIO,
+        Origin::OtherRun => (OTHER_RUN, None),
+        Origin::Earlier(_) => (EARLIER, Some(OPEN_CURRENT)),
+        Origin::EarlierLab => (EARLIER_LAB, Some(OPEN_CURRENT_LAB)),
+        Origin::Unknown => (NO_ORIGINAL, None),
+        Origin::Changed(Difference::Levels, _) => (OTHER_LEVELS, Some(OPEN_ORIGINAL)),
+        Origin::Changed(Difference::Exam, _) => (OTHER_EXAM, Some(OPEN_ORIGINAL)),
+        Origin::Changed(..) => (OTHER_SCENARIO, Some(OPEN_ORIGINAL)),
     };
     let is_changed = matches!(origin, Origin::Changed(..));
-    let offer =
-        if is_changed { Some(OPEN_ORIGINAL) } else { matches!(origin, Origin::Earlier(_)).then_some(OPEN_CURRENT) };
     html! {
         <p class={classes!("exercise-origin", if is_changed { "changed" } else { "faint" })}>
             { language.of(words) }

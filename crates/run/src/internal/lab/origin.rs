@@ -1,5 +1,10 @@
 //! How a scenario names its lab, and where the site keeps its own.
+//!
+//! The site's labs have versions, so that a link keeps its task and levels. The address `lab/raft` means the current
+//! version, and `lab/raft@1` the first. A scenario always says its version, except those of release a5d4e88, which had
+//! the first.
 
+use super::LabFile;
 use crate::model::Scenario;
 use crate::program::held;
 use crate::tree::Tree;
@@ -21,31 +26,98 @@ pub const NAMES: [&str; 10] = [
 ];
 
 const SETTING: &str = "lab";
+const FIRST_VERSION: u32 = 1;
+/// Before you change the levels of a released lab, copy all labs to `www/labs/vN` for this number, and raise it.
+const VERSION: u32 = 2;
+
+/// A version of one of the site's labs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct SiteLab {
+    name: &'static str,
+    version: u32,
+}
+
+impl SiteLab {
+    /// The lab at an address, if that is one of the site's own.
+    pub fn at(address: &str) -> Option<SiteLab> {
+        SiteLab::read(address, VERSION)
+    }
+
+    fn read(text: &str, default_version: u32) -> Option<SiteLab> {
+        let text = text.strip_prefix(PREFIX)?;
+        let (name, version) = match text.split_once('@') {
+            Some((name, version)) => (name, version.parse().ok()?),
+            None => (text, default_version),
+        };
+        let name = NAMES.into_iter().find(|known| *known == name)?;
+        (FIRST_VERSION..=VERSION).contains(&version).then_some(SiteLab { name, version })
+    }
+
+    /// The path of its file in the site.
+    pub fn path(self) -> String {
+        match self.version {
+            VERSION => format!("labs/{}.toml", self.name),
+            version => format!("labs/v{version}/{}.toml", self.name),
+        }
+    }
+
+    /// The address of its current version.
+    pub fn current_address(self) -> String {
+        format!("{PREFIX}{}", self.name)
+    }
+
+    /// The address of the lab after it.
+    pub fn next_address(self) -> Option<String> {
+        NAMES.iter().skip_while(|name| **name != self.name).nth(1).map(|next| format!("{PREFIX}{next}"))
+    }
+
+    /// Whether it is the lab of release a5d4e88.
+    pub fn is_first_version(self) -> bool {
+        self.version == FIRST_VERSION
+    }
+
+    fn versioned_address(self) -> String {
+        format!("{PREFIX}{}@{}", self.name, self.version)
+    }
+
+    fn shortest_address(self) -> String {
+        if self.version == VERSION { self.current_address() } else { self.versioned_address() }
+    }
+}
+
+impl LabFile {
+    /// The address of the current version, if this is an earlier one of the site's.
+    pub fn newer_address(&self) -> Option<String> {
+        SiteLab::at(self.address.as_ref()?).filter(|lab| lab.version < VERSION).map(SiteLab::current_address)
+    }
+}
 
 /// Where a scenario's lab is.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Origin<'s> {
     /// At an address of the page, such as `lab/echo` or `file/week3/mine.toml`.
-    Address(&'s str),
+    Address(String),
     /// In the scenario: this is its file.
     Text(&'s str),
 }
 
 /// The lab that a scenario belongs to.
 pub fn origin(scenario: &Scenario) -> Option<Origin<'_>> {
-    held::text(scenario, SETTING)
-        .map(|text| if text.contains('\n') { Origin::Text(text) } else { Origin::Address(text) })
-}
-
-/// The path in the site of the lab at an address, if that is one of the site's own.
-pub fn path_in_site(address: &str) -> Option<String> {
-    address.strip_prefix(PREFIX).filter(|name| NAMES.contains(name)).map(|name| format!("labs/{name}.toml"))
+    let text = held::text(scenario, SETTING)?;
+    Some(match SiteLab::read(text, FIRST_VERSION) {
+        Some(lab) => Origin::Address(lab.shortest_address()),
+        None if text.contains('\n') => Origin::Text(text),
+        None => Origin::Address(text.to_owned()),
+    })
 }
 
 /// The same scenario as a test of the lab at an address. Without an address, it holds the lab's file.
 pub(super) fn with_origin(mut scenario: Scenario, address: Option<&str>, written: &str) -> Scenario {
-    // Its line break tells a file from an address.
-    let origin = address.map_or_else(|| format!("{}\n", written.trim_end()), str::to_owned);
+    let origin = match address {
+        Some(address) => SiteLab::at(address).map_or_else(|| address.to_owned(), SiteLab::versioned_address),
+        // Its line break tells a file from an address.
+        None => format!("{}\n", written.trim_end()),
+    };
     scenario.config.insert(SETTING.to_owned(), Tree::Text(origin));
     scenario
 }
