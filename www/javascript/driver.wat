@@ -8,11 +8,13 @@
   (import "quickjs" "memory" (memory 0))
   (import "quickjs" "_initialize" (func $initialise))
   (import "quickjs" "malloc" (func $allocate (param i32) (result i32)))
+  (import "quickjs" "free" (func $deallocate (param i32)))
   (import "quickjs" "qjs_init" (func $init (result i32)))
   (import "quickjs" "qjs_set_max_stack_size" (func $set_stack_size (param i32)))
   (import "quickjs" "qjs_set_module_loader" (func $use_module_loader (param i32)))
   (import "quickjs" "qjs_set_promise_rejection_handler" (func $use_rejection_handler (param i32)))
   (import "quickjs" "qjs_eval" (func $evaluate (param i32 i32 i32 i32) (result i32)))
+  (import "quickjs" "qjs_eval_bytecode" (func $evaluate_bytecode (param i32 i32) (result i32)))
   (import "quickjs" "qjs_call" (func $call (param i32 i32 i32 i32) (result i32)))
   (import "quickjs" "qjs_execute_pending_job" (func $run_job (result i32)))
   (import "quickjs" "qjs_is_exception" (func $is_exception (param i32) (result i32)))
@@ -27,6 +29,9 @@
   (import "quickjs" "qjs_free_cstring" (func $free_text (param i32)))
   (import "quickjs" "qjs_new_uint8_array" (func $new_bytes (param i32 i32) (result i32)))
   (import "quickjs" "qjs_get_array_buffer" (func $get_address (param i32 i32) (result i32)))
+
+  ;; Returns a copy of the bytecode of the source with a hash, or 0. The length goes to an address.
+  (import "bytecode" "find_bytecode" (func $find_bytecode (param i64 i32) (result i32)))
 
   (import "wasi_snapshot_preview1" "args_sizes_get" (func $args_sizes_get (param i32 i32) (result i32)))
   (import "wasi_snapshot_preview1" "args_get" (func $args_get (param i32 i32) (result i32)))
@@ -74,6 +79,27 @@
         (then (local.set $length (i32.add (local.get $length) (i32.const 1))) (br $next))))
     (local.get $length))
 
+  ;; FNV-1a of the bytes before the next 0.
+  (func $hash (param $text i32) (result i64) (local $hash i64) (local $byte i64)
+    (local.set $hash (i64.const 0xcbf29ce484222325))
+    (loop $next
+      (if (i64.ne (local.tee $byte (i64.load8_u (local.get $text))) (i64.const 0))
+        (then
+          (local.set $hash (i64.mul (i64.xor (local.get $hash) (local.get $byte)) (i64.const 0x100000001b3)))
+          (local.set $text (i32.add (local.get $text) (i32.const 1)))
+          (br $next))))
+    (local.get $hash))
+
+  ;; Evaluates a source, from its bytecode if the build has compiled it (crates/xtask/site/bytecode.mjs). The text decides, and not
+  ;; the name, because a command of another release brings other sources.
+  (func $evaluate_file (param $text i32) (param $length i32) (param $name i32) (param $is_module i32) (result i32)
+    (local $bytecode i32) (local $result i32)
+    (if (i32.eqz (local.tee $bytecode (call $find_bytecode (call $hash (local.get $text)) (global.get $words))))
+      (then (return (call $evaluate (local.get $text) (local.get $length) (local.get $name) (local.get $is_module)))))
+    (local.set $result (call $evaluate_bytecode (local.get $bytecode) (i32.load (global.get $words))))
+    (call $deallocate (local.get $bytecode))
+    (local.get $result))
+
   (func $string (param $text i32) (result i32)
     (call $new_string (local.get $text) (call $length (local.get $text))))
 
@@ -96,7 +122,7 @@
       (local.set $name (call $get_text (call $handle (i32.const 2)) (global.get $words)))
       (local.set $text (call $get_text (call $handle (i32.const 1)) (global.get $words)))
       (local.set $result
-        (call $evaluate (local.get $text) (i32.load (global.get $words)) (local.get $name) (call $number (i32.const 3))))
+        (call $evaluate_file (local.get $text) (i32.load (global.get $words)) (local.get $name) (call $number (i32.const 3))))
       (call $free_text (local.get $name))
       (call $free_text (local.get $text))
       (return (local.get $result)))

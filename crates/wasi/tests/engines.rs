@@ -52,6 +52,12 @@ impl Program {
         Ok(Program { engines, native, in_browser: ask(|| json!({ "load": digits() })) })
     }
 
+    /// For a test of thousands of modules.
+    pub fn without_cranelift(mut self) -> Program {
+        self.engines.retain(|engine| *engine != Engine::Cranelift);
+        self
+    }
+
     pub fn start(&self, boot: Boot) -> Instance {
         let in_browser = ask(|| json!({ "start": self.in_browser, "boot": json!(boot).to_string() }));
         let native = self.engines.iter().map(|engine| start_in(*engine, &self.native, boot.clone())).collect();

@@ -291,7 +291,7 @@ fn a_module_with_any_byte_changed_is_refused_or_runs() {
     for (at, byte) in (0..whole.len()).flat_map(|at| (0..=u8::MAX).map(move |byte| (at, byte))) {
         let mut changed = whole.clone();
         changed[at] = byte;
-        match Program::load(&changed) {
+        match Program::load(&changed).map(Program::without_cranelift) {
             Ok(program) => stopped += reason(&program, Limits { memory: 1 << 20, ..fuel(100_000) }).iter().len(),
             Err(_) => refused += 1,
         }

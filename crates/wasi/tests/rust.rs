@@ -36,6 +36,18 @@ fn a_program_answers_and_then_waits_for_input() {
 }
 
 #[test]
+fn each_step_counts_its_own_instructions() {
+    let mut node = node();
+    let [_, few, many, again] = [1, 10_000, 90_000, 10_000].map(|to| {
+        node.ask(&format!("count {to}"));
+        node.instance.instructions()
+    });
+    assert!(few > 10_000 && many > 8 * few && again.abs_diff(few) < few / 100, "{few}, {many}, {again}");
+    node.wake(SECOND);
+    assert_eq!(node.instance.instructions(), 0);
+}
+
+#[test]
 fn a_line_is_reported_when_it_ends() {
     assert_eq!(node().finish("half"), (Output { stdout: vec!["first second".to_owned()], ..Output::default() }, 2));
 }

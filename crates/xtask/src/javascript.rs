@@ -1,4 +1,5 @@
-//! Builds the runtime of nodes in JavaScript: QuickJS from its npm package, merged with www/javascript/driver.wat.
+//! Builds the runtime of nodes in JavaScript: QuickJS from its npm package, merged with www/javascript/driver.wat and
+//! with the bytecode of our part of Node.js.
 
 use std::path::Path;
 
@@ -6,13 +7,16 @@ use crate::project::Project;
 use crate::{Failure, folders, programs};
 
 const DRIVER: &str = "www/javascript/driver.wat";
+const SOURCES: &str = "crates/program/src/execution/javascript/node";
+const COMPILER: &str = "crates/xtask/site/bytecode.mjs";
 const QUICKJS: &str = "node_modules/quickjs-wasi/quickjs.wasm";
 const LICENCE: &str = "node_modules/quickjs-wasi/LICENSE";
 const WASM_MERGE: &str = "node_modules/binaryen/bin/wasm-merge";
 /// The example in Rust, which is built first, has made this folder.
 const BUILT: &str = "target/programs/javascript.wasm";
+const BYTECODE: &str = "target/programs/bytecode.wat";
 
-/// What the two modules use. With all features, Binaryen could write some that programs must not have.
+/// What the modules use. With all features, Binaryen could write some that programs must not have.
 const FEATURES: [&str; 6] =
     ["bulk-memory", "multivalue", "mutable-globals", "nontrapping-float-to-int", "reference-types", "sign-ext"];
 
@@ -23,10 +27,14 @@ pub fn add_to_site(project: &Project, site: &Path) -> Result<(), Failure> {
         println!("quickjs-wasi is not installed, so this site runs no JavaScript. `cargo xtask dist` installs it.");
         return Ok(());
     }
+    let sources = folders::files(&project.root.join(SOURCES))?.into_iter().map(|name| format!("{SOURCES}/{name}"));
     // npm gives its files a date of their own, so the list of packages stands for them.
-    if changed(BUILT) <= changed(DRIVER).max(changed("node_modules/.package-lock.json")) {
-        // Each module is followed by the name under which the other imports it.
-        let mut merge = project.command("node", &[WASM_MERGE, DRIVER, "env", QUICKJS, "quickjs", "--output", BUILT]);
+    let mut inputs = sources.chain([DRIVER, COMPILER, "node_modules/.package-lock.json"].map(str::to_owned));
+    if inputs.any(|input| changed(BUILT) <= changed(&input)) {
+        programs::run(&mut project.command("node", &[COMPILER, QUICKJS, SOURCES, BYTECODE]))?;
+        // Each module is followed by the name under which the others import it.
+        let mut merge = project
+            .command("node", &[WASM_MERGE, DRIVER, "env", QUICKJS, "quickjs", BYTECODE, "bytecode", "--output", BUILT]);
         programs::run(merge.args(FEATURES.map(|name| format!("--enable-{name}"))))?;
     }
     let folder = site.join(programs::SITE_FOLDER);

@@ -245,3 +245,17 @@ fn transactions_on_lists() {
     passes("txn-list-append", "");
     fails("txn-list-append wrong", "--consistency-models read-committed", "incompatible-order");
 }
+
+#[test]
+fn a_recursion_that_overflows_cranelifts_stack_is_repeated_with_winch() {
+    // `_start` counts its calls at address 0, and calls itself while they are fewer than 32,768.
+    let module = b"\0asm\x01\0\0\0\x01\x04\x01\x60\0\0\x03\x02\x01\0\x05\x03\x01\0\x01\x07\x13\x02\x06_start\0\0\x06memory\x02\0\
+        \x0a\x20\x01\x1e\0\x41\0\x41\0\x28\x02\0\x41\x01\x6a\x36\x02\0\x41\0\x28\x02\0\x41\x80\x80\x02\x49\x04\x40\x10\0\x0b\x0b";
+    let mut command = netsplit();
+    command.args(["test", "--json", "-w", "echo", "--bin", &file("recursion.wasm", module)]);
+    let output =
+        command.env("TMPDIR", env!("CARGO_TARGET_TMPDIR")).env("NETSPLIT_ENGINE", "cranelift").output().unwrap();
+    let result: Value = serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", err(&output)));
+    std::fs::remove_dir_all(result["folder"].as_str().unwrap()).unwrap();
+    assert!(result["reason"].as_str().unwrap().contains("exited with code 0"), "{result}");
+}

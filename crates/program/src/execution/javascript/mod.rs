@@ -1,7 +1,8 @@
 //! Nodes in JavaScript. They run on QuickJS, which is a program for WASI like any other (`www/javascript`), so they have the
 //! same clock, disk and limits. The files in `node/` are the part of Node.js that they get.
 //!
-//! What those files print, and when they look at the clock or draw random bytes, is part of a run's hash.
+//! What those files print, and when they look at the clock or draw random bytes, is part of a run's hash. So are
+//! the lines and columns of their calls, for a node that prints an error's `stack`.
 //!
 //! A stranger's code never reaches the JavaScript of the browser or of the machine. The runtime comes from an npm
 //! package, so building it needs no compiler for C. The files in `node/` are compiled into this crate, so that a

@@ -37,7 +37,7 @@ class StandardInput extends Source {
     super("data");
   }
   isFlowing() {
-    return !this.#isPaused && this.listenerCount("data") + this.listenerCount("readable") > 0;
+    return !this.#isPaused && (this.listeners("data").length > 0 || this.listeners("readable").length > 0);
   }
   /** Reads so many bytes, and passes them on. They are whole lines. @param {number} length */
   receive(length) {

@@ -17,7 +17,7 @@ function turn(callback) {
         runTicks();
         system.runJobs();
       } while (hasTicks());
-      for (const [promise, reason] of rejections) {
+      if (rejections.size > 0) for (const [promise, reason] of rejections) {
         rejections.delete(promise);
         if (!process.emit("unhandledRejection", reason, promise)) throw reason;
       }
@@ -45,8 +45,8 @@ module.exports = (program) => {
       ...importer,
     });
     turn(() => run(program));
-    while (process.stdin.isFlowing() || timers.untilNext() < Infinity) {
-      const length = system.wait(process.stdin.isFlowing(), timers.untilNext());
+    for (let isFlowing; (isFlowing = process.stdin.isFlowing()) || timers.untilNext() < Infinity; ) {
+      const length = system.wait(isFlowing, timers.untilNext());
       if (length > 0) turn(() => process.stdin.receive(length));
       timers.runDue(turn);
     }

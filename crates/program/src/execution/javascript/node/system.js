@@ -61,9 +61,9 @@ module.exports = {
   read: (fd, into) => transfer(READ, fd, into),
   /** Opens a file with Node.js's flags, such as `r` or `a+`. @param {string} path @param {string} flags */
   open(path, flags) {
-    const has = (/** @type {string} */ letters) => Number([...letters].some((letter) => flags.includes(letter)));
-    const how = has("wa") | (has("x") << 2) | (has("w") << 3); // create, exclusive, truncate
-    const rights = (has("r+") << 1) | (has("wa+") << 6); // read, write
+    const has = (/** @type {string} */ letter) => Number(flags.includes(letter));
+    const how = has("w") | has("a") | (has("x") << 2) | (has("w") << 3); // create, exclusive, truncate
+    const rights = ((has("r") | has("+")) << 1) | ((has("w") | has("a") | has("+")) << 6); // read, write
     withPaths(OPEN, [path], how, rights, has("a"), at(RESULT));
     return words[RESULT];
   },
@@ -77,13 +77,15 @@ module.exports = {
    * @param {boolean} forInput @param {number} milliseconds
    */
   wait(forInput, milliseconds) {
-    const [input, clock] = [SUBSCRIPTIONS, SUBSCRIPTIONS + 12];
+    const input = SUBSCRIPTIONS;
+    const clock = SUBSCRIPTIONS + 12;
     const nanoseconds = Math.ceil(milliseconds * 1e6);
     words[input + 2] = 1; // Reading from descriptor 0.
     words[clock + 4] = 1; // The monotonic clock.
     words[clock + 6] = nanoseconds;
-    words[clock + 7] = nanoseconds / 2 ** 32;
-    host(POLL, at(forInput ? input : clock), at(EVENTS), Number(forInput) + Number(milliseconds < Infinity), at(RESULT));
+    words[clock + 7] = nanoseconds / 0x1_0000_0000;
+    const count = (forInput ? 1 : 0) + (milliseconds < Infinity ? 1 : 0);
+    host(POLL, at(forInput ? input : clock), at(EVENTS), count, at(RESULT));
     return words[EVENTS + 4]; // Input comes first, and a clock has 0 here.
   },
 };

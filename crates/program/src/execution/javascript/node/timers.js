@@ -21,9 +21,9 @@ class Timer {
   }
   #arm() {
     this.at = performance.now() + this.delay;
-    let [low, high] = [0, armed.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
+    if (armed.length === 0 || armed[armed.length - 1].at <= this.at) return void armed.push(this);
+    let low = 0;
+    for (let high = armed.length, middle = high >> 1; low < high; middle = (low + high) >> 1) {
       if (armed[middle].at <= this.at) low = middle + 1;
       else high = middle;
     }
