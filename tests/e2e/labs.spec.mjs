@@ -27,13 +27,17 @@ function written(name, content) {
   return path;
 }
 
-/** A wrong solution is a node, or the changes that make one of the right solution. Its first line says how it fails. */
-function wrong(name, file) {
+/** A solution is a node, or the changes that make one of solution.mjs. The first line of a wrong one says how it fails. */
+function solutionIn(name, file) {
   let source = text(SOLUTIONS, name, file);
-  const [, level, word] = source.match(/^\/\/ Fails level (\d+): ([^.]+)\./);
+  const [, level, word] = file.startsWith("wrong-") ? source.match(/^\/\/ Fails level (\d+): ([^.]+)\./) : [];
   if (file.endsWith(".txt")) {
     const changes = [...source.matchAll(/^\/\/ In solution\.mjs, replace: (.*)\n\/\/ with: ?(.*)$/gm)];
-    source = changes.reduce((all, [, from, to]) => all.replace(from, () => to), text(SOLUTIONS, name, "solution.mjs"));
+    source = text(SOLUTIONS, name, "solution.mjs");
+    for (const [, from, to] of changes) {
+      assert.ok(source.includes(from), `${name}, ${file}: ${from}`);
+      source = source.replace(from, () => to);
+    }
   }
   return { file, path: written("node.mjs", source), level: Number(level), word };
 }
@@ -56,8 +60,7 @@ function check(name, solutions) {
   }
 }
 
-const wrongOnes = (name) => readdirSync(join(SOLUTIONS, name)).filter((it) => it.startsWith("wrong-")).map((it) => wrong(name, it));
-const rightOne = (name, file) => ({ file, path: join(SOLUTIONS, name, file) });
+const solutionsOf = (name) => readdirSync(join(SOLUTIONS, name)).filter((it) => !it.endsWith(".md")).map((it) => solutionIn(name, it));
 
 test("the site lists every lab, in both languages and without its solutions", () => {
   assert.deepEqual([...fileOf("course").matchAll(/"lab\/(.*?)"/g)].map(([, name]) => name).sort(), NAMES.toSorted());
@@ -69,15 +72,40 @@ test("the site lists every lab, in both languages and without its solutions", ()
   }
 });
 
-test("each invariant of elections fails a wrong solution", () => {
-  const all = wrongOnes("election");
-  const failing = ["one-leader-per-term", "elected-by-majority", "stable-leader"].map((word) => all.find((it) => it.word === word));
-  check("election", [...failing, rightOne("election", "solution.mjs")]);
+test("a test has options for elections, Raft's rules and a majority's service, and a fault can name the leader", () => {
+  const tested = (path, flags) => JSON.parse(netsplit("test", "--json", "--simulate", "--bin", path, "--recovery", "1", "--latency", "20", ...flags.split(" ")));
+  const shows = (state) => written("node.mjs", `import { node, on, reply, show } from "./maelstrom.mjs";
+    on("init", () => show(${state}));
+    on("echo", (_, request) => reply(request, { type: "error", code: 11 }));`);
+  const echo = "-w echo --node-count 3 --time-limit 3 --rate 20";
+  for (const [path, flags, invariant] of [
+    [shows('{ role: node.id === "n0" ? "follower" : "leader", term: 1 }'), `${echo} --elects-within 1`, "one-leader-per-term"],
+    [shows('{ role: "leader", term: 1 }'), `${echo} --elects-within 1`, "elected-by-majority"],
+    [shows('{ role: "follower", term: 1 }'), `${echo} --elects-within 1`, "stable-leader"],
+    [shows("{}"), `${echo} --serves-within 1`, "majority-serves"],
+    [solutionIn("raft", "wrong-acknowledges-early.txt").path, "--node-count 3 --time-limit 3 --rate 20 --rules raft", "answers-after-commit"],
+  ]) {
+    assert.match(netsplit("run", tested(path, flags).link), new RegExp(`${invariant}.*violated|violated.*${invariant}`));
+  }
+  const { link } = tested(shows('{ role: node.id === "n0" ? "follower" : "Leader", term: Number(node.id[1]) }'), echo);
+  const crashed = written("crash.toml", `${netsplit("show", link)}\n[[timeline]]\nat = "1s"\ncrash = "leader"\n`);
+  assert.match(netsplit("run", "--trace", crashed), /n2 crashes/);
 });
 
 for (const name of NAMES) {
   test(`${name}: the right solutions pass, and the first version and the wrong ones fail where they should`, LONG, () => {
-    check(name, [rightOne(name, "solution.mjs"), rightOne(name, "unusual.mjs"), firstVersion(name), ...wrongOnes(name)]);
+    check(name, [firstVersion(name), ...solutionsOf(name)]);
+  });
+
+  test(`${name}: with four other seeds, every wrong solution fails, and the right ones pass in turn`, LONG, () => {
+    const all = solutionsOf(name);
+    const [right, wrong] = [all.filter((it) => !it.level), all.filter((it) => it.level)];
+    const misjudged = [1, 2, 3, 4].flatMap((seed) => {
+      const solutions = [right[seed % right.length], ...wrong];
+      const grades = graded("--seed", String(seed), `lab/${name}`, ...solutions.map(({ path }) => path));
+      return grades.flatMap((it, nth) => ((it.passed === it.levels) === (nth === 0) ? [] : `seed ${seed}, ${solutions[nth].file}: ${it.reason}`));
+    });
+    assert.deepEqual(misjudged, []);
   });
 
   test(`${name}: the solution passes as processes of Node.js`, LONG, () => {

@@ -1,7 +1,7 @@
 //! The files of labs, and the JavaScript that a scenario holds.
 
 use netsplit_run::file::{self, Kind};
-use netsplit_run::internal::lab::{Cost, LabFile, Origin, SiteLab, origin};
+use netsplit_run::internal::lab::{Aim, Cost, LabFile, Origin, SiteLab, origin};
 use netsplit_run::internal::{Capabilities, held};
 use netsplit_run::program::{self, Digest};
 
@@ -50,6 +50,10 @@ fn a_mistake_is_named_with_its_line() {
         ("loss =", "los =", 20, "loss"),
         ("runs = 2", "runs = 0", 15, "200"),
         ("node-count = 4", "node-count = 4000", 17, "node-count is 4000"),
+        ("node-count = 4", "node-count = [4, 4000]", 17, "node-count is 4000"),
+        ("runs = 2", "aim = 'restarts'", 13, "needs kill"),
+        ("runs = 2", "aim = 'restart'", 15, "restarts"),
+        ("runs = 2", "runs = 1\naim = 'late-messages'", 13, "at least 2"),
         ("b-xa:", "b to a:", 3, "b to a"),
         ("first-version", "first_version", 5, "first-version"),
         ("workload = \"g-set\"", "", 8, "workload"),
@@ -100,4 +104,16 @@ fn a_test_leads_back_to_the_version_of_its_lab() {
         assert_eq!(SiteLab::at(address).unwrap().path(), path);
     }
     assert_eq!(["lab/raft@0", "lab/raft@999", "lab/raft@", "lab/course"].map(SiteLab::at), [None; 4]);
+}
+
+#[test]
+fn tests_take_sizes_and_aims_in_turn_and_another_seed_gives_others() {
+    let level = "runs = 4\nnode-count = [3, 5]\nnemesis = 'kill'\naim = ['each-node', 'restarts']";
+    let lab = LabFile::read(&LAB.replace("runs = 2", level), None).unwrap();
+    let tests = [0, 1, 2].map(|test| lab.test_of_source(test, "").unwrap());
+    assert_eq!(tests.map(|it| (it.nodes["client"], it.timeline.is_empty())), [(3, false), (5, true), (3, true)]);
+    let aims = [None, Some((Aim::EachNode, 0)), Some((Aim::Restarts, 0)), Some((Aim::EachNode, 1))];
+    assert_eq!([0, 1, 2, 3].map(|nth| lab.levels[0].aim(nth)), aims);
+    let other = LabFile { seed: 7, ..lab.clone() }.test_of_source(4, "").unwrap();
+    assert_eq!((other.seed, lab.level_of_run(&other)), (70_005, Some(&lab.levels[1])));
 }
