@@ -68,9 +68,12 @@ test("a browser still has the code and the passed levels of the site's lab and o
 });
 
 test("a link to one of the site's labs keeps its levels, and takes its code to the current lab", async () => {
-  const { page, errors, requests } = await open(`#${text("solution.link")}`, CALM);
-  const files = () => requests.flatMap((url) => url.match(/labs\/.*/) ?? []);
-  await passed(page, 0, "This lab is from an earlier release");
+  const { page, errors, requests, url } = await open("#ping/hello", CALM);
+  // Browsers keep this digest of the lab's levels, so it must never change.
+  await page.evaluate(() => localStorage.setItem("netsplit.passed.lab/echo.3508bb83c36b0deb", "2"));
+  await page.goto(`${url}#${text("solution.link")}`);
+  const files = () => requests.flatMap((asked) => asked.match(/labs\/.*/) ?? []);
+  await passed(page, 2, "This lab is from an earlier release");
   await page.locator("#script-editor").fill("// Mine.");
   await page.getByRole("button", { name: "Open the current lab with my code" }).click();
   await page.locator(".exercise-origin").waitFor({ state: "detached" });
