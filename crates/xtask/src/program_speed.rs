@@ -62,7 +62,7 @@ pub fn bench(project: &Project) -> Result<bool, Failure> {
         all_hold &= compiled.holds && real.holds;
         println!("| {step} | {} |", compiled.cells(&interpreted, &real)?.join(" | "));
     }
-    for engine in ENGINES {
+    for engine in ENGINES.into_iter().chain(["winch"]) {
         let hunt = measure(netsplit(engine, &HUNT).arg(&saved))?;
         println!("`netsplit {}` of step {HUNTED} in {engine}: {} runs", HUNT.join(" "), hunt.number(&["runs"])?);
     }

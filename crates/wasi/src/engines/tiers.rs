@@ -8,8 +8,8 @@ use netsplit_wasi_host::internal::Module;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 
-/// Cranelift begins when instances have run for so many times as long as Winch took to compile. That is about what
-/// Cranelift will take, whatever the module, the machine and the build.
+/// Cranelift begins when instances have run for so many times as long as Winch took to compile. That scales with
+/// the module, the machine and the build. Cranelift takes about four times as long for QuickJS, and nine times for Go.
 const RUN_TIME_PER_COMPILE_TIME: u32 = 4;
 
 pub struct Tiers {
