@@ -89,7 +89,7 @@ test("a test has options for elections, Raft's rules and a majority's service, a
   }
   const { link } = tested(shows('{ role: node.id === "n0" ? "follower" : "Leader", term: Number(node.id[1]) }'), echo);
   const crashed = written("crash.toml", `${netsplit("show", link)}\n[[timeline]]\nat = "1s"\ncrash = "leader"\n`);
-  assert.match(netsplit("run", "--trace", crashed), /n2 crashes/);
+  assert.match(netsplit("run", crashed), /n2 crashes/);
 });
 
 for (const name of NAMES) {

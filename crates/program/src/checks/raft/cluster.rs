@@ -123,7 +123,7 @@ impl Cluster {
         let then = (before.voted.unwrap_or(at), then);
         match is_first {
             true => breach(RESTART, [then, (at, told!([now], "{now} after its restart", "重启后{now}"))]),
-            false => breach(invariant, [then, (at, told!([now], "then {now}", "随后{now}"))]),
+            false => breach(invariant, [then, (at, told!([now], "{now} after that", "随后{now}"))]),
         }
     }
 
@@ -135,17 +135,9 @@ impl Cluster {
             self.candidates.insert(key, (at, log));
         }
         let Some((asked, behind)) = self.candidates.get(&key).filter(|(_, other)| *other < log) else { return Ok(()) };
-        let (behind, own) = (behind.localise(), log.localise());
-        let asks = told!(
-            [behind],
-            "is a candidate in term {term}, and its log ends with {behind}",
-            "是任期 {term} 的候选人，日志末尾：{behind}"
-        );
-        let votes = told!(
-            [own],
-            "votes for n{id}, although its own log ends with {own}",
-            "投票给 n{id}，而自己的日志末尾是{own}"
-        );
+        let (behind, own) = (behind.log_in_words(), log.log_in_words());
+        let asks = told!([behind], "is a candidate in term {term} with {behind}", "是任期 {term} 的候选人，{behind}");
+        let votes = told!([own], "votes for n{id}, although it has {own}", "投票给 n{id}，而自己的{own}");
         breach(COMPLETE, [(*asked, asks), (at, votes)])
     }
 
@@ -177,9 +169,9 @@ impl Cluster {
         if self.entries.has(log, needed) {
             return Ok(());
         }
-        let (needed, log) = (needed.localise(), log.localise());
+        let (needed, log) = (needed.localise(), log.log_in_words());
         let had = told!([needed], "has {needed}, which gets committed", "有{needed}，该条目已提交");
-        let lost = told!([log], "restarts with a log that ends with {log}", "重启后的日志末尾：{log}");
+        let lost = told!([log], "restarts with {log}", "重启后{log}");
         breach(RESTART, [(promised.logged.unwrap_or(at), had), (at, lost)])
     }
 

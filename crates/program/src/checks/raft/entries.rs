@@ -19,9 +19,17 @@ pub(super) struct Position {
 
 impl Localise for Position {
     fn localise(&self) -> Bilingual {
-        match *self {
-            Position { index: 0, .. } => told!("no entry", "没有条目"),
-            Position { term, index } => told!("entry {index} of term {term}", "任期 {term} 的条目 {index}"),
+        let Position { term, index } = self;
+        told!("entry {index} of term {term}", "任期 {term} 的条目 {index}")
+    }
+}
+
+impl Position {
+    pub fn log_in_words(self) -> Bilingual {
+        let last = self.localise();
+        match self.index {
+            0 => told!("an empty log", "日志为空"),
+            _ => told!([last], "a log that ends with {last}", "日志止于{last}"),
         }
     }
 }
