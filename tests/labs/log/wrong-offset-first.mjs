@@ -30,5 +30,13 @@ on("poll", async ({ offsets }, message) => {
     reply(message, { msgs });
 });
 
-on("commit_offsets", (_, message) => reply(message));
-on("list_committed_offsets", (_, message) => reply(message, { offsets: {} }));
+on("commit_offsets", async ({ offsets }, message) => {
+    for (const [key, value] of Object.entries(offsets)) await rpc("lin-kv", { type: "write", key: `committed ${key}`, value });
+    reply(message);
+});
+
+on("list_committed_offsets", async ({ keys }, message) => {
+    const offsets = {};
+    for (const key of keys) offsets[key] = await read(`committed ${key}`);
+    reply(message, { offsets });
+});

@@ -1,4 +1,4 @@
-// Fails level 6: verdict. It takes a lock in lin-kv, which nobody releases after its holder was killed.
+// Fails level 6: majority-serves. It takes a lock in lin-kv, which nobody releases after its holder was killed.
 
 import { on, reply, rpc } from "./maelstrom.mjs";
 
