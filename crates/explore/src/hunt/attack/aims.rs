@@ -131,7 +131,10 @@ impl Attack {
                 }
                 seen.becomes(Prominence::Leading)
             });
-            if self.draw.one_in(2) {
+            if self.allowance.allows(FaultKind::Crash) && self.draw.one_in(2) {
+                // It restarts right after it has heard of its successor.
+                self.intervene(Intervention::Heal);
+                self.await_event(USUAL_ANSWER, |it, seen| seen.node == victim && it.sender(seen) == leader);
                 self.fire(None, victim, &[(Span::ZERO, Action::Crash(Selector::Here, Span::ZERO))]);
             }
         }
