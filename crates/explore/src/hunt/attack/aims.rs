@@ -181,6 +181,7 @@ impl Attack {
         self.cut_off(next, 1, &[]);
         if self.await_event(OUTAGE, |it, seen| it.favour(former, seen)).is_some() {
             self.deliver_late_messages();
+            self.wait(Span::millis(1), None);
             self.cut_off(former, self.minority(), &first);
             self.wait(OUTAGE.scale(1, 2), PACE);
         }

@@ -6,8 +6,8 @@ use super::invariants::{
 };
 use super::state::State;
 use crate::checks::breach::{At, Checked, Fact, breach};
-use netsplit_sim::{EventId, Localise, NodeId, told};
-use std::collections::{BTreeMap, BTreeSet};
+use netsplit_sim::{Bilingual, EventId, Localise, NodeId, told};
+use std::collections::BTreeMap;
 
 /// A node's persistent state, and the events in which its parts last changed.
 #[derive(Clone, Copy, Default)]
@@ -25,8 +25,9 @@ pub(super) struct Cluster {
     servers: Vec<Server>,
     /// What each had when it last told something to another. Until then, it need not have written it to a file.
     promised: Vec<Server>,
-    /// The voters for each term and candidate.
-    voters: BTreeMap<(u64, NodeId), BTreeSet<NodeId>>,
+    /// The votes of each term. Many programs show a vote only with their next change, so a node without one may have voted for
+    /// anybody, until it shows its state again after the election.
+    votes: BTreeMap<(u64, NodeId), Option<NodeId>>,
     /// The log of each candidate of a term.
     candidates: BTreeMap<(u64, NodeId), (At, Position)>,
     entries: Entries,
@@ -48,10 +49,11 @@ impl Cluster {
         self.check_term_and_vote(at, state, &promised, is_first)?;
         let votes = (state.term, state.vote) != (before.term, before.vote);
         if votes {
-            self.count_vote(at, state, before.log)?;
+            self.check_candidate(at, state, before.log)?;
         }
+        self.count_vote(at, state)?;
         if state.leads {
-            self.check_election(at, state.term, before.log)?;
+            self.check_leaders_log(at, state.term, before.log)?;
             self.entries.note_leader(at, state, before.log);
         }
         let log = self.entries.identify(at, state, [self.committed, before.log])?;
@@ -100,15 +102,11 @@ impl Cluster {
 
     /// A vote for the node that leads the term already decides nothing.
     fn is_for_leader(&self, state: &State) -> bool {
-        self.entries.terms.get(&state.term).is_some_and(|led| Some(led.leader) == state.vote)
+        self.entries.terms.get(&state.term).is_some_and(|led| Some(led.elected.node) == state.vote)
     }
 
     fn check_term_and_vote(&self, at: At, state: &State, before: &Server, is_first: bool) -> Checked {
         let (term, earlier) = (state.term, before.term);
-        let vote = |vote: Option<NodeId>| match vote {
-            Some(NodeId(id)) => told!("votes for n{id} in term {term}", "在任期 {term} 投票给 n{id}"),
-            None => told!("has no vote in term {term}", "在任期 {term} 没有投票记录"),
-        };
         let (invariant, then, now) = if term < earlier {
             (
                 TERMS,
@@ -116,7 +114,7 @@ impl Cluster {
                 told!("is back in term {term}", "回到了任期 {term}"),
             )
         } else if term == earlier && before.vote.is_some() && state.vote != before.vote && !self.is_for_leader(state) {
-            (ONE_VOTE, vote(before.vote), vote(state.vote))
+            (ONE_VOTE, vote_in_words(before.vote, term), vote_in_words(state.vote, term))
         } else {
             return Ok(());
         };
@@ -127,10 +125,9 @@ impl Cluster {
         }
     }
 
-    fn count_vote(&mut self, at: At, state: &State, log: Position) -> Checked {
+    fn check_candidate(&mut self, at: At, state: &State, log: Position) -> Checked {
         let Some(candidate) = state.vote.filter(|_| !self.is_for_leader(state)) else { return Ok(()) };
         let (key, term, id) = ((state.term, candidate), state.term, candidate.0);
-        self.voters.entry(key).or_default().insert(at.node);
         if candidate == at.node {
             self.candidates.insert(key, (at, log));
         }
@@ -141,18 +138,30 @@ impl Cluster {
         breach(COMPLETE, [(*asked, asks), (at, votes)])
     }
 
-    fn check_election(&self, at: At, term: u64, log: Position) -> Checked {
-        if self.entries.terms.contains_key(&term) {
+    fn count_vote(&mut self, at: At, state: &State) -> Checked {
+        let (term, key) = (state.term, (state.term, at.node));
+        let elected = self.entries.terms.get(&term).map(|led| led.elected);
+        if elected.is_none() {
+            self.votes.insert(key, state.vote);
+        } else if !self.is_for_leader(state) {
+            self.votes.remove(&key);
+        }
+        let Some(elected) = elected.or(state.leads.then_some(at)) else { return Ok(()) };
+        let of_term = self.votes.range((term, NodeId(0))..(term + 1, NodeId(0)));
+        let (count, all) =
+            (of_term.filter(|(_, vote)| vote.is_none_or(|it| it == elected.node)).count(), self.servers.len());
+        if self.is_majority(count) {
             return Ok(());
         }
-        let (count, all) = (self.voters.get(&(term, at.node)).map_or(0, BTreeSet::len), self.servers.len());
-        if !self.is_majority(count) {
-            let fact = told!(
-                "leads term {term}, but only {count} of {all} nodes have shown it as `votedFor` in that term",
-                "成为任期 {term} 的领导者，但 {all} 个节点中只有 {count} 个在该任期把它显示为 `votedFor`"
-            );
-            return breach(VOTED_IN, [(at, fact)]);
-        }
+        let fact = told!(
+            "leads term {term}, but at most {count} of {all} nodes have it as their `votedFor` in that term",
+            "成为任期 {term} 的领导者，但 {all} 个节点中至多 {count} 个在该任期的 `votedFor` 是它"
+        );
+        let last = (at.event != elected.event).then(|| (at, vote_in_words(state.vote, term)));
+        breach(VOTED_IN, last.into_iter().chain([(elected, fact)]))
+    }
+
+    fn check_leaders_log(&self, at: At, term: u64, log: Position) -> Checked {
         // Votes can be so late that a later term has committed more meanwhile.
         match self.commits.range(..term).find(|(_, (_, entry))| !self.entries.has(log, *entry)) {
             Some((_, (then, entry))) => {
@@ -239,4 +248,11 @@ impl Cluster {
 fn commits(at: At, entry: Position) -> Fact {
     let entry = entry.localise();
     (at, told!([entry], "commits {entry}", "提交了{entry}"))
+}
+
+fn vote_in_words(vote: Option<NodeId>, term: u64) -> Bilingual {
+    match vote {
+        Some(NodeId(id)) => told!("votes for n{id} in term {term}", "在任期 {term} 投票给 n{id}"),
+        None => told!("shows no vote in term {term}", "在任期 {term} 没有显示投票"),
+    }
 }

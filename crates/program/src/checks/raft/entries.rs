@@ -4,7 +4,7 @@
 use super::invariants::{MATCHING, SHOWS};
 use super::state::{Entry, State};
 use crate::checks::breach::{At, Checked, breach};
-use netsplit_sim::{Bilingual, EventId, Localise, NodeId, told};
+use netsplit_sim::{Bilingual, EventId, Localise, told};
 use netsplit_wasi_types::shortened;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
@@ -37,8 +37,8 @@ impl Position {
 /// A term that has a leader.
 #[derive(Clone, Copy)]
 pub(super) struct Leadership {
-    pub leader: NodeId,
-    /// Its log when it was elected...
+    pub elected: At,
+    /// The leader's log then...
     pub base: Position,
     /// ...and at its longest.
     pub end: Position,
@@ -87,7 +87,7 @@ impl Entries {
 
     /// Notes what a leader has added to the log `before`.
     pub fn note_leader(&mut self, at: At, state: &State, before: Position) {
-        let led = self.terms.entry(state.term).or_insert(Leadership { leader: at.node, base: before, end: before });
+        let led = self.terms.entry(state.term).or_insert(Leadership { elected: at, base: before, end: before });
         if state.last > led.end.index {
             led.end = Position { term: state.term, index: state.last };
             self.appended.insert(led.end, at);
