@@ -2,7 +2,7 @@
 
 use crate::execution::interpreter::Module;
 use netsplit_maelstrom::{Address, ServiceKind, Test};
-use netsplit_sim::{NodeId, Span, Time};
+use netsplit_sim::{Bilingual, NodeId, Span, Time, told};
 use netsplit_wasi_types::Limits;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -35,6 +35,17 @@ impl Checks {
     /// Whether the nodes must show their elections.
     pub fn has_leaders(self) -> bool {
         self.rules.is_some() || self.elects_within.is_some()
+    }
+
+    /// Says so if a test ends before one of the times is over.
+    pub fn never_due(self, test: &Test) -> Option<Bilingual> {
+        let times = [("elects-within", self.elects_within), ("serves-within", self.serves_within)];
+        let end = Span::micros(test.last_request());
+        let (name, _) = times.into_iter().find(|(_, within)| *within > Some(end))?;
+        Some(told!(
+            "{name} asks nothing, because the test ends after {end}",
+            "{name} 不起作用，因为测试在 {end} 后就结束了"
+        ))
     }
 }
 

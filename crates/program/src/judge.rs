@@ -308,6 +308,7 @@ impl Judge {
         as_played.repairs.extend(self.last_fault.map(|at| at.0 / 1_000));
         let judge = if checks.serves_within.is_some() { judge_excusing_outages } else { maelstrom::judge };
         let mut report = judge(&as_played, records);
+        report.remarks.extend(checks.never_due(test));
         let has_duplicates = report.findings.iter().any(|it| it.property == "unique" && it.holds == Some(false));
         if has_duplicates && module.mentions("runtime.goexit") {
             report.remarks.push(crate::reasons::same_process_id());

@@ -83,6 +83,11 @@ fn assignment(given: &str) -> Result<Assignment, InputError> {
                  `netsplit grade {name}` for those"
             ));
         }
+        for (level, number) in lab.levels.iter().zip(1..) {
+            if let Some(why) = level.checks.never_due(&level.options.test_with_repairs()) {
+                remark(&format!("warning: in level {number}, {}", why.en));
+            }
+        }
         return Ok(Assignment::Lab(lab.into()));
     }
     let exercise = Exercise::new(scenario).ok_or_else(|| {

@@ -139,8 +139,7 @@ fn wrong_commit(property: &'static str, records: &[Record]) -> Option<Finding> {
             return Some(Finding::broken(property, "thin-air", sentence, vec![place]));
         }
         let mut later = begun().filter(|it| Some(it.began) > source).filter_map(|it| Some((it.place, it.done?)));
-        let (poll, (_, offset)) =
-            later.find(|(_, (at, offset))| *at < list.invoked && *offset > listed.unwrap_or(0))?;
+        let (poll, (_, offset)) = later.find(|(_, (at, offset))| *at < list.invoked && Some(*offset) > listed)?;
         let sentence = told!(
             "offset {offset} of key {key} was committed after a poll, but a later list_committed_offsets misses that",
             "键 {key} 的偏移量 {offset} 已在拉取后提交，但之后的 list_committed_offsets 漏掉了这次提交"

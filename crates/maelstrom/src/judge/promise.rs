@@ -50,6 +50,9 @@ pub fn judge(test: &Test, records: &[Record], budget: Budget) -> (Finding, Vec<B
         }
         Ok(check::Finding::Verdict(Verdict::Fails(refutation), anomaly)) => {
             let refutation = refutation.in_places(&places);
+            if let Some(finding) = refused_write(property, &refutation, records) {
+                return (finding, workload.remarks(&history));
+            }
             let (name, sentence) = anomaly.map_or_else(|| contradiction(&refutation), |it| (it.name, it.sentence));
             let mut operations = refutation.culprits();
             if operations.is_empty() {
@@ -84,6 +87,25 @@ fn kept(test: &Test) -> Bilingual {
             told!("the transactions show no anomaly that {model} forbids", "事务没有出现 {model} 禁止的异常")
         }
     }
+}
+
+/// A value that nobody wrote may come from a write that was refused. The checker never sees those.
+fn refused_write(property: &'static str, refutation: &Refutation, records: &[Record]) -> Option<Finding> {
+    let Some(Contradiction::NeverWritten { read }) = refutation.contradiction else { return None };
+    let found @ (_, value) = match records[read].op {
+        Op::Get { key } => (key, records[read].result(Workload::LinKv)?.parse().ok()?),
+        Op::Cas { key, from, .. } => (key, from),
+        _ => return None,
+    };
+    let writes =
+        |op: &Op| matches!(*op, Op::Write { key, value } | Op::Cas { key, to: value, .. } if (key, value) == found);
+    let is_source = |it: &Record| it.is_refused() && writes(&it.op) && Some(it.invoked) < records[read].succeeded();
+    let write = records.iter().rposition(is_source)?;
+    let sentence = told!(
+        "an operation found {value}, although the client that wrote it was told that this never happens",
+        "某个操作读到了 {value}，但写入它的客户端已被告知该写入不会生效"
+    );
+    Some(Finding::broken(property, "thin-air", sentence, vec![write.min(read), write.max(read)]))
 }
 
 /// The name of what is wrong with a register, and a sentence.

@@ -22,7 +22,13 @@ impl Attack {
         match aim {
             Aim::Minority => self.long_outage(outage, None),
             Aim::EachNode => self.long_outage(outage, Some(NodeId((turn as u64 % self.servers) as u16))),
-            Aim::Restarts => self.restarts(),
+            Aim::Restarts => {
+                // Every other test of a lab lets its nodes work for long before their first restart.
+                if let Some(limit) = self.time_limit.filter(|_| turn % 2 == 1) {
+                    self.wait(Time(limit.0 / 4 * 3).max(self.now()).since(self.now()), None);
+                }
+                self.restarts();
+            }
             Aim::LateMessages => self.slow_network(),
             Aim::Rotation => self.rotation(),
             Aim::RoleChanges => self.role_changes(),
@@ -118,7 +124,7 @@ impl Attack {
                 1 => {}
                 _ => {
                     // What it sends for a request arrives, and the answers do not.
-                    self.await_event(USUAL_ANSWER.scale(3, 1), |it, seen| seen.node == victim && it.is_relay(seen));
+                    self.await_relay(victim);
                     self.wait(self.mean_latency.scale(3, 2), PACE);
                 }
             }
@@ -132,12 +138,18 @@ impl Attack {
                 seen.becomes(Prominence::Leading)
             });
             if self.allowance.allows(FaultKind::Crash) && self.draw.one_in(2) {
-                // It restarts right after it has heard of its successor.
                 self.intervene(Intervention::Heal);
-                self.await_event(USUAL_ANSWER, |it, seen| seen.node == victim && it.sender(seen) == leader);
-                self.fire(None, victim, &[(Span::ZERO, Action::Crash(Selector::Here, Span::ZERO))]);
+                self.restart_on_message(victim, leader);
+                self.await_relay(leader.unwrap_or(victim));
+                self.restart_on_message(victim, leader);
             }
         }
+    }
+
+    /// Restarts a node right after it has heard from another. A replaced leader changes its term then, or its log.
+    fn restart_on_message(&mut self, node: NodeId, from: Option<NodeId>) {
+        self.await_event(USUAL_ANSWER, |it, seen| seen.node == node && it.sender(seen) == from);
+        self.fire(None, node, &[(Span::ZERO, Action::Crash(Selector::Here, Span::ZERO))]);
     }
 
     /// A node fails right after it has changed its role or answered a candidate. If none does, the leader fails.

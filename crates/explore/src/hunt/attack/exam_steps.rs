@@ -155,10 +155,12 @@ impl Attack {
         Some(self.session.trace().message(id)?.name.from)
     }
 
-    /// Whether a node passes something on to all others in an event, and no timer is the cause.
-    pub(super) fn is_relay(&self, seen: Seen) -> bool {
-        !matches!(seen.what, What::Timer(_))
-            && self.session.trace().sent_by(seen.event).count() as u64 + 1 >= self.servers
+    /// Plays until a node passes something on to all others, and no timer is the cause.
+    pub(super) fn await_relay(&mut self, node: NodeId) {
+        self.await_event(USUAL_ANSWER.scale(3, 1), |it, seen| {
+            let sent = it.session.trace().sent_by(seen.event).count() as u64;
+            seen.node == node && !matches!(seen.what, What::Timer(_)) && sent + 1 >= it.servers
+        });
     }
 
     /// The time so much later, or a test's time limit if that comes first.

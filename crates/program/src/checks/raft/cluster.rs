@@ -17,6 +17,8 @@ struct Server {
     voted: Option<At>,
     log: Position,
     logged: Option<At>,
+    /// When it last sent something to another node.
+    told: Option<At>,
 }
 
 #[derive(Clone, Default)]
@@ -59,7 +61,7 @@ impl Cluster {
         let log = self.entries.identify(at, state, [self.committed, before.log])?;
         let (voted, logged) =
             (votes.then_some(at).or(before.voted), (log != before.log).then_some(at).or(before.logged));
-        self.servers[at.node.index()] = Server { term: state.term, vote: state.vote, voted, log, logged };
+        self.servers[at.node.index()] = Server { term: state.term, vote: state.vote, voted, log, logged, ..before };
         if is_first {
             self.check_restored_log(at, log, &promised)?;
         } else {
@@ -69,7 +71,8 @@ impl Cluster {
     }
 
     /// A node sends something to another.
-    pub fn tells(&mut self, node: NodeId) {
+    pub fn tells(&mut self, at @ At { node, .. }: At) {
+        self.servers[node.index()].told = Some(at);
         self.promised[node.index()] = self.servers[node.index()];
     }
 
@@ -172,14 +175,16 @@ impl Cluster {
         }
     }
 
-    /// An entry that nobody has committed may have been waiting for its write. If a leader counts it later, that fails.
+    /// The log's end may have been waiting for its write, unless it is committed. If a leader counts it later, that fails.
+    /// Entries that the node had replaced must not be back.
     fn check_restored_log(&self, at: At, log: Position, promised: &Server) -> Checked {
-        let needed = self.entries.common(promised.log, self.committed);
+        let has_replaced = log < promised.log && !self.entries.has(promised.log, log);
+        let needed = if has_replaced { promised.log } else { self.entries.common(promised.log, self.committed) };
         if self.entries.has(log, needed) {
             return Ok(());
         }
         let (needed, log) = (needed.localise(), log.log_in_words());
-        let had = told!([needed], "has {needed}, which gets committed", "有{needed}，该条目已提交");
+        let had = told!([needed], "has {needed}", "有{needed}");
         let lost = told!([log], "restarts with {log}", "重启后{log}");
         breach(RESTART, [(promised.logged.unwrap_or(at), had), (at, lost)])
     }
@@ -228,7 +233,13 @@ impl Cluster {
                 "{what}, which only {count} of {all} nodes have shown",
                 "{what}，但 {all} 个节点中只有 {count} 个显示有它"
             );
-            return breach(ON_MAJORITY, [(at, fact)]);
+            let lacking = self.servers.iter().filter(|it| !self.entries.has(it.log, entry)).filter_map(|it| {
+                let log = it.log.log_in_words();
+                Some((it.told?, told!([log], "shows {log}", "显示{log}")))
+            });
+            // The latest one has most likely sent the answer that was counted.
+            let latest = lacking.max_by_key(|(at, _)| at.event);
+            return breach(ON_MAJORITY, latest.into_iter().chain([(at, fact)]));
         }
         let first_own = self.entries.terms.get(&term).map(|led| Position { term, index: led.base.index + 1 });
         if !first_own.is_some_and(|own| self.is_majority(self.copies(own))) {

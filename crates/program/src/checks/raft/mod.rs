@@ -10,7 +10,7 @@ mod tests;
 
 pub(super) use invariants::{OF_LOGS, OF_VOTES};
 
-use super::breach::{At, Checked, breach};
+use super::breach::{At, Checked, Fact, breach};
 use crate::activity::Activity;
 use crate::deployment::{Deployment, Rules};
 use crate::protocol::Program;
@@ -18,7 +18,7 @@ use crate::shown::Shown;
 use cluster::Cluster;
 use invariants::SHOWS;
 use netsplit_maelstrom::{Address, Message, Op};
-use netsplit_sim::{EventId, NodeId, Scene, told};
+use netsplit_sim::{EventId, NodeId, Scene, Span, Time, told};
 use state::State;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -31,6 +31,8 @@ pub(super) struct RaftWatch {
     shown: BTreeMap<NodeId, Shown>,
     /// Each client's latest write.
     writes: BTreeMap<NodeId, Write>,
+    /// Why the first state that could not be read was wrong.
+    unreadable: Option<Vec<Fact>>,
 }
 
 #[derive(Clone)]
@@ -41,6 +43,7 @@ struct Write {
 }
 
 impl RaftWatch {
+    /// A state that cannot be read ends these checks, but fails only at the time limit. What else goes wrong until then says more.
     pub fn after(
         &mut self,
         rules: Rules,
@@ -48,6 +51,17 @@ impl RaftWatch {
         scene: &Scene<Program>,
         activity: &Activity,
     ) -> Checked {
+        if self.unreadable.is_none() {
+            match self.check(rules, deployment, scene, activity) {
+                Err((invariant, facts)) if invariant == SHOWS.name => self.unreadable = Some(facts),
+                checked => return checked,
+            }
+        }
+        let is_due = scene.world.now() >= Time::ZERO + Span::micros(deployment.test.time_limit);
+        self.unreadable.take_if(|_| is_due).map_or(Ok(()), |facts| breach(SHOWS, facts))
+    }
+
+    fn check(&mut self, rules: Rules, deployment: &Deployment, scene: &Scene<Program>, activity: &Activity) -> Checked {
         let Some(node) = scene.node else { return Ok(()) };
         let (at, nodes) = (At { node, event: scene.event }, deployment.test.nodes as usize);
         if node.index() >= nodes {
@@ -76,7 +90,7 @@ impl RaftWatch {
             && !shown.claim().is_leader;
         let tells = activity.sent.iter().any(|it| matches!(it.dest, Address::Node(_)));
         if tells && !forwards && scene.world.unsynced(node) == 0 {
-            cluster.tells(node);
+            cluster.tells(at);
         }
         for Message { dest, body, .. } in &activity.sent {
             if let Some(write) = deployment.id(*dest).and_then(|client| self.writes.get(&client))

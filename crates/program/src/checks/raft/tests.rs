@@ -22,7 +22,7 @@ fn played(steps: &str) -> Checked<Cluster> {
         let at = At { node: NodeId(number(node)), event: EventId(event) };
         cluster.shows(at, &State::read(&shown, Rules::Raft, 3).unwrap(), role == "restarted")?;
         if role != "silent" {
-            cluster.tells(at.node);
+            cluster.tells(at);
         }
     }
     Ok(cluster)
@@ -44,6 +44,11 @@ fn each_rule_fails_at_its_first_wrong_step() {
         ("", "1 restarted 0 - 11 0", "restart-keeps-state"),
         ("", "1 restarted 1 - 11 0", "restart-keeps-state"),
         ("", "1 restarted 1 n0 - 0", "restart-keeps-state"),
+        (
+            &format!("0 leader 1 n0 111 1; {SECOND_TERM}; 1 leader 2 n1 112 0; 0 f 2 - 112 1"),
+            "0 restarted 2 - 111 0",
+            "restart-keeps-state",
+        ),
         ("", "1 f 1 n0 111 0", "logs-match"),
         (&format!("0 leader 1 n0 111 1; {SECOND_TERM}; 1 leader 2 n1 1122 0"), "0 f 2 - 1112 1", "logs-match"),
         (&format!("0 leader 1 n0 111 1; {SECOND_TERM}"), "2 f 2 n1 111 0", "logs-match"),
