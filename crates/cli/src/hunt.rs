@@ -9,6 +9,7 @@ use crate::threads::threads;
 use crate::{CommandError, ExitStatus, hunt_save, only, remark};
 use netsplit_explore::hunt::{Catch, Covered, FaultBudget, Hunter, Shrinking, Small, Tally, Wanted};
 use netsplit_explore::internal::NeededFaults;
+use netsplit_scenario::internal::with_checks;
 use netsplit_scenario::{Scenario, Unplayable, check::check, program};
 use netsplit_study::sweep::link_to;
 use serde_json::json;
@@ -39,7 +40,7 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
     if let Some(checks) = how.checks.given() {
         let why = "--rules, --elects-within and --serves-within are for the runs of `netsplit test`";
         program::test_of(&base).ok_or_else(|| InputError::Unknown(why.to_owned()))?;
-        base = program::with_checks(base, checks);
+        base = with_checks(base, checks);
     }
     check(&base).map_err(InputError::Unplayable)?;
     // A mistake in it is told before anything else happens.

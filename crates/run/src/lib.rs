@@ -48,6 +48,7 @@ pub mod internal {
     pub mod exam;
     pub mod lab;
 
+    pub use crate::program::options::with_checks;
     pub use capabilities::{Capabilities, LOG};
 
     /// Reads the table `name` of a file as a lesson's `[show]` for a scenario.

@@ -9,6 +9,7 @@ use crate::args::TestArgs;
 use crate::input::{Input, InputError};
 use crate::progress::{self, Bar};
 use crate::{CommandError, play, programs, remark};
+use netsplit_scenario::internal::with_checks;
 use netsplit_scenario::program::internal::{Activity, activity};
 use netsplit_scenario::program::{self, Options, SAVED_ENDING};
 use netsplit_scenario::session::Recorded;
@@ -35,7 +36,7 @@ pub fn run(how: &TestArgs, options: &Options, folder: &mut Folder) -> Result<Out
     let digest = programs::load(&how.bin).map_err(InputError::from)?;
     let name = how.bin.file_name().unwrap_or_default().to_string_lossy();
     let scenario = program::scenario(&name, digest, options).map_err(|why| InputError::Unknown(why.en.to_string()))?;
-    let scenario = program::with_checks(scenario, how.checks.given().unwrap_or_default());
+    let scenario = with_checks(scenario, how.checks.given().unwrap_or_default());
     let until = scenario.until;
     let mut session = Input::from(scenario).start()?;
     let asked = save::create(how)?;

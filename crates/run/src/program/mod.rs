@@ -3,7 +3,7 @@
 
 pub(crate) mod held;
 mod nemesis;
-mod options;
+pub(crate) mod options;
 mod requests;
 mod saved;
 
@@ -29,7 +29,6 @@ use crate::model::Scenario;
 use crate::problem::Problem;
 use crate::session::{Recorded, Session};
 use crate::tree::Tree;
-use netsplit_sim::Span;
 
 const DIGEST: &str = "digest";
 
@@ -59,19 +58,6 @@ pub fn with_program(mut scenario: Scenario, name: &str, digest: Digest) -> Scena
     scenario.config.insert(PROGRAM.to_owned(), Tree::Text(name.to_owned()));
     scenario.config.insert(DIGEST.to_owned(), Tree::Text(digest.to_string()));
     held::hold(&mut scenario, digest);
-    scenario
-}
-
-/// The same test with these checks. Those that are not given stay as they are.
-#[doc(hidden)]
-#[must_use]
-pub fn with_checks(mut scenario: Scenario, checks: internal::Checks) -> Scenario {
-    let settings = [
-        ("rules", checks.rules.map(|it| it.name().to_owned())),
-        ("elects-within", checks.elects_within.map(Span::exact)),
-        ("serves-within", checks.serves_within.map(Span::exact)),
-    ];
-    scenario.config.extend(settings.into_iter().filter_map(|(key, text)| Some((key.to_owned(), Tree::Text(text?)))));
     scenario
 }
 

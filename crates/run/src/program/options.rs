@@ -10,6 +10,7 @@ use crate::program_test::{end, test_of};
 use crate::tolerance::Tolerance;
 use crate::tree::Tree;
 use netsplit_maelstrom::{Op, ServiceKind, Test, Workload};
+use netsplit_program::internal::Checks;
 use netsplit_program::{CLIENT, Config, Digest, NODE, PROGRAM, program_bytes};
 use netsplit_sim::{Bilingual, Intervention, Latency, Link, Localise, NodeId, Planned, Span, Target, told};
 use serde_json::Value;
@@ -150,6 +151,18 @@ fn with_free_clients_at_end(mut test: Test) -> Test {
         test.recovery = test.recovery.max(test.timeout(&Op::Read));
     }
     test
+}
+
+/// The same test with these checks. Those that are not given stay as they are.
+#[must_use]
+pub fn with_checks(mut scenario: Scenario, checks: Checks) -> Scenario {
+    let settings = [
+        ("rules", checks.rules.map(|it| it.name().to_owned())),
+        ("elects-within", checks.elects_within.map(Span::exact)),
+        ("serves-within", checks.serves_within.map(Span::exact)),
+    ];
+    scenario.config.extend(settings.into_iter().filter_map(|(key, text)| Some((key.to_owned(), Tree::Text(text?)))));
+    scenario
 }
 
 /// Whether a scenario gets a service. Idle services crowd the picture, so the workloads that need none have only those

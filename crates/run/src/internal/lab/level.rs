@@ -118,6 +118,6 @@ impl Level {
         let count = |service: ServiceKind| (service.name().to_owned(), self.services.contains(&service).into());
         scenario.nodes.extend(ServiceKind::ALL.map(count));
         scenario.config.insert("instruction-budget".to_owned(), Tree::Int(self.instruction_budget.cast_signed()));
-        Ok(program::with_checks(scenario, self.checks))
+        Ok(program::options::with_checks(scenario, self.checks))
     }
 }
