@@ -29,7 +29,9 @@ impl Attack {
                 }
                 self.restarts();
             }
-            Aim::LateMessages => self.slow_network(),
+            // With few late messages, a leader stays in charge, and gets the requests that a follower has given up on.
+            Aim::LateMessages if self.time_limit.is_some() && turn % 2 == 1 => self.slow_network(4, Share::One),
+            Aim::LateMessages => self.slow_network(1, Share::Most),
             Aim::Rotation => self.rotation(),
             Aim::RoleChanges => self.role_changes(),
             Aim::FormerLeader => self.former_leader(),
@@ -78,12 +80,12 @@ impl Attack {
         }
     }
 
-    /// For some seconds, most messages are late by more than a usual timeout. So answers arrive in a later round than their
-    /// question.
-    fn slow_network(&mut self) {
+    /// For some seconds, messages of one in `odds` events are late by more than a usual timeout. So answers arrive in a later
+    /// round than their question.
+    fn slow_network(&mut self, odds: u64, share: Share) {
         for _ in 0..12 {
             let (by, length) = (self.draw.millis(1, 1_500), self.draw.millis(100, 400));
-            let rules = vec![FaultRule::at(Trigger::Anything, 1, &[Action::Hold(Share::Most, by)])];
+            let rules = vec![FaultRule::at(Trigger::Anything, odds, &[Action::Hold(share, by)])];
             let phase = Phase { rules, pace: Some(Span::millis(300)), ..Phase::default() };
             self.play_until(phase, self.after(length), MOST_EVENTS);
         }
