@@ -134,6 +134,14 @@ test("a teacher's lab grades programs, saved runs and links, and says what is no
   for (const [nth, { passed, reason }] of refused.entries()) assert.match(`${passed} ${reason}`, new RegExp(`^0 .*${reasons[nth].source}`));
 });
 
+test("a solution that wastes work fails for its budget, and another seed gives other runs", () => {
+  const mine = written("mine.toml", fileOf("echo").replace("[test]", "[test]\ninstruction-budget = 500_000_000"));
+  const busy = written("node.mjs", `${text(SOLUTIONS, "echo", "solution.mjs")}setInterval(() => { for (let i = 0; i < 1e5; i++); }, 1);`);
+  const [{ passed, reason, link }] = graded("--seed", "7", mine, busy);
+  assert.match(`${passed} ${reason}`, /^0 .*budget of 500 million instructions/);
+  assert.match(netsplit("show", link), /^seed = 70001$/m);
+});
+
 const editor = (page) => page.locator("#script-editor");
 const click = (page, action) => page.locator(`[data-action="${action}"]`).click();
 
