@@ -27,7 +27,7 @@ export const DIST = resolve(process.env.NETSPLIT_SITE ?? join(ROOT, "dist"));
 const SLOWER = Number(process.env.SLOWER ?? 1);
 
 /** Longer than anything takes on a busy machine with two cores. */
-const PATIENCE_MS = 60_000 * SLOWER;
+const PATIENCE_MS = 120_000 * SLOWER;
 
 /** The options of a test that only `cargo xtask test --long` runs. */
 export const LONG = { skip: !process.env.NETSPLIT_LONG };

@@ -135,7 +135,7 @@ test("a teacher's lab grades programs, saved runs and links, and says what is no
 });
 
 test("a solution that wastes work fails for its budget, and another seed gives other runs", () => {
-  const mine = written("mine.toml", fileOf("echo").replace("[test]", "[test]\ninstruction-budget = 500_000_000"));
+  const mine = written("mine.toml", fileOf("echo").replace(/instruction-budget.*/, "instruction-budget = 500_000_000"));
   const busy = written("node.mjs", `${text(SOLUTIONS, "echo", "solution.mjs")}setInterval(() => { for (let i = 0; i < 1e5; i++); }, 1);`);
   const [{ passed, reason, link }] = graded("--seed", "7", mine, busy);
   assert.match(`${passed} ${reason}`, /^0 .*budget of 500 million instructions/);
