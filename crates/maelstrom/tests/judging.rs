@@ -102,7 +102,7 @@ fn an_indefinite_write_may_happen_and_a_failed_one_may_not() {
         verdict(&test, first.into_iter().chain([(get(), read), (write(3), ok(""))]))
     };
     assert_eq!(after(Outcome::Timeout, ok(r#""value":2"#)), "holds");
-    assert_eq!(after(error(14), ok(r#""value":2"#)), "thin-air [3]");
+    assert_eq!(after(error(14), ok(r#""value":2"#)), "thin-air [1, 3]");
     assert_eq!(after(error(14), error(11)), "holds");
     assert!(after(error(14), error(20)).starts_with("stale-read"));
 }

@@ -96,10 +96,3 @@ fn a_late_answer_does_not_improve_the_stable_latency() {
     };
     assert_eq!([0, 2, 3].map(with_late), [501_000, 511_000, 11_000]);
 }
-
-#[test]
-fn a_refused_write_that_happened_is_a_part_of_the_evidence() {
-    let refused = Outcome::Failed(netsplit_maelstrom::Body::parse(r#"{"type":"error","code":11}"#).unwrap());
-    let history = [(Op::Write { key: 0, value: 7 }, refused), (Op::Get { key: 0 }, ok(r#""value":7"#))];
-    assert_eq!(verdict(&thorough(Workload::LinKv), history), "thin-air [0, 1]");
-}

@@ -1,10 +1,14 @@
 //! What a student does with the code of a lab, besides typing and checking it.
 
+use super::open_lab::begin_own;
 use super::{edit, editor, script, view};
 use crate::app::handle::App;
 use crate::app::lab::Lab;
+use crate::app::open_lab;
 use crate::app::ui::Place;
 use crate::locale::ErrorMessage;
+use netsplit_scenario::internal::lab::LabFile;
+use wasm_bindgen_futures::spawn_local;
 
 /// Plays the first test of a level with the code in the editor.
 pub(crate) fn watch_level(app: &App, level: usize) {
@@ -29,4 +33,23 @@ pub(crate) fn earlier_code(app: &App) -> Option<String> {
 pub(crate) fn begin_with_earlier_code(app: &App) {
     earlier_code(app).into_iter().for_each(|code| editor::put_text(app, code));
     script::open(app);
+}
+
+/// Opens the current version of an earlier lab, with the code in the editor.
+pub(crate) fn open_current(app: &App) {
+    let Some(address) = app.state().open_lab.file().and_then(LabFile::newer_address) else { return };
+    let app = app.clone();
+    spawn_local(async move {
+        let loaded = open_lab::load(&address).await;
+        if app.state().open_lab.file().and_then(LabFile::newer_address) != Some(address) {
+            return; // The reader has gone elsewhere meanwhile.
+        }
+        let code = app.state().editor.text.clone();
+        if let Err(reason) = loaded.and_then(|lab| begin_own(&app, lab)) {
+            return app.show_error(Place::Intervention, reason);
+        }
+        editor::put_text(&app, code);
+        script::run_pending(&app);
+        script::open(&app);
+    });
 }

@@ -1,6 +1,6 @@
 //! Opens a lab.
 
-use super::{editor, link, run, script};
+use super::{link, run};
 use crate::app::handle::App;
 use crate::app::lab::Lab;
 use crate::app::ui::{Place, Small, Text};
@@ -28,25 +28,6 @@ pub(super) fn begin_in_place(app: &App, lab: LabFile) -> Result<(), ErrorMessage
     begin(app, lab)?;
     app.address().borrow_mut().adopt(&address::fragment(), true);
     Ok(())
-}
-
-/// Opens the current version of an earlier lab, with the code in the editor.
-pub(crate) fn open_current(app: &App) {
-    let Some(address) = app.state().open_lab.file().and_then(LabFile::newer_address) else { return };
-    let app = app.clone();
-    spawn_local(async move {
-        let loaded = open_lab::load(&address).await;
-        if app.state().open_lab.file().and_then(LabFile::newer_address) != Some(address) {
-            return; // The reader has gone elsewhere meanwhile.
-        }
-        let code = app.state().editor.text.clone();
-        if let Err(reason) = loaded.and_then(|lab| begin_own(&app, lab)) {
-            return app.show_error(Place::Intervention, reason);
-        }
-        editor::put_text(&app, code);
-        script::run_pending(&app);
-        script::open(&app);
-    });
 }
 
 /// Begins a lab that the address does not ask for, with a new entry in the browser's history.

@@ -1,7 +1,7 @@
 //! Above the code of an exercise or a lab: its levels, and how the solution does.
 
 use super::toolbar::keep_focus;
-use crate::app::actions::{lab_code, open_lab, script};
+use crate::app::actions::{lab_code, script};
 use crate::app::exercise_origin::Origin;
 use crate::app::exercise_runner::ExerciseRunner;
 use crate::app::handle::App;
@@ -86,7 +86,7 @@ pub(super) fn exercise(app: &App, state: &State, language: Language) -> Html {
     html! {
         <section class="exercise" data-passed={exercise_runner.shown_as_passed().to_string()} data-busy={exercise_runner.is_busy().to_string()}>
             <h3>{ language.of(if is_lab { LEVELS } else { word::EXERCISE_LEVELS }) }</h3>
-            { origin(&exercise_runner.origin, act(if is_lab { open_lab::open_current } else { script::open_original }), language) }
+            { origin(&exercise_runner.origin, act(if is_lab { lab_code::open_current } else { script::open_original }), language) }
             <ol class="verdicts" onmousedown={keep_focus()}>{ for levels.iter().enumerate().map(level) }</ol>
             <div class="find-actions" onmousedown={keep_focus()}>
                 if exercise_runner.is_busy() {
