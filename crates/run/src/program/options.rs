@@ -96,7 +96,12 @@ impl Options {
 /// An option is out of bounds.
 pub fn scenario(name: &str, digest: Digest, options: &Options) -> Result<Scenario, Bilingual> {
     options.test.check()?;
-    let test = &with_free_clients_at_end(options.test_with_repairs());
+    let mut test = options.test_with_repairs();
+    // Only a kill loses a client's request.
+    if options.nemesis.contains(&Nemesis::Kill) {
+        wait_for_clients(&mut test);
+    }
+    let test = &test;
     let (nodes, clients) = (test.nodes as u16, test.concurrency as u16);
     let (file, workload): (String, _) = (name.chars().take(60).collect(), test.workload.name());
     let watch = told!(
@@ -145,12 +150,11 @@ pub fn scenario(name: &str, digest: Digest, options: &Options) -> Result<Scenari
 
 /// A simulated client skips a final read while it still waits for a node that a fault had struck. The recovery gets longer
 /// here, and not in the schedule, so that stored runs stay as they are.
-fn with_free_clients_at_end(mut test: Test) -> Test {
+pub(crate) fn wait_for_clients(test: &mut Test) {
     use Workload::{Broadcast, GCounter, GSet, Kafka, PnCounter};
-    if !test.repairs.is_empty() && matches!(test.workload, Broadcast | GSet | GCounter | PnCounter | Kafka) {
+    if matches!(test.workload, Broadcast | GSet | GCounter | PnCounter | Kafka) {
         test.recovery = test.recovery.max(test.timeout(&Op::Read));
     }
-    test
 }
 
 /// The same test with these checks. Those that are not given stay as they are.
@@ -202,11 +206,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn after_faults_the_final_reads_wait_for_the_timeouts_of_clients() {
+    fn after_kills_the_final_reads_wait_for_the_timeouts_of_clients() {
         let mut test = Test::new(Workload::GCounter);
         (test.time_limit, test.recovery) = (3_000_000, 1_000_000);
-        assert_eq!(with_free_clients_at_end(test.clone()).last_request(), 4_000_000);
-        test.repairs.push(3_000_000);
-        assert_eq!(with_free_clients_at_end(test).last_request(), 8_000_000);
+        let last_request = |nemesis| {
+            let options = Options { nemesis: vec![nemesis], ..Options::new(test.clone()) };
+            test_of(&scenario("a.wasm", Digest::of(&[]), &options).unwrap()).unwrap().last_request()
+        };
+        assert_eq!([Nemesis::Partition, Nemesis::Kill].map(last_request), [4_000_000, 8_000_000]);
     }
 }

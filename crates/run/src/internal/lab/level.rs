@@ -110,6 +110,9 @@ impl Level {
     pub(crate) fn scenario(&self, nth: usize, seed: u64, name: &str, digest: Digest) -> Result<Scenario, Bilingual> {
         let mut options = self.options.clone();
         (options.seed, (options.test.nodes, options.test.concurrency)) = (seed, self.sizes[nth % self.sizes.len()]);
+        if !options.nemesis.is_empty() {
+            program::options::wait_for_clients(&mut options.test);
+        }
         let mut scenario = program::scenario(name, digest, &options)?;
         if self.aim(nth).is_some() {
             scenario.timeline.clear();
