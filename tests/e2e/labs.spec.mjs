@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { copyFileSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { after, test } from "node:test";
+import { after, beforeEach, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { violations } from "./axe.mjs";
 import { netsplit } from "./command.mjs";
 import { DIST, LONG, ROOT, becomes, lab, run, stands } from "./lab.mjs";
@@ -15,6 +16,8 @@ const SOLUTIONS = join(ROOT, "tests/labs");
 const NAMES = readdirSync(SOLUTIONS);
 const temporary = mkdtempSync(join(tmpdir(), "netsplit-labs-"));
 after(() => rmSync(temporary, { recursive: true }));
+// Grades block the event loop. Without a pause between them no result is printed, and `cargo xtask test` ends a silent step.
+beforeEach(() => sleep(50));
 Object.assign(process.env, { TMPDIR: temporary, NETSPLIT_SITE: DIST });
 
 const text = (...path) => readFileSync(join(...path), "utf8");
@@ -97,16 +100,16 @@ for (const name of NAMES) {
     check(name, [firstVersion(name), ...solutionsOf(name)]);
   });
 
-  test(`${name}: with four other seeds, every wrong solution fails, and the right ones pass in turn`, LONG, () => {
-    const all = solutionsOf(name);
-    const [right, wrong] = [all.filter((it) => !it.level), all.filter((it) => it.level)];
-    const misjudged = [1, 2, 3, 4].flatMap((seed) => {
-      const solutions = [right[seed % right.length], ...wrong];
+  for (const seed of [1, 2, 3, 4]) {
+    test(`${name}: with the seed ${seed}, every wrong solution fails, and a right one passes`, LONG, () => {
+      const all = solutionsOf(name);
+      const right = all.filter((it) => !it.level);
+      const solutions = [right[seed % right.length], ...all.filter((it) => it.level)];
       const grades = graded("--seed", String(seed), `lab/${name}`, ...solutions.map(({ path }) => path));
-      return grades.flatMap((it, nth) => ((it.passed === it.levels) === (nth === 0) ? [] : `seed ${seed}, ${solutions[nth].file}: ${it.reason}`));
+      const passing = solutions.filter((_, nth) => grades[nth].passed === grades[nth].levels).map(({ file }) => file);
+      assert.deepEqual(passing, [solutions[0].file], grades[0].reason ?? undefined);
     });
-    assert.deepEqual(misjudged, []);
-  });
+  }
 
   test(`${name}: the solution passes as processes of Node.js`, LONG, () => {
     const node = written("node.mjs", text(SOLUTIONS, name, "solution.mjs"));
