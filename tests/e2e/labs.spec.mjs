@@ -88,11 +88,11 @@ test("a test has options for elections, Raft's rules and a majority's service, a
     [shows("{}"), `${echo} --serves-within 1`, "majority-serves"],
     [solutionIn("raft", "wrong-acknowledges-early.txt").path, "--node-count 3 --time-limit 3 --rate 20 --rules raft", "answers-after-commit"],
   ]) {
-    assert.match(netsplit("run", tested(path, flags).link), new RegExp(`${invariant}.*violated|violated.*${invariant}`));
+    assert.match(netsplit("run", tested(path, flags).link), new RegExp(`${invariant} is violated`));
   }
   const { link } = tested(shows('{ role: node.id === "n0" ? "follower" : "Leader", term: Number(node.id[1]) }'), echo);
   const crashed = written("crash.toml", `${netsplit("show", link)}\n[[timeline]]\nat = "1s"\ncrash = "leader"\n`);
-  assert.match(netsplit("run", crashed), /n2 crashes/);
+  assert.match(netsplit("run", crashed), /n2 +CRASH/);
 });
 
 for (const name of NAMES) {
