@@ -30,7 +30,8 @@ pub struct Arguments {
     /// What to do.
     #[command(subcommand)]
     pub command: Command,
-    /// The WebAssembly program for a run of `netsplit test`. A link needs it; in other runs it replaces their own
+    /// The WebAssembly or JavaScript file for a run of `netsplit test`. It replaces the run's program, or supplies the one
+    /// that a link only names
     #[arg(long, value_name = "FILE", global = true, display_order = 900)]
     pub program: Option<PathBuf>,
 }
@@ -87,8 +88,8 @@ pub enum Command {
     Site(SiteArgs),
     /// Check a course before you hand it out
     ///
-    /// Every item must open, every step of a lesson must hit somebody and end, each first version must fail, and each of
-    /// your solutions must pass. Exits with 1 if there is a mistake.
+    /// Every item must open, every step of a lesson must find the nodes that it names and finish, each first version
+    /// must fail, and each of your solutions must pass. Exits with 1 if there is a mistake.
     Course(CourseArgs),
     /// Write a small course to begin with
     #[command(subcommand)]
@@ -139,7 +140,7 @@ pub enum Command {
     ///
     /// Prints the story of the failure: the contradiction, the steps that made it, and one change after which the run holds.
     Why(WhyArgs),
-    /// Play a lesson as it is meant, and print what comes of each step
+    /// Play a lesson by following its instructions, and print the result of each step
     ///
     /// Without a name, it lists the lessons. The manual describes how to write one.
     Lesson(LessonArgs),
@@ -455,7 +456,7 @@ pub struct ExploreArgs {
     /// The most steps: events that change a process or use up a limit
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     pub depth: Option<u32>,
-    /// Stop when this much memory is used, in MiB
+    /// Stop when the stored states take this many MiB; the command as a whole needs more
     #[arg(long, value_name = "MIB", default_value_t = 2_048)]
     pub memory: usize,
     /// Switch on a known bug from `netsplit list PROTOCOL` (can be repeated)

@@ -5,7 +5,8 @@ use crate::{remark, site};
 use std::path::{Path, PathBuf};
 use walkdir::{DirEntry, WalkDir};
 
-/// In the output of `netsplit site`, this file lists all that the command has written.
+/// In the output of `netsplit site`, this file lists all that the command has written. An empty line separates the
+/// site from the person's own files.
 pub const MANIFEST: &str = ".netsplit-files";
 
 /// A file's path from its folder, with `/`, and the path that it is read from.

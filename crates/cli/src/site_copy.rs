@@ -17,14 +17,15 @@ const MOST_NAMED: usize = 20;
 pub fn write(how: &SiteArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
     let (built, own) = sources(how).map_err(InputError::Unknown)?;
     let new: Vec<_> = built.iter().chain(&own).collect();
-    let old = replaced(&how.output, &new).map_err(InputError::Unknown)?;
+    let old = replaced(how, &new).map_err(InputError::Unknown)?;
     course::check(course::courses(&own), &own, how.solutions.as_deref(), |item, finding| {
         if let Err(mistake) = finding {
             remark(&format!("warning: {item}: {mistake}"));
         }
         Ok(())
     })?;
-    prepare(&how.output, &old, &new).map_err(|error| CommandError::File(how.output.display().to_string(), error))?;
+    prepare(&how.output, &old, [&built, &own])
+        .map_err(|error| CommandError::File(how.output.display().to_string(), error))?;
     for (name, from) in new {
         let to = how.output.join(name);
         let mut from = File::open(from).map_err(|error| InputError::Unreadable(from.display().to_string(), error))?;
@@ -62,7 +63,8 @@ fn sources(how: &SiteArgs) -> Result<(Vec<Source>, Vec<Source>), String> {
 }
 
 /// The files that an earlier call has written into the output. Refuses if any other is in the way of the `new` ones.
-fn replaced(output: &Path, new: &[&Source]) -> Result<BTreeSet<PathBuf>, String> {
+fn replaced(how: &SiteArgs, new: &[&Source]) -> Result<BTreeSet<PathBuf>, String> {
+    let output = &how.output;
     let is_empty = fs::read_dir(output).is_ok_and(|mut entries| entries.next().is_none());
     if is_empty || output.symlink_metadata().is_err() {
         return Ok(BTreeSet::new());
@@ -74,6 +76,13 @@ fn replaced(output: &Path, new: &[&Source]) -> Result<BTreeSet<PathBuf>, String>
     let output = site::folder(output)?;
     if new.iter().any(|(_, from)| from.canonicalize().is_ok_and(|from| from.starts_with(&output))) {
         return Err(format!("{shown} holds files that are to be copied. Name another folder"));
+    }
+    if how.folder.is_none()
+        && let Some(name) = manifest.lines().skip_while(|line| !line.is_empty()).nth(1)
+    {
+        return Err(format!(
+            "this would remove your files from {shown}, such as {name}. Name your course's folder, or remove {shown} first"
+        ));
     }
     let own = |name| inside(&output, name).filter(|path| *path == output.join(name) && path.is_file());
     let old: BTreeSet<_> = manifest.lines().filter_map(own).collect();
@@ -89,12 +98,13 @@ fn replaced(output: &Path, new: &[&Source]) -> Result<BTreeSet<PathBuf>, String>
 }
 
 /// Removes the old files, and lists the new ones before any is written. So an interrupted call can be repeated.
-fn prepare(output: &Path, old: &BTreeSet<PathBuf>, new: &[&Source]) -> io::Result<()> {
+fn prepare(output: &Path, old: &BTreeSet<PathBuf>, new: [&[Source]; 2]) -> io::Result<()> {
     for path in old {
         fs::remove_file(path)?;
         // This ends at the output, which holds the manifest.
         let _is_not_empty = path.ancestors().skip(1).try_for_each(fs::remove_dir);
     }
     fs::create_dir_all(output)?;
-    fs::write(output.join(MANIFEST), new.iter().flat_map(|(name, _)| [name.as_str(), "\n"]).collect::<String>())
+    let lists = new.map(|files| files.iter().flat_map(|(name, _)| [name.as_str(), "\n"]).collect::<String>());
+    fs::write(output.join(MANIFEST), lists.join("\n"))
 }

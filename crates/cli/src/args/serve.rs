@@ -4,7 +4,7 @@ use clap::Args;
 use std::path::PathBuf;
 
 const SITE: &str = "The built site [default: NETSPLIT_SITE, or the one that was installed with this command]";
-const SOLUTIONS: &str = "Your solutions, which must pass. That of week1/lab.toml is week1/lab.mjs in this folder";
+const SOLUTIONS: &str = "A folder with your solutions, which must pass: week1/lab.mjs solves week1/lab.toml";
 
 /// Which course to check.
 #[derive(Debug, Args)]

@@ -71,7 +71,7 @@ pub fn check(
         if files.iter().any(|(_, public)| public == path) {
             tell(name, Err("this solution would be published. Move it out of the course's folder".to_owned()))?;
         } else if !solutions.taken.contains(name) && !name.ends_with(LIBRARY.0) {
-            tell(name, Err("this solution fits no item. That of week1/lab.toml is week1/lab.mjs".to_owned()))?;
+            tell(name, Err("this solution fits no item. For week1/lab.toml, name it week1/lab.mjs".to_owned()))?;
         }
     }
     Ok(())
@@ -97,7 +97,7 @@ fn findings(item: Item, solutions: &BTreeSet<Source>) -> Result<Vec<Finding>, St
     if is_own {
         let unsolved = if solutions.is_empty() { "; no solution is given" } else { "" };
         findings.push(match trial::level_failed_by_first_version(&assignment)? {
-            Some(level) => Ok(format!("the first version fails level {}{unsolved}", level + 1)),
+            Some(level) => Ok(format!("the first version fails {level}{unsolved}")),
             None => Err("the first version passes every level, so students have nothing to do".to_owned()),
         });
     }

@@ -4,11 +4,12 @@ use super::encoding::Encoding;
 use super::form::{self, Form};
 use super::roster::{self, Columns, Roster, Row};
 use super::solutions::{self, Content, PACKED, Reader, Submission};
-use super::table::Table;
-use super::{folder, links};
+use super::table::{Table, Work};
+use super::{folder, links, same};
 use crate::args::GradeArgs;
 use crate::remark;
-use netsplit_scenario::{gallery, link};
+use netsplit_scenario::internal::lab::LabFile;
+use netsplit_scenario::{file, gallery, link};
 use std::path::{Path, PathBuf};
 
 /// The submissions that an argument stands for.
@@ -49,8 +50,8 @@ pub fn read_table(path: &str, how: &GradeArgs, reader: &Reader<'_>) -> Result<(T
         return Err("--table writes one table again: give exactly one CSV file".to_owned());
     };
     let source = solutions::source_of(given);
-    if Path::new(path).canonicalize().is_ok_and(|path| Path::new(given).canonicalize().is_ok_and(|it| it == path)) {
-        return Err(format!("--table would overwrite {given}: name another file"));
+    if is_input(path, how) {
+        return Err(format!("--table would overwrite {path}, which is part of the input: name another file"));
     }
     let read = form::bytes(given).and_then(|bytes| match form::of(given, &bytes) {
         Form::Table | Form::Link | Form::Other => roster(source, &bytes, how, folders.is_empty()),
@@ -60,21 +61,63 @@ pub fn read_table(path: &str, how: &GradeArgs, reader: &Reader<'_>) -> Result<(T
     let (roster, encoding) = read.map_err(|reason| format!("{source}: {reason}"))?;
     let entries = entries_by_row(&folders, &roster.rows)?;
     let submission = |(row, entries): (&Row, &Vec<PathBuf>)| {
-        let linked = of_row(source, row);
+        let mut linked = of_row(source, row);
         let is_link = links::has_link(&row.link);
-        if entries.is_empty() {
-            let is_expected = is_link || folders.is_empty();
-            let content = if is_expected { linked.content } else { Content::Missing("nothing was handed in".into()) };
-            return (Submission { content, ..linked }, is_link);
+        if !is_link && entries.is_empty() {
+            if !folders.is_empty() {
+                linked.content = Content::Missing("nothing was handed in".into());
+            }
+            return (linked, Work::Absent);
         }
-        let own = reader.entries(entries);
-        let is_report = is_link && matches!(own.content, Content::Missing(_));
-        (if is_report { linked } else { Submission { name: linked.name, ..own } }, true)
+        let name = linked.name.clone();
+        let chosen = choose(name, entries, is_link.then_some(linked), reader);
+        let Content::Ungraded(reason) = &chosen.content else { return (chosen, Work::Graded) };
+        remark(&format!("warning: {} is not graded, so the grade in the table stays as it is: {reason}", chosen.name));
+        (chosen, Work::Ungraded)
     };
-    let (submissions, handed_in) = roster.rows.iter().zip(&entries).map(submission).unzip();
-    let table =
-        Table::create(path, roster, encoding, handed_in, how).map_err(|reason| format!("{source}: {reason}"))?;
+    let (submissions, work) = roster.rows.iter().zip(&entries).map(submission).unzip();
+    let table = Table::create(path, roster, encoding, work, how).map_err(|reason| format!("{source}: {reason}"))?;
     Ok((table, submissions))
+}
+
+/// Whether a file is the exercise, a file that this names, the table, or in a folder of submissions.
+fn is_input(path: &str, how: &GradeArgs) -> bool {
+    let Ok(path) = Path::new(path).canonicalize() else { return false };
+    let exercise = Path::new(&how.exercise);
+    let bytes = exercise.is_file().then(|| std::fs::read(exercise).ok()).flatten();
+    let text = netsplit_text::text(bytes.unwrap_or_default());
+    let named = match file::kind(&text) {
+        file::Kind::Lab => LabFile::read(&text, None).ok().and_then(|lab| lab.after).map(|it| it + ".toml"),
+        _ => file::script_file(&text).map(|(_, script)| script),
+    };
+    let given = how.solutions.iter().chain([&how.exercise]).map(PathBuf::from);
+    let mut all = given.chain(named.map(|name| exercise.with_file_name(name)));
+    all.any(|input| input.canonicalize().is_ok_and(|input| path.starts_with(input)))
+}
+
+/// What to grade for a student who has entries, a link or both. Warns of whatever differs from it.
+fn choose(name: String, entries: &[PathBuf], linked: Option<Submission>, reader: &Reader<'_>) -> Submission {
+    // Moodle has a folder for each way to hand in. Loose files may be parts of one program.
+    let (folders, files): (Vec<_>, Vec<_>) = entries.iter().cloned().partition(|entry| entry.is_dir());
+    let groups = folders.chunks(1).chain([&files[..]]).filter(|group| !group.is_empty());
+    let mut all: Vec<_> =
+        groups.map(|group| (reader.entries(group), false)).chain(linked.map(|it| (it, true))).collect();
+    all.sort_by_cached_key(|(submission, is_link)| match &submission.content {
+        Content::Answer(answer) if reader.assignment.candidate(answer).is_ok() => 0,
+        Content::Process(_) => 0,
+        // A file that cannot be played may be only a note.
+        Content::Answer(_) if *is_link => 1,
+        Content::Ungraded(_) => 2,
+        Content::Answer(_) => 3,
+        Content::Missing(_) | Content::WrongInput(_) => 4,
+    });
+    let (chosen, _) = all.remove(0);
+    for (other, _) in all {
+        if same::digests(&chosen.content).is_some_and(|own| Some(own) != same::digests(&other.content)) {
+            remark(&format!("warning: {name}: {} is graded, and not {}, which differs", chosen.source, other.source));
+        }
+    }
+    Submission { name, ..chosen }
 }
 
 fn entries_by_row(folders: &[&String], rows: &[Row]) -> Result<Vec<Vec<PathBuf>>, String> {

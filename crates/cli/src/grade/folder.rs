@@ -7,12 +7,15 @@ use netsplit_scenario::program::internal::javascript::LIBRARY;
 use netsplit_text::words::listed;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use unicode_normalization::UnicodeNormalization;
 use walkdir::{DirEntry, WalkDir};
 
 /// Systems and tools leave these behind.
 const IGNORED: [&str; 5] = ["__MACOSX", "__pycache__", "node_modules", "Thumbs.db", "desktop.ini"];
 /// The names of a main file, the surest first.
 const MAIN: [&str; 3] = ["main", "solution", "index"];
+/// What Moodle and Canvas put after a student's ID, if not the number of the file.
+const AFTER_ID: [&str; 3] = ["assignsubmission", "link", "text"];
 
 /// The last part of a path.
 pub fn name(path: &Path) -> String {
@@ -94,18 +97,42 @@ pub fn owner(entry: &Path, rows: &[Row]) -> Option<usize> {
         let mut all = (0..rows.len()).filter(|row| fits(&rows[*row]));
         all.next().filter(|_| all.next().is_none())
     };
-    let letters = |text: &str| text.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
     let whole = if entry.is_dir() { name(entry) } else { stem(entry) };
     let parts: Vec<_> = whole.split('_').collect();
     let id = parts.iter().position(|part| part.parse::<u64>().is_ok());
-    let names = [letters(&whole), letters(&parts[..id.unwrap_or(1)].concat())];
-    let has_name = |row: &Row| !row.name.is_empty() && names.contains(&letters(&row.name));
+    let names = [words(&whole), words(&parts[..id.unwrap_or(1)].join(" "))];
+    let has_name = |row: &Row| !row.name.is_empty() && names.iter().any(|it| it.concat() == words(&row.name).concat());
+    let has_words =
+        |row: &Row| !row.name.is_empty() && names.iter().any(|it| sorted(it.clone()) == sorted(words(&row.name)));
+    // Li Wei and Wei Li may be two students.
+    let by_name = if rows.iter().any(has_name) { only(&has_name) } else { only(&has_words) };
     // The number in ada_2.mjs is no student's.
     let id = id.filter(|id| *id == 0 || id + 1 < parts.len() || parts[*id].len() > 3);
-    // Moodle writes "Participant 17".
-    let has_id = |row: &Row| id.is_some_and(|id| row.id.trim_start_matches(|c: char| !c.is_ascii_digit()) == parts[id]);
-    match (only(&has_id), only(&has_name)) {
+    let Some(id) = id else { return by_name };
+    let is_exported = parts.get(id + 1).is_some_and(|next| AFTER_ID.contains(next) || next.parse::<u64>().is_ok());
+    let is_namesake = |row: usize| {
+        let own = number(&rows[row]);
+        !own.is_empty() && own != parts[id] && (is_exported || own.len() == parts[id].len())
+    };
+    match (only(&|row| number(row) == parts[id]), by_name) {
         (Some(by_id), Some(by_name)) if by_id != by_name => None,
+        (None, Some(by_name)) if is_namesake(by_name) => None,
         (by_id, by_name) => by_id.or(by_name),
     }
+}
+
+/// Moodle writes "Participant 17".
+fn number(row: &Row) -> &str {
+    row.id.trim_start_matches(|c: char| !c.is_ascii_digit())
+}
+
+/// The words of a name, in small letters. In the names of files, macOS separates accents from their letters.
+fn words(name: &str) -> Vec<String> {
+    let name: String = name.to_lowercase().nfc().collect();
+    name.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_owned).collect()
+}
+
+fn sorted(mut words: Vec<String>) -> Vec<String> {
+    words.sort();
+    words
 }

@@ -21,6 +21,7 @@ const NAMES: &[&str] = &[
     "maximum",
     "max",
     "bestwertung",
+    "maximumcijfer",
     "notemaximale",
     "calificaciónmáxima",
     "最高成绩",
@@ -59,6 +60,14 @@ fn written<'a>(table: &'a Layout, row: &'a Record, grades: Option<usize>) -> Opt
 }
 
 fn in_heading(heading: &str) -> Option<&str> {
+    // Moodle's quizzes have "Grade/20.00". "Lab 1/2" and "Due 3/14" name no maximum.
+    if let Some((before, most)) = heading.rsplit_once('/')
+        && let Some((_, sign)) = read(most)
+        && (sign.is_some() && !before.ends_with(|c: char| c.is_ascii_digit())
+            || ["grade", "points", "score"].contains(&before.to_lowercase().trim()))
+    {
+        return Some(most.trim());
+    }
     let is_named = |before: &str| NAMES.iter().any(|name| letters(before).ends_with(name));
     let mut digits = heading.char_indices().take(200).filter(|(_, c)| c.is_ascii_digit());
     let (at, _) = digits.find(|(at, _)| is_named(&heading[..*at]))?;

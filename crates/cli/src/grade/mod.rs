@@ -56,6 +56,9 @@ pub fn grade(how: &GradeArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
     let mut report = Report::begin(how, &assignment, &submissions, table, scale, out)?;
     let written = grade_in_order(&assignment, &submissions, threads(how.threads), &mut report, out);
     progress::clear();
+    if let (Err(_), Some(path)) = (&written, &how.table) {
+        remark(&format!("warning: grading has stopped early, so nothing is written to {path}"));
+    }
     match written.and_then(|()| Ok(report.end(&same, out)?)) {
         // Nobody knows the remaining grades, so this is no success.
         Err(CommandError::Output(error)) if error.kind() == ErrorKind::BrokenPipe => return Ok(ExitStatus::Violated),
@@ -83,7 +86,9 @@ fn grade_in_order(
 ) -> Result<(), CommandError> {
     let (answers, places) = distinct(submissions);
     let known = |nth: usize, grades: &[Option<Grade>]| match &submissions.get(nth)?.content {
-        Content::Missing(reason) | Content::WrongInput(reason) => Some(Grade::unread(reason)),
+        Content::Missing(reason) | Content::Ungraded(reason) | Content::WrongInput(reason) => {
+            Some(Grade::unread(reason))
+        }
         Content::Answer(_) => grades[places[nth]].clone(),
         Content::Process(_) => None,
     };
@@ -163,7 +168,7 @@ fn distinct(submissions: &[Submission]) -> (Vec<&Answer>, Vec<usize>) {
             answers.push(answer);
             answers.len() - 1
         }),
-        Content::Process(_) | Content::Missing(_) | Content::WrongInput(_) => 0,
+        Content::Process(_) | Content::Missing(_) | Content::Ungraded(_) | Content::WrongInput(_) => 0,
     });
     let places = places.collect();
     (answers, places)

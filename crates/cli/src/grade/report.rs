@@ -44,7 +44,7 @@ impl<'a> Report<'a> {
             writeln!(out, "name,passed,levels,reason,link,source{}", if has_points { ",points" } else { "" })?;
         }
         if let Some(table) = &mut table {
-            table.begin(has_points)?;
+            table.begin(has_points);
         }
         let width = all.iter().map(|it| it.name.chars().count()).max().unwrap_or(0).min(WIDEST_NAME);
         Ok(Report { how, levels: assignment.levels(), table, scale, has_points, width, rows: 0, complete: 0 })
@@ -68,11 +68,11 @@ impl<'a> Report<'a> {
         let real = if grade.is_real { ", as real processes" } else { "" };
         let (summary, explained) =
             (format!("{passed} of {levels} levels{scored}{real}"), grade.explained(&self.levels));
-        if let Some(table) = &self.table {
+        if let Some(table) = &mut self.table {
             let text = explained.as_ref().map_or(summary.clone(), |why| format!("{summary}; {why}"));
             let linked = link.as_ref().map(|link| format!("{text}. The failing run: {link}"));
             let feedback = &linked.filter(|it| it.len() <= LONGEST_CELL).unwrap_or(text);
-            table.row(self.rows, &Entry { passed, levels, reason: reason.unwrap_or(""), points, feedback })?;
+            table.row(self.rows, &Entry { passed, levels, reason: reason.unwrap_or(""), points, feedback });
         }
         (self.rows, self.complete) = (self.rows + 1, self.complete + usize::from(passed == levels));
         let folder = grade.folder.as_ref().map(|folder| folder.display().to_string());
@@ -99,8 +99,9 @@ impl<'a> Report<'a> {
         self.rows
     }
 
-    /// Prints what stands below the grades. The notes are for the teacher, so no table gets them.
+    /// Saves the table, and prints what stands below the grades. The notes are for the teacher, so no table gets them.
     pub fn end(&self, notes: &[String], out: &mut impl Write) -> Result<()> {
+        self.table.iter().try_for_each(Table::save)?;
         for note in notes {
             if self.how.csv || self.how.json {
                 crate::remark(note);

@@ -13,7 +13,7 @@ fn of_code(code: &[u8]) -> Digest {
 }
 
 /// The sorted digests of a solution's files.
-fn digests(content: &Content) -> Option<Vec<Digest>> {
+pub fn digests(content: &Content) -> Option<Vec<Digest>> {
     let mut digests: Vec<_> = match content {
         Content::Answer(Answer::Script(text)) => vec![of_code(text.as_bytes())],
         Content::Answer(Answer::Program { digest, .. }) => match files(&program::program_bytes(*digest)?) {
@@ -27,7 +27,7 @@ fn digests(content: &Content) -> Option<Vec<Digest>> {
             let all = folder::files(&process.path).into_iter();
             all.flat_map(|path| form::bytes(&path.to_string_lossy())).map(|bytes| of_code(&bytes)).collect()
         }
-        Content::Missing(_) | Content::WrongInput(_) => Vec::new(),
+        Content::Missing(_) | Content::Ungraded(_) | Content::WrongInput(_) => Vec::new(),
     };
     digests.sort();
     (!digests.is_empty()).then_some(digests)

@@ -46,6 +46,8 @@ pub enum Content {
     Process(Process),
     /// The student has handed in something else.
     Missing(String),
+    /// It may be a solution, but the teacher has to choose a file, unpack it, or give an option.
+    Ungraded(String),
     /// The command's argument cannot be read.
     WrongInput(String),
 }
@@ -124,7 +126,7 @@ impl Reader<'_> {
             None => {
                 let main = folder::main_file(entries).map(|path| path.to_string_lossy().into_owned());
                 let read = main.and_then(|path| Ok(self.file(&path, form::bytes(&path)?)));
-                read.unwrap_or_else(|reason| whole(Content::Missing(reason)))
+                read.unwrap_or_else(|reason| whole(Content::Ungraded(reason)))
             }
         };
         // Students may share a main file, and differ in what it imports.
@@ -137,16 +139,18 @@ impl Reader<'_> {
     /// The solution in a file.
     pub fn file(&self, path: &str, bytes: Vec<u8>) -> Submission {
         let source = source_of(path);
-        let missing = |reason: &str| Content::Missing(reason.to_owned());
+        let ungraded = |reason: &str| Content::Ungraded(reason.to_owned());
         let takes_scripts = matches!(self.assignment, Assignment::Exercise(_));
         let content = match (form::of(path, &bytes), self.command) {
-            (Form::Program | Form::SavedRun | Form::Process(_) | Form::Lab, _) if takes_scripts => missing(NO_SCRIPT),
-            (Form::Process(_), _) if !self.processes => missing(NOT_SIMULATED),
+            (Form::Program | Form::SavedRun | Form::Process(_) | Form::Lab, _) if takes_scripts => {
+                Content::Missing(NO_SCRIPT.to_owned())
+            }
+            (Form::Process(_), _) if !self.processes => ungraded(NOT_SIMULATED),
             (Form::Process(_) | Form::Program | Form::Packed | Form::Other, Some(command))
             | (Form::Process(Some(command)), None) => Content::Process(Process::with_command(Path::new(path), command)),
             (Form::Process(None), None) => Content::Process(Process::of_executable(Path::new(path), &bytes)),
-            (Form::Other, None) if self.processes => missing("it is not known how to start this file: give --command"),
-            (Form::Packed, None) => missing(PACKED),
+            (Form::Other, None) if self.processes => ungraded("it is not known how to start this file: give --command"),
+            (Form::Packed, None) => ungraded(PACKED),
             (Form::Program, None) => program_in_file(path).into(),
             (Form::SavedRun, _) => program_in_saved_run(&bytes).into(),
             // One student's file adds no rows to the class.
@@ -156,6 +160,10 @@ impl Reader<'_> {
                 lab.and_then(|lab| first_version(&lab)).into()
             }
             (Form::Scenario, _) => return of_scenario(path, source, &text(path, bytes)),
+            // It may be a program in a language that needs --command.
+            (Form::Other, None) if !takes_scripts => {
+                Content::Ungraded(self.assignment.candidate(&script("")).expect_err("a lab takes no script").reason)
+            }
             (Form::Script | Form::Other, _) => Content::Answer(script(&text(path, bytes))),
         };
         Submission::new(source, content)

@@ -29,7 +29,7 @@ fn link(text: &str) -> Result<Input, InputError> {
         if let Problem::Impossible(it) = *warning.problem
             && let Some((line, _)) = it.place
         {
-            remark(&format!("warning: line {line} of the script: {it}"));
+            remark(&format!("warning: line {line} of the {}: {it}", it.setting));
         }
     }
     Ok(Input { interventions: link.interventions, claim: Some((link.cursor, link.hash)), ..Input::from(link.scenario) })

@@ -106,6 +106,7 @@ fn an_update_replaces_only_what_the_command_wrote() {
     fs::write(format!("{course}/CNAME"), "").unwrap();
     refused(&command, &["CNAME is in the way"]);
     refused(&["site", "-o", &public, "--site", &public], &["to be copied"]);
+    refused(&["site", "-o", &public, "--site", &site], &["would remove your files", "b.txt"]);
     assert_eq!(names(&public), [".netsplit-files", "CNAME", "b.txt", "index.html"]);
     assert_eq!(fs::read_to_string(format!("{public}/b.txt")).unwrap(), "2");
 }
@@ -153,4 +154,12 @@ fn the_mistakes_of_a_course_are_named_by_its_check_and_by_site() {
 fn lessons_and_exercises_are_listed_by_their_addresses() {
     assert!(out(&run(&["list", "lessons"])).contains("\nlesson/split-brain  "));
     assert!(out(&run(&["list", "exercises", "--json"])).contains(r#""name":"script/broadcast""#));
+}
+
+#[test]
+fn a_first_version_that_fails_level_1_comes_with_the_reason() {
+    let list = "title = 'T'\n[[section]]\ntitle = 'S'\nitems = ['task.toml']";
+    let task = EXERCISE.replace("heard = true", "heard = false");
+    let said = out(&run(&["course", &folder("course-reason", &[("course.toml", list), ("task.toml", &task)])]));
+    assert!(said.contains("the first version fails level 1: all_hear is violated"), "{said}");
 }

@@ -29,6 +29,7 @@ fn points_are_scaled_to_the_maximum_of_the_table() {
         ("Student,ID,Notes,Lab (17)\n,,,Manual Posting\n    Points Possible,,,10.00\nAda,1,@,$\nBo,2,,EX\n", "", "5"),
         ("Full name,Lab,Maximum Grade,Online text\nAda,$,100.00,<p>@</p>\n", "--points=1,2", "33.33"),
         ("Name,Lab,Bestwertung,Text\nAda,$,\"15,00\",@\n", "", "\"7,5\""),
+        ("Name;Lab;Maximumcijfer;Tekst\nAda;$;25,00;@\n", "", "12,5"),
         ("Name;Link;Lab [Total Pts: 5 Score] |12\nAda;@;$\n", "", "2,5"),
         ("Name,Link,Lab,Max points\nAda,@,$,pass\n", "--out-of=8", "4"),
     ] {
@@ -36,6 +37,11 @@ fn points_are_scaled_to_the_maximum_of_the_table() {
         let options: Vec<_> = options.split_whitespace().chain(["--grade-column=Lab"]).collect();
         let (written, said) = graded(&exercise, table.replace('$', "").as_bytes(), &options);
         assert_eq!(String::from_utf8(written).unwrap(), table.replace('$', points), "{said}");
+    }
+    for (heading, points) in [("Grade/20.00", 10), ("Due 3/14", 1)] {
+        let table = format!("Name,Link,{heading}\nAda,{half},");
+        let (written, said) = graded(&exercise, table.as_bytes(), &["--grade-column=3"]);
+        assert_eq!(String::from_utf8(written).unwrap(), format!("{table}{points}\n"), "{said}");
     }
     let (written, said) = graded(&exercise, b"Name,Link,Lab,Max points\nAda,,,pass", &["--grade-column=Lab"]);
     assert!(written.is_empty() && said.contains("--out-of"), "{said}");
@@ -120,8 +126,50 @@ fn a_folder_has_a_submission_for_each_entry_and_fills_a_table() {
         assert!(out(&run(&["grade", &exercise, &format!("{top}/{name}")])).contains(&format!("{name}  2 of 2")));
     }
 
-    let table = "Identifier,Full name,Grade\nParticipant 7,Ada L,+\n8,Bo Li,+\n9,Cy,+\n10,Di,-\n11,Ed,-\n";
+    let table = "Identifier,Full name,Grade\nParticipant 7,Ada L,+\n8,Bo Li,+\n9,Cy,+\n10,Di,\n11,Ed,-\n";
     let (written, said) = graded(&exercise, table.replace(['+', '-'], "").as_bytes(), &[&top, "--grade-column=Grade"]);
     assert_eq!(String::from_utf8(written).unwrap(), table.replace('+', "2").replace('-', "0"), "{said}");
     assert!(said.contains("ed_9_a.script is not graded"), "{said}");
+}
+
+#[test]
+fn a_row_gets_only_the_grade_of_its_own_solution() {
+    let [exercise, good, _] = class("own-row");
+    let files = [
+        ("Ada.txt", "see my link"),
+        ("Bo_12_assignsubmission_file_/a.script", BAD),
+        ("Bo_12_assignsubmission_onlinetext_/onlinetext.html", &good),
+        ("cy_555_9001_a.script", GOOD),
+        ("di_14_9002_a.script", BAD),
+        ("di_14_9003_a-1.script", GOOD),
+        ("Zoe\u{308}.script", GOOD),
+        ("Ed Love.script", GOOD),
+    ];
+    let top = folder("own-row", &files);
+    let table =
+        "ID,Name,Grade,Link\n11,Ada,+,@\n12,Bo,-,\n13,Cy,-,\n14,Di,9,\n15,Zoë,+,\n16,Zoe,-,\n17,\"Love, Ed\",+,\n";
+    let given = table.replace(['+', '-'], "").replace('@', &good);
+    let (written, said) = graded(&exercise, given.as_bytes(), &[&top, "--grade-column=Grade"]);
+    let expected = table.replace('+', "2").replace('-', "0").replace('@', &good);
+    assert_eq!(String::from_utf8(written).unwrap(), expected, "{said}");
+    for warning in
+        ["csv:2 is graded, and not", "a.script is graded, and not", "9001_a.script is not", "Di is not graded"]
+    {
+        assert!(said.contains(warning), "{said}");
+    }
+    for input in [&exercise, &format!("{top}/Ada.txt")] {
+        refused(&["grade", &exercise, &format!("{exercise}.in.csv"), &top, "--table", input], &["overwrite"]);
+    }
+}
+
+#[test]
+fn a_run_that_stops_early_leaves_the_earlier_table() {
+    let [exercise, ..] = class("stopped");
+    let (given, earlier) = (file("stopped.csv", b"Name,Link\nAda,\n"), file("stopped-out.csv", b"earlier"));
+    let (reader, writer) = std::io::pipe().unwrap();
+    drop(reader);
+    let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_netsplit"));
+    let output = command.args(["grade", &exercise, &given, "--table", &earlier]).stdout(writer).output().unwrap();
+    assert!(err(&output).contains("nothing is written"), "{}", err(&output));
+    assert_eq!(std::fs::read(earlier).unwrap(), b"earlier");
 }
