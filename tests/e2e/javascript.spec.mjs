@@ -135,6 +135,20 @@ test("every way to fail has a plain reason, and the same run in the page", async
   assert.deepEqual(errors, []);
 });
 
+test("an exception's verdict names what the node had received", () => {
+  const reason = (first) => simulated(withLibrary(`import { on, rpc } from "./maelstrom.mjs"; on("echo", async () => (${first}, null.x));`), ONE).reason;
+  assert.match(reason("0"), /TypeError.*last received echo \{"echo":.* from c\d+$/);
+  assert.match(reason('await rpc("lin-kv", { type: "read", key: 1 })'), /last received error .* from lin-kv, after the request echo /);
+});
+
+test("overlapping writes of a file can mix, and a reader can find it empty", () => {
+  // Under Node.js these are races, so no probe can compare them.
+  const bin = written(`import { readFile, writeFile } from "fs/promises";
+    const [, , between] = await Promise.all([writeFile("f", "abc"), writeFile("f", "X"), readFile("f")]);
+    throw [between.length, await readFile("f")].join();`);
+  assert.match(simulated(bin, ONE).reason, /'0,Xbc'/);
+});
+
 test("a file outside the node's folder and the current one stays out of its run", () => {
   const bin = written({ "node/main.js": "console.error(require('../secret.json'))", "secret.json": '"words"' });
   assert.match(simulated(bin, ONE).reason, /Cannot find module/);
@@ -157,11 +171,12 @@ test("a verdict on the history names a refusal that the node has caught", () => 
   const bin = withLibrary(`
     import { createHash } from "node:crypto";
     import { on, reply } from "./maelstrom.mjs";
+    for (const key of ["ppid", "title", "arch", "argv0", "execPath"]) try { process[key] } catch {}
     const id = () => { try { return createHash("md5").update(String(Math.random())).digest("hex") } catch { return 0 } };
     on("generate", (_, message) => reply(message, { id: id() }));`);
   const { verdict, reason, saved } = simulated(bin, "-w unique-ids --node-count 1 --time-limit 1");
   assert.equal(verdict, "fails");
-  for (const said of [reason, netsplit("run", saved, "--quiet"), netsplit("why", saved)]) assert.match(said, /asked for crypto\.createHash/);
+  for (const said of [reason, netsplit("run", saved, "--quiet"), netsplit("why", saved)]) assert.match(said, /asked for process\.ppid.*crypto\.createHash/);
 });
 
 test("an unknown verdict shows a request as the node has received it, and has a story", async () => {

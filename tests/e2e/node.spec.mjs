@@ -76,6 +76,7 @@ test("what is lacking within a function is named, too", () => {
     "option transfer of structuredClone": "structuredClone(1, { transfer: [new ArrayBuffer(1)] })",
     "option terminal of readline.createInterface": "readline.createInterface({ input: {}, output: {}, terminal: true })",
     "option hour12 of toLocaleTimeString": "new Date().toLocaleTimeString('en', { hour12: false })",
+    "locale tr of toLocaleLowerCase": "'I'.toLocaleLowerCase('tr')",
     "access to an open file that was removed": "fs.writeSync(fs.openSync(F, 'w'), (fs.unlinkSync(F), 'a'))",
     "file /dev/urandom": "fs.existsSync('/dev/urandom')",
     "TextDecoder for gbk": "new TextDecoder('gbk')",

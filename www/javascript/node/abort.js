@@ -1,6 +1,6 @@
 // `AbortController` and `AbortSignal`.
 
-const { complete, refuseOptions } = require("./lacking.js");
+const { complete, refuseOptions, standsFor } = require("./lacking.js");
 const { nextTick } = require("./ticks.js");
 const timers = require("./timers.js");
 
@@ -15,9 +15,11 @@ class AbortSignal {
   #listeners = new Set();
 
   static {
+    standsFor("EventTarget", this.prototype);
     abort = (signal, reason = new DOMException("This operation was aborted", "AbortError")) => {
       if (signal.aborted) return signal;
       const event = complete("Event.prototype", { type: "abort", target: Object.assign(signal, { aborted: true, reason }) });
+      standsFor("Event", event);
       for (const listener of [signal.onabort, ...signal.#listeners]) {
         try {
           if (listener?.handleEvent) listener.handleEvent(event);

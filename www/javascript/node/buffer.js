@@ -2,6 +2,7 @@
 
 const system = require("./system.js");
 const { isUtf8, fromUtf8 } = require("./encoding.js");
+const { integer } = require("./errors.js");
 const { complete } = require("./lacking.js");
 /** @type {any} */
 const { Buffer } = require("buffer/");
@@ -29,6 +30,8 @@ Buffer.prototype.toString = function (encoding, start = 0, end = Infinity) {
 
 Buffer.prototype.write = function (text, ...rest) {
   const encoding = typeof rest.at(-1) === "string" ? rest.pop() : undefined;
+  // The package would take "7g" and "-c" for numbers. Its `from` and `fill` come here, too.
+  if (encoding?.toLowerCase() === "hex") text = text.slice(0, `${text}-`.search(/[^\da-f]/i) & ~1);
   const [offset = 0, room = this.length] = rest;
   let length = Math.min(room, this.length - offset);
   // The package would write a part of the last character.
@@ -51,8 +54,21 @@ for (const name of ["copy", "equals", "indexOf", "lastIndexOf"]) {
 }
 for (const name of Object.keys(Buffer.prototype).filter((it) => it.includes("BigUInt"))) Buffer.prototype[name.replace("UInt", "Uint")] = Buffer.prototype[name];
 
-const codeOf = (error) =>
-  error instanceof RangeError ? "ERR_OUT_OF_RANGE" : /^Unknown encoding/.test(error.message) ? "ERR_UNKNOWN_ENCODING" : "ERR_INVALID_ARG_TYPE";
+// The package rounds the offset and the size of a number, and skips its checks if it gets one more argument.
+for (const name of Object.keys(Buffer.prototype).filter((it) => /^(read|write)./.test(it))) {
+  const [method, hasSize, place] = [Buffer.prototype[name], /int[BL]E$/i.test(name), name.startsWith("read") ? 0 : 1];
+  Buffer.prototype[name] = function (...args) {
+    if (hasSize) integer(args[place + 1], "byteLength", 1, 6);
+    if (hasSize || args[place] !== undefined) integer(args[place], "offset");
+    return method.apply(this, args.slice(0, place + (hasSize ? 2 : 1)));
+  };
+}
+
+function codeOf(error) {
+  if (error instanceof RangeError) return "ERR_OUT_OF_RANGE";
+  if (error.message.startsWith("Unknown encoding")) return "ERR_UNKNOWN_ENCODING";
+  return error.message.includes("is invalid for argument") ? "ERR_INVALID_ARG_VALUE" : "ERR_INVALID_ARG_TYPE";
+}
 
 for (const owner of [Buffer, Buffer.prototype]) {
   for (const [name, method] of Object.entries(owner)) {

@@ -3,9 +3,9 @@
 const system = require("./system.js");
 const { isUtf8 } = require("./encoding.js");
 const { systemError } = require("./errors.js");
-const { complete, refusal, refuseOptions } = require("./lacking.js");
+const { complete, refusal, refuseOptions, standsFor } = require("./lacking.js");
 const { constants, opened, using } = require("./fs-files.js");
-const { pathOf, ancestors, find, existing } = require("./fs-paths.js");
+const { pathOf, ancestors, provideOwnIn, find, existing } = require("./fs-paths.js");
 
 class Entry {
   #found;
@@ -25,14 +25,19 @@ class Entry {
 }
 
 class Stats extends Entry {
+  size;
+
   constructor(found, options) {
     super(found);
     this.size = options?.bigint ? BigInt(found.size) : found.size;
   }
 }
-class Dirent extends Entry {}
-complete("fs.Stats", Stats.prototype);
-complete("fs.Dirent", Dirent.prototype);
+class Dirent extends Entry {
+  name = "";
+  parentPath = "";
+}
+complete("fs.Stats", standsFor("fs.Stats", Stats.prototype));
+complete("fs.Dirent", standsFor("fs.Dirent", Dirent.prototype));
 
 /** @param {string} name */
 function expectText(name, options) {
@@ -84,12 +89,14 @@ module.exports = {
     expectText("fs.readdir", options);
     refuseOptions("fs.readdir", options, "recursive");
     const parentPath = pathOf(file);
+    provideOwnIn(parentPath);
     const entry = (name) => Object.assign(new Dirent(find(`${parentPath}/${name}`)), { name, parentPath });
     return options?.withFileTypes ? list(parentPath).map(entry) : list(parentPath);
   },
   realpath(file, options) {
     expectText("fs.realpath", options);
-    existing(pathOf(file), "lstat");
-    return require("./path.js").resolve(pathOf(file));
+    const path = require("./path.js").resolve(pathOf(file));
+    existing(path, "lstat");
+    return path;
   },
 };

@@ -15,8 +15,11 @@ const { O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_DIRECTORY } = co
 const FLAGS = { r: 0, w: O_WRONLY | O_CREAT | O_TRUNC, a: O_WRONLY | O_CREAT | O_APPEND };
 const STREAMS = ["/dev/stdin", "/dev/stdout", "/dev/stderr"];
 
-/** Whether a descriptor appends. Linux then ignores the position of a write. @type {boolean[]} */
-const appends = [];
+/** The flags of each descriptor. @type {number[]} */
+const openedWith = [];
+/** Further writes take one step, so that they do not use up the descriptors. */
+const MOST_WRITES = 128;
+let writes = 0;
 
 /** Flags such as `a+` as a number. */
 function bitsOf(flags) {
@@ -30,11 +33,12 @@ function open(file, flags) {
   if (STREAMS.includes(file)) return STREAMS.indexOf(file);
   const path = pathOf(file);
   const bits = FLAGS[flags ?? "r"] ?? bitsOf(flags);
+  if (bits & O_CREAT && path.endsWith("/")) throw systemError("EISDIR", "open", path);
   const how = (bits & O_CREAT && system.CREATE) | (bits & O_DIRECTORY && system.ONLY_DIRECTORY) | (bits & O_EXCL && system.EXCLUSIVE) | (bits & O_TRUNC && system.TRUNCATE);
   const rights = (bits & O_WRONLY ? 0 : system.MAY_READ) | (bits & (O_WRONLY | O_RDWR) && system.MAY_WRITE);
   try {
     const fd = system.open(path, how, rights, (bits & O_APPEND) > 0);
-    appends[fd] = (bits & O_APPEND) > 0;
+    openedWith[fd] = bits;
     return fd;
   } catch (/** @type {any} */ error) {
     if (error.code === "EMFILE") throw refusal("more than 252 open files");
@@ -93,6 +97,22 @@ const writer = (/** @type {string} */ flags) => (file, data, options) => {
   using(file, options?.flag ?? flags, (fd) => system.write(fd, content));
 };
 
+/** The asynchronous `writeFile`. Between its steps, others can find the file empty, or write to it. */
+function* writeInSteps(file, data, options) {
+  if (typeof file === "number" || writes >= MOST_WRITES) return writer("w")(file, data, options);
+  const [content, fd] = [contentOf(data, options), open(file, options?.flag ?? "w")];
+  writes++;
+  try {
+    yield;
+    // Nobody can read a file that was removed meanwhile.
+    if (fd < STREAMS.length || system.stat(fd)?.isFile) system.write(fd, content);
+    yield;
+  } finally {
+    writes--;
+    close(fd);
+  }
+}
+
 /** @param {number} fd */
 function readAll(fd) {
   const bytes = new Uint8Array(opened(fd, "fstat").size + 1);
@@ -102,7 +122,12 @@ function readAll(fd) {
 }
 
 const sync = (fd) => void opened(fd, "fsync");
-const ftruncate = (fd, length = 0) => void (opened(fd, "ftruncate") && system.resize(fd, Math.max(0, integer(length, "len", -Infinity))));
+
+function ftruncate(fd, length = 0) {
+  opened(fd, "ftruncate");
+  if (!(openedWith[fd] & (O_WRONLY | O_RDWR))) throw systemError("EINVAL", "ftruncate");
+  system.resize(fd, Math.max(0, integer(length, "len", -Infinity)));
+}
 
 const operations = {
   ...{ open, close, fsync: sync, fdatasync: sync, ftruncate, writeFile: writer("w"), appendFile: writer("a") },
@@ -115,7 +140,8 @@ const operations = {
   write(fd, data, ...rest) {
     const { bytes, position } = typeof data === "string" ? { bytes: contentOf(data, rest[1]), position: positionOf(rest[0]) } : partOf(data, ...rest);
     opened(fd, "write");
-    return system.write(fd, bytes, appends[fd] ? undefined : position);
+    // Linux ignores the position of a write that appends.
+    return system.write(fd, bytes, openedWith[fd] & O_APPEND ? undefined : position);
   },
   readFile(file, options) {
     const [encoding, bytes] = [encodingOf(options), using(file, options?.flag, readAll)];
@@ -131,4 +157,4 @@ const operations = {
   unlink: (path) => system.unlink(pathOf(path)),
 };
 
-module.exports = { constants, operations, opened, using };
+module.exports = { constants, operations, opened, using, writeInSteps };

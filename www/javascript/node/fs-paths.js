@@ -39,11 +39,17 @@ function provideOwn(path) {
   return missed.length > 0;
 }
 
+/** The same for all that a directory holds. @param {string} path */
+function provideOwnIn(path) {
+  const folder = require("./path.js").join("/", path, "/").slice(1);
+  for (const file in files) if (file.startsWith(folder)) provideOwn(folder + file.slice(folder.length).split("/")[0]);
+}
+
 /** What is at a path; nothing if it leads nowhere. @param {string} path */
 const find = (path) => system.stat(path) ?? (provideOwn(path) ? system.stat(path) : undefined);
 
 /** @param {string} path @param {string} syscall */
-const missing = (path, syscall) => systemError(ancestors(path).some((it) => system.stat(it)?.isFile) ? "ENOTDIR" : "ENOENT", syscall, path);
+const missing = (path, syscall) => systemError(ancestors(path).some((it) => system.stat(it)?.isFile) ? "ENOTDIR" : system.pathError(path) || "ENOENT", syscall, path);
 
 /** What is at a path, which must lead somewhere. @param {string} path @param {string} syscall */
 function existing(path, syscall) {
@@ -52,4 +58,4 @@ function existing(path, syscall) {
   return found;
 }
 
-module.exports = { pathOf, ancestors, provideOwn, find, missing, existing };
+module.exports = { pathOf, ancestors, provideOwn, provideOwnIn, find, missing, existing };

@@ -44,8 +44,22 @@ const refusing = (/** @type {string} */ name) =>
     throw refusal(name);
   };
 
+/** @type {WeakMap<any, string>} */
+const classNames = new WeakMap();
+
+/** Tells `instanceof` that an object or a prototype is of a refused class. @type {<T>(name: string, object: T) => T} */
+const standsFor = (name, object) => (classNames.set(object, name), object);
+
+/** @type {(value: unknown, name: string) => boolean} */
+const isInstance = (value, name) => Object(value) === value && (classNames.get(value) === name || isInstance(Object.getPrototypeOf(value), name));
+
 /** For a class or an object, whose members are refused. @type {ProxyHandler<any>} */
-const MEMBERS = { get: (target, key) => (key in target || typeof key === "symbol" || PROBED.includes(key) ? target[key] : target.refuse()) };
+const MEMBERS = {
+  get(target, key) {
+    if (key === Symbol.hasInstance && target.className) return (value) => isInstance(value, target.className);
+    return key in target || typeof key === "symbol" || PROBED.includes(key) ? target[key] : target.refuse();
+  },
+};
 
 /**
  * Gives an object the other names that it has in Node.js. Bundles copy whole modules, so a function or an object is refused only
@@ -59,7 +73,7 @@ function complete(owner, object) {
   for (const key of missing(functions)) target[key] = refusing(prefix + key);
   for (const key of missing(classes)) {
     const refuse = refusing(prefix + key);
-    target[key] = new Proxy(Object.assign(refuse, { refuse }), MEMBERS);
+    target[key] = new Proxy(Object.assign(refuse, { refuse, className: prefix + key }), MEMBERS);
   }
   for (const key of missing(objects)) target[key] = new Proxy({ refuse: refusing(prefix + key) }, MEMBERS);
   for (const key of missing(values)) lazy(target, key, refusing(prefix + key));
@@ -85,4 +99,4 @@ function completeOnDemand(owner, object) {
   return Object.setPrototypeOf(object, new Proxy(Object.create(parent), traps));
 }
 
-module.exports = { complete, completeOnDemand, lazy, note, refusal, refuseOptions };
+module.exports = { complete, completeOnDemand, lazy, note, refusal, refuseOptions, standsFor };

@@ -54,6 +54,8 @@ for (const name of ["toString", "toTimeString"]) {
 
 for (const [Kind, name, ours] of /** @type {[Function, string, string][]} */ ([
   [String, "localeCompare", "compare"],
+  [String, "toLocaleLowerCase", "lowerCase"],
+  [String, "toLocaleUpperCase", "upperCase"],
   [Number, "toLocaleString", "number"],
   [BigInt, "toLocaleString", "number"],
   [Date, "toLocaleString", "dateAndTime"],

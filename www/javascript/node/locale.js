@@ -22,6 +22,12 @@ function rank(letter) {
 /** Numbers of equal length compare as their digits do. @param {string} text */
 const padded = (text) => text.replace(/\d+/g, (digits) => digits.padStart(40, "0"));
 
+/** Only these languages have rules of their own for capitals. */
+const cased = (which) => (text, locale) => {
+  if (/^(az|el|hy|lt|tr)\b/i.test(locale)) check(`toLocale${which}Case`, locale, {});
+  return `${text}`[`to${which}Case`]();
+};
+
 const dated = (name, format) => (date, locale, options) => (check(name, locale, options), isNaN(date) ? "Invalid Date" : format(date));
 const day = (date) => `${date.getMonth() + 1}/${date.getDate()}/${date.getFullYear()}`;
 const hour = (date) => `${date.getHours() % 12 || 12}${date.toTimeString().slice(2, 8)} ${date.getHours() < 12 ? "AM" : "PM"}`;
@@ -45,6 +51,8 @@ module.exports = {
     const digits = typeof value === "bigint" || Number.isInteger(value) ? `${BigInt(value)}` : value.toFixed(3).replace(/\.?0+$/, "");
     return digits.replace(/\B(?=(\d{3})+\b)/g, ",").replace("Infinity", "∞");
   },
+  lowerCase: cased("Lower"),
+  upperCase: cased("Upper"),
   date: dated("toLocaleDateString", day),
   time: dated("toLocaleTimeString", hour),
   dateAndTime: dated("toLocaleString", (date) => `${day(date)}, ${hour(date)}`),

@@ -3,7 +3,7 @@
 const system = require("./system.js");
 const EventEmitter = require("./events.js");
 const stdin = require("./stdin.js");
-const { wrongType } = require("./errors.js");
+const { integer, wrongType } = require("./errors.js");
 const { completeOnDemand } = require("./lacking.js");
 const { nextTick } = require("./ticks.js");
 
@@ -34,6 +34,7 @@ const hrtime = ([seconds, rest] = [0, 0]) => {
 };
 
 let isExiting = false;
+let exitCode;
 
 const process = Object.assign(new EventEmitter(), {
   [Symbol.toStringTag]: "process",
@@ -65,6 +66,14 @@ const process = Object.assign(new EventEmitter(), {
     const name = (typeof options === "string" ? options : options?.type) ?? "Warning";
     const warning = text instanceof Error ? text : Object.assign(new Error(text), { name }, code && { code }, options?.detail && { detail: options.detail });
     nextTick(() => process.emit("warning", warning));
+  },
+});
+
+Object.defineProperty(process, "exitCode", {
+  get: () => exitCode,
+  set(code) {
+    integer(typeof code === "string" && code !== "" && !isNaN(+code) ? +code : (code ?? 0), "code", Number.MIN_SAFE_INTEGER);
+    exitCode = code;
   },
 });
 

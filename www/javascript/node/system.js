@@ -3,6 +3,9 @@
 const [EVALUATE, RUN_JOBS, LISTEN, ENCODE, DECODE, ADDRESS, CLOSE, READ, WRITE, DIRECTORY, OPEN, RENAME, UNLINK, POLL, RANDOM, EXIT] =
   Array(16).keys();
 const [CLASS, PROMISE_STATE, PROMISE_RESULT, INTERRUPT, READ_AT, WRITE_AT, FSTAT, STAT, RESIZE, LIST, RMDIR] = Array(28).keys().drop(17);
+const [ENAMETOOLONG, ENOTDIR] = [37, 54];
+/** In bytes, of which a character has up to three. */
+const LONGEST_NAME = 255;
 
 const { systemError } = require("./errors.js");
 
@@ -32,10 +35,17 @@ function transfer(call, fd, bytes, position) {
   return words[RESULT];
 }
 
+/** The number of an error that Linux finds in a path, and the disk does not; or 0. @param {string} path @returns {number} */
+function pathError(path) {
+  if (3 * path.length > LONGEST_NAME && path.split("/").some((name) => encode(name).length > LONGEST_NAME)) return ENAMETOOLONG;
+  const left = path.includes("/..") && /^(.+)\/\.\.(\/|$)/s.exec(path)?.[1];
+  return left ? withPath(STAT, left, at(EVENTS)) || (words[EVENTS + 4] === 3 ? 0 : ENOTDIR) : 0;
+}
+
 /** Returns the error number. @param {number} call @param {string} path @param {number[]} rest */
 function withPath(call, path, ...rest) {
   const bytes = encode(path);
-  return host(call, address(bytes), bytes.length, ...rest);
+  return pathError(path) || host(call, address(bytes), bytes.length, ...rest);
 }
 
 /** What QuickJS calls, by the numbers of driver.wat. @type {Function[]} */
@@ -46,6 +56,7 @@ module.exports = {
   ...{ CREATE: 1, ONLY_DIRECTORY: 2, EXCLUSIVE: 4, TRUNCATE: 8, MAY_READ: 2, MAY_WRITE: 64 },
   encode,
   decode,
+  pathError,
   /** @type {(source: string, name: string, isModule?: boolean) => any} */
   evaluate: (source, name, isModule) => host(EVALUATE, source, name, isModule ? 1 : 0),
   /** Runs what waits for promises, until nothing does. */
@@ -86,7 +97,7 @@ module.exports = {
   /** @param {string} from @param {string} to */
   rename(from, to) {
     const bytes = encode(to);
-    check(withPath(RENAME, from, address(bytes), bytes.length), "rename", from, to);
+    check(pathError(to) || withPath(RENAME, from, address(bytes), bytes.length), "rename", from, to);
   },
   /** Nothing if there is no such file. @param {string | number} file A path, or a descriptor. */
   stat(file) {

@@ -7,6 +7,8 @@ const armed = [];
 /** Those that were turned into their numbers, as keys of a map are. @type {Map<number, Timer>} */
 const numbered = new Map();
 let count = 0;
+/** The one whose callback runs. @type {Timer | undefined} */
+let firing;
 
 class Timer {
   at = 0;
@@ -38,7 +40,9 @@ class Timer {
   fire() {
     if (this.repeats) this.#arm();
     const { at } = this;
+    firing = this;
     this.callback(...this.args);
+    firing = undefined;
     // The callback may have refreshed it.
     if (this.repeats || this.at !== at) return;
     this._destroyed = true;
@@ -71,6 +75,12 @@ class Timer {
     this.#hasRef = false;
     return this;
   }
+  /** In Node.js, a timeout that waits is part of a circular list. A field for that would change what stored runs print. */
+  toJSON() {
+    if (this.delay === 0 || this._destroyed || this === firing) return this;
+    const fields = { ...this };
+    return Object.assign(fields, { _idleNext: fields });
+  }
   [Symbol.dispose]() {
     this.close();
   }
@@ -81,7 +91,11 @@ class Timer {
 }
 
 /** As in Node.js, a delay is whole, and one that is none or too long is 1. @param {any} delay */
-const usable = (delay) => (delay >= 1 && delay < 2 ** 31 ? Math.trunc(delay) : 1);
+function usable(delay) {
+  if (delay >= 1 && delay < 2 ** 31) return Math.trunc(delay);
+  if (delay > 1) require("./process.js").emitWarning(`A delay of ${delay} ms is too long, so it is 1 ms.`, "TimeoutOverflowWarning");
+  return 1;
+}
 
 module.exports = {
   /** @type {(callback: Function, delay?: number, ...args: unknown[]) => Timer} */

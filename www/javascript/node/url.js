@@ -44,7 +44,9 @@ module.exports = {
   URL: complete("URL", URL),
   fileURLToPath(url) {
     if (!(url instanceof URL)) expect(url, "string", "path");
-    return decodeURIComponent(new URL(url).pathname);
+    const { pathname } = new URL(url);
+    if (/%2f/i.test(pathname)) throw coded(TypeError, "ERR_INVALID_FILE_URL_PATH", "The URL of a file cannot have an encoded /");
+    return decodeURIComponent(pathname);
   },
   pathToFileURL: (file) => new URL(`file://${path.resolve(file).replace(/[%?#\\]/g, encodeURIComponent)}${file.endsWith("/") ? "/" : ""}`),
 };

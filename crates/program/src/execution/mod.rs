@@ -98,7 +98,11 @@ impl Execution {
             let (output, instructions) = self.execute(deployment, &**loaded);
             let explain = |stop: &Stop, stderr: &[String]| match &deployment.module {
                 module if module.is_javascript() => {
-                    javascript::stop::explain(&stop.reason, stderr, &module.bytes, || self.busy_function(deployment))
+                    // The first step also runs the top level, which may stop before it reads `init`.
+                    let steps = self.steps.backwards().take_while(|step| step.number > 0);
+                    let received = steps.filter_map(|step| step.message.as_ref());
+                    let busy = || self.busy_function(deployment);
+                    javascript::stop::explain(&stop.reason, stderr, &module.bytes, received, busy)
                 }
                 _ => reasons::stopped(stop),
             };

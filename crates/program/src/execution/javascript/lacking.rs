@@ -13,7 +13,8 @@ const LIMITS: [(&str, &str); 2] = [
     ("Maximum call stack size exceeded", "a stack of over 1,000 calls"),
     ("too many arguments in function call", "a call with over 65,535 arguments"),
 ];
-const MOST_NAMES: usize = 5;
+/// Beyond these, the earliest are forgotten: packages try many names at their start, and do without them.
+const MOST_NAMES: usize = 20;
 const LONGEST_NAME: usize = 80;
 
 /// The names, in the order of their first use.
@@ -27,8 +28,10 @@ impl Lacking {
             let limit = || Some(LIMITS.iter().find(|(error, _)| line.contains(error))?.1);
             let name = if line.contains(MARK) { line.rsplit(MARK).next() } else { limit() };
             let name = name.map(|name| shortened(name, LONGEST_NAME));
-            if let Some(name) = name.filter(|name| self.0.len() < MOST_NAMES && !self.0.contains(name)) {
-                Rc::make_mut(&mut self.0).push(name);
+            if let Some(name) = name.filter(|name| !self.0.contains(name)) {
+                let names = Rc::make_mut(&mut self.0);
+                names.push(name);
+                names.drain(..names.len().saturating_sub(MOST_NAMES));
             }
         }
     }

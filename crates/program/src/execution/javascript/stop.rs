@@ -1,6 +1,8 @@
 //! Says why a node in JavaScript has stopped, and where.
 
+use crate::letter::{self, Envelope};
 use crate::reasons::what_happened;
+use netsplit_maelstrom::{Address, Message};
 use netsplit_sim::{Bilingual, told};
 use netsplit_wasi_types::{Reason, shortened};
 use serde::Deserialize;
@@ -9,6 +11,7 @@ use serde::Deserialize;
 const MARK: &str = "\u{1}netsplit:busy ";
 const LONGEST_EXCEPTION: usize = 300;
 const LONGEST_CODE: usize = 100;
+const LONGEST_BODY: usize = 60;
 
 /// The function that was running when a node ran out of instructions.
 #[derive(Deserialize)]
@@ -35,14 +38,15 @@ impl Busy {
     }
 }
 
-/// A clause without the node's name. `stderr` is all of its last step.
-pub(crate) fn explain(
+/// A clause without the node's name. `stderr` is all of its last step, and `received` begins with the latest message.
+pub(crate) fn explain<'a>(
     reason: &Reason,
     stderr: &[String],
     bundle: &[u8],
+    received: impl Iterator<Item = &'a Message>,
     busy: impl FnOnce() -> Option<Busy>,
 ) -> Bilingual {
-    match reason {
+    let what = match reason {
         Reason::Exited { code: 1 } => exception(stderr, bundle).unwrap_or_else(|| what_happened(reason)),
         Reason::Exited { code: 0 } => told!(
             "has ended. A node must go on reading its standard input, as with readline",
@@ -59,7 +63,24 @@ pub(crate) fn explain(
             )
         }
         _ => what_happened(reason),
-    }
+    };
+    let Some(input) = last_input(received) else { return what };
+    told!([what, input], "{what}. It had last received {input}", "{what}。它最后收到的是{input}")
+}
+
+/// The latest message, and the latest request of a client if that is another.
+fn last_input<'a>(mut received: impl Iterator<Item = &'a Message>) -> Option<Bilingual> {
+    let is_request = |message: &&Message| matches!(message.src, Address::Client(_));
+    let describe = |message: &Message| {
+        let (kind, sender) = (Envelope::new(message.clone()).kind, message.src);
+        let fields = shortened(&letter::fields(&message.body).to_string(), LONGEST_BODY);
+        told!("{kind} {fields} from {sender}", "来自 {sender} 的 {kind} {fields}")
+    };
+    let message = received.next()?;
+    let last = describe(message);
+    let request = if is_request(&message) { None } else { received.find(is_request) };
+    let Some(request) = request.map(describe) else { return Some(last) };
+    Some(told!([last, request], "{last}, after the request {request}", "{last}，此前的请求是{request}"))
 }
 
 /// `main.js` prints an uncaught exception and then its stack, perhaps behind a line that the node has not finished.
