@@ -118,8 +118,14 @@ pub fn with_other_script(scenario: &Scenario, script: &str) -> Result<Scenario, 
     Ok(Scenario { timeline, workload, expect, ..bare })
 }
 
-/// What in a scenario's script can run and is hardly meant, each with its place in the script.
+/// What in a scenario's script or exam can run and is hardly meant, each with its place there.
 pub fn warnings(scenario: &Scenario) -> Vec<Unplayable> {
-    let all = script::warnings(scenario.script().unwrap_or_default()).into_iter();
-    all.map(|it| Unplayable::new(Problem::Impossible(it)).within(SCRIPT).within("config")).collect()
+    let mut found = Vec::new();
+    for (setting, text) in [(SCRIPT, scenario.script()), ("exam", scenario.exam())] {
+        for mut warning in script::warnings(text.unwrap_or_default()) {
+            warning.setting = setting;
+            found.push(Unplayable::new(Problem::Impossible(warning)).within(setting).within("config"));
+        }
+    }
+    found
 }

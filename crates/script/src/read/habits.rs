@@ -73,15 +73,47 @@ pub(super) fn misleading(text: &str) -> Vec<Mistake> {
         let comment = text[warning.span.start as usize..].lines().next().unwrap_or("");
         comment.matches(['(', '[', '{']).count() != comment.matches([')', ']', '}']).count()
     };
-    let mut all: Vec<Mistake> = foreign.chain(warnings(text).into_iter().filter(hides_bracket)).collect();
+    let mut all: Vec<Mistake> = foreign.chain(false_comments(text).into_iter().filter(hides_bracket)).collect();
     all.shared_sort_by_key(|mistake| mistake.span.start);
     all.dedup_by(|next, first| !text[first.span.start as usize..next.span.start as usize].contains('\n'));
     all
 }
 
-/// What in a script can run and is hardly meant, in the order of the text: a `//` that was meant to divide, and a comment that
-/// seems to end before its line does.
+/// What in a script can run and is hardly meant, in the order of the text: a `//` that was meant to divide, a comment that
+/// seems to end before its line does, and an invariant that cannot fail.
 pub fn warnings(text: &str) -> Vec<Mistake> {
+    let code: Vec<Token> = tokens(text).into_iter().filter(|token| token.kind != Kind::Comment).collect();
+    let mut found = false_comments(text);
+    found.extend((0..code.len()).filter_map(|at| invariant_without_fail(&code[at..], text)));
+    found.shared_sort_by_key(|mistake| mistake.span.start);
+    found
+}
+
+/// Warns of the invariant that `code` begins with. One that is empty, or that updates ghosts for others, is meant so.
+fn invariant_without_fail(code: &[Token], text: &str) -> Option<Mistake> {
+    let [word, name, next, ..] = code else { return None };
+    if !matches!((word.of(text), name.kind, next.of(text)), ("invariant" | "eventually", Kind::Name, "{" | "within")) {
+        return None;
+    }
+    let mut depth = 0;
+    let is_inside = |word: &&str| {
+        depth += i32::from(*word == "{") - i32::from(*word == "}");
+        depth > 0
+    };
+    let words = code.iter().map(|token| token.of(text)).skip_while(|word| *word != "{");
+    let body: Vec<&str> = words.take_while(is_inside).skip(1).collect();
+    let count = |wanted: &[&str]| body.iter().filter(|word| wanted.contains(word)).count();
+    let assigns = count(&["=", "+=", "-="]) > count(&["let"]);
+    (!body.is_empty() && !assigns && !body.contains(&"fail")).then(|| Mistake {
+        span: name.from..name.to,
+        what: told!(
+            "this invariant has no `fail`, so it always holds: write `if not CONDITION {{ fail TEXT }}`",
+            "此不变式没有 `fail`，因此永远成立：请写 `if not 条件 {{ fail 文本 }}`"
+        ),
+    })
+}
+
+fn false_comments(text: &str) -> Vec<Mistake> {
     let all = tokens(text);
     let divides = |pair: &&[Token]| {
         let comment = pair[1].of(text).strip_prefix("//").filter(|_| !pair[1].first);
@@ -96,7 +128,6 @@ pub fn warnings(text: &str) -> Vec<Mistake> {
     };
     let mut found: Vec<Mistake> = all.windows(2).filter(divides).map(warning).collect();
     found.extend(all.iter().filter_map(|token| false_line_end(*token, text)));
-    found.shared_sort_by_key(|mistake| mistake.span.start);
     found
 }
 

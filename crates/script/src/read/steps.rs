@@ -9,6 +9,7 @@ use crate::program::{Block, Deed, Expr, Known, Place, Step, Term, Variable};
 use crate::token::Kind;
 use crate::value::Value;
 use netsplit_sim::told;
+use std::ops::Range;
 
 impl Reader<'_> {
     /// The steps between braces.
@@ -67,7 +68,7 @@ impl Reader<'_> {
                 self.at -= 1;
                 return Err(self.wrong(told!("there is no loop around this `{word}`", "此 `{word}` 不在循环中")));
             }
-            "return" => Deed::Return(self.value_here()?),
+            "return" => Deed::Return(self.returned()?),
             "send" | "start" | "stop" | "reply" | "refuse" if self.scope == Scope::Invariant => {
                 self.at -= 1;
                 return Err(self.wrong(told!(
@@ -184,12 +185,22 @@ impl Reader<'_> {
         if ends { Ok(None) } else { self.expression().map(Some) }
     }
 
+    /// The value after `return`. Nobody reads an invariant's.
+    fn returned(&mut self) -> Read<Option<Expr>> {
+        let value = self.value_here()?;
+        if let (Some(value), Scope::Invariant) = (&value, self.scope) {
+            refuse_unused_quantifier(&value.term, value.span.clone())?;
+        }
+        Ok(value)
+    }
+
     /// A call, or a change of a variable.
     fn named_step(&mut self) -> Read<Deed> {
         let (from, name) = (self.span().start, self.next());
         if self.after(1) == "(" {
             self.at += 1;
             let term = self.call(name)?;
+            refuse_unused_quantifier(&term, self.since(from))?;
             return Ok(Deed::Call(Expr { span: self.since(from), term }));
         }
         if !self.is_variable(name) && self.constants_called(name) > 0 {
@@ -324,5 +335,26 @@ impl Reader<'_> {
             "say whom: `{word} ... to REQUEST`, with a request that was kept",
             "请说明对象：`{word} ... to 请求`，其中请求须事先保存"
         )))
+    }
+}
+
+/// In TLA+ a condition is a whole invariant. Here it would always hold.
+fn refuse_unused_quantifier(term: &Term, span: Range<u32>) -> Read<()> {
+    let is_quantifier =
+        |number| matches!(Intrinsic::of(number), Some(Intrinsic::All | Intrinsic::Any | Intrinsic::Count));
+    match term {
+        Term::Call(number, _) if is_quantifier(*number) => {
+            let what = told!(
+                "nothing uses this result. In an invariant, write `if not CONDITION {{ fail TEXT }}`",
+                "此结果未被使用。在不变式中请写 `if not 条件 {{ fail 文本 }}`"
+            );
+            Err(Mistake { span, what })
+        }
+        Term::Not(inner) => refuse_unused_quantifier(&inner.term, span),
+        Term::And(both) | Term::Or(both) | Term::Both(_, both) => {
+            refuse_unused_quantifier(&both.0.term, span.clone())?;
+            refuse_unused_quantifier(&both.1.term, span)
+        }
+        _ => Ok(()),
     }
 }

@@ -161,3 +161,22 @@ fn a_comment_that_was_meant_to_divide_gets_a_warning() {
         assert_eq!(warnings(&script).len(), count, "{value}");
     }
 }
+
+#[test]
+fn a_condition_alone_is_no_invariant() {
+    for body in ["all(n in nodes: false)", "return not any(n in nodes: true)", "return count(n in nodes: true) < 2"] {
+        let mistakes = read(&format!("invariant i {{ {body} }}")).unwrap_err();
+        assert!(mistakes[0].to_string().starts_with("nothing uses this result"), "{body}");
+    }
+    // Stored scripts may have these, so they still run.
+    for (body, count) in
+        [("ok()", 1), ("let x = {} return x", 1), ("", 0), ("seen += 1", 0), ("if ok() { } else { fail 1 }", 0)]
+    {
+        for head in ["invariant i", "eventually i within 1s"] {
+            let script =
+                format!("ghost seen = 0\n{head} {{ {body} }}\nfunction ok() {{ return all(n in nodes: false) }}");
+            assert!(read(&script).is_ok(), "{script}");
+            assert_eq!(warnings(&script).len(), count, "{script}");
+        }
+    }
+}
