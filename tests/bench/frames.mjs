@@ -69,6 +69,9 @@ async function search(page, button) {
 const runNamed = (name) => (page) => page.evaluate((hash) => location.assign(hash), `#${name}`);
 
 const CASES = {
+  logs: runNamed("raft/calm"),
+  phases: runNamed("pbft/calm"),
+  sets: runNamed("quorum-kv/calm"),
   ruler: runNamed("failure-detector/jitter-phi"),
   ring: runNamed("chord/calm"),
   pipeline: runNamed("load-balancer/metastable"),

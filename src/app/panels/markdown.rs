@@ -249,7 +249,7 @@ fn mark(text: &str, before: Option<char>) -> Option<(Piece<'_>, usize)> {
     let end = Some(target.len()).filter(|end| *end < rest.len())?;
     let piece = if is_web(target) || target.starts_with('#') {
         Piece::Link(label, target)
-    } else if target.ends_with(".md") {
+    } else if target.ends_with(".md") || target.contains(".md#") {
         Piece::Text(label) // another page of the docs, which has no address here
     } else {
         return None;
@@ -356,6 +356,7 @@ mod tests {
     fn a_link_to_another_page_of_the_docs_is_its_text() {
         let told = [Piece::Text("see "), Piece::Text("ABD"), Piece::Text(".")];
         assert_eq!(pieces("see [ABD](abd.md)."), told);
+        assert_eq!(pieces("see [ABD](abd.md#rules)."), told);
     }
 
     #[test]
