@@ -1,7 +1,7 @@
 // The page in another engine than Chromium's: it opens, plays, judges, and every dialog can be read.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { after, afterEach, before, beforeEach, test } from "node:test";
 import { DIST, becomes } from "./lab.mjs";
 import { serve } from "./server.mjs";
 
@@ -10,7 +10,6 @@ let browser;
 
 /** Opens the page at a fragment, and keeps what it complains about from then on. */
 async function open(fragment) {
-  await browser.open("about:blank"); // A new fragment alone would not load the page anew.
   await browser.open(server.url + fragment);
   await browser.waitFor(() => document.querySelector(".lab") !== null);
   await browser.evaluate(() => {
@@ -48,12 +47,14 @@ const DIALOGS = { gallery: ["g"], help: ["?"], palette: ["Control", "k"], perfor
 export function checks(start) {
   before(async () => {
     server = await serve(DIST);
+  });
+  after(() => server?.close());
+  // Each test has its own browser. If a page rewrites its address while it is being left, WebKit's driver reports the next
+  // page as loaded, and sends the following commands to the old one.
+  beforeEach(async () => {
     browser = await start();
   });
-  after(async () => {
-    await browser?.close();
-    await server?.close();
-  });
+  afterEach(() => browser?.close());
 
   test("a run plays, and clients are judged beside it", async () => {
     await open("#raft-kv/calm");
