@@ -48,9 +48,15 @@ pub fn excerpt(output: &str) -> String {
 /// The last lines of why a step failed.
 pub fn reminder(step: &str, output: &str) {
     heading(&format!("{step} failed"));
-    let excerpt = excerpt(output);
-    let lines: Vec<&str> = excerpt.lines().collect();
-    lines[lines.len().saturating_sub(REMINDER)..].iter().for_each(|line| note(line));
+    reminder_lines(&excerpt(output)).into_iter().for_each(note);
+}
+
+/// Keeps only the first frame of a JavaScript stack, so that the error's message has room.
+fn reminder_lines(excerpt: &str) -> Vec<&str> {
+    let is_frame = |line: &str| line.trim_start().starts_with("at ");
+    let mut lines: Vec<&str> = excerpt.lines().collect();
+    lines.dedup_by(|line, previous| is_frame(line) && is_frame(previous));
+    lines.split_off(lines.len().saturating_sub(REMINDER))
 }
 
 /// What libtest prints between `failures:` and the result, for each binary that has failures.
@@ -128,6 +134,12 @@ mod tests {
     fn an_excerpt_is_the_failures_when_there_are_some() {
         let output = "Compiling\ntest a ... ok\nfailures:\n---- b ----\nleft: 1\ntest result: FAILED. 1 passed\nmore\n";
         assert_eq!(excerpt(output), "failures:\n---- b ----\nleft: 1\ntest result: FAILED. 1 passed");
+    }
+
+    #[test]
+    fn a_reminder_keeps_the_message_above_a_long_stack() {
+        let output = format!("Error: no such frame\n  at post\n{}", "  at async run\n".repeat(REMINDER));
+        assert_eq!(reminder_lines(&output), ["Error: no such frame", "  at post"]);
     }
 
     #[test]
