@@ -39,6 +39,21 @@ const MAILS: &[&str] = &["email", "mail", "username", "邮箱"];
 const LINKS: &[&str] = &["link", "links", "url", "solution", "链接"];
 /// The headings of the column with the numbers that a platform puts into the names of files.
 const IDS: &[&str] = &["id", "identifier", "student id", "identifiant", "identificador", "标识符", "学号"];
+/// What the rows below the students are called.
+const SUMMARIES: &[&str] = &[
+    "total",
+    "totals",
+    "grand total",
+    "average",
+    "class average",
+    "overall average",
+    "mean",
+    "median",
+    "合计",
+    "总计",
+    "平均",
+    "平均分",
+];
 /// A larger table is no class.
 const MOST_COLUMNS: usize = 1_000;
 const MOST_LINES: usize = 100_000;
@@ -136,6 +151,9 @@ pub fn read(text: &str, columns: &Columns<'_>) -> Result<Roster, String> {
     let width = records.iter().chain(&header).map(|it| it.cells.len()).max().unwrap_or(0);
     let count = header.as_ref().map_or(0, |header| subheadings(header, &records));
     let subheadings = records.drain(..count).collect();
+    while let Some(summary) = records.pop_if(|it| is_summary(it)) {
+        warnings.push((summary.line, "this row is taken for a summary of the class, and is not graded".to_owned()));
+    }
     let mut table = Layout { text, separator, line_end, header, subheadings, records, width };
     if table.width > MOST_COLUMNS {
         return Err(format!("the table has {} columns, and at most {MOST_COLUMNS} are read", table.width));
@@ -194,6 +212,15 @@ fn subheadings(header: &Record, records: &[Record]) -> usize {
             && (is_named || lacks_id && record.written.get(name).is_some_and(|it| it.starts_with("    ")))
     };
     if records.get(nameless).is_some_and(has_points) { nameless + 1 } else { 0 }
+}
+
+/// Whether a record has a label such as "Total", and no other word.
+fn is_summary(record: &Record) -> bool {
+    let mut filled = record.cells.iter().filter(|cell| !cell.is_empty());
+    let is_label = |cell: &String| SUMMARIES.contains(&cell.to_lowercase().trim_end_matches([':', '：']));
+    // A formula, or its error such as `#DIV/0!`.
+    let is_figure = |cell: &String| cell.starts_with(['=', '#']) || !cell.contains(char::is_alphabetic);
+    record.links.is_empty() && filled.next().is_some_and(is_label) && filled.all(is_figure)
 }
 
 /// A warning for each row whose name an earlier one has.
@@ -448,6 +475,9 @@ mod tests {
             ("Full name,Online text\nAda,<p>&nbsp;@&nbsp;</p>", "2:Ada+"),
             ("Student,ID,Notes,Lab\n,,,Muted\n    Mögliche Punkte,,,5\nAda,1,@,", "4:Ada+"),
             ("Lab,Notes,Student\nMuted,,\n5,,Points Possible\n,@,Ada", "4:Ada+"),
+            ("Name,Link,Lab\nAda,@,\nTotal:,,0\n,平均分,#DIV/0!", "2:Ada+"),
+            ("Name,Link\nAda,@\nMean,@", "2:Ada+ 3:Mean+"),
+            ("Last name,First name,Link\nLi,Bo,@\nMean,Sok,", "2:Li Bo+ 3:Mean Sok-"),
             ("Name,Link\nAda,\nBo,", "2:Ada- 3:Bo-"),
         ] {
             assert_eq!(rows(table, &[], None).as_deref(), Ok(expected), "{table}");
@@ -469,6 +499,7 @@ mod tests {
             ("Name,Link\nAda,@\nLi, Bo,@", Some((3, "more cells"))),
             ("Name,Link,Note\nAda,@,@\nBo,@,\nCy,@,", Some((2, "the one in \"Link\" is graded"))),
             ("Name,Link,Note\nAda,,@\nBo,@,\nCy,@,", Some((2, "the one in \"Note\" is graded"))),
+            ("Name,Link\nAda,@\nTotal,1", Some((3, "is not graded"))),
             ("Week 3\nName,Link\nAda,@\n,\nBo,", None),
         ] {
             let text = table.replace('@', &format!("#1{}", "Ab-".repeat(30)));
