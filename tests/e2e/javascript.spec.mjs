@@ -189,7 +189,7 @@ test("an unknown verdict shows a request as the node has received it, and has a 
   assert.equal(verdict, "unknown");
   assert.match(reason, /^no list_committed_offsets succeeded/);
   assert.match(properties.at(-1).operations[0].text, /at n0: list_committed_offsets/);
-  assert.match(netsplit("why", saved), /gets list_committed_offsets.*line 5[^]*has no verdict/);
+  assert.match(netsplit("why", saved), /only when its line break is written[^]*gets list_committed_offsets.*line 5[^]*has no verdict/);
   const { page, errors } = await open("#program", { reducedMotion: "reduce" });
   await page.locator("[data-program-choice]").setInputFiles(saved);
   await stands(page, { standing: "verified" });

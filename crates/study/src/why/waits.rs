@@ -5,6 +5,7 @@ use super::narrator::Narrator;
 use super::text::{NODES, Sentence, at_most, listed, name, same};
 use netsplit_protocols::script::internal::{Reads, lines_that_set};
 use netsplit_run::OpNow;
+use netsplit_run::internal::Capabilities;
 use netsplit_sim::trace::{EventRow, Fate, MessageRow, Trace, What};
 use netsplit_sim::{Bilingual, EventId, InterventionKind, NodeId, Shape, told};
 use netsplit_text::internal::SharedSort;
@@ -135,6 +136,10 @@ impl Waits {
             Some(kind) => {
                 told!([whom], "it sent {kind} to {whom} and has no reply", "它向 {whom} 发出了 {kind}，但没有回复")
             }
+            None if Capabilities::of_protocol(&session.scenario().protocol).is_maelstrom_test => told!(
+                "the request itself set off no message. A message is sent only when its line break is written and flushed",
+                "该请求本身没有引起任何消息。消息要写出换行符并刷新输出后才会发出"
+            ),
             None => told!("the request itself set off no message", "该请求本身没有引起任何消息"),
         };
         let text =
