@@ -35,7 +35,7 @@ pub(crate) fn request_row(request: &Request, time: Time, asked: &Asked) -> Row {
     let with = |sign: Item| vec![Item::group(row.items.iter().take(1).flat_map(Item::parts).cloned().chain([sign]))];
     let parts = || answer.items.iter().flat_map(Item::parts);
     let names_something = row.items.iter().flat_map(Item::parts).any(|it| matches!(it, Item::Value(_) | Item::Node(_)));
-    let tells_more = parts().any(|it| matches!(it, Item::Value(_) | Item::No(_)));
+    let tells_more = parts().any(|it| matches!(it, Item::Value(_) | Item::No(_) | Item::Refusal(_)));
     let is_done = match row.items[..] {
         [] => !tells_more && matches!(parts().next(), Some(Item::Note(_))),
         _ => parts().all(|it| matches!(it, Item::Yes(_))),

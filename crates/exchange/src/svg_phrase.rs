@@ -35,7 +35,8 @@ impl Phrase {
             Item::Vector(entries) => self.vector(entries, entries),
             Item::Group(items) => items.iter().for_each(|item| self.item(item, names)),
             Item::Yes(text) => self.answer(&text.en, Some(true)),
-            Item::No(text) => self.answer(&text.en, Some(false)),
+            Item::No(text) => self.words("✕ ", &text.en, "#b93813"),
+            Item::Refusal(text) => self.answer(&text.en, Some(false)),
             other => self.answer(&card::text(std::slice::from_ref(other), names).en, None),
         }
     }
@@ -45,8 +46,12 @@ impl Phrase {
         let (sign, ink) = match agrees {
             None => ("", "#4b5563"),
             Some(true) => ("✓ ", "#00734f"),
-            Some(false) => ("✕ ", "#b93813"),
+            Some(false) => ("✕ ", "#171b22"),
         };
+        self.words(sign, text, ink);
+    }
+
+    fn words(&mut self, sign: &str, text: &str, ink: &str) {
         let (text, letters) = shortened(&format!("{sign}{text}"));
         let (x, how) = (self.width, "stroke=\"#ffffff\" stroke-width=\"3\" paint-order=\"stroke\"");
         self.svg.push_str(&format!("<text x=\"{x}\" y=\"4\" fill=\"{ink}\" {how}>{text}</text>"));

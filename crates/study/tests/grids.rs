@@ -20,6 +20,7 @@ fn a_grid_shows_the_point_of_its_scenario() {
         ("quorum-kv/intro", 130, "The quorums overlap in n2,"),
         // n1 has crashed, and still counts.
         ("quorum-kv/intro", 130, "stored the write x=2 2 of 2 (n1, n2)"),
+        ("quorum-kv/read-repair", 150, "), 2 needed"),
         ("quorum-kv/stale-at-one", 500, "No overlap"),
         ("causal-broadcast/intro", 150, "missing Lunch? (pending); then: Sure! (pending) waits for Lunch?"),
         ("causal-broadcast/deliver-on-receipt", 130, "n3 has delivered “because” before its cause “why?”"),
@@ -39,6 +40,18 @@ fn after_a_step_back_a_read_has_only_the_answers_of_that_moment() {
     let mut session = at("quorum-kv/intro", 130);
     session.seek(session.cursor().events - 1);
     assert!(text(&*session).contains("answered the read 1 of 2 (n2)"));
+}
+
+#[test]
+fn a_replica_that_is_repaired_after_its_answer_is_not_in_the_overlap() {
+    let mut scenario = gallery::find("quorum-kv/intro").unwrap();
+    scenario.until = Time::ZERO + Span::millis(600);
+    let mut session = open_unhashed(scenario).unwrap();
+    session.advance(session.scenario().until, u32::MAX);
+    let said = text(&*session);
+    for wanted in ["The quorums overlap in n2,", "stored the write x=2 2 of 2 (n1, n2)", "x=2 got it later"] {
+        assert!(said.contains(wanted), "{said}");
+    }
 }
 
 #[test]

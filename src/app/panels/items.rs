@@ -50,7 +50,10 @@ impl Items<'_> {
 
     /// What a message carries.
     pub fn content(&self, content: &Content) -> Html {
-        let answer = |yes| outcome(yes, self.language.of(if yes { word::ANSWER_YES } else { word::ANSWER_NO }));
+        let answer = |yes| match yes {
+            true => outcome(true, self.language.of(word::ANSWER_YES)),
+            false => refusal(self.language.of(word::ANSWER_NO)),
+        };
         html! { <>{ for content.agrees.map(answer) }{ " " }{ self.all(&content.items) }</> }
     }
 
@@ -69,6 +72,7 @@ impl Items<'_> {
             Item::Note(text) => html! { <span class="item-note">{ language.either(text) }</span> },
             Item::Yes(text) => outcome(true, language.either(text)),
             Item::No(text) => outcome(false, language.either(text)),
+            Item::Refusal(text) => refusal(language.either(text)),
             Item::Vector(entries) => self.vector(entries, |_| false),
             Item::Votes { from, needed } => self.votes(item, from, *needed),
             Item::Bar { value, of } => html! {
@@ -135,6 +139,14 @@ pub(super) fn entry_class(is_marked: bool) -> Classes {
 /// A word with a tick or a cross.
 pub(super) fn outcome(is_good: bool, text: &str) -> Html {
     let (class, which) = if is_good { ("item-yes", Icon::Check) } else { ("item-no", Icon::Close) };
+    with_icon(class, which, text)
+}
+
+fn refusal(text: &str) -> Html {
+    with_icon("item-refusal", Icon::Close, text)
+}
+
+fn with_icon(class: &'static str, which: Icon, text: &str) -> Html {
     html! { <span {class}>{ icon(which) }{ text }</span> }
 }
 

@@ -88,7 +88,7 @@ pub enum Look {
     Yes,
     /// With a cross, in red.
     No,
-    /// With a cross: a message that says no. That is part of a protocol, and nothing wrong.
+    /// With a cross: a no that is part of a protocol, and nothing wrong.
     Refusal,
     /// So many full dots, of so many.
     Dots(usize, usize),
@@ -198,6 +198,7 @@ impl Typesetter<'_> {
             Item::Note(text) => Phrase::of(self.lang.either(text).to_owned(), Look::Note, false),
             Item::Yes(text) => piece(self.lang.either(text), Look::Yes),
             Item::No(text) => piece(self.lang.either(text), Look::No),
+            Item::Refusal(text) => piece(self.lang.either(text), Look::Refusal),
             Item::Node(node) => piece(self.names.get(node.index()).map_or("?", String::as_str), Look::Strong),
             Item::Vector(entries) => vector(entries, before),
             Item::Votes { from, needed } => {
@@ -294,6 +295,15 @@ mod tests {
         assert_eq!(tone(&Value::keyed("x", 2)), tone(&Value::new(2)));
         assert_eq!(tone(&Value::new(2)), tone(&Value::new("Blue")));
         assert_ne!(tone(&Value::new("1'")), tone(&Value::new("1")), "a lie looks different");
+    }
+
+    #[test]
+    fn a_refusal_is_not_drawn_as_a_failure() {
+        use netsplit_protocols::shared::{kv::Ret, kv_card::answer};
+        for ret in [Ret::NotLeader { hint: Some(netsplit_sim::NodeId(1)) }, Ret::CasFailed] {
+            assert_eq!(ENGLISH.phrase(&answer(None, &ret), None).pieces[0].look, Look::Refusal);
+        }
+        assert_eq!(ENGLISH.phrase(&[Item::no(words("stale", ""))], None).pieces[0].look, Look::No);
     }
 
     #[test]

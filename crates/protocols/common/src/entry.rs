@@ -92,6 +92,16 @@ pub trait Entry: Protocol {
         None
     }
 
+    /// The picture of a recorded run. `delivered` gives the message that an event delivered, at the cost of a replay.
+    #[doc(hidden)]
+    fn recorded_picture(
+        world: &World<Self>,
+        latest: Option<&LatestRequest<Self>>,
+        _delivered: &dyn Fn(netsplit_sim::EventId) -> Option<Self::Msg>,
+    ) -> Option<Picture> {
+        Self::picture(world, latest)
+    }
+
     /// Fills the columns of its picture, if that is one of phases.
     #[doc(hidden)]
     const PHASES: Option<crate::picture::internal::AddEvent<Self>> = None;

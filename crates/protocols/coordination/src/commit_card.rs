@@ -15,7 +15,7 @@ pub fn name(txn: Txn) -> Item {
 fn outcome(outcome: Outcome) -> Item {
     match outcome {
         Outcome::Committed => Item::yes(words("commit", "提交")),
-        Outcome::Aborted => Item::no(words("abort", "中止")),
+        Outcome::Aborted => Item::refusal(words("abort", "中止")),
     }
 }
 
@@ -52,7 +52,7 @@ pub fn participant<D: Doubt, R: Record>(holdings: &Holdings<D>, log: &[R], last:
     let doubt = holdings.in_doubt.keys().next_back().copied();
     let vote = match doubt {
         Some(_) => vec![Item::yes(words("yes", "赞成"))],
-        None if holdings.refuses() => vec![Item::no(words("next time", "下次反对"))],
+        None if holdings.refuses() => vec![Item::refusal(words("next time", "下次反对"))],
         None => Vec::new(),
     };
     let rows = [
@@ -99,7 +99,7 @@ pub fn prepare(txn: Txn, key: &Text, value: &Text) -> Content {
 pub fn request(op: &Op) -> Row {
     match op {
         Op::Commit { key, value } => Row::new(words("write", "写入"), [Value::keyed(key, value).into()]),
-        Op::Refuse {} => Row::new(words("vote", "投票"), [Item::no(words("next time", "下次反对"))]),
+        Op::Refuse {} => Row::new(words("vote", "投票"), [Item::refusal(words("next time", "下次反对"))]),
         Op::Read { key } => Row::new(words("read", "读取"), [Item::number(key)]),
     }
 }
@@ -107,12 +107,12 @@ pub fn request(op: &Op) -> Row {
 pub fn answer(op: &Op, ret: &Ret) -> Vec<Item> {
     vec![match (op, ret) {
         (_, Ret::Committed) => Item::yes(words("committed", "已提交")),
-        (_, Ret::Aborted) => Item::no(words("aborted", "已中止")),
+        (_, Ret::Aborted) => Item::refusal(words("aborted", "已中止")),
         (_, Ret::Ok) => Item::yes(words("ok", "成功")),
         (Op::Read { key }, Ret::Value(value)) => Value::keyed(key, value).into(),
         (_, Ret::Value(value)) => Value::new(value).into(),
         (_, Ret::Absent) => Item::word(words("no value", "没有值")),
-        (_, Ret::Locked) => Item::no(words("locked", "已锁定")),
-        (_, Ret::NotHere) => Item::no(words("not here", "不在此处")),
+        (_, Ret::Locked) => Item::refusal(words("locked", "已锁定")),
+        (_, Ret::NotHere) => Item::refusal(words("not here", "不在此处")),
     }]
 }

@@ -15,7 +15,7 @@ pub enum Item {
     Note(Bilingual),
     /// A good outcome, with a tick: `ok`, `commit`.
     Yes(Bilingual),
-    /// A refusal or a failure, with a cross: `abort`, `suspects`.
+    /// A failure, with a cross and in red: `lost`, `blocked`.
     No(Bilingual),
     /// A node's name.
     Node(NodeId),
@@ -39,6 +39,8 @@ pub enum Item {
     Span(Span),
     /// Items that are shown together or not at all: `n3 via n2`.
     Group(Vec<Item>),
+    /// A no that is part of the protocol, with a cross but not in red: `abort`, `busy`.
+    Refusal(Bilingual),
 }
 
 impl Item {
@@ -63,6 +65,10 @@ impl Item {
     pub fn no(text: impl Localise) -> Item {
         Item::No(text.localise())
     }
+    /// [`Item::Refusal`].
+    pub fn refusal(text: impl Localise) -> Item {
+        Item::Refusal(text.localise())
+    }
     /// [`Item::Votes`].
     pub fn votes(from: impl IntoIterator<Item = NodeId>, needed: usize) -> Item {
         Item::Votes { from: from.into_iter().collect(), needed }
@@ -85,7 +91,9 @@ impl Item {
         match self {
             Item::Value(value) if value.settled => same(value.to_string()),
             Item::Value(value) => told!("{value} (pending)", "{value}（待定）"),
-            Item::Text(text) | Item::Note(text) | Item::Yes(text) | Item::No(text) => text.clone(),
+            Item::Text(text) | Item::Note(text) | Item::Yes(text) | Item::No(text) | Item::Refusal(text) => {
+                text.clone()
+            }
             Item::Node(node) => same(name(node)),
             Item::Vector(entries) => {
                 same(format!("[{}]", entries.iter().map(u64::to_string).collect::<Vec<_>>().join(" ")))
@@ -93,7 +101,11 @@ impl Item {
             Item::Votes { from, needed } if from.is_empty() => told!("0 of {needed}", "0/{needed}"),
             Item::Votes { from, needed } => {
                 let (count, who) = (from.len(), Bilingual::list(&from.iter().map(name).collect::<Vec<_>>()));
-                told!([who], "{count} of {needed} ({who})", "{count}/{needed}（{who}）")
+                if count > *needed {
+                    told!([who], "{count} ({who}), {needed} needed", "{count}（{who}），需 {needed}")
+                } else {
+                    told!([who], "{count} of {needed} ({who})", "{count}/{needed}（{who}）")
+                }
             }
             Item::Bar { value, of } => told!("{value} of {of}", "{value}/{of}"),
             Item::Span(span) => same(format!("{} ms", span.0 / 1_000_000)),

@@ -69,7 +69,9 @@ pub fn throughput(session: &dyn Session) -> Throughput {
             counts[place].0 += 1;
         }
         if let Some(place) = answered.and_then(place) {
-            let has_failed = recording.operation(id).1.iter().flatten().any(|item| matches!(item, Item::No(_)));
+            let answer = recording.operation(id).1.unwrap_or_default();
+            let has_failed =
+                answer.iter().flat_map(Item::parts).any(|item| matches!(item, Item::No(_) | Item::Refusal(_)));
             counts[place].1 += u32::from(!has_failed);
         }
     }

@@ -30,8 +30,8 @@ impl Painter<'_> {
         let height = ROW * text.lines.len() as f64 + 2.0 * LEADING;
         let bubble =
             Rect::from_corner(rect.corner().plus(point(text.indent, 0.0)), point(rect.size.x - text.indent, height));
-        let is_refused = text.lines.iter().flat_map(|line| &line.phrase.pieces).any(|piece| piece.look == Look::No);
-        let (ink, width) = if is_refused { (&palette.danger, 1.5) } else { (&palette.line_strong, 1.0) };
+        let has_failed = text.lines.iter().flat_map(|line| &line.phrase.pieces).any(|piece| piece.look == Look::No);
+        let (ink, width) = if has_failed { (&palette.danger, 1.5) } else { (&palette.line_strong, 1.0) };
         surface.round_rect(bubble.grown(-0.5), CORNER);
         surface.fill(&palette.raised);
         surface.stroke(ink, width);

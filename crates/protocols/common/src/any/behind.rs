@@ -114,7 +114,9 @@ impl<P: Entry> AnyRecording for Recording<P, P::Monitor> {
     fn picture(&self) -> Option<Picture> {
         let world = self.world();
         let latest = LatestRequest::after(world.events(), self.history(), self.trace());
-        P::picture(world, latest.as_ref()).or_else(|| P::ring(world).map(Picture::from))
+        let delivered =
+            |event| if let What::Deliver(id) = self.trace().event(event)?.what { self.message(id) } else { None };
+        P::recorded_picture(world, latest.as_ref(), &delivered).or_else(|| P::ring(world).map(Picture::from))
     }
     fn add_phases(&self, events: Range<u32>, phases: &mut Phases) {
         let Some(add) = P::PHASES else { return };

@@ -95,7 +95,7 @@ fn election(server: &Server, counted: Span) -> Row {
 /// What is left of a leader's lease, by its own clock.
 fn lease(server: &Server, counted: Span) -> Item {
     match server.lease().map_or(Span::ZERO, |end| Span(end.0.saturating_sub(counted.0))) {
-        Span::ZERO => Item::no(words("none", "无")),
+        Span::ZERO => Item::refusal(words("none", "无")),
         left => Item::Span(left),
     }
 }

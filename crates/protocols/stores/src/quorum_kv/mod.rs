@@ -313,7 +313,15 @@ impl netsplit_common::Entry for QuorumKv {
     }
 
     fn picture(world: &World<Self>, latest: Option<&LatestRequest<Self>>) -> Option<Picture> {
-        picture::picture(world, latest)
+        picture::picture(world, latest, &|_| None)
+    }
+
+    fn recorded_picture(
+        world: &World<Self>,
+        latest: Option<&LatestRequest<Self>>,
+        delivered: picture::Delivered,
+    ) -> Option<Picture> {
+        picture::picture(world, latest, delivered)
     }
 
     fn measure(world: &World<QuorumKv>, monitor: &Invariants) -> Vec<u64> {

@@ -1,7 +1,7 @@
 //! The picture of the quorum store, for the key of the latest request: who has stored its latest write, and who has answered
 //! the read.
 
-use super::{Client, Dot, How, Phase, QuorumKv, Ret, Settings, Siblings, Text, Trouble, View};
+use super::{Client, Dot, How, Msg, Phase, QuorumKv, Ret, Settings, Siblings, Text, Trouble, View};
 use crate::card::value;
 use netsplit_common::picture::{Cell, Emphasis, Grid, LatestRequest, Picture, mention};
 use netsplit_common::shared::kv;
@@ -9,10 +9,13 @@ use netsplit_sim::card::{Item, Value, words};
 use netsplit_sim::ordered::Map;
 use netsplit_sim::process::Choose;
 use netsplit_sim::trace::Fate;
-use netsplit_sim::{Bilingual, Cx, NodeId, World, told};
+use netsplit_sim::{Bilingual, Cx, EventId, NodeId, World, told};
 
 /// More nodes have no room side by side.
 const MOST: usize = 12;
+
+/// Gives the message that an event delivered.
+pub(super) type Delivered<'a> = &'a dyn Fn(EventId) -> Option<Msg>;
 
 /// The two sets of a request.
 #[derive(Default)]
@@ -20,11 +23,17 @@ struct Sets {
     written: Option<Value>,
     stored: Vec<NodeId>,
     answered: Vec<NodeId>,
+    /// Those that got the write only after they had answered, for example by read repair.
+    late: Vec<NodeId>,
     /// Whether the read has ended without the write.
     is_missed: bool,
 }
 
-pub(super) fn picture(world: &World<QuorumKv>, latest: Option<&LatestRequest<QuorumKv>>) -> Option<Picture> {
+pub(super) fn picture(
+    world: &World<QuorumKv>,
+    latest: Option<&LatestRequest<QuorumKv>>,
+    delivered: Delivered,
+) -> Option<Picture> {
     let settings: &Settings = match world.ids().find_map(|id| world.view(id))? {
         View::Node(node) => &node.settings,
         View::Client(client) => client.settings(),
@@ -37,7 +46,7 @@ pub(super) fn picture(world: &World<QuorumKv>, latest: Option<&LatestRequest<Quo
     let homes = key.map_or_else(|| settings.nodes.clone(), |key| settings.homes(key));
     let copies: Map<NodeId, Siblings> =
         homes.iter().map(|home| (*home, key.and_then(|key| copy(world, *home, key)).unwrap_or_default())).collect();
-    let sets = latest.map(|it| Sets::of(world, settings, it, &copies)).unwrap_or_default();
+    let sets = latest.map(|it| Sets::of(world, settings, it, &copies, delivered)).unwrap_or_default();
     let (writes, reads) = needed(settings);
     let stored =
         [Item::word(words("stored the write", "存下了写入"))].into_iter().chain(sets.written.clone().map(Item::Value));
@@ -52,6 +61,8 @@ pub(super) fn picture(world: &World<QuorumKv>, latest: Option<&LatestRequest<Quo
         if sets.is_missed && sets.answered.contains(node) {
             held.emphasis = Emphasis::Warning;
             held.items.push(Item::note(words("lacked the write", "当时没有该写入")));
+        } else if sets.late.contains(node) {
+            held.items.push(Item::note(words("got it later", "之后才收到")));
         }
         let member = |set: &[NodeId]| Cell::new(set.contains(node).then(|| Item::yes(words("yes", "是"))));
         grid.add_row(*node, [held, member(&sets.stored), member(&sets.answered)]);
@@ -111,6 +122,7 @@ impl Sets {
         settings: &Settings,
         request: &LatestRequest<QuorumKv>,
         copies: &Map<NodeId, Siblings>,
+        delivered: Delivered,
     ) -> Sets {
         let client = if let Some(View::Client(client)) = world.view(request.node) { Some(client) } else { None };
         let key = request.op.key();
@@ -119,15 +131,22 @@ impl Sets {
         let newest = merged.versions.iter().max_by_key(|(_, it)| it.stamp).map(|(dot, it)| (*dot, it.value.as_ref()));
         let write =
             client.and_then(|client| own_write(client, request)).map(|dot| (dot, request.op.value())).or(newest);
-        let answered =
-            if request.op.is_read() { answered(world, client, request, needed(settings).1) } else { Vec::new() };
+        let answers = if request.op.is_read() {
+            answers(world, client, request, needed(settings).1, delivered)
+        } else {
+            Vec::new()
+        };
+        let answered = answers.iter().map(|(node, _)| *node).collect();
         let Some((dot, text)) = write else { return Sets { answered, ..Sets::default() } };
         let ended = client.and_then(Client::ended).filter(|_| request.op.is_read() && request.answer.is_some());
         let is_missed = ended.is_some_and(|it| matches!(&it.how, How::Read(dots) if !dots.contains(&dot)));
         // A repair after the read must not make the sets overlap.
         let holders = copies.iter().filter(|(_, copy)| copy.versions.contains_key(&dot)).map(|(node, _)| *node);
-        let stored = holders.filter(|node| !(is_missed && answered.contains(node))).collect();
-        Sets { written: Some(value(Some(key), text)), stored, answered, is_missed }
+        let lacks_write =
+            |copy: &Option<Siblings>| copy.as_ref().map_or(is_missed, |it| !it.versions.contains_key(&dot));
+        let (late, stored) =
+            holders.partition(|node| answers.iter().any(|(from, copy)| from == node && lacks_write(copy)));
+        Sets { written: Some(value(Some(key), text)), stored, answered, late, is_missed }
     }
 }
 
@@ -141,27 +160,31 @@ fn own_write(client: &Client, request: &LatestRequest<QuorumKv>) -> Option<Dot> 
     if let (How::Wrote(dot), true) = (&client.ended()?.how, is_done) { Some(*dot) } else { None }
 }
 
-/// The nodes whose answers a read has used. The client forgets them when the read is over, so they come from the trace then.
-fn answered(
+/// The nodes whose answers a read has used, with the copies that they sent. The client forgets them when the read is over, so
+/// they come from the trace then.
+fn answers(
     world: &World<QuorumKv>,
     client: Option<&Client>,
     read: &LatestRequest<QuorumKv>,
     needed: usize,
-) -> Vec<NodeId> {
+    delivered: Delivered,
+) -> Vec<(NodeId, Option<Siblings>)> {
     if let Some((_, work)) = client.and_then(Client::current).filter(|(_, work)| work.op == *read.op) {
-        return work.answers.keys().copied().collect();
+        return work.answers.iter().map(|(node, copy)| (*node, Some(copy.clone()))).collect();
     }
     let arrivals = read.messages().into_iter().filter_map(|message| match message.fate {
         Fate::Delivered(at) if at.0 < world.events() && message.name.to == read.node => Some((at.0, message.name.from)),
         _ => None,
     });
-    let mut nodes = Vec::new();
-    for node in arrivals.collect::<Map<u32, NodeId>>().into_values() {
-        if nodes.len() < needed && !nodes.contains(&node) {
-            nodes.push(node);
+    let mut answers = Vec::new();
+    for (event, node) in arrivals.collect::<Map<u32, NodeId>>() {
+        if answers.len() < needed && answers.iter().all(|(from, _)| *from != node) {
+            let copy =
+                if let Some(Msg::Have { siblings, .. }) = delivered(EventId(event)) { Some(siblings) } else { None };
+            answers.push((node, copy));
         }
     }
-    nodes
+    answers
 }
 
 fn caption(settings: &Settings, latest: Option<&LatestRequest<QuorumKv>>, sets: &Sets) -> Bilingual {
@@ -187,7 +210,6 @@ fn caption(settings: &Settings, latest: Option<&LatestRequest<QuorumKv>>, sets: 
         Some(_) if sets.is_missed => {
             told!("No overlap: the read has missed the latest write", "没有交集：读取错过了最新的写入")
         }
-        // Some of several may have got the write only after they answered, by a repair.
         Some(_) if both.len() > 1 => {
             told!("The quorums overlap, so the read sees the write", "读写集合相交，所以读取看到了写入")
         }
