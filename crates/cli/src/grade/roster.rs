@@ -39,21 +39,28 @@ const MAILS: &[&str] = &["email", "mail", "username", "邮箱"];
 const LINKS: &[&str] = &["link", "links", "url", "solution", "链接"];
 /// The headings of the column with the numbers that a platform puts into the names of files.
 const IDS: &[&str] = &["id", "identifier", "student id", "identifiant", "identificador", "标识符", "学号"];
-/// What the rows below the students are called.
+/// The last word in the label of a row that sums up the class, and labels that can also be a student's name.
 const SUMMARIES: &[&str] = &[
     "total",
     "totals",
-    "grand total",
+    "subtotal",
     "average",
-    "class average",
-    "overall average",
-    "mean",
+    "avg",
     "median",
+    "stdev",
+    "deviation",
+    "highest",
+    "lowest",
+    "minimum",
+    "maximum",
+    "summe",
+    "mittelwert",
     "合计",
     "总计",
     "平均",
     "平均分",
 ];
+const SUMMARIES_OR_NAMES: &[&str] = &["min", "max", "mean", "sum", "count", "std dev"];
 /// A larger table is no class.
 const MOST_COLUMNS: usize = 1_000;
 const MOST_LINES: usize = 100_000;
@@ -151,9 +158,13 @@ pub fn read(text: &str, columns: &Columns<'_>) -> Result<Roster, String> {
     let width = records.iter().chain(&header).map(|it| it.cells.len()).max().unwrap_or(0);
     let count = header.as_ref().map_or(0, |header| subheadings(header, &records));
     let subheadings = records.drain(..count).collect();
-    while let Some(summary) = records.pop_if(|it| is_summary(it)) {
-        warnings.push((summary.line, "this row is taken for a summary of the class, and is not graded".to_owned()));
-    }
+    let mut follows_summary = false;
+    records.retain(|record| {
+        follows_summary = is_summary(record, follows_summary);
+        let warning = "this row is taken for a summary of the class, and is not graded";
+        warnings.extend(follows_summary.then(|| (record.line, warning.to_owned())));
+        !follows_summary
+    });
     let mut table = Layout { text, separator, line_end, header, subheadings, records, width };
     if table.width > MOST_COLUMNS {
         return Err(format!("the table has {} columns, and at most {MOST_COLUMNS} are read", table.width));
@@ -214,13 +225,15 @@ fn subheadings(header: &Record, records: &[Record]) -> usize {
     if records.get(nameless).is_some_and(has_points) { nameless + 1 } else { 0 }
 }
 
-/// Whether a record has a label such as "Total", and no other word.
-fn is_summary(record: &Record) -> bool {
+/// Whether a record has no link, and begins with a label such as "Class average". In doubt it is a student's.
+fn is_summary(record: &Record, follows_summary: bool) -> bool {
     let mut filled = record.cells.iter().filter(|cell| !cell.is_empty());
-    let is_label = |cell: &String| SUMMARIES.contains(&cell.to_lowercase().trim_end_matches([':', '：']));
-    // A formula, or its error such as `#DIV/0!`.
-    let is_figure = |cell: &String| cell.starts_with(['=', '#']) || !cell.contains(char::is_alphabetic);
-    record.links.is_empty() && filled.next().is_some_and(is_label) && filled.all(is_figure)
+    let label = filled.next().map_or(String::new(), |cell| cell.to_lowercase().replace(['.', ':', '：'], ""));
+    // A formula, or its error such as `#DIV/0!`, is no part of a name.
+    let is_alone = filled.next().is_none_or(|it| it.starts_with(['=', '#']) || !it.contains(char::is_alphabetic));
+    let is_label = label.rsplit(' ').next().is_some_and(|word| SUMMARIES.contains(&word))
+        || follows_summary && SUMMARIES_OR_NAMES.contains(&label.as_str());
+    record.links.is_empty() && is_alone && is_label
 }
 
 /// A warning for each row whose name an earlier one has.
@@ -476,8 +489,8 @@ mod tests {
             ("Student,ID,Notes,Lab\n,,,Muted\n    Mögliche Punkte,,,5\nAda,1,@,", "4:Ada+"),
             ("Lab,Notes,Student\nMuted,,\n5,,Points Possible\n,@,Ada", "4:Ada+"),
             ("Name,Link,Lab\nAda,@,\nTotal:,,0\n,平均分,#DIV/0!", "2:Ada+"),
-            ("Name,Link\nAda,@\nMean,@", "2:Ada+ 3:Mean+"),
-            ("Last name,First name,Link\nLi,Bo,@\nMean,Sok,", "2:Li Bo+ 3:Mean Sok-"),
+            ("Name,Link\nAda,@\nA Total,1,checked\nMean,@\nMin,\nAverage,\nStd. Dev.,\nMax,", "2:Ada+ 4:Mean+ 5:Min-"),
+            ("Last name,First name,Link\nLi,Bo,@\nTotal,,\nMean,Sok,", "2:Li Bo+ 4:Mean Sok-"),
             ("Name,Link\nAda,\nBo,", "2:Ada- 3:Bo-"),
         ] {
             assert_eq!(rows(table, &[], None).as_deref(), Ok(expected), "{table}");

@@ -31,7 +31,7 @@ fn points_are_scaled_to_the_maximum_of_the_table() {
         ("Name,Lab,Bestwertung,Text\nAda,$,\"15,00\",@\n", "", "\"7,5\""),
         ("Name;Lab;Maximumcijfer;Tekst\nAda;$;25,00;@\n", "", "12,5"),
         ("Name;Link;Lab [Total Pts: 5 Score] |12\nAda;@;$\n", "", "2,5"),
-        ("Name,Link,Lab\nAda,@,$\n\nAverage,,\n", "--out-of=8", "4"),
+        ("Name,Link,Lab\nTotal,,\nAda,@,$\n\nAverage,,\n", "--out-of=8", "4"),
         ("Name,Link,Lab,Max points\nAda,@,$,pass\n", "--out-of=8", "4"),
     ] {
         let table = table.replace('@', &half);
