@@ -87,3 +87,12 @@ fn every_own_picture_is_laid_out_without_overlaps_and_keeps_its_kind() {
     assert!(found.is_empty(), "{}", found.join("\n"));
     assert_eq!(kinds.len(), 5, "the gallery has only {kinds:?}");
 }
+
+#[test]
+fn above_a_story_on_a_phone_the_lanes_of_phases_have_room_for_their_names() {
+    let mut session = open_unhashed(gallery::find("two-phase-commit/presumes-abort").unwrap()).unwrap();
+    session.advance(session.scenario().until, 10);
+    let view = laid_out(&*session, (390.0, 195.0), Language::En);
+    assert!(view.ids().all(|node| view.rect(node).unwrap().size.y >= 18.0));
+    assert_eq!(flaws(&view), [""; 0]);
+}

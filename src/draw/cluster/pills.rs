@@ -302,7 +302,7 @@ impl Said {
             let text = if is_plain { glance.lang.of(plain) } else { text };
             Phrase::of(text.to_owned(), if agrees { Look::Yes } else { Look::Refusal }, false)
         };
-        let is_data = |item: &Item| matches!(item, Item::Value(_) | Item::Vector(_));
+        let is_data = |item: &Item| matches!(item, Item::Value(_) | Item::Vector(_) | Item::Refusal(_));
         let named = long || !self.content.items.iter().flat_map(Item::parts).any(is_data);
         // Of a lie, show the items that are forged.
         let honest = |item: &&_| self.truth.as_ref().is_some_and(|truth| truth.items.contains(item));

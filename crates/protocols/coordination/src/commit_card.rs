@@ -99,7 +99,7 @@ pub fn prepare(txn: Txn, key: &Text, value: &Text) -> Content {
 pub fn request(op: &Op) -> Row {
     match op {
         Op::Commit { key, value } => Row::new(words("write", "写入"), [Value::keyed(key, value).into()]),
-        Op::Refuse {} => Row::new(words("vote", "投票"), [Item::refusal(words("next time", "下次反对"))]),
+        Op::Refuse {} => Row::new(words("request", "请求"), [Item::word(words("vote no once", "反对一次"))]),
         Op::Read { key } => Row::new(words("read", "读取"), [Item::number(key)]),
     }
 }

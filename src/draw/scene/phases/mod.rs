@@ -17,6 +17,8 @@ use netsplit_protocols::picture::internal::{Phases, Round};
 
 /// The height of a round's title, and of its outcome. All lengths are in pixels.
 const BAND: f64 = 28.0;
+/// A lower picture leaves out titles and outcomes, so that the lanes have room.
+const LOWEST: f64 = 170.0;
 /// The height of a line of headings.
 const HEADING: f64 = 15.0;
 /// The distance between two rounds.
@@ -30,8 +32,10 @@ const NARROWEST: [f64; 2] = [26.0, 42.0];
 
 pub(super) fn lay_out(phases: &Phases, room: Rect, setting: &Setting, scene: &mut Scene) {
     scene.messages = Some(Vec::new());
-    let top = room.corner().plus(point(0.0, BAND + 2.0 * HEADING));
-    let lanes = Lanes::new(phases, Rect::between(top, room.at(1.0, 1.0).minus(point(0.0, BAND))), setting, scene);
+    let has_bands = room.size.y >= LOWEST;
+    let band = if has_bands { BAND } else { 0.0 };
+    let top = room.corner().plus(point(0.0, band + 2.0 * HEADING));
+    let lanes = Lanes::new(phases, Rect::between(top, room.at(1.0, 1.0).minus(point(0.0, band))), setting, scene);
     let mut room = Rect::between(point(lanes.left, room.corner().y), room.at(1.0, 1.0));
     if !setting.picked.is_empty() {
         if room.size.x < 2.0 * GROUPS {
@@ -50,8 +54,10 @@ pub(super) fn lay_out(phases: &Phases, room: Rect, setting: &Setting, scene: &mu
     for round in rounds {
         let area = Rect::from_corner(corner, point(width * (round.columns.len() as f64 + TAIL), room.size.y));
         let own_tone = first_value(&round.title).map_or(0, tone);
-        title_and_outcome(round, area, own_tone, setting, scene);
-        columns(round, area, width, setting, scene);
+        if has_bands {
+            title_and_outcome(round, area, own_tone, setting, scene);
+        }
+        columns(round, Rect { size: area.size.minus(point(0.0, 2.0 * band)), ..area }, width, setting, scene);
         lanes.draw(&round.columns, area, width, scene);
         let behind_marks = scene.shapes.len();
         let boxes = marks::lay_out(round, &lanes, (corner.x, width), setting, scene);
@@ -108,9 +114,9 @@ fn columns(round: &Round, area: Rect, width: f64, setting: &Setting, scene: &mut
         .or(Some(Font::Small).filter(fits));
     let font = one_line.unwrap_or(Font::Small);
     for (nth, (name, column)) in names.iter().zip(&round.columns).enumerate() {
-        let corner = area.corner().plus(point(width * nth as f64, BAND + 2.0));
+        let corner = area.corner().plus(point(width * nth as f64, 2.0));
         if nth % 2 == 1 {
-            let size = point(width, (area.size.y - 2.0 * BAND - 4.0).max(0.0));
+            let size = point(width, (area.size.y - 4.0).max(0.0));
             scene.shapes.push(Shape::filled(Rect::from_corner(corner, size), 6.0, Colour::Well));
         }
         let lines = if one_line.is_some() { [1.0; 2] } else { [nth % 2, 1 - nth % 2].map(|line| line as f64 + 0.4) };

@@ -58,11 +58,14 @@ pub(super) fn picture(
     let mut grid = Grid::new(words("has", "持有"), heads);
     for node in &settings.nodes {
         let mut held = copies.get(node).map_or_else(|| stand_in(world, *node, key), |copy| versions(key, copy));
-        if sets.is_missed && sets.answered.contains(node) {
+        let is_stale = sets.is_missed && sets.answered.contains(node);
+        if is_stale {
             held.emphasis = Emphasis::Warning;
-            held.items.push(Item::note(words("lacked the write", "当时没有该写入")));
-        } else if sets.late.contains(node) {
+        }
+        if sets.late.contains(node) {
             held.items.push(Item::note(words("got it later", "之后才收到")));
+        } else if is_stale {
+            held.items.push(Item::note(words("lacked the write", "当时没有该写入")));
         }
         let member = |set: &[NodeId]| Cell::new(set.contains(node).then(|| Item::yes(words("yes", "是"))));
         grid.add_row(*node, [held, member(&sets.stored), member(&sets.answered)]);
