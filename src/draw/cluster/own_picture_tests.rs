@@ -4,6 +4,7 @@ use super::gallery_tests::CANVASES;
 use super::*;
 use crate::draw::fixture::{glance, look};
 use crate::draw::scene::Shape;
+use netsplit_protocols::picture::Body;
 use netsplit_scenario::{Session, gallery, open_unhashed};
 use netsplit_sim::Time;
 use netsplit_study::moments::go_to_key_moment;
@@ -90,7 +91,9 @@ fn every_own_picture_is_laid_out_without_overlaps_and_keeps_its_kind() {
 
 #[test]
 fn above_a_story_on_a_phone_the_lanes_of_phases_have_room_for_their_names() {
-    let mut session = open_unhashed(gallery::find("two-phase-commit/presumes-abort").unwrap()).unwrap();
+    let has_phases = |it: &dyn Session| own(it).is_some_and(|it| matches!(it.body, Body::Phases(_)));
+    let mut sessions = gallery::entries().map(|entry| open_unhashed(entry.scenario().unwrap()).unwrap());
+    let mut session = sessions.find(|it| it.names().len() == 4 && has_phases(&**it)).unwrap();
     session.advance(session.scenario().until, 10);
     let view = laid_out(&*session, (390.0, 195.0), Language::En);
     assert!(view.ids().all(|node| view.rect(node).unwrap().size.y >= 18.0));
