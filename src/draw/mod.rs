@@ -17,6 +17,7 @@ pub(crate) mod metrics;
 pub mod operations;
 pub mod palette;
 pub(crate) mod phrase;
+pub(crate) mod refusals;
 pub(crate) mod requests;
 pub mod ruler;
 pub mod scale;

@@ -35,8 +35,7 @@ impl Phrase {
             Item::Vector(entries) => self.vector(entries, entries),
             Item::Group(items) => items.iter().for_each(|item| self.item(item, names)),
             Item::Yes(text) => self.answer(&text.en, Some(true)),
-            Item::No(text) => self.words("✕ ", &text.en, "#b93813"),
-            Item::Refusal(text) => self.answer(&text.en, Some(false)),
+            Item::No(text) => self.answer(&text.en, Some(false)),
             other => self.answer(&card::text(std::slice::from_ref(other), names).en, None),
         }
     }
@@ -48,10 +47,6 @@ impl Phrase {
             Some(true) => ("✓ ", "#00734f"),
             Some(false) => ("✕ ", "#171b22"),
         };
-        self.words(sign, text, ink);
-    }
-
-    fn words(&mut self, sign: &str, text: &str, ink: &str) {
         let (text, letters) = shortened(&format!("{sign}{text}"));
         let (x, how) = (self.width, "stroke=\"#ffffff\" stroke-width=\"3\" paint-order=\"stroke\"");
         self.svg.push_str(&format!("<text x=\"{x}\" y=\"4\" fill=\"{ink}\" {how}>{text}</text>"));

@@ -157,10 +157,9 @@ impl Answer {
             Outcome::Ok(body) => Some(crate::letter::items(body))
                 .filter(|items| !items.is_empty())
                 .unwrap_or_else(|| vec![Item::yes(words("ok", "成功"))]),
-            outcome => {
+            _ => {
                 let short = |text: &str| netsplit_wasi_types::shortened(text, 40);
-                let said = Bilingual { en: short(&said.en), zh: short(&said.zh) };
-                vec![if matches!(outcome, Outcome::Failed(_)) { Item::Refusal(said) } else { Item::No(said) }]
+                vec![Item::no(Bilingual { en: short(&said.en), zh: short(&said.zh) })]
             }
         }
     }

@@ -12,6 +12,7 @@ use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::ui::Diagram;
+use crate::draw::refusals::with_refusals;
 use crate::locale::{Language, Localise, Words, word};
 use netsplit_check::verdict::{Level, Refutation, Verdict};
 use netsplit_scenario::OpNow;
@@ -162,7 +163,7 @@ fn op_row(app: &App, lab: &Lab, op: &OpNow, language: Language, at: usize, count
     let (asked, answer) = picture::operation(lab.session(), op);
     let answer = match answer.zip(op.answer.as_ref()) {
         Some((answer, (_, when, _))) => {
-            html! { <>{ items.all(&answer) }{ "· " }{ describe::span(when.since(op.invoked.1)) }</> }
+            html! { <>{ items.all(&with_refusals(&answer)) }{ "· " }{ describe::span(when.since(op.invoked.1)) }</> }
         }
         None => html! { language.of(word::PENDING) },
     };

@@ -3,6 +3,7 @@
 use super::items::Items;
 use crate::app::describe;
 use crate::app::lab::Lab;
+use crate::draw::refusals::with_refusals;
 use crate::locale::Language;
 use netsplit_scenario::OpNow;
 use netsplit_sim::EventId;
@@ -71,7 +72,7 @@ pub(super) fn list(
             || (request.invoked.0, language.of(NO_ANSWER).to_owned()),
             |(event, at, _)| (*event, describe::span(at.since(request.invoked.1))),
         );
-        html! { <>{ items.all(&answer.unwrap_or_default()) }<button type="button" class="link" onclick={go(side, event)}>{ text }</button></> }
+        html! { <>{ items.all(&with_refusals(&answer.unwrap_or_default())) }<button type="button" class="link" onclick={go(side, event)}>{ text }</button></> }
     };
     let entry = |ComparedRequest { sides, .. }: &ComparedRequest| {
         let (run, request) = runs.iter().zip(sides).find_map(|(run, request)| Some((run, request.as_ref()?)))?;

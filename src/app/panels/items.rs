@@ -5,6 +5,7 @@ use crate::app::describe;
 use crate::app::icons::{Icon, icon};
 use crate::draw::phrase::dots;
 use crate::draw::phrase::tone;
+use crate::draw::refusals::{row_with_refusals, with_refusals};
 use crate::locale::{Language, word};
 use netsplit_sim::card::{self, Content, Item, Row, RowKind, Value};
 use netsplit_sim::{NodeId, told};
@@ -29,6 +30,7 @@ impl Items<'_> {
     }
 
     fn row(&self, row: &Row, most: usize) -> Html {
+        let row = row_with_refusals(row.clone());
         let cut = row.items.len().saturating_sub(most);
         let more = row.more + cut as u64;
         let count = match row.kind {
@@ -54,7 +56,7 @@ impl Items<'_> {
             true => outcome(true, self.language.of(word::ANSWER_YES)),
             false => refusal(self.language.of(word::ANSWER_NO)),
         };
-        html! { <>{ for content.agrees.map(answer) }{ " " }{ self.all(&content.items) }</> }
+        html! { <>{ for content.agrees.map(answer) }{ " " }{ self.all(&with_refusals(&content.items)) }</> }
     }
 
     /// Items one after the other.

@@ -3,6 +3,7 @@
 use super::tally::Tally;
 use crate::draw::Glance;
 use crate::draw::phrase::first_value;
+use crate::draw::refusals::row_with_refusals;
 use crate::draw::requests::{client_rows, request_row};
 use netsplit_protocols::Arrows;
 use netsplit_scenario::program::internal::{ROLE, TERM};
@@ -227,7 +228,7 @@ impl CardLayer {
             (data.is_large, data.shows_requests) =
                 (large.is_some(), data.card.shows_requests && direction.shows_requests());
             let own = large.map_or_else(|| direction.rows(&data.card.rows), |row| vec![row.clone()]);
-            let rows = first.chain(own).chain(last).collect();
+            let rows = first.chain(own.into_iter().map(row_with_refusals)).chain(last).collect();
             // Only an event changes data, and after a jump everything would be marked.
             let changed = (moved && !jumped).then_some(glance.wall_ms);
             data.rows = with_changes(rows, std::mem::take(&mut data.rows), changed);

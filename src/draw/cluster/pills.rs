@@ -11,6 +11,7 @@ use super::messages::{Spot, just_arrived};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::phrase::{Look, Phrase, Typesetter, first_value, name_beside, tone};
+use crate::draw::refusals::with_refusals;
 use crate::draw::{Glance, Thing};
 use netsplit_scenario::Selection;
 use netsplit_sim::MsgId;
@@ -256,9 +257,12 @@ impl PillLayer {
         for spot in spots {
             self.said.entry(spot.id).or_insert_with(|| {
                 let mail = glance.now.mail().iter().chain(&arrived).find(|mail| spot.lie && mail.id == spot.id);
-                let truth = mail.and_then(|mail| picture::truth(glance.session, mail));
+                let mut truth = mail.and_then(|mail| picture::truth(glance.session, mail));
                 let mut content = contents.remove(&spot.id).unwrap_or_default();
                 glance.now.direction().trim(&mut content.items);
+                for content in truth.iter_mut().chain([&mut content]) {
+                    content.items = with_refusals(&content.items);
+                }
                 Said { content, lie: spot.lie, truth }
             });
         }

@@ -299,10 +299,7 @@ mod tests {
 
     #[test]
     fn a_refusal_is_not_drawn_as_a_failure() {
-        use netsplit_protocols::shared::{kv::Ret, kv_card::answer};
-        for ret in [Ret::NotLeader { hint: Some(netsplit_sim::NodeId(1)) }, Ret::CasFailed] {
-            assert_eq!(ENGLISH.phrase(&answer(None, &ret), None).pieces[0].look, Look::Refusal);
-        }
+        assert_eq!(ENGLISH.phrase(&[Item::Refusal(told!("busy", "被占用"))], None).pieces[0].look, Look::Refusal);
         assert_eq!(ENGLISH.phrase(&[Item::no(words("stale", ""))], None).pieces[0].look, Look::No);
     }
 

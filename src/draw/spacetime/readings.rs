@@ -5,6 +5,7 @@ use super::clocks::ClockChange;
 use super::steps::Topic;
 use crate::draw::Glance;
 use crate::draw::phrase::{Look, Phrase, Typesetter};
+use crate::draw::refusals::with_refusals;
 use crate::draw::wording::Language;
 use netsplit_sim::card::{Content, Item, Row, RowKind};
 use netsplit_sim::causality::vector;
@@ -148,7 +149,7 @@ impl Readings {
         }
         picture::sent(session, events, &mut |id, Content { mut items, agrees, is_heartbeat, .. }| {
             glance.now.direction().trim(&mut items);
-            let phrase = setter.fitted(&items, 0, false, None, CONTENT);
+            let phrase = setter.fitted(&with_refusals(&items), 0, false, None, CONTENT);
             let phrase = if phrase.is_cut { Phrase::default() } else { phrase };
             self.contents.insert(id, Carried { phrase, agrees, is_heartbeat });
         });

@@ -94,9 +94,9 @@ pub fn answer(request: &Request, answer: &Answer) -> Vec<Item> {
             }
         }
         Answer::Absent => Item::word(words("no value", "没有值")),
-        Answer::CasFailed => Item::refusal(words("other value", "值不符")),
-        Answer::Refused { reason } => Item::Refusal(same(&cut(reason))),
-        Answer::Unsupported => Item::refusal(words("unsupported", "不支持")),
+        Answer::CasFailed => Item::no(words("other value", "值不符")),
+        Answer::Refused { reason } => Item::No(same(&cut(reason))),
+        Answer::Unsupported => Item::no(words("unsupported", "不支持")),
     }]
 }
 

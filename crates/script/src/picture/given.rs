@@ -68,7 +68,7 @@ impl Given<'_> {
             (Value::Node(node), _) => Item::Node(*node),
             (Value::Number(number), _) => Item::number(number),
             (Value::Bool(true), _) => Item::yes(words("yes", "是")),
-            (Value::Bool(false), _) => Item::refusal(words("no", "否")),
+            (Value::Bool(false), _) => Item::no(words("no", "否")),
             _ => Item::Note(self.sentence(value)),
         })
     }

@@ -15,7 +15,7 @@ pub enum Item {
     Note(Bilingual),
     /// A good outcome, with a tick: `ok`, `commit`.
     Yes(Bilingual),
-    /// A failure, with a cross and in red: `lost`, `blocked`.
+    /// A refusal or a failure, with a cross: `abort`, `blocked`.
     No(Bilingual),
     /// A node's name.
     Node(NodeId),
@@ -39,7 +39,8 @@ pub enum Item {
     Span(Span),
     /// Items that are shown together or not at all: `n3 via n2`.
     Group(Vec<Item>),
-    /// A no that is part of the protocol, with a cross but not in red: `abort`, `busy`.
+    /// A no that is not drawn in red. Cards, messages and answers never have it, because programs match [`Item::No`] there.
+    #[doc(hidden)]
     Refusal(Bilingual),
 }
 
@@ -65,10 +66,6 @@ impl Item {
     pub fn no(text: impl Localise) -> Item {
         Item::No(text.localise())
     }
-    /// [`Item::Refusal`].
-    pub fn refusal(text: impl Localise) -> Item {
-        Item::Refusal(text.localise())
-    }
     /// [`Item::Votes`].
     pub fn votes(from: impl IntoIterator<Item = NodeId>, needed: usize) -> Item {
         Item::Votes { from: from.into_iter().collect(), needed }
@@ -76,6 +73,15 @@ impl Item {
     /// [`Item::Group`].
     pub fn group(items: impl IntoIterator<Item = Item>) -> Item {
         Item::Group(items.into_iter().collect())
+    }
+    /// The item for drawing, where a no is no failure.
+    #[doc(hidden)]
+    pub fn to_refusal(&self) -> Item {
+        match self {
+            Item::No(text) => Item::Refusal(text.clone()),
+            Item::Group(parts) => Item::group(parts.iter().map(Item::to_refusal)),
+            other => other.clone(),
+        }
     }
     /// The item itself, or the items of a group.
     pub fn parts(&self) -> &[Item] {

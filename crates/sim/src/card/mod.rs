@@ -68,6 +68,9 @@ pub struct Row {
     pub kind: RowKind,
     /// How many more items there are: before those of a log, and after those of any other row.
     pub more: u64,
+    /// Whether an [`Item::No`] in it is part of the protocol, such as an abort, and no failure.
+    #[doc(hidden)]
+    pub may_refuse: bool,
 }
 
 /// What the items of a row are. Logs and keys are also lined up in the table of replicas.
@@ -96,11 +99,22 @@ impl Row {
     /// A log with the indexes `first..=last`, counted from 1. `entry` is asked only for the latest ones.
     pub fn log(label: impl Localise, first: u64, last: u64, entry: impl FnMut(u64) -> Item) -> Row {
         let first = first.max(last.saturating_sub(MOST_VALUES as u64 - 1)).max(1);
-        Row { label: label.localise(), items: (first..=last).map(entry).collect(), kind: RowKind::Log, more: first - 1 }
+        Row {
+            label: label.localise(),
+            items: (first..=last).map(entry).collect(),
+            kind: RowKind::Log,
+            more: first - 1,
+            may_refuse: false,
+        }
     }
     /// A logical clock: [`Item::Vector`] or [`Item::number`].
     pub fn clock(label: impl Localise, stamp: Item) -> Row {
-        Row { label: label.localise(), items: vec![stamp], kind: RowKind::Clock, more: 0 }
+        Row { label: label.localise(), items: vec![stamp], kind: RowKind::Clock, more: 0, may_refuse: false }
+    }
+    /// Says that a no in the row is no failure.
+    #[doc(hidden)]
+    pub fn may_refuse(self) -> Row {
+        Row { may_refuse: true, ..self }
     }
     /// The row in words. `names` are the nodes' names, by id.
     pub fn text(&self, names: &[String]) -> Bilingual {
@@ -123,7 +137,7 @@ impl Row {
             (least, Some(most)) if least == most => least,
             _ => all.count(),
         };
-        Row { label, items, kind, more: more as u64 }
+        Row { label, items, kind, more: more as u64, may_refuse: false }
     }
 }
 

@@ -211,7 +211,7 @@ fn add_requests(ruler: &mut Ruler, recording: &dyn AnyRecording, session: &dyn S
 fn uncoloured(item: &Item) -> Item {
     match item {
         Item::Value(value) => value.clone().neutral().into(),
-        Item::No(text) | Item::Refusal(text) => Item::Text(text.clone()),
+        Item::No(text) => Item::Text(text.clone()),
         _ => item.clone(),
     }
 }

@@ -53,7 +53,7 @@ pub(super) fn answer(ret: &Ret) -> Vec<Item> {
     vec![match ret {
         Ret::Delivered => Item::yes(DELIVERED),
         Ret::GaveUp => Item::no(words("gave up", "已放弃")),
-        Ret::NotASender => Item::refusal(words("no sender", "不是发送方")),
+        Ret::NotASender => Item::no(words("no sender", "不是发送方")),
     }]
 }
 

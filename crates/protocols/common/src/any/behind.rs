@@ -42,6 +42,11 @@ fn operations<P: Entry>(history: &netsplit_sim::History<P>, see: &mut dyn FnMut(
     }
 }
 
+/// The message that an event delivered.
+fn delivered(trace: &Trace, event: EventId) -> Option<MsgId> {
+    if let What::Deliver(id) = trace.event(event)?.what { Some(id) } else { None }
+}
+
 impl<P: Entry> AnyRecording for Recording<P, P::Monitor> {
     fn world(&self) -> &dyn AnyWorld {
         self.world()
@@ -114,21 +119,19 @@ impl<P: Entry> AnyRecording for Recording<P, P::Monitor> {
     fn picture(&self) -> Option<Picture> {
         let world = self.world();
         let latest = LatestRequest::after(world.events(), self.history(), self.trace());
-        let delivered =
-            |event| if let What::Deliver(id) = self.trace().event(event)?.what { self.message(id) } else { None };
-        P::recorded_picture(world, latest.as_ref(), &delivered).or_else(|| P::ring(world).map(Picture::from))
+        let message = |event| self.message(delivered(self.trace(), event)?);
+        P::recorded_picture(world, latest.as_ref(), &message).or_else(|| P::ring(world).map(Picture::from))
     }
     fn add_phases(&self, events: Range<u32>, phases: &mut Phases) {
         let Some(add) = P::PHASES else { return };
         let (read, trace) = (RefCell::default(), self.trace());
-        let delivered = |event: EventId| if let What::Deliver(id) = trace.event(event)?.what { Some(id) } else { None };
         self.review(events, &mut ContentReader::<P> { read: &read, truth: None }, &mut |event, world: &World<P>| {
             let (node, lines) = (trace.event(event).and_then(|row| row.somewhere()), trace.lines_of(event).collect());
-            let mut replayed = Replayed { world, node, lines, delivered: delivered(event), sent: Vec::new() };
+            let mut replayed = Replayed { world, node, lines, delivered: delivered(trace, event), sent: Vec::new() };
             for (sent, body, truth) in read.take() {
                 let truth = truth.unwrap_or_else(|| body.clone());
                 let write = trace.event(sent.cause).filter(|row| row.what == What::Durable);
-                let cause = delivered(write.map_or(sent.cause, |row| row.cause));
+                let cause = delivered(trace, write.map_or(sent.cause, |row| row.cause));
                 replayed.sent.push(Outgoing { sent, body, truth, cause });
             }
             add(phases, &replayed);

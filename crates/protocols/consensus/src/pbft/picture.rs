@@ -215,7 +215,7 @@ fn add_reply(phases: &mut Phases, client: &Client, event: &Replayed<Pbft>) {
     let mut mark = Mark::default();
     if let Some((_, ret)) = client.believed().filter(|_| event.ran(Line::Believe)) {
         // The client has cleared its replies, so the senders are taken from the picture.
-        mark.items = kv_card::answer(None, ret);
+        mark.items = kv_card::answer(None, ret).iter().map(Item::to_refusal).collect();
         let arrived = || round.columns[REPLY].arrows.iter().filter(|it| it.progress == Progress::Arrived);
         let alike = arrived().filter(|it| it.items.first() == mark.items.first());
         // A lie about the view still has the true result.

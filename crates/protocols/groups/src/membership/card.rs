@@ -87,7 +87,7 @@ pub(super) fn request(op: &Op) -> Row {
 pub(super) fn answer(ret: &Ret) -> Vec<Item> {
     match ret {
         Ret::Ok => vec![Item::yes(words("ok", "成功"))],
-        Ret::Refused(why) => vec![Item::refusal(refusal(*why))],
+        Ret::Refused(why) => vec![Item::no(refusal(*why))],
         Ret::Members(members) => members.iter().copied().map(Item::Node).collect(),
     }
 }

@@ -82,7 +82,7 @@ fn election(server: &Server, counted: Span) -> Row {
             } else if !server.queries.none_waits() {
                 Row::new(words("confirmed", "已确认"), tally(server, |id| id == me || server.queries.confirms(id)))
             } else if server.commit_index >= last && server.settings.config.reads == Reads::Lease {
-                Row::new(words("lease", "租约"), [lease(server, counted)])
+                Row::new(words("lease", "租约"), [lease(server, counted)]).may_refuse()
             } else if last > 0 {
                 Row::new(words("stored by", "已存储"), tally(server, stores))
             } else {
@@ -95,7 +95,7 @@ fn election(server: &Server, counted: Span) -> Row {
 /// What is left of a leader's lease, by its own clock.
 fn lease(server: &Server, counted: Span) -> Item {
     match server.lease().map_or(Span::ZERO, |end| Span(end.0.saturating_sub(counted.0))) {
-        Span::ZERO => Item::refusal(words("none", "无")),
+        Span::ZERO => Item::no(words("none", "无")),
         left => Item::Span(left),
     }
 }

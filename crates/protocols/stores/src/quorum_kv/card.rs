@@ -106,7 +106,7 @@ pub(super) fn content(msg: &Msg) -> Content {
             Content::new(versions(Some(&doubt.key), &doubt.siblings).map(|it| it.settled(false).into()))
         }
         Msg::Vote { yes, .. } => Content::default().agreeing(*yes),
-        Msg::Decision { outcome: Outcome::Aborted, .. } => Content::new([Item::refusal(words("abort", "中止"))]),
+        Msg::Decision { outcome: Outcome::Aborted, .. } => Content::new([Item::no(words("abort", "中止"))]),
         Msg::Decision { .. } => Content::new([Item::yes(words("commit", "提交"))]),
         Msg::Inquire { .. } => Content::default(),
     }
