@@ -262,7 +262,7 @@ fn header(records: &[Record], asked_for: &[&str], warnings: &mut Vec<(usize, Str
     let is_heading = |cell: &String| {
         let cell = cell.to_lowercase();
         let is_asked_for = |given: &&str| given.parse::<usize>().is_err() && given.trim().to_lowercase() == cell;
-        [NAMES, MAILS, LINKS].concat().contains(&cell.as_str()) || asked_for.iter().any(is_asked_for)
+        [NAMES, MAILS, LINKS].concat().contains(&cell.replace(' ', "").as_str()) || asked_for.iter().any(is_asked_for)
     };
     let known =
         |record: &Record| [NAMES, MAILS, LINKS].iter().filter(|it| !record.columns_about(it).is_empty()).count();
@@ -513,6 +513,7 @@ mod tests {
             ("Name,Link,Note\nAda,@,@\nBo,@,\nCy,@,", Some((2, "the one in \"Link\" is graded"))),
             ("Name,Link,Note\nAda,,@\nBo,@,\nCy,@,", Some((2, "the one in \"Note\" is graded"))),
             ("Name,Link\nAda,@\nTotal,1", Some((3, "is not graded"))),
+            ("Identifier,Full name,Online text\nParticipant 1,Ada,@", None),
             ("Week 3\nName,Link\nAda,@\n,\nBo,", None),
         ] {
             let text = table.replace('@', &format!("#1{}", "Ab-".repeat(30)));
