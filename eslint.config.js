@@ -17,7 +17,7 @@ export default [
     files: ["www/javascript/node/*.js"],
     languageOptions: { sourceType: "commonjs", globals: { host: "readonly", performance: "readonly", DOMException: "readonly" } },
   },
-  { files: ["crates/xtask/site/*.mjs", "examples/programs/**/*.mjs"], languageOptions: { globals: globals.node } },
+  { files: ["tools/xtask/site/*.mjs", "examples/programs/**/*.mjs"], languageOptions: { globals: globals.node } },
   { files: ["tests/**/*.cjs"], languageOptions: { globals: globals.node } },
   {
     files: ["tests/**/*.mjs"],

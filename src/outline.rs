@@ -1,5 +1,5 @@
 //! Tells `cargo xtask dist` what the plain pages say of protocols and lessons, and draws their runs
-//! (crates/xtask/site/plain.mjs). It asks the page's own program, in Node.js, so nothing is compiled a second time.
+//! (tools/xtask/site/plain.mjs). It asks the page's own program, in Node.js, so nothing is compiled a second time.
 
 use netsplit_exchange::{ExportFormat, export};
 use netsplit_protocols::About;

@@ -1,13 +1,13 @@
-//! The engine, Raft and the store on it as wasm in Node, for `cargo xtask bench wasm`: the same work as crates/bench does
+//! The engine, Raft and the store on it as wasm in Node, for `cargo xtask bench wasm`: the same work as tools/bench does
 //! natively. Ignored in an ordinary test run, since it only prints figures.
 
 #![cfg(target_arch = "wasm32")]
 
 #[path = "../crates/sim/tests/bounce/mod.rs"]
 mod bounce;
-#[path = "../crates/bench/src/figures.rs"]
+#[path = "../tools/bench/src/figures.rs"]
 mod figures;
-#[path = "../crates/bench/src/load.rs"]
+#[path = "../tools/bench/src/load.rs"]
 mod load;
 
 use wasm_bindgen::prelude::*;

@@ -35,7 +35,7 @@ jobs:
       # Compiled dependencies, and the tools that xtask compiles if they are missing.
       - uses: Swatinem/rust-cache@v2
         with:
-          key: ${{ matrix.name }}${{ env.LONG }}-${{ hashFiles('crates/xtask/src/tools.rs') }}
+          key: ${{ matrix.name }}${{ env.LONG }}-${{ hashFiles('tools/xtask/src/tools.rs') }}
           cache-directories: ~/.cargo/netsplit-tools
       - run: cargo xtask ${{ matrix.command }} --again ${LONG:+--long}
       - uses: actions/upload-artifact@v7

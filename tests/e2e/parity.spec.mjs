@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { loadProgram } from "../../crates/xtask/site/program.mjs";
+import { loadProgram } from "../../tools/xtask/site/program.mjs";
 import { DIST, ROOT, lab, stands } from "./lab.mjs";
 
 const { open } = lab();

@@ -14,7 +14,7 @@ const { open } = lab();
 Object.assign(process.env, { NETSPLIT_SITE: DIST, NETSPLIT_ENGINE: "wasmi" });
 
 const CALM = { reducedMotion: "reduce" };
-const path = (name) => join(ROOT, "crates/released/tests/release_a5d4e88", name);
+const path = (name) => join(ROOT, "tools/released/tests/release_a5d4e88", name);
 const text = (name) => readFileSync(path(name), "utf8").trim();
 const code = (page) => () => codeOf(page);
 const passed = (page, levels, hasText) => page.locator(`.lab:has(.exercise[data-passed="${levels}"]) .editor-foot`, { hasText }).waitFor();

@@ -35,7 +35,7 @@
   (import "quickjs" "qjs_promise_result" (func $promise_result (param i32) (result i32)))
   (import "quickjs" "qjs_set_interrupt_handler" (func $use_interrupts (param i32)))
 
-  ;; Returns a copy of a file's bytecode, given the hash of its name (crates/xtask/site/bytecode.mjs). The length goes to an address.
+  ;; Returns a copy of a file's bytecode, given the hash of its name (tools/xtask/site/bytecode.mjs). The length goes to an address.
   (import "bytecode" "find_bytecode" (func $find_bytecode (param i64 i32) (result i32)))
 
   (import "wasi_snapshot_preview1" "args_sizes_get" (func $args_sizes_get (param i32 i32) (result i32)))

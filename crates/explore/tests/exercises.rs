@@ -217,7 +217,7 @@ ops = [{ put = { key = "x", value = "{k}" } }, { get = { key = "x" } }]
 
 #[test]
 fn exercises_of_earlier_releases_are_originals_with_their_own_exams() {
-    let releases = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../released/tests")).expect("a folder");
+    let releases = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tools/released/tests")).expect("a folder");
     let tables = releases.filter_map(|release| fs::read_to_string(release.ok()?.path().join("links.tsv")).ok());
     let lines: String = tables.collect();
     let links = lines.lines().filter(|line| line.starts_with("script/")).filter_map(|line| line.rsplit('\t').next());

@@ -184,7 +184,7 @@ fn open_sends_the_browser_to_a_scenario_a_lesson_or_a_link() {
     let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../study/lessons/one-server.toml");
     let link_of = |file: &str| out(&run(&["link", file])).trim().to_owned();
     let released =
-        include_str!("../../../released/tests/release_98cb9a3/links.tsv").lines().find(|it| it.starts_with("raft/"));
+        include_str!("../../../../tools/released/tests/release_98cb9a3/links.tsv").lines().find(|it| it.starts_with("raft/"));
     let released = released.unwrap().rsplit('\t').next().unwrap();
     for (given, fragment) in [
         ("raft/calm", "raft/calm"),

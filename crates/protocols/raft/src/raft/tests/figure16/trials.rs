@@ -1,7 +1,7 @@
 //! Figure 16's measurement (§9.3): for how long is there no leader when the leader crashes? As the paper ran it: five
 //! servers, whose logs are of different lengths, so that some candidates cannot win; the leader sends all of them a
 //! heartbeat at once, so that their election timers start together, and crashes at any time within its heartbeat interval,
-//! which is half the shortest election timeout. The benchmark (crates/bench) runs these trials too.
+//! which is half the shortest election timeout. The benchmark (tools/bench) runs these trials too.
 
 use crate::raft::{Command, Config, Disk, Entry, Index, Raft, Server, Settings, View};
 use netsplit_common::{Bugs, Cast};

@@ -1,0 +1,120 @@
+//! `cargo xtask dist`: builds the site, and holds the download of a first visit to a budget.
+//!
+//! The program is one file, because a page that waits for a second one freezes on a slow line. `www/boot.js` compiles
+//! it while it downloads. A lesson or a protocol's page is loaded when somebody opens it.
+
+use std::fs;
+use std::path::Path;
+use std::process::ExitCode;
+
+use crate::project::{Project, entries};
+use crate::setup::{self, Need};
+use crate::{Failure, compress, folders, process, report};
+
+/// Bytes as brotli of all that a first visit waits for. It guards against accidents, such as a large dependency.
+const BUDGET: usize = 3_000_000;
+
+/// What building the page takes.
+pub const NEEDS: &[Need] = &[Need::WasmTarget, Need::WasiTarget, Need::WasmBindgen, Need::Trunk, Need::Node];
+
+struct Weighed {
+    name: String,
+    raw: usize,
+    brotli: usize,
+}
+
+pub fn dist(project: &Project) -> Result<ExitCode, Failure> {
+    report::heading("set-up");
+    setup::ensure_all(project, NEEDS)?;
+    report::heading("building the released page");
+    build(project, &project.log("dist"))?;
+    report::heading("the site is in dist/; a first visit waits for these bytes");
+    print!("{}", check(&project.dist())?);
+    Ok(ExitCode::SUCCESS)
+}
+
+/// Builds the site in `dist`, once [`NEEDS`] are met.
+pub fn build(project: &Project, log: &Path) -> Result<(), Failure> {
+    process::succeed(project.command("trunk", &["build", "--release"]), log)?;
+    finish(project, &project.dist(), log)
+}
+
+/// `cargo xtask finish-site`.
+pub fn finish_folder(project: &Project, site: &Path) -> Result<(), Failure> {
+    setup::ensure_all(project, &[Need::Node])?;
+    folders::read(&site.join(PAGE))?;
+    finish(project, &std::path::absolute(site).map_err(folders::failure(site))?, &project.log("dist"))
+}
+
+/// Adds the plain pages and the compressed copies. They come after Trunk has listed the files for the service worker, so no
+/// visitor's browser fetches them unasked.
+fn finish(project: &Project, site: &Path, log: &Path) -> Result<(), Failure> {
+    add_plain_pages(project, site, log)?;
+    compress::write_copies(site)
+}
+
+pub fn add_plain_pages(project: &Project, site: &Path, log: &Path) -> Result<(), Failure> {
+    let mut write = project.command("node", &["tools/xtask/site/plain.mjs"]);
+    write.arg(site);
+    process::succeed(write, log)
+}
+
+/// A table of index.html and the files that it names. It is an error if they exceed the budget.
+pub fn check(dist: &Path) -> Result<String, Failure> {
+    within(dist, BUDGET)
+}
+
+fn within(dist: &Path, budget: usize) -> Result<String, Failure> {
+    let page = fs::read_to_string(dist.join(PAGE)).map_err(|error| format!("{}/{PAGE}: {error}", dist.display()))?;
+    let awaited = |name: &String| dist.join(name).is_file() && (name == PAGE || page.contains(name));
+    let files = entries(dist)?.into_iter().filter(awaited).map(|name| weigh(dist, name));
+    let files = files.collect::<Result<Vec<_>, _>>()?;
+    let size: usize = files.iter().map(|file| file.brotli).sum();
+    let table = table(&files);
+    if !files.iter().any(|file| file.name.ends_with(".wasm")) {
+        Err(format!("{table}    {PAGE} names no program"))
+    } else if size > budget {
+        Err(format!("{table}    this exceeds the budget of {budget} bytes"))
+    } else {
+        Ok(table)
+    }
+}
+
+const PAGE: &str = "index.html";
+
+fn weigh(dist: &Path, name: String) -> Result<Weighed, Failure> {
+    let path = dist.join(&name);
+    let raw = fs::read(&path).map_err(|error| format!("{}: {error}", path.display()))?.len();
+    Ok(Weighed { name, raw, brotli: compress::brotli_size(&path)? })
+}
+
+fn table(files: &[Weighed]) -> String {
+    let total = Weighed {
+        name: "all".to_owned(),
+        raw: files.iter().map(|file| file.raw).sum(),
+        brotli: files.iter().map(|file| file.brotli).sum(),
+    };
+    let rows = files.iter().chain([&total]);
+    let rows = rows.map(|Weighed { name, raw, brotli }| format!("    {raw:>9} {brotli:>9}  {name}\n"));
+    std::iter::once(format!("    {:>9} {:>9}\n", "raw", "brotli")).chain(rows).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_what_the_page_names_counts_towards_the_budget() {
+        let dist = std::env::temp_dir().join(format!("netsplit-dist-{}", std::process::id()));
+        fs::create_dir_all(&dist).expect("a folder");
+        let picture = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/picture.png");
+        fs::copy(picture, dist.join("large.wasm")).expect("a file");
+        fs::write(dist.join("small.wasm"), "a".repeat(100_000)).expect("a file");
+        let with = |page: &str| fs::write(dist.join(PAGE), page).map(|()| within(&dist, 1_000)).expect("a file");
+        let (small, large, none) = (with("small.wasm"), with("large.wasm"), with("nothing"));
+        fs::remove_dir_all(&dist).expect("the folder goes");
+        assert!(small.expect("it compresses well").contains("small.wasm"));
+        assert!(large.unwrap_err().contains("exceeds the budget"));
+        assert!(none.unwrap_err().contains("names no program"));
+    }
+}
