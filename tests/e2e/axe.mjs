@@ -2,21 +2,24 @@
 
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { settled } from "./lab.mjs";
+import { LONG, settled } from "./lab.mjs";
 
 const SOURCE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 /** The rules that look at colours: the others find in both themes the same. */
 const COLOURS = ["color-contrast", "link-in-text-block"];
 
-/** One line per violation, in the light theme or the dark one: the rule, what it asks, and the elements that break it. */
-export async function violations(page) {
+/**
+ * One line per violation: the rule, what it asks, and the elements that break it. Contrast is the slowest rule, so the dark
+ * theme is scanned only with `--long` or `bothThemes`.
+ */
+export async function violations(page, { bothThemes = !LONG.skip } = {}) {
   // Evaluated, not added as a script element: the page's own Content-Security-Policy refuses inline scripts.
   if (await page.evaluate(() => !globalThis.axe)) await page.evaluate(SOURCE);
   const light = await scan(page, {});
   // Without motion colours change at once.
-  await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
-  const dark = await scan(page, { runOnly: COLOURS });
+  await page.emulateMedia({ colorScheme: bothThemes ? "dark" : undefined, reducedMotion: "reduce" });
+  const dark = bothThemes ? await scan(page, { runOnly: COLOURS }) : [];
   await page.emulateMedia({ colorScheme: null, reducedMotion: null });
   return [...light, ...dark.map((line) => `dark: ${line}`)];
 }

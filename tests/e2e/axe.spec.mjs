@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { copyLink, faster, lab, play, stop } from "./lab.mjs";
+import { copyLink, faster, lab, play, sample, stop } from "./lab.mjs";
 
 const { open } = lab();
 const LARGE = { width: 1440, height: 900 };
@@ -65,7 +65,7 @@ test("a scan finds nothing in any state", async (context) => {
   await play(first, 60);
   const { hash } = new URL(await copyLink(first));
   await first.close();
-  for (const [name, reach] of Object.entries(STATES)) {
+  for (const [name, reach] of sample(Object.entries(STATES), "a node selected", "the gallery", "the command palette")) {
     await context.test(name, async () => {
       const { page } = await open(hash, { viewport: LARGE });
       await stop(page);
@@ -86,7 +86,7 @@ test("a scan finds nothing where something is wrong", async () => {
 });
 
 test("a scan finds nothing where there are measures", async () => {
-  for (const viewport of [LARGE, SMALL]) {
+  for (const viewport of sample([LARGE, SMALL])) {
     const { page } = await open("#gossip/calm", { viewport });
     if (viewport === SMALL) await page.getByRole("tab", { name: "Measures" }).click();
     else await page.keyboard.press("m");
@@ -97,7 +97,7 @@ test("a scan finds nothing where there are measures", async () => {
 
 test("a scan finds nothing on a telephone", async () => {
   const { page } = await open("", { viewport: SMALL, hasTouch: true });
-  for (const tab of await page.locator('.small-tabs [role="tab"]').all()) {
+  for (const tab of sample(await page.locator('.small-tabs [role="tab"]').all())) {
     await tab.click();
     assert.deepEqual(await violations(page), []);
   }

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, changed, copyLink, lab, settled, play, run, stands, stop } from "./lab.mjs";
+import { LONG, becomes, changed, copyLink, lab, settled, play, run, stands, stop } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -183,7 +183,7 @@ test("at 390 pixels and for assistive technology", async () => {
   assert.deepEqual(errors, []);
 });
 
-test("a wide page is accessible", async () => {
+test("a wide page is accessible", LONG, async () => {
   const { page, errors } = await open("#raft/calm");
   await play(page, 250);
   await branch(page);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { crc32, deflateRawSync, inflateRawSync } from "node:zlib";
-import { becomes, lab, play, stands } from "./lab.mjs";
+import { becomes, lab, play, sample, stands } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -20,7 +20,7 @@ function withOtherHash(link, hash) {
   return `1${Buffer.concat([checksum, packed]).toString("base64url")}`;
 }
 
-for (const [locale, words] of [["en-US", /behaves differently/], ["zh-CN", /行为不同/]]) {
+for (const [locale, words] of sample([["en-US", /behaves differently/], ["zh-CN", /行为不同/]])) {
   test(`a link whose run came out differently says so, and plays all the same: ${locale}`, async () => {
     const { page } = await open();
     const { hash, events } = await play(page, 30);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { GALLERY_FILE, setCode } from "./editor.mjs";
-import { becomes, lab, stands, stop } from "./lab.mjs";
+import { LONG, becomes, lab, stands, stop } from "./lab.mjs";
 
 const { open } = lab();
 const finds = (page) => page.locator(".hunt-find");
@@ -31,7 +31,7 @@ test("a search finds a run in which a condition is so, and it opens as a branch"
   assert.deepEqual(errors, []);
 });
 
-test("with lost disks allowed, a search breaks Paxos, and the branch shows the violation", async () => {
+test("with lost disks allowed, a search breaks Paxos, and the branch shows the violation", LONG, async () => {
   const { page, errors } = await open("#paxos/calm");
   await page.keyboard.press("f");
   await page.locator(".hunt-limits summary").click();

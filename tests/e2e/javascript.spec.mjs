@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 import { netsplit } from "./command.mjs";
-import { DIST, ROOT, becomes, lab, run, stands } from "./lab.mjs";
+import { DIST, LONG, ROOT, becomes, lab, run, sample, stands } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -120,7 +120,7 @@ const FAILURES = [
 
 test("every way to fail has a plain reason, and the same run in the page", async () => {
   const { page, errors } = await open("#program", { reducedMotion: "reduce" });
-  for (const [source, wanted] of FAILURES) {
+  for (const [source, wanted] of sample(FAILURES, "function f()", "require('uuid')", "for (;;);")) {
     const bin = written(source);
     const { reason, saved } = simulated(bin, `${ONE} --instruction-limit 2e8`);
     assert.match(reason, wanted);
@@ -199,7 +199,7 @@ test("an unknown verdict shows a request as the node has received it, and has a 
   assert.deepEqual(errors, []);
 });
 
-test("a hunt finds a node that does not retry, and the find is explained", () => {
+test("a hunt finds a node that does not retry, and the find is explained", LONG, () => {
   const bin = withLibrary(readFileSync(EXAMPLE[0], "utf8").replace('answer.type === "error"', "false"));
   const [calm, found] = ["calm", "found"].map((name) => join(dirname(bin), `${name}.netsplit`));
   assert.equal(simulated(bin, `-w broadcast --node-count 3 --time-limit 3 --save ${calm}`).verdict, "holds");
@@ -255,7 +255,7 @@ test("the story of a lost broadcast is the request, the lost messages and the re
   assert.match(story, /^A final read lacks (\d+),[^]*gets broadcast\(message: \1\).*tell\(message: \1\).*\(lost\)[^]*gets read from/);
 });
 
-test("a story ends at the operation that shows the failure, however long the test goes on", () => {
+test("a story ends at the operation that shows the failure, however long the test goes on", LONG, () => {
   const handle = `
     if (body.type === "write") held.set(body.key, body.value);
     if (body.type === "cas") return { type: "error", code: 11 };
@@ -264,7 +264,7 @@ test("a story ends at the operation that shows the failure, however long the tes
   assert.ok(Number(times.at(-1)[1]) < 5000, times.join());
 });
 
-test("a stale answer of seq-kv is a step", () => {
+test("a stale answer of seq-kv is a step", LONG, () => {
   const handle = `
     const read = async () => (await call("seq-kv", { type: "read", key: "sum" })).value ?? 0;
     if (body.type === "read") return { value: await read() };

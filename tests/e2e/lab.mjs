@@ -32,6 +32,16 @@ const PATIENCE_MS = 120_000 * SLOWER;
 /** The options of a test that only `cargo xtask test --long` runs. */
 export const LONG = { skip: !process.env.NETSPLIT_LONG };
 
+/**
+ * The cases that a test walks through: all of them with `--long`. Otherwise each name picks the first case whose text begins
+ * with it, and without names the first case stands for all.
+ */
+export function sample(cases, ...names) {
+  const named = (name) => cases.find((it) => String(it).startsWith(name)) ?? assert.fail(`no case begins with ${name}`);
+  const picked = names.length > 0 ? names.map(named) : cases.slice(0, 1);
+  return LONG.skip ? picked : cases;
+}
+
 /** A `route` that makes the page and its workers believe that the browser has no JSPI. */
 export const WITHOUT_JSPI = [
   "**/suspension.js",

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { GALLERY_FILE, codeOf, setCode } from "./editor.mjs";
-import { becomes, changed, faster, lab, run, stands, stop, useTool } from "./lab.mjs";
+import { becomes, changed, faster, lab, run, sample, stands, stop, useTool } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -295,7 +295,7 @@ test("what clients saw is judged, and the answer that fits nowhere leads to its 
 
 const MALFORMED = ["#", "#1", "#1AAAA", "#zzzz", "#9abc", "#%ff%00", `#1${"A".repeat(5000)}`, "#raft/no-such-scenario", "#<img src=x>"];
 
-for (const fragment of MALFORMED) {
+for (const fragment of sample(MALFORMED, "#1AAAA", "#raft/no-such-scenario")) {
   test(`a malformed link is told in words and the page stays usable: ${fragment.slice(0, 24)}`, async () => {
     const { page, errors } = await open(fragment);
     if (fragment.length > 1) assert.notEqual((await page.locator("[data-trouble]").innerText()).trim(), "");

@@ -9,7 +9,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { violations } from "./axe.mjs";
 import { netsplit } from "./command.mjs";
 import { codeOf, setCode } from "./editor.mjs";
-import { DIST, LONG, ROOT, becomes, lab, run, stands } from "./lab.mjs";
+import { DIST, LONG, ROOT, becomes, lab, run, sample, stands } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -82,13 +82,13 @@ test("a test has options for elections, Raft's rules and a majority's service, a
     on("init", () => show(${state}));
     on("echo", (_, request) => reply(request, { type: "error", code: 11 }));`);
   const echo = "-w echo --node-count 3 --time-limit 3 --rate 20";
-  for (const [path, flags, invariant] of [
+  for (const [path, flags, invariant] of sample([
     [shows('{ role: node.id === "n0" ? "follower" : "leader", term: 1 }'), `${echo} --elects-within 1`, "one-leader-per-term"],
     [shows('{ role: "leader", term: 1 }'), `${echo} --elects-within 1`, "elected-by-majority"],
     [shows('{ role: "follower", term: 1 }'), `${echo} --elects-within 1`, "stable-leader"],
     [shows("{}"), `${echo} --serves-within 1`, "majority-serves"],
     [solutionIn("raft", "wrong-acknowledges-early.txt").path, "--node-count 3 --time-limit 3 --rate 20 --rules raft", "answers-after-commit"],
-  ]) {
+  ])) {
     assert.match(netsplit("run", tested(path, flags).link), new RegExp(`${invariant} is violated`));
   }
   const { link } = tested(shows('{ role: node.id === "n0" ? "follower" : "Leader", term: Number(node.id[1]) }'), echo);
@@ -138,7 +138,7 @@ test("a teacher's lab grades programs, saved runs and links, and says what is no
   for (const [nth, { passed, reason }] of refused.entries()) assert.match(`${passed} ${reason}`, new RegExp(`^0 .*${reasons[nth].source}`));
 });
 
-test("a solution that wastes work fails for its budget, and another seed gives other runs", () => {
+test("a solution that wastes work fails for its budget, and another seed gives other runs", LONG, () => {
   const mine = written("mine.toml", fileOf("echo").replace(/instruction-budget.*/, "instruction-budget = 500_000_000"));
   const busy = written("node.mjs", `${text(SOLUTIONS, "echo", "solution.mjs")}setInterval(() => { for (let i = 0; i < 1e5; i++); }, 1);`);
   const [{ passed, reason, link }] = graded("--seed", "7", mine, busy);

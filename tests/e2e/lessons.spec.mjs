@@ -5,7 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { DIST, becomes, changed, faster, lab, run, settled, stands } from "./lab.mjs";
+import { DIST, becomes, changed, faster, lab, run, sample, settled, stands } from "./lab.mjs";
 
 const { open, oneTab } = lab();
 
@@ -36,9 +36,10 @@ async function take(page, place) {
 
 // Native tests play every step, and room.spec.mjs looks at each in every size. So here the lessons take turns.
 for (const [turn, [at, options]] of [["a wide window", WIDE], ["a telephone, in Chinese", NARROW]].entries()) {
-  test(`every other lesson can be taken to its end by keyboard on ${at}`, async () => {
+  const names = sample(NAMES, "liars").filter((name) => NAMES.indexOf(name) % 2 === turn);
+  test(`every other lesson can be taken to its end by keyboard on ${at}`, { skip: names.length === 0 }, async () => {
     const visit = oneTab(options);
-    for (const name of NAMES.filter((_, place) => place % 2 === turn)) {
+    for (const name of names) {
       const { page, errors } = await visit(`#lesson/${name}`);
       await panel(page).waitFor();
       const all = steps(name);
@@ -97,7 +98,7 @@ test("a warning outlasts the step's own action, and a step that hangs has a way 
 });
 
 test("a wrong prediction gets its own explanation, and values look as they do in the picture", async () => {
-  for (const [guess, why] of [[0, /came first/], [2, /only five/]]) {
+  for (const [guess, why] of sample([[0, /came first/], [2, /only five/]])) {
     const { page, errors } = await open("#lesson/split-brain/4");
     const looks = (values) => values.map((it) => [it.firstChild.data, it.dataset.tone, it.classList.contains("pending")]);
     await panel(page).waitFor();

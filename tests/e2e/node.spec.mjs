@@ -8,7 +8,7 @@ import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 import { runInNewContext } from "node:vm";
 import { netsplit } from "./command.mjs";
-import { DIST, ROOT } from "./lab.mjs";
+import { DIST, LONG, ROOT, sample } from "./lab.mjs";
 
 const temporary = mkdtempSync(join(tmpdir(), "netsplit-node-"));
 after(() => rmSync(temporary, { recursive: true }));
@@ -40,7 +40,7 @@ function real(bin) {
 const probing = (probes) => written({ "probe.cjs": text("probe.cjs"), "probes.json": JSON.stringify(probes) });
 
 test("each probe has the outcome that it has under Node.js", () => {
-  const bin = probing(text("probes.txt").match(/^[^#\n].*/gm).map((line) => line.split(/ ?;; /)));
+  const bin = probing(sample(text("probes.txt").match(/^[^#\n].*/gm)).map((line) => line.split(/ ?;; /)));
   const [ours, theirs] = [simulated(bin), real(bin)];
   assert.equal(theirs.at(-1), "done", theirs.slice(-20).join("\n"));
   assert.deepEqual(ours, theirs);
@@ -48,14 +48,14 @@ test("each probe has the outcome that it has under Node.js", () => {
 
 test("programs load their files, read their input and end as under Node.js", () => {
   const others = { "lib/a.mjs": "export const meta = import.meta;", "lib/b.cjs": "exports.named = require.main;", "lib/c.json": "[1]" };
-  for (const program of text("programs.txt").split("\n--- ").slice(1)) {
+  for (const program of sample(text("programs.txt").split("\n--- ").slice(1))) {
     const [name, ...lines] = program.split("\n");
     const bin = written({ [name]: lines.join("\n"), ...others });
     assert.deepEqual(simulated(bin), real(bin));
   }
 });
 
-test("each name of Node.js is refused by that name, or else it is probed", () => {
+test("each name of Node.js is refused by that name, or else it is probed", LONG, () => {
   const names = readFileSync(join(ROOT, "www/javascript/node/names.js"), "utf8");
   const printed = simulated(written({ "refusals.cjs": text("refusals.cjs"), "owners.cjs": text("owners.cjs"), "names.cjs": names }));
   const { offered, refused, wrong } = JSON.parse(printed.at(-1));

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, changed, copyLink, faster, lab, picture, play, repainted, settled, stands, started, stop } from "./lab.mjs";
+import { becomes, changed, copyLink, faster, lab, picture, play, repainted, sample, settled, stands, started, stop } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -37,7 +37,8 @@ async function offered(page, action) {
   return assert.fail(`nothing in the picture offers ${action}`);
 }
 
-for (const [kind, scenario] of Object.entries(SCENARIOS)) {
+// The tests below show the other pictures, too.
+for (const [kind, scenario] of sample(Object.entries(SCENARIOS), "phases")) {
   test(`${scenario} opens on its ${kind}, where a node can be crashed, and the cards are one click away`, async () => {
     const { page, errors } = await open(`#${scenario}`, { permissions: ["clipboard-read", "clipboard-write"] });
     await play(page, 60);

@@ -63,9 +63,9 @@ test("the policy is in force: an inline script does not run", async () => {
   assert.equal(ran, false);
 });
 
-test("an accessibility scan finds nothing", async () => {
+test("an accessibility scan finds nothing in either theme", async () => {
   const { page } = await open();
-  assert.deepEqual(await violations(page), []);
+  assert.deepEqual(await violations(page, { bothThemes: true }), []);
 });
 
 test("without JavaScript the page says so in words", async () => {

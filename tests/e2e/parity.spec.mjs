@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { loadProgram } from "../../tools/xtask/site/program.mjs";
-import { DIST, ROOT, lab, stands } from "./lab.mjs";
+import { DIST, ROOT, lab, sample, stands } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -15,7 +15,7 @@ function rows(file, separator) {
   return lines.map((line) => [line.slice(0, line.indexOf(separator)), line.slice(line.indexOf(separator) + separator.length)]);
 }
 
-const EXPECTED = rows("expected.txt", ": ");
+const EXPECTED = sample(rows("expected.txt", ": "), "raft/calm", "generated 0", "script/broadcast, solved");
 
 /** What `hashes` of src/parity.rs is given for each run. */
 const RUNS = EXPECTED.map(([run]) => {
@@ -40,7 +40,7 @@ test("every run has its native hashes in Chromium", async () => {
 });
 
 test("what the command's searches have found opens at the same violation", async () => {
-  for (const [invariant, link] of rows("finds.txt", " ")) {
+  for (const [invariant, link] of sample(rows("finds.txt", " "))) {
     const { page, context } = await open(`#${link}`);
     await stands(page, { verdict: "violated", standing: "verified" });
     await page.locator(`[data-alarm="${invariant}"]`).waitFor();

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { violations } from "./axe.mjs";
-import { DIST, becomes, lab, started } from "./lab.mjs";
+import { DIST, becomes, lab, sample, started } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -61,11 +61,11 @@ test("without scripts, the page leads to a lesson that can be read, with the ans
 
 test("plain pages are accessible in both themes, fit a phone, and open their run in the laboratory", async () => {
   const { page, url, errors } = await open("read/zh/index.html", { waitForStart: false, viewport: { width: 390, height: 844 } });
-  for (const name of ["embedding", "protocols/ping", "zh/lessons/one-server"]) {
+  for (const name of sample(["embedding", "protocols/ping", "zh/lessons/one-server"], "zh/lessons")) {
     await page.goto(`${url}read/${name}.html`);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, name);
     assert.deepEqual(errors, []);
-    assert.deepEqual(await violations(page), [], name);
+    assert.deepEqual(await violations(page, { bothThemes: true }), [], name);
     errors.length = 0; // The scan itself asks for the styles, which the content policy refuses.
   }
   await page.locator("main .button").click();

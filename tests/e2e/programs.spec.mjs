@@ -9,7 +9,7 @@ import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { netsplit } from "./command.mjs";
 import { GALLERY_FILE, setCode } from "./editor.mjs";
-import { DIST, LONG, ROOT, WITHOUT_JSPI, becomes, changed, lab, run, stands, started } from "./lab.mjs";
+import { DIST, ROOT, WITHOUT_JSPI, becomes, changed, lab, run, sample, stands, started } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -99,7 +99,7 @@ test("every workload and every way to stop has the command's hash in both engine
   const stops = ["loop", "panic", "deadlock", "grow", "flood", "rubbish", "exit"];
   const cases = [...workloads.map((name) => [name, "file"]), ...stops.map((flaw) => ["echo", flaw])];
   // Each starts a worker, so only the long tests take all.
-  const runs = cases.filter((_, index) => !LONG.skip || index % 4 === 2).map(([workload, flaw]) => {
+  const runs = sample(cases, "broadcast", "echo,loop").map(([workload, flaw]) => {
     const wasm = Buffer.from(plain);
     wasm.write(`${workload} ${flaw}`, wasm.indexOf("SWITCH=.") + "SWITCH=".length);
     writeFileSync(bin, wasm);

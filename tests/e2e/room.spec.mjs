@@ -5,7 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { DIST, LONG, ROOT, becomes, changed, faster, lab, openInspector, play, run, settled, stop } from "./lab.mjs";
+import { DIST, LONG, ROOT, becomes, changed, faster, lab, openInspector, play, run, sample, settled, stop } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -59,7 +59,7 @@ function flaws(page, parts) {
 /** Opens every step of every lesson, and gathers what `look` finds wrong with it. */
 async function inEveryStep(page, look) {
   const found = [];
-  for (const name of LESSONS) {
+  for (const name of sample(LESSONS, "split-brain")) {
     for (let step = 1; step <= steps(name); step += 1) {
       await page.evaluate((to) => (location.hash = to), `#lesson/${name}/${step}`);
       await page.locator(`[data-lesson="${name}"][data-step="${step}"]`).waitFor({ state: "attached" });

@@ -5,12 +5,12 @@ import { createServer } from "node:http";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { launch } from "./browser.mjs";
-import { becomes, lab, openPage, run } from "./lab.mjs";
+import { becomes, lab, openPage, run, sample } from "./lab.mjs";
 
 const { open } = lab();
 
 test("for a room there is the picture and what happens, and a clicker plays it", async () => {
-  for (const viewport of [{ width: 1920, height: 1080 }, { width: 1280, height: 720 }]) {
+  for (const viewport of sample([{ width: 1280, height: 720 }, { width: 1920, height: 1080 }])) {
     const { page, errors, context } = await open("#raft/leader-crash", { viewport });
     await page.keyboard.press("6");
     await page.locator(".top").waitFor({ state: "detached" });
@@ -42,7 +42,7 @@ test("another page shows a run in a frame, where it plays and leads to the whole
   await new Promise((ready) => host.listen(0, "127.0.0.1", ready));
   const browser = await launch();
   try {
-    for (const [width, height] of [[320, 240], [640, 420], [1000, 600]]) {
+    for (const [width, height] of sample([[320, 240], [640, 420], [1000, 600]])) {
       const opened = await openPage(browser, `http://127.0.0.1:${host.address().port}/`);
       await opened.page.locator("iframe").evaluate((frame, size) => Object.assign(frame, size), { width, height });
       const frame = opened.page.frameLocator("iframe");

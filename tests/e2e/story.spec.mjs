@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, faster, lab, painted, stands } from "./lab.mjs";
+import { becomes, faster, lab, painted, sample, stands } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -130,7 +130,7 @@ for (const [where, query, width, height, locale] of [["a phone", "", 390, 844, "
   });
 }
 
-for (const name of ["raft/vote-not-durable", "crdt/clock-reset"]) {
+for (const name of sample(["raft/vote-not-durable", "crdt/clock-reset"])) {
   test(`one click opens the run that holds beside the failing one: ${name}`, async () => {
     const { page, errors } = await open(`#${name}`);
     await faster(page, 5);

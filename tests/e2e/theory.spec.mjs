@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, faster, lab, stands } from "./lab.mjs";
+import { LONG, becomes, faster, lab, sample, stands } from "./lab.mjs";
 
 const { open, oneTab } = lab();
 const LARGE = { width: 1440, height: 900 };
@@ -32,7 +32,7 @@ async function step(page, key) {
 
 test("every page opens by its address, and the gallery lists them all", async () => {
   const visit = oneTab();
-  for (const name of PAGES) {
+  for (const name of sample(PAGES)) {
     const { page, errors } = await visit(`#theory/${name}`);
     await becomes(() => page.locator(".theory").getAttribute("data-theory"), name);
     await page.locator(".goal").first().waitFor();
@@ -69,7 +69,7 @@ test("a cut makes one store wait and the other tell old tales, by keyboard alone
   assert.deepEqual(errors, []);
 });
 
-test("a cut makes one shop wait and the other sell what it does not have", async () => {
+test("a cut makes one shop wait and the other sell what it does not have", LONG, async () => {
   const { page, errors } = await open("#theory/acid");
   await faster(page);
   await reaches(page, 2_000);
@@ -105,12 +105,23 @@ test("a run goes on in the lab as it stands", async () => {
   assert.deepEqual(errors, []);
 });
 
-test("who delivers sees what can still be decided, and the hint keeps it open", async () => {
+/** Opens the page on FLP, and delivers the message that its hint names. */
+async function followHint() {
   const { page, errors } = await open("#theory/flp");
   await page.locator('[data-choice][data-hint="true"]').waitFor();
   await page.locator('[data-valency="chip ok"]').waitFor();
   await page.locator('[data-choice][data-hint="true"]').click();
   await page.locator('[data-choice][data-hint="true"]').waitFor();
+  return { page, errors };
+}
+
+test("who delivers sees what can still be decided, and gets a hint", async () => {
+  const { errors } = await followHint();
+  assert.deepEqual(errors, []);
+});
+
+test("the hints keep the decision open", LONG, async () => {
+  const { page, errors } = await followHint();
   await faster(page);
   await page.keyboard.press("Space");
   await page.locator('.goal[data-done="true"]').first().waitFor({ timeout: 240_000 });
@@ -149,7 +160,7 @@ test("steps go forth and back", async () => {
 test("a scan finds nothing on any page, and none is wider than the window", async () => {
   for (const viewport of [LARGE, SMALL]) {
     const visit = oneTab({ viewport });
-    for (const name of PAGES) {
+    for (const name of sample(PAGES)) {
       const { page } = await visit(`#theory/${name}`);
       await (name === "flp" ? page.locator("[data-choice]").first().waitFor() : stop(page));
       await page.locator("summary").click();

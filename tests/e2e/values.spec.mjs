@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, faster, lab, play, run, stop } from "./lab.mjs";
+import { becomes, faster, lab, play, run, sample, stop } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -22,7 +22,7 @@ async function splitBrain(options) {
 }
 
 test("the table shows where logs differ, and which entry a quorum holds", async () => {
-  for (const colorScheme of ["light", "dark"]) {
+  for (const colorScheme of sample(["light", "dark"], "dark")) {
     const { page, errors } = await splitBrain({ colorScheme });
     await page.keyboard.press("8");
     const log = page.locator(".replica-table.log");

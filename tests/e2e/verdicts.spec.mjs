@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { newScenario, runBuilt } from "./builder.mjs";
 import { BUILDER_FILE, setCode } from "./editor.mjs";
-import { becomes, faster, lab, run, settled, pointAt, stands, stop } from "./lab.mjs";
+import { LONG, becomes, faster, lab, run, settled, pointAt, stands, stop } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -32,7 +32,7 @@ test("a causal store is shown to be causal, as promised, and not sequential, wit
   assert.deepEqual(errors, []);
 });
 
-test("whatever clients of Raft's store see, one order explains it", async () => {
+test("whatever clients of Raft's store see, one order explains it", LONG, async () => {
   const { page, errors } = await open("#raft-kv/calm");
   await playOut(page);
   await page.keyboard.press("3");
