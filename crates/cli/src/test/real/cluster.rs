@@ -13,6 +13,8 @@ use std::time::{Duration, Instant};
 
 /// So many lines may wait for the test. Then the pipes fill, and the nodes wait.
 const WAITING_LINES: usize = 64;
+/// The nodes are congested if more messages than this wait for room in their pipes.
+const MOST_WAITING_MESSAGES: usize = 5_000;
 /// How long the last output of a node that has stopped may take.
 const LAST_WORDS: Duration = Duration::from_secs(2);
 /// How long a silent node has at the end to read its last messages.
@@ -120,6 +122,12 @@ impl<'a> Cluster<'a> {
     /// Whether all nodes that run have answered the requests of their set-up.
     pub fn is_set_up(&self) -> bool {
         self.members.iter().flatten().all(|member| member.set_up.1.is_empty())
+    }
+
+    /// Whether messages come far faster than this machine works them off. Those for a paused node do not count.
+    pub fn is_congested(&self) -> bool {
+        let running = self.members.iter().flatten().filter(|member| !member.is_paused);
+        running.map(|member| member.node.waiting_messages()).sum::<usize>() > MOST_WAITING_MESSAGES
     }
 
     /// Ends a node's process.

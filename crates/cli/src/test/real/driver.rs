@@ -55,6 +55,11 @@ pub struct Driver<'a> {
     pub network: Network<'a>,
     services: BTreeMap<Address, Service>,
     repeats: Repeats,
+    /// For how long the nodes have been congested. The clock of `repeats` leaves that time out: a slow or busy machine
+    /// carries too few messages in a second for any flood to reach the limit.
+    congested_for: u64,
+    /// When the processes were last looked at.
+    checked: u64,
     dice: Dice,
     /// By time, and then in the order of planning.
     agenda: BTreeMap<(u64, u64), Due>,
@@ -76,6 +81,8 @@ impl<'a> Driver<'a> {
             network: Network::new(how, options, file),
             services: how.services.iter().map(|kind| (Address::Service(*kind), Service::new(*kind))).collect(),
             repeats: Repeats::default(),
+            congested_for: 0,
+            checked: 0,
             dice: Dice::new(Seed(options.seed)),
             agenda: BTreeMap::new(),
             planned: 0,
@@ -152,10 +159,12 @@ impl<'a> Driver<'a> {
                 Ok(Some(Message { dest: to @ Address::Service(_), .. })) if !self.services.contains_key(&to) => {
                     return Err(self.cluster.stop(node, format!("wrote to {to}, which this level does not offer")));
                 }
-                Ok(Some(message)) => match self.repeats.sent(self.test, self.now(), node, &message) {
-                    Some(flood) => return Err(self.cluster.stop(node, flood.en)),
-                    None => self.send(Address::Node(node), message),
-                },
+                Ok(Some(message)) => {
+                    match self.repeats.sent(self.test, self.now() - self.congested_for, node, &message) {
+                        Some(flood) => return Err(self.cluster.stop(node, flood.en)),
+                        None => self.send(Address::Node(node), message),
+                    }
+                }
                 Err(why) => return Err(self.cluster.stop(node, format!("wrote a line that is no message: {why}"))),
             },
             Output::Error(line) => self.network.error_line(self.now(), Address::Node(node), &node::text(line)),
@@ -190,7 +199,12 @@ impl<'a> Driver<'a> {
             Due::Check => {
                 // So a run that is interrupted leaves a recording, too.
                 self.network.recording.flush();
-                self.cluster.check(self.now())?;
+                let now = self.now();
+                if self.cluster.is_congested() {
+                    self.congested_for += now - self.checked;
+                }
+                self.checked = now;
+                self.cluster.check(now)?;
                 self.plan(self.now() + CHECK_EVERY, Due::Check);
             }
             Due::End => self.is_ending = true,

@@ -65,6 +65,8 @@ pub struct Node {
     /// Bytes that were sent to it, and those of them that its pipe has taken.
     sent: usize,
     taken: Arc<AtomicUsize>,
+    /// The number of messages that its pipe has not taken yet.
+    waiting: Arc<AtomicUsize>,
     /// When the pipe last took bytes or had none to take, and how many it had taken by then.
     progress: (Duration, usize),
     /// Its output since it was last sent a message.
@@ -82,7 +84,9 @@ impl Node {
         let (child, stdout, stderr) = Child::start(command)?;
         let ((input, queue), taken) = (channel(), Arc::new(AtomicUsize::new(0)));
         let (counted, messages, errors) = (taken.clone(), heard.clone(), heard.clone());
-        Builder::new().spawn(move || feed(stdin, &queue, &counted))?;
+        let waiting = Arc::new(AtomicUsize::new(0));
+        let queued = waiting.clone();
+        Builder::new().spawn(move || feed(stdin, &queue, &counted, &queued))?;
         Builder::new().spawn(move || drain(stdout, LONGEST_MESSAGE + 1, index, Output::Message, &messages))?;
         Builder::new().spawn(move || drain(stderr, LONGEST_ERROR_LINE, index, Output::Error, &errors))?;
         let (progress, last_errors) = ((Duration::ZERO, 0), VecDeque::new());
@@ -93,6 +97,7 @@ impl Node {
             silent_since: None,
             sent: 0,
             taken,
+            waiting,
             progress,
             lines: 0,
             bytes: 0,
@@ -108,7 +113,13 @@ impl Node {
             self.progress = (now, self.sent);
         }
         (self.sent, self.lines, self.bytes) = (self.sent + line.len(), 0, 0);
+        self.waiting.fetch_add(1, Ordering::Relaxed);
         let _check_notices = self.input.send(line);
+    }
+
+    /// The number of messages that wait for room in its pipe.
+    pub fn waiting_messages(&self) -> usize {
+        self.waiting.load(Ordering::Relaxed)
     }
 
     /// Takes note of its output, and holds it to the limits.
@@ -191,13 +202,14 @@ pub fn text(line: &[u8]) -> String {
     String::from_utf8_lossy(line).trim_end_matches(['\n', '\r']).to_owned()
 }
 
-fn feed(mut pipe: PipeWriter, queue: &Receiver<String>, taken: &AtomicUsize) -> io::Result<()> {
+fn feed(mut pipe: PipeWriter, queue: &Receiver<String>, taken: &AtomicUsize, waiting: &AtomicUsize) -> io::Result<()> {
     for line in queue {
         // In pieces, so that a node that is slowly reading a long message shows progress.
         for piece in line.as_bytes().chunks(4_096) {
             pipe.write_all(piece)?;
             taken.fetch_add(piece.len(), Ordering::Relaxed);
         }
+        waiting.fetch_sub(1, Ordering::Relaxed);
     }
     Ok(())
 }
