@@ -1,7 +1,7 @@
 //! `netsplit new course` and `netsplit site`, on a mock site, and where an installed command finds that.
 
 use crate::teaching::{BAD, EXERCISE, GOOD};
-use crate::{code, err, file, out, refused, run};
+use crate::{code, command_in, err, file, out, refused, run};
 use std::fs;
 use std::path::Path;
 use std::process::Command;
@@ -85,8 +85,7 @@ fn a_folder_for_a_web_server_overwrites_nothing() {
 #[test]
 fn an_installed_command_takes_the_installed_site() {
     let root = folder("installed", &[("share/netsplit/site/index.html", PAGE), ("bin/other", "")]);
-    let command = format!("{root}/bin/netsplit{}", std::env::consts::EXE_SUFFIX);
-    fs::hard_link(env!("CARGO_BIN_EXE_netsplit"), &command).unwrap();
+    let command = command_in(&Path::new(&root).join("bin"));
     let public = format!("{root}/public");
     let written = Command::new(command).args(["site", "-o", &public]).env_remove("NETSPLIT_SITE").output().unwrap();
     assert_eq!(code(&written), 0, "{}", err(&written));

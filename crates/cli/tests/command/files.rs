@@ -75,7 +75,8 @@ fn a_runs_folder_is_judged_and_its_results_point_to_its_history() {
     let judged = run(&["check", "--model", "g-counter", &folder]);
     assert!(out(&judged).starts_with(&format!("{folder}\tconvergent\ttrue\t")), "{}", err(&judged));
     let results = file("maelstrom-run/results.edn", b"{:valid? true}");
-    refused(&["check", "--model", "g-counter", &results], &["maelstrom-run/history.edn"]);
+    let history = format!("maelstrom-run{}history.edn", std::path::MAIN_SEPARATOR);
+    refused(&["check", "--model", "g-counter", &results], &[&history]);
     refused(&["check", "--model", "g-counter", &format!("{folder}/node-logs")], &["history.edn"]);
 }
 

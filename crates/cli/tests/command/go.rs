@@ -3,7 +3,7 @@
 //! xtask finds the tests that need Go by this module's name.
 
 use super::programs::result;
-use super::{err, file, netsplit};
+use super::{err, file, netsplit, temporary_files_in};
 use serde_json::Value;
 use std::process::Command;
 use std::sync::LazyLock;
@@ -27,7 +27,7 @@ fn passed(step: &str) -> Value {
     let options = CHALLENGES.lines().find_map(|line| line.strip_prefix(step)?.strip_prefix(' ')).unwrap();
     let mut test = netsplit();
     test.env_remove("NETSPLIT_ENGINE").args(["test", "--json", "--bin", &EXAMPLE]).args(options.split_whitespace());
-    let output = test.env("TMPDIR", env!("CARGO_TARGET_TMPDIR")).output().unwrap();
+    let output = test.envs(temporary_files_in(env!("CARGO_TARGET_TMPDIR"))).output().unwrap();
     let result: Value = serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{step}: {}", err(&output)));
     assert_eq!(result["verdict"], "holds", "{step}: {}", result["reason"]);
     let count = |key: &str| result["operations"][key].as_u64().unwrap();

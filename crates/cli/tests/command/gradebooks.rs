@@ -4,6 +4,7 @@ use crate::courses::folder;
 use crate::teaching::{BAD, EXERCISE, GOOD, link, rows};
 use crate::{err, file, out, refused, run};
 use base64::Engine;
+use std::io::Write;
 
 /// The exercise's file, and addresses of solutions that pass two levels and one.
 fn class(test: &str) -> [String; 3] {
@@ -167,8 +168,10 @@ fn a_row_gets_only_the_grade_of_its_own_solution() {
 fn a_run_that_stops_early_leaves_the_earlier_table() {
     let [exercise, ..] = class("stopped");
     let (given, earlier) = (file("stopped.csv", b"Name,Link\nAda,\n"), file("stopped-out.csv", b"earlier"));
-    let (reader, writer) = std::io::pipe().unwrap();
+    let (reader, mut writer) = std::io::pipe().unwrap();
     drop(reader);
+    // A process that another test is starting may hold a copy of the reader for a moment.
+    while writer.write_all(b"\n").is_ok() {}
     let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_netsplit"));
     let output = command.args(["grade", &exercise, &given, "--table", &earlier]).stdout(writer).output().unwrap();
     assert!(err(&output).contains("nothing is written"), "{}", err(&output));

@@ -8,13 +8,12 @@ mod gradebooks;
 mod help;
 mod program_history;
 mod programs;
-#[cfg(unix)]
+mod python;
 mod real_processes;
 mod recordings;
 mod scripts;
 mod search_limits;
 mod searches;
-#[cfg(unix)]
 mod serving;
 #[path = "../../../maelstrom/tests/programs/built.rs"]
 mod switches;
@@ -24,7 +23,7 @@ mod watching;
 mod workloads;
 
 use std::io::{Read, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
 fn netsplit() -> Command {
@@ -82,6 +81,34 @@ fn file(name: &str, content: &[u8]) -> String {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
     std::fs::write(&path, content).unwrap();
     path.to_str().unwrap().to_owned()
+}
+
+/// The environment that puts temporary files into this folder, on Unix and on Windows.
+fn temporary_files_in(folder: &str) -> [(&'static str, &str); 2] {
+    [("TMPDIR", folder), ("TMP", folder)]
+}
+
+/// Puts the command into a folder, and returns its path there.
+fn command_in(folder: &Path) -> PathBuf {
+    let (built, path) =
+        (env!("CARGO_BIN_EXE_netsplit"), folder.join(format!("netsplit{}", std::env::consts::EXE_SUFFIX)));
+    // Windows may refuse to remove a link to a program that runs. Linux may refuse to start a copy that was just written.
+    if cfg!(windows) {
+        std::fs::copy(built, &path).unwrap();
+    } else {
+        std::fs::hard_link(built, &path).unwrap();
+    }
+    path
+}
+
+/// For work that only the clock can end: hunts, and tests of real processes. An attempt multiplies its times by the
+/// number that it is given, and returns an error if they were too short. So a slow or busy machine gets more time.
+fn with_enough_time<T>(attempt: impl Fn(u32) -> Result<T, String>) -> T {
+    let mut result = attempt(1);
+    for stretch in [2, 4, 16, 64] {
+        result = result.or_else(|_| attempt(stretch));
+    }
+    result.unwrap_or_else(|why| panic!("{why}"))
 }
 
 #[test]

@@ -1,7 +1,9 @@
 //! `netsplit test` with WebAssembly programs, and their runs in the other subcommands.
 
-use super::{code, err, file, hash, last_line, netsplit, out, refused, run, run_with, switches};
+use super::{code, err, file, hash, last_line, netsplit, out, refused, run, run_with};
+use super::{switches, temporary_files_in, with_enough_time};
 use serde_json::Value;
+use std::path::Path;
 use std::process::Output;
 
 /// The test node in a file of this name.
@@ -10,8 +12,8 @@ fn node(name: &str, switch: &str) -> String {
 }
 
 pub fn test(bin: &str, options: &str) -> Output {
-    let folder = env!("CARGO_TARGET_TMPDIR");
-    netsplit().args(["test", "--bin", bin]).args(options.split_whitespace()).env("TMPDIR", folder).output().unwrap()
+    let temporary = temporary_files_in(env!("CARGO_TARGET_TMPDIR"));
+    netsplit().args(["test", "--bin", bin]).args(options.split_whitespace()).envs(temporary).output().unwrap()
 }
 
 pub fn result(bin: &str, options: &str) -> Value {
@@ -64,7 +66,7 @@ fn a_failure_is_saved_with_its_program_and_can_be_tried_with_a_mended_one() {
     let output = test(&bin, options);
     assert!(code(&output) == 1 && last_line(&output).starts_with("verdict: fails: "), "{}", out(&output));
     let text = out(&output);
-    let saved = text.lines().find_map(|line| line.strip_prefix("  netsplit open ")).unwrap().trim_matches('\'');
+    let saved = text.lines().find_map(|line| line.strip_prefix("  netsplit open ")).unwrap().trim_matches(['\'', '"']);
     std::fs::remove_file(bin).unwrap();
     for again in [run(&["run", saved, "--quiet"]), run_with(&["run", "-", "--quiet"], &std::fs::read(saved).unwrap())] {
         assert_eq!((code(&again), hash(&again)), (1, hash(&output)), "{}", err(&again));
@@ -82,7 +84,7 @@ fn a_mended_program_is_told_that_the_failure_of_a_find_is_gone_unless_it_answers
     let (whole, found) = (file("gone-whole.netsplit", b""), file("gone-found.netsplit", b""));
     let bin = node("gone.wasm", "unique-ids constant");
     run(&["test", "--bin", &bin, "-w", "unique-ids", "--time-limit", "2", "--save", &whole]);
-    run(&["hunt", &whole, "--first", "--threads", "1", "--save", &found]);
+    run(&["hunt", &whole, "--first", "--for", "10m", "--threads", "1", "--save", &found]);
     for (switch, said) in [
         ("unique-ids", "verdict: unknown: the failure is gone: unique is no longer violated, and 2 of 2"),
         ("unique-ids mute", "verdict: unknown: unique is no longer violated, but only 0 of 2"),
@@ -96,8 +98,6 @@ fn a_mended_program_is_told_that_the_failure_of_a_find_is_gone_unless_it_answers
 #[test]
 fn a_failure_names_its_operations_and_leaves_a_folder_and_a_pass_leaves_nothing() {
     let temporary = format!("{}/left-by-tests", env!("CARGO_TARGET_TMPDIR"));
-    let _ = std::fs::remove_dir_all(&temporary);
-    std::fs::create_dir(&temporary).unwrap();
     let simulated = |switch: &str| node(&format!("left-{switch}.wasm"), switch);
     let native = |switch: &str| switches::native(switch).display().to_string();
     let kinds = [
@@ -105,23 +105,36 @@ fn a_failure_names_its_operations_and_leaves_a_folder_and_a_pass_leaves_nothing(
         ([native("lin-kv"), native("lin-kv alone")], "run.log"),
     ];
     for ([right, wrong], saved) in kinds {
-        let options = "test -w lin-kv --node-count 2 --time-limit 1 --rate 100 --recovery 0.1 --bin".split(' ');
-        let test =
-            |more: &[&str]| netsplit().args(options.clone()).args(more).env("TMPDIR", &temporary).output().unwrap();
-        assert_eq!(code(&test(&[&right])), 0);
+        let is_real = saved == "run.log";
+        let test = |more: &[&str], verdict: &str| {
+            with_enough_time(|stretch| {
+                let _ = std::fs::remove_dir_all(&temporary);
+                std::fs::create_dir(&temporary).unwrap();
+                let seconds = if is_real { stretch } else { 1 };
+                let options =
+                    format!("test -w lin-kv --node-count 2 --time-limit {seconds} --rate 100 --recovery 0.1 --bin");
+                let output = netsplit()
+                    .args(options.split(' '))
+                    .args(more)
+                    .envs(temporary_files_in(&temporary))
+                    .output()
+                    .unwrap();
+                if out(&output).contains(verdict) { Ok(output) } else { Err(out(&output) + &err(&output)) }
+            })
+        };
+        assert_eq!(code(&test(&[&right], "verdict: all holds")), 0);
         assert_eq!(std::fs::read_dir(&temporary).unwrap().count(), 0);
-        let text = out(&test(&[&wrong]));
+        let text = out(&test(&[&wrong], "verdict: fails"));
         assert!(text.contains(" s, c0 at n0: ") || text.contains(" s, c1 at n1: "), "{text}");
         assert!(text.contains(" key ") && !text.contains("netsplit hunt"), "{text}");
-        let result: Value = serde_json::from_slice(&test(&[&wrong, "--json"]).stdout).unwrap();
+        let result: Value = serde_json::from_slice(&test(&[&wrong, "--json"], r#""verdict":"fails""#).stdout).unwrap();
         let (guilty, folder) = (&result["properties"][2]["operations"][0], result["folder"].as_str().unwrap());
         assert!(guilty["key"].is_u64() && guilty["client"].is_string() && guilty["invoked"].is_u64(), "{result}");
         assert!(
             std::fs::read_to_string(format!("{folder}/n1.stderr")).unwrap().starts_with("n1 plays lin-kv\nrequest 1")
         );
-        assert_eq!(result["saved"].as_str(), Some(&*format!("{folder}/{saved}")));
+        assert_eq!(Path::new(result["saved"].as_str().unwrap()), Path::new(folder).join(saved));
         assert!(out(&run(&["check", "--model", "lin-kv", folder])).contains("\tfalse\t"));
-        std::fs::read_dir(&temporary).unwrap().for_each(|left| std::fs::remove_dir_all(left.unwrap().path()).unwrap());
     }
 }
 
@@ -201,7 +214,19 @@ fn a_find_is_saved_with_its_program_and_says_whether_the_test_asked_for_its_faul
     let hunt = |nemesis: &str| {
         let options = format!("-w broadcast --node-count 3 --time-limit 2 --recovery 2{nemesis} --save");
         run(&[&["test", "--bin", &bin][..], &options.split(' ').collect::<Vec<_>>(), &[&tested]].concat());
-        out(&run(&["hunt", &tested, "--first", "--only", "partition", "--threads", "1", "--save", &found]))
+        out(&run(&[
+            "hunt",
+            &tested,
+            "--first",
+            "--for",
+            "10m",
+            "--only",
+            "partition",
+            "--threads",
+            "1",
+            "--save",
+            &found,
+        ]))
     };
     assert!(hunt("").contains("needs partitions, which the test did not ask for"));
     assert!(hunt(" --nemesis partition").contains("needs partitions, which the test asked for"));

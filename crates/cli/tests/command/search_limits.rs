@@ -1,6 +1,6 @@
 //! Searches say how far they looked, what they could not judge, and keep to the faults that were asked for.
 
-use super::searches::scripted;
+use super::searches::{has_find, hunt_until, scripted};
 use super::{code, err, file, last_line, out, refused, run};
 use serde_json::{Value, json};
 use std::process::Output;
@@ -8,10 +8,6 @@ use std::process::Output;
 /// `x = 7` runs only after a crash, and `x < 0` is never true.
 const COUNTER: &str = "disk x = 0\ndisk starts = 0\non start {\n starts = starts + 1\n if starts > 1 {\n  x = 7\n }\n}\n\
                        on request work() {\n if x < 0 {\n  x = 0\n }\n reply\n}\n";
-
-fn hunt(path: &str, more: &[&str]) -> Output {
-    run(&[&["hunt", path, "--for", "700ms", "--threads", "1"], more].concat())
-}
 
 fn totals(output: &Output) -> Value {
     serde_json::from_str(&last_line(output)).unwrap()
@@ -25,10 +21,10 @@ fn never_run(totals: &Value) -> Vec<&str> {
 fn nothing_found_names_the_lines_and_branches_that_never_ran() {
     let path = scripted("counter.toml", COUNTER, "");
     let swept = run(&["sweep", &path, "--seeds", "0..20", "--threads", "1"]);
-    for output in [hunt(&path, &[]), swept] {
+    let expected = "1 line never ran:\n  line 11 of the script: x = 0\n\
+                    1 branch was never taken:\n  line 10 of the script: `x < 0` was never true\n";
+    for output in [hunt_until(&[&path], |output| out(output).starts_with(expected)), swept] {
         assert_eq!(code(&output), 0, "{}", out(&output));
-        let expected = "1 line never ran:\n  line 11 of the script: x = 0\n\
-                        1 branch was never taken:\n  line 10 of the script: `x < 0` was never true\n";
         assert!(out(&output).starts_with(expected), "{}", out(&output));
     }
     let calm = totals(&run(&["sweep", &path, "--seeds", "0..20", "--only", "lost", "--json"]));
@@ -42,7 +38,8 @@ fn nothing_found_names_the_lines_and_branches_that_never_ran() {
 #[test]
 fn a_line_that_ran_in_one_part_has_run() {
     let path = scripted("parts.toml", COUNTER, "");
-    let mut first = totals(&hunt(&path, &["--json", "--part", "1/2"]));
+    let has_crashed = |output: &Output| never_run(&totals(output)) == ["x = 0"];
+    let mut first = totals(&hunt_until(&[&path, "--json", "--part", "1/2"], has_crashed));
     let mut second = first.clone();
     second["part"] = json!("2/2");
     first["reached"] = json!({ "lines": [], "branches": [] });
@@ -60,7 +57,8 @@ fn runs_that_end_at_a_limit_are_not_counted_as_fine() {
          start timer flood in 1ms }}\n",
         "x".repeat(30_000)
     );
-    let output = hunt(&scripted("greedy.toml", &script, "[network]\nlatency = '1s'"), &["--json", "--only", "lost"]);
+    let path = scripted("greedy.toml", &script, "[network]\nlatency = '1s'");
+    let output = hunt_until(&[&path, "--json", "--only", "lost"], |output| totals(output)["without-verdict"] != 0);
     let told = totals(&output);
     assert_eq!((code(&output), &told["found"]), (1, &json!({})));
     assert!(told["without-verdict"].as_u64().unwrap() > 0, "{told}");
@@ -72,7 +70,7 @@ fn runs_that_end_at_a_limit_are_not_counted_as_fine() {
 #[test]
 fn a_request_that_is_never_answered_is_announced_and_then_shrunk() {
     let path = scripted("mute.toml", "on request work() { }\n", "[[workload]]\nthink = '100ms'\nops = [{ work = {} }]");
-    let hunted = hunt(&path, &["--json"]);
+    let hunted = hunt_until(&[&path, "--json"], has_find);
     let lines: Vec<Value> = out(&hunted).lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     let (_, finds) = lines.split_last().unwrap();
     assert!(code(&hunted) == 1 && finds.iter().all(|find| find["link"].is_string()), "{}", out(&hunted));
@@ -100,7 +98,9 @@ fn only_narrows_what_the_scenario_tolerates() {
     assert!(out(&shown).contains("crash = ") && !out(&shown).contains("[tolerates]"), "{}", out(&shown));
 
     let bound = scripted("bound.toml", &script, "[tolerates]\nfaults = 'lost'");
-    for output in [sweep(&bound, "crash,lost"), hunt(&bound, &["--only", "crash,lost"])] {
+    let has_many_runs = |output: &Output| totals(output)["runs"].as_u64() >= Some(30);
+    let hunted = hunt_until(&[&bound, "--only", "crash,lost", "--json"], has_many_runs);
+    for output in [sweep(&bound, "crash,lost"), hunted] {
         assert!(code(&output) == 0 && err(&output).contains("for crashes, which the scenario does not tolerate"));
     }
     refused(&["sweep", &free, "--seeds", "0..1", "--only", "crashes"], &["no kind of fault", "partition"]);

@@ -1,7 +1,8 @@
 //! `netsplit hunt` and `explore`: what they print, and how several parts of a hunt are added up.
 
-use super::{code, err, file, hash, out, refused, run};
+use super::{code, err, file, hash, out, refused, run, with_enough_time};
 use serde_json::{Value, json};
+use std::process::Output;
 
 const FOUND: &str = r#"{"find":"agreement is violated","run":3,"events":9,"seconds":0.1,"link":"1abc"}"#;
 
@@ -12,10 +13,23 @@ fn totals(part: &str, searched: &str, found: &str) -> String {
     )
 }
 
+/// A hunt on one thread that has gone on for long enough to print what is wanted. Its runs are the same on every machine.
+pub fn hunt_until(arguments: &[&str], is_wanted: impl Fn(&Output) -> bool) -> Output {
+    with_enough_time(|stretch| {
+        let time = format!("{}ms", 500 * stretch);
+        let output = run(&[&["hunt", "--for", time.as_str(), "--threads", "1"][..], arguments].concat());
+        if is_wanted(&output) { Ok(output) } else { Err(out(&output) + &err(&output)) }
+    })
+}
+
+/// Whether a hunt with `--json` has printed a find.
+pub fn has_find(output: &Output) -> bool {
+    out(output).contains(r#""find":"#)
+}
+
 #[test]
 fn a_hunt_tells_its_finds_and_ends_with_the_totals() {
-    let arguments = ["hunt", "two-phase-commit/calm", "--bug", "vote-not-forced", "--for", "2s", "--threads", "1"];
-    let output = run(&[&arguments[..], &["--json"]].concat());
+    let output = hunt_until(&["two-phase-commit/calm", "--bug", "vote-not-forced", "--json"], has_find);
     assert_eq!(code(&output), 1, "{}", err(&output));
     let lines: Vec<Value> = out(&output).lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     let (totals, finds) = lines.split_last().unwrap();

@@ -1,6 +1,6 @@
 //! `netsplit serve` and `netsplit open`, on a mock site and with a mock browser.
 
-use crate::{file, netsplit, out, refused, run, switches};
+use crate::{command_in, file, netsplit, out, refused, run, switches};
 use netsplit_scenario::program::unpack;
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -117,10 +117,13 @@ fn the_site_and_the_teachers_files_are_served_with_their_types_and_compressed_co
 #[test]
 fn nothing_hidden_or_outside_the_folders_is_served() {
     let top = folders("serve-outside");
-    std::os::unix::fs::symlink("../grades.csv", top.join("course/out.csv")).unwrap();
-    std::os::unix::fs::symlink(".solutions", top.join("course/shown")).unwrap();
+    // Windows lets only administrators make symbolic links.
+    #[cfg(unix)]
+    for (target, link) in [("../grades.csv", "course/out.csv"), (".solutions", "course/shown")] {
+        std::os::unix::fs::symlink(target, top.join(link)).unwrap();
+    }
     let server = serve_course(&top);
-    let absolute = format!("/{}", top.join("grades.csv").display()).replace(' ', "%20");
+    let absolute = format!("/{}", top.join("grades.csv").display()).replace(' ', "%20").replace('\\', "/");
     for path in [
         "/../grades.csv",
         "/%2e%2e%2fgrades.csv",
@@ -141,8 +144,7 @@ fn nothing_hidden_or_outside_the_folders_is_served() {
 #[test]
 fn the_site_is_found_beside_a_downloaded_command_or_the_error_says_how_to_get_one() {
     let top = folders("serve-found");
-    fs::hard_link(env!("CARGO_BIN_EXE_netsplit"), top.join("netsplit")).unwrap();
-    let downloaded = Server::start(Command::new(top.join("netsplit")).arg("serve").current_dir(top.join("course")));
+    let downloaded = Server::start(Command::new(command_in(&top)).arg("serve").current_dir(top.join("course")));
     assert_eq!(downloaded.get("/").body, PAGE);
     assert_eq!(
         downloaded.get("/week%203/failover.toml").status,
@@ -163,7 +165,8 @@ fn the_site_is_found_beside_a_downloaded_command_or_the_error_says_how_to_get_on
 fn open(top: &Path, arguments: &[&str]) -> (Server, String) {
     let shown = top.join("shown");
     let _ = fs::remove_file(&shown);
-    let browser = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/command/browser.sh");
+    let script = if cfg!(windows) { "browser.cmd" } else { "browser.sh" };
+    let browser = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join("command").join(script);
     let mut command = netsplit();
     command.args(["open", "--site", "site"]).args(arguments).env("BROWSER", browser).env("SHOWN", &shown);
     let server = Server::start(command.current_dir(top));
@@ -183,8 +186,9 @@ fn open_sends_the_browser_to_a_scenario_a_lesson_or_a_link() {
     let mine = file("open-mine.toml", b"protocol = \"ping\"\nuntil = \"50ms\"\n");
     let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../study/lessons/one-server.toml");
     let link_of = |file: &str| out(&run(&["link", file])).trim().to_owned();
-    let released =
-        include_str!("../../../../tools/released/tests/release_98cb9a3/links.tsv").lines().find(|it| it.starts_with("raft/"));
+    let released = include_str!("../../../../tools/released/tests/release_98cb9a3/links.tsv")
+        .lines()
+        .find(|it| it.starts_with("raft/"));
     let released = released.unwrap().rsplit('\t').next().unwrap();
     for (given, fragment) in [
         ("raft/calm", "raft/calm"),

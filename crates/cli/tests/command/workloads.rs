@@ -1,6 +1,6 @@
 //! For each workload right nodes pass, also unusual ones. Wrong ones fail for the right reason, also lazy ones.
 
-use super::{code, err, file, netsplit, switches};
+use super::{code, err, file, netsplit, switches, temporary_files_in};
 use netsplit_scenario::program::maelstrom::Workload;
 use serde_json::Value;
 
@@ -17,7 +17,8 @@ fn test_in(engine: &str, switch: &str, flags: &str) -> (i32, Value) {
     std::fs::create_dir_all(&folder).unwrap();
     let usual = "test --json --seed 1 --node-count 3 --time-limit 4 --rate 30 --latency 5 -w".split(' ');
     let arguments = usual.chain([workload, "--bin", &bin]).chain(flags.split_whitespace());
-    let output = netsplit().args(arguments).env("TMPDIR", folder).env("NETSPLIT_ENGINE", engine).output().unwrap();
+    let output =
+        netsplit().args(arguments).envs(temporary_files_in(&folder)).env("NETSPLIT_ENGINE", engine).output().unwrap();
     let result: Value = serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{switch}: {}", err(&output)));
     result["folder"].as_str().into_iter().for_each(|left| std::fs::remove_dir_all(left).unwrap());
     (code(&output), result)
@@ -56,11 +57,12 @@ fn workloads() -> impl Iterator<Item = &'static str> {
 /// One node, which is killed once or twice.
 const KILL: &str = "--node-count 1 --nemesis kill --time-limit 30 --rate 10";
 
+#[cfg(feature = "wasmtime")]
 #[test]
 fn every_workload_and_every_way_to_stop_gives_the_same_run_in_both_engines() {
     let stops = ["loop", "panic", "deadlock", "grow", "flood", "rubbish", "exit"].map(|flaw| format!("echo {flaw}"));
     let flags = "--nemesis partition,kill,pause --nemesis-interval 1 --instruction-limit 1e8";
-    let can_compile = cfg!(all(feature = "wasmtime", any(target_arch = "x86_64", target_arch = "aarch64")));
+    let can_compile = cfg!(any(target_arch = "x86_64", target_arch = "aarch64"));
     for switch in workloads().map(|workload| format!("{workload} file")).chain(stops) {
         let [compiled, interpreted] = ["wasmtime", "wasmi"].map(|engine| test_in(engine, &switch, flags).1);
         assert_eq!((compiled["engine"] == "wasmtime", interpreted["engine"] == "wasmi"), (can_compile, true));
@@ -246,6 +248,7 @@ fn transactions_on_lists() {
     fails("txn-list-append wrong", "--consistency-models read-committed", "incompatible-order");
 }
 
+#[cfg(feature = "wasmtime")]
 #[test]
 fn a_recursion_that_overflows_cranelifts_stack_is_repeated_with_winch() {
     // `_start` counts its calls at address 0, and calls itself while they are fewer than 32,768.
@@ -253,8 +256,11 @@ fn a_recursion_that_overflows_cranelifts_stack_is_repeated_with_winch() {
         \x0a\x20\x01\x1e\0\x41\0\x41\0\x28\x02\0\x41\x01\x6a\x36\x02\0\x41\0\x28\x02\0\x41\x80\x80\x02\x49\x04\x40\x10\0\x0b\x0b";
     let mut command = netsplit();
     command.args(["test", "--json", "-w", "echo", "--bin", &file("recursion.wasm", module)]);
-    let output =
-        command.env("TMPDIR", env!("CARGO_TARGET_TMPDIR")).env("NETSPLIT_ENGINE", "cranelift").output().unwrap();
+    let output = command
+        .envs(temporary_files_in(env!("CARGO_TARGET_TMPDIR")))
+        .env("NETSPLIT_ENGINE", "cranelift")
+        .output()
+        .unwrap();
     let result: Value = serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", err(&output)));
     std::fs::remove_dir_all(result["folder"].as_str().unwrap()).unwrap();
     assert!(result["reason"].as_str().unwrap().contains("exited with code 0"), "{result}");
