@@ -47,8 +47,11 @@ impl Program {
     pub fn load(wasm: &[u8]) -> Result<Program, Refusal> {
         let native = netsplit_wasi::Program::load(wasm)?;
         let digits = || wasm.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
-        let mut engines = vec![Engine::Wasmi, Engine::Winch];
-        engines.extend((wasm.len() <= MOST_BYTES_FOR_CRANELIFT).then_some(Engine::Cranelift));
+        // Without a compiler, wasmi takes over from every engine, and would only be compared with itself.
+        let mut engines = if cfg!(has_compiler) { vec![Engine::Wasmi, Engine::Winch] } else { vec![Engine::Winch] };
+        if cfg!(has_compiler) && wasm.len() <= MOST_BYTES_FOR_CRANELIFT {
+            engines.push(Engine::Cranelift);
+        }
         Ok(Program { engines, native, in_browser: ask(|| json!({ "load": digits() })) })
     }
 

@@ -182,9 +182,10 @@ fn a_stack_may_overflow_in_the_middle_of_a_call() {
 #[test]
 fn what_cannot_be_compiled_is_interpreted() {
     let engines = |code: &[u8]| Program::load(&command(code)).expect("a program").start(Boot::default()).engines();
-    let all = if cfg!(has_compiler) { [Engine::Wasmi, Engine::Winch, Engine::Cranelift] } else { [Engine::Wasmi; 3] };
+    let all =
+        if cfg!(has_compiler) { vec![Engine::Wasmi, Engine::Winch, Engine::Cranelift] } else { vec![Engine::Wasmi] };
     assert_eq!(engines(&[]), all);
-    assert_eq!(engines(&[0x12, 1]), [Engine::Wasmi; 3]); // return_call
+    assert_eq!(engines(&[0x12, 1]), vec![Engine::Wasmi; all.len()]); // return_call
 }
 
 #[test]
