@@ -1,9 +1,21 @@
-// The system's own Chromium, driven by Playwright: nothing is downloaded.
+// The system's own Chromium, Chrome or Edge, driven by Playwright: nothing is downloaded.
 
 import { accessSync, constants } from "node:fs";
 import { delimiter, join } from "node:path";
 import { chromium } from "playwright-core";
 
+export const IS_WINDOWS = process.platform === "win32";
+
+/** The ending of a program's file. */
+export const EXE = IS_WINDOWS ? ".exe" : "";
+
+/** The places that a Windows installer may choose for a program: for all users, or for one. */
+export function installed(path) {
+  const folders = ["ProgramFiles", "ProgramFiles(x86)", "LOCALAPPDATA"].map((name) => process.env[name]);
+  return folders.filter(Boolean).map((folder) => join(folder, path));
+}
+
+// tools/xtask/src/system.rs looks for the same names and places.
 // The headless shell comes first: a whole browser builds a window with toolbars for each test.
 const NAMES = [
   "chromium-headless-shell",
@@ -13,11 +25,13 @@ const NAMES = [
   "google-chrome-stable",
   "google-chrome",
   "chrome",
-  "chrome.exe",
 ];
 const PLACES = [
   "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
   "/Applications/Chromium.app/Contents/MacOS/Chromium",
+  "/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge",
+  ...installed("Google/Chrome/Application/chrome.exe"),
+  ...installed("Microsoft/Edge/Application/msedge.exe"),
 ];
 
 // No sandbox: tests often run as root in a container. No software GPU: it differs between machines. The rest keeps the
@@ -41,17 +55,18 @@ function isExecutable(path) {
   }
 }
 
+const onPath = (names) => (process.env.PATH ?? "").split(delimiter).flatMap((dir) => names.map((name) => join(dir, name + EXE)));
+
 /** Where a program is that goes by one of these names on PATH, or is in one of these places. */
 export function programPath(names, places = []) {
-  const onPath = (process.env.PATH ?? "").split(delimiter).flatMap((dir) => names.map((name) => join(dir, name)));
-  const found = [...onPath, ...places].find(isExecutable);
-  if (!found) throw new Error(`none of ${names.join(", ")} is on PATH`);
+  const found = [...onPath(names), ...places].find(isExecutable);
+  if (!found) throw new Error(`none of ${names.join(", ")} is on PATH or in its usual place`);
   return found;
 }
 
 /** Starts the browser, headless; `CHROME` in the environment says which one, if set. With `whole`, a headless shell comes last. */
 export function launch({ whole = false } = {}) {
-  const paths = whole ? NAMES.filter((name) => !name.endsWith("-shell")) : [];
-  const preferred = (process.env.PATH ?? "").split(delimiter).flatMap((dir) => paths.map((name) => join(dir, name))).find(isExecutable);
+  const wholeBrowsers = [...onPath(NAMES.filter((name) => !name.endsWith("-shell"))), ...PLACES];
+  const preferred = whole && wholeBrowsers.find(isExecutable);
   return chromium.launch({ executablePath: process.env.CHROME || preferred || programPath(NAMES, PLACES), args: ARGS });
 }

@@ -3,9 +3,13 @@
 
 import { spawnSync } from "node:child_process";
 import { join, resolve } from "node:path";
+import { EXE } from "./browser.mjs";
 import { ROOT } from "./lab.mjs";
 
-export const COMMAND = process.env.NETSPLIT ?? resolve(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/netsplit");
+export const COMMAND = process.env.NETSPLIT ?? resolve(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), `debug/netsplit${EXE}`);
+
+/** The variables that make the command keep its temporary files in a folder. Windows reads `TMP`. */
+export const temporaryIn = (folder) => ({ TMPDIR: folder, TMP: folder });
 
 /** What the command prints. A run that fails is an answer, too; any other exit code is an error. */
 export function netsplit(...args) {

@@ -12,7 +12,7 @@ const go = (page, hash) => page.evaluate((hash) => (location.hash = hash), hash)
 
 async function append(page, text) {
   await editor(page).focus();
-  await page.keyboard.press("Control+End");
+  await page.keyboard.press("ControlOrMeta+End");
   await page.keyboard.insertText(text);
 }
 

@@ -55,7 +55,7 @@ test("JavaScript is completed, folded, replaced and dropped, in Chinese", async 
   const typed = 'import { on, rpc } from "./maelstrom.mjs";\nfunction f() {\n    rpc(node.peers)\n}';
   await holds(page, typed);
 
-  await page.keyboard.press("Control+f");
+  await page.keyboard.press("ControlOrMeta+f");
   await page.keyboard.type("rpc");
   await page.getByRole("textbox", { name: "替换为" }).fill("send");
   await page.getByRole("button", { name: "全部替换" }).click();

@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
-import { netsplit } from "./command.mjs";
+import { netsplit, temporaryIn } from "./command.mjs";
 import { DIST, LONG, ROOT, becomes, lab, run, sample, stands } from "./lab.mjs";
 
 const { open } = lab();
@@ -17,7 +17,7 @@ const ONE = "-w echo --node-count 1 --time-limit 1";
 const temporary = mkdtempSync(join(tmpdir(), "netsplit-javascript-"));
 after(() => rmSync(temporary, { recursive: true }));
 // Failed tests leave their folders there. The command of the tests takes seconds to compile the runtime, and these runs are short.
-Object.assign(process.env, { TMPDIR: temporary, NETSPLIT_SITE: DIST, NETSPLIT_ENGINE: "wasmi" });
+Object.assign(process.env, { ...temporaryIn(temporary), NETSPLIT_SITE: DIST, NETSPLIT_ENGINE: "wasmi" });
 
 /** Writes files into a folder of their own, and returns the path of the first. A text stands for `node.js`. */
 function written(files) {
@@ -30,7 +30,7 @@ function written(files) {
   return paths[0];
 }
 
-const simulated = (bin, flags) => JSON.parse(netsplit("test", "--json", "--simulate", "--bin", bin, ...flags.split(" ")));
+const simulated = (bin, flags, ...more) => JSON.parse(netsplit("test", "--json", "--simulate", "--bin", bin, ...flags.split(" "), ...more));
 const withLibrary = (source) => written({ "node.mjs": source, "maelstrom.mjs": readFileSync(EXAMPLE[1]) });
 
 test("the example holds through partitions, keeps its hash, and passes as real processes", () => {
@@ -66,7 +66,7 @@ test("a program prints what it prints under Node.js", () => {
       clearTimeout(+setTimeout(() => say("never"), 20));
       setImmediate(say, "immediate");
       Promise.resolve().then(() => say("promise"));
-      const folder = fs.existsSync("/tmp") && (process.env.FOLDER ?? "/tmp");
+      const folder = process.env.FOLDER ?? (fs.existsSync("/tmp") && "/tmp");
       fs.mkdirSync(folder + "/a/b", { recursive: true });
       fs.writeFileSync(folder + "/a/b/c", "é");
       fs.appendFileSync(folder + "/a/b/c", Buffer.from("21", "hex"));
@@ -202,7 +202,7 @@ test("an unknown verdict shows a request as the node has received it, and has a 
 test("a hunt finds a node that does not retry, and the find is explained", LONG, () => {
   const bin = withLibrary(readFileSync(EXAMPLE[0], "utf8").replace('answer.type === "error"', "false"));
   const [calm, found] = ["calm", "found"].map((name) => join(dirname(bin), `${name}.netsplit`));
-  assert.equal(simulated(bin, `-w broadcast --node-count 3 --time-limit 3 --save ${calm}`).verdict, "holds");
+  assert.equal(simulated(bin, "-w broadcast --node-count 3 --time-limit 3", "--save", calm).verdict, "holds");
   assert.match(netsplit("hunt", calm, "--first", "--for", "300s", "--save", found), /found: convergent is violated/);
   assert.match(netsplit("why", found), /gossip/);
 });

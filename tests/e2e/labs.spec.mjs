@@ -7,7 +7,7 @@ import { basename, join } from "node:path";
 import { after, beforeEach, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { violations } from "./axe.mjs";
-import { netsplit } from "./command.mjs";
+import { netsplit, temporaryIn } from "./command.mjs";
 import { codeOf, setCode } from "./editor.mjs";
 import { DIST, LONG, ROOT, becomes, lab, run, sample, stands } from "./lab.mjs";
 
@@ -19,7 +19,7 @@ const temporary = mkdtempSync(join(tmpdir(), "netsplit-labs-"));
 after(() => rmSync(temporary, { recursive: true }));
 // Grades block the event loop. Without a pause between them no result is printed, and `cargo xtask test` ends a silent step.
 beforeEach(() => sleep(50));
-Object.assign(process.env, { TMPDIR: temporary, NETSPLIT_SITE: DIST });
+Object.assign(process.env, { ...temporaryIn(temporary), NETSPLIT_SITE: DIST });
 
 const text = (...path) => readFileSync(join(...path), "utf8");
 const fileOf = (name) => text(DIST, "labs", `${name}.toml`);

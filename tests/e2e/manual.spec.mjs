@@ -1,40 +1,51 @@
 // The examples of the README and the manual work in an empty folder, and print what their pages show.
 
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, dirname, join } from "node:path";
+import { dirname, join, resolve, sep } from "node:path";
 import { after, test } from "node:test";
-import { COMMAND } from "./command.mjs";
+import { IS_WINDOWS, installed, programPath } from "./browser.mjs";
+import { COMMAND, temporaryIn } from "./command.mjs";
 import { hiddenErrors, matches, patched, steps } from "./examples.mjs";
 import { DIST, ROOT } from "./lab.mjs";
 
-const PAGES = ["README.md", ...readdirSync(join(ROOT, "docs"), { recursive: true }).map((path) => `docs/${path}`)];
+const PAGES = ["README.md", ...readdirSync(join(ROOT, "docs"), { recursive: true }).map((path) => `docs/${path.replaceAll(sep, "/")}`)];
 /** These commands go on until Ctrl-C. */
 const ENDLESS = /^netsplit (open|serve)\b|--watch/;
 const PATIENCE_MS = 120_000;
+/** The examples are written for a POSIX shell. On Windows, Git brings one. */
+const SHELL = programPath(["sh"], installed("Git/bin/sh.exe"));
+/** A function stands for the command, because Windows lets only administrators make a symbolic link to a file. */
+const PRELUDE = 'exec 2>&1; netsplit() { "$NETSPLIT" "$@"; }';
 
 const temporary = mkdtempSync(join(tmpdir(), "netsplit-manual-"));
 after(() => rmSync(temporary, { recursive: true, force: true }));
-symlinkSync(COMMAND, join(temporary, "netsplit"));
 const env = {
   ...process.env,
-  PATH: temporary + delimiter + process.env.PATH,
-  TMPDIR: temporary,
+  NETSPLIT: resolve(COMMAND).replaceAll(sep, "/"),
+  ...temporaryIn(temporary),
   BROWSER: "true",
   NETSPLIT_SITE: DIST,
   // The interpreter plays the same run, and need not compile QuickJS first.
   NETSPLIT_ENGINE: "wasmi",
 };
 
+/** Ends a shell and all that it has started. Windows has no process groups. */
+function killTree({ pid }) {
+  if (IS_WINDOWS) spawnSync("taskkill", ["/pid", String(pid), "/t", "/f"]);
+  else process.kill(-pid);
+}
+
 /** Runs a command until it ends, or until an endless one has printed what its page shows. */
 async function run(cwd, { command, shown }) {
-  const shell = spawn("sh", ["-c", `exec 2>&1; ${command}`], { cwd, env, detached: true, stdio: ["ignore", "pipe", "inherit"] });
+  // The last argument is the name that the shell's own errors begin with.
+  const shell = spawn(SHELL, ["-c", `${PRELUDE}; ${command}`, "sh"], { cwd, env, detached: !IS_WINDOWS, stdio: ["ignore", "pipe", "inherit"] });
   let [printed, isStopped] = ["", false];
   const stop = () => {
-    if (!isStopped) process.kill(-shell.pid);
+    if (!isStopped) killTree(shell);
     isStopped = true;
   };
   const timer = setTimeout(stop, PATIENCE_MS);
@@ -46,7 +57,7 @@ async function run(cwd, { command, shown }) {
   const [status] = await once(shell, "close");
   clearTimeout(timer);
   // A run that fails is an answer, too. An error counts only if the page shows it.
-  const isExpected = status === null ? ENDLESS.test(command) : status <= (/^netsplit: (?!warning)/m.test(shown) ? 2 : 1);
+  const isExpected = isStopped || status === null ? ENDLESS.test(command) : status <= (/^netsplit: (?!warning)/m.test(shown) ? 2 : 1);
   const report = `${command}\n\nThe page shows:\n${shown}\n\nThe command prints, with exit code ${status}:\n${printed.slice(0, 8000)}`;
   assert.ok(isExpected && matches(shown, printed), report);
   assert.deepEqual(hiddenErrors(shown, printed), [], `… hides an error: ${report}`);
@@ -60,7 +71,8 @@ for (const page of PAGES.filter((path) => path.endsWith(".md"))) {
     const all = steps(markdown);
     assert.equal(all.filter((step) => step.command).length, prompts.length, "a prompt stands outside a block of `console`");
     const folder = mkdtempSync(join(temporary, "page-"));
-    symlinkSync(join(ROOT, "examples"), join(folder, "examples"));
+    // On Windows, anybody may make a junction. Other systems ignore the type.
+    symlinkSync(join(ROOT, "examples"), join(folder, "examples"), "junction");
     for (const step of all) {
       if (step.command) {
         assert.notEqual(step.shown, "…", `the page shows nothing of what this prints: ${step.command}`);

@@ -7,12 +7,13 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 import { runInNewContext } from "node:vm";
-import { netsplit } from "./command.mjs";
+import { IS_WINDOWS } from "./browser.mjs";
+import { netsplit, temporaryIn } from "./command.mjs";
 import { DIST, LONG, ROOT, sample } from "./lab.mjs";
 
 const temporary = mkdtempSync(join(tmpdir(), "netsplit-node-"));
 after(() => rmSync(temporary, { recursive: true }));
-Object.assign(process.env, { TMPDIR: temporary, NETSPLIT_SITE: DIST, NETSPLIT_ENGINE: "wasmi" });
+Object.assign(process.env, { ...temporaryIn(temporary), NETSPLIT_SITE: DIST, NETSPLIT_ENGINE: "wasmi" });
 
 const text = (name) => readFileSync(join(ROOT, "tests/e2e/node", name), "utf8");
 
@@ -31,6 +32,8 @@ function simulated(bin) {
   return readFileSync(join(folder, "n0.stderr"), "utf8").trimEnd().split("\n");
 }
 
+const POSIX = { skip: IS_WINDOWS && "a simulated node has the paths and error codes of POSIX, and Node.js on Windows has others" };
+
 /** The same under Node.js. */
 function real(bin) {
   const options = { encoding: "utf8", cwd: dirname(bin), env: { TZ: "UTC" }, input: '{"body":{"type":"init"}}\n' };
@@ -39,14 +42,14 @@ function real(bin) {
 
 const probing = (probes) => written({ "probe.cjs": text("probe.cjs"), "probes.json": JSON.stringify(probes) });
 
-test("each probe has the outcome that it has under Node.js", () => {
+test("each probe has the outcome that it has under Node.js", POSIX, () => {
   const bin = probing(sample(text("probes.txt").match(/^[^#\n].*/gm)).map((line) => line.split(/ ?;; /)));
   const [ours, theirs] = [simulated(bin), real(bin)];
   assert.equal(theirs.at(-1), "done", theirs.slice(-20).join("\n"));
   assert.deepEqual(ours, theirs);
 });
 
-test("programs load their files, read their input and end as under Node.js", () => {
+test("programs load their files, read their input and end as under Node.js", POSIX, () => {
   const others = { "lib/a.mjs": "export const meta = import.meta;", "lib/b.cjs": "exports.named = require.main;", "lib/c.json": "[1]" };
   for (const program of sample(text("programs.txt").split("\n--- ").slice(1))) {
     const [name, ...lines] = program.split("\n");

@@ -6,12 +6,12 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { COMMAND } from "./command.mjs";
+import { COMMAND, temporaryIn } from "./command.mjs";
 import { DIST, LONG } from "./lab.mjs";
 
 const cwd = mkdtempSync(join(tmpdir(), "netsplit-processes-"));
 after(() => rmSync(cwd, { recursive: true }));
-const env = { ...process.env, TMPDIR: cwd, NETSPLIT_SITE: DIST };
+const env = { ...process.env, ...temporaryIn(cwd), NETSPLIT_SITE: DIST };
 
 /** A node for `echo`. It runs `also` for each message. */
 const node = (also = "") => `#!/usr/bin/env node

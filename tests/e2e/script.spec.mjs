@@ -17,7 +17,7 @@ test("a protocol is written, runs at once, and travels in a link", async () => {
   await becomes(() => codeOf(page), /on request call/);
   await setCode(page, "memory beats = 0\nshow beats\non start { start timer beat in 10ms }\n");
   await becomes(() => mistakes(page), ["Line 3 no node handles `beat`: add `on timer beat { }`"]);
-  await page.keyboard.press("Control+End");
+  await page.keyboard.press("ControlOrMeta+End");
   // A new line is indented, and a brace is closed.
   await page.keyboard.type("on timer beat {\nbeats += 1\nstart timer beat in 10ms");
   await becomes(() => mistakes(page), []);
@@ -63,7 +63,7 @@ test("a flood ends at a limit, and the page says which", async () => {
 test("names are completed by keyboard", async () => {
   const { page } = await open("#script/raft-election");
   await editor(page).focus();
-  await page.keyboard.press("Control+End");
+  await page.keyboard.press("ControlOrMeta+End");
   await page.keyboard.type("function f() { wait_f");
   await becomes(() => page.locator(".cm-tooltip-autocomplete li").allInnerTexts(), ["wait_for_leader"]);
   await page.keyboard.press("Control+Space");
@@ -146,7 +146,7 @@ test("the line being typed stays in view, and long lines wrap", async () => {
   for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 }]) {
     const { page, context } = await open("#script/raft-election", { viewport });
     if (viewport.width < 800) await page.locator(".small-tabs").getByRole("tab", { name: "Editor" }).click();
-    await editor(page).press("Control+End");
+    await editor(page).press("ControlOrMeta+End");
     await page.keyboard.insertText(`// ${"一行很长的注释，and words ".repeat(12)}\n`);
     for (const typed of ["\n\n\non start { wrong = 1 }\n", "function f() { wa"]) {
       await page.keyboard.type(typed);
@@ -163,9 +163,9 @@ test("Tab indents, Ctrl+/ comments, brackets match, and the keyboard gets out an
   const { page, errors } = await open("#script/echo");
   await setCode(page, "on start {\n}");
   await becomes(() => page.locator(".cm-matchingBracket").allInnerTexts(), ["{", "}"]);
-  await press(page, "Control+a", "Tab", "Tab", "Shift+Tab", "Control+/");
+  await press(page, "ControlOrMeta+a", "Tab", "Tab", "Shift+Tab", "ControlOrMeta+/");
   await holds(page, "    // on start {\n    // }");
-  await press(page, "Control+/", "Shift+Tab", "Escape", "Shift+Tab");
+  await press(page, "ControlOrMeta+/", "Shift+Tab", "Escape", "Shift+Tab");
   assert.notEqual(await focused(page), "script-editor");
   await press(page, "Tab");
   assert.equal(await focused(page), "script-editor");
@@ -178,7 +178,7 @@ test("Tab indents, Ctrl+/ comments, brackets match, and the keyboard gets out an
 test("a search goes from match to match, and undo survives a look at another tab", async () => {
   const { page, errors } = await open("#script/raft-election");
   const original = await codeOf(page);
-  await editor(page).press("Control+f");
+  await editor(page).press("ControlOrMeta+f");
   await page.keyboard.type("TERM");
   await press(page, "Shift+Enter");
   await page.locator(".cm-searchMatch-selected").waitFor();
@@ -189,9 +189,9 @@ test("a search goes from match to match, and undo survives a look at another tab
   await page.getByRole("tab", { name: "Script" }).click();
   await editor(page).focus();
   await becomes(() => caretIsInView(page), true);
-  await editor(page).press("Control+z");
+  await editor(page).press("ControlOrMeta+z");
   await holds(page, original);
-  await press(page, "Control+Shift+Z");
+  await press(page, "ControlOrMeta+Shift+Z");
   await holds(page, edited);
   assert.deepEqual(errors, []);
 });
@@ -207,7 +207,7 @@ test("an input method keeps its keys while the script runs, and its word is undo
   }
   await devtools.send("Input.insertText", { text: "投票" });
   await holds(page, "// 投票");
-  await press(page, "Control+z");
+  await press(page, "ControlOrMeta+z");
   await holds(page, "// ");
   assert.deepEqual(errors, []);
 });
@@ -216,7 +216,7 @@ test("a script is saved and opened as a file, and the text that it replaces is k
   const { page, errors } = await open("#script/echo");
   const choose = (buffer) => page.locator("#script-file").setInputFiles({ name: "mine.script", mimeType: "text/plain", buffer });
   await setCode(page, "// 我的 {");
-  const [download] = await Promise.all([page.waitForEvent("download"), press(page, "Control+S")]);
+  const [download] = await Promise.all([page.waitForEvent("download"), press(page, "ControlOrMeta+S")]);
   assert.deepEqual([download.suggestedFilename(), await readFile(await download.path(), "utf8")], ["echo.script", "// 我的 {"]);
   await choose(Buffer.from([0xc6, 0xb1, 0xff, 0]));
   await becomes(() => page.locator(".editor-foot").innerText(), /mine.script is not text/);
@@ -232,7 +232,7 @@ test("a pasted scenario file runs, or shows its mistake, and Back returns to the
   const { page, errors } = await open("#script/echo", { permissions: ["clipboard-read", "clipboard-write"] });
   const paste = async (text) => {
     await page.evaluate((text) => navigator.clipboard.writeText(text), text);
-    await editor(page).press("Control+V");
+    await editor(page).press("ControlOrMeta+V");
   };
   await setCode(page, "function mine() {");
   await paste("[protocol]\nscript = '''\non start { }\n'''\n[nodes]\nnode = 7\n");
@@ -293,7 +293,7 @@ test("a script's settings and bugs are in the tab Rules, its output is at its ev
   await page.locator(".narration").click();
   await press(page, "ArrowRight", "ArrowRight");
   await stands(page, { events: "2" });
-  await press(page, "Control+K");
+  await press(page, "ControlOrMeta+K");
   await page.keyboard.type("send a request");
   await becomes(() => page.locator(".palette-row").allInnerTexts(), (all) => all.length === 1 && all[0].startsWith("c1"));
   await press(page, "Escape");

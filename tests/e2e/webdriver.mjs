@@ -8,7 +8,7 @@ import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { programPath } from "./browser.mjs";
+import { installed, programPath } from "./browser.mjs";
 
 const START_MS = 60_000;
 const WAIT_MS = 60_000;
@@ -66,8 +66,8 @@ function start(path, args, options = {}) {
 
 // --- Firefox ---
 
-const FIREFOX = ["firefox", "firefox-esr", "firefox.exe"];
-const FIREFOX_PLACES = ["/Applications/Firefox.app/Contents/MacOS/firefox"];
+const FIREFOX = ["firefox", "firefox-esr"];
+const FIREFOX_PLACES = ["/Applications/Firefox.app/Contents/MacOS/firefox", ...installed("Mozilla Firefox/firefox.exe")];
 
 /** Sends commands over one connection: `LENGTH:[0, number, name, arguments]`, answered by `[1, number, error, result]`. */
 function marionette(port) {

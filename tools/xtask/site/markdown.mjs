@@ -62,7 +62,7 @@ export function summary(text) {
 
 /** A document as HTML, without its title. */
 export function article(page, { path, text }) {
-  const html = new Marked({ renderer: renderer(page, path) }).parse(text.replace(/^# .*\n/, ""));
+  const html = new Marked({ renderer: renderer(page, path) }).parse(text.replace(/^# .*\r?\n/, ""));
   return html
     .replaceAll("<table>", '<div class="scrolls" tabindex="0"><table>')
     .replaceAll("</table>", "</table></div>")
