@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { becomes, changed, lab, play, run, stands } from "./lab.mjs";
+import { becomes, changed, lab, play, remarked, run, stands } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -53,11 +53,10 @@ test("an undone crash leaves a branch, where it can be found again", async () =>
   const { page, errors } = await open("#raft/calm");
   const before = await play(page, 100);
   const crashed = await crash(page);
-  await page.keyboard.press("Control+z");
+  await remarked(page, () => page.keyboard.press("Control+z"), /kept as a branch/);
   await stands(page, { hash: before.hash });
   await becomes(() => lanes(page).count(), 2);
   await becomes(() => lanes(page).nth(1).locator("input").inputValue(), /crashes/);
-  await page.locator(".remark", { hasText: "kept as a branch" }).waitFor();
   await lanes(page).nth(1).locator(".branch-lane").click();
   await page.keyboard.press("End");
   await stands(page, { hash: crashed.hash });

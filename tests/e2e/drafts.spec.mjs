@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { GALLERY_FILE, codeOf, editor, setCode } from "./editor.mjs";
-import { becomes, lab, run, stands, started } from "./lab.mjs";
+import { becomes, lab, remarked, run, stands, started } from "./lab.mjs";
 
 const { open } = lab();
 const holds = (page, text) => becomes(() => codeOf(page), text);
@@ -26,8 +26,7 @@ async function openTab(context, address) {
 test("a script that does not compile survives reload, another link and a closed tab, and Copy link says it lacks it", async () => {
   const { page, context, url, errors } = await open("#script/echo", { permissions: ["clipboard-write"] });
   await append(page, "function mine() {");
-  await page.locator('[data-action="copy-link"]').click();
-  await page.locator(".remark", { hasText: "without your latest edit" }).waitFor();
+  await remarked(page, () => page.locator('[data-action="copy-link"]').click(), /without your latest edit/);
   await page.reload();
   await holds(page, /mine\(\) \{$/);
   await go(page, "#raft/calm");

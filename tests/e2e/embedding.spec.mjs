@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { launch } from "./browser.mjs";
-import { DIST, becomes, openPage, settled } from "./lab.mjs";
+import { DIST, becomes, openPage, remarked, settled } from "./lab.mjs";
 import { serve } from "./server.mjs";
 
 let browser;
@@ -39,8 +39,7 @@ test("a frame that may not copy leads to a tab of its own, and one that may copi
     const { page, frame, context } = await host(t, "?embed#raft/calm", attributes);
     if (attributes) await context.grantPermissions(["clipboard-read", "clipboard-write"]);
     await frame.locator(".play").click();
-    await page.keyboard.press("l");
-    await becomes(() => frame.locator(".remarks").innerText(), said);
+    await remarked(frame, () => page.keyboard.press("l"), said);
     if (attributes) assert.match(await page.evaluate(() => navigator.clipboard.readText()), /\/netsplit\/#\w/);
     await context.close();
   }

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, faster, lab, stands, stop, useTool } from "./lab.mjs";
+import { becomes, changed, faster, lab, remarked, stands, stop, useTool } from "./lab.mjs";
 
 const { open } = lab();
 const SMALL = { viewport: { width: 390, height: 844 }, hasTouch: true };
@@ -76,12 +76,13 @@ test("a break point stops the run while it plays, and says so", async () => {
   await button(page, "keep-break").click();
   await becomes(() => page.locator(".find-break").count(), 1);
   await becomes(() => page.locator(".breaks-on").innerText(), "1");
-  await button(page, "play").click();
-  await stands(page, { playing: "true" });
-  await page.locator("body").focus();
-  await faster(page);
+  const playFast = async () => {
+    await changed(page, () => button(page, "play").click());
+    await page.locator("body").focus();
+    await faster(page);
+  };
+  await remarked(page, playFast, /event crash/);
   await stands(page, { playing: "false" });
-  await page.locator(".remark", { hasText: "event crash" }).waitFor();
   const stopped = await events(page);
   // Where it stopped is where the condition is found.
   await start(page);

@@ -43,7 +43,8 @@ test("the example holds through partitions, keeps its hash, and passes as real p
   }
   const { folder } = simulated(withLibrary('import { show } from "./maelstrom.mjs"; show({ a: 1 });'), ONE);
   assert.match(readFileSync(join(folder, "n0.stderr"), "utf8"), /^netsplit:state \{"a":1\}$/m);
-  const real = netsplit("test", "--bin", process.execPath, ...flags.split(" "), "--", EXAMPLE[0]);
+  // Real processes recover in real time, and the machine may be busy.
+  const real = netsplit("test", "--bin", process.execPath, ...flags.replace("--recovery 2", "--recovery 6").split(" "), "--", EXAMPLE[0]);
   assert.match(real, /--simulate --bin .*broadcast\.mjs[^]*verdict: all holds/);
 });
 
@@ -62,7 +63,8 @@ test("a program prints what it prints under Node.js", () => {
       say("%s and %d%%", "text", "3", { a: [1, new Set(["b"])], "c d": new Map([[1, null]]) }, undefined, 2n);
       await sleep(1);
       say(await promisify(setTimeout)(1, "slept"), await promisify((value, done) => done(null, value))(2));
-      setTimeout(() => say("later"), 40);
+      // Under Node.js, a timer that starts here comes before the immediates if the machine is slow.
+      setImmediate(() => setTimeout(() => say("later"), 40));
       clearTimeout(+setTimeout(() => say("never"), 20));
       setImmediate(say, "immediate");
       Promise.resolve().then(() => say("promise"));

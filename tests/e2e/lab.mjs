@@ -241,6 +241,19 @@ export function repainted(page, canvas, before) {
   return becomes(() => picture(page, canvas), (now) => now !== before, "the drawing stays as it is");
 }
 
+/** Does something, and waits for a remark. A remark fades after four seconds, so the page itself notes each one. */
+export async function remarked(page, act, wanted = /./) {
+  const noted = await page.locator("body").evaluateHandle((body) => {
+    const texts = new Set();
+    const note = () => body.querySelectorAll(".remark").forEach((remark) => texts.add(remark.textContent));
+    new MutationObserver(note).observe(body, { subtree: true, childList: true, characterData: true });
+    note();
+    return texts;
+  });
+  await act();
+  await becomes(() => noted.evaluate((texts) => [...texts].join("\n")), wanted);
+}
+
 /** Presses the button that copies the link, and returns the link. The page needs the permissions for the clipboard. */
 export async function copyLink(page) {
   await page.evaluate(() => navigator.clipboard.writeText(""));

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { GALLERY_FILE, codeOf, setCode } from "./editor.mjs";
-import { becomes, changed, faster, lab, run, sample, stands, stop, useTool } from "./lab.mjs";
+import { becomes, changed, faster, lab, remarked, run, sample, stands, stop, useTool } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -91,8 +91,7 @@ test("a copied link opens as the very same run, verified", async () => {
   await page.locator("[data-try]").first().click();
   await node(page, first, "down").waitFor();
   const { hash, events, time } = await stop(page);
-  await page.locator('[data-action="copy-link"]').click();
-  await page.locator(".remark").waitFor();
+  await remarked(page, () => page.locator('[data-action="copy-link"]').click());
   const link = await page.evaluate(() => navigator.clipboard.readText());
   assert.equal(link, page.url(), "the address holds the run as it stands");
   assert.ok(new URL(link).hash.length < 500, `a link of ${new URL(link).hash.length} characters`);

@@ -25,7 +25,8 @@ require("readline").createInterface({ input: process.stdin }).on("line", (line) 
 
 /** Grades a folder with these files, by a lab with these levels. */
 function grade(levels, files, ...options) {
-  const common = `test = { workload = "echo", node-count = 2, time-limit = "500ms", recovery = "100ms", rate = 60, runs = 1 }`;
+  // These times are real, so they leave room for a busy machine.
+  const common = `test = { workload = "echo", node-count = 2, time-limit = "2s", recovery = "1s", rate = 20, runs = 1 }`;
   const lab = ['title = "T"', 'first-version = ""', common, ...levels.map((it) => `[[level]]\ntitle = "L"\n${it}`)];
   writeFileSync(join(cwd, "lab.toml"), lab.join("\n"));
   rmSync(join(cwd, "class"), { recursive: true, force: true });

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { codeOf, editor, setCode } from "./editor.mjs";
-import { DIST, LONG, becomes, changed, lab, openInspector, run, stands } from "./lab.mjs";
+import { DIST, LONG, becomes, changed, lab, openInspector, remarked, run, stands } from "./lab.mjs";
 
 const { open } = lab();
 const mistakes = (page) => page.locator(".editor-mistakes li").allInnerTexts();
@@ -24,8 +24,7 @@ test("a protocol is written, runs at once, and travels in a link", async () => {
   assert.match(await codeOf(page), /on timer beat \{\n {4}beats \+= 1\n {4}start timer beat in 10ms\n\}$/);
   await page.keyboard.press("Escape");
   await becomes(async () => Number((await run(page)).events), (events) => events > 30);
-  await page.locator('[data-action="copy-link"]').click(); // the address then holds the run as it stands
-  await page.locator(".remark").waitFor();
+  await remarked(page, () => page.locator('[data-action="copy-link"]').click()); // the address then holds the run as it stands
   const { hash } = new URL(page.url());
   assert.ok(hash.length < 2000, `a link of ${hash.length} characters`);
   const copy = await open(hash);
@@ -54,8 +53,7 @@ test("a flood ends at a limit, and the page says which", async () => {
     "on timer t { for i in 0..10 { send news(big + [i]) to me } start timer t in 1ms }",
     "on news(list) { }",
   ];
-  await setCode(page, script.join("\n"));
-  await becomes(() => page.locator(".remark").allInnerTexts(), (all) => /at a limit: .* MB at most/.test(all.join()));
+  await remarked(page, () => setCode(page, script.join("\n")), /at a limit: .* MB at most/);
   await stands(page, { playing: "false" });
   assert.deepEqual(errors, []);
 });

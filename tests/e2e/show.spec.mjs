@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { launch } from "./browser.mjs";
-import { becomes, lab, openPage, run, sample } from "./lab.mjs";
+import { becomes, lab, openPage, remarked, run, sample } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -32,8 +32,7 @@ test("another page shows a run in a frame, where it plays and leads to the whole
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.keyboard.press("Control+k");
   await page.keyboard.type("embed");
-  await page.keyboard.press("Enter");
-  await page.locator(".remark", { hasText: "Copied" }).waitFor();
+  await remarked(page, () => page.keyboard.press("Enter"), /Copied/);
   const code = await page.evaluate(() => navigator.clipboard.readText());
   assert.ok(code.startsWith(`<iframe src="${url}?embed#`), code);
   await context.close();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, faster, lab, play, run, sample, stop } from "./lab.mjs";
+import { becomes, faster, lab, play, remarked, run, sample, stop } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -55,8 +55,7 @@ test("a crashed replica shows its disk, and a link keeps the table open", async 
 
 test("there is no table where nodes have no logs or keys", async () => {
   const { page } = await open("#vector-clock/calm");
-  await page.keyboard.press("8");
-  await page.locator(".remark", { hasText: "no logs or keys" }).waitFor();
+  await remarked(page, () => page.keyboard.press("8"), /no logs or keys/);
   assert.equal(await page.locator('[data-diagram="replicas"], .replicas').count(), 0);
 });
 
