@@ -1,4 +1,5 @@
-// What people stored with release a5d4e88 and needs the site's JavaScript runtime. The files are frozen: if a test fails, mend the product.
+// What people stored with releases a5d4e88 and d882ccc5, and needs the page or the site's JavaScript runtime.
+// The files are frozen: if a test fails, mend the product.
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -7,15 +8,15 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { COMMAND, netsplit } from "./command.mjs";
 import { codeOf, setCode } from "./editor.mjs";
-import { DIST, ROOT, becomes, lab, stands } from "./lab.mjs";
+import { DIST, LONG, ROOT, becomes, lab, stands } from "./lab.mjs";
 
 const { open } = lab();
 // The interpreter plays the same run, and need not compile QuickJS first.
 Object.assign(process.env, { NETSPLIT_SITE: DIST, NETSPLIT_ENGINE: "wasmi" });
 
 const CALM = { reducedMotion: "reduce" };
-const path = (name) => join(ROOT, "tools/released/tests/release_a5d4e88", name);
-const text = (name) => readFileSync(path(name), "utf8").trim();
+const path = (name, release = "a5d4e88") => join(ROOT, `tools/released/tests/release_${release}`, name);
+const text = (name, release) => readFileSync(path(name, release), "utf8").trim();
 const code = (page) => () => codeOf(page);
 const passed = (page, levels, hasText) => page.locator(`.lab:has(.exercise[data-passed="${levels}"]) .editor-foot`, { hasText }).waitFor();
 
@@ -30,14 +31,18 @@ test("a run of JavaScript keeps its hash as a saved run, a scenario file and a l
   assert.deepEqual(errors, []);
 });
 
-test("the links of the site's ten labs keep their hashes and verdicts", () => {
-  const rows = text("labs.tsv").split("\n").map((line) => line.split("\t"));
+function checkLabLinks(release) {
+  const rows = text("labs.tsv", release).split("\n").map((line) => line.split("\t"));
   assert.equal(rows.length, 10);
   for (const [name, hash, status, link] of rows) {
     const verdict = status === "0" ? "all holds" : "fails";
     assert.match(netsplit("run", link, "--quiet"), new RegExp(`^hash ${hash} [^]*verdict: ${verdict}`), name);
   }
-});
+}
+
+test("the links of the site's ten labs of a5d4e88 keep their hashes and verdicts", () => checkLabLinks("a5d4e88"));
+
+test("the links of the site's ten labs of d882ccc5 keep their hashes and verdicts", LONG, () => checkLabLinks("d882ccc5"));
 
 test("a lab file grades the code in a student's link", () => {
   const { passed, levels, reason } = JSON.parse(netsplit("grade", "--json", path("lab.toml"), text("solution.link")));
@@ -95,10 +100,35 @@ test("the command warns that such a link has the levels of its release", () => {
 test("the levels that 3d5d598 stored count for its exam, and not for the current one", async () => {
   const { page, errors, url } = await open("#ping/hello", CALM);
   await page.evaluate(() => localStorage.setItem("netsplit.exercise.script/register", "5"));
-  const [, link] = text("../release_3d5d598/links.tsv").match(/^script\/register\t.*\t(.*)$/m);
+  const [, link] = text("links.tsv", "3d5d598").match(/^script\/register\t.*\t(.*)$/m);
   await page.goto(`${url}#${link}`);
   await passed(page, 5, "This exercise is from an earlier release");
   await page.getByRole("button", { name: "Open the current exercise with my script" }).click();
   await passed(page, 0, "You passed an earlier version up to level 5.");
+  assert.deepEqual(errors, []);
+});
+
+test("a link to a lab of version 2 keeps its hash, its levels, and the passes that a browser has stored", async () => {
+  const link = text("echo.link", "d882ccc5");
+  assert.match(netsplit("run", link, "--quiet"), /^hash 468fd71b7b6444cb [^]*verdict: fails/);
+  const { page, errors, url } = await open("#ping/hello", CALM);
+  await page.evaluate(() => localStorage.setItem("netsplit.passed.lab/echo.8b35e10af255945a", "2"));
+  await page.goto(`${url}#${link}`);
+  await passed(page, 2);
+  await becomes(() => page.locator(".levels").innerText(), /One node, one client[^]*Many clients at once[^]*Partitions/);
+  assert.deepEqual(errors, []);
+});
+
+test("a lab file with points gives those of the passed levels", () => {
+  // The node answers every request, and elects no leader. Its two levels are worth 2 and 5 points.
+  const grade = JSON.parse(netsplit("grade", "--json", path("lab.toml", "d882ccc5"), text("solution.link")));
+  assert.deepEqual([grade.passed, grade.levels, grade.points, grade.maximum], [2, 4, 7, 10]);
+});
+
+test("a link that carries a comparison opens it, with the branch that it names", async () => {
+  const { page, errors } = await open(`#${text("comparison.link", "d882ccc5")}`, CALM);
+  await stands(page, { hash: "6582b9acf40d2272" });
+  const comparison = () => page.locator("[data-compare]").evaluate(({ dataset }) => [dataset.compare, dataset.parting]);
+  await becomes(comparison, ["1", "1000000000"]);
   assert.deepEqual(errors, []);
 });

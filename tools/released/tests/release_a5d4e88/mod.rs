@@ -2,11 +2,9 @@
 //!
 //! JavaScript runs only with a built site, so `tests/e2e/stored.spec.mjs` tests the other files of this folder.
 
-#[path = "../hashes/mod.rs"]
-mod hashes;
 mod lab;
 
 #[test]
 fn its_links_keep_their_hashes() {
-    hashes::check(include_str!("links.tsv"), "a5d4e88");
+    crate::hashes::check("a5d4e88");
 }

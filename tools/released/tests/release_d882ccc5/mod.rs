@@ -1,0 +1,11 @@
+//! The fifth release, commit d882ccc5. Its links and files here are frozen: if a test fails, mend the crates.
+//!
+//! `tests/e2e/stored.spec.mjs` tests what needs the page, or the site's runtime of JavaScript.
+
+mod comparison;
+mod lab;
+
+#[test]
+fn its_links_keep_their_hashes() {
+    crate::hashes::check("d882ccc5");
+}

@@ -1,0 +1,12 @@
+//! The tests of all releases, as one program, so that the crates are linked once. Only `release_e8a9767` has its own.
+
+mod hashes;
+mod release_3d5d598;
+mod release_98cb9a3;
+mod release_a5d4e88;
+mod release_d882ccc5;
+
+#[test]
+fn the_links_of_e8a9767_keep_their_hashes() {
+    hashes::check("e8a9767");
+}
