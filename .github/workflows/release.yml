@@ -50,8 +50,6 @@ jobs:
       # Otherwise the command needs VCRUNTIME140.dll, which is no part of Windows.
       CARGO_TARGET_X86_64_PC_WINDOWS_MSVC_RUSTFLAGS: -C target-feature=+crt-static
     steps:
-      # Scenarios and lessons are part of the program, and must have the same bytes everywhere.
-      - run: git config --global core.autocrlf false
       - uses: actions/checkout@v7
       - run: rustup toolchain install --no-self-update
       - uses: Swatinem/rust-cache@v2

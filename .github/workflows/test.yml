@@ -20,13 +20,16 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { name: lint, command: lint }
-          - { name: native, command: test --only native --only go-programs }
-          - { name: browser, command: test --skip native --skip go-programs }
-    runs-on: ubuntu-latest
+          - { name: lint, system: ubuntu-latest, command: lint }
+          # The README's command.
+          - { name: linux, system: ubuntu-latest, command: test, long: --long --only native }
+          - { name: macos, system: macos-latest, command: test }
+          - { name: windows, system: windows-latest, command: test }
+          - { name: all, system: ubuntu-latest, command: test --all --skip native, long: --long }
+    runs-on: ${{ matrix.system }}
     timeout-minutes: 90
     env:
-      LONG: ${{ matrix.name != 'lint' && (inputs.long || github.event_name == 'schedule') && '--long' || '' }}
+      LONG: ${{ (inputs.long || github.event_name == 'schedule') && matrix.long || '' }}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -35,9 +38,9 @@ jobs:
       # Compiled dependencies, and the tools that xtask compiles if they are missing.
       - uses: Swatinem/rust-cache@v2
         with:
-          key: ${{ matrix.name }}${{ env.LONG }}-${{ hashFiles('tools/xtask/src/tools.rs') }}
+          key: ${{ matrix.name }}${{ env.LONG && '-long' }}-${{ hashFiles('tools/xtask/src/tools.rs') }}
           cache-directories: ~/.cargo/netsplit-tools
-      - run: cargo xtask ${{ matrix.command }} --again ${LONG:+--long}
+      - run: cargo xtask ${{ matrix.command }} --again ${{ env.LONG }}
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

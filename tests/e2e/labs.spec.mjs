@@ -1,70 +1,16 @@
-// The labs: their levels against right and wrong solutions, and a student's way through them in the page.
+// The labs: how the command grades them, and a student's way through them in the page.
 
 import assert from "node:assert/strict";
-import { copyFileSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync } from "node:fs";
 import { basename, join } from "node:path";
-import { after, beforeEach, test } from "node:test";
-import { setTimeout as sleep } from "node:timers/promises";
+import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { netsplit, temporaryIn } from "./command.mjs";
+import { netsplit } from "./command.mjs";
 import { codeOf, setCode } from "./editor.mjs";
 import { DIST, LONG, ROOT, becomes, lab, run, sample, stands } from "./lab.mjs";
+import { NAMES, SOLUTIONS, fileOf, graded, solutionIn, temporary, text, written } from "./solutions.mjs";
 
 const { open } = lab();
-
-const SOLUTIONS = join(ROOT, "tests/labs");
-const NAMES = readdirSync(SOLUTIONS);
-const temporary = mkdtempSync(join(tmpdir(), "netsplit-labs-"));
-after(() => rmSync(temporary, { recursive: true }));
-// Grades block the event loop. Without a pause between them no result is printed, and `cargo xtask test` ends a silent step.
-beforeEach(() => sleep(50));
-Object.assign(process.env, { ...temporaryIn(temporary), NETSPLIT_SITE: DIST });
-
-const text = (...path) => readFileSync(join(...path), "utf8");
-const fileOf = (name) => text(DIST, "labs", `${name}.toml`);
-const graded = (...args) => netsplit("grade", "--json", ...args).trim().split("\n").map((line) => JSON.parse(line));
-
-function written(name, content) {
-  const path = join(mkdtempSync(join(temporary, "file-")), name);
-  writeFileSync(path, content);
-  return path;
-}
-
-/** A solution is a node, or the changes that make one of solution.mjs. The first line of a wrong one says how it fails. */
-function solutionIn(name, file) {
-  let source = text(SOLUTIONS, name, file);
-  const [, level, word] = file.startsWith("wrong-") ? source.match(/^\/\/ Fails level (\d+): ([^.]+)\./) : [];
-  if (file.endsWith(".txt")) {
-    const changes = [...source.matchAll(/^\/\/ In solution\.mjs, replace: (.*)\n\/\/ with: ?(.*)$/gm)];
-    source = text(SOLUTIONS, name, "solution.mjs");
-    for (const [, from, to] of changes) {
-      assert.ok(source.includes(from), `${name}, ${file}: ${from}`);
-      source = source.replace(from, () => to);
-    }
-  }
-  return { file, path: written("node.mjs", source), level: Number(level), word };
-}
-
-function firstVersion(name) {
-  const path = written("node.mjs", fileOf(name).match(/^first-version = '''\n([^]*?)'''/m)[1]);
-  return { file: "the first version", path, level: 1, word: "" };
-}
-
-/** Grades solutions. Those without a `level` to fail must pass all. */
-function check(name, solutions) {
-  for (const [nth, grade] of graded(`lab/${name}`, ...solutions.map(({ path }) => path)).entries()) {
-    const { file, level, word } = solutions[nth];
-    assert.equal(grade.passed, level ? level - 1 : grade.levels, `${name}, ${file}: ${grade.reason}`);
-    if (level) assert.ok(grade.reason.includes(word) && grade.link, `${name}, ${file}: ${grade.reason}`);
-    if (word !== "") continue;
-    // A student sees the first test, so the first version must fail there, and not by a slip.
-    assert.match(netsplit("show", grade.link), /^seed = 1$/m, name);
-    assert.doesNotMatch(grade.reason, /exception/, name);
-  }
-}
-
-const solutionsOf = (name) => readdirSync(join(SOLUTIONS, name)).filter((it) => !it.endsWith(".md")).map((it) => solutionIn(name, it));
 
 test("the site lists every lab, in both languages and without its solutions", () => {
   assert.deepEqual([...fileOf("course").matchAll(/"lab\/(.*?)"/g)].map(([, name]) => name).sort(), NAMES.toSorted());
@@ -95,35 +41,6 @@ test("a test has options for elections, Raft's rules and a majority's service, a
   const crashed = written("crash.toml", `${netsplit("show", link)}\n[[timeline]]\nat = "1s"\ncrash = "leader"\n`);
   assert.match(netsplit("run", crashed), /n2 +CRASH/);
 });
-
-for (const name of NAMES) {
-  test(`${name}: the right solutions pass, and the first version and the wrong ones fail where they should`, LONG, () => {
-    check(name, [firstVersion(name), ...solutionsOf(name)]);
-  });
-
-  for (const seed of [1, 2, 3, 4]) {
-    test(`${name}: with the seed ${seed}, every wrong solution fails, and a right one passes`, LONG, () => {
-      const all = solutionsOf(name);
-      const right = all.filter((it) => !it.level);
-      const solutions = [right[seed % right.length], ...all.filter((it) => it.level)];
-      const grades = graded("--seed", String(seed), `lab/${name}`, ...solutions.map(({ path }) => path));
-      const passing = solutions.filter((_, nth) => grades[nth].passed === grades[nth].levels).map(({ file }) => file);
-      assert.deepEqual(passing, [solutions[0].file], grades[0].reason ?? undefined);
-    });
-  }
-
-  test(`${name}: the solution passes as processes of Node.js`, LONG, () => {
-    const node = written("node.mjs", text(SOLUTIONS, name, "solution.mjs"));
-    copyFileSync(join(ROOT, "examples/programs/javascript/maelstrom.mjs"), join(node, "../maelstrom.mjs"));
-    // Nodes write their files into the current folder.
-    process.chdir(join(node, ".."));
-    const workload = fileOf(name).match(/^workload = "(.*)"/m)[1];
-    const flags = `-w ${workload} --node-count 3 --time-limit 6 --rate 20 --recovery 4 --nemesis partition --nemesis-interval 2`;
-    const calm = ["echo", "broadcast"].includes(name) ? flags.replace(/ --nemesis .*/, "") : flags;
-    assert.match(netsplit("test", "--bin", process.execPath, ...calm.split(" "), "--", node), /verdict: all holds/);
-    process.chdir(DIST);
-  });
-}
 
 test("a teacher's lab grades programs, saved runs and links, and says what is none", () => {
   const mine = written("mine.toml", text(ROOT, "docs/labs.md").match(/```toml\n([^]*?)```/)[1].replace("g-set", "broadcast"));

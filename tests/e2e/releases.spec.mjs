@@ -8,12 +8,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { violations } from "./axe.mjs";
-import { launch } from "./browser.mjs";
+import { EXE, launch } from "./browser.mjs";
 import { DIST, ROOT, becomes, copyLink, openPage, play, stands, started } from "./lab.mjs";
 import { serve } from "./server.mjs";
 
 /** Trunk has built it along with the page. */
-const XTASK = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "tool/xtask");
+const XTASK = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), `tool/xtask${EXE}`);
 
 /** A link that a release has made of a scenario. */
 function released(commit, scenario) {

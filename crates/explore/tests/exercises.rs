@@ -11,7 +11,7 @@ const SAMPLE: usize = 2;
 
 /// The exercises, each with its solution.
 fn exercises() -> Vec<(Exercise, String)> {
-    let solutions = Path::new(env!("CARGO_MANIFEST_DIR")).join("../script/src/script/solutions");
+    let solutions = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../script/src/script/solutions");
     let all = gallery::entries().filter_map(|entry| {
         let exercise = Exercise::new(entry.scenario().expect("the gallery is right"))?;
         let solution = fs::read_to_string(solutions.join(entry.name).with_extension("script")).expect("a solution");
@@ -32,7 +32,7 @@ fn for_each_solution(verdict: &str, least: usize, check: impl Fn(&Exercise, &str
         for (exercise, _) in exercises() {
             let check = &check;
             scope.spawn(move || {
-                let name = exercise.scenario().name.replace("script/", "tests/solutions/");
+                let name = exercise.scenario().name.replace("script/", "solutions/");
                 let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(&name).with_extension("txt"));
                 let text = text.expect("every exercise has solutions");
                 let all = text.split("=== ").filter(|it| it.starts_with(verdict)).filter_map(|it| it.split_once('\n'));
@@ -217,7 +217,8 @@ ops = [{ put = { key = "x", value = "{k}" } }, { get = { key = "x" } }]
 
 #[test]
 fn exercises_of_earlier_releases_are_originals_with_their_own_exams() {
-    let releases = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tools/released/tests")).expect("a folder");
+    let releases =
+        fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tools/released/tests")).expect("a folder");
     let tables = releases.filter_map(|release| fs::read_to_string(release.ok()?.path().join("links.tsv")).ok());
     let lines: String = tables.collect();
     let links = lines.lines().filter(|line| line.starts_with("script/")).filter_map(|line| line.rsplit('\t').next());

@@ -10,7 +10,7 @@ use std::fmt::Write;
 use std::path::PathBuf;
 
 fn path() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/links/v1.txt")
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("links/v1.txt")
 }
 
 /// Name, then link, on lines of their own.

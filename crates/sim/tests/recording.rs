@@ -2,6 +2,7 @@
 //! the same interventions.
 
 use crate::bounce::{self, Bounce, Rules, Throw};
+use netsplit_sample::sample;
 use netsplit_sim::{
     ClosedLoop, Dice, Intervention, Manner, Moment, MsgName, NodeId, Planned, Recording, Seed, Span, Time, World,
 };
@@ -88,7 +89,7 @@ fn some_move(run: &mut Run, dice: &mut Dice) {
 
 #[test]
 fn any_walk_through_a_run_ends_where_a_fresh_run_does() {
-    for seed in 0..300 {
+    for seed in sample(0..300) {
         let mut dice = Dice::new(Seed(seed));
         let mut run = fresh(Vec::new());
         for _ in 0..120 {

@@ -110,7 +110,7 @@ fn told(name: &str) -> String {
 
 /// Compares the folder of golden files with what it should hold, or writes it.
 fn hold(files: &BTreeMap<String, String>) {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/golden");
+    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("golden");
     if std::env::var_os("NETSPLIT_BLESS").is_some() {
         let _ = std::fs::remove_dir_all(&folder);
         std::fs::create_dir_all(folder.join("transcripts")).expect("the folder of golden files can be written to");

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use lexopt::prelude::{Long, Short, Value, ValueExt};
 
 use crate::Failure;
+use crate::tier::Tier;
 
 pub const HELP: &str = "\
 Developer commands. Each installs what it needs and is missing, and says so.
@@ -20,17 +21,19 @@ cargo xtask serve [--port N] [--open] [--release]
     --open       open it in the default browser
     --release    build it as it is released: slower to build, much faster to run
 
-cargo xtask test [WORD] [--quick | --long] [--only STEP]... [--skip STEP]... [--again]
-    Runs all but the long tests, and ends with `N passed, N failed`. A step that has passed is not run again until one
-    of its own inputs changes, unless you name it. --only also takes the steps of lint.
+cargo xtask test [WORD] [--quick | --all | --long] [--only STEP]... [--skip STEP]... [--again]
+    Runs the native tests, and ends with `N passed, N failed`. They need only Rust and Node.js. A step that has passed
+    is not run again until one of its own inputs changes, unless you name it.
     WORD         run only native tests whose name contains it, and build only their crates. A protocol's name
-                 runs the tests in its own crate. With --only, filter the tests of that step instead
-    --quick      only the format and the native tests
-    --long       the long tests too: those that try thousands of runs, the comparisons with other programs, and the
-                 last three steps, which build the released page and the benchmarks
+                 runs the tests in its own folder. With --only, filter the tests of that step instead
+    --quick      check the format, too, and run the native tests even if they have passed
+    --all        also the slow native tests, those with wasmtime and in WebAssembly, and those of the page
+    --long       everything: also the last five steps, the tests that try thousands of runs, and every case where
+                 the others take a sample. To run it in parts, name steps with --only, or stop it and start it again
+    --only STEP  run this step, of any tier or of lint
     --again      run also what has passed on the same inputs
-    Steps: native, go-programs, mermaid, wasm-node, wasm-browser, page, page-command, page-engines, manual, firefox,
-    webkit, page-released, size, bench
+    Steps: native, slow, page-native, wasmtime, go-programs, python-programs, mermaid, wasm-node, wasm-browser, page,
+    page-command, page-engines, manual, firefox, webkit, labs, twin, page-released, size, bench
 
 cargo xtask lint [--only STEP]... [--skip STEP]... [--again]
     Runs the formatters and linters, and compares the public items with those of the latest release. The options are
@@ -106,18 +109,18 @@ pub struct TestOptions {
     pub skip: Vec<String>,
     pub again: bool,
     pub quick: bool,
-    pub long: bool,
+    pub tier: Tier,
 }
 
 impl TestOptions {
     /// Whether all that was chosen runs, whatever has passed before.
     pub fn runs_all(&self) -> bool {
-        self.again || self.quick || self.long || self.filter.is_some() || !self.only.is_empty()
+        self.again || self.quick || self.filter.is_some() || !self.only.is_empty()
     }
 
     /// Whether long tests run. Whoever names a test means it, however long it takes.
     pub fn has_long_tests(&self) -> bool {
-        self.long || self.filter.is_some()
+        self.tier == Tier::Long || self.filter.is_some()
     }
 }
 
@@ -169,8 +172,9 @@ fn test_options(parser: &mut lexopt::Parser) -> Result<Request, lexopt::Error> {
             Long("only") => options.only.push(parser.value()?.string()?),
             Long("skip") => options.skip.push(parser.value()?.string()?),
             Long("again") => options.again = true,
-            Long("quick") if !options.long => options.quick = true,
-            Long("long") if !options.quick => options.long = true,
+            Long("quick") if options.tier == Tier::Native => options.quick = true,
+            Long("all") if !options.quick => options.tier = options.tier.max(Tier::All),
+            Long("long") if !options.quick => options.tier = Tier::Long,
             Short('h') | Long("help") => return Ok(Request::Help),
             Value(filter) if options.filter.is_none() => options.filter = Some(filter.string()?),
             other => return Err(other.unexpected()),
@@ -181,7 +185,7 @@ fn test_options(parser: &mut lexopt::Parser) -> Result<Request, lexopt::Error> {
 
 fn lint_options(parser: &mut lexopt::Parser) -> Result<Request, lexopt::Error> {
     match test_options(parser)? {
-        Request::Test(options @ TestOptions { filter: None, quick: false, long: false, .. }) => {
+        Request::Test(options @ TestOptions { filter: None, quick: false, tier: Tier::Native, .. }) => {
             Ok(Request::Lint(options))
         }
         Request::Test(_) => Err("lint takes only --only, --skip and --again".into()),
@@ -291,6 +295,7 @@ mod tests {
         assert!(parsed("fly").unwrap_err().contains("`fly`"));
         assert!(parsed("serve --port many").unwrap_err().contains("many"));
         assert!(parsed("test --quick --long").unwrap_err().contains("--long"));
+        assert!(parsed("test --all --quick").unwrap_err().contains("--quick"));
         assert!(parsed("lint --long").unwrap_err().contains("only --only"));
         assert!(parsed("dist now").unwrap_err().contains("now"));
     }

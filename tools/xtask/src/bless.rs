@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use crate::args::TestOptions;
+use crate::builds::Engine;
 use crate::project::Project;
 use crate::{Failure, bugs, builds, report};
 
@@ -11,7 +11,7 @@ const TESTS: [&str; 4] = ["every_line_is_exercised", "golden::", "old_links::", 
 
 pub fn bless(project: &Project) -> Result<ExitCode, Failure> {
     report::heading("writing the recorded results");
-    let mut tests = builds::cargo_test(project, &TestOptions::default());
+    let mut tests = builds::cargo_test(project, Engine::Interpreter);
     let status = tests.args(["--tests", "--quiet", "--"]).args(TESTS).env("NETSPLIT_BLESS", "1").status();
     let passed = status.map_err(|error| format!("cannot run cargo: {error}"))?.success();
     let shapes = project.command("cargo", &["run", "-qp", "netsplit-shapes", "bless"]).status();

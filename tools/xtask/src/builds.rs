@@ -1,16 +1,16 @@
 //! What is built once for several steps of `cargo xtask test`.
 
+use std::fmt::Display;
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::args::TestOptions;
 use crate::project::Project;
 use crate::setup::Need;
 use crate::{Failure, dist, process, serve};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Build {
-    /// The command `netsplit`, as the native tests build it.
+    /// The command `netsplit`, with wasmtime, as its tests build it.
     Command,
     /// The page as `cargo xtask serve` builds it, with its plain pages, in [`test_page`].
     TestPage,
@@ -35,11 +35,11 @@ impl Build {
     }
 
     /// Its output goes to the log of its name.
-    pub fn run(self, project: &Project, options: &TestOptions) -> Result<(), Failure> {
+    pub fn run(self, project: &Project) -> Result<(), Failure> {
         let log = project.log(self.name());
         match self {
             Build::Command => {
-                let mut build = cargo_test(project, options);
+                let mut build = cargo_test(project, Engine::Wasmtime);
                 build.args(["--no-run", "--test", "command"]);
                 process::succeed(build, &log)
             }
@@ -59,19 +59,35 @@ pub fn test_page(project: &Project) -> PathBuf {
     project.root.join("target/xtask/page")
 }
 
-/// Packages without native tests. Left in, they would bring in dependencies or be compiled for nothing.
-const WITHOUT_TESTS: [&str; 4] = ["netsplit", "netsplit-host", "netsplit-interpreter", "token"];
-/// The comparisons with raft-rs and other checkers are long tests.
-const LONG_PACKAGE: &str = "netsplit-twin";
+/// What runs people's programs in a native build.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Engine {
+    Interpreter,
+    /// It takes minutes to compile. Only `netsplit-wasi` and the crates above it differ from the other build.
+    Wasmtime,
+}
+
+/// Packages without native tests, and two whose tests are steps of their own, because their dependencies take minutes.
+const EXCLUDED: [&str; 6] =
+    ["netsplit", "netsplit-host", "netsplit-interpreter", "token", "netsplit-page", "netsplit-twin"];
 
 /// Starts a program of tests so that it prints the time of each, which libtest offers only to a nightly toolchain. Given to
 /// Cargo, the variable would make it compile everything again.
-pub const TIMED: &str = r#"--config=target.'cfg(unix)'.runner=['sh', '-c', 'RUSTC_BOOTSTRAP=1 exec "$0" "$@" -Zunstable-options --report-time']"#;
+const TIMED: &str = r#"--config=target.'cfg(unix)'.runner=['sh', '-c', 'RUSTC_BOOTSTRAP=1 exec "$0" "$@" -Zunstable-options --report-time']"#;
 
-/// `cargo test` for all crates. All commands share it: for another set of crates, Cargo compiles much again.
-pub fn cargo_test(project: &Project, options: &TestOptions) -> Command {
+/// `cargo test` for all crates.
+pub fn cargo_test(project: &Project, engine: Engine) -> Command {
     let mut command = project.command("cargo", &["test", "--no-fail-fast", TIMED, "--workspace"]);
-    let excluded = WITHOUT_TESTS.into_iter().chain((!options.long).then_some(LONG_PACKAGE));
-    command.args(excluded.map(|name| format!("--exclude={name}")));
+    command.args(EXCLUDED.map(|name| format!("--exclude={name}")));
+    if engine == Engine::Interpreter {
+        command.arg("--no-default-features");
+    }
+    command
+}
+
+/// `cargo test` for some packages, without wasmtime. It shares what it compiles with [`cargo_test`].
+pub fn cargo_test_of(project: &Project, packages: impl IntoIterator<Item = impl Display>) -> Command {
+    let mut command = project.command("cargo", &["test", "--no-fail-fast", TIMED, "--no-default-features"]);
+    command.arg("--package=workspace-hack").args(packages.into_iter().map(|name| format!("--package={name}")));
     command
 }

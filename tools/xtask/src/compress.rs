@@ -12,16 +12,31 @@ const LARGE: u64 = 64 << 10;
 /// Pictures other than SVG are compressed already, and `publish` changes a site's pages.
 const ENDINGS: [&str; 5] = [".css", ".js", ".svg", ".txt", ".wasm"];
 
-/// Both at their most thorough settings, since a file is compressed once.
-const BROTLI: &str = "zlib.brotliCompressSync(bytes, { params: { [zlib.constants.BROTLI_PARAM_LGWIN]: 24 } })";
 const GZIP: &str = "zlib.gzipSync(bytes, { level: 9 })";
 
+/// How hard Brotli tries.
+#[derive(Clone, Copy)]
+pub enum Effort {
+    /// Its slowest level, for a site that many download.
+    Best,
+    Quick,
+}
+
+fn brotli(effort: Effort) -> String {
+    let quality = match effort {
+        Effort::Best => 11,
+        Effort::Quick => 9,
+    };
+    let params = format!("[zlib.constants.BROTLI_PARAM_LGWIN]: 24, [zlib.constants.BROTLI_PARAM_QUALITY]: {quality}");
+    format!("zlib.brotliCompressSync(bytes, {{ params: {{ {params} }} }})")
+}
+
 /// Writes the copies of all large files below `site`.
-pub fn write_copies(site: &Path) -> Result<(), Failure> {
+pub fn write_copies(site: &Path, effort: Effort) -> Result<(), Failure> {
     for name in folders::files(site)?.iter().filter(|name| ENDINGS.iter().any(|ending| name.ends_with(ending))) {
         let path = site.join(name);
         if fs::metadata(&path).map_err(folders::failure(&path))?.len() >= LARGE {
-            folders::write(&path.with_added_extension("br"), compressed(&path, BROTLI)?)?;
+            folders::write(&path.with_added_extension("br"), compressed(&path, &brotli(effort))?)?;
             folders::write(&path.with_added_extension("gz"), compressed(&path, GZIP)?)?;
         }
     }
@@ -30,7 +45,14 @@ pub fn write_copies(site: &Path) -> Result<(), Failure> {
 
 /// The bytes of a file as brotli: those of its copy, if it has one.
 pub fn brotli_size(path: &Path) -> Result<usize, Failure> {
-    fs::read(path.with_added_extension("br")).or_else(|_| compressed(path, BROTLI)).map(|bytes| bytes.len())
+    fs::read(path.with_added_extension("br"))
+        .or_else(|_| compressed(path, &brotli(Effort::Best)))
+        .map(|bytes| bytes.len())
+}
+
+/// The same as gzip, which is all that some hosts send.
+pub fn gzip_size(path: &Path) -> Result<usize, Failure> {
+    fs::read(path.with_added_extension("gz")).or_else(|_| compressed(path, GZIP)).map(|bytes| bytes.len())
 }
 
 fn compressed(path: &Path, how: &str) -> Result<Vec<u8>, Failure> {

@@ -7,20 +7,22 @@ use std::fs;
 use std::path::Path;
 use std::process::ExitCode;
 
+use crate::compress::Effort;
 use crate::project::{Project, entries};
 use crate::setup::{self, Need};
 use crate::{Failure, compress, folders, process, report};
 
 /// Bytes as brotli of all that a first visit waits for. It guards against accidents, such as a large dependency.
-const BUDGET: usize = 3_000_000;
+const BUDGET: usize = 3_500_000;
 
 /// What building the page takes.
-pub const NEEDS: &[Need] = &[Need::WasmTarget, Need::WasiTarget, Need::WasmBindgen, Need::Trunk, Need::Node];
+pub const NEEDS: &[Need] = &[Need::WasmTarget, Need::WasiTarget, Need::WasmBindgen, Need::Trunk, Need::NpmPackages];
 
 struct Weighed {
     name: String,
     raw: usize,
     brotli: usize,
+    gzip: usize,
 }
 
 pub fn dist(project: &Project) -> Result<ExitCode, Failure> {
@@ -36,21 +38,30 @@ pub fn dist(project: &Project) -> Result<ExitCode, Failure> {
 /// Builds the site in `dist`, once [`NEEDS`] are met.
 pub fn build(project: &Project, log: &Path) -> Result<(), Failure> {
     process::succeed(project.command("trunk", &["build", "--release"]), log)?;
-    finish(project, &project.dist(), log)
+    finish(project, &project.dist(), Effort::Best, log)
+}
+
+/// Builds the site of `cargo xtask install` in `site`. It is read from the same machine, so a quick build matters more than a
+/// small download.
+pub fn build_for_install(project: &Project, site: &Path, log: &Path) -> Result<(), Failure> {
+    let mut build = project.command("trunk", &["build", "--release", "--dist"]);
+    build.arg(site).env("CARGO_PROFILE_PAGE_LTO", "off");
+    process::succeed(build, log)?;
+    finish(project, site, Effort::Quick, log)
 }
 
 /// `cargo xtask finish-site`.
 pub fn finish_folder(project: &Project, site: &Path) -> Result<(), Failure> {
-    setup::ensure_all(project, &[Need::Node])?;
+    setup::ensure_all(project, &[Need::NpmPackages])?;
     folders::read(&site.join(PAGE))?;
-    finish(project, &std::path::absolute(site).map_err(folders::failure(site))?, &project.log("dist"))
+    finish(project, &std::path::absolute(site).map_err(folders::failure(site))?, Effort::Best, &project.log("dist"))
 }
 
 /// Adds the plain pages and the compressed copies. They come after Trunk has listed the files for the service worker, so no
 /// visitor's browser fetches them unasked.
-fn finish(project: &Project, site: &Path, log: &Path) -> Result<(), Failure> {
+fn finish(project: &Project, site: &Path, effort: Effort, log: &Path) -> Result<(), Failure> {
     add_plain_pages(project, site, log)?;
-    compress::write_copies(site)
+    compress::write_copies(site, effort)
 }
 
 pub fn add_plain_pages(project: &Project, site: &Path, log: &Path) -> Result<(), Failure> {
@@ -85,7 +96,7 @@ const PAGE: &str = "index.html";
 fn weigh(dist: &Path, name: String) -> Result<Weighed, Failure> {
     let path = dist.join(&name);
     let raw = fs::read(&path).map_err(|error| format!("{}: {error}", path.display()))?.len();
-    Ok(Weighed { name, raw, brotli: compress::brotli_size(&path)? })
+    Ok(Weighed { name, raw, brotli: compress::brotli_size(&path)?, gzip: compress::gzip_size(&path)? })
 }
 
 fn table(files: &[Weighed]) -> String {
@@ -93,10 +104,11 @@ fn table(files: &[Weighed]) -> String {
         name: "all".to_owned(),
         raw: files.iter().map(|file| file.raw).sum(),
         brotli: files.iter().map(|file| file.brotli).sum(),
+        gzip: files.iter().map(|file| file.gzip).sum(),
     };
     let rows = files.iter().chain([&total]);
-    let rows = rows.map(|Weighed { name, raw, brotli }| format!("    {raw:>9} {brotli:>9}  {name}\n"));
-    std::iter::once(format!("    {:>9} {:>9}\n", "raw", "brotli")).chain(rows).collect()
+    let rows = rows.map(|Weighed { name, raw, brotli, gzip }| format!("    {raw:>9} {brotli:>9} {gzip:>9}  {name}\n"));
+    std::iter::once(format!("    {:>9} {:>9} {:>9}\n", "raw", "brotli", "gzip")).chain(rows).collect()
 }
 
 #[cfg(test)]

@@ -16,7 +16,7 @@ pub fn packages(project: &Project, word: &str) -> Result<BTreeSet<String>, Failu
             Some((_, folder)) => vec![folder],
             None => git_grep(project, &format!("(^|[ (])(mod|fn) [a-z0-9_]*{word}"))?,
         };
-    Ok(files.iter().filter_map(|file| package_of(project, file)).collect())
+    Ok(files.iter().flat_map(|file| packages_of(project, file)).collect())
 }
 
 /// The Rust files of the workspace that match a pattern.
@@ -30,11 +30,15 @@ fn git_grep(project: &Project, pattern: &str) -> Result<Vec<PathBuf>, Failure> {
     Ok(String::from_utf8_lossy(&output.stdout).lines().map(PathBuf::from).collect())
 }
 
-fn package_of(project: &Project, file: &Path) -> Option<String> {
-    let read = |folder: &Path| std::fs::read_to_string(project.root.join(folder).join("Cargo.toml")).ok();
-    let manifest = file.ancestors().find_map(read)?;
-    let name = manifest.lines().find_map(|line| line.strip_prefix("name = "))?;
-    Some(name.trim_matches('"').to_owned())
+/// The package of a file, and the package in its folder `tests`, if it has one.
+fn packages_of(project: &Project, file: &Path) -> Vec<String> {
+    let name_in = |folder: &Path| {
+        let manifest = std::fs::read_to_string(project.root.join(folder).join("Cargo.toml")).ok()?;
+        let name = manifest.lines().find_map(|line| line.strip_prefix("name = "))?;
+        Some(name.trim_matches('"').to_owned())
+    };
+    let Some(folder) = file.ancestors().find(|folder| name_in(folder).is_some()) else { return Vec::new() };
+    [name_in(folder), name_in(&folder.join("tests"))].into_iter().flatten().collect()
 }
 
 #[cfg(test)]
@@ -45,8 +49,8 @@ mod tests {
     fn a_word_chooses_the_crates_that_have_it() {
         let project = Project::find().expect("the checkout");
         let of = |word| Vec::from_iter(packages(&project, word).expect("git is there"));
-        assert_eq!(of("multi_paxos"), ["netsplit-consensus"]);
-        assert_eq!(of("multi_paxos::tests::every"), ["netsplit-consensus"]);
+        assert_eq!(of("multi_paxos"), ["netsplit-consensus", "netsplit-consensus-tests"]);
+        assert_eq!(of("multi_paxos::tests::every"), ["netsplit-consensus", "netsplit-consensus-tests"]);
         assert_eq!(of("chooses_the_crates"), ["xtask"]);
         assert!(of("commit").contains(&"netsplit-coordination".to_owned()));
         assert!(of("no_test_is_called_so").is_empty());

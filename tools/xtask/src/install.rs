@@ -23,14 +23,15 @@ pub fn install(project: &Project, root: Option<PathBuf>) -> Result<ExitCode, Fai
     report::heading("set-up");
     setup::ensure_all(project, dist::NEEDS)?;
     report::heading("building the site and the command, side by side");
+    let folder = project.root.join("target/xtask/site");
     // Each has long stretches on one core.
     let (site, command) = thread::scope(|scope| {
-        let site = scope.spawn(|| dist::build(project, &project.log("dist")));
+        let site = scope.spawn(|| dist::build_for_install(project, &folder, &project.log("site")));
         let command = build_command(project);
         (site.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)), command)
     });
     let command = site.and(command)?;
-    let installed = place(&project.root, &command, &project.dist(), &root)?;
+    let installed = place(&project.root, &command, &folder, &root)?;
     report::heading("installed; neither needs this checkout");
     report::note(&format!("the command: {}", installed.display()));
     report::note(&format!("the site:    {}", root.join(PACKAGE).display()));

@@ -4,12 +4,14 @@ use std::path::Path;
 use std::{env, fs};
 
 use crate::project::Project;
-use crate::{Failure, editor, javascript, offline, policy, programs, scenarios, styles, wasm_opt};
+use crate::{Failure, editor, interpreter, javascript, offline, policy, programs, scenarios, styles, wasm_opt};
 
 pub fn finish() -> Result<(), Failure> {
     let staging =
         env::var("TRUNK_STAGING_DIR").map_err(|_| "finish-page is for Trunk to call, see Trunk.toml".to_owned())?;
-    let staging = Path::new(&staging);
+    // On Windows, Trunk gives a verbatim path, which esbuild cannot read.
+    let is_on_drive = |path: &&str| !path.starts_with("UNC");
+    let staging = Path::new(staging.strip_prefix(r"\\?\").filter(is_on_drive).unwrap_or(&staging));
     let page = staging.join("index.html");
     let cannot = |error| format!("{}: {error}", page.display());
     let html = styles::joined(staging, &fs::read_to_string(&page).map_err(cannot)?)?;
@@ -20,6 +22,9 @@ pub fn finish() -> Result<(), Failure> {
     editor::add_to_site(&project, staging)?;
     // Anything but a debug build keeps the policy: an unknown profile must not loosen it.
     let debug = env::var("TRUNK_PROFILE").as_deref() == Ok("debug");
+    if env::var_os(interpreter::DEFERRED).is_none() || interpreter::was_built(&project) {
+        interpreter::add_to_site(&project, staging, !debug)?;
+    }
     let address = styles::attribute(&html, "data-wasm").ok_or("the page does not name its program")?;
     let program = staging.join(address.rsplit('/').next().unwrap_or(address));
     if !debug {

@@ -2,10 +2,12 @@
 
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
+use std::path::PathBuf;
 
 use crate::counts::Counts;
 use crate::project::Project;
 use crate::steps::Inputs;
+use crate::tier::Tier;
 
 /// Inputs of every step: the toolchain, and how xtask runs the step.
 const ALWAYS: [&str; 3] = [".cargo", "tools/xtask/src", "rust-toolchain.toml"];
@@ -23,18 +25,29 @@ pub fn digest(project: &Project, inputs: Inputs) -> Option<u64> {
     Some(hasher.finish())
 }
 
-/// How many tests of a step passed on these files, if none failed.
-pub fn before(project: &Project, step: &str, files: u64) -> Option<usize> {
-    let kept = fs::read_to_string(project.log(step).with_extension("passed")).ok()?;
-    let (then, passed) = kept.split_once(' ')?;
-    if then.parse() == Ok(files) { passed.parse().ok() } else { None }
+/// A run with `--long` has a file of its own, so that a later run without it does not make it forgotten.
+fn record(project: &Project, step: &str, tier: Tier) -> PathBuf {
+    project.log(step).with_extension(if tier == Tier::Long { "passed-long" } else { "passed" })
 }
 
-/// Keeps that a step has passed on these files, if it has, and if they are still the same.
-pub fn keep(project: &Project, step: &str, counts: Counts, inputs: Inputs, then: u64) {
-    let path = project.log(step).with_extension("passed");
+/// How many tests of a step passed on these files, if none failed. A run with `--long` counts for the other tiers.
+pub fn before(project: &Project, step: &str, tier: Tier, files: u64) -> Option<usize> {
+    [tier, Tier::Long].into_iter().find_map(|tier| {
+        let kept = fs::read_to_string(record(project, step, tier)).ok()?;
+        let (then, passed) = kept.split_once(' ')?;
+        if then.parse() == Ok(files) { passed.parse().ok() } else { None }
+    })
+}
+
+/// Keeps that a step has passed on these files, if it has, and if they are still the same. A failure counts for all tiers.
+pub fn keep(project: &Project, step: &str, tier: Tier, counts: Counts, inputs: Inputs, then: u64) {
+    let path = record(project, step, tier);
     let _ = fs::remove_file(&path); // of an earlier run
-    if counts.passed > 0 && counts.failed == 0 && digest(project, inputs) == Some(then) {
+    if counts.failed > 0 {
+        for tier in [Tier::All, Tier::Long] {
+            let _ = fs::remove_file(record(project, step, tier));
+        }
+    } else if counts.passed > 0 && digest(project, inputs) == Some(then) {
         let _ = fs::write(path, format!("{then} {}", counts.passed)); // without it the step only runs once more
     }
 }
@@ -56,18 +69,26 @@ mod tests {
         fs::write(root.join("a"), "1").expect("a file");
 
         let first = digest(&project, INPUTS).expect("git lists them");
-        keep(&project, "page", Counts { passed: 3, failed: 0 }, INPUTS, first);
-        assert_eq!(before(&project, "page", first), Some(3));
+        keep(&project, "page", Tier::All, Counts { passed: 3, failed: 0 }, INPUTS, first);
+        assert_eq!(before(&project, "page", Tier::All, first), Some(3));
         fs::write(root.join("b"), "no input").expect("a file");
         assert_eq!(digest(&project, INPUTS), Some(first));
         fs::write(root.join("a"), "2").expect("a file");
         let second = digest(&project, INPUTS).expect("git lists them");
-        assert_eq!(before(&project, "page", second), None);
+        assert_eq!(before(&project, "page", Tier::All, second), None);
 
-        keep(&project, "page", Counts { passed: 3, failed: 0 }, INPUTS, first); // changed while it ran
-        assert_eq!(before(&project, "page", first), None);
-        keep(&project, "page", Counts { passed: 3, failed: 1 }, INPUTS, second);
-        assert_eq!(before(&project, "page", second), None);
+        keep(&project, "page", Tier::All, Counts { passed: 3, failed: 0 }, INPUTS, first); // changed while it ran
+        assert_eq!(before(&project, "page", Tier::All, first), None);
+        keep(&project, "page", Tier::All, Counts { passed: 3, failed: 1 }, INPUTS, second);
+        assert_eq!(before(&project, "page", Tier::All, second), None);
+
+        let known = || [Tier::All, Tier::Long].map(|tier| before(&project, "page", tier, second));
+        keep(&project, "page", Tier::All, Counts { passed: 3, failed: 0 }, INPUTS, second);
+        assert_eq!(known(), [Some(3), None], "a sample does not stand for the long tests");
+        keep(&project, "page", Tier::Long, Counts { passed: 9, failed: 0 }, INPUTS, second);
+        assert_eq!(known(), [Some(3), Some(9)]);
+        keep(&project, "page", Tier::All, Counts { passed: 2, failed: 1 }, INPUTS, second);
+        assert_eq!(known(), [None, None]);
         fs::remove_dir_all(root).expect("the folder goes");
     }
 }

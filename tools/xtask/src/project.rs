@@ -82,6 +82,11 @@ impl Project {
     }
 }
 
+/// Whether this runs in continuous integration, where nobody can answer a question.
+pub fn in_ci() -> bool {
+    std::env::var_os("CI").is_some()
+}
+
 /// Cargo's own folder.
 pub fn cargo_home() -> Option<PathBuf> {
     let named = std::env::var_os("CARGO_HOME").filter(|it| !it.is_empty()).map(PathBuf::from);

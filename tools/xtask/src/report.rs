@@ -11,6 +11,8 @@ const TAIL: usize = 60;
 const FAILURE_LINES: usize = 400;
 /// Lines of a failure that are shown again at the end.
 const REMINDER: usize = 12;
+/// Characters of a command or of its output that a line of progress shows.
+const LINE: usize = 100;
 
 pub fn heading(text: &str) {
     println!("\n==> {text}");
@@ -25,8 +27,16 @@ pub fn of_step(step: &str, text: &str) {
     note(&format!("{step}: {text}"));
 }
 
+/// Shows the command that a step runs. A long one is cut; the step's log has all of it.
+pub fn command(step: &str, shown: &str) {
+    match shown.char_indices().nth(LINE) {
+        Some((end, _)) => of_step(step, &format!("{}…", &shown[..end])),
+        None => of_step(step, shown),
+    }
+}
+
 pub fn still_running(step: &str, elapsed: Duration, last_line: &str) {
-    let line: String = last_line.trim().chars().take(100).collect();
+    let line: String = last_line.trim().chars().take(LINE).collect();
     of_step(step, &format!("{} s … {line}", elapsed.as_secs()));
 }
 
@@ -83,7 +93,8 @@ pub struct Row {
 
 /// What a run has not tested.
 pub struct LeftOut {
-    pub steps: usize,
+    /// Steps that were not chosen, or could not run. Those of `--long` count as long tests, unless that was asked for.
+    pub steps: Vec<&'static str>,
     pub long_tests: bool,
 }
 
@@ -92,7 +103,7 @@ pub fn slowest(tests: &[Timed]) {
         heading("the slowest tests");
     }
     for Timed { elapsed, step, test } in tests {
-        println!("    {:>8}  {step:<13} {test}", seconds(*elapsed));
+        println!("    {:>8}  {step:<15} {test}", seconds(*elapsed));
     }
 }
 
@@ -100,7 +111,7 @@ pub fn slowest(tests: &[Timed]) {
 pub fn close(prepared: &[(&str, Duration)], rows: &[Row], left_out: &LeftOut, elapsed: Duration) {
     heading(&format!("all steps, {}", seconds(elapsed)));
     for (what, elapsed) in prepared {
-        println!("            {what:<38} {:>9}", seconds(*elapsed));
+        println!("            {what:<40} {:>9}", seconds(*elapsed));
     }
     for Row { step, counts, elapsed } in rows {
         let Counts { passed, failed } = counts;
@@ -110,20 +121,21 @@ pub fn close(prepared: &[(&str, Duration)], rows: &[Row], left_out: &LeftOut, el
             _ => "FAILED",
         };
         let elapsed = elapsed.map_or_else(|| "before".to_owned(), seconds);
-        println!("    {mark}  {step:<14}{passed:>5} passed {failed:>4} failed {elapsed:>9}");
+        println!("    {mark}  {step:<16}{passed:>5} passed {failed:>4} failed {elapsed:>9}");
     }
-    println!("\n{}", closing_line(rows.iter().map(|row| row.counts).sum(), left_out));
+    let Counts { passed, failed } = rows.iter().map(|row| row.counts).sum();
+    println!("\n{}{passed} passed, {failed} failed", left_out_line(left_out));
 }
 
-fn closing_line(Counts { passed, failed }: Counts, left_out: &LeftOut) -> String {
-    let steps = match left_out.steps {
-        0 => None,
-        1 => Some("1 step".to_owned()),
-        steps => Some(format!("{steps} steps")),
-    };
-    let parts = Vec::from_iter(steps.into_iter().chain(left_out.long_tests.then(|| "the long tests".to_owned())));
-    let left_out = if parts.is_empty() { String::new() } else { format!("{} left out; ", parts.join(" and ")) };
-    format!("{left_out}{passed} passed, {failed} failed")
+/// With its line break, or empty.
+fn left_out_line(LeftOut { steps, long_tests }: &LeftOut) -> String {
+    let steps = steps.join(", ");
+    match (steps.is_empty(), long_tests) {
+        (true, false) => String::new(),
+        (false, false) => format!("Left out: {steps}.\n"),
+        (true, true) => "Left out: the long tests (--long).\n".to_owned(),
+        (false, true) => format!("Left out: {steps} (--all), and the long tests (--long).\n"),
+    }
 }
 
 #[cfg(test)]
@@ -143,11 +155,14 @@ mod tests {
     }
 
     #[test]
-    fn the_closing_line_says_what_was_left_out() {
-        let line = |steps, long_tests| closing_line(Counts { passed: 7, failed: 1 }, &LeftOut { steps, long_tests });
-        assert_eq!(line(0, false), "7 passed, 1 failed");
-        assert_eq!(line(1, false), "1 step left out; 7 passed, 1 failed");
-        assert_eq!(line(2, true), "2 steps and the long tests left out; 7 passed, 1 failed");
+    fn one_line_says_what_was_left_out() {
+        let line = |steps: &[&'static str], long_tests| left_out_line(&LeftOut { steps: steps.to_vec(), long_tests });
+        assert_eq!(line(&[], false), "");
+        assert_eq!(line(&["webkit"], false), "Left out: webkit.\n");
+        assert_eq!(
+            line(&["wasmtime", "page"], true),
+            "Left out: wasmtime, page (--all), and the long tests (--long).\n"
+        );
     }
 
     #[test]

@@ -1,13 +1,15 @@
 //! `cargo xtask serve`: the page on this machine, rebuilt on every change.
 
+use std::net::{Ipv4Addr, TcpStream};
 use std::process::ExitCode;
-use std::time::Instant;
+use std::thread;
+use std::time::{Duration, Instant};
 
 use crate::args::ServeOptions;
 use crate::process::shown;
 use crate::project::Project;
 use crate::setup::{self, Need};
-use crate::{Failure, report};
+use crate::{Failure, interpreter, report};
 
 const PORT: u16 = 8080;
 /// With this option of Trunk's, our crates have the features that the WebAssembly tests ask for, and Cargo compiles them once.
@@ -18,13 +20,13 @@ pub fn serve(project: &Project, options: &ServeOptions) -> Result<ExitCode, Fail
     report::heading("set-up");
     setup::ensure_all(project, &[Need::WasmTarget, Need::WasiTarget, Need::WasmBindgen, Need::Trunk])?;
     // Everything but JavaScript works without Node.js.
-    if let Err(failure) = setup::ensure(project, Need::Node) {
+    if let Err(failure) = setup::ensure(project, Need::NpmPackages) {
         report::note(&format!("the labs will not run: {failure}"));
     }
     report::note(&format!("ready after {}", report::seconds(start.elapsed())));
 
-    let port = options.port.unwrap_or(PORT).to_string();
-    let mut command = project.command("trunk", &["serve", "--port", &port]);
+    let port = options.port.unwrap_or(PORT);
+    let mut command = project.command("trunk", &["serve", "--port", &port.to_string()]);
     if options.open {
         command.arg("--open");
     }
@@ -33,6 +35,11 @@ pub fn serve(project: &Project, options: &ServeOptions) -> Result<ExitCode, Fail
         command.args(["--release", "--no-autoreload=true"]);
     } else {
         command.arg(SHARED_WITH_TESTS);
+        if !interpreter::was_built(project) {
+            command.env(interpreter::DEFERRED, "1");
+            let project = project.clone();
+            thread::spawn(move || add_interpreter_once_served(&project, port));
+        }
     }
     report::heading(&shown(&command));
     report::note("the first build takes a few minutes; Ctrl-C stops");
@@ -40,4 +47,16 @@ pub fn serve(project: &Project, options: &ServeOptions) -> Result<ExitCode, Fail
     println!();
     let status = command.status().map_err(|error| format!("cannot run trunk: {error}"))?;
     Ok(ExitCode::from(u8::from(!status.success())))
+}
+
+/// Trunk opens its port when its first build has ended.
+fn add_interpreter_once_served(project: &Project, port: u16) {
+    while TcpStream::connect((Ipv4Addr::LOCALHOST, port)).is_err() {
+        thread::sleep(Duration::from_secs(1));
+    }
+    report::note("building the interpreter; until it is ready, labs run only in browsers with JSPI, such as Chrome");
+    match interpreter::add_to_site(project, &project.dist(), false) {
+        Ok(()) => report::note("the interpreter is ready"),
+        Err(failure) => report::note(&failure),
+    }
 }

@@ -20,8 +20,10 @@ pub enum Need {
     Trunk,
     /// Chromium or Chrome.
     Browser,
-    /// Node.js, npm, and what package-lock.json lists.
+    /// Node.js alone. Nothing installs it for this need, so nothing asks for `sudo`.
     Node,
+    /// Node.js, npm, and what package-lock.json lists.
+    NpmPackages,
     Firefox,
     /// WebKitGTK with its WebDriver, and a display that nobody sees.
     WebKit,
@@ -31,14 +33,24 @@ pub enum Need {
     Go,
     /// Formats and lints Python.
     Ruff,
-    /// A peer in the benchmarks links its interpreter.
+    /// Runs an example node. A peer in the benchmarks links its interpreter.
     Python,
 }
 
 impl Need {
-    /// Whether nobody has to have it: it is installed in CI at most, and what needs it is left out where it is missing.
-    pub fn is_extra(self) -> bool {
-        matches!(self, Need::Firefox | Need::WebKit | Need::Actionlint | Need::Go | Need::Ruff | Need::Python)
+    /// Whether what needs it is left out where it is missing. CI must have every linter, or it would pass without looking.
+    pub fn is_optional(self, in_ci: bool) -> bool {
+        match self {
+            Need::Firefox | Need::WebKit | Need::Python => true,
+            Need::Actionlint | Need::Go | Need::Ruff => !in_ci,
+            Need::WasmTarget
+            | Need::WasiTarget
+            | Need::WasmBindgen
+            | Need::Trunk
+            | Need::Browser
+            | Need::Node
+            | Need::NpmPackages => false,
+        }
     }
 }
 
@@ -53,7 +65,7 @@ pub fn ensure_all(project: &Project, needs: &[Need]) -> Result<(), Failure> {
 
 /// Installs the system packages that `needs` lack, all with one command. If it cannot, it says how; [`ensure`] then fails.
 pub fn install_packages(project: &Project, needs: &[Need]) {
-    if let Err(failure) = system::install(project, needs.contains(&Need::Browser), needs.contains(&Need::Node)) {
+    if let Err(failure) = system::install(project, needs.contains(&Need::Browser), needs.contains(&Need::NpmPackages)) {
         report::note(&failure);
     }
 }
@@ -80,8 +92,11 @@ pub fn ensure(project: &Project, need: Need) -> Result<(), Failure> {
         }
         Need::Node => {
             system::find(project, &system::NODE).map_err(|_| too_old("it is not installed"))?;
+            node_version(project)
+        }
+        Need::NpmPackages => {
+            ensure(project, Need::Node)?;
             system::find(project, &system::NPM)?;
-            node_version(project)?;
             node_modules(project)
         }
     }

@@ -2,28 +2,35 @@
 //! the person is told what to install. Nothing is installed with sudo or Homebrew unless the person agrees, except in CI.
 
 use std::io::{self, IsTerminal};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::installer::{first_line_of, install_by};
-use crate::project::Project;
+use crate::project::{Project, in_ci};
 use crate::{Failure, report};
 
 pub struct Program {
     what: &'static str,
     /// Any of these on PATH will do.
     names: &'static [&'static str],
-    /// Or any of these files.
+    /// Or any of these files. One that is not absolute is below a folder of [`WINDOWS_PROGRAMS`].
     places: &'static [&'static str],
     apt: &'static [&'static str],
     brew: &'static [&'static str],
 }
 
+/// The variables that name the folders in which Windows keeps programs.
+const WINDOWS_PROGRAMS: [&str; 3] = ["ProgramFiles", "ProgramFiles(x86)", "LOCALAPPDATA"];
+
+/// tests/e2e/browser.mjs looks in the same places.
 const CHROMIUM: Program = Program {
-    what: "Chromium or Chrome",
+    what: "Chromium, Chrome or Edge",
     names: &["chromium", "chromium-browser", "google-chrome-stable", "google-chrome", "chrome"],
     places: &[
         "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
         "/Applications/Chromium.app/Contents/MacOS/Chromium",
+        "/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge",
+        "Google/Chrome/Application/chrome.exe",
+        "Microsoft/Edge/Application/msedge.exe",
     ],
     // A font as well: a bare machine has none, and text without glyphs has no size.
     apt: &["chromium", "fonts-liberation"],
@@ -44,7 +51,7 @@ pub const PYTHON: Program =
 pub const FIREFOX: Program = Program {
     what: "Firefox",
     names: &["firefox", "firefox-esr"],
-    places: &["/Applications/Firefox.app/Contents/MacOS/firefox"],
+    places: &["/Applications/Firefox.app/Contents/MacOS/firefox", "Mozilla Firefox/firefox.exe"],
     apt: &["firefox-esr"],
     brew: &["firefox"],
 };
@@ -63,7 +70,8 @@ pub const OLDEST_NODE: u32 = 20;
 
 /// Installs a browser and Node.js, as far as they are wanted and missing. An error names what is missing, and the command.
 pub fn install(project: &Project, browser: bool, node: bool) -> Result<(), Failure> {
-    let lacks_browser = browser && !is_there(project, &HEADLESS_SHELL) && !is_there(project, &CHROMIUM);
+    let lacks_browser =
+        browser && named_browser().is_none() && !is_there(project, &HEADLESS_SHELL) && !is_there(project, &CHROMIUM);
     let mut missing: Vec<&Program> = [&NODE, &NPM].into_iter().filter(|it| node && !is_there(project, it)).collect();
     missing.extend(lacks_browser.then_some(&CHROMIUM));
     if missing.is_empty() {
@@ -76,10 +84,7 @@ pub fn install(project: &Project, browser: bool, node: bool) -> Result<(), Failu
         allow(&missing, &format!("brew install {}", packages.join(" ")))?;
         install_by(project, &listed(&missing), project.command("brew", &[&["install"], &packages[..]].concat()))
     } else {
-        Err(format!(
-            "missing: {}. There is neither apt-get nor brew: use your system's package manager",
-            listed(&missing)
-        ))
+        Err(format!("missing: {}. Install that, and then try again", listed(&missing)))
     }
 }
 
@@ -122,7 +127,7 @@ fn without_old_node(project: &Project, missing: &mut Vec<&Program>) {
 
 /// Whether somebody is there to answer a question.
 fn is_interactive() -> bool {
-    io::stdin().is_terminal() && std::env::var_os("CI").is_none()
+    io::stdin().is_terminal() && !in_ci()
 }
 
 /// Asks the person at the terminal whether `command` may run. CI agrees; anything else without a terminal does not.
@@ -132,7 +137,7 @@ fn allow(missing: &[&Program], command: &str) -> Result<(), Failure> {
         let answer = io::stdin().lines().next().and_then(Result::ok).unwrap_or_default();
         ["y", "yes"].contains(&answer.trim().to_lowercase().as_str())
     } else {
-        std::env::var_os("CI").is_some()
+        in_ci()
     };
     if agreed { Ok(()) } else { Err(instructions(missing, command)) }
 }
@@ -151,9 +156,22 @@ fn packages(programs: &[&Program], of: fn(&Program) -> &'static [&'static str]) 
     packages
 }
 
+/// The browser that the variable `CHROME` names.
+fn named_browser() -> Option<PathBuf> {
+    std::env::var_os("CHROME").filter(|path| !path.is_empty()).map(PathBuf::from)
+}
+
 /// Looks for a browser for the tests.
 pub fn find_browser(project: &Project) -> Result<(), Failure> {
+    if let Some(path) = named_browser() {
+        if !path.is_file() {
+            return Err(format!("CHROME is {}, which is no file: set it to the browser's program", path.display()));
+        }
+        report::note(&format!("have {}", path.display()));
+        return Ok(());
+    }
     find(project, if is_there(project, &HEADLESS_SHELL) { &HEADLESS_SHELL } else { &CHROMIUM })
+        .map_err(|failure| format!("{failure}; if it is somewhere else, set CHROME to its path"))
 }
 
 /// Looks for a program. If it is not there, the error says which packages have it.
@@ -162,7 +180,14 @@ pub fn find(project: &Project, program: &Program) -> Result<(), Failure> {
         report::note(&format!("have {}", program.what));
         return Ok(());
     }
-    Err(format!("{} is not here (Debian: apt-get install {})", program.what, program.apt.join(" ")))
+    let advice = if project.which("apt-get").is_some() {
+        format!(" (apt-get install {})", program.apt.join(" "))
+    } else if project.which("brew").is_some() && !program.brew.is_empty() {
+        format!(" (brew install {})", program.brew.join(" "))
+    } else {
+        String::new()
+    };
+    Err(format!("{} is not here{advice}", program.what))
 }
 
 /// The major version of a package that apt-get would install, if there is such a package.
@@ -180,7 +205,14 @@ fn candidate(policy: &str) -> Option<u32> {
 
 fn is_there(project: &Project, program: &Program) -> bool {
     program.names.iter().any(|name| project.which(name).is_some())
-        || program.places.iter().any(|place| Path::new(place).is_file())
+        || program.places.iter().any(|place| is_file_at(Path::new(place)))
+}
+
+fn is_file_at(place: &Path) -> bool {
+    if place.has_root() {
+        return place.is_file();
+    }
+    WINDOWS_PROGRAMS.iter().filter_map(std::env::var_os).any(|folder| Path::new(&folder).join(place).is_file())
 }
 
 #[cfg(test)]

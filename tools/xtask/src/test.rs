@@ -9,10 +9,11 @@ use std::time::{Duration, Instant};
 use crate::args::TestOptions;
 use crate::builds::Build;
 use crate::counts::Counts;
-use crate::project::Project;
+use crate::project::{Project, in_ci};
 use crate::report::{self, LeftOut, Row};
 use crate::setup::{self, Need};
 use crate::steps::{self, Action, Parser, Step};
+use crate::tier::Tier;
 use crate::{Failure, passed, process, slowest};
 
 /// Needs that could not be met, and why.
@@ -29,10 +30,14 @@ pub fn run_steps(project: &Project, own: &'static [Step], options: &TestOptions)
     let start = Instant::now();
     let (mut rows, mut due) = (Vec::new(), Vec::<Due>::new());
     for step in chosen(own, options)? {
-        let inputs = if options.runs_all() { None } else { passed::digest(project, step.inputs) };
-        match inputs.and_then(|inputs| passed::before(project, step.name, inputs)) {
-            Some(passed) => rows.push(Row { step: step.name, counts: Counts { passed, failed: 0 }, elapsed: None }),
-            None => due.push((step, inputs)),
+        // A filter runs only a part of a step.
+        let inputs = if options.filter.is_some() { None } else { passed::digest(project, step.inputs) };
+        let passed = inputs.and_then(|inputs| passed::before(project, step.name, options.tier, inputs));
+        match passed {
+            Some(passed) if !options.runs_all() => {
+                rows.push(Row { step: step.name, counts: Counts { passed, failed: 0 }, elapsed: None })
+            }
+            _ => due.push((step, inputs)),
         }
     }
     let builds = due.iter().flat_map(|(step, _)| step.builds).map(|build| (*build, OnceLock::new())).collect();
@@ -52,9 +57,9 @@ pub fn run_steps(project: &Project, own: &'static [Step], options: &TestOptions)
     for (step, output) in rows.iter().filter(|row| row.counts.failed > 0).filter_map(output) {
         report::reminder(step, &output);
     }
-    let is_left_out = |step: &&Step| (options.long || !step.is_long) && ran().all(|row| row.step != step.name);
-    let long_tests = own.iter().any(|step| step.is_long) && !options.has_long_tests();
-    let left_out = LeftOut { steps: own.iter().filter(is_left_out).count(), long_tests };
+    let is_left_out = |step: &&Step| step.tier <= options.tier.max(Tier::All) && ran().all(|row| row.step != step.name);
+    let long_tests = own.iter().any(|step| step.tier == Tier::Long) && !options.has_long_tests();
+    let left_out = LeftOut { steps: own.iter().filter(is_left_out).map(|step| step.name).collect(), long_tests };
     report::close(&prepared, &rows, &left_out, start.elapsed());
     // Choosing no test must not look like success.
     Ok(ExitCode::from(u8::from(all.failed > 0 || all.passed == 0)))
@@ -70,7 +75,7 @@ fn chosen(own: &'static [Step], options: &TestOptions) -> Result<Vec<&'static St
         } else if options.quick || options.filter.is_some() {
             ["fmt", "native"].contains(&step.name)
         } else {
-            own.iter().any(|it| it.name == step.name) && (options.long || !step.is_long)
+            own.iter().any(|it| it.name == step.name) && step.tier <= options.tier
         }
     };
     let fits_filter = |step: &Step| options.filter.is_none() || matches!(step.action, Action::Tests(..));
@@ -88,7 +93,7 @@ fn set_up(project: &Project, due: &[Due]) -> Unmet {
         .into_iter()
         .filter_map(|need| setup::ensure(project, need).err().map(|failure| (need, failure)))
         .inspect(|(need, failure)| {
-            let what = if need.is_extra() { "missing" } else { "FAILED" };
+            let what = if need.is_optional(in_ci()) { "missing" } else { "FAILED" };
             report::note(&format!("{what}: {failure}"));
         })
         .collect();
@@ -142,15 +147,16 @@ impl Runner<'_> {
         let (Counts { passed, failed }, elapsed) = (counts, start.elapsed());
         report::of_step(step.name, &format!("{passed} passed, {failed} failed in {}", report::seconds(elapsed)));
         if let Some(inputs) = inputs {
-            passed::keep(self.project, step.name, counts, step.inputs, inputs);
+            passed::keep(self.project, step.name, self.options.tier, counts, step.inputs, inputs);
         }
         Row { step: step.name, counts, elapsed: Some(elapsed) }
     }
 
     /// Builds what a step needs. If the step cannot run, this says why, and the error is how the step counts.
     fn prepare(&self, step: &Step) -> Result<(), Counts> {
-        let missing =
-            |extra| step.all_needs().filter(|need| need.is_extra() == extra).find_map(|it| self.unmet.get(&it));
+        let missing = |optional| {
+            step.all_needs().filter(|need| need.is_optional(in_ci()) == optional).find_map(|it| self.unmet.get(&it))
+        };
         if let Some(failure) = missing(true) {
             report::of_step(step.name, &format!("left out: {failure}"));
             return Err(Counts::default());
@@ -166,7 +172,7 @@ impl Runner<'_> {
         let (outcome, _) = self.builds[&build].get_or_init(|| {
             let start = Instant::now();
             let _ = std::fs::remove_file(self.project.log(build.name())); // of an earlier run
-            (build.run(self.project, self.options), start.elapsed())
+            (build.run(self.project), start.elapsed())
         });
         outcome
     }
@@ -190,7 +196,7 @@ impl Runner<'_> {
 }
 
 fn run_lint(project: &Project, step: &Step, lint: Command) -> Result<Counts, Failure> {
-    report::of_step(step.name, &process::shown(&lint));
+    report::command(step.name, &process::shown(&lint));
     process::succeed(lint, &project.log(step.name)).map(|()| Counts::PASS)
 }
 
@@ -201,7 +207,7 @@ fn run_tests(
     parser: Parser,
     filter: Option<&str>,
 ) -> Result<Counts, Failure> {
-    report::of_step(step.name, &process::shown(&tests));
+    report::command(step.name, &process::shown(&tests));
     let finished = process::run(tests, &project.log(step.name))?;
     let counts = parser(&finished.output).agreeing_with(finished.success);
     if counts.failed > 0 {
@@ -234,12 +240,28 @@ mod tests {
         Ok(chosen(SUITES, &options)?.into_iter().map(|step| step.name).collect())
     }
 
+    fn of_tier(own: &'static [Step], tier: Tier) -> Vec<&'static Step> {
+        chosen(own, &TestOptions { tier, ..TestOptions::default() }).expect("no step is named")
+    }
+
     #[test]
     fn each_step_belongs_to_one_command_and_only_long_builds_the_released_page() {
-        let of = |own, long| chosen(own, &TestOptions { long, ..TestOptions::default() }).expect("no step is named");
-        assert_eq!((of(LINTS, false).len(), of(SUITES, true).len()), (LINTS.len(), SUITES.len()));
-        assert!(of(SUITES, false).iter().all(|step| !step.builds.contains(&Build::ReleasedPage)));
-        assert!(of(SUITES, false).iter().any(|step| step.name == "page"));
+        assert_eq!(of_tier(LINTS, Tier::Native).len(), LINTS.len());
+        assert_eq!(of_tier(SUITES, Tier::Long).len(), SUITES.len());
+        assert!(of_tier(SUITES, Tier::All).iter().all(|step| !step.builds.contains(&Build::ReleasedPage)));
+        assert!(of_tier(SUITES, Tier::All).iter().any(|step| step.name == "page"));
+    }
+
+    #[test]
+    fn the_first_tier_needs_only_rustup_and_node() {
+        let needs = Vec::from_iter(of_tier(SUITES, Tier::Native).into_iter().flat_map(Step::all_needs));
+        assert_eq!(needs, [Need::WasiTarget, Need::Node]);
+    }
+
+    #[test]
+    fn in_ci_no_linter_is_left_out() {
+        let optional = |in_ci| LINTS.iter().flat_map(Step::all_needs).filter(|need| need.is_optional(in_ci)).count();
+        assert_eq!((optional(true), optional(false)), (0, 3));
     }
 
     #[test]

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use crate::installer::{first_line_of, install_by};
-use crate::project::Project;
+use crate::project::{Project, in_ci};
 use crate::{Failure, report};
 
 pub struct Tool {
@@ -48,7 +48,7 @@ pub const TRUNK: Tool = Tool {
 /// The newest that the compiler in rust-toolchain.toml builds.
 pub const TRUNK_VERSION: &str = "0.21.14";
 
-/// A tool for another language, which nobody has to have. Only CI installs it, from conda-forge.
+/// A tool for another language. Only CI needs it, and installs it, from conda-forge.
 pub struct Extra {
     what: &'static str,
     /// Its name and version in conda-forge.
@@ -102,7 +102,7 @@ pub fn folders(project: &Project) -> Vec<PathBuf> {
 /// Looks for `extra`. In CI, it installs it if it is missing.
 pub fn ensure_extra(project: &Project, extra: &Extra) -> Result<(), Failure> {
     if !(extra.is_there)(project)
-        && std::env::var_os("CI").is_some()
+        && in_ci()
         && let Some(conda) = CONDAS.iter().find(|conda| project.which(conda).is_some())
     {
         from_conda_forge(project, conda, extra.package, extra.flags)?;

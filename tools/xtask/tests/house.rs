@@ -6,19 +6,20 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").canonicalize().expect("the workspace")
+    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("the workspace").to_owned()
 }
 
+/// Of the package in this folder below `crates`.
 fn manifest(package: &str) -> String {
-    let path = match package {
-        "netsplit" => root().join("Cargo.toml"),
-        "page" => root().join("src/Cargo.toml"),
-        _ => root().join("crates").join(package).join("Cargo.toml"),
-    };
+    manifest_in(&root().join("crates").join(package))
+}
+
+fn manifest_in(folder: &Path) -> String {
+    let path = folder.join("Cargo.toml");
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/// Every Rust file below a folder, with its path from the root. Files of tests are none of the code.
+/// Every Rust file below a folder, with its path from the root, written with `/`. Files of tests are none of the code.
 fn sources(folder: &str) -> BTreeMap<String, String> {
     let mut found = BTreeMap::new();
     let mut todo = vec![root().join(folder)];
@@ -26,7 +27,7 @@ fn sources(folder: &str) -> BTreeMap<String, String> {
         if path.is_dir() {
             todo.extend(fs::read_dir(&path).expect("a folder").flatten().map(|entry| entry.path()));
         } else if path.extension().is_some_and(|ending| ending == "rs") && !path.ends_with("tests.rs") {
-            let name = path.strip_prefix(root()).expect("below the root").display().to_string();
+            let name = path.strip_prefix(root()).expect("below the root").display().to_string().replace('\\', "/");
             found.insert(name, fs::read_to_string(&path).expect("a text"));
         }
     }
@@ -46,11 +47,19 @@ fn simulated() -> Vec<String> {
     [families(), ["sim", "script", "program"].map(str::to_owned).into()].concat()
 }
 
-/// All crates of the workspace but the page, as folders below `crates`.
+/// The product's crates but the page, as folders below `crates`.
 fn crates() -> Vec<String> {
     let entries = fs::read_dir(root().join("crates")).expect("the crates").flatten();
-    let names = entries.map(|entry| entry.file_name().display().to_string());
-    names.filter(|name| name != "bench").chain(families()).collect()
+    let crates = entries.filter(|entry| entry.path().is_dir());
+    crates.map(|entry| entry.file_name().display().to_string()).chain(families()).collect()
+}
+
+/// The folders of those crates, of the packages of their tests, and of the tools in the workspace.
+fn packages() -> Vec<PathBuf> {
+    let crates = crates().into_iter().map(|package| root().join("crates").join(package));
+    let tools = fs::read_dir(root().join("tools")).expect("the tools").flatten().map(|entry| entry.path());
+    let folders = crates.flat_map(|folder| [folder.join("tests"), folder]).chain(tools);
+    folders.filter(|folder| folder.join("Cargo.toml").is_file() && !folder.ends_with("tools/bench")).collect()
 }
 
 /// The catalogue's protocols, by the names of their folders: those that have an `about.rs`.
@@ -90,7 +99,6 @@ fn every_protocol_has_its_table_of_rules_and_tests() {
     for (name, folder) in protocols().into_iter().filter(|(_, folder)| folder.join("lines.rs").is_file()) {
         let read = |file: &str| fs::read_to_string(folder.join(file)).unwrap_or_default();
         assert!((read("tests.rs") + &read("tests/mod.rs")).contains("rules! {"), "{name} has no table of rules");
-        assert!(read("mod.rs").contains("mod tests;"), "{name} has no `mod tests;`");
         let page = root().join("docs/rules").join(name.replace('_', "-")).with_extension("md");
         assert!(page.is_file(), "`cargo xtask bless` writes {}", page.display());
     }
@@ -103,8 +111,40 @@ fn every_protocol_has_its_table_of_violations() {
         let read = |file: &str| fs::read_to_string(folder.join(file)).unwrap_or_default();
         let has_table = |line: &str| line.starts_with("violations! {");
         assert!((read("tests.rs") + &read("tests/mod.rs")).lines().any(has_table), "{name} has no `violations!`");
-        assert!(read("mod.rs").contains("mod tests;"), "{name} has no `mod tests;`");
     }
+}
+
+/// Inside the optimised library, a test that plays a run would compile the whole engine a second time.
+#[test]
+fn the_tests_of_every_protocol_are_in_the_package_of_its_familys_tests() {
+    for (name, folder) in
+        protocols().into_iter().filter(|(_, folder)| folder.starts_with(root().join("crates/protocols")))
+    {
+        let family = folder.ancestors().nth(2).expect("its crate");
+        let program = fs::read_to_string(family.join("tests/main.rs")).expect("the family's tests");
+        assert!(program.contains(&format!("#[path = \"../src/{name}\"]")), "tests/main.rs of its family lacks {name}");
+        assert!(!manifest_in(family).contains("netsplit-lab"), "{} plays runs in its own tests", family.display());
+    }
+}
+
+/// Cargo would skip them without a word.
+#[test]
+fn no_library_has_tests_that_its_manifest_switches_off() {
+    let mut found = 0;
+    for package in crates() {
+        let is_off = |kind: &str| manifest(&package).lines().any(|line| line == format!("{kind} = false"));
+        let of_tests =
+            fs::read_to_string(root().join("crates").join(&package).join("tests/Cargo.toml")).unwrap_or_default();
+        let has_no_unit_tests = is_off("test") && !of_tests.contains("../src/lib.rs");
+        for (file, text) in sources(&format!("crates/{package}/src")) {
+            assert!(!(has_no_unit_tests && text.contains("#[cfg(test)]")), "the tests of {file} never run");
+            let fences = text.lines().filter(|line| line.trim_start().starts_with("//") && line.contains("```"));
+            let has_example = fences.step_by(2).any(|opening| opening.ends_with("```"));
+            assert!(!(is_off("doctest") && has_example), "the example in {file} never runs");
+        }
+        found += usize::from(is_off("test"));
+    }
+    assert!(found > 3, "only {found} such libraries are found");
 }
 
 #[test]
@@ -132,10 +172,15 @@ fn lints_guard_all_code_that_runs_in_the_simulation() {
 #[test]
 fn every_file_of_tests_is_part_of_its_program() {
     let mut found = 0;
-    let of_crates = crates().into_iter().map(|package| (root().join("crates").join(package), "main.rs"));
-    for (folder, top) in of_crates.chain(protocols().into_values().map(|folder| (folder, "mod.rs"))) {
-        let folder = folder.join("tests");
+    let of_packages = packages().into_iter().map(|folder| (folder, "tests/main.rs"));
+    let of_protocols =
+        protocols().into_values().flat_map(|folder| [(folder.clone(), "tests.rs"), (folder, "tests/mod.rs")]);
+    for (folder, top) in of_packages.chain(of_protocols) {
         let Ok(program) = fs::read_to_string(folder.join(top)) else { continue };
+        let folder = folder.join("tests");
+        if !folder.is_dir() {
+            continue;
+        }
         for file in fs::read_dir(&folder).expect("tests").flatten().map(|entry| entry.path()) {
             let name = file.file_stem().expect("a name").display().to_string();
             let is_module = file.extension().is_some_and(|ending| ending == "rs") || file.join("mod.rs").is_file();
@@ -189,8 +234,9 @@ fn engine_page_and_command_line_name_no_protocol() {
         ["crates/sim/src", "crates/query/src", "crates/explore/src", "crates/exchange/src", "crates/cli/src", "src"]
     {
         for (file, text) in sources(folder) {
+            let code = code(&text);
             for name in &names {
-                assert!(!names_protocol(&code(&text), name), "{file} names {name}");
+                assert!(!names_protocol(&code, name), "{file} names {name}");
             }
         }
     }
@@ -239,7 +285,7 @@ fn the_page_writes_its_texts_with_words_or_told() {
 /// What runs in a page also runs natively, and is tested there.
 #[test]
 fn only_the_page_touches_the_browser() {
-    for package in crates().into_iter().filter(|package| package != "twin") {
+    for package in crates() {
         let text = manifest(&package);
         for browser in ["web-sys", "js-sys", "wasm-bindgen"] {
             assert!(!text.contains(browser), "{package} depends on {browser}");
@@ -275,10 +321,10 @@ fn no_state_is_as_wide_as_a_pointer() {
 /// Code that nobody can check is code that nobody should run on a link from a stranger.
 #[test]
 fn no_code_is_unsafe() {
-    assert!(manifest("netsplit").contains("unsafe_code = \"forbid\""));
-    for package in &[crates(), vec!["netsplit".to_owned(), "page".to_owned()]].concat() {
-        let inherits = manifest(package).contains("[lints]\nworkspace = true");
-        assert!(inherits, "{package} does not inherit the workspace's lints");
+    assert!(manifest_in(&root()).contains("unsafe_code = \"forbid\""));
+    for folder in packages().into_iter().chain([root(), root().join("src")]) {
+        let inherits = manifest_in(&folder).contains("[lints]\nworkspace = true");
+        assert!(inherits, "{} does not inherit the workspace's lints", folder.display());
     }
 }
 

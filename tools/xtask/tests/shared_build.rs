@@ -1,21 +1,44 @@
-//! The page of `cargo xtask serve` and the WebAssembly tests share one build of our crates.
+//! Builds share their dependencies only if they ask for the same features. With one more feature of a package such as serde,
+//! Cargo compiles all that depends on it again.
 
 use std::collections::BTreeSet;
 use std::process::Command;
 
-/// Every package that is compiled for the browser, with its features.
+/// Every package that such a build compiles, with its features.
 fn packages(choice: &[&str]) -> BTreeSet<String> {
-    let tree = ["tree", "--locked", "--target=wasm32-unknown-unknown", "--prefix=none", "--format={p} {f}"];
+    let tree = ["tree", "--locked", "--prefix=none", "--format={p} {f}"];
     let output = Command::new(env!("CARGO")).args(tree).args(choice).output().expect("Cargo is there");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8_lossy(&output.stdout).lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
 }
 
-/// With one more feature of a package such as serde, Cargo compiles all that depends on it again.
 #[test]
-fn the_tests_ask_for_no_feature_that_the_page_lacks() {
-    let page = packages(&["--package=netsplit-page", "--features=gallery", "--edges=no-dev"]);
-    let tests = packages(&["--package=netsplit"]);
+fn the_webassembly_tests_ask_for_no_feature_that_the_page_lacks() {
+    let target = "--target=wasm32-unknown-unknown";
+    let page = packages(&[target, "--package=netsplit-page", "--features=gallery", "--edges=no-dev"]);
+    let tests = packages(&[target, "--package=netsplit"]);
     assert!(page.iter().any(|package| package.starts_with("netsplit-sim ")));
     assert_eq!(page.difference(&tests).next(), None, "name the tests' features of this package in Cargo.toml");
+}
+
+#[test]
+fn every_native_build_of_tests_shares_the_optimised_crates() {
+    let target = "--target=x86_64-unknown-linux-gnu";
+    let with_wasmtime = packages(&[target, "--workspace"]);
+    let below_the_command = packages(&[
+        target,
+        "--package=netsplit-explore",
+        "--package=netsplit-exchange",
+        "--package=netsplit-wasi",
+        "--no-default-features",
+        "--edges=no-dev",
+    ]);
+    let name = |package: &str| package.split(' ').take(2).collect::<Vec<_>>().join(" ");
+    let mut shared: BTreeSet<String> = below_the_command.iter().map(|package| name(package)).collect();
+    shared.retain(|package| !package.starts_with("netsplit-wasi "));
+    for tests in ["netsplit-consensus-tests", "netsplit-explore-tests", "netsplit-twin"] {
+        let alone = packages(&[target, "--no-default-features", "--package=workspace-hack", "--package", tests]);
+        let differing = alone.difference(&with_wasmtime).find(|package| shared.contains(&name(package)));
+        assert_eq!(differing, None, "name the missing features in tools/workspace-hack/Cargo.toml");
+    }
 }

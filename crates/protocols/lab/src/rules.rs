@@ -75,7 +75,7 @@ pub fn hold(about: &About, file: &str, table: &Table) {
 }
 
 fn page(about: &About, file: &str, table: &Table) -> String {
-    let (name, file) = (about.name, file.replace('\\', "/"));
+    let (name, file) = (about.name, file.replace('\\', "/").replace("tests/../", ""));
     let mut page = format!(
         "# {}: rules and tests\n\nEach line of [the protocol's]({}) pseudo-code has a test in `{file}`.\n\
          Another test runs these tests, checks that the lines really ran, and writes this page.\n",

@@ -5,3 +5,9 @@
 
 pub mod device_coordinator;
 pub mod region_kv;
+
+/// For the tests of this family.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::region_kv::state::Outcome as RegionOutcome;
+}

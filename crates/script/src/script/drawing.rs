@@ -166,7 +166,7 @@ mod tests {
 
     #[test]
     fn the_manual_has_every_mark_and_an_example_that_is_read() {
-        let manual = std::fs::read_to_string("../../docs/protocols/script.md").unwrap().replace('\r', "");
+        let manual = std::fs::read_to_string("../../../docs/protocols/script.md").unwrap().replace('\r', "");
         let section = manual.split("\n## ").find(|section| section.starts_with("Pictures")).unwrap();
         let plain = section.replace(['[', ']'], "");
         for mark in crate::picture::kinds().flat_map(crate::picture::marks) {

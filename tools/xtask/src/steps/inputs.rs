@@ -4,7 +4,7 @@
 pub type Inputs = &'static [&'static [&'static str]];
 
 /// What the compiler reads for the workspace, but for the WebAssembly tests. Crates include files of `examples` and `www`.
-const RUST: &[&str] = &["Cargo.*", "crates", "examples", "src", "www"];
+const RUST: &[&str] = &["Cargo.*", "crates", "examples", "src", "tools", "www"];
 /// What else Trunk reads.
 const SITE: &[&str] = &["Trunk.toml", "index.html", "package*.json", "docs/figures", "docs/protocols"];
 
@@ -36,7 +36,7 @@ mod tests {
     fn a_page_of_the_manual_that_tests_name_is_among_their_inputs() {
         let project = Project::find().expect("the checkout");
         let pages = entries(&project.root.join("docs")).expect("the manual");
-        let native = [":(glob)crates/**/tests/**/*.rs", ":(glob)crates/**/tests.rs"];
+        let native = [":(glob)**/tests/**/*.rs", ":(glob)crates/**/tests.rs"];
         let mut found = 0;
         for (inputs, tests) in [(NATIVE, native), (PAGE, ["tests/e2e/*.spec.mjs", ":!tests/e2e/manual.spec.mjs"])] {
             let mut grep = project.command("git", &["grep", "--untracked", "-ohE", r#"[a-z-]+\.md""#, "--"]);

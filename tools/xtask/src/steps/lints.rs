@@ -22,7 +22,7 @@ pub const LINTS: &[Step] = &[
         JAVASCRIPT,
         Action::Lint(|project| project.command("npm", &["run", "--silent", "lint"])),
     )
-    .needing(&[Need::Node]),
+    .needing(&[Need::NpmPackages]),
     Step::new("workflows", "no mistakes in the workflows for GitHub Actions", WORKFLOWS, Action::Look(workflows::lint))
         .needing(&[Need::Actionlint]),
     Step::new(

@@ -1,6 +1,7 @@
 //! The steps of `cargo xtask lint` and `cargo xtask test`, as data: what each reads, needs and runs, and how its result is counted.
 
 mod inputs;
+mod later;
 mod lints;
 mod suites;
 
@@ -12,6 +13,7 @@ use crate::builds::Build;
 use crate::counts::Counts;
 use crate::project::Project;
 use crate::setup::Need;
+use crate::tier::Tier;
 
 pub use inputs::Inputs;
 pub use lints::LINTS;
@@ -27,8 +29,8 @@ pub struct Step {
     pub needs: &'static [Need],
     /// What must be built before it runs.
     pub builds: &'static [Build],
-    /// Whether only `--long` runs it.
-    pub is_long: bool,
+    /// The first tier that runs it.
+    pub tier: Tier,
     pub action: Action,
 }
 
@@ -46,7 +48,7 @@ pub type Parser = fn(&str) -> Counts;
 
 impl Step {
     const fn new(name: &'static str, about: &'static str, inputs: Inputs, action: Action) -> Step {
-        Step { name, about, inputs, needs: &[], builds: &[], is_long: false, action }
+        Step { name, about, inputs, needs: &[], builds: &[], tier: Tier::Native, action }
     }
 
     const fn needing(self, needs: &'static [Need]) -> Step {
@@ -57,8 +59,8 @@ impl Step {
         Step { builds, ..self }
     }
 
-    const fn long(self) -> Step {
-        Step { is_long: true, ..self }
+    const fn in_tier(self, tier: Tier) -> Step {
+        Step { tier, ..self }
     }
 
     /// Its own needs and those of its builds.

@@ -4,12 +4,14 @@ use std::path::Path;
 use std::process::Command;
 
 use super::inputs::{COMPILED, MANUAL, NATIVE, PAGE, WASM};
+use super::later::{LONG, SLOW};
 use super::lints::clippy;
 use super::{Action, Step};
 use crate::args::TestOptions;
-use crate::builds::{Build, TIMED, cargo_test, test_page};
+use crate::builds::{Build, Engine, cargo_test, cargo_test_of, test_page};
 use crate::project::{Project, entries};
 use crate::setup::Need;
+use crate::tier::Tier;
 use crate::wasm_tests::{self, Place};
 use crate::{Failure, counts, dist, filter, folders};
 
@@ -17,37 +19,72 @@ const PAGE_AND_COMMAND: &[Build] = &[Build::TestPage, Build::Command];
 
 /// Every suite of tests. Each builds on what those before it have compiled.
 pub const SUITES: &[Step] = &[
-    Step::new("native", "every test of every crate", NATIVE, Action::Tests(native, counts::libtest))
-        .needing(&[Need::WasiTarget, Need::Node]),
+    Step::new(
+        "native",
+        "the tests of all crates, but for the slow ones",
+        NATIVE,
+        Action::Tests(native, counts::libtest),
+    )
+    .needing(&[Need::WasiTarget, Need::Node]),
+    Step::new("slow", "the native tests that take seconds each", NATIVE, Action::Tests(slow, counts::libtest))
+        .needing(&[Need::WasiTarget, Need::Node])
+        .in_tier(Tier::All),
+    Step::new(
+        "page-native",
+        "the page's state and drawings, natively",
+        NATIVE,
+        Action::Tests(|project, options| Ok(of_package(project, options, "netsplit-page")), counts::libtest),
+    )
+    .in_tier(Tier::All),
+    Step::new(
+        "wasmtime",
+        "the tests that run programs, with the compiler",
+        NATIVE,
+        Action::Tests(wasmtime, counts::libtest),
+    )
+    .needing(&[Need::WasiTarget, Need::Node])
+    .in_tier(Tier::All),
     Step::new(
         "go-programs",
         "programs in Go run in the simulation",
         NATIVE,
-        Action::Tests(go_programs, counts::libtest),
+        Action::Tests(|project, options| Ok(of_language(project, options, "go")), counts::libtest),
     )
-    .needing(&[Need::Go]),
+    .needing(&[Need::Go])
+    .in_tier(Tier::All),
+    Step::new(
+        "python-programs",
+        "programs in Python run as real processes",
+        NATIVE,
+        Action::Tests(|project, options| Ok(of_language(project, options, "python")), counts::libtest),
+    )
+    .needing(&[Need::Python])
+    .in_tier(Tier::All),
     Step::new(
         "mermaid",
         "Mermaid reads the diagrams that the command exports",
         PAGE,
         Action::Tests(|project, options| Ok(page_tests(project, options, &["mermaid.mjs"])), counts::node),
     )
-    .needing(&[Need::Browser, Need::Node])
-    .after(&[Build::Command]),
+    .needing(&[Need::Browser, Need::NpmPackages])
+    .after(&[Build::Command])
+    .in_tier(Tier::All),
     Step::new(
         "wasm-node",
         "the WebAssembly tests that need no browser, in Node.js",
         WASM,
         Action::Tests(|project, options| Ok(wasm(project, Place::Node, options)), counts::libtest),
     )
-    .needing(&[Need::WasmTarget, Need::WasmBindgen, Need::Node]),
+    .needing(&[Need::WasmTarget, Need::WasmBindgen, Need::NpmPackages])
+    .in_tier(Tier::All),
     Step::new(
         "wasm-browser",
         "the WebAssembly tests that need a browser, in headless Chromium",
         WASM,
         Action::Tests(|project, options| Ok(wasm(project, Place::Browser, options)), counts::libtest),
     )
-    .needing(&[Need::WasmTarget, Need::WasmBindgen, Need::Browser, Need::Node]),
+    .needing(&[Need::WasmTarget, Need::WasmBindgen, Need::Browser, Need::NpmPackages])
+    .in_tier(Tier::All),
     Step::new(
         "page",
         "the page, in headless Chromium",
@@ -55,7 +92,8 @@ pub const SUITES: &[Step] = &[
         Action::Tests(|project, options| Ok(page_tests(project, options, &specs(project, false)?)), counts::node),
     )
     .needing(&[Need::Browser])
-    .after(&[Build::TestPage]),
+    .after(&[Build::TestPage])
+    .in_tier(Tier::All),
     Step::new(
         "page-command",
         "the page and the command work together",
@@ -63,7 +101,8 @@ pub const SUITES: &[Step] = &[
         Action::Tests(|project, options| Ok(page_tests(project, options, &specs(project, true)?)), counts::node),
     )
     .needing(&[Need::Browser])
-    .after(PAGE_AND_COMMAND),
+    .after(PAGE_AND_COMMAND)
+    .in_tier(Tier::All),
     Step::new(
         "page-engines",
         "the page's two engines run programs as the command's do",
@@ -71,7 +110,8 @@ pub const SUITES: &[Step] = &[
         Action::Tests(page_engines, counts::libtest),
     )
     .needing(&[Need::Browser])
-    .after(PAGE_AND_COMMAND),
+    .after(PAGE_AND_COMMAND)
+    .in_tier(Tier::All),
     Step::new(
         "manual",
         "the manual's examples print what it shows, and its plain pages work",
@@ -79,7 +119,8 @@ pub const SUITES: &[Step] = &[
         Action::Tests(|project, options| Ok(page_tests(project, options, &OF_THE_MANUAL)), counts::node),
     )
     .needing(&[Need::Browser])
-    .after(PAGE_AND_COMMAND),
+    .after(PAGE_AND_COMMAND)
+    .in_tier(Tier::All),
     Step::new(
         "firefox",
         "the page opens, plays and can be read in Firefox",
@@ -87,7 +128,8 @@ pub const SUITES: &[Step] = &[
         Action::Tests(|project, options| Ok(page_tests(project, options, &["firefox.mjs"])), counts::node),
     )
     .needing(&[Need::Firefox])
-    .after(&[Build::TestPage]),
+    .after(&[Build::TestPage])
+    .in_tier(Tier::All),
     Step::new(
         "webkit",
         "the same in WebKitGTK, which has Safari's engine",
@@ -95,7 +137,23 @@ pub const SUITES: &[Step] = &[
         Action::Tests(|project, options| Ok(page_tests(project, options, &["webkit.mjs"])), counts::node),
     )
     .needing(&[Need::WebKit])
-    .after(&[Build::TestPage]),
+    .after(&[Build::TestPage])
+    .in_tier(Tier::All),
+    Step::new(
+        "labs",
+        "every lab fails its wrong solutions, and passes its right ones",
+        PAGE,
+        Action::Tests(|project, options| Ok(page_tests(project, options, &["levels.mjs"])), counts::node),
+    )
+    .after(PAGE_AND_COMMAND)
+    .in_tier(Tier::Long),
+    Step::new(
+        "twin",
+        "our Raft and our checkers agree with other implementations",
+        NATIVE,
+        Action::Tests(|project, options| Ok(of_package(project, options, "netsplit-twin")), counts::libtest),
+    )
+    .in_tier(Tier::Long),
     Step::new(
         "page-released",
         "the released page loads, has the native hashes, and works offline",
@@ -104,10 +162,10 @@ pub const SUITES: &[Step] = &[
     )
     .needing(&[Need::Browser])
     .after(&[Build::ReleasedPage])
-    .long(),
+    .in_tier(Tier::Long),
     Step::new("size", "a first visit is within its budget", PAGE, Action::Look(|project| dist::check(&project.dist())))
         .after(&[Build::ReleasedPage])
-        .long(),
+        .in_tier(Tier::Long),
     Step::new(
         "bench",
         "the benchmarks compile without warnings",
@@ -117,50 +175,43 @@ pub const SUITES: &[Step] = &[
         }),
     )
     .needing(&[Need::Python])
-    .long(),
+    .in_tier(Tier::Long),
 ];
 
-/// Parts of the names of the native tests that only `--long` runs. Most try thousands of runs.
-const LONG: &[&str] = &[
-    "every_failure_of_the_gallery_has_a_short_story",
-    "collections::queues_are_decided",
-    "exercises::every_first_version_fails",
-    "exercises::right_solutions",
-    "faults::every_rule_runs_under_faults",
-    "go::the_example_broadcasts",
-    "go::the_example_passes_kafka",
-    "go::the_example_passes_transactions",
-    "hunt::rare_bugs",
-    "levels::causal_kv_keeps_causes",
-    "liars::no_protocol_falls",
-    "sweep::a_seed_stands_for_one_run",
-    "sweep::every_storm_ends",
-    "sweep::lost_disks",
-    "theory::the_scheduler_wins",
-    "valency::the_adversary",
-    "valency::the_same_adversary",
-    "verdicts::a_primary_copy",
-    "why::a_violation_needed_little",
-    "why::what_a_write_needed",
-];
-/// Without `--long`, sweeps and property tests try only their first so many seeds and cases.
-const SAMPLES: [(&str, &str); 2] = [("NETSPLIT_SEEDS", "20"), ("PROPTEST_CASES", "256")];
+/// Without `--long`, sweeps and property tests try only their first so many seeds and cases, and other loops a sample.
+const SAMPLES: [(&str, &str); 3] = [("NETSPLIT_SEEDS", "20"), ("PROPTEST_CASES", "256"), ("NETSPLIT_SAMPLE", "1")];
 
 fn native(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
-    let mut command = match &options.filter {
-        Some(word) => named(project, &word.replace('-', "_"))?,
-        None => cargo_test(project, options),
-    };
-    command.arg("--");
+    if let Some(word) = &options.filter {
+        return named(project, &word.replace('-', "_"));
+    }
+    let mut command = cargo_test(project, Engine::Interpreter);
+    command.arg("--").args(SLOW.iter().chain(LONG).map(|name| format!("--skip={name}")));
+    Ok(sampled(command, options))
+}
+
+fn slow(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
+    if options.filter.is_some() {
+        return native(project, options);
+    }
+    let mut command = cargo_test(project, Engine::Interpreter);
+    command.args(["--tests", "--"]).args(SLOW).args(LONG);
     Ok(shortened(command, options))
+}
+
+fn sampled(mut command: Command, options: &TestOptions) -> Command {
+    if !options.has_long_tests() {
+        command.envs(SAMPLES);
+    }
+    command
 }
 
 /// Leaves out the long native tests, unless they are wanted.
 fn shortened(mut command: Command, options: &TestOptions) -> Command {
     if !options.has_long_tests() {
-        command.envs(SAMPLES).args(LONG.iter().map(|name| format!("--skip={name}")));
+        command.args(LONG.iter().map(|name| format!("--skip={name}")));
     }
-    command
+    sampled(command, options)
 }
 
 /// `cargo test` for the tests with `word` in their name, which builds only their crates.
@@ -169,21 +220,48 @@ fn named(project: &Project, word: &str) -> Result<Command, Failure> {
     if packages.is_empty() {
         return Err(format!("no Rust test has `{word}` in its name; for tests of the page, add `--only page`"));
     }
-    let mut command = project.command("cargo", &["test", "--no-fail-fast", TIMED, "--tests", word]);
-    command.args(packages.iter().map(|name| format!("--package={name}")));
+    let mut command = cargo_test_of(project, packages);
+    command.args(["--tests", word]);
     Ok(command)
 }
 
-/// The native tests that need Go. They are ignored otherwise, so that they do not count as passed where it is missing.
-fn go_programs(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
-    let mut command = cargo_test(project, options);
-    command.args(["--tests", "--", "--ignored"]).arg(format!("go::{}", options.filter.as_deref().unwrap_or_default()));
+/// `cargo test` with wasmtime, for the tests of `crates/wasi` and of the command.
+fn with_wasmtime(project: &Project) -> Command {
+    let mut command = cargo_test(project, Engine::Wasmtime);
+    command.args(["--test", "engines", "--test", "command", "--"]);
+    command
+}
+
+/// The tests that compare the engines. The command's other tests always use the interpreter.
+const OF_BOTH_ENGINES: [&str; 5] =
+    ["modules::", "node::", "rust::", "workloads::every_workload_and_every_way", "workloads::a_recursion"];
+
+fn wasmtime(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
+    let mut command = with_wasmtime(project);
+    match &options.filter {
+        Some(word) => command.arg(word),
+        None => command.args(OF_BOTH_ENGINES),
+    };
     Ok(shortened(command, options))
+}
+
+/// The native tests that need another language, in the modules of its name. They are ignored otherwise, so that they do not
+/// count as passed where it is missing.
+fn of_language(project: &Project, options: &TestOptions, language: &str) -> Command {
+    let mut command = with_wasmtime(project);
+    command.arg("--ignored").arg(format!("{language}::{}", options.filter.as_deref().unwrap_or_default()));
+    shortened(command, options)
+}
+
+fn of_package(project: &Project, options: &TestOptions, package: &str) -> Command {
+    let mut command = cargo_test_of(project, [package]);
+    command.args(&options.filter);
+    sampled(command, options)
 }
 
 /// The tests of `crates/wasi` once more, with the browser beside the native engines.
 fn page_engines(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
-    let mut command = cargo_test(project, options);
+    let mut command = cargo_test(project, Engine::Wasmtime);
     command.args(["--test", "engines", "--"]).args(&options.filter);
     command.env("NETSPLIT_BROWSER", "chromium").env(SITE, test_page(project));
     Ok(command)

@@ -16,8 +16,6 @@ mod invariants;
 mod lines;
 mod picture;
 mod process;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use invariants::Invariants;

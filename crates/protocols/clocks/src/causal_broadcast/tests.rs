@@ -1,6 +1,8 @@
 //! Causal broadcast: every rule, and the invariants with their bugs.
 
-use crate::causal_broadcast::{Bug, CausalBroadcast, Config, Line, Op, Ret};
+mod card;
+
+use netsplit_clocks::causal_broadcast::{Bug, CausalBroadcast, Config, Line, Op, Ret};
 use netsplit_lab::{Lab, Plan, bad_link, constant, n, rules, violations};
 use netsplit_sim::{Dice, Intervention, MsgName, Span, Topology};
 

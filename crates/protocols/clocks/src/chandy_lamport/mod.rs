@@ -17,8 +17,6 @@ mod branch;
 mod card;
 mod invariants;
 mod lines;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use branch::{Branch, Recording};

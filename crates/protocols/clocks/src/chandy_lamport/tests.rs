@@ -1,6 +1,8 @@
 //! Distributed snapshots: every rule, and the invariants with their bugs.
 
-use crate::chandy_lamport::{Body, Bug, ChandyLamport, Config, Line, Op, Ret, Snapshot};
+mod card;
+
+use netsplit_clocks::chandy_lamport::{Body, Bug, ChandyLamport, Config, Line, Op, Ret, Snapshot};
 use netsplit_common::shared::channel::Packet;
 use netsplit_lab::{Lab, Plan, bad_link, constant, n, rules, violations};
 use netsplit_sim::{Dice, Intervention, MsgName, Span, Topology};

@@ -64,26 +64,3 @@ fn distance(sign: char, nanos: Nanos) -> Item {
         millis => Item::number(format_args!("{sign}{millis} ms")),
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::super::{ClockSync, Config};
-    use super::*;
-    use netsplit_lab::{Plan, constant, n};
-    use netsplit_sim::{Intervention, Span};
-
-    #[test]
-    fn a_wrong_clock_shows_until_the_server_has_answered() {
-        let config = Config { period: Span::secs(3_600), ..Config::default() };
-        let mut lab = Plan::<ClockSync> { config, link: constant(10), ..Plan::of(&[1, 1]) }.start();
-        lab.apply(Intervention::Clock(n(2).into(), 700_000_000, 0)).ask(n(2), Op::Sync {}).run(15);
-        assert_eq!(lab.contents(), ["Tell 10 ms"]);
-        assert_eq!([lab.card(n(1)), lab.card(n(2))], ["clock 15 ms", "clock 715 ms; set by none; ahead none"]);
-        assert_eq!(lab.run(15).card(n(2)), "clock 30 ms; set by n1 ±10 ms; ahead none");
-    }
-
-    #[test]
-    fn an_adjustment_has_a_sign() {
-        assert_eq!(content(&Msg::Adjust { by: -2_500_000 }).text(&[]).en, "-2.5 ms");
-    }
-}

@@ -21,8 +21,6 @@ mod picture;
 mod selection;
 mod server;
 mod soft;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use client::{Client, Sample};

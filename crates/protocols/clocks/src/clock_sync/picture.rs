@@ -106,28 +106,3 @@ fn caption(clocks: &[(i64, NodeId)]) -> Bilingual {
         _ => told!("All running clocks show the same time", "所有运行中的时钟都显示相同的时间"),
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::super::{Config, Op};
-    use super::*;
-    use netsplit_lab::{Plan, constant, n};
-    use netsplit_sim::{Intervention, Span};
-
-    #[test]
-    fn an_offset_is_gone_with_the_answer_and_a_later_one_is_worked_off() {
-        let config = Config { period: Span::secs(3_600), ..Config::default() };
-        let mut lab = Plan::<ClockSync> { config, link: constant(10), ..Plan::of(&[1, 1]) }.start();
-        lab.apply(Intervention::Clock(n(2).into(), 700_000_000, 0)).ask(n(2), Op::Sync {}).run(15);
-        assert_eq!(
-            lab.picture(),
-            ["The clock of n2 is 700 ms ahead of the clock of n1", "n1: on time (time server)", "n2: 700 ms ahead"]
-        );
-        assert_eq!(
-            lab.run(15).picture(),
-            ["All running clocks show the same time", "n1: on time (time server)", "n2: on time"]
-        );
-        lab.apply(Intervention::Clock(n(2).into(), 100_000_000, 0)).ask(n(2), Op::Sync {}).run(60);
-        assert_eq!(lab.picture()[2], "n2: 80 ms ahead (at half speed)");
-    }
-}

@@ -1,6 +1,9 @@
 //! Clock synchronisation: every rule, and the invariants with their bugs. s1 is n1; the clients come after it.
 
-use crate::clock_sync::{Algorithm, Bug, ClockSync, Config, Line, Msg, Op, Ret, View};
+mod card;
+mod picture;
+
+use netsplit_clocks::clock_sync::{Algorithm, Bug, ClockSync, Config, Line, Msg, Op, Ret, View};
 use netsplit_common::{Bugs, Entry};
 use netsplit_lab::{Lab, Plan, bad_link, constant, n, rules, violations};
 use netsplit_sim::{Dice, Input, Intervention, Latency, Link, Span, Time};

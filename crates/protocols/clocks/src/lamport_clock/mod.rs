@@ -19,8 +19,6 @@ mod card;
 mod invariants;
 mod lines;
 mod process;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use invariants::Invariants;

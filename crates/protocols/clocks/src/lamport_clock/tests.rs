@@ -1,6 +1,8 @@
 //! Lamport's clocks: every rule, and every invariant with its bugs.
 
-use crate::lamport_clock::{Bug, Config, LamportClock, LamportProcess, Line, Op, Ret};
+mod card;
+
+use netsplit_clocks::lamport_clock::{Bug, Config, LamportClock, LamportProcess, Line, Op, Ret};
 use netsplit_common::{Bugs, Entry};
 use netsplit_lab::{Lab, Plan, bad_link, constant, n, rules, violations};
 use netsplit_sim::{Dice, Span, Topology};

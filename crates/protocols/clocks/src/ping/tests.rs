@@ -1,6 +1,8 @@
 //! Ping: every rule, and the invariant with its bug.
 
-use crate::ping::{Bug, Line, Op, Ping, Ret};
+mod card;
+
+use netsplit_clocks::ping::{Bug, Line, Op, Ping, Ret};
 use netsplit_lab::{Lab, Plan, n, rules, violations};
 use netsplit_sim::{Latency, Link, OpId, Ratio, Span, Topology};
 

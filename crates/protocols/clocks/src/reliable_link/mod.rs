@@ -21,8 +21,6 @@ mod lines;
 mod picture;
 mod receiver;
 mod sender;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use invariants::Invariants;

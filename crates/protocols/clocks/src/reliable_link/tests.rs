@@ -1,7 +1,9 @@
 //! The reliable link: every rule, exactly once under every loss rate, crashes everywhere, and every bug caught by its
 //! invariant.
 
-use crate::reliable_link::{Config, Line, Msg, Op, ReliableLink, Ret, View};
+mod card;
+
+use netsplit_clocks::reliable_link::{Config, Line, Msg, Op, ReliableLink, Ret, View};
 use netsplit_lab::{Lab, Plan, constant, refused, rules, violations};
 use netsplit_sim::{Input, Intervention, Latency, Link, Moment, MsgName, NodeId, Planned, Ratio, Span, Time};
 

@@ -16,8 +16,6 @@ mod clock;
 mod invariants;
 mod lines;
 mod process;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use clock::{Missing, Order, Vector};

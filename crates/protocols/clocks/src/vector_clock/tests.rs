@@ -1,6 +1,8 @@
 //! Vector clocks: every rule, and the invariant with its bugs.
 
-use crate::vector_clock::{Bug, Config, Line, Op, Order, Ret, VectorClock};
+mod card;
+
+use netsplit_clocks::vector_clock::{Bug, Config, Line, Op, Order, Ret, VectorClock};
 use netsplit_lab::{Lab, Plan, bad_link, constant, n, rules, violations};
 use netsplit_sim::{Dice, EventId, Span, Topology, causality};
 

@@ -25,8 +25,6 @@ mod invariants;
 mod lines;
 mod picture;
 mod process;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use config::{Bug, Config, Settings};

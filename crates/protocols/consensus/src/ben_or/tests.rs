@@ -1,7 +1,11 @@
 //! Ben-Or's protocol: every rule, every invariant with its bug, and how many rounds it takes.
 
-use crate::ben_or::{BenOr, Bug, Config, Line, Msg, Op, Ret, Timer};
+mod card;
+mod picture;
+
+use netsplit_consensus::ben_or::{BenOr, Bug, Config, Line, Msg, Op, Ret, Timer};
 use netsplit_lab::{Lab, Plan, bad_link, refused, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{Input, Latency, Link, NodeId, Span};
 
 type Processes = Lab<BenOr>;
@@ -197,7 +201,7 @@ fn a_crash_at_any_event_and_a_restart_leave_everybody_with_one_decision() {
 
 #[test]
 fn with_every_rule_in_place_nothing_is_found_and_all_decide() {
-    for seed in 0..400 {
+    for seed in sample(0..400) {
         let n = 3 + seed as usize % 4;
         let mut processes = Processes::faulty(Plan::of(&[n]), seed, &ops(), &ROLES);
         processes.run(3_000);

@@ -25,8 +25,6 @@ mod leader;
 mod lines;
 mod replica;
 mod slots;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use acceptor::{Acceptor, Vows};

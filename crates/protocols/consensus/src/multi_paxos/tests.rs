@@ -1,7 +1,10 @@
 //! Multi-Paxos: every rule, every invariant with its bug, and what it costs.
 
-use crate::multi_paxos::{Config, Line, Mode, Msg, MultiPaxos, Op, Ret, View};
+mod card;
+
+use netsplit_consensus::multi_paxos::{Config, Line, Mode, Msg, MultiPaxos, Op, Ret, View};
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{Input, Intervention, NodeId, Span, Target};
 
 type Service = Lab<MultiPaxos>;
@@ -235,7 +238,7 @@ fn a_crash_at_any_event_and_a_restart_leave_the_replicas_with_one_log() {
 
 #[test]
 fn with_every_rule_in_place_nothing_is_found_and_the_log_goes_on() {
-    for seed in 0..300 {
+    for seed in sample(0..300) {
         let mut service = Service::faulty(plan(), seed, &ops(), &ROLES);
         service.ask(0, put("x", "after")).run(3_000);
         assert_eq!(service.violation(), None, "seed {seed}");

@@ -28,8 +28,6 @@ mod lines;
 mod picture;
 mod proposer;
 mod server;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use config::{Bug, Config, Settings};

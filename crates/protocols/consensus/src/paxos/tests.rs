@@ -1,8 +1,11 @@
 //! Paxos: every rule, every invariant with its bug, and what it costs.
 
-use crate::paxos::{Bug, Config, Line, Msg, Op, Paxos, Phase, Ret};
+mod card;
+
 use netsplit_common::Entry;
+use netsplit_consensus::paxos::{Bug, Config, Line, Msg, Op, Paxos, Phase, Ret};
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{Dice, Latency, Link, NodeId, Seed, Span};
 
 type Servers = Lab<Paxos>;
@@ -230,7 +233,7 @@ fn a_crash_at_any_event_and_a_restart_leave_everybody_with_one_value() {
 
 #[test]
 fn with_every_rule_in_place_nothing_is_found_and_all_learn_one_value() {
-    for seed in 0..400 {
+    for seed in sample(0..400) {
         let count = 3 + seed as usize % 3;
         let mut servers = Servers::faulty(Plan::of(&[count]), seed, &ops(), &ROLES);
         servers.run(2_000);

@@ -40,8 +40,6 @@ mod picture;
 mod replica;
 mod signed;
 mod status;
-#[cfg(test)]
-mod tests;
 mod timeouts;
 mod view_change;
 

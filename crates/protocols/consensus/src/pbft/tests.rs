@@ -1,11 +1,14 @@
 //! PBFT: every rule, every invariant with its bug, every kind of liar in every place, and what it costs.
 
-use crate::pbft::{
-    Bug, Checkpoint, Config, Digest, Line, Msg, Pbft, Phase, Replica, Reply, Request, Signed, View, Vote,
-};
+mod card;
+
 use netsplit_common::shared::kv::{Op, Ret};
 use netsplit_common::{Bugs, Cast, Entry};
+use netsplit_consensus::pbft::{
+    Bug, Checkpoint, Config, Digest, Line, Msg, Pbft, Phase, Replica, Reply, Request, Signed, View, Vote,
+};
 use netsplit_lab::{Lab, Plan, bad_link, constant, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{
     Choose, Cx, Dice, Effect, Inner, InnerDisk, Input, Intervention, Link, Mail, Manner, NodeId, OpId, Ratio, Seed,
     Span, Time,
@@ -557,7 +560,7 @@ fn one_liar_in_four_of_any_kind_in_any_place_breaks_nothing() {
 
 #[test]
 fn two_liars_in_seven_of_any_kinds_in_any_places_break_nothing() {
-    (0..63).for_each(|seed| unharmed(&two_in_seven(seed), seed));
+    sample(0..63).for_each(|seed| unharmed(&two_in_seven(seed), seed));
 }
 
 /// `cargo test --release -p netsplit-consensus pbft -- --ignored`
@@ -637,7 +640,7 @@ fn a_crash_of_anybody_after_any_event_delays_and_nothing_more() {
 #[test]
 fn no_faulty_run_without_liars_breaks_anything() {
     let ops = [(CLIENT, put("1")), (CLIENT, get()), (CLIENT + 1, put("2"))];
-    for seed in 0..150 {
+    for seed in sample(0..150) {
         let mut lab = Lab::faulty(plan(), seed, &ops, &["primary", "changing"]);
         assert_eq!(lab.run(7_000).violation(), None, "seed {seed}");
     }

@@ -19,8 +19,6 @@ mod invariants;
 mod lines;
 mod node;
 mod picture;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use invariants::Invariants;

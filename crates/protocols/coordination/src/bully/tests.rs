@@ -1,6 +1,8 @@
 //! The bully algorithm: every rule, every invariant with its bug, and its message counts.
 
-use crate::bully::{Bully, Config, Line, Msg, Op, Ret};
+mod card;
+
+use netsplit_coordination::bully::{Bully, Config, Line, Msg, Op, Ret};
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
 use netsplit_sim::{NodeId, Span};
 

@@ -109,22 +109,3 @@ pub(super) fn answer(ret: &Ret) -> Vec<Item> {
         Ret::NotHere => Item::no(words("not here", "不在此处")),
     }]
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use netsplit_lab::{Plan, constant, n};
-
-    #[test]
-    fn one_token_stands_at_servers_holder_and_resource() {
-        let mut lab = Plan::<Lock> { link: constant(5), ..Plan::of(&[3, 1, 1]) }.start();
-        lab.cut(n(4), n(3)).ask(n(4), Op::Write { value: "red".into() }).run(7);
-        assert_eq!(lab.contents(), ["Granted yes, token 1"; 2]);
-        assert_eq!(lab.card(n(4)), "lock 0 of 2; to write red (pending)");
-        assert_eq!(lab.run(7).card(n(4)), "lock held token 1; to write red (pending)");
-        assert_eq!(quorums(lab.world()), [Quorum::new([Item::Node(n(4)), token(1)], [n(1), n(2)], 2)]);
-        assert_eq!(lab.crash(n(1)).card(n(1)), "leased to n4 token 1; highest token 1");
-        assert_eq!(quorums(lab.world())[0].members, [n(1), n(2)], "a crashed server is bound by its lease");
-        assert_eq!(lab.run(300).card(n(5)), "value red token 1; before none; refused none");
-    }
-}

@@ -25,8 +25,6 @@ mod lines;
 mod picture;
 mod resource;
 mod server;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use client::{Client, State};

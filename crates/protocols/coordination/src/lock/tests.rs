@@ -1,6 +1,9 @@
 //! The lock: every rule, and every invariant with its bug.
 
-use crate::lock::{Bug, Config, Line, Lock, Msg, Op, Ret, Timer, View};
+mod card;
+mod picture;
+
+use netsplit_coordination::lock::{Bug, Config, Line, Lock, Msg, Op, Ret, Timer, View};
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
 use netsplit_sim::{Effect, Intervention, NodeId, OpId, Span};
 

@@ -1,7 +1,10 @@
 //! Election on a ring: every rule, every invariant with its bug, and its message counts.
 
-use crate::ring_election::{Bug, Config, Line, Op, Order, Ret, RingElection, Timer};
+mod card;
+mod picture;
+
 use netsplit_common::Entry;
+use netsplit_coordination::ring_election::{Bug, Config, Line, Op, Order, Ret, RingElection, Timer};
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
 use netsplit_sim::{Input, Latency, Link, NodeId, Span};
 

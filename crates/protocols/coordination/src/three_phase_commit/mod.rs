@@ -25,8 +25,6 @@ mod log;
 mod outbox;
 mod participant;
 mod picture;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use coordinator::{Coordinator, Phase};

@@ -1,7 +1,9 @@
 //! Three-phase commit: every rule, every invariant with its bug, its numbers, and what it cannot do.
 
-use crate::three_phase_commit::{Bug, Config, Line, Msg, Op, Ret, ThreePhaseCommit, Timer, View};
+mod card;
+
 use netsplit_common::Entry;
+use netsplit_coordination::three_phase_commit::{Bug, Config, Line, Msg, Op, Ret, ThreePhaseCommit, Timer, View};
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
 use netsplit_sim::{Dice, Input, NodeId, OpId, Process, Span};
 

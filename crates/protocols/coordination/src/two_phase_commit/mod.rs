@@ -25,8 +25,6 @@ mod lines;
 mod log;
 mod participant;
 mod picture;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use coordinator::{Coordinator, Phase};

@@ -1,7 +1,9 @@
 //! Two-phase commit: every rule, every invariant with its bug, and the numbers of the book.
 
-use crate::two_phase_commit::{Bug, Config, Line, Msg, Op, Phase, Ret, TwoPhaseCommit, View};
+mod card;
+
 use netsplit_common::{Bugs, Cast, Entry};
+use netsplit_coordination::two_phase_commit::{Bug, Config, Line, Msg, Op, Phase, Ret, TwoPhaseCommit, View};
 use netsplit_lab::{Lab, Plan, rules, violations};
 use netsplit_sim::{Input, NodeId, OpId, Span};
 

@@ -22,8 +22,6 @@ mod lines;
 mod node;
 mod patience;
 mod picture;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use invariants::Invariants;

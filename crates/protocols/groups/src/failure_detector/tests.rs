@@ -1,8 +1,12 @@
 //! Failure detection: every rule, completeness and accuracy where they can be had, crashes everywhere, and every bug
 //! caught by its invariant.
 
-use crate::failure_detector::{Arrivals, Config, FailureDetection, Line, Method, Op, Ret, phi_thousandths};
+mod card;
+mod picture;
+
+use netsplit_groups::failure_detector::{Arrivals, Config, FailureDetection, Line, Method, Op, Ret, phi_thousandths};
 use netsplit_lab::{Lab, Plan, n, refused, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{Intervention, Latency, Link, MsgName, Ratio, Span, Time, Timing, Topology};
 
 type Detectors = Lab<FailureDetection>;
@@ -198,7 +202,7 @@ fn faulty(seed: u64) -> Detectors {
 
 #[test]
 fn with_every_rule_in_place_nothing_is_found_and_all_trust_each_other_in_the_end() {
-    for seed in 0..400 {
+    for seed in sample(0..400) {
         let detectors = faulty(seed);
         assert_eq!(detectors.violation(), None, "seed {seed}");
         assert_eq!(detectors.figures()[..2], [0, 0], "seed {seed}");

@@ -20,8 +20,6 @@ mod card;
 mod invariants;
 mod lines;
 mod node;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use invariants::Invariants;

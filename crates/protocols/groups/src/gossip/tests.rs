@@ -1,8 +1,11 @@
 //! Gossip: every rule, the known numbers of push and pull, crashes everywhere, and every bug caught by its invariant.
 
-use crate::gossip::{Config, Gossip, Invariants, Line, Mode, Op, Ret};
+mod card;
+
 use netsplit_common::Entry;
+use netsplit_groups::gossip::{Config, Gossip, Invariants, Line, Mode, Op, Ret};
 use netsplit_lab::{Lab, Plan, n, refused, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{Intervention, Link, NodeId, Span, Time, Timing, Topology, World};
 
 type Nodes = Lab<Gossip>;
@@ -203,7 +206,7 @@ fn rumours() -> Vec<(u16, Op)> {
 
 #[test]
 fn with_every_rule_in_place_nothing_is_found_and_all_hear_everything() {
-    for seed in 0..300 {
+    for seed in sample(0..300) {
         let mut nodes = Lab::faulty(plan(12), seed, &rumours(), &[]);
         nodes.ask(n(1), tell("the last")).run(2_500);
         assert_eq!(nodes.violation(), None, "seed {seed}");

@@ -20,8 +20,6 @@ mod lines;
 mod picture;
 mod policy;
 mod server;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use balancer::{Attempt, Balancer, Member};

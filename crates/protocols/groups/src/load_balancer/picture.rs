@@ -166,30 +166,3 @@ fn policy_caption(policy: Policy) -> Bilingual {
         Policy::Weighted => told!("A faster server gets more of the requests", "越快的服务器得到的请求越多"),
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::super::{Config, LoadBalancer, Op};
-    use netsplit_lab::{Plan, constant, n};
-    use netsplit_sim::Span;
-
-    #[test]
-    fn a_request_that_times_out_stays_in_the_pipeline_and_is_abandoned() {
-        let config = Config { work: (Span::secs(1), Span::secs(1)), ..Config::default() };
-        let mut lab = Plan::<LoadBalancer> { link: constant(2), ..Plan::of(&[1, 1, 1]).config(config) }.start();
-        assert_eq!(
-            lab.run(10).ask(n(3), Op::Request {}).run(10).picture(),
-            [
-                "Each request goes to the less busy of two random servers",
-                "n3: to n2",
-                "n2: balancer; to n1",
-                "n1: queue 1 of 10"
-            ]
-        );
-        let picture = lab.run(300).picture();
-        assert_eq!(picture[0], "Every server works on a request that has timed out");
-        assert_eq!(picture[3], "n1: queue 1 of 10, 1 abandoned");
-        assert_eq!(lab.crash(n(1)).picture()[0], "n1 has crashed, but n2 still sends it requests");
-        assert_eq!(lab.run(500).picture()[2..], ["n2: balancer; no requests to n1", "n1: queue 0 of 10"]);
-    }
-}

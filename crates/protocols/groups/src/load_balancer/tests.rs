@@ -1,7 +1,11 @@
 //! The load balancer: every rule, every policy, and every invariant with its bug.
 
-use crate::load_balancer::{Breaker, Bug, Config, Line, LoadBalancer, Msg, Op, Policy, Ret, View};
+mod card;
+mod picture;
+
+use netsplit_groups::load_balancer::{Breaker, Bug, Config, Line, LoadBalancer, Msg, Op, Policy, Ret, View};
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{Intervention, Moment, NodeId, Operation, Planned, Span, Time};
 
 type Room = Lab<LoadBalancer>;
@@ -333,7 +337,7 @@ fn a_trial_that_never_ends_is_noticed() {
 
 #[test]
 fn with_every_rule_in_place_nothing_is_found_and_requests_are_served_again() {
-    for seed in 0..300 {
+    for seed in sample(0..300) {
         let mut room = Room::faulty(busy(), seed, &[(CLIENT, Op::Request {})], &ROLES);
         ask(&mut room, 1).run(200);
         assert_eq!((room.violation(), room.last_reply()), (None, Some(Ret::Ok)), "seed {seed}");

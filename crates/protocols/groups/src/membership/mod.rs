@@ -26,8 +26,6 @@ mod lines;
 mod member;
 mod picture;
 mod record;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use invariants::Invariants;

@@ -1,9 +1,13 @@
 //! Membership: every rule, the e/(e-1) periods of the first detection, crashes everywhere, and every bug caught by its
 //! invariant.
 
-use crate::membership::{Config, Line, Membership, Op, Order, Record, Refusal, Ret, Status, Timer};
+mod card;
+mod picture;
+
 use netsplit_common::Entry;
+use netsplit_groups::membership::{Config, Line, Membership, Op, Order, Record, Refusal, Ret, Status, Timer};
 use netsplit_lab::{Lab, Plan, constant, n, refused, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{Input, Intervention, Link, MsgName, Ratio, Span, Time};
 
 type Group = Lab<Membership>;
@@ -256,7 +260,7 @@ fn faulty(seed: u64, bug: Option<usize>) -> Group {
 
 #[test]
 fn with_every_rule_in_place_nothing_is_found_and_views_converge() {
-    for seed in 0..300 {
+    for seed in sample(0..300) {
         let group = faulty(seed, None);
         assert_eq!(group.violation(), None, "seed {seed}");
         let active: Vec<u16> = (1..=7).filter(|node| group.view(n(*node)).is_active()).collect();

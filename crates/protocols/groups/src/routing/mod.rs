@@ -26,8 +26,6 @@ mod lines;
 mod link_state;
 mod paths;
 mod router;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use config::{Bug, Config, Mode, Settings, SplitHorizon};

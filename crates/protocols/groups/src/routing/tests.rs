@@ -1,8 +1,11 @@
 //! Routing: true distances on every topology in both modes, what a cut costs with each of RIP's remedies, restarts and lost
 //! messages in OSPF, and every bug caught by its invariant.
 
-use crate::routing::{Advertisement, Bug, Config, Line, Mode, Msg, Op, Ret, Routing, SplitHorizon};
+mod card;
+
+use netsplit_groups::routing::{Advertisement, Bug, Config, Line, Mode, Msg, Op, Ret, Routing, SplitHorizon};
 use netsplit_lab::{Lab, Plan, constant, n, refused, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{Input, Intervention, Link, NodeId, Ratio, Span, Topology};
 
 type Routers = Lab<Routing>;
@@ -305,7 +308,7 @@ fn six(config: &Config) -> Plan<Routing> {
 #[test]
 fn with_every_rule_in_place_nothing_is_found_and_all_distances_become_true() {
     for config in [Config::default(), bare(), link_state()] {
-        for seed in 0..100 {
+        for seed in sample(0..100) {
             let mut lab = Lab::faulty(six(&config), seed, &sends(), &["incomplete"]);
             lab.run(4_000);
             assert_eq!((mistakes(&lab), lab.violation()), (vec![], None), "seed {seed} {:?}", config.mode);

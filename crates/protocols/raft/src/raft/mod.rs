@@ -43,8 +43,6 @@ mod replication;
 mod server;
 mod sessions;
 mod snapshot;
-#[cfg(test)]
-pub(crate) mod tests;
 mod transfer;
 
 pub use about::ABOUT;

@@ -64,7 +64,7 @@ pub struct Server {
     #[serde(skip)]
     pub(super) me: Derived<NodeId>,
     #[serde(skip)]
-    pub(super) disk: Disk,
+    pub(crate) disk: Disk,
     pub(super) role: Role,
     /// The leader of this term, if known. Clients are redirected to it.
     pub(super) leader_id: Option<NodeId>,
@@ -78,7 +78,7 @@ pub struct Server {
     pub(super) commit_index: Index,
     /// The highest entry applied to the state machine.
     pub(super) last_applied: Index,
-    pub(super) state_machine: StateMachine,
+    pub(crate) state_machine: StateMachine,
     /// Commands it took as a leader and has not answered yet, by index.
     pub(super) waiting: VecDeque<Waiting>,
     /// The leadership transfer in progress.

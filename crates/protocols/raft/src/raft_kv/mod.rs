@@ -5,8 +5,6 @@
 //! The processes are those of `raft`. Only the settings and the description differ.
 
 mod about;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 

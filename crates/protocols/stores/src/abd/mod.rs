@@ -26,8 +26,6 @@ mod invariants;
 mod lines;
 mod picture;
 mod server;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use client::{Client, ClientDisk, Ended, Kind, Phase, Work};

@@ -1,9 +1,12 @@
 //! The registers: every rule, and every invariant with its bug.
 
-use crate::abd::{Abd, Bug, Config, Line, Msg, Op, Register, Ret, Tag, View};
+mod card;
+
 use netsplit_common::Entry;
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{Intervention, Latency, Link, NodeId, OpId, Span};
+use netsplit_stores::abd::{Abd, Bug, Config, Line, Msg, Op, Register, Ret, Tag, View};
 
 type Room = Lab<Abd>;
 
@@ -333,7 +336,7 @@ fn a_crash_at_any_event_and_a_restart_lose_nothing_that_was_written() {
 
 #[test]
 fn with_every_rule_in_place_nothing_is_found_and_all_ends() {
-    for seed in 0..400 {
+    for seed in sample(0..400) {
         let mut room = Room::faulty(plan(), seed, &ops(), &ROLES);
         assert_eq!(room.violation(), None, "seed {seed}");
         room.ask(C1, put("last")).run(300).ask(C2, get()).run(300);

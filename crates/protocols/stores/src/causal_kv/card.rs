@@ -69,19 +69,3 @@ pub(super) fn content(msg: &Msg) -> Content {
 pub(super) fn answer(op: &Op, ret: &Ret) -> Vec<Item> {
     kv_card::answer(Some(op.key()), ret)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::causal_kv::CausalKv;
-    use netsplit_lab::{Plan, n};
-
-    #[test]
-    fn a_write_carries_what_its_client_has_seen() {
-        let put = |key: &str| Op::Put { key: key.into(), value: "1".into() };
-        let mut lab = Plan::<CausalKv>::of(&[3, 1]).start();
-        assert_eq!(lab.ask(n(4), put("x")).run(100).card(n(4)), "has seen x #1");
-        assert!(lab.ask(n(4), put("y")).contents().iter().any(|it| it.ends_with("y=1 after x #1")));
-        assert_eq!(lab.run(200).crash(n(3)).card(n(3)), "data x=1 y=1; held back none; waits for none");
-    }
-}

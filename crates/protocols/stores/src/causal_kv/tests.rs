@@ -1,9 +1,14 @@
 //! The causal store: every rule, and every invariant with its bug.
 
-use crate::causal_kv::{Bug, CausalKv, Client, Config, Line, Msg, Op, Ret, Settings, SiteNode, Text, Version, View};
+mod card;
+
 use netsplit_common::{Bugs, Cast};
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{Intervention, Latency, Link, NodeId, Span};
+use netsplit_stores::causal_kv::{
+    Bug, CausalKv, Client, Config, Line, Msg, Op, Ret, Settings, SiteNode, Text, Version, View,
+};
 
 type Room = Lab<CausalKv>;
 
@@ -335,7 +340,7 @@ fn a_crash_at_any_event_and_a_restart_leave_all_sites_with_the_same() {
 
 #[test]
 fn with_every_rule_in_place_nothing_is_found() {
-    for seed in 0..300 {
+    for seed in sample(0..300) {
         let mut room = Room::faulty(plan(), seed, &ops(), &ROLES);
         assert_eq!(room.violation(), None, "seed {seed}");
         room.run(1_500);

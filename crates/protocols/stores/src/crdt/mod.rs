@@ -19,8 +19,6 @@ mod invariants;
 mod lines;
 mod picture;
 mod replica;
-#[cfg(test)]
-mod tests;
 mod truth;
 mod types;
 

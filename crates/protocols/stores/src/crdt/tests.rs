@@ -1,8 +1,11 @@
 //! The replicated data types: every rule, every law of their algebra, and every invariant with its bug.
 
-use crate::crdt::{Bug, Config, Crdt, Dot, Lattice, Line, Op, Replica, Ret, State, Type, Values};
+mod card;
+
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{Dice, Latency, Link, NodeId, Ratio, Seed, Span, Topology};
+use netsplit_stores::crdt::{Bug, Config, Crdt, Dot, Lattice, Line, Op, Replica, Ret, State, Type, Values};
 
 type Room = Lab<Crdt>;
 
@@ -375,7 +378,7 @@ fn a_crash_at_any_event_and_a_restart_leave_all_alike() {
 
 #[test]
 fn with_every_rule_in_place_nothing_is_found_and_all_are_alike() {
-    for seed in 0..300 {
+    for seed in sample(0..300) {
         let room = Room::faulty(plan(), seed, &ops(), &["replica"]);
         assert_eq!(room.violation(), None, "seed {seed}");
         assert!(all_alike(&room), "seed {seed}");

@@ -27,8 +27,6 @@ mod lines;
 mod node;
 mod picture;
 mod repair;
-#[cfg(test)]
-mod tests;
 mod transaction;
 mod version;
 

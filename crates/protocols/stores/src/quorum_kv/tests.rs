@@ -1,13 +1,16 @@
 //! The quorum store: every rule, and every invariant with its bug.
 
-use crate::quorum_kv::{
-    Bug, Client, Config, Dot, Known, Level, Line, Msg, Op, Order, QuorumKv, Ret, Siblings, StoreNode, Trouble, View,
-    Written,
-};
+mod card;
+
 use netsplit_common::shared::commit::Outcome;
 use netsplit_common::shared::kv;
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{Dice, Input, Intervention, NodeId, Seed, Span};
+use netsplit_stores::quorum_kv::{
+    Bug, Client, Config, Dot, Known, Level, Line, Msg, Op, Order, QuorumKv, Ret, Siblings, StoreNode, Trouble, View,
+    Written,
+};
 
 type Room = Lab<QuorumKv>;
 
@@ -549,7 +552,7 @@ fn a_crash_at_any_event_and_a_restart_leave_all_homes_with_the_same() {
 #[test]
 fn with_every_rule_in_place_nothing_is_found() {
     for (order, seeds) in [(Order::Versions, 0..150), (Order::Timestamps, 150..250), (Order::Primary, 250..350)] {
-        for seed in seeds {
+        for seed in sample(seeds) {
             let plan = plan().config(Config { order, ..Config::default() });
             let mut room = Room::faulty(plan, seed, &ops(), &ROLES);
             assert_eq!(room.violation(), None, "seed {seed}");

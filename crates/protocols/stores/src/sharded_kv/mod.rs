@@ -25,8 +25,6 @@ mod node;
 mod picture;
 mod read;
 mod ring;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use client::{Client, Ended};

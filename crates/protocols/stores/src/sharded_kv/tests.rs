@@ -1,12 +1,16 @@
 //! The sharded store: every rule, and every invariant with its bug.
 
-use crate::sharded_kv::{
-    Bug, Config, Line, Members, Msg, Op, Ret, Ring, Settings, ShardedKv, StoreNode, Summary, View, Whole,
-};
+mod card;
+mod picture;
+
 use netsplit_common::shared::kv;
 use netsplit_common::{Bugs, Cast};
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{Intervention, Latency, Link, MsgName, NodeId, Span};
+use netsplit_stores::sharded_kv::{
+    Bug, Config, Line, Members, Msg, Op, Ret, Ring, Settings, ShardedKv, StoreNode, Summary, View, Whole,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 type Room = Lab<ShardedKv>;
@@ -599,7 +603,7 @@ fn a_crash_at_any_event_and_a_restart_leave_every_key_in_its_place() {
 
 #[test]
 fn with_every_rule_in_place_nothing_is_found() {
-    for seed in 0..300 {
+    for seed in sample(0..300) {
         let mut room = Room::faulty(plan(), seed, &ops(), &ROLES);
         assert_eq!(room.violation(), None, "seed {seed}");
         room.ask(C1, put("x", "last")).run(1_500).ask(C2, get("x")).run(1_500);

@@ -30,8 +30,6 @@ mod lines;
 mod op;
 mod picture;
 mod state;
-#[cfg(test)]
-mod tests;
 
 pub use about::ABOUT;
 pub use config::{Bug, Config, Consensus, Settings};

@@ -70,21 +70,3 @@ fn caption(pipeline: &Pipeline, settings: &Settings, agreed: usize) -> Bilingual
         None => told!("All devices execute the same list, in the same order", "所有设备按相同顺序执行同一个列表"),
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::super::Op;
-    use super::*;
-    use netsplit_lab::{Plan, n};
-
-    #[test]
-    fn a_device_that_is_off_misses_a_command() {
-        let mut lab = Plan::<DeviceCoordinator>::of(&[3, 1]).start();
-        lab.run(1_000).ask(n(1), Op::Register { device: n(4) }).run(1_000);
-        assert_eq!(lab.picture()[0], "All devices execute the same list, in the same order");
-        lab.crash(n(4)).ask(n(1), Op::Set { devices: vec![n(4)], level: 3 }).run(1_000);
-        let picture = lab.picture();
-        assert!(picture[0].starts_with("n4 is behind"), "{picture:?}");
-        assert!(picture[1].contains("holds set 3;") && picture[4].ends_with("holds nothing"), "{picture:?}");
-    }
-}

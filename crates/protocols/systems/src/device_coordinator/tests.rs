@@ -1,11 +1,15 @@
 //! Devices under coordinators, one sentence a test.
 
-use crate::device_coordinator::{
-    Bug, Config, Consensus, Deed, DeviceCoordinator, Line, Msg, Op, Outcome, Place, Ret, View,
-};
+mod card;
+mod picture;
+
 use netsplit_common::{Bugs, Cast, Entry};
 use netsplit_lab::{Lab, Plan, bad_link, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{Effect, Intervention, Manner, NodeId, Span};
+use netsplit_systems::device_coordinator::{
+    Bug, Config, Consensus, Deed, DeviceCoordinator, Line, Msg, Op, Outcome, Place, Ret, View,
+};
 
 type Home = Lab<DeviceCoordinator>;
 
@@ -490,7 +494,7 @@ fn a_crash_at_any_event_and_a_restart_leave_one_order_that_goes_on() {
 #[test]
 fn with_every_rule_in_place_nothing_is_found_and_whoever_asks_is_answered() {
     for core in CORES {
-        for seed in 0..100 {
+        for seed in sample(0..100) {
             let mut home = Home::faulty(over(core), seed, &ops(), &ROLES);
             assert_eq!(home.violation(), None, "{core:?} {seed}");
             home.ask(D1, raise(0)).run(6_000);

@@ -32,10 +32,8 @@ mod replica;
 mod request;
 mod row;
 mod serving;
-mod state;
+pub(crate) mod state;
 mod store;
-#[cfg(test)]
-mod tests;
 mod transaction;
 
 pub use about::ABOUT;

@@ -1,12 +1,17 @@
 //! Regions, their driver, and transactions across them, one sentence a test.
 
+mod card;
 mod leftovers;
+mod picture;
 mod violated;
 
-use crate::region_kv::{Config, Deal, Line, Msg, Op, Order, Outcome, Region, RegionKv, Ret, Text, Timer, View};
 use netsplit_common::shared::kv;
 use netsplit_lab::{Lab, Plan, refused, rules, violations};
+use netsplit_sample::sample;
 use netsplit_sim::{Dice, Input, Intervention, NodeId, Seed, Span, Target};
+use netsplit_systems::region_kv::{
+    Config, Deal, Line, Msg, Op, Order, Outcome, Region, RegionKv, Ret, Text, Timer, View,
+};
 use std::collections::BTreeMap;
 
 type Cluster = Lab<RegionKv>;
@@ -188,7 +193,8 @@ fn impossible_settings_are_refused() {
 #[test]
 fn too_few_stores_are_refused_in_words_that_name_the_setting() {
     let cast = netsplit_common::Cast { parts: vec![0, 0, 1] };
-    let refusal = super::Settings::new(&Config::default(), netsplit_common::Bugs::NONE, &cast).expect_err("3 replicas");
+    let refusal = netsplit_systems::region_kv::Settings::new(&Config::default(), netsplit_common::Bugs::NONE, &cast)
+        .expect_err("3 replicas");
     assert!(
         refusal.to_string().starts_with("`replicas` is 3, but must be at least 2 and at most the number of stores (2)")
     );
@@ -260,7 +266,7 @@ fn crowded(seed: u64) -> Cluster {
 
 #[test]
 fn no_storm_breaks_a_promise() {
-    for seed in 0..60 {
+    for seed in sample(0..60) {
         let mut cluster = plan(some(seed)).seed(seed).start();
         cluster.run(300).storm(seed, 4_000, anything).run(12_000);
         assert_eq!(cluster.verdicts().collect::<Vec<_>>(), [], "storm {seed}");

@@ -8,8 +8,6 @@
 mod alone;
 mod service;
 mod settled;
-#[cfg(test)]
-pub(super) mod tests;
 
 pub(super) use settled::Settled;
 

@@ -2,7 +2,7 @@
 
 use crate::raft::tests::cluster::{Cluster, Plan};
 use crate::raft::tests::lone::{Lone, heartbeat, n, refused, stored};
-use crate::raft::{Config, Line, RequestVote, Role, Term, Timer};
+use netsplit_raft::raft::{Config, Line, RequestVote, Role, Term, Timer};
 use netsplit_sim::digest::Added;
 use netsplit_sim::{Intervention, Span};
 

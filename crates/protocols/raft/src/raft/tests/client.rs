@@ -2,8 +2,8 @@
 
 use crate::raft::tests::cluster::{Cluster, Plan};
 use crate::raft::tests::lone::n;
-use crate::raft::{self, Line, Ret, View};
 use netsplit_common::shared::kv::Op;
+use netsplit_raft::raft::{self, Line, Ret, View};
 use netsplit_sim::{Intervention, Latency, Link, OpId, Ratio, Span};
 
 /// Three servers, of which n1 leads, and a client: node 4.

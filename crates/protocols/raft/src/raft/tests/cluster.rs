@@ -1,8 +1,8 @@
 //! A cluster in a laboratory, in Raft's words. Servers are n1, n2...; clients come after them.
 
 use crate::raft::tests::lone::{n, terms};
-use crate::raft::{Bug, Config, Op, Raft, Reads, Ret, Server, Term, View};
 use netsplit_lab::{Lab, constant};
+use netsplit_raft::raft::{Bug, Config, Op, Raft, Reads, Ret, Server, Term, View};
 use netsplit_sim::{EventId, Intervention, Link, MsgId, OpId, Span};
 use std::ops::Deref;
 

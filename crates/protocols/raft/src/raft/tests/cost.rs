@@ -1,8 +1,8 @@
 //! What Raft costs, in message delays and messages: one round trip and 2 (n - 1) messages for a command while a leader is
 //! stable (§5.3), and as much for an election without rivals (§5.2). Paxos without a leader pays both for every value.
 
-use crate::raft::Config;
 use crate::raft::tests::cluster::{Cluster, Plan};
+use netsplit_raft::raft::Config;
 use netsplit_sim::{Latency, Link, Span};
 
 /// Servers and one client, every message so many milliseconds on its way, and no heartbeats in between.

@@ -1,8 +1,8 @@
 //! A crash at every event of a run, one at a time; and every run twice.
 
-use crate::raft::Config;
 use crate::raft::tests::cluster::{Cluster, Plan, complete};
 use crate::raft::tests::lone::{end, put};
+use netsplit_raft::raft::Config;
 use netsplit_sim::{Intervention, NodeId, Span};
 
 /// Five servers and a client, from the first election through some work.

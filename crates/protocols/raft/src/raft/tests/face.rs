@@ -1,8 +1,8 @@
 //! What a server shows.
 
-use crate::raft::RequestVote;
 use crate::raft::tests::cluster::{Cluster, Plan};
 use crate::raft::tests::lone::{Lone, heartbeat, n, put, stored};
+use netsplit_raft::raft::RequestVote;
 use netsplit_sim::digest::Added;
 use netsplit_sim::{Process, Prominence};
 use serde_json::json;

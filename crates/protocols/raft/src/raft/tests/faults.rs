@@ -3,10 +3,11 @@
 
 use crate::raft::tests::cluster::{Cluster, Plan, complete};
 use crate::raft::tests::lone::{end, n, put};
-use crate::raft::{Bug, Config, Op, Raft, Reads};
 use netsplit_common::Entry;
 use netsplit_common::shared::kv;
 use netsplit_lab::rules;
+use netsplit_raft::raft::{Bug, Config, Op, Raft, Reads};
+use netsplit_sample::sample;
 use netsplit_sim::{Dice, Intervention, Latency, Link, Ratio, Seed, Span, Target};
 
 /// A few seconds of a cluster under faults drawn from a seed.
@@ -68,7 +69,7 @@ fn fault(cluster: &mut Cluster, servers: u16, dice: &mut Dice, turn: u32) {
 
 #[test]
 fn with_every_rule_in_place_nothing_is_found_and_the_cluster_recovers() {
-    for (seed, config) in (0..300).flat_map(|seed| [(seed, Config::default()), (seed, complete())]) {
+    for (seed, config) in sample(0..300).flat_map(|seed| [(seed, Config::default()), (seed, complete())]) {
         let mut cluster = faulty_with(config, seed, None);
         assert_eq!(cluster.violation(), None, "seed {seed}");
         let servers = cluster.world().ids().count() as u16 - 2;
@@ -85,7 +86,7 @@ fn with_every_rule_in_place_nothing_is_found_and_the_cluster_recovers() {
 
 #[test]
 fn with_sessions_that_expire_nothing_is_found_either() {
-    for seed in 0..300 {
+    for seed in sample(0..300) {
         let cluster = faulty_with(Config { session_limit: 1, ..complete() }, seed, None);
         assert_eq!(cluster.violation(), None, "seed {seed}");
     }

@@ -1,11 +1,11 @@
 //! One test per rule of Figure 2, named for what the rule says.
 
 use crate::raft::tests::lone::{Lone, append, entry, n, put, refused, stored};
-use crate::raft::{
+use netsplit_common::Bugs;
+use netsplit_raft::raft::{
     AppendEntries, Bug, Command, Config, Disk, Entry, Index, Line, Msg, RequestVote, RequestVoteReply, Ret, Role, Term,
     Timer,
 };
-use netsplit_common::Bugs;
 use netsplit_sim::digest::{Added, digest};
 use netsplit_sim::{NodeId, OpId};
 

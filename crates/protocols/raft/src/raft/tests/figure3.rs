@@ -3,8 +3,8 @@
 
 use crate::raft::tests::cluster::{Cluster, Plan};
 use crate::raft::tests::lone::n;
-use crate::raft::{Bug, Config, Line};
 use netsplit_common::shared::kv::Op;
+use netsplit_raft::raft::{Bug, Config, Line};
 use netsplit_sim::{Intervention, Manner, Span};
 
 /// n1 votes for n2, crashes, returns, and is asked by n3 in the same term.

@@ -1,8 +1,8 @@
 //! Figure 7: a new leader brings followers with all kinds of logs into line.
 
 use crate::raft::tests::lone::{Lone, log, n, put};
-use crate::raft::{Config, Disk, Msg, Role, Term};
 use netsplit_common::Bugs;
+use netsplit_raft::raft::{Config, Disk, Msg, Role, Term};
 
 const LEADER: [Term; 10] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
 

@@ -1,7 +1,7 @@
 //! Figure 8, step by step: why a leader may not commit an entry of an earlier term by counting its copies.
 
-use crate::raft::Bug;
 use crate::raft::tests::cluster::{Cluster, Plan};
+use netsplit_raft::raft::Bug;
 
 /// Up to (c): n1, leader of term 4, has brought its entry of term 2 to a majority.
 fn up_to_c(bug: Option<Bug>) -> Cluster {

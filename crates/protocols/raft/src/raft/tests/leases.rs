@@ -3,12 +3,13 @@
 
 use crate::raft::tests::cluster::{Cluster, Plan};
 use crate::raft::tests::lone::{Lone, heartbeat, n, stored};
-use crate::raft::{
+use netsplit_common::Bugs;
+use netsplit_common::shared::kv;
+use netsplit_raft::raft::{
     AppendEntriesReply, Bug, Config, Disk, Line, Msg, Op, Reads, RequestPreVote, RequestPreVoteReply, RequestVote,
     RequestVoteReply, Term, TimeoutNow, Timer,
 };
-use netsplit_common::Bugs;
-use netsplit_common::shared::kv;
+use netsplit_sample::sample;
 use netsplit_sim::digest::Added;
 use netsplit_sim::{Dice, Intervention, Latency, Link, MsgName, Ratio, Seed, Span, Target, Time};
 
@@ -171,7 +172,7 @@ fn drifting(seed: u64, drift: u64, clock_drift_bound: u32, bug: Option<Bug>) -> 
 
 #[test]
 fn leases_are_safe_while_clocks_keep_within_the_bound_whatever_else_happens() {
-    for seed in 0..300 {
+    for seed in sample(0..300) {
         for drift in [0, 200_000, 400_000] {
             let cluster = drifting(seed, drift, bound(drift), None);
             assert_eq!(cluster.violation(), None, "seed {seed}, clocks drift by {drift} ppm");
@@ -216,7 +217,7 @@ fn late_answer(seed: u64, bug: Option<Bug>) -> Cluster {
 
 #[test]
 fn leases_are_safe_however_late_answers_are() {
-    for seed in 0..2_000 {
+    for seed in sample(0..2_000) {
         assert_eq!(late_answer(seed, None).violation(), None, "seed {seed}");
     }
 }

@@ -1,12 +1,12 @@
 //! One server driven by hand: n1 of five.
 
-use crate::raft::{
-    AppendEntries, AppendEntriesReply, Bug, Command, Config, Disk, Entry, Index, Line, Log, Msg, Op, Raft, Ret, Server,
-    Settings, Term, Timer,
-};
 use netsplit_common::shared::kv;
 use netsplit_common::{Bugs, Cast};
 use netsplit_lab::rules;
+use netsplit_raft::raft::{
+    AppendEntries, AppendEntriesReply, Bug, Command, Config, Disk, Entry, Index, Line, Log, Msg, Op, Raft, Ret, Server,
+    Settings, Term, Timer,
+};
 use netsplit_sim::digest::Added;
 use netsplit_sim::{Choose, Cx, Effect, NodeId, OpId, Process, Time};
 use std::sync::Arc;
@@ -133,7 +133,7 @@ impl Lone {
     }
     pub fn elected(mut self, term: Term) -> Lone {
         for voter in [2, 3] {
-            self.hears(n(voter), crate::raft::RequestVoteReply { term, vote_granted: true });
+            self.hears(n(voter), netsplit_raft::raft::RequestVoteReply { term, vote_granted: true });
         }
         assert!(self.server.is_leader());
         self

@@ -2,10 +2,11 @@
 
 use crate::raft::tests::cluster::{Cluster, Plan, complete};
 use crate::raft::tests::lone::{Lone, append, end, entry, n, put, stored};
-use crate::raft::{
+use netsplit_raft::raft::{
     Bug, Command, Config, Configuration, Entry, Index, Line, Msg, Op, RequestVote, RequestVoteReply, Ret, Role, Term,
     Timer,
 };
+use netsplit_sample::sample;
 use netsplit_sim::digest::Added;
 use netsplit_sim::{Dice, Intervention, NodeId, OpId, Seed, Span};
 use std::sync::Arc;
@@ -393,7 +394,7 @@ fn stormy(seed: u64, config: Config, bug: Option<Bug>) -> Cluster {
 
 #[test]
 fn changes_under_faults_break_nothing_and_the_cluster_recovers() {
-    for seed in 0..200 {
+    for seed in sample(0..200) {
         let options = Config { check_quorum: true, noop_on_election: true, ..Config::default() };
         for config in [Config::default(), options, complete()] {
             let settled = config.check_quorum;

@@ -4,6 +4,7 @@
 //! leader (Figure 16, figure16.rs), what the thesis adds (pre_vote.rs, check_quorum.rs, transfer.rs, snapshots.rs,
 //! membership.rs, sessions.rs, reads.rs, leases.rs), and generated faults with every bug in turn (faults.rs).
 
+mod card;
 mod check_quorum;
 mod client;
 mod cluster;
@@ -16,22 +17,22 @@ mod figure2;
 pub mod figure3;
 mod figure7;
 mod figure8;
+pub mod forgetful;
 mod leases;
 mod lone;
 mod membership;
 pub mod mutants;
 mod pre_vote;
 mod progress;
+mod quorum;
 mod reads;
 mod sessions;
 mod settings;
 mod snapshots;
 mod transfer;
 
-pub use super::invariants::tests::leader_append_only_fails_when_a_leader_deletes_from_its_log;
-
-use crate::raft::{Line, Raft};
 use netsplit_lab::{rules, violations};
+use netsplit_raft::raft::{Line, Raft};
 
 rules! {
     Raft:
@@ -121,7 +122,7 @@ rules! {
 
 violations! {
     Raft:
-    "leader-append-only" => leader_append_only_fails_when_a_leader_deletes_from_its_log,
+    "leader-append-only" => forgetful::leader_append_only_fails_when_a_leader_deletes_from_its_log,
     "log-matching" => figure3::log_matching_fails_when_a_term_has_two_leaders,
     "exactly-once" => figure3::a_server_alone_that_runs_a_retry_again_is_noticed,
     "fresh-reads" => figure3::what_a_server_alone_has_written_is_promised,

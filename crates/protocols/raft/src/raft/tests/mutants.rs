@@ -1,8 +1,8 @@
 //! The liveness invariants, which no bug switch violates, notice servers that are broken in other ways.
 
-use crate::raft::Raft;
 use crate::raft::tests::lone::put;
 use netsplit_lab::{Plan, n};
+use netsplit_raft::raft::Raft;
 
 #[test]
 pub fn a_request_without_an_answer_is_noticed() {

@@ -2,7 +2,7 @@
 
 use crate::raft::tests::cluster::{Cluster, Plan};
 use crate::raft::tests::lone::{Lone, heartbeat, n};
-use crate::raft::{Config, Index, Line, Msg, RequestPreVote, RequestPreVoteReply, Role, Term, Timer};
+use netsplit_raft::raft::{Config, Index, Line, Msg, RequestPreVote, RequestPreVoteReply, Role, Term, Timer};
 use netsplit_sim::Span;
 
 fn settings() -> Config {

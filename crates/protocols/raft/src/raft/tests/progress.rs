@@ -3,7 +3,7 @@
 
 use crate::raft::tests::cluster::Plan;
 use crate::raft::tests::lone::{Lone, end, n, put, refused, stored};
-use crate::raft::{AppendEntries, Config, Index, Line, Msg, Term};
+use netsplit_raft::raft::{AppendEntries, Config, Index, Line, Msg, Term};
 use netsplit_sim::{Intervention, Latency, Link, NodeId, Ratio, Span, Target};
 
 /// What a leader sent to n2: the index before the entries, and how many there are.

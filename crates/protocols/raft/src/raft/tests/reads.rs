@@ -2,11 +2,11 @@
 
 use crate::raft::tests::cluster::{Cluster, Plan};
 use crate::raft::tests::lone::{Lone, append, heartbeat, n, refused, stored};
-use crate::raft::{
-    self, AppendEntries, AppendEntriesReply, Bug, ClientQuery, Config, Line, Msg, Raft, Reads, Response, Ret,
-};
 use netsplit_common::shared::kv::Op;
 use netsplit_common::{Bugs, Cast, Entry};
+use netsplit_raft::raft::{
+    self, AppendEntries, AppendEntriesReply, Bug, ClientQuery, Config, Line, Msg, Raft, Reads, Response, Ret,
+};
 use netsplit_sim::digest::Added;
 use netsplit_sim::{OpId, Span, Time};
 use std::sync::Arc;

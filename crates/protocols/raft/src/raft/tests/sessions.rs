@@ -2,11 +2,11 @@
 
 use crate::raft::tests::cluster::{Cluster, Plan};
 use crate::raft::tests::lone::{Lone, n, put, stored};
-use crate::raft::{
+use netsplit_common::shared::kv::Op;
+use netsplit_raft::raft::{
     Bug, ClientRequest, Command, Config, Line, Msg, Once, RegisterClient, RegisterClientReply, Response, Ret,
     SessionExpired, View,
 };
-use netsplit_common::shared::kv::Op;
 use netsplit_sim::{Intervention, OpId, Span};
 use std::sync::Arc;
 

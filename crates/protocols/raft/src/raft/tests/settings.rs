@@ -1,7 +1,7 @@
 //! Settings are read with their units, and impossible ones are refused.
 
-use crate::raft::Raft;
 use netsplit_common::{Bugs, Cast, Entry};
+use netsplit_raft::raft::Raft;
 
 #[test]
 fn settings_are_read_with_units_and_refused_by_name() {

@@ -2,7 +2,7 @@
 
 use crate::raft::tests::cluster::{Plan, complete};
 use crate::raft::tests::lone::{Lone, append, entry, n, put, refused, stored};
-use crate::raft::{Config, Index, InstallSnapshot, InstallSnapshotReply, Line, Msg, Role, Snapshot, Term};
+use netsplit_raft::raft::{Config, Index, InstallSnapshot, InstallSnapshotReply, Line, Msg, Role, Snapshot, Term};
 use netsplit_sim::{Intervention, Span};
 use std::sync::Arc;
 

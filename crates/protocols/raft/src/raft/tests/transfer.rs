@@ -2,7 +2,7 @@
 
 use crate::raft::tests::cluster::{Cluster, Plan, complete};
 use crate::raft::tests::lone::{Lone, heartbeat, n, put, stored};
-use crate::raft::{Config, Line, Msg, Op, RequestVote, Ret, Role, TimeoutNow, Timer};
+use netsplit_raft::raft::{Config, Line, Msg, Op, RequestVote, Ret, Role, TimeoutNow, Timer};
 use netsplit_sim::digest::Added;
 use netsplit_sim::{OpId, Span};
 

@@ -1,9 +1,9 @@
 //! Messages that come in a later phase, and state that is left over from an earlier attempt, term or load.
 
 use super::*;
-use crate::region_kv::{Answer, Call, Command, Request, Settings, State, Txn};
 use netsplit_common::{Bugs, Cast};
 use netsplit_sim::{Effect, OpId};
+use netsplit_systems::region_kv::{Answer, Call, Command, Request, Settings, State, Txn};
 use std::cell::Cell;
 
 const D1: u16 = 4;
@@ -72,7 +72,7 @@ impl Alone {
     fn ask(&mut self, request: Request) -> Answer {
         let call = Call { id: OpId(0), nth: 1, attempt: 1 };
         match self.0.run(&Command::Request { version: 1, client: NodeId(9), call, request }, &self.1) {
-            crate::region_kv::state::Outcome::Answer(.., answer) => answer,
+            netsplit_systems::internal::RegionOutcome::Answer(.., answer) => answer,
             other => panic!("{other:?}"),
         }
     }

@@ -1,7 +1,7 @@
 //! Runs in which an invariant must fail.
 
 use super::*;
-use crate::region_kv::{Answer, Bug, Request};
+use netsplit_systems::region_kv::{Answer, Bug, Request};
 use std::sync::Arc;
 
 fn one_region() -> Config {
@@ -87,7 +87,7 @@ pub fn a_write_that_vanishes_in_a_merge_is_lost_long_after_its_answer() {
     let config = Config { splits: vec!["k3".into()], split_size: 8, ..Config::default() };
     let mut cluster = plan(config).misreading(|_, msg| {
         if let Msg::Absorb { source } = msg {
-            let mut empty = crate::region_kv::State::new(source.region.clone());
+            let mut empty = netsplit_systems::region_kv::State::new(source.region.clone());
             empty.merging.clone_from(&source.merging);
             *source = Arc::new(empty);
         }

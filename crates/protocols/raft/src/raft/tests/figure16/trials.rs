@@ -3,8 +3,8 @@
 //! heartbeat at once, so that their election timers start together, and crashes at any time within its heartbeat interval,
 //! which is half the shortest election timeout. The benchmark (tools/bench) runs these trials too.
 
-use crate::raft::{Command, Config, Disk, Entry, Index, Raft, Server, Settings, View};
 use netsplit_common::{Bugs, Cast};
+use netsplit_raft::raft::{Command, Config, Disk, Entry, Index, Raft, Server, Settings, View};
 use netsplit_sim::{
     Dice, Intervention, Latency, Link, Network, NodeId, Seat, Seed, Setup, Span, Time, Topology, World,
 };

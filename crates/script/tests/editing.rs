@@ -20,7 +20,7 @@ fn completion_knows_kinds_settings_and_bugs_of_an_unfinished_script() {
 
 #[test]
 fn the_manual_lists_the_reserved_words() {
-    let page = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/protocols/script.md");
+    let page = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/protocols/script.md");
     let manual = std::fs::read_to_string(page).expect("the page").replace('\r', "");
     let (_, rest) = manual.split_once("These words are reserved").expect("the manual has the sentence");
     let listed = rest.split("\n\n").nth(1).expect("the list follows it");

@@ -1,13 +1,13 @@
 //! Tests that the monitor detects violations which none of Raft's bug switches can cause.
 
-use super::*;
-use crate::raft::Config;
-use crate::raft::{Disk, Msg, Op, Settings, StateMachine, Timer};
 use netsplit_common::shared::kv;
 use netsplit_common::{Bugs, Cast};
+use netsplit_raft::internal::{disk_mut, state_machine_mut};
+use netsplit_raft::raft::{Config, Disk, Invariants, Msg, Op, Raft, Server, Settings, StateMachine, Timer, View};
 use netsplit_sim::{
     Cx, Face, History, Intervention, Network, OpId, Process, Seat, Seed, Setup, Span, Step, Time, Topology, Trace,
 };
+use netsplit_sim::{EventId, Monitor, NodeId, Scene, Violation, World};
 use serde::Serialize;
 use std::sync::Arc;
 
@@ -21,7 +21,7 @@ impl Process<Raft> for Forgetful {
     type Disk = Disk;
     fn boot(settings: &Arc<Settings>, disk: Disk, cx: &mut Cx<Raft>) -> Forgetful {
         let mut server = Server::boot(settings, disk, cx);
-        server.state_machine = StateMachine::default();
+        *state_machine_mut(&mut server) = StateMachine::default();
         Forgetful(server)
     }
     fn disk(&self) -> &Disk {
@@ -35,7 +35,7 @@ impl Process<Raft> for Forgetful {
     }
     fn on_op(&mut self, id: OpId, op: Op, cx: &mut Cx<Raft>) {
         match self.0.log().last_index() {
-            last @ 1.. if self.0.is_leader() => self.0.disk.log.truncate_from(last),
+            last @ 1.. if self.0.is_leader() => disk_mut(&mut self.0).log.truncate_from(last),
             _ => self.0.on_op(id, op, cx),
         }
     }

@@ -1,0 +1,40 @@
+//! What the protocol's own picture shows.
+
+use netsplit_common::Entry;
+use netsplit_common::picture;
+use netsplit_common::picture::{ArcStyle, Body, Tint};
+use netsplit_common::shared::kv;
+use netsplit_lab::{Plan, n};
+use netsplit_sim::NodeId;
+use netsplit_stores::sharded_kv::{Config, Op, ShardedKv, View, Whole};
+
+#[test]
+fn the_keys_on_the_thick_arcs_move_to_a_node_that_joins() {
+    let mut lab = Plan::<ShardedKv>::of(&[3, 1]).config(Config { spares: 1, replicas: 1, ..Config::default() }).start();
+    let keys = ["a", "b", "c", "d", "e", "f", "g", "h"];
+    for key in keys {
+        lab.ask(n(4), Op::Key(kv::Op::Put { key: key.into(), value: "1".into() })).run(200);
+    }
+    lab.ask(n(3), Op::Whole(Whole::Join {})).run(1_000);
+    let holder = |key: &str| {
+        let holds = |at: &NodeId| matches!(lab.view(*at), View::Node(node) if node.disk().store.contains_key(key));
+        (1..=3).map(n).find(holds).expect("somebody holds it")
+    };
+    let moved = keys.iter().filter(|key| holder(key) == n(3)).count();
+    let mut expected = vec![format!("n3 has joined: {moved} of 8 keys change owners")];
+    expected.extend(keys.map(|key| format!("{key}=1{}", if holder(key) == n(3) { ": n3" } else { "" })));
+    assert!(moved > 0);
+    assert_eq!(lab.picture(), expected);
+
+    let Some(Body::Ring(ring)) = ShardedKv::picture(lab.world(), None).map(|it| it.body) else {
+        panic!("it is a ring")
+    };
+    for member in &ring.members {
+        let own = ring.arcs.iter().find(|arc| Some((arc.from + arc.length) % ring.size) == member.position);
+        assert!(own.is_some_and(|arc| [&member.tint, &Tint::Plain].contains(&&arc.tint)), "{member:?}");
+    }
+    for (key, drawn) in keys.into_iter().zip(&ring.keys) {
+        let arc = ring.arcs.iter().find(|arc| (drawn.position + ring.size - arc.from - 1) % ring.size < arc.length);
+        assert_eq!(arc.expect("arcs cover the circle").style == ArcStyle::Thick, holder(key) == n(3), "{key}");
+    }
+}
