@@ -43,7 +43,7 @@ function real(bin) {
 const probing = (probes) => written({ "probe.cjs": text("probe.cjs"), "probes.json": JSON.stringify(probes) });
 
 test("each probe has the outcome that it has under Node.js", POSIX, () => {
-  const bin = probing(sample(text("probes.txt").match(/^[^#\n].*/gm)).map((line) => line.split(/ ?;; /)));
+  const bin = probing(text("probes.txt").match(/^[^#\n].*/gm).map((line) => line.split(/ ?;; /)));
   const [ours, theirs] = [simulated(bin), real(bin)];
   assert.equal(theirs.at(-1), "done", theirs.slice(-20).join("\n"));
   assert.deepEqual(ours, theirs);
