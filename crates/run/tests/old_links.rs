@@ -1,5 +1,5 @@
 //! Links that people have sent each other open for ever: `links/v1.txt` holds some of every kind. New ones are
-//! appended by `NETSPLIT_BLESS=1 cargo test -p netsplit-run old_links`; what stands there is never changed.
+//! appended by `NETSPLIT_BLESS=1 cargo test -p netsplit-run-tests old_links`; what stands there is never changed.
 
 use netsplit_run::branches::Branches;
 use netsplit_run::link::{decode, encode};

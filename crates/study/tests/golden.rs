@@ -1,5 +1,5 @@
 //! What every scenario of the gallery comes to, and how two short runs of each protocol are told, held against files.
-//! `NETSPLIT_BLESS=1 cargo test -p netsplit-study golden` writes them anew, to be read as a diff:
+//! `NETSPLIT_BLESS=1 cargo test -p netsplit-study-tests golden` writes them anew, to be read as a diff:
 //!
 //! - `runs.txt`: a line for each scenario, with its events, its hash, and its verdicts;
 //! - `transcripts/`: for each protocol its calm scenario and its shortest one, not counting the intro, told event by event.

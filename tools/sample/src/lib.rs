@@ -3,12 +3,9 @@
 /// A prime, so that a test which varies its settings by `seed % 2` or `seed % 5` still sees them all.
 const STEP: usize = 11;
 
-/// Whether this is a quick run. `cargo xtask test` sets `NETSPLIT_SAMPLE`, except with `--long` or a test's name.
-pub fn is_sampled() -> bool {
-    std::env::var_os("NETSPLIT_SAMPLE").is_some()
-}
-
-/// All cases, or in a quick run the first and every eleventh after it.
+/// All cases, or in a quick run the first and every eleventh after it. `cargo xtask test` marks a quick run with
+/// `NETSPLIT_SAMPLE`, except with `--long` or a test's name.
 pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
-    cases.into_iter().step_by(if is_sampled() { STEP } else { 1 })
+    let is_quick = std::env::var_os("NETSPLIT_SAMPLE").is_some();
+    cases.into_iter().step_by(if is_quick { STEP } else { 1 })
 }

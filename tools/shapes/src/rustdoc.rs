@@ -15,6 +15,8 @@ use crate::Failure;
 
 /// Compiles nothing after the step `clippy`. With `--examples`, dependencies have the same features as with `--all-targets`.
 const CLIPPY: &str = "clippy --workspace --lib --examples --message-format=json-render-diagnostics -- -D warnings";
+/// Libraries that only our own tests use. No release promises them.
+const NOT_PROMISED: [&str; 2] = ["netsplit_sample", "workspace_hack"];
 const METADATA: &str = "metadata --format-version=1 --filter-platform=host-tuple";
 
 /// The documentation of each library, with its hidden items.
@@ -25,6 +27,9 @@ pub fn libraries(workspace: &Path) -> Result<Vec<Crate>, Failure> {
     let mut crates = Vec::new();
     for id in list(&metadata["workspace_members"]) {
         let Some(library) = checked.get(text(id)) else { continue };
+        if NOT_PROMISED.contains(&library.name()) {
+            continue;
+        }
         let find = |all| list(all).find(|it| it["id"] == *id).ok_or_else(|| format!("`cargo metadata` lacks {id}"));
         let json = library.json();
         if modified(&json) <= modified(&library.file) {

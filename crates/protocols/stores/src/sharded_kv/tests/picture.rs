@@ -1,7 +1,6 @@
 //! What the protocol's own picture shows.
 
 use netsplit_common::Entry;
-use netsplit_common::picture;
 use netsplit_common::picture::{ArcStyle, Body, Tint};
 use netsplit_common::shared::kv;
 use netsplit_lab::{Plan, n};
