@@ -24,7 +24,7 @@ fn the_webassembly_tests_ask_for_no_feature_that_the_page_lacks() {
 #[test]
 fn every_native_build_of_tests_shares_the_optimised_crates() {
     let target = "--target=x86_64-unknown-linux-gnu";
-    let with_wasmtime = packages(&[target, "--workspace"]);
+    let with_wasmtime = packages(&[target, "--workspace", "--exclude=netsplit"]);
     let below_the_command = packages(&[
         target,
         "--package=netsplit-explore",
