@@ -23,22 +23,19 @@ fn the_webassembly_tests_ask_for_no_feature_that_the_page_lacks() {
 
 #[test]
 fn every_native_build_of_tests_shares_the_optimised_crates() {
-    let target = "--target=x86_64-unknown-linux-gnu";
-    let with_wasmtime = packages(&[target, "--workspace", "--exclude=netsplit"]);
-    let below_the_command = packages(&[
-        target,
-        "--package=netsplit-explore",
-        "--package=netsplit-exchange",
-        "--package=netsplit-wasi",
-        "--no-default-features",
-        "--edges=no-dev",
-    ]);
-    let name = |package: &str| package.split(' ').take(2).collect::<Vec<_>>().join(" ");
-    let mut shared: BTreeSet<String> = below_the_command.iter().map(|package| name(package)).collect();
-    shared.retain(|package| !package.starts_with("netsplit-wasi "));
-    for tests in ["netsplit-consensus-tests", "netsplit-explore-tests", "netsplit-twin"] {
-        let alone = packages(&[target, "--no-default-features", "--package=workspace-hack", "--package", tests]);
-        let differing = alone.difference(&with_wasmtime).find(|package| shared.contains(&name(package)));
-        assert_eq!(differing, None, "name the missing features in tools/workspace-hack/Cargo.toml");
+    // Macros and build scripts have copies of their own, which would hide a difference among the others.
+    for edges in ["--edges=normal,build,dev", "--edges=normal,dev,no-proc-macro"] {
+        let native = |choice: &[&str]| packages(&[&["--target=x86_64-unknown-linux-gnu", edges], choice].concat());
+        let with_wasmtime = native(&["--workspace", "--exclude=netsplit"]);
+        let name = |package: &str| package.split(' ').take(2).collect::<Vec<_>>().join(" ");
+        let optimised =
+            native(&["--no-default-features", "-pnetsplit-explore", "-pnetsplit-exchange", "-pnetsplit-wasi"]);
+        let mut shared: BTreeSet<String> = optimised.iter().map(|package| name(package)).collect();
+        shared.retain(|package| !package.starts_with("netsplit-wasi "));
+        for tests in ["netsplit-consensus-tests", "netsplit-explore-tests", "netsplit-twin"] {
+            let alone = native(&["--no-default-features", "--package=workspace-hack", "--package", tests]);
+            let differing = alone.difference(&with_wasmtime).find(|package| shared.contains(&name(package)));
+            assert_eq!(differing, None, "name the missing features in tools/workspace-hack/Cargo.toml");
+        }
     }
 }
