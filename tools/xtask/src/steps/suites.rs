@@ -225,22 +225,24 @@ fn named(project: &Project, word: &str) -> Result<Command, Failure> {
     Ok(command)
 }
 
-/// `cargo test` with wasmtime, for the tests of `crates/wasi` and of the command.
+/// `cargo test` with wasmtime, for the tests of `crates/wasi` and of the command. Always both: for the first alone, Cargo
+/// compiles wasmtime again.
 fn with_wasmtime(project: &Project) -> Command {
     let mut command = cargo_test(project, Engine::Wasmtime);
     command.args(["--test", "engines", "--test", "command", "--"]);
     command
 }
 
-/// The tests that compare the engines. The command's other tests always use the interpreter.
-const OF_BOTH_ENGINES: [&str; 5] =
-    ["modules::", "node::", "rust::", "workloads::every_workload_and_every_way", "workloads::a_recursion"];
+/// The modules of the tests of `crates/wasi`.
+const OF_WASI: [&str; 3] = ["modules::", "node::", "rust::"];
+/// The command's tests that compare the engines. Its others always use the interpreter.
+const OF_THE_COMMAND: [&str; 2] = ["workloads::every_workload_and_every_way", "workloads::a_recursion"];
 
 fn wasmtime(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
     let mut command = with_wasmtime(project);
     match &options.filter {
         Some(word) => command.arg(word),
-        None => command.args(OF_BOTH_ENGINES),
+        None => command.args(OF_WASI).args(OF_THE_COMMAND),
     };
     Ok(shortened(command, options))
 }
@@ -261,8 +263,11 @@ fn of_package(project: &Project, options: &TestOptions, package: &str) -> Comman
 
 /// The tests of `crates/wasi` once more, with the browser beside the native engines.
 fn page_engines(project: &Project, options: &TestOptions) -> Result<Command, Failure> {
-    let mut command = cargo_test(project, Engine::Wasmtime);
-    command.args(["--test", "engines", "--"]).args(&options.filter);
+    let mut command = with_wasmtime(project);
+    match &options.filter {
+        Some(word) => command.arg(word),
+        None => command.args(OF_WASI),
+    };
     command.env("NETSPLIT_BROWSER", "chromium").env(SITE, test_page(project));
     Ok(command)
 }
