@@ -21,13 +21,30 @@ fn the_webassembly_tests_ask_for_no_feature_that_the_page_lacks() {
     assert_eq!(page.difference(&tests).next(), None, "name the tests' features of this package in Cargo.toml");
 }
 
+fn name(package: &str) -> String {
+    package.split(' ').take(2).collect::<Vec<_>>().join(" ")
+}
+
+/// Cargo compiles a dependency of macros in another way if the tests use it too, and then compiles all its users again.
+#[test]
+fn what_macros_share_with_all_tests_they_share_with_those_of_one_protocol() {
+    let names = |edges, choice: &[&str]| -> BTreeSet<String> {
+        let choice = [&["--target=x86_64-unknown-linux-gnu", edges], choice].concat();
+        packages(&choice).iter().map(|package| name(package)).collect()
+    };
+    let one = ["--no-default-features", "--package=workspace-hack", "--package=netsplit-consensus-tests"];
+    let only_macros = &names("--edges=normal,build,dev", &one) - &names("--edges=normal,dev,no-proc-macro", &one);
+    let all_tests = names("--edges=normal,dev,no-proc-macro", &["--workspace", "--exclude=netsplit"]);
+    assert!(!only_macros.is_empty());
+    assert_eq!(only_macros.intersection(&all_tests).next(), None, "name it in tools/workspace-hack/Cargo.toml");
+}
+
 #[test]
 fn every_native_build_of_tests_shares_the_optimised_crates() {
     // Macros and build scripts have copies of their own, which would hide a difference among the others.
     for edges in ["--edges=normal,build,dev", "--edges=normal,dev,no-proc-macro"] {
         let native = |choice: &[&str]| packages(&[&["--target=x86_64-unknown-linux-gnu", edges], choice].concat());
         let with_wasmtime = native(&["--workspace", "--exclude=netsplit"]);
-        let name = |package: &str| package.split(' ').take(2).collect::<Vec<_>>().join(" ");
         let optimised =
             native(&["--no-default-features", "-pnetsplit-explore", "-pnetsplit-exchange", "-pnetsplit-wasi"]);
         let mut shared: BTreeSet<String> = optimised.iter().map(|package| name(package)).collect();
