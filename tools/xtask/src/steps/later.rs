@@ -96,3 +96,24 @@ pub const LONG: &[&str] = &[
     "why::a_violation_needed_little",
     "why::what_a_write_needed",
 ];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::project::Project;
+
+    #[test]
+    fn every_name_belongs_to_a_test() {
+        let project = Project::find().expect("the checkout");
+        let found =
+            project.command("git", &["grep", "--untracked", "-hoE", "fn [a-z0-9_]{10,}", "--", "*.rs"]).output();
+        let functions = String::from_utf8(found.expect("git is there").stdout).expect("names are ASCII");
+        for name in SLOW.iter().chain(LONG) {
+            let function = name.rsplit("::").next().expect("it is not empty");
+            assert!(
+                functions.contains(function),
+                "no test is called {name}: a slow one may be in the first tier again"
+            );
+        }
+    }
+}
