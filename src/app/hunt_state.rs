@@ -6,7 +6,7 @@ use super::lab::Lab;
 use super::programs;
 use super::worker_pool::WorkerPool;
 use crate::worker::{Exploration, FoundRun, Limits, Task};
-use netsplit_explore::hunt::FaultBudget;
+use netsplit_explore::hunt::{FaultBudget, PointCoverage};
 use netsplit_explore::unreached::Unreached;
 use netsplit_scenario::link::Link;
 use netsplit_scenario::{Cursor, Scenario, Tree};
@@ -21,6 +21,8 @@ pub(crate) struct HuntState {
     pub finds: Vec<FoundRun>,
     /// The lines and branches that no run has reached.
     pub unreached: Unreached,
+    /// How many faults were tried at the points of a run.
+    pub points: PointCoverage,
     /// So many runs ended without a verdict, the first for this reason, in English.
     pub without_verdict: (u64, Option<String>),
     /// What may go wrong in a run, if somebody has said so.
@@ -107,7 +109,7 @@ impl HuntState {
         let session = lab.session();
         let scenario = lab.scenario_file();
         self.finds.clear();
-        (self.unreached, self.without_verdict) = Default::default();
+        (self.unreached, self.points, self.without_verdict) = Default::default();
         (self.begun, self.took) = (browser::now(), 0.0);
         self.of = Some(session.scenario().clone());
         self.origin = lab.branches().current();
@@ -138,6 +140,7 @@ impl HuntState {
         if let Some(scenario) = self.of.as_ref().filter(|_| !self.explores) {
             let covered = self.pool.covered();
             self.unreached = Unreached::of(scenario, &covered);
+            self.points = covered.points;
             self.without_verdict = (covered.without_verdict, covered.first_without_verdict);
         }
         self.took = now - self.begun;

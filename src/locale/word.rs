@@ -552,6 +552,7 @@ pub(crate) const TOLERATES: Words = words("The scenario says what its protocol t
 pub(crate) fn tolerates_faults(kinds: impl Display) -> Bilingual { told!("Only these faults: {kinds}", "只有这些故障：{kinds}") }
 pub(crate) fn tolerates_at_most(kind: impl Display, count: impl Display) -> Bilingual { told!("{kind} (at most {count})", "{kind}（最多 {count} 次）") }
 pub(crate) const TOLERATES_NO_FAULTS: Words = words("No faults", "没有故障");
+pub(crate) const TOLERATES_FIFO: Words = words("No message overtakes another", "消息不会乱序");
 pub(crate) fn tolerates_down(count: impl Display) -> Bilingual { told!("Nodes down or paused at once: at most {count}", "同时宕机或暂停的节点：最多 {count} 个") }
 pub(crate) fn tolerates_reliable(names: impl Display) -> Bilingual { told!("Nodes that never fail: {names}", "从不发生故障的节点：{names}") }
 pub(crate) fn tolerates_clocks(drift: impl Display, time: impl Display) -> Bilingual { told!("Clocks drift by at most {drift} ppm, and jump by at most {time}", "时钟漂移最多 {drift} ppm，跳变最多 {time}") }

@@ -141,6 +141,23 @@ invariant once { for n in nodes { if n.starts == 7 { fail "restarted" } } }
   assert.deepEqual(errors, []);
 });
 
+test("a search that finds nothing says which faults it has tried at every point", async () => {
+  const { page, errors } = await withScript(
+    `on start { start timer beat in 20ms }
+on timer beat { send beat() to peers  start timer beat in 20ms }
+on beat() { }
+`,
+    '[network]\nfifo = true\n[tolerates]\nfaults = "crash=1"\nfifo = true',
+  );
+  await page.locator('[data-action="hunt-start"]').click();
+  await page.locator("[data-hunt-points]", { hasText: /^Every single fault at \d+ points was tried\..*no proof/ }).waitFor({ timeout: 120_000 });
+  await page.locator(".hunt").getByRole("button", { name: "Stop" }).click();
+  await page.locator(".hunt-limits summary").click();
+  await becomes(() => page.locator("[data-tolerates]").innerText(), /No message overtakes another/);
+  assert.deepEqual(await violations(page), []);
+  assert.deepEqual(errors, []);
+});
+
 test("an exploration says that it checks no promise of a script, and a search finds the request without an answer", async () => {
   const { page, errors } = await withScript("promise linearizable\non request get(key) { }\n");
   await explore(page);

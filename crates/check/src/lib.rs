@@ -24,6 +24,7 @@
 //! assert!(matches!(judge(Level::Sequential), Verdict::Holds { .. }));
 //! ```
 
+mod abandoned;
 mod anomaly;
 pub mod causal;
 mod collections;
@@ -46,3 +47,9 @@ pub mod workload;
 
 pub use history::{Effect, KeyedOperation, Model, Operation};
 pub use models::kv;
+
+/// For Netsplit's own crates. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::abandoned::judge_with_abandoned;
+}

@@ -370,7 +370,14 @@ pub struct HuntArgs {
     pub run: Option<String>,
     /// How long to search, such as 60s or 5m; 0s searches until Ctrl-C
     #[arg(long = "for", value_name = "TIME", value_parser = minutes, default_value = "60s")]
+    #[arg(default_value_if("faults", clap::builder::ArgPredicate::IsPresent, "0s"))]
     pub time: Span,
+    /// Play nothing but all runs with up to N faults at the points of one run, however long that takes
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=8))]
+    pub faults: Option<u8>,
+    /// Play other runs than with the usual seed
+    #[arg(long, value_name = "N", default_value_t = 0)]
+    pub seed: u64,
     /// Search for this condition, as `netsplit find` takes it, instead of a broken promise
     #[arg(long, value_name = "CONDITION", allow_hyphen_values = true)]
     pub find: Option<String>,
@@ -398,7 +405,7 @@ pub struct HuntArgs {
     #[arg(long, value_name = "N")]
     pub threads: Option<std::num::NonZeroUsize>,
     /// Add up what several shares wrote with --json, instead of searching
-    #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["run", "bug", "part", "threads", "first", "save"])]
+    #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["run", "bug", "part", "threads", "first", "faults", "seed"])]
     pub merge: Vec<String>,
 }
 

@@ -7,7 +7,9 @@ use crate::{CommandError, ExitStatus, never_ran, patience, remark};
 use netsplit_explore::space::{Bounds, Explored, MOST_NODES, Scope, Standing, requests, shared, tolerated};
 use netsplit_scenario::internal::{Capabilities, faults};
 use netsplit_scenario::{check::check, names};
+use netsplit_study::internal::NetworkExcess;
 use netsplit_study::sweep::link_to;
+use netsplit_text::Localise;
 use serde_json::json;
 use std::io::Write;
 
@@ -48,8 +50,12 @@ pub fn explore(how: &ExploreArgs, out: &mut impl Write) -> Result<ExitStatus, Co
     };
     let link = explored.scenario.clone().map(link_to).transpose().map_err(InputError::Unplayable)?;
     let found_nothing = !matches!(explored.standing, Standing::Found(_));
+    // An exploration has no latencies to compare.
+    let mut beyond: Vec<_> = explored.scenario.iter().flat_map(|found| NetworkExcess::of(found, &base)).collect();
+    beyond.retain(|excess| *excess == NetworkExcess::Reordering);
     if how.json {
         let mut json = in_json(&explored, &scope, link.as_deref());
+        json["beyond-network"] = json!(beyond);
         if found_nothing {
             never_ran::add_to(&mut json, &base, &covered);
         }
@@ -57,6 +63,7 @@ pub fn explore(how: &ExploreArgs, out: &mut impl Write) -> Result<ExitStatus, Co
     } else {
         writeln!(out, "{}", explored.statement())?;
         link.iter().try_for_each(|link| writeln!(out, "  {link}"))?;
+        beyond.iter().try_for_each(|excess| writeln!(out, "  {}", excess.localise().en))?;
         tell_scope(&scope, out)?;
         if found_nothing {
             never_ran::tell(&base, &covered, out)?;

@@ -9,8 +9,9 @@ use crate::threads::threads;
 use crate::{CommandError, ExitStatus, hunt_save, only, remark};
 use netsplit_explore::hunt::{Catch, Covered, FaultBudget, Hunter, Shrinking, Small, Tally, Wanted};
 use netsplit_explore::internal::NeededFaults;
+use netsplit_explore::space::MOST_NODES;
 use netsplit_scenario::internal::with_checks;
-use netsplit_scenario::{Scenario, Unplayable, check::check, program};
+use netsplit_scenario::{Scenario, Unplayable, check::check, names, program};
 use netsplit_study::sweep::link_to;
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -26,8 +27,8 @@ enum News {
     Shrinking(String, Shrinking),
     /// A catch; made small, if it is worth telling; and whether shrinking gave up.
     Caught(Box<(Catch, Option<Small>, bool)>),
-    /// It has ended, and came so far.
-    Over(Tally, Covered),
+    /// It has ended, came so far, and has played all runs of `--faults` or not.
+    Over(Tally, Covered, bool),
     Refused(Unplayable),
 }
 
@@ -43,6 +44,11 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
         base = with_checks(base, checks);
     }
     check(&base).map_err(InputError::Unplayable)?;
+    if how.faults.is_some() && names::size(&base) > MOST_NODES {
+        let why =
+            format!("with more than {MOST_NODES} nodes, there are too many faults to try all: leave out --faults");
+        return Err(InputError::Unknown(why).into());
+    }
     // A mistake in it is told before anything else happens.
     how.find.as_deref().map(|text| condition(text, &base)).transpose()?;
     how.save.iter().try_for_each(|path| hunt_save::check(path, run, &base))?;
@@ -55,6 +61,7 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
     summary.searched = if how.json { Some(link_to(base.clone()).map_err(InputError::Unplayable)?) } else { None };
     (summary.part, summary.condition) = (Some(how.part), how.find.clone());
     summary.only = how.only.map(|budget| budget.to_string());
+    (summary.seed, summary.most_faults) = (how.seed, how.faults);
     let heard = std::thread::scope(|scope| {
         for thread in 0..threads {
             let (tell, base, patience) = (tell.clone(), base.clone(), patience.clone());
@@ -94,15 +101,17 @@ fn go_on(
     tell: &Sender<News>,
 ) -> Result<News, Unplayable> {
     let query = how.find.as_deref().and_then(|text| condition(text, &base).ok());
-    let hunter = Hunter::new(base, query, part, of)?;
-    let mut hunter = match only {
-        Some(budget) => hunter.with_only(budget),
-        None => hunter,
-    };
+    let mut hunter = Hunter::new(base, query, part, of)?.with_seed(how.seed);
+    if let Some(budget) = only {
+        hunter = hunter.with_only(budget);
+    }
+    if let Some(most) = how.faults {
+        hunter = hunter.with_faults_up_to(most.into());
+    }
     // Whoever stops hearing also ends the patience.
     let tell = |news| drop(tell.send(news));
     // However long it took to begin, "nothing found" stands for one run at least.
-    while !patience.is_over() || hunter.done.runs == 0 && !patience.is_interrupted() {
+    while !hunter.is_done() && (!patience.is_over() || hunter.done.runs == 0 && !patience.is_interrupted()) {
         let Some(caught) = hunter.turn()? else { continue };
         let is_first = hunter.is_new(&caught);
         if is_first {
@@ -123,7 +132,7 @@ fn go_on(
             break;
         }
     }
-    Ok(News::Over(hunter.done, hunter.covered()))
+    Ok(News::Over(hunter.done, hunter.covered(), hunter.is_done()))
 }
 
 /// Prints finds as they come: each kind once, and again if a run of less than half the length shows it. What comes before
@@ -175,14 +184,15 @@ fn hear(
                     progress::clear();
                     tell(&find, how.json, out)?;
                     if *first.get_or_insert_with(|| what.clone()) == what {
-                        how.save.iter().try_for_each(|path| hunt_save::write(path, &small))?;
+                        how.save.iter().try_for_each(|path| hunt_save::write(path, &small.scenario, &small.link))?;
                     }
                     if how.first {
                         patience.end();
                     }
                 }
             }
-            News::Over(done, covered) => {
+            News::Over(done, covered, is_done) => {
+                summary.is_unfinished |= how.faults.is_some() && !is_done;
                 summary.add(done.runs, done.walks, done.events);
                 summary.covered.add(&covered);
             }

@@ -2,7 +2,6 @@
 
 use crate::CommandError;
 use crate::input::InputError;
-use netsplit_explore::hunt::Small;
 use netsplit_scenario::program::{self, SAVED_ENDING};
 use netsplit_scenario::{Scenario, file};
 use std::path::Path;
@@ -23,10 +22,10 @@ pub fn check(path: &Path, run: &str, base: &Scenario) -> Result<(), InputError> 
 }
 
 /// Writes a find as a scenario file, or with its program.
-pub fn write(path: &Path, find: &Small) -> Result<(), CommandError> {
-    let bytes = match program::named(&find.scenario).and_then(|named| program::program_bytes(named.digest?)) {
-        Some(bytes) => program::pack(&find.link, &bytes),
-        None => file::print(&find.scenario).into_bytes(),
+pub fn write(path: &Path, find: &Scenario, link: &str) -> Result<(), CommandError> {
+    let bytes = match program::named(find).and_then(|named| program::program_bytes(named.digest?)) {
+        Some(bytes) => program::pack(link, &bytes),
+        None => file::print(find).into_bytes(),
     };
     std::fs::write(path, bytes).map_err(|error| CommandError::File(path.display().to_string(), error))
 }

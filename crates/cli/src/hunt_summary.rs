@@ -6,7 +6,7 @@ use netsplit_explore::hunt::Covered;
 use netsplit_explore::internal::NeededFaults;
 use netsplit_scenario::{Scenario, check, gallery};
 use netsplit_study::internal::shrinking_gave_up;
-use netsplit_text::line;
+use netsplit_text::{Localise, line};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -23,6 +23,7 @@ pub fn tell(find: &Value, json: bool, out: &mut impl Write) -> std::io::Result<(
             writeln!(out, "  {}", shrinking_gave_up().en)?;
         } else if let Ok(needs) = serde_json::from_value::<NeededFaults>(find.clone()) {
             writeln!(out, "  {needs}")?;
+            needs.beyond_network.iter().try_for_each(|excess| writeln!(out, "  {}", excess.localise().en))?;
         }
     }
     out.flush()
@@ -39,6 +40,10 @@ pub struct Summary {
     pub condition: Option<String>,
     /// The budget of faults, if there was one.
     pub only: Option<String>,
+    pub seed: u64,
+    /// The number of `--faults`, and whether the hunt ended before all those runs were played.
+    pub most_faults: Option<u8>,
+    pub is_unfinished: bool,
     runs: u64,
     walks: u64,
     events: u64,
@@ -66,6 +71,7 @@ impl Summary {
         let Covered { without_verdict, first_without_verdict, .. } = covered;
         if finds.is_empty() {
             self.scenario.iter().try_for_each(|scenario| never_ran::tell(scenario, covered, out))?;
+            covered.points.statement().iter().try_for_each(|statement| writeln!(out, "{}", statement.en))?;
         }
         for (bug, name) in self.missed_bugs() {
             writeln!(out, "a scenario shows the bug {bug}: netsplit run {name}")?;
@@ -78,6 +84,9 @@ impl Summary {
             let joint = if finds.is_empty() { ", but" } else { ";" };
             write!(out, "{joint} {without_verdict} of the runs ended without a verdict")?;
             first_without_verdict.iter().try_for_each(|reason| write!(out, ": {}", line(reason)))?;
+        }
+        if self.is_unfinished && finds.is_empty() {
+            write!(out, "; stopped before all runs of --faults were played")?;
         }
         writeln!(out)
     }
@@ -99,6 +108,9 @@ impl Summary {
         let mut totals = json!({
             "part": part.map(|part| part.to_string()), "runs": runs, "walks": walks, "events": events,
             "seconds": seconds, "found": finds, "searched": searched, "condition": condition, "only": only,
+            "seed": self.seed, "most-faults": self.most_faults, "unfinished": self.is_unfinished,
+            "points": covered.points.points, "runs-by-faults": covered.points.runs,
+            "statement": covered.points.statement().map(|statement| statement.en),
             "at-limit": covered.at_limit,
             "without-verdict": covered.without_verdict, "without-verdict-reason": covered.first_without_verdict,
         });
@@ -115,7 +127,7 @@ impl Summary {
     pub fn verdict(&self) -> ExitStatus {
         let found = !self.finds.is_empty();
         let has_verdicts = self.runs > self.covered.without_verdict && self.covered.at_limit <= self.runs / 100;
-        let is_whole = self.part.is_some() && has_verdicts;
+        let is_whole = self.part.is_some() && has_verdicts && !self.is_unfinished;
         let well = if self.condition.is_some() { found } else { !found && is_whole };
         if well { ExitStatus::Well } else { ExitStatus::Violated }
     }

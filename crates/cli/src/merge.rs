@@ -2,13 +2,15 @@
 
 use crate::args::{HuntArgs, Part};
 use crate::hunt_summary::{Summary, tell};
-use crate::input::InputError;
-use crate::{CommandError, ExitStatus, remark};
+use crate::input::{self, InputError};
+use crate::{CommandError, ExitStatus, hunt_save, remark};
 use netsplit_explore::hunt::Covered;
 use netsplit_scenario::link::decode;
+use netsplit_scenario::program;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::io::Write;
+use std::path::Path;
 
 /// Prints the shortest run of each find, and the sum of all.
 pub fn merge(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
@@ -24,6 +26,7 @@ pub fn merge(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, Command
     let searched = merged.summary.searched.as_deref().filter(|_| merged.all_say_lines);
     merged.summary.scenario = searched.and_then(|link| decode(link).ok()).map(|link| link.scenario);
     merged.summary.tell(how.json, out)?;
+    how.save.iter().try_for_each(|path| merged.save(path))?;
     Ok(merged.summary.verdict())
 }
 
@@ -41,6 +44,20 @@ struct Merged {
 }
 
 impl Merged {
+    /// Saves the find with the fewest events, if there is one.
+    fn save(&self, path: &Path) -> Result<(), CommandError> {
+        let shortest = self.shortest.values().min_by_key(|find| find["events"].as_u64());
+        let Some(link) = shortest.and_then(|find| find["link"].as_str()) else { return Ok(()) };
+        // Reading a link also takes the program that it carries.
+        let found = input::read(link)?.scenario;
+        if program::named(&found).is_some_and(|named| named.digest.and_then(program::program_bytes).is_none()) {
+            let why = "this find's link does not hold its program: use --save in the parts";
+            return Err(InputError::Unknown(format!("--save {}: {why}", path.display())).into());
+        }
+        hunt_save::check(path, link, &found)?;
+        hunt_save::write(path, &found, link)
+    }
+
     /// Adds what a file has.
     fn read(&mut self, file: &str) -> Result<(), CommandError> {
         let bytes = std::fs::read(file).map_err(|error| InputError::Unreadable(file.to_owned(), error))?;
@@ -79,9 +96,11 @@ impl Merged {
         let searched = totals["searched"].as_str().map(str::to_owned);
         let condition = totals["condition"].as_str().map(str::to_owned);
         let only = totals["only"].as_str().map(str::to_owned);
+        let runs_of = (number("seed").unwrap_or(0), number("most-faults").and_then(|most| most.try_into().ok()));
         if let Some((_, first)) = self.parts.first() {
             let same = |of: &(Part, String)| of.0.of == part.of;
             if (&searched, &condition, &only) != (&self.summary.searched, &self.summary.condition, &self.summary.only)
+                || runs_of != (self.summary.seed, self.summary.most_faults)
                 || !self.parts.iter().all(same)
             {
                 let why = format!("{file} and {first} are not parts of one hunt: add up each hunt by itself");
@@ -95,6 +114,8 @@ impl Merged {
         self.parts.push((part, file.to_owned()));
         self.summary.searched = searched;
         (self.summary.condition, self.summary.only) = (condition, only);
+        (self.summary.seed, self.summary.most_faults) = runs_of;
+        self.summary.is_unfinished |= totals["unfinished"] == true;
         self.summary.add(runs, walks, events);
         self.summary.covered.add(&covered(totals));
         self.all_say_lines &= totals["reached"].is_object();
@@ -122,6 +143,8 @@ fn covered(totals: &Value) -> Covered {
     let reached = |key: &str| serde_json::from_value(totals["reached"][key].clone()).unwrap_or_default();
     let mut covered = Covered::default();
     (covered.lines, covered.branches) = (reached("lines"), reached("branches"));
+    covered.points.points = totals["points"].as_u64().unwrap_or_default();
+    covered.points.runs = serde_json::from_value(totals["runs-by-faults"].clone()).unwrap_or_default();
     // No hunt plays so many runs, and the sum must not overflow.
     let runs = |key: &str| totals[key].as_u64().unwrap_or_default().min(u32::MAX.into());
     (covered.without_verdict, covered.at_limit) = (runs("without-verdict"), runs("at-limit"));

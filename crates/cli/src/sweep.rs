@@ -11,9 +11,9 @@ use netsplit_scenario::check::check;
 use netsplit_scenario::link::{Link, decode, encode};
 use netsplit_scenario::tolerance::Tolerance;
 use netsplit_study::flaws::Flaw;
-use netsplit_study::internal::shrinking_gave_up;
+use netsplit_study::internal::{NetworkExcess, shrinking_gave_up};
 use netsplit_study::sweep::{self, Failure, Report, Sweep, Tried};
-use netsplit_text::line;
+use netsplit_text::{Localise, line};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -67,7 +67,11 @@ fn run(
             let order = Mutex::new(InOrder { next: sweep.seeds.start, early: BTreeMap::new(), due });
             let watch = |seed, tried: &Tried| {
                 reached.add(tried.session.trace());
-                order.lock().unwrap_or_else(PoisonError::into_inner).add(seed, tried.failure.clone());
+                let limit = tried.session.limit_reached().map(|limit| limit.en);
+                order
+                    .lock()
+                    .unwrap_or_else(PoisonError::into_inner)
+                    .add(seed, tried.failure.clone().map(|it| (it, limit)));
             };
             let mut bar = Bar::new(sweep.seeds.end - sweep.seeds.start);
             sweep.run_watched(&watch, |done| {
@@ -75,9 +79,9 @@ fn run(
                 is_heard.load(Ordering::Relaxed) && !patience.is_interrupted()
             })
         });
-        let told = failures.into_iter().take(NAMED).try_for_each(|failure| {
+        let told = failures.into_iter().take(NAMED).try_for_each(|(failure, limit)| {
             progress::clear();
-            tell(&failure, json, out).and_then(|()| out.flush())
+            tell(&failure, limit, json, out).and_then(|()| out.flush())
         });
         is_heard.store(told.is_ok(), Ordering::Relaxed);
         let report = playing.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
@@ -87,16 +91,19 @@ fn run(
     })
 }
 
+/// A failure, and the limit that its run has reached, in English.
+type Failed = (Failure, Option<String>);
+
 /// Passes failures on in the order of their seeds, whichever thread is first.
 struct InOrder {
     next: u64,
     /// The seeds after `next` that are played already.
-    early: BTreeMap<u64, Option<Failure>>,
-    due: Sender<Failure>,
+    early: BTreeMap<u64, Option<Failed>>,
+    due: Sender<Failed>,
 }
 
 impl InOrder {
-    fn add(&mut self, seed: u64, failure: Option<Failure>) {
+    fn add(&mut self, seed: u64, failure: Option<Failed>) {
         self.early.insert(seed, failure);
         while let Some(played) = self.early.remove(&self.next) {
             self.next += 1;
@@ -119,18 +126,29 @@ fn link(sweep: &Sweep, stated: &Tolerance, seed: u64, patience: &Patience) -> Re
     if gave_up {
         crate::remark(&shrinking_gave_up().en);
     }
+    let found = decode(&link).ok().filter(|_| !sweep.as_written);
+    for excess in found.iter().flat_map(|found| NetworkExcess::of(&found.scenario, &sweep.base)) {
+        crate::remark(&excess.localise().en);
+    }
     // The link says what the protocol tolerates, and not what `--only` has left of it.
     let restored = |link: Link| encode(&Link { scenario: link.scenario.clone().with_tolerance(stated), ..link });
     Ok(decode(&link).ok().filter(|_| *stated != sweep.base.tolerates()).map_or(link, restored))
 }
 
 /// A line for a seed that failed.
-fn tell(failure: &Failure, json: bool, out: &mut impl Write) -> std::io::Result<()> {
+fn tell(failure: &Failure, limit: Option<String>, json: bool, out: &mut impl Write) -> std::io::Result<()> {
     let Failure { seed, event, flaw, .. } = failure;
-    match flaw {
-        _ if json => writeln!(out, "{}", in_json(failure)),
-        Flaw::Invariant(name) => writeln!(out, "seed {seed} violates {name} at #{event}"),
-        flaw => writeln!(out, "seed {seed} at #{event}: {}", line(&flaw.to_string())),
+    match (flaw, limit) {
+        (_, limit) if json => {
+            let mut told = in_json(failure);
+            limit.into_iter().for_each(|limit| told["limit"] = limit.into());
+            writeln!(out, "{told}")
+        }
+        (Flaw::Invariant(name), _) => writeln!(out, "seed {seed} violates {name} at #{event}"),
+        (Flaw::Unfinished(at, until), Some(limit)) => {
+            writeln!(out, "seed {seed} at #{event}: the run stopped at {at} of {until}: {}", line(&limit))
+        }
+        (flaw, _) => writeln!(out, "seed {seed} at #{event}: {}", line(&flaw.to_string())),
     }
 }
 

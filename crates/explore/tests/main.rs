@@ -2,6 +2,7 @@
 
 mod exercises;
 mod hunt;
+mod points;
 mod program;
 mod space;
 mod tolerance;

@@ -4,6 +4,7 @@ use netsplit_explore::hunt::{Hunter, Wanted};
 use netsplit_scenario::{Progress, Scenario, file, open_to_judge};
 use netsplit_sim::trace::{Fate, Trace};
 use netsplit_sim::{Intervention, NodeId, Span};
+use netsplit_study::internal::is_out_of_order;
 use netsplit_study::sweep::{generate, smallest};
 use std::collections::BTreeSet;
 
@@ -178,4 +179,24 @@ fn shrinking_keeps_requests_apart() {
     };
     assert!(shrunk("") < Span::millis(300));
     assert!(shrunk("requests = { evict = '300ms' }") >= Span::millis(300));
+}
+
+#[test]
+fn no_message_overtakes_another_if_the_protocol_needs_that() {
+    let on_links = |latency, tolerates| {
+        let network = format!("[network]\nfifo = true\nlatency = {latency}\n[tolerates]\n{tolerates}");
+        file::parse(&format!("protocol = 'raft'\nnodes = {{ server = 3, client = 1 }}\n{network}")).unwrap()
+    };
+    let searches: [fn(Scenario) -> Vec<Scenario>; 3] = [
+        |base| (0..30).map(|seed| generate(&base, seed)).collect(),
+        |base| hunted_for(["time > 2s", "event resume"], 40, base, |hunter| hunter),
+        |base| hunted_for(["time > 2s", "event resume"], 40, base, Hunter::among_branches),
+    ];
+    for search in searches {
+        let reorders = |base| search(base).into_iter().find(|run| is_out_of_order(&trace(run.clone())));
+        assert!(reorders(on_links("'10ms'", "")).is_some());
+        for latency in ["'10ms'", "{ uniform = ['1ms', '30ms'] }"] {
+            assert_eq!(reorders(on_links(latency, "fifo = true")).map(|run| file::print(&run)), None);
+        }
+    }
 }

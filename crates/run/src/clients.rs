@@ -1,9 +1,9 @@
 //! Assigns a run's operations to clients, each of which has one operation open at a time.
 //!
 //! A run records only the node at which an operation was invoked. An operation invoked there while another is pending
-//! belongs to a different client, as in Jepsen's histories. So a client whose operation is never answered makes no more
-//! requests. A crash of the node also ends its clients: later clients do not know the earlier responses, and a store's
-//! session guarantees do not carry over to them.
+//! belongs to a different client, as in Jepsen's histories. So a client whose operation is never answered, or abandoned,
+//! makes no more requests. A crash of the node also ends its clients: later clients do not know the earlier responses, and a
+//! store's session guarantees do not carry over to them.
 
 use crate::now::OpNow;
 use netsplit_sim::{EventId, NodeId};
@@ -55,7 +55,7 @@ struct Lane {
 
 /// Who asks at a node.
 fn ask(there: &mut Vec<Lane>, now: &OpNow) -> Client {
-    let answered = now.answer.as_ref().map(|(event, ..)| *event);
+    let answered = now.answer.as_ref().map(|(event, ..)| *event).filter(|_| now.abandoned().is_none());
     let is_free = |lane: &Lane| lane.life == now.life && lane.answered.is_some_and(|until| until < now.invoked.0);
     let free = (0..there.len()).filter(|nth| is_free(&there[*nth]));
     let nth = free.max_by_key(|nth| (there[*nth].answered, usize::MAX - nth)).unwrap_or(there.len());

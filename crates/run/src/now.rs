@@ -73,6 +73,14 @@ pub struct OpNow {
     pub answer: Option<(EventId, Time, Value)>,
 }
 
+impl OpNow {
+    /// The event at which a script ended it without an outcome. It does not take effect later.
+    pub(crate) fn abandoned(&self) -> Option<EventId> {
+        let (event, _, said) = self.answer.as_ref()?;
+        (said == netsplit_protocols::script::internal::ABANDONED).then_some(*event)
+    }
+}
+
 /// How an expectation stands.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Outcome {

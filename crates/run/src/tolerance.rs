@@ -3,7 +3,7 @@
 //!
 //! It is kept under a key of `reserved.rs`, so links carry it without another format.
 
-use crate::fault_budget::FaultBudget;
+use crate::fault_budget::{FaultBudget, FaultKind};
 use crate::model::Scenario;
 use crate::names::name_of;
 use crate::problem::Problem;
@@ -28,6 +28,8 @@ pub struct Tolerance {
     pub reliable: BTreeSet<NodeId>,
     /// No message that arrives takes longer.
     pub delay: Option<Span>,
+    /// No message overtakes another on its link.
+    pub fifo: bool,
     /// A clock runs fast or slow by so many parts per million at most.
     pub drift: Option<u32>,
     /// A clock is set forward by so much at most, all jumps together, and back by as much.
@@ -77,6 +79,12 @@ impl Tolerance {
             (Some(stated), Some(only)) => Some(stated.within(only)),
             (stated, only) => stated.or(only),
         }
+        .map(|budget| self.in_order(budget))
+    }
+    /// A budget without late messages, if links must keep their order. Slow links delay messages in order.
+    #[doc(hidden)]
+    pub fn in_order(&self, budget: FaultBudget) -> FaultBudget {
+        if self.fifo { budget.with(FaultKind::Hold, Some(0)) } else { budget }
     }
 }
 
@@ -106,13 +114,14 @@ impl Scenario {
 
 /// The keys and values of the table, in the order in which a file has them.
 pub(crate) fn table(tolerance: &Tolerance, scenario: &Scenario) -> Vec<(&'static str, Tree)> {
-    let Tolerance { faults, down, reliable, delay, drift, offset, requests } = tolerance;
+    let Tolerance { faults, down, reliable, delay, fifo, drift, offset, requests } = tolerance;
     let intervals = requests.iter().map(|(name, interval)| (name.clone(), Tree::Text(interval.exact())));
     let entries = [
         ("faults", faults.map(|faults| Tree::Text(faults.to_string()))),
         ("down", down.map(|down| Tree::Int(down.into()))),
         ("reliable", (!reliable.is_empty()).then(|| scenario.named(reliable))),
         ("delay", delay.map(|delay| Tree::Text(delay.exact()))),
+        ("fifo", fifo.then_some(Tree::Bool(true))),
         ("drift", drift.map(|drift| Tree::Text(format!("{drift}ppm")))),
         ("offset", offset.map(|offset| Tree::Text(offset.exact()))),
         ("requests", (!requests.is_empty()).then(|| Tree::Map(intervals.collect_map()))),
@@ -140,6 +149,7 @@ fn read_entry(tolerance: &mut Tolerance, key: &str, value: &Tree, scenario: &Sce
         ("down", Tree::Int(count)) => tolerance.down = Some(u16::try_from(*count).map_err(|_| malformed())?),
         ("reliable", nodes) => tolerance.reliable.extend(scenario.nodes_in(nodes).ok_or_else(malformed)?),
         ("delay", Tree::Text(text)) => tolerance.delay = Some(text.parse().map_err(|_| malformed())?),
+        ("fifo", Tree::Bool(fifo)) => tolerance.fifo = *fifo,
         ("drift", Tree::Text(text)) => {
             tolerance.drift = Some(text.strip_suffix("ppm").and_then(|ppm| ppm.parse().ok()).ok_or_else(malformed)?);
         }
@@ -171,6 +181,15 @@ pub(crate) fn slower_network(delay: Span) -> Problem {
         "场景自身的网络耗时可能超过 {delay}，而搜索不会让它变快：请增大 `delay`，或降低延迟",
     );
     Problem::Impossible(Impossible::new(TOLERATES, SLOWER).with("delay", delay))
+}
+
+/// What is said about `fifo` if the scenario's own network does not keep the order.
+pub(crate) fn reordering_network() -> Problem {
+    const REORDERS: Words = words(
+        "on the scenario's own network, messages can overtake each other: set `fifo = true` in [network], too",
+        "在场景自身的网络上，消息可能乱序：请在 [network] 中也设置 `fifo = true`",
+    );
+    Problem::Impossible(Impossible::new(TOLERATES, REORDERS))
 }
 
 fn malformed() -> Problem {

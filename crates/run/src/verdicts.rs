@@ -6,6 +6,7 @@
 use crate::clients::Clients;
 use crate::now::OpNow;
 use netsplit_check::causal::StoreOperation;
+use netsplit_check::internal::judge_with_abandoned;
 use netsplit_check::kv::{Input, Key, Output};
 use netsplit_check::register::{Found, Held};
 use netsplit_check::verdict::{Budget, Level, Verdict};
@@ -50,8 +51,16 @@ pub fn judge(about: &About, history: &[OpNow], budget: Budget, say: impl FnMut(J
 /// The same by one model.
 pub fn judge_by(about: &About, history: &[OpNow], level: Level, budget: Budget) -> Option<Judged> {
     let (places, asked) = asked(about, history);
-    let verdict = || store::judge(&Key::default(), level, &asked, budget).in_places(&places);
-    (!asked.is_empty()).then(|| Judged { level, verdict: verdict() })
+    if asked.is_empty() {
+        return None;
+    }
+    let mut verdict = store::judge(&Key::default(), level, &asked, budget);
+    let ends: Vec<_> = places.iter().map(|place| history[*place].abandoned().map(answered_at)).collect();
+    // Only linearizability knows when an operation ended. If it fails even so, the first verdict has the better explanation.
+    if level == Level::Linearizable && ends.iter().any(Option::is_some) && !matches!(verdict, Verdict::Fails(_)) {
+        verdict = judge_with_abandoned(&asked, &ends, budget);
+    }
+    Some(Judged { level, verdict: verdict.in_places(&places) })
 }
 
 /// Whether the protocol is a store of keys and values.
@@ -84,6 +93,11 @@ pub fn values(now: &OpNow) -> (Option<String>, Option<String>) {
     (found, access.and_then(|access| access.wrote).map(text))
 }
 
+/// Within one event, what was asked in it comes before what it answers.
+fn answered_at(event: EventId) -> u64 {
+    2 * u64::from(event.0) + 1
+}
+
 /// An operation as the checker knows it, with its place in the history. Nothing if it is none on keys and values, or did
 /// nothing and says so.
 fn read(place: usize, client: u32, now: &OpNow) -> Option<(usize, StoreOperation)> {
@@ -112,10 +126,9 @@ fn read(place: usize, client: u32, now: &OpNow) -> Option<(usize, StoreOperation
                 // An answer of the protocol's own: the operation may have happened or not.
                 Err(_) => None,
             };
-            output.map(|output| (2 * u64::from(event.0) + 1, output))
+            output.map(|output| (answered_at(*event), output))
         }
     };
-    // Within one event, what was asked in it comes before what it answers.
     let input = (key.to_string(), input);
     Some((place, Operation { client, input, invoked: 2 * u64::from(now.invoked.0.0), answer }))
 }

@@ -60,7 +60,7 @@ fn no_faults_at_all_is_not_the_same_as_no_statement() {
 #[test]
 fn a_mistake_is_refused_in_its_place_and_in_both_languages() {
     for (entry, column, english, chinese) in [
-        ("crashes = 1", 1, "faults, down, reliable, delay, drift, offset and requests", "未知的键"),
+        ("crashes = 1", 1, "faults, down, reliable, delay, fifo, drift, offset and requests", "未知的键"),
         ("faults = 'crashes=1'", 10, "no kind of fault is called", "没有名为"),
         ("faults = 'crash=many'", 10, "write it like crash=2", "不是故障的个数"),
         ("down = -1", 8, "between 0 and 2000", "须是"),
@@ -93,4 +93,12 @@ fn reliable_nodes_stay_the_same_when_another_is_removed() {
     let without = |node| edit(&scenario, &Change::Remove(NodeId(node))).unwrap().scenario.tolerates().reliable;
     assert_eq!(without(0), [NodeId(0), NodeId(1)].into());
     assert_eq!(without(1), [NodeId(1)].into());
+}
+
+#[test]
+fn fifo_is_kept_and_needs_a_network_in_order() {
+    let text = |network| format!("protocol = 'raft'\n[network]\nfifo = {network}\n[tolerates]\nfifo = true");
+    let printed = print(&parse(&text(true)).unwrap());
+    assert!(parse(&printed).unwrap().tolerates().fifo);
+    assert_eq!([true, false].map(|network| doubts(&text(network)).len()), [0, 1]);
 }

@@ -174,6 +174,11 @@ impl Walk<'_> {
                 self.note(Output::Answer, *line, data, frame);
             }
             Deed::Refuse(..) => self.note(Output::Answer, *line, Sources::new(), frame),
+            Deed::Call(Expr { term: Term::Call(number, _), .. })
+                if Intrinsic::of(*number) == Some(Intrinsic::Abandon) =>
+            {
+                self.note(Output::Answer, *line, Sources::new(), frame);
+            }
             Deed::Call(value) | Deed::Start(_, value, _) => drop(self.sources([value], frame)),
             Deed::Stop(_) | Deed::Fail(..) => {}
         }

@@ -40,6 +40,8 @@ pub(crate) enum Intrinsic {
     Any,
     /// As for `All`.
     Count,
+    /// A request.
+    Abandon,
 }
 
 /// The number of the first one. A script is too short for so many functions.
@@ -49,7 +51,7 @@ impl Intrinsic {
     /// The operation that a call's number stands for.
     pub fn of(number: u16) -> Option<Intrinsic> {
         use Intrinsic::*;
-        const ALL: [Intrinsic; 16] = [
+        const ALL: [Intrinsic; 17] = [
             Bug,
             Members,
             First,
@@ -66,6 +68,7 @@ impl Intrinsic {
             All,
             Any,
             Count,
+            Abandon,
         ];
         ALL.get(usize::from(number.checked_sub(FIRST)?)).copied()
     }

@@ -9,7 +9,7 @@ mod protocol;
 mod timers;
 
 pub(crate) use deployment::{Deployed, Deployment};
-pub use protocol::{Answer, Letter, Line, Request, Script, Timer};
+pub use protocol::{ABANDONED, Answer, Letter, Line, Request, Script, Timer};
 
 use crate::cost::Cost;
 use crate::design::{NodeKind, handler};

@@ -77,6 +77,9 @@ fn outcome(hunt: &HuntState, language: Language) -> Html {
             <p class="hunt-wanted">{ language.of(word::LOOKING_FOR) }{ " " }{ wanted }</p>
             <p class="find-told" data-hunt-done="">{ language.pick(done) }</p>
             if hunt.finds.is_empty() && runs > 0 { <p class="faint">{ language.of(word::HUNT_NOTHING) }</p> }
+            if let Some(statement) = hunt.points.statement().filter(|_| hunt.finds.is_empty()) {
+                <p class="faint" data-hunt-points="">{ language.pick(statement) }</p>
+            }
             { without_verdict(hunt, language) }
         </>
     }

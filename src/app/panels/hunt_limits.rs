@@ -78,6 +78,7 @@ fn tolerated(tolerance: &Tolerance, names: &[String], language: Language) -> Htm
         tolerance.down.map(|count| language.pick(word::tolerates_down(count))),
         (!reliable.is_empty()).then(|| language.pick(word::tolerates_reliable(reliable.join(comma)))),
         tolerance.delay.map(|delay| language.pick(word::tolerates_delay(span(delay)))),
+        tolerance.fifo.then(|| language.of(word::TOLERATES_FIFO).to_owned()),
         tolerance.clock_bounds().map(|(drift, offset)| language.pick(word::tolerates_clocks(drift, span(offset)))),
     ];
     let requests = tolerance

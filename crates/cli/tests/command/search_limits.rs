@@ -106,3 +106,115 @@ fn only_narrows_what_the_scenario_tolerates() {
     refused(&["sweep", &free, "--seeds", "0..1", "--only", "crashes"], &["no kind of fault", "partition"]);
     refused(&["sweep", &free, "--seeds", "0..1", "--only", "crash", "--as-written"], &["--as-written"]);
 }
+
+#[test]
+fn a_hunt_of_all_single_faults_ends_and_its_parts_add_up() {
+    let path = scripted("points.toml", COUNTER, "");
+    let hunt = |more: &[&str]| run(&[&["hunt", &path, "--faults", "1", "--only", "crash"][..], more].concat());
+    let whole = hunt(&["--threads", "1"]);
+    assert_eq!(code(&whole), 0, "{}", err(&whole));
+    let statement = out(&whole).lines().find(|line| line.starts_with("Every single fault at ")).unwrap().to_owned();
+    assert!(statement.ends_with("is no proof."));
+
+    let [first, second] = [("1/2", "1"), ("2/2", "3")].map(|(part, threads)| {
+        let output = hunt(&["--json", "--part", part, "--threads", threads]);
+        assert_eq!(code(&output), 0);
+        file(&format!("points-{threads}.json"), out(&output).as_bytes())
+    });
+    let merged = run(&["hunt", "--merge", &first, &second]);
+    assert!(code(&merged) == 0 && out(&merged).contains(&statement), "{}", out(&merged));
+    assert!(out(&run(&["hunt", "--merge", &first])).contains("Of the single faults at "));
+
+    let reseeded = file("points-seed.json", out(&hunt(&["--json", "--part", "2/2", "--seed", "7"])).as_bytes());
+    refused(&["hunt", "--merge", &first, &reseeded], &["not parts of one hunt"]);
+}
+
+#[test]
+fn a_hunt_that_has_no_time_for_all_its_runs_does_not_pass() {
+    let output = run(&["hunt", "raft/calm", "--faults", "3", "--for", "1ms", "--threads", "1"]);
+    assert_eq!(code(&output), 1);
+    assert!(last_line(&output).ends_with("stopped before all runs of --faults were played"), "{}", out(&output));
+}
+
+#[test]
+fn another_seed_gives_another_find_and_a_merge_can_save_it() {
+    let find = |seed| {
+        let bug = ["two-phase-commit/calm", "--bug", "vote-not-forced"];
+        out(&run(&[&["hunt", "--for", "0s", "--first", "--threads", "1", "--json", "--seed", seed][..], &bug].concat()))
+    };
+    let events = |part: &str| serde_json::from_str::<Value>(part.lines().last().unwrap()).unwrap()["events"].clone();
+    let (usual, other) = (find("0"), find("1"));
+    assert_eq!(events(&other), events(&find("1")));
+    assert_ne!(events(&usual), events(&other));
+
+    let saved = file("merged-find.toml", b"");
+    assert_eq!(code(&run(&["hunt", "--merge", &file("seeded.json", other.as_bytes()), "--save", &saved])), 1);
+    let replayed = run(&["run", &saved, "--quiet"]);
+    assert!(code(&replayed) == 1 && out(&replayed).contains("violated"), "{}", out(&replayed));
+}
+
+#[test]
+fn a_find_that_reorders_fifo_links_names_the_key_that_forbids_it() {
+    let script = "memory got = []
+        on start { if me == nodes[0] { send part(1) to nodes[1]; send part(2) to nodes[1] } }
+        on part(n) { if not (n in got) { got += [n] } }
+        invariant in_order { for node in nodes { if node.got == [2, 1] { fail \"got them swapped\" at node } } }";
+    let free = scripted("reordered.toml", script, "[network]\nfifo = true");
+    let advice = "In [tolerates], `fifo = true` forbids that.";
+    assert!(out(&run(&["hunt", &free, "--for", "0s", "--first", "--threads", "1"])).contains(advice));
+    assert!(err(&run(&["sweep", &free, "--first", "--seeds", "0..100"])).contains(advice));
+    assert!(out(&run(&["explore", &free, "--crashes", "0"])).contains(advice));
+
+    // After a lost message, a sender that restarts would give the receiver 2 before 1.
+    let stated = scripted(
+        "in-order.toml",
+        script,
+        "[network]\nfifo = true\n[tolerates]\nfifo = true\nfaults = 'slow,late,twice,pause,lost'",
+    );
+    for search in
+        [&["hunt", &stated, "--faults", "2"][..], &["sweep", &stated, "--seeds", "0..100"], &["explore", &stated]]
+    {
+        assert_eq!(code(&run(search)), 0, "{}", search[0]);
+    }
+    let gap = script.replace("[2, 1]", "[2]");
+    let lossy = scripted("gap.toml", &gap, "[network]\nfifo = true\n[tolerates]\nfifo = true");
+    assert!(out(&run(&["explore", &lossy, "--crashes", "0"])).starts_with("in_order is violated"));
+}
+
+#[test]
+fn a_limit_of_steps_names_what_took_them() {
+    let work = "for i in 0..200000 { }";
+    let ticks = "memory ticks = 0\non start { start timer tick in 1ms }";
+    let in_handler = format!("{ticks}\non timer tick {{ {work} start timer tick in 1ms }}");
+    let in_invariant = format!(
+        "{ticks}\non timer tick {{ ticks += 1 start timer tick in 1ms }}\ninvariant slow {{ let t = nodes[0].ticks {work} }}"
+    );
+    for (script, named) in [(in_handler, "`on timer tick` took 99 %"), (in_invariant, "the invariant `slow` took 99 %")]
+    {
+        let swept = run(&["sweep", &scripted("steps.toml", &script, ""), "--seeds", "0..1", "--as-written"]);
+        assert!(out(&swept).contains(named), "{}", out(&swept));
+    }
+}
+
+#[test]
+fn an_abandoned_write_must_not_show_later() {
+    let store = |ending: &str, applied: &str| {
+        let script = format!(
+            "promise linearizable\npromise no answers\nmemory data = none\nmemory held = none
+            on request put(key, value) {{ held = value  {ending}  start timer apply in {applied} }}
+            on timer apply {{ data = held }}
+            on request get(key) {{ reply data }}"
+        );
+        let get = |at| format!("[[timeline]]\nat = '{at}'\ninvoke = 'n1'\nop = {{ get = {{ key = 'x' }} }}\n");
+        let put = "[[timeline]]\nat = '0ms'\ninvoke = 'n1'\nop = { put = { key = 'x', value = '1' } }\n";
+        code(&run(&[
+            "run",
+            &scripted("abandoned.toml", &script, &[put, &get("100ms"), &get("300ms")].concat()),
+            "--quiet",
+        ]))
+    };
+    assert_eq!(store("", "200ms"), 0, "a pending write may take effect at any time");
+    assert_eq!(store("abandon(request)", "200ms"), 1);
+    assert_eq!(store("abandon(request)", "50ms"), 0, "it may have taken effect");
+    assert_eq!(store("abandon(request)", "900ms"), 0, "or not");
+}

@@ -7,17 +7,19 @@ mod exam_steps;
 mod interventions;
 mod lasting;
 mod phase;
+mod point_faults;
 mod resume;
 mod rounds;
 mod triggers;
 
 pub use exam_load::ExamLoad;
+pub use interventions::Steps;
 pub use phase::{Phase, Tactic};
+pub use point_faults::{Exposure, PointFault};
 
 use super::coverage::{Coverage, Shown, leads};
 use super::fault_rule::{Action, FaultRule, Trigger};
 use super::{FaultKind, network_profile};
-use interventions::Steps;
 use netsplit_protocols::About;
 use netsplit_protocols::any::AnyWorld;
 use netsplit_query::Watch;
@@ -26,7 +28,7 @@ use netsplit_scenario::session::Recorded;
 use netsplit_scenario::{Progress, Scenario, Session, Tree, names, script};
 use netsplit_sim::trace::Fate;
 use netsplit_sim::{
-    Condition, EventId, Intervention, InterventionKind, Link, Manner, MsgId, MsgName, NodeId, Span, Time,
+    Condition, EventId, Fork, Intervention, InterventionKind, Link, Manner, MsgId, MsgName, NodeId, Span, Time,
 };
 use netsplit_study::find::sight;
 use netsplit_study::sweep::{Allowance, Draw, work};
@@ -86,12 +88,16 @@ pub struct Attack {
     full: bool,
     /// So many events were looked at.
     seen: u32,
+    /// The work and the events that a checkpoint had, which are counted already.
+    inherited: (u64, u32),
     /// Kept between events so that none has to allocate.
     marks: Vec<u64>,
 }
 
 /// Interventions are possible for an hour of simulated time. Some of it is left for the quiet at the end.
 const LATEST: Time = Time(Span::secs(3_000).0);
+/// Copying a run and judging it take about as long as so many events.
+const FORK: u64 = 100;
 
 impl Attack {
     /// A run at its beginning.
@@ -137,13 +143,54 @@ impl Attack {
             values: unused.map_or(1_000, |unused| unused.start), // above those of the scenario's own clients
             keys: 1,
             seen: 0,
+            inherited: (0, 0),
             marks: Vec::new(),
         }
     }
 
+    /// A copy that can go on in another way, without the coverage.
+    pub fn fork(&self) -> Option<Attack> {
+        Some(Attack {
+            session: self.session.fork(Fork::default())?,
+            coverage: Coverage::default(),
+            exam_load: None,
+            phase: self.phase.clone(),
+            lasting: self.lasting.clone(),
+            allowance: self.allowance.clone(),
+            watch: self.watch.clone(),
+            draw: Draw::new(0),
+            agenda: self.agenda.clone(),
+            shown: self.shown.clone(),
+            clients: self.clients.clone(),
+            late: self.late.clone(),
+            entries: self.entries.clone(),
+            inherited: (work(&*self.session).saturating_sub(FORK), self.session.cursor().events),
+            marks: Vec::new(),
+            ..*self
+        })
+    }
+
     /// The work of this run so far.
     pub fn work(&self) -> u64 {
-        work(&*self.session)
+        work(&*self.session).saturating_sub(self.inherited.0)
+    }
+    /// The events that it has played itself.
+    pub fn events(&self) -> u32 {
+        self.session.cursor().events - self.inherited.1
+    }
+
+    /// Plays one event, if there is one by a time and the run has fewer than `most`.
+    pub fn step(&mut self, until: Time, most: u32) -> Option<EventId> {
+        let next = self.session.cursor().events;
+        if next < most && self.now() <= until {
+            self.play_until(Phase::default(), until, 1);
+        }
+        self.session.cursor().latest().filter(|latest| latest.0 >= next)
+    }
+    /// Whether some fault is yet to be repaired, or a late message to arrive.
+    pub fn has_open_faults(&self) -> bool {
+        let is_in_flight = |id| self.session.trace().message(id).is_some_and(|it| it.fate == Fate::InFlight);
+        !self.agenda.is_empty() || self.late.iter().any(|(_, id)| is_in_flight(*id))
     }
 
     /// Plays a phase, as a rule with a liar if there may be one. It has so many events, or fewer if little happens.

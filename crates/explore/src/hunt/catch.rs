@@ -6,10 +6,10 @@ use netsplit_scenario::branches::Branches;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::link::{Link, View, encode};
 use netsplit_scenario::{Progress, Prose, Scenario, Session, Unplayable, open, open_to_judge};
-use netsplit_sim::Time;
+use netsplit_sim::{Localise, Time};
 use netsplit_study::find::{Lexicon, Pursued, Pursuit, Way};
 use netsplit_study::flaws::Flaw;
-use netsplit_study::internal::{Leeway, open_branch, shrink_within, shrinking_gave_up, smallest_within};
+use netsplit_study::internal::{Leeway, NetworkExcess, open_branch, shrink_within, shrinking_gave_up, smallest_within};
 use netsplit_study::sweep::{Replay, SHRINK_BUDGET, Shrinking, fails_at, link_to};
 
 /// A condition that is looked for.
@@ -122,6 +122,9 @@ impl Catch {
             scenario.prose.watch = shrinking_gave_up().en;
         } else if !gave_up && self.flaw.is_some() && Capabilities::of(base).is_maelstrom_test {
             scenario.prose.watch += &format!(" It {}.", NeededFaults::of(&scenario, base));
+        }
+        for excess in NetworkExcess::of(&scenario, base) {
+            scenario.prose.watch = format!("{} {}", scenario.prose.watch, excess.localise().en).trim().to_owned();
         }
         let mut session = open(scenario.clone())?;
         session.advance(scenario.until, u32::MAX);

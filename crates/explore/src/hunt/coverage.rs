@@ -1,5 +1,6 @@
 //! The coverage of a hunt. It tells which strategies reach something new, and which events a fault rule can wait for.
 
+use super::PointCoverage;
 use super::fault_rule::Trigger;
 use netsplit_protocols::About;
 use netsplit_sim::{Face, Prominence, Trace};
@@ -20,6 +21,9 @@ pub struct Covered {
     pub lines: BTreeSet<u16>,
     /// The [branches](Trace::BRANCH) of a script that were taken.
     pub branches: BTreeSet<u16>,
+    /// How many faults were tried at the points of a run.
+    #[serde(default)]
+    pub points: PointCoverage,
 }
 
 impl Covered {
@@ -30,6 +34,7 @@ impl Covered {
         self.first_without_verdict = self.first_without_verdict.take().or_else(|| other.first_without_verdict.clone());
         self.lines.extend(&other.lines);
         self.branches.extend(&other.branches);
+        self.points.add(&other.points);
     }
     /// The lines of the pseudo-code that never ran, as indices into [`About::lines`].
     pub fn lines_never_run(&self, about: &About) -> Vec<u16> {

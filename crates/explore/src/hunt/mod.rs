@@ -8,17 +8,18 @@
 //! only what every protocol has: lines and branches, types of messages, and roles. It keeps the scenario's number of
 //! nodes, because a script may rely on it, and a find would be about another system.
 //!
-//! There are three generators of faults, and each can do what the others cannot. Storms are the runs of a sweep
+//! There are four generators of faults, and each can do what the others cannot. Points (`points.rs`) try few faults
+//! exhaustively, so only they can say what is covered. Storms are the runs of a sweep
 //! (`netsplit_study::sweep`). They are drawn before the run, so they cannot react to events, and a seed's run is
 //! released and must stay the same. Tactics (`attack.rs`) react to events, and draw faults that belong together. They
 //! were tuned on the known bugs, so one that was made for a single bug stays only if it pays on others
 //! (`cargo xtask bench search`). Walks (`space/walk.rs`) have no clock, so they reach orders that no latency gives.
 //!
-//! A hunt keeps no checkpoints of runs that reached an unusual state: going on from them finds no more bugs, and finds
-//! the common ones later. Nor has it tactics for stalled transactions, late duplicates, changes of members or growing
+//! Random runs do not go on from checkpoints of runs that reached an unusual state: that finds no more bugs, and finds
+//! the common ones later. Nor are there tactics for stalled transactions, late duplicates, changes of members or growing
 //! partitions. They find the known bugs that they aim at, and no others.
 //!
-//! Storms and tactics ask one `Allowance` whether a fault is tolerated. Every find goes through the shrinker of sweeps.
+//! Points, storms and tactics ask one `Allowance` whether a fault is tolerated. Every find goes through the shrinker of sweeps.
 //! Two steps come before it, because they do not work on a timeline: a walk loses needless events before it gets times,
 //! and the last phase of a long run is tried again alone (`shorten.rs`).
 //!
@@ -34,6 +35,7 @@ mod fault_rule;
 pub(crate) mod known_bug;
 pub(crate) mod needed_faults;
 mod network_profile;
+mod points;
 mod program;
 mod shorten;
 mod strategy;
@@ -45,6 +47,7 @@ pub use coverage::Covered;
 pub use effort::{Effort, TRIES, effort_to_find, turns_to_find};
 pub use netsplit_scenario::fault_budget::{BudgetError, FaultBudget, FaultKind};
 pub use netsplit_study::sweep::Shrinking;
+pub use points::{PointCoverage, RunCount};
 
 use crate::space::{MOST_NODES, Walker, any_requests};
 use attack::Phase;
@@ -53,9 +56,11 @@ use netsplit_protocols::About;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::script::Design;
 use netsplit_scenario::{Scenario, Session, Tree, Unplayable, check::check, locals, names, open_to_judge};
+use netsplit_sim::digest::digest;
 use netsplit_sim::{EventId, Planned, Span, Time};
 use netsplit_study::flaws::{Flaw, flaws};
 use netsplit_study::sweep::{Allowance, Draw};
+use points::PointSearch;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use strategy::{Shares, Strategy};
@@ -77,6 +82,9 @@ pub struct Hunter {
     branches: bool,
     coverage: Coverage,
     shares: Shares,
+    points: PointSearch,
+    /// What is added to every seed that the hunt uses.
+    seed_offset: u64,
     /// The [work](netsplit_study::sweep::work) so far.
     work: u64,
     /// Of that, what went into short runs before they were healed, and after.
@@ -134,6 +142,8 @@ impl Hunter {
             branches: false,
             coverage: Coverage::default(),
             shares: if is_test { Shares::of_program() } else { Shares::new() },
+            points: PointSearch::new(part, of.max(1)),
+            seed_offset: 0,
             work: 0,
             short_work: (0, 0),
             walker: None,
@@ -153,6 +163,9 @@ impl Hunter {
         if hunt.walker.is_none() {
             hunt.shares.remove(Strategy::Walk);
         }
+        if names::size(&hunt.base) > MOST_NODES {
+            hunt.shares.remove(Strategy::Points);
+        }
         Ok(hunt)
     }
 
@@ -167,6 +180,25 @@ impl Hunter {
             self.shares.remove(Strategy::Short);
         }
         Hunter { allowance: Allowance::new(self.about, &self.base, Some(budget)), only: true, ..self }
+    }
+
+    /// The same with other runs, and with another timing for the faults at every point. A hunt has seed 0 at first.
+    #[must_use]
+    pub fn with_seed(self, seed: u64) -> Hunter {
+        // Seeds of runs stay below 2^53, which JSON can hold.
+        Hunter { seed_offset: if seed == 0 { 0 } else { digest(&seed) >> 16 }, ..self }
+    }
+
+    /// The same with nothing but the runs that have up to so many faults at points, one at least. It [ends](Hunter::is_done)
+    /// when they are played.
+    #[must_use]
+    pub fn with_faults_up_to(self, most: usize) -> Hunter {
+        Hunter { points: self.points.exhaustive(most), ..self }
+    }
+
+    /// Whether all runs of [`Hunter::with_faults_up_to`] are played. Any other hunt never ends.
+    pub fn is_done(&self) -> bool {
+        self.points.is_exhaustive() && self.points.is_done()
     }
 
     /// The same as a part of a grade: clients send only the exam's requests, and every run ends by asking every node.
@@ -190,39 +222,59 @@ impl Hunter {
     /// # Errors
     /// The scenario cannot be played.
     pub fn turn(&mut self) -> Result<Option<Catch>, Unplayable> {
-        let number = self.next;
+        let turn = self.next;
         self.next += self.step;
         self.latest = None;
+        Ok(self.play(turn)?.map(|catch| Catch { number: turn, ..catch }))
+    }
+
+    fn play(&mut self, turn: u64) -> Result<Option<Catch>, Unplayable> {
+        // Runs at points leave the others as they would be without them.
+        let number = turn - self.points.spent.turns * self.step + self.seed_offset;
         let draw = Draw::new(number ^ HUNTING);
         let is_test = Capabilities::of(&self.base).is_maelstrom_test;
         let is_first =
-            if self.exam.is_some() { self.done.runs == 0 && number.is_multiple_of(self.step) } else { number == 0 };
+            if self.exam.is_some() { self.done.runs == 0 && turn.is_multiple_of(self.step) } else { turn == 0 };
         if is_first && (is_test || self.only && self.wanted.is_none()) {
             return self.as_written(self.base.clone(), draw, number);
         }
         if let Some(exam) = self.exam.clone() {
             return self.graded(&exam, draw, number);
         }
+        if self.points.is_exhaustive() {
+            return self.at_point(number);
+        }
         // No turn of a program is cheap, so none has to wait for the others.
-        let (strategy, nth) = self.shares.next(if is_test { u64::MAX } else { self.done.events });
+        let (strategy, nth) = self.shares.next(if is_test { u64::MAX } else { self.random_events() });
         let (work, news) = (self.work, self.coverage.news);
         let caught = match strategy {
             Strategy::Repeat => self.own_test(draw, number, nth),
             Strategy::Short if is_test => self.short_test(draw, number),
             Strategy::Long if is_test => self.long_test(draw, number),
             Strategy::Short => self.short(draw, number),
-            Strategy::Sweep => self.sweep(draw, number, nth * self.step + number % self.step),
+            Strategy::Sweep => self.sweep(draw, number, nth * self.step + turn % self.step + self.seed_offset),
             Strategy::Long if self.only => self.trial(draw, number),
             Strategy::Long => self.long(draw, number, nth),
             Strategy::Walk => self.walk(draw, number),
+            Strategy::Points => self.at_point(number),
         };
+        if self.points.is_done() {
+            self.shares.remove(Strategy::Points);
+        }
         self.shares.charge(strategy, self.work - work, self.coverage.news > news);
         caught
     }
 
+    /// The events of all runs but those at points.
+    fn random_events(&self) -> u64 {
+        self.done.events - self.points.spent.events
+    }
+
     /// How far the hunt has looked. Walks do not count.
     pub fn covered(&self) -> Covered {
-        self.coverage.covered.clone()
+        let mut covered = self.coverage.covered.clone();
+        covered.add(&self.points.covered());
+        covered
     }
 
     /// Whether nothing of a catch's kind was told yet.

@@ -5,7 +5,7 @@ use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::internal::faults::plural_of;
 use netsplit_scenario::{Scenario, open_to_judge};
 use netsplit_sim::{Intervention, Ratio};
-use netsplit_study::internal::early_timeouts;
+use netsplit_study::internal::{NetworkExcess, early_timeouts};
 use serde::{Deserialize, Serialize};
 use std::fmt::{self, Display, Formatter};
 
@@ -17,6 +17,9 @@ pub struct NeededFaults {
     /// Nothing if the run is no program's test.
     #[serde(skip_serializing_if = "Option::is_none")]
     faults_not_in_test: Option<Vec<String>>,
+    /// What its network does that the scenario's own would not.
+    #[serde(default)]
+    pub beyond_network: Vec<NetworkExcess>,
 }
 
 impl NeededFaults {
@@ -32,6 +35,7 @@ impl NeededFaults {
         NeededFaults {
             faults: needed.iter().map(|(name, _)| name.to_string()).collect(),
             faults_not_in_test: Capabilities::of(base).is_maelstrom_test.then(unasked),
+            beyond_network: NetworkExcess::of(found, base),
         }
     }
 }
@@ -47,8 +51,8 @@ fn has(run: &Scenario, kind: FaultKind, base: &Scenario) -> bool {
         FaultKind::Fire => is_planned && has_early_timeouts(run),
         FaultKind::Lose => is_planned || links.any(|link| link.loss != Ratio::ZERO),
         FaultKind::Again => is_planned || links.any(|link| link.duplicate != Ratio::ZERO),
-        FaultKind::Hold => is_planned || links.any(|link| link.reorder != Ratio::ZERO),
-        FaultKind::Slow => links.any(|link| (link.latency, link.fifo) != (base.link.latency, base.link.fifo)),
+        FaultKind::Hold => is_planned || links.any(|link| link.reorder != Ratio::ZERO || base.link.fifo && !link.fifo),
+        FaultKind::Slow => links.any(|link| link.latency != base.link.latency),
         FaultKind::Disk => is_planned || run.disk != base.disk,
         _ => is_planned,
     }

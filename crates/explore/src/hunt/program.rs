@@ -68,7 +68,7 @@ impl Hunter {
     }
 
     /// The test with a time limit, about so many requests, and no faults.
-    fn calm_test(&self, limit: Span, requests: u64, seed: u64) -> Scenario {
+    pub(super) fn calm_test(&self, limit: Span, requests: u64, seed: u64) -> Scenario {
         let rate = (Span::secs(requests).0 / limit.0).max(1) as u32;
         let calm =
             Scenario { seed, timeline: Vec::new(), workload: Vec::new(), expect: Vec::new(), ..self.base.clone() };

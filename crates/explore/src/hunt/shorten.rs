@@ -20,7 +20,7 @@ impl Hunter {
             gave_up = state.gave_up;
             progress(state)
         })?;
-        if small.scenario.timeline.len() <= MOST_ENTRIES {
+        if small.scenario.timeline.len() <= MOST_ENTRIES || self.points.is_exhaustive() {
             return Ok(small);
         }
         // In such a run, every fault changes the timing of all later ones.

@@ -17,6 +17,8 @@ pub enum Strategy {
     Walk,
     /// A program's own test with another seed.
     Repeat,
+    /// The next fault at the next point.
+    Points,
 }
 
 impl Strategy {
@@ -28,6 +30,7 @@ impl Strategy {
             Strategy::Long => (6, 16_000),
             Strategy::Walk => (1, 16_000),
             Strategy::Repeat => (4, 0),
+            Strategy::Points => (7, 64_000),
         }
     }
 }
@@ -43,13 +46,13 @@ struct Account {
 
 impl Shares {
     pub fn new() -> Shares {
-        let all = [Strategy::Short, Strategy::Sweep, Strategy::Long, Strategy::Walk];
+        let all = [Strategy::Short, Strategy::Sweep, Strategy::Long, Strategy::Walk, Strategy::Points];
         Shares(all.map(|strategy| Account { strategy, turns: 0, charged: 0 }).into())
     }
 
     /// The strategies for a program.
     pub fn of_program() -> Shares {
-        let all = [Strategy::Short, Strategy::Repeat, Strategy::Sweep, Strategy::Long];
+        let all = [Strategy::Short, Strategy::Repeat, Strategy::Sweep, Strategy::Long, Strategy::Points];
         Shares(all.map(|strategy| Account { strategy, turns: 0, charged: 0 }).into())
     }
 
@@ -135,7 +138,7 @@ mod tests {
 
     #[test]
     fn work_is_shared_whatever_a_turn_costs_and_news_double_a_share() {
-        let (mut shares, mut work) = (Shares::new(), [0u64; 5]);
+        let (mut shares, mut work) = (Shares::new(), [0u64; 6]);
         for _ in 0..20_000 {
             let (strategy, _) = shares.next(u64::MAX);
             let cost = if strategy == Strategy::Long { 20_000 } else { 500 };

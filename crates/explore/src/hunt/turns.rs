@@ -37,7 +37,7 @@ impl Hunter {
     /// of every length.
     fn horizon(&self) -> u32 {
         let least = 16 * names::size(&self.base) as u64;
-        (least + self.done.events.isqrt() / 4).min(LONG_RUN.into()) as u32
+        (least + self.random_events().isqrt() / 4).min(LONG_RUN.into()) as u32
     }
 
     /// A scenario as it stands.
@@ -204,7 +204,8 @@ impl Hunter {
         }
         self.done.events += events as u64;
         // The work of an event in the other runs is the best guess for what a script's handlers take here.
-        self.work += events as u64 * (self.work / self.done.events.max(1)).max(WALKED_EVENT);
+        let usual = (self.work - self.points.spent.work) / (self.done.events - self.points.spent.events).max(1);
+        self.work += events as u64 * usual.max(WALKED_EVENT);
         let Some(found) = found else { return Ok(None) };
         let shortest = walker.shorten(found);
         let Some(scenario) = walker.replay(&shortest, &self.base, &self.asks)? else { return Ok(None) };
@@ -227,12 +228,12 @@ impl Hunter {
         let mut attack = self.attack(self.fitted(scenario), draw)?;
         attack.reorders = true;
         attack.mean_latency = network_profile::mean_latency(&scenario.link);
-        attack.changes = draw.one_in(3) && self.done.events >= ORDINARY;
+        attack.changes = draw.one_in(3) && self.random_events() >= ORDINARY;
         attack.play_until(Phase::default(), Time::ZERO, MOST_EVENTS);
         Ok(attack)
     }
 
-    fn attack(&mut self, scenario: Scenario, draw: &mut Draw) -> Result<Attack, Unplayable> {
+    pub(super) fn attack(&mut self, scenario: Scenario, draw: &mut Draw) -> Result<Attack, Unplayable> {
         let watch = self.wanted.as_ref().map(|wanted| Watch::new(wanted.query.clone()));
         let own = Draw::new(draw.0.below(u64::MAX));
         let mut attack = Attack::new(open_to_judge(scenario)?, watch, self.allowance.clone(), own);
@@ -267,14 +268,19 @@ impl Hunter {
         attack.play_until(Phase::quiet(quiet.scale(1, 4)), until, events.min(MOST_EVENTS));
     }
 
-    /// Counts a run and judges it.
-    pub(super) fn judge(&mut self, number: u64, attack: Attack) -> Option<Catch> {
+    /// Counts the work and the events of a run, and takes back the coverage.
+    pub(super) fn count(&mut self, attack: &mut Attack) {
         self.work += attack.work();
+        self.done.events += u64::from(attack.events());
+        self.coverage = std::mem::take(&mut attack.coverage);
+        self.done.reached = self.done.reached.max(self.coverage.count() as u64);
+    }
+
+    /// Counts a run and judges it.
+    pub(super) fn judge(&mut self, number: u64, mut attack: Attack) -> Option<Catch> {
+        self.count(&mut attack);
         self.done.runs += 1;
-        let Attack { session, matched, coverage, .. } = attack;
-        self.done.events += u64::from(session.cursor().events);
-        self.coverage = coverage;
-        self.done.reached = self.coverage.count() as u64;
+        let Attack { session, matched, .. } = attack;
         match self.verdict(number, &*session, matched) {
             Ok(catch) => return catch,
             Err(reason) => {

@@ -17,6 +17,7 @@
 //!
 //! [`Protocol::is_outdated`]: netsplit_sim::Protocol::is_outdated
 
+mod fifo;
 mod numbers;
 mod replay;
 mod requests;

@@ -40,7 +40,7 @@ pub fn scenario(
         names.send(steps, &event.sent);
     }
     let scenario = Scenario {
-        link: Link { latency: Latency::Constant(NEVER), ..Link::default() },
+        link: Link { latency: Latency::Constant(NEVER), fifo: base.link.fifo, ..Link::default() },
         special: Vec::new(),
         disk: Span::ZERO,
         until: now + pace,

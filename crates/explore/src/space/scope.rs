@@ -52,7 +52,8 @@ impl Scope {
 /// Any message may be late, lost or doubled, and timers expire at any moment. There is no way to count that.
 fn untolerated(tolerance: &Tolerance, bounds: Bounds) -> Vec<&'static str> {
     let is_tried = |kind| match kind {
-        FaultKind::Hold | FaultKind::Lose | FaultKind::Again => true,
+        FaultKind::Lose | FaultKind::Hold => true,
+        FaultKind::Again => !tolerance.fifo,
         FaultKind::Fire => bounds.timeouts > 0,
         _ => false,
     };

@@ -1,7 +1,9 @@
 //! Runs a whole exploration on one or more threads, and reports what it proves.
 
+use super::fifo::Fifo;
 use super::{Bounds, Find, Space, Standing, Worker, tolerated};
 use crate::hunt::Covered;
+use netsplit_protocols::any::AnyLocals;
 use netsplit_scenario::{Scenario, Tree, Unplayable, locals, names};
 use netsplit_sim::Planned;
 use netsplit_text::grouped;
@@ -61,7 +63,7 @@ pub fn explore_with_coverage(
     threads: usize,
     enough: &mut dyn FnMut(&Space) -> bool,
 ) -> Result<Option<(Explored, Covered)>, Unplayable> {
-    let Some(first) = locals(base, asks)? else { return Ok(None) };
+    let Some(first) = processes(base, asks)? else { return Ok(None) };
     let invariants = first.invariants().to_vec();
     let nodes = names::size(base);
     let bounds = tolerated(base, bounds);
@@ -85,6 +87,12 @@ pub fn explore_with_coverage(
     let (states, depth, (memory, _)) = (space.len(), space.depth(), space.bytes());
     let explored = Explored { bounds, standing, states, depth, memory, invariants, clock, gambled, scenario };
     Ok(Some((explored, space.registry.covered())))
+}
+
+/// The scenario's processes, on the links that its protocol needs.
+fn processes(base: &Scenario, asks: &[Planned<Tree>]) -> Result<Option<Box<dyn AnyLocals>>, Unplayable> {
+    let Some(plain) = locals(base, asks)? else { return Ok(None) };
+    Ok(Some(if base.tolerates().fifo { Box::new(Fifo::new(plain, names::size(base))) } else { plain }))
 }
 
 fn alone(space: &mut Space, worker: &mut Worker, enough: &mut dyn FnMut(&Space) -> bool) -> Standing {
@@ -114,7 +122,7 @@ fn side_by_side(
         for _ in 0..others {
             scope.spawn(|| {
                 // It has been played before, so it can be.
-                let mut worker = locals(base, asks).ok().flatten().map(|locals| read().worker(locals));
+                let mut worker = processes(base, asks).ok().flatten().map(|locals| read().worker(locals));
                 loop {
                     meet.wait();
                     if now() != Standing::Underway {

@@ -61,6 +61,14 @@ pub trait Host {
     fn timer(&mut self, _timer: u16, _arguments: Value, _after: Option<(u64, u64)>) -> Result<(), Wrong> {
         Err(Wrong(told!("only nodes have timers", "只有节点才有定时器")))
     }
+    /// Ends a request whose outcome is unknown, and which will not take effect later.
+    ///
+    /// # Errors
+    /// It is not possible here.
+    #[doc(hidden)]
+    fn abandon(&mut self, _request: OpId) -> Result<(), Wrong> {
+        Err(Wrong(told!("only nodes can end a request", "只有节点才能结束请求")))
+    }
     /// A node's variable, for an invariant.
     ///
     /// # Errors

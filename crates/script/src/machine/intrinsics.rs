@@ -57,6 +57,10 @@ impl Machine<'_> {
                 self.pay(values.iter().map(Value::weight).sum(), expr)?;
                 self.host.draw(mark, &values).map_err(wrong)?;
             }
+            (Intrinsic::Abandon, [request]) => {
+                let (id, _) = self.request(request)?;
+                self.host.abandon(id).map_err(wrong)?;
+            }
             (Intrinsic::Print, _) => {
                 let text = self.words(given)?;
                 self.host.print(text);

@@ -9,7 +9,7 @@ use crate::machine::{Act, Host};
 use crate::mistake::Wrong;
 use crate::program::{Known, Message};
 use crate::value::{HEAVIEST, Size, Value};
-use netsplit_sim::{Cx, NodeId, Span, Trace, told};
+use netsplit_sim::{Cx, NodeId, OpId, Span, Trace, told};
 use std::cell::OnceCell;
 use std::ops::Range;
 
@@ -182,6 +182,10 @@ impl Host for Here<'_, '_> {
             }
             None => self.timers.stop(name, &arguments).into_iter().for_each(|timer| self.cx.cancel_timer(timer)),
         }
+        Ok(())
+    }
+    fn abandon(&mut self, request: OpId) -> Result<(), Wrong> {
+        self.cx.reply(request, Answer::ABANDONED);
         Ok(())
     }
     fn random(&mut self, n: u64) -> u64 {

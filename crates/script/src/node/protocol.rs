@@ -10,6 +10,9 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+/// How a history writes the answer to a request that was abandoned.
+pub const ABANDONED: &str = "abandoned";
+
 /// The protocol of all scripts.
 #[derive(Clone, Copy, Debug)]
 pub struct Script;
@@ -35,8 +38,7 @@ pub struct Request {
 }
 
 /// What clients are told. The names are those of all stores (`protocols::shared::kv`), so that their histories are judged.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Answer {
     /// It is done.
     Ok,
@@ -53,6 +55,16 @@ pub enum Answer {
     },
     /// The script knows no such request, and nothing was changed.
     Unsupported,
+}
+
+impl Answer {
+    /// Nobody knows whether it was done, and it will not be done later. The variants are released, so this is the one value that
+    /// no `reply` gives.
+    pub(crate) const ABANDONED: Answer = Answer::Value(Value::None);
+
+    pub(crate) fn is_abandoned(&self) -> bool {
+        *self == Answer::ABANDONED
+    }
 }
 
 /// A timer by its name.
@@ -118,6 +130,24 @@ pub(super) fn answer(request: &str, value: Value) -> Answer {
         ("cas", Value::Bool(false)) => Answer::CasFailed,
         ("put" | "delete" | "cas", _) | (_, Value::None) => Answer::Ok,
         (_, value) => Answer::Value(value),
+    }
+}
+
+impl Serialize for Answer {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        match self {
+            _ if self.is_abandoned() => to.serialize_unit_variant("Answer", 6, ABANDONED),
+            Answer::Ok => to.serialize_unit_variant("Answer", 0, "ok"),
+            Answer::Value(value) => to.serialize_newtype_variant("Answer", 1, "value", value),
+            Answer::Absent => to.serialize_unit_variant("Answer", 2, "absent"),
+            Answer::CasFailed => to.serialize_unit_variant("Answer", 3, "cas-failed"),
+            Answer::Refused { reason } => {
+                let mut parts = to.serialize_struct_variant("Answer", 4, "refused", 1)?;
+                parts.serialize_field("reason", reason)?;
+                parts.end()
+            }
+            Answer::Unsupported => to.serialize_unit_variant("Answer", 5, "unsupported"),
+        }
     }
 }
 

@@ -6,6 +6,7 @@ use crate::token::{KEYWORDS, Kind, Token, tokens};
 
 /// The words that have a meaning in some places, and are names everywhere else.
 pub const CONTEXTUAL: &[&str] = &[
+    "abandon",
     "all",
     "answers",
     "any",

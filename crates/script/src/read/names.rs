@@ -131,6 +131,9 @@ impl<'a> Reader<'a> {
         if name == "hash" {
             return Ok(Intrinsic::Hash.call(self.given(name, span, 1..=1)?));
         }
+        if name == "abandon" {
+            return Ok(Intrinsic::Abandon.call(self.given(name, span, 1..=1)?));
+        }
         if name == "default" {
             return Ok(Intrinsic::Default.call(self.given(name, span, 2..=2)?));
         }

@@ -2,7 +2,7 @@
 
 use super::durable::Disks;
 use super::inputs::Held;
-use super::limits::{Usage, size_of_world};
+use super::limits::{Consumer, Usage, size_of_world};
 use super::liveness::{Deadline, is_at_rest};
 use super::observer::{Observer, Outcome};
 use super::reads::Reads;
@@ -75,8 +75,8 @@ impl Monitor<Script> for Judge {
         self.disks.after(scene);
         self.note_crash(scene);
         let mut found = vec![gone_wrong(scene), self.flood.after(scene, scene.world.size().pow(2))];
-        let cost = self.check_invariants(scene, works_since, &mut found);
-        if self.usage.count(scene, cost) {
+        self.check_invariants(scene, works_since, &mut found);
+        if self.usage.count(scene) {
             self.usage.measured(self.bytes(scene.world));
         }
         if self.usage.reached.is_some() {
@@ -153,16 +153,16 @@ impl Judge {
         }
     }
 
-    /// Adds the violations of the scripts' own invariants to `found`, and returns the work that they take.
+    /// Adds the violations of the scripts' own invariants to `found`, and counts the work that they take.
     fn check_invariants(
         &mut self,
         scene: &Scene<Script>,
         works_since: Option<Time>,
         found: &mut Vec<Result<(), Violation>>,
-    ) -> Cost {
-        let (now, mut total) = (scene.world.now(), Cost::default());
+    ) {
+        let now = scene.world.now();
         let steady = self.steady.after(scene);
-        let Some(deployment) = &self.deployment else { return total };
+        let Some(deployment) = &self.deployment else { return };
         let calm = works_since.map_or(Span::ZERO, |since| now.since(since));
         for Observed { design, ghosts, checks } in &mut self.observers {
             let program = &design.program;
@@ -172,7 +172,7 @@ impl Judge {
                 }
                 check.deadline.iter_mut().for_each(|deadline| deadline.watch(scene, works_since));
                 if let Some(held) = check.held.as_ref().filter(|held| held.is_unchanged(scene, ghosts)) {
-                    total += held.cost;
+                    self.usage.charge(Consumer::Invariant(invariant.name), held.cost);
                     continue;
                 }
                 check.held = None;
@@ -202,10 +202,9 @@ impl Judge {
                         found.push(Err(mistaken(scene, scene.node.unwrap_or(NodeId(0)), program, &mistake)));
                     }
                 }
-                total += cost;
+                self.usage.charge(Consumer::Invariant(invariant.name), cost);
             }
         }
-        total
     }
 
     /// A ghost variable of the script or exam that has an invariant.

@@ -32,12 +32,56 @@ const SLACK: u64 = 4 << 20;
 /// The smaller disks of all crashed nodes together take a few megabytes at most.
 const LARGE_DISK: u64 = 100;
 
+/// What takes steps, by its name in the script.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Consumer {
+    Start,
+    Message(&'static str),
+    Timer(&'static str),
+    Request(&'static str),
+    Invariant(&'static str),
+    /// Variables are hashed and measured, whatever changed them.
+    Variables,
+}
+
+impl Consumer {
+    /// The handler of an event, if it has one.
+    fn of(scene: &Scene<Script>) -> Option<Consumer> {
+        let Scene { trace, history, event, .. } = *scene;
+        match trace.event(event)?.what {
+            What::Deliver(id) => Some(Consumer::Message(trace.message(id)?.tag.name)),
+            What::Timer(name) => Some(Consumer::Timer(name)),
+            What::Durable => None,
+            What::Boot | What::Fault(_) => {
+                let request = history.operations().last().filter(|operation| operation.invoked.0 == event);
+                Some(request.map_or(Consumer::Start, |operation| Consumer::Request(operation.op.name)))
+            }
+        }
+    }
+
+    fn localise(self) -> Bilingual {
+        match self {
+            Consumer::Start => told!("`on start`", "`on start` "),
+            Consumer::Message(name) => told!("`on {name}`", "`on {name}` "),
+            Consumer::Timer(name) => told!("`on timer {name}`", "`on timer {name}` "),
+            Consumer::Request(name) => told!("`on request {name}`", "`on request {name}` "),
+            Consumer::Invariant(name) => told!("the invariant `{name}`", "不变式 `{name}` "),
+            Consumer::Variables => {
+                told!("large variables, which cost steps at every event,", "大的变量（每个事件都消耗步数）")
+            }
+        }
+    }
+}
+
 /// How much of its limits a run has used.
 #[derive(Clone, Default)]
 pub(super) struct Usage {
     pub steps: u64,
+    steps_of: Map<Consumer, u64>,
     /// The limit that is reached.
     pub reached: Option<Box<Bilingual>>,
+    /// The parts that this event has copied so far. Eight of them make a step.
+    copied: u64,
     lines: u64,
     answered: u64,
     /// The bytes at the latest measurement, and the most that can have been added since.
@@ -48,8 +92,22 @@ pub(super) struct Usage {
 }
 
 impl Usage {
-    /// Counts an event, and the work of the invariants after it. Returns whether the memory must be measured.
-    pub fn count(&mut self, scene: &Scene<Script>, mut cost: Cost) -> bool {
+    /// Counts the work of a handler or an invariant.
+    pub fn charge(&mut self, consumer: Consumer, cost: Cost) {
+        self.steps += cost.steps + cost.carried;
+        *self.steps_of.entry(consumer).or_default() += cost.steps + cost.carried + cost.copied / 8;
+        // A step makes one small list at most. A message may need the counters of a new link.
+        self.grown += 128 * cost.steps + 32 * cost.copied + 1_024 * cost.messages;
+        self.copied += cost.copied;
+    }
+
+    fn add_steps(&mut self, consumer: Consumer, steps: u64) {
+        self.steps += steps;
+        *self.steps_of.entry(consumer).or_default() += steps;
+    }
+
+    /// Counts an event, once its invariants are charged. Returns whether the memory must be measured.
+    pub fn count(&mut self, scene: &Scene<Script>) -> bool {
         let Scene { world, trace, history, event, node } = *scene;
         let mut hashed = 0;
         if let Some((node, view)) = node.and_then(|node| Some((node, world.view(node)?))) {
@@ -58,13 +116,12 @@ impl Usage {
             if on_disk >= LARGE_DISK || self.large_disks.contains_key(&node) {
                 self.large_disks.insert(node, on_disk);
             }
-            if trace.event(event).is_some_and(|row| row.what != What::Durable) {
-                cost += view.cost();
-            }
+            Consumer::of(scene).into_iter().for_each(|handler| self.charge(handler, view.cost()));
         }
-        self.steps += cost.steps + cost.copied / 8 + hashed / 4 + cost.carried;
-        // A step makes one small list at most. A message may need the counters of a new link, and a write copies the variables.
-        self.grown += 128 * cost.steps + 32 * (cost.copied + hashed.min(400)) + 1_024 * (1 + cost.messages);
+        self.steps += std::mem::take(&mut self.copied) / 8;
+        self.add_steps(Consumer::Variables, hashed / 4);
+        // A write copies the variables.
+        self.grown += 32 * hashed.min(400) + 1_024;
         let (lines, path) = (trace.lines_of(event).count() as u64, trace.path_of(event).count() as u64);
         self.lines += lines + (path - lines).saturating_sub(FREE_BRANCHES);
         for operation in history.answered_in(event) {
@@ -82,9 +139,12 @@ impl Usage {
                 "脚本的一次运行最多记录 {MOST_RECORDS} 个事件、消息和响应的部分"
             ));
         } else if self.steps >= MOST_STEPS {
+            let (consumer, steps) = self.steps_of.iter().max_by_key(|(_, steps)| **steps).expect("steps were counted");
+            let (consumer, percent) = (consumer.localise(), 100 * steps / self.steps);
             self.reach(told!(
-                "a script's run takes {MOST_STEPS} steps at most; large variables and messages cost steps at every event",
-                "脚本的一次运行最多 {MOST_STEPS} 步；大的变量和消息在每个事件中都消耗步数"
+                [consumer],
+                "a script's run takes {MOST_STEPS} steps at most, and {consumer} took {percent} % of them",
+                "脚本的一次运行最多 {MOST_STEPS} 步，其中 {consumer}用去了 {percent}%"
             ));
         }
         self.grown > MOST_BYTES.saturating_sub(self.measured).max(SLACK)
@@ -99,7 +159,7 @@ impl Usage {
     /// Notes how many bytes the run holds now.
     pub fn measured(&mut self, bytes: u64) {
         (self.measured, self.grown) = (bytes, 0);
-        self.steps += bytes / 64;
+        self.add_steps(Consumer::Variables, bytes / 64);
         if bytes > MOST_BYTES {
             self.reach(told!(
                 "a script's variables and messages in transit take {MOST_MEGABYTES} MB at most",

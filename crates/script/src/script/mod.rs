@@ -28,6 +28,7 @@ pub mod internal {
     pub use crate::Value;
     pub use crate::exam::{Domain, ExamRequest, computes_with, mentions, recovery, requests};
     pub use crate::flow::{Effect, Flow, Output, Source, flow};
+    pub use crate::node::ABANDONED;
 }
 
 use crate::node::{Deployed, Deployment};

@@ -115,6 +115,7 @@ fn lost_write((node, crash, name): (NodeId, EventId, &str)) -> Evidence {
 /// An answer as the script gave it.
 fn said(answer: &Answer) -> Value {
     match answer {
+        _ if answer.is_abandoned() => Value::text(crate::node::ABANDONED),
         Answer::Ok => Value::Bool(true),
         Answer::Value(value) => value.clone(),
         Answer::CasFailed => Value::Bool(false),

@@ -46,7 +46,8 @@ impl Allowance {
             networked = Some(nodes);
             first_service = nodes.saturating_add(names::count(scenario, &about.parts[1]));
         }
-        let budget = tolerance.budget(only).unwrap_or_else(|| FaultBudget::usual(names::liars(about, scenario)));
+        let usual = || tolerance.in_order(FaultBudget::usual(names::liars(about, scenario)));
+        let budget = tolerance.budget(only).unwrap_or_else(usual);
         let of_links = tolerance.across(scenario.sites().build().farthest());
         let (jumped, requests) = Default::default();
         Allowance {
@@ -79,7 +80,13 @@ impl Allowance {
     /// those must be unlimited.
     pub fn network(&self, base: &Scenario, link: Link, disk: Span) -> (Link, Span) {
         let any_disk = self.budget.most(FaultKind::Disk).is_none() && self.tolerance.reliable.is_empty();
+        let link = self.in_order(link);
         (if self.allows_link(&link) { link } else { self.link }, if any_disk { disk } else { base.disk })
+    }
+
+    /// The link with its messages in order, if the protocol needs that.
+    pub(super) fn in_order(&self, link: Link) -> Link {
+        Link { fifo: link.fifo || self.tolerance.fifo, ..link }
     }
 
     fn allows_link(&self, link: &Link) -> bool {

@@ -6,6 +6,7 @@ mod anything;
 mod bug_rates;
 mod draw;
 pub(crate) mod early_timeouts;
+pub(crate) mod excess;
 mod replay;
 mod request_rate;
 pub(crate) mod shrink;

@@ -1,5 +1,6 @@
 //! Replays a run for the shrinker, and measures the work that a run takes.
 
+use super::excess::is_out_of_order;
 use super::{Judge, first_flaw};
 use crate::flaws::Flaw;
 use netsplit_run::session::{Recorded, Session};
@@ -32,12 +33,21 @@ pub struct Replay {
     pub(super) work: u64,
     /// The most nodes that were crashed or paused at once.
     pub(super) down: usize,
+    /// Whether a message overtook another, although the protocol needs them in order.
+    pub(super) breaks_fifo: bool,
 }
 
 impl Replay {
     /// A run that was played, and when it showed what is looked for, if it did.
     pub fn of(session: &dyn Session, at: Option<Time>) -> Replay {
-        Replay { at, events: session.cursor().events, work: work(session), down: most_down(session.trace()) }
+        let breaks_fifo = at.is_some() && session.scenario().tolerates().fifo && is_out_of_order(session.trace());
+        Replay {
+            at,
+            events: session.cursor().events,
+            work: work(session),
+            down: most_down(session.trace()),
+            breaks_fifo,
+        }
     }
     /// A run of which only that time is known.
     pub(super) fn at(at: Option<Time>) -> Replay {

@@ -43,6 +43,9 @@ impl Attack {
         if !self.allowance.admit_request(&what, self.session.cursor().time, self.session.scenario()) {
             return;
         }
+        if self.breaks_fifo(&what) {
+            return;
+        }
         self.allowance.bound_clock(&mut what);
         let mut late = None;
         if let Intervention::Delay(name, by) = what {
@@ -62,7 +65,30 @@ impl Attack {
         self.intervene(what);
     }
 
+    /// Whether an intervention could let a message overtake another, although the protocol needs them in order.
+    pub(super) fn breaks_fifo(&self, what: &Intervention<Tree>) -> bool {
+        // A message that is doubled goes behind all others that are due at the same time.
+        let has_follower = |name: &MsgName| {
+            let mut on_link = self.in_flight();
+            on_link.retain(|mail| (mail.name.from, mail.name.to) == (name.from, name.to));
+            let due = on_link.iter().find(|mail| mail.name == *name).map(|mail| mail.due);
+            on_link.iter().any(|mail| mail.name.nth > name.nth && Some(mail.due) == due)
+        };
+        self.allowance.tolerance().fifo
+            && match what {
+                Intervention::Delay(..) => true,
+                Intervention::Duplicate(name) => has_follower(name),
+                _ => false,
+            }
+    }
+
     pub(super) fn admit(&mut self, what: &Intervention<Tree>) -> bool {
+        let (down, reserved) = self.outages_to_count();
+        self.allowance.admit(what, &down, reserved)
+    }
+
+    /// If only so many nodes may be down: those that are, and how many the scenario's timeline will yet stop.
+    pub(super) fn outages_to_count(&self) -> (Vec<NodeId>, usize) {
         let (mut down, mut reserved) = (Vec::new(), 0);
         if let Some(world) = self.world().filter(|_| self.allowance.tolerance().down.is_some()) {
             down.extend((0..self.shown.len() as u16).map(NodeId).filter(|it| world.condition(*it) != Condition::Up));
@@ -70,7 +96,7 @@ impl Attack {
             let stops = |kind| matches!(kind, FaultKind::Crash | FaultKind::Wipe | FaultKind::Pause);
             reserved = later.filter(|it| FaultKind::of(&it.what).is_some_and(stops)).count();
         }
-        self.allowance.admit(what, &down, reserved)
+        (down, reserved)
     }
 
     pub(super) fn in_flight(&self) -> Vec<MailNow> {

@@ -18,16 +18,21 @@ impl Reader<'_> {
         let reliable =
             fields.read("reliable", |value| value.list()?.into_iter().map(|name| self.node(name)).collect())?;
         let delay = fields.read("delay", Value::span)?;
+        let fifo = fields.read("fifo", Value::bool)?.unwrap_or(false);
         // It bounds both directions, so its sign says nothing.
         let drift = fields.read("drift", Value::drift)?.map(i32::unsigned_abs);
         let offset = fields.read("offset", Value::span)?;
         let requests = fields.read("requests", |value| self.intervals(value))?.unwrap_or_default();
-        let stated = Tolerance { faults, down, reliable: reliable.unwrap_or_default(), delay, drift, offset, requests };
+        let reliable = reliable.unwrap_or_default();
+        let stated = Tolerance { faults, down, reliable, delay, fifo, drift, offset, requests };
         let left = stated.across(sites.build().farthest());
         if let (Some(delay), Some(value)) = (delay, fields.get("delay"))
             && !links.iter().all(|link| left.allows_link(link))
         {
             self.doubt(Doubt::Odd(value.wrong(tolerance::slower_network(delay))));
+        }
+        if let Some(value) = fields.get("fifo").filter(|_| fifo && !links.iter().all(|link| link.fifo)) {
+            self.doubt(Doubt::Odd(value.wrong(tolerance::reordering_network())));
         }
         fields.done()?;
         Ok(stated)

@@ -198,6 +198,7 @@ fn reduced<'a>(
         settled,
         leeway,
         most_down,
+        may_break_fifo: first.breaks_fifo,
         most_early: None,
         state,
         limit: 0,
@@ -278,6 +279,8 @@ struct Smaller<'a> {
     settled: bool,
     leeway: Leeway<'a>,
     most_down: usize,
+    /// Only if the first run does, by the scenario's own network or timeline.
+    may_break_fifo: bool,
     /// The early timeouts of the first run, if it has late ones too. A shorter pause would make those early.
     most_early: Option<usize>,
     state: Shrinking,
@@ -372,10 +375,12 @@ impl Smaller<'_> {
             Leeway::Any(base) => (base.link, base.disk),
             _ => (self.scenario.link, self.scenario.disk),
         };
+        let in_order = |scenario: &mut Scenario| scenario.link.fifo |= link.fifo;
         // The searched network may have random faults itself, and must not come back once they are gone.
         let is_searched = plain == Link { loss: Ratio::ZERO, duplicate: Ratio::ZERO, reorder: Ratio::ZERO, ..link };
         (!is_searched && self.try_changed(|scenario| scenario.link = link)
             || self.try_changed(|scenario| scenario.link = plain))
+            | self.try_changed(in_order)
             | self.try_changed(|scenario| scenario.disk = disk)
             | self.try_changed(|scenario| scenario.timeline.iter_mut().for_each(once))
     }
@@ -475,7 +480,8 @@ impl Smaller<'_> {
         let replay = (self.replay)(scenario);
         self.state.spent += replay.work + if matches!(self.leeway, Leeway::Lab) { LAB_START } else { 0 };
         self.report();
-        Some((replay.at.filter(|_| replay.down <= self.most_down)?, replay.events))
+        let is_tolerated = replay.down <= self.most_down && (self.may_break_fifo || !replay.breaks_fifo);
+        Some((replay.at.filter(|_| is_tolerated)?, replay.events))
     }
 
     fn report(&mut self) {

@@ -3,7 +3,7 @@
 use super::Storm;
 use crate::sweep::allowance::Allowance;
 use netsplit_run::tree::Tree;
-use netsplit_sim::{Intervention, NodeId, Planned, Target, Time, in_order};
+use netsplit_sim::{Intervention, NodeId, Planned, Span, Target, Time, in_order};
 
 impl Storm<'_> {
     /// Keeps the faults that are admitted in the order of time. Repairs begin at `ends`.
@@ -11,11 +11,17 @@ impl Storm<'_> {
         let stated = allowance.tolerance();
         let counts_nodes = stated.down.is_some() || !stated.reliable.is_empty() || stated.clock_bounds().is_some();
         let (mut crashed, mut paused) = (Vec::new(), Vec::new());
-        for Planned { when, mut what } in in_order(std::mem::take(&mut self.timeline)) {
+        for Planned { mut when, mut what } in in_order(std::mem::take(&mut self.timeline)) {
             if counts_nodes {
                 self.name_victim(&mut what, &crashed);
             }
             allowance.bound_clock(&mut what);
+            match &mut what {
+                Intervention::Network(link) => *link = allowance.in_order(*link),
+                // A message that arrives in the instant of a resume would overtake those that have waited.
+                Intervention::Resume(_) if allowance.tolerance().fifo => when.at += Span(1),
+                _ => {}
+            }
             let keep = match &what {
                 Intervention::Invoke(..) => allowance.admit_request(&what, when.at, self.scenario),
                 Intervention::Network(link) if when.at >= ends && *link != self.scenario.link => true,

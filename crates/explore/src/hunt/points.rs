@@ -1,0 +1,320 @@
+//! Tries every fault at every point, then every pair of them, and so on. A point is an event at which something is new for its
+//! node (`novelty.rs`). All runs have the same seed and load (`setup.rs`), so a run differs from another only by its faults, and
+//! goes on from a checkpoint of the run with one fault less.
+//!
+//! The parts of a hunt divide the single faults, and each part extends its own. A run is compared only with the one that it
+//! extends. So all parts together play the same runs, however many there are.
+
+mod coverage;
+mod novelty;
+mod setup;
+mod snapshot;
+mod variables;
+
+pub use coverage::{PointCoverage, RunCount};
+
+use super::attack::{Attack, Exposure, Phase, PointFault, Steps};
+use super::coverage::{Coverage, Covered};
+use super::turns::Turn;
+use super::{Catch, FaultKind, Hunter, network_profile};
+use netsplit_scenario::Unplayable;
+use netsplit_sim::digest::digest;
+use netsplit_sim::{EventId, Time};
+use netsplit_study::sweep::Draw;
+use netsplit_text::internal::SharedSort;
+use novelty::Novelty;
+use setup::Setup;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// No hunt gets further than triples, unless it does nothing else.
+const USUAL_FAULTS: usize = 3;
+/// Unless the runs with one more fault were asked for, they are left out if they have more points than this. Listing them would
+/// take over 50 MB, and playing them takes days.
+const MOST_POINTS: u64 = 1_000_000;
+
+/// How far the search has come.
+pub struct PointSearch {
+    most_faults: usize,
+    is_exhaustive: bool,
+    /// Which of the single faults belong to this part: those whose number leaves this rest.
+    part: (u64, u64),
+    setup: Option<Rc<Setup>>,
+    /// How many runs with the current number of faults belong to this part.
+    own_runs: u64,
+    /// The points whose faults are yet to be tried, the next one last.
+    open: Vec<Point>,
+    /// The same for the runs with one more fault. Nothing if those will not be played.
+    deeper: Option<Vec<Point>>,
+    checkpoint: Option<Checkpoint>,
+    coverage: PointCoverage,
+    /// What its runs have reached. Tactics must not take that for what is usual in theirs.
+    reached: Coverage,
+    pub spent: Spent,
+}
+
+/// The search's share of a hunt's counts.
+#[derive(Default)]
+pub struct Spent {
+    pub turns: u64,
+    pub events: u64,
+    pub work: u64,
+}
+
+/// A run that was played, as far as it is needed to extend it.
+struct Run {
+    /// Its faults, each after so many events.
+    faults: Vec<(u32, Vec<Steps>)>,
+    /// The digest of its state at some times.
+    snapshots: Vec<(Time, u64)>,
+}
+
+/// A point of a run, with the faults that can matter there.
+struct Point {
+    run: Rc<Run>,
+    event: EventId,
+    /// So many events are over. Faults of the event's messages may have followed it.
+    after: u32,
+    /// Points of a class have the same sort of event, after the same kinds of faults.
+    class: u64,
+    /// Places in the list of [`Attack::faults_at`].
+    faults: Vec<u16>,
+}
+
+/// A point whose faults are being tried.
+struct Checkpoint {
+    point: Point,
+    attack: Attack,
+    faults: Vec<PointFault>,
+}
+
+/// A point of a run that is being played.
+struct Seen {
+    event: EventId,
+    after: u32,
+    sort: u64,
+    faults: Vec<PointFault>,
+}
+
+impl PointSearch {
+    pub fn new(part: u64, of: u64) -> PointSearch {
+        PointSearch {
+            most_faults: USUAL_FAULTS,
+            is_exhaustive: false,
+            part: (part % of, of),
+            setup: None,
+            own_runs: 0,
+            open: Vec::new(),
+            deeper: Some(Vec::new()),
+            checkpoint: None,
+            coverage: PointCoverage::default(),
+            reached: Coverage::default(),
+            spent: Spent::default(),
+        }
+    }
+
+    /// The same with all runs of up to so many faults, however many there are.
+    pub fn exhaustive(self, most_faults: usize) -> PointSearch {
+        PointSearch { most_faults, is_exhaustive: true, ..self }
+    }
+
+    pub fn is_exhaustive(&self) -> bool {
+        self.is_exhaustive
+    }
+
+    pub fn covered(&self) -> Covered {
+        Covered { points: self.coverage.clone(), ..self.reached.covered.clone() }
+    }
+
+    pub fn is_done(&self) -> bool {
+        self.setup.is_some() && self.open.is_empty() && self.checkpoint.is_none()
+    }
+
+    /// Takes the points of a run that was just counted.
+    fn extend(&mut self, points: Vec<Point>) {
+        let Some(deeper) = &mut self.deeper else { return };
+        deeper.extend(points);
+        let tried = self.coverage.runs.last().map_or(0, |runs| runs.tried);
+        let expected = deeper.len() as u64 * self.own_runs / tried.max(100);
+        if !self.is_exhaustive && expected > MOST_POINTS {
+            self.deeper = None;
+        }
+    }
+
+    /// Goes on to the runs with one more fault, if all others are played.
+    fn go_deeper(&mut self) {
+        while self.open.is_empty() && self.checkpoint.is_none() {
+            let Some(mut points) = self.deeper.take() else { return };
+            let runs = |points: &[Point]| points.iter().map(|point| point.faults.len() as u64).sum();
+            let all = runs(&points);
+            if self.coverage.runs.is_empty() {
+                self.coverage.points = points.len() as u64;
+                self.keep_own(&mut points);
+            }
+            self.coverage.runs.push(RunCount { tried: 0, all });
+            self.own_runs = runs(&points);
+            self.open = rarest_last(points);
+            self.deeper = (self.coverage.runs.len() < self.most_faults).then(Vec::new);
+        }
+    }
+
+    /// Leaves out the single faults of other parts.
+    fn keep_own(&self, points: &mut Vec<Point>) {
+        let (part, of) = self.part;
+        let mut numbers = 0..;
+        points.iter_mut().for_each(|point| point.faults.retain(|_| numbers.next().is_some_and(|nth| nth % of == part)));
+        points.retain(|point| !point.faults.is_empty());
+    }
+}
+
+/// One point of each class comes before the second of any, and rare classes come first.
+fn rarest_last(points: Vec<Point>) -> Vec<Point> {
+    let mut points: Vec<_> = (0u64..).map(|nth| (0, 0, digest(&nth))).zip(points).collect();
+    // Which point of a class is the first, is left to chance.
+    points.shared_sort_by_key(|(order, _)| *order);
+    let mut sizes = BTreeMap::new();
+    for ((nth, ..), point) in &mut points {
+        let size = sizes.entry(point.class).or_insert(0u32);
+        (*nth, *size) = (*size, *size + 1);
+    }
+    points.iter_mut().for_each(|((_, size, _), point)| *size = sizes[&point.class]);
+    points.shared_sort_by_key(|(order, _)| *order);
+    points.into_iter().rev().map(|(_, point)| point).collect()
+}
+
+impl Hunter {
+    /// The next run of the search. The first has no fault.
+    pub(super) fn at_point(&mut self, number: u64) -> Turn {
+        let (events, work) = (self.done.events, self.work);
+        std::mem::swap(&mut self.coverage, &mut self.points.reached);
+        let caught = match self.points.setup.clone() {
+            None => self.without_fault(number),
+            Some(setup) => self.with_next_fault(&setup, number),
+        };
+        std::mem::swap(&mut self.coverage, &mut self.points.reached);
+        self.points.spent.turns += 1;
+        self.points.spent.events += self.done.events - events;
+        self.points.spent.work += self.work - work;
+        self.points.go_deeper();
+        caught
+    }
+
+    fn without_fault(&mut self, number: u64) -> Turn {
+        let setup = Rc::new(self.steady_setup()?);
+        self.points.setup = Some(setup.clone());
+        let attack = self.attack(setup.scenario.clone(), &mut Draw::new(0))?;
+        let run = Run { faults: Vec::new(), snapshots: Vec::new() };
+        Ok(self.play_on(&setup, attack, run, None, number))
+    }
+
+    fn with_next_fault(&mut self, setup: &Setup, number: u64) -> Turn {
+        let mut checkpoint = match self.points.checkpoint.take() {
+            Some(checkpoint) => checkpoint,
+            None => {
+                let Some(point) = self.points.open.pop() else { return Ok(None) };
+                let attack = self.replay_to(setup, &point)?;
+                Checkpoint { faults: attack.faults_at(point.event, setup.outage_at(attack.now())), point, attack }
+            }
+        };
+        let fault = checkpoint.point.faults.pop().and_then(|place| checkpoint.faults.get(usize::from(place)));
+        let Some((fault, mut attack)) = fault.zip(checkpoint.attack.fork()) else { return Ok(None) };
+        let Point { run: before, event, after, .. } = &checkpoint.point;
+        attack.coverage = std::mem::take(&mut self.coverage);
+        attack.inject(&fault.steps);
+        let faults = before.faults.iter().cloned().chain([(*after, fault.steps.clone())]).collect();
+        self.points.coverage.runs.last_mut().into_iter().for_each(|runs| runs.tried += 1);
+        let origin = Origin { before, event: fault.is_of_messages().then_some(*event) };
+        let caught = self.play_on(setup, attack, Run { faults, snapshots: Vec::new() }, Some(origin), number);
+        self.points.checkpoint = Some(checkpoint).filter(|it| !it.point.faults.is_empty());
+        Ok(caught)
+    }
+
+    /// The run of a point, up to there.
+    fn replay_to(&mut self, setup: &Setup, point: &Point) -> Result<Attack, Unplayable> {
+        let mut attack = self.attack(setup.scenario.clone(), &mut Draw::new(0))?;
+        let play_to = |attack: &mut Attack, events: u32| {
+            let more = events.saturating_sub(attack.session.cursor().events);
+            attack.play_until(Phase::default(), network_profile::END, more);
+        };
+        for (after, steps) in &point.run.faults {
+            play_to(&mut attack, *after);
+            attack.inject(steps);
+        }
+        play_to(&mut attack, point.after);
+        self.count(&mut attack);
+        Ok(attack)
+    }
+
+    /// Plays a run from its last fault to its end, judges it, and notes its points.
+    fn play_on(
+        &mut self,
+        setup: &Setup,
+        mut attack: Attack,
+        mut run: Run,
+        origin: Option<Origin>,
+        number: u64,
+    ) -> Option<Catch> {
+        let (points_until, end) = setup.course(origin.as_ref().map(|_| attack.now()));
+        let most_events = attack.session.cursor().events + setup.most_events();
+        let mut novelty = self.points.deeper.is_some().then(|| Novelty::new(&*attack.session));
+        let mut seen = Vec::new();
+        let mut see = |attack: &Attack, event, sort| {
+            let faults = attack.faults_at(event, setup.outage_at(attack.now()));
+            seen.push(Seen { event, after: attack.session.cursor().events, sort, faults });
+        };
+        // A node can fail right after some of its messages were lost.
+        origin.iter().filter_map(|it| it.event).filter(|_| novelty.is_some()).for_each(|event| see(&attack, event, 0));
+        while attack.now() < end {
+            let until = setup.next_snapshot(attack.now()).min(end);
+            if let Some(novelty) = &mut novelty {
+                while let Some(event) = attack.step(until.min(points_until), most_events) {
+                    novelty.of(&*attack.session, event).into_iter().for_each(|sort| see(&attack, event, sort));
+                }
+            }
+            attack.play_until(Phase::default(), until, most_events.saturating_sub(attack.session.cursor().events));
+            if attack.now() < until || attack.is_found() {
+                break;
+            }
+            if !attack.has_open_faults() {
+                let snapshot = (until, snapshot::of(&*attack.session));
+                run.snapshots.push(snapshot);
+                // From here on, it is a run with fewer faults.
+                if let Some(Origin { before, .. }) =
+                    origin.as_ref().filter(|it| it.before.snapshots.contains(&snapshot))
+                {
+                    run.snapshots.extend(before.snapshots.iter().filter(|(at, _)| *at > until));
+                    break;
+                }
+            }
+        }
+        let points = novelty.map(|_| points_of(Rc::new(run), seen, &Exposure::of(&*attack.session)));
+        let caught = self.judge(number, attack);
+        if let (None, Some(points)) = (&caught, points) {
+            self.points.extend(points);
+        }
+        caught
+    }
+}
+
+/// The run that another extends by one fault.
+struct Origin<'a> {
+    before: &'a Run,
+    /// The event whose messages that fault has struck, if it is such a fault.
+    event: Option<EventId>,
+}
+
+/// The points of a run that has ended, without the faults that would change nothing in it. Of those that would first change the
+/// same event in the same way, the last one stays.
+fn points_of(run: Rc<Run>, seen: Vec<Seen>, exposure: &Exposure) -> Vec<Point> {
+    let first_steps = run.faults.iter().filter_map(|(_, steps)| steps.first());
+    let kinds: Vec<_> = first_steps.map(|(what, _)| FaultKind::of(what).map(|kind| kind as u8)).collect();
+    let (mut points, mut effects) = (Vec::new(), BTreeSet::new());
+    for Seen { event, after, sort, faults } in seen.into_iter().rev() {
+        let mut matters = |fault: &PointFault| fault.effect(exposure, after).is_some_and(|it| effects.insert(it));
+        let faults: Vec<u16> = (0..).zip(&faults).filter(|(_, fault)| matters(fault)).map(|(place, _)| place).collect();
+        if !faults.is_empty() {
+            points.push(Point { run: run.clone(), event, after, class: digest(&(sort, &kinds)), faults });
+        }
+    }
+    points
+}

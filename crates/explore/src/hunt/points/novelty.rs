@@ -1,0 +1,75 @@
+//! Finds the points of a run: the events at which a line or branch runs, a variable changes, a timer starts or a type of message
+//! is sent, for the first time at that node since the latest fault.
+
+use super::variables;
+use netsplit_protocols::any::AnyWorld;
+use netsplit_scenario::Session;
+use netsplit_scenario::internal::faults;
+use netsplit_scenario::session::Recorded;
+use netsplit_sim::digest::digest;
+use netsplit_sim::{Condition, EventId, NodeId};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// What a node can do in an event.
+#[derive(Hash)]
+enum Feature<'a> {
+    Line(u16),
+    Send(&'a str),
+    Timer(&'a str),
+    /// Whether the variable is durable, and the digest of its name.
+    Change(bool, u64),
+}
+
+#[derive(Default)]
+pub struct Novelty {
+    /// The digests of the features that each node has had since the latest fault.
+    known: BTreeSet<(NodeId, u64)>,
+    /// The digests of the variables that have not changed since then, under those of their features.
+    unchanged: BTreeMap<(NodeId, u64), u64>,
+}
+
+impl Novelty {
+    /// From a run's cursor on, everything is new.
+    pub fn new(session: &dyn Session) -> Novelty {
+        let mut novelty = Novelty::default();
+        if let Recorded::Run(run) = session.recorded() {
+            (0..run.world().size() as u16).for_each(|node| drop(novelty.changes(run.world(), NodeId(node))));
+        }
+        novelty
+    }
+
+    /// If the event that has just happened is a point: a digest of its features, which is the same at every node.
+    pub fn of(&mut self, session: &dyn Session, event: EventId) -> Option<u64> {
+        let Recorded::Run(run) = session.recorded() else { return None };
+        let (world, trace) = (run.world(), run.trace());
+        if trace.faults().last().is_some_and(|it| it.event == event && faults::of_kind(it.kind).family.is_some()) {
+            *self = Novelty::new(session);
+        }
+        let node = trace.event(event)?.somewhere().filter(|node| world.condition(*node) == Condition::Up)?;
+        let started = world.timers(node).into_iter().filter(|(_, cause, _)| *cause == event);
+        let features: BTreeSet<u64> = (trace.path_of(event).map(Feature::Line))
+            .chain(trace.sent_by(event).map(|(_, message)| Feature::Send(message.tag.name)))
+            .chain(started.map(|(name, ..)| Feature::Timer(name)))
+            .map(|feature| digest(&feature))
+            .chain(self.changes(world, node))
+            .collect();
+        let known = self.known.len();
+        self.known.extend(features.iter().map(|feature| (node, *feature)));
+        (self.known.len() > known).then(|| features.iter().fold(0, |sum: u64, feature| sum.wrapping_add(*feature)))
+    }
+
+    /// The features of a node's variables that have changed for the first time.
+    fn changes(&mut self, world: &dyn AnyWorld, node: NodeId) -> Vec<u64> {
+        let mut changes = Vec::new();
+        for (is_durable, state) in [(true, Some(world.durable(node))), (false, world.volatile(node))] {
+            let Some(state) = state else { continue };
+            let feature = |name| digest(&Feature::Change(is_durable, name));
+            for (name, value) in variables::digests(state, &|name| !self.known.contains(&(node, feature(name)))) {
+                if self.unchanged.insert((node, feature(name)), value).is_some_and(|before| before != value) {
+                    changes.push(feature(name));
+                }
+            }
+        }
+        changes
+    }
+}

@@ -1,0 +1,115 @@
+//! What all runs of the search have in common: the scenario under a steady load, and how long faults and runs last.
+
+use crate::hunt::attack::Phase;
+use crate::hunt::{Hunter, network_profile};
+use netsplit_scenario::internal::Capabilities;
+use netsplit_scenario::{Scenario, Unplayable};
+use netsplit_sim::{Moment, Planned, Span, Time};
+use netsplit_study::sweep::Draw;
+
+/// A fault lasts twice as long as the longest timer, within these bounds. Some protocols count several ticks of a short timer.
+const OUTAGE: (Span, Span) = (Span::millis(600), Span::secs(6));
+/// The timers are those of the first so many events.
+const PROBE: u32 = 300;
+/// A scenario without a workload gets about so many requests at most.
+const REQUESTS: u64 = 64;
+/// A run ends so many events after its last fault at the latest.
+const MOST_EVENTS: u32 = 10_000;
+/// A program's test has this time limit, so many requests, and faults of this length.
+const TEST: (Span, u64, Span) = (Span::secs(4), 24, Span::secs(2));
+
+pub struct Setup {
+    pub scenario: Scenario,
+    /// How long a fault lasts.
+    outage: Span,
+    /// The run without faults has points until then.
+    points_until: Time,
+    ending: Ending,
+}
+
+enum Ending {
+    /// A run goes on for so long after its last repair.
+    Quiet(Span),
+    /// A program's test: its faults end at this time limit, and it has a verdict only at its own end.
+    Test(Time),
+}
+
+impl Setup {
+    /// How long a fault lasts that begins at a time.
+    pub fn outage_at(&self, now: Time) -> Span {
+        match self.ending {
+            Ending::Quiet(_) => self.outage,
+            Ending::Test(limit) => self.outage.min(limit.since(now)),
+        }
+    }
+
+    /// Until when a run has points, and when it ends, if its last fault began at this time.
+    pub fn course(&self, last_fault: Option<Time>) -> (Time, Time) {
+        let points_until = last_fault.map_or(self.points_until, |at| at + self.outage.scale(2, 1));
+        match self.ending {
+            Ending::Quiet(quiet) => {
+                let end = last_fault.map_or(self.points_until, |at| at + self.outage) + quiet;
+                (points_until, end.min(network_profile::END))
+            }
+            Ending::Test(limit) => (points_until.min(limit), self.scenario.until),
+        }
+    }
+
+    /// How many events a run may have after its last fault. A test has no verdict before its end.
+    pub fn most_events(&self) -> u32 {
+        match self.ending {
+            Ending::Quiet(_) => MOST_EVENTS,
+            Ending::Test(_) => crate::hunt::MOST_EVENTS,
+        }
+    }
+
+    /// Runs are compared with each other at the same times. A test is judged only as a whole, so it is never cut short.
+    pub fn next_snapshot(&self, now: Time) -> Time {
+        match self.ending {
+            Ending::Quiet(_) => Time((now.0 + 1).next_multiple_of(self.outage.0 / 4)),
+            Ending::Test(_) => Time::NEVER,
+        }
+    }
+}
+
+impl Hunter {
+    pub(super) fn steady_setup(&mut self) -> Result<Setup, Unplayable> {
+        let seed = self.base.seed.wrapping_add(self.seed_offset);
+        if Capabilities::of(&self.base).is_maelstrom_test {
+            let (limit, requests, outage) = TEST;
+            let (scenario, limit) = (self.calm_test(limit, requests, seed), Time::ZERO + limit);
+            return Ok(Setup { scenario, outage, points_until: limit, ending: Ending::Test(limit) });
+        }
+        let mut scenario = self.fitted(&network_profile::endless(&self.base, seed));
+        let outage = self.longest_timer(&scenario)?.scale(2, 1).clamp(OUTAGE.0, OUTAGE.1);
+        let last_entry = self.base.timeline.iter().map(|planned| planned.when.at).max().unwrap_or_default();
+        let length = self.base.until.since(Time::ZERO).clamp(outage.scale(2, 1), outage.scale(8, 1));
+        let points_until = (Time::ZERO + length).max(last_entry.min(self.base.until) + outage);
+        let quiet = (Span::millis(500) + self.about.settles).max(outage);
+        if scenario.workload.is_empty() {
+            self.add_requests(&mut scenario, points_until + outage.scale(4, 1) + quiet, outage)?;
+        }
+        Ok(Setup { scenario, outage, points_until, ending: Ending::Quiet(quiet) })
+    }
+
+    fn longest_timer(&mut self, scenario: &Scenario) -> Result<Span, Unplayable> {
+        let (mut attack, mut longest) = (self.attack(scenario.clone(), &mut Draw::new(0))?, Span::ZERO);
+        while let Some(event) = attack.step(network_profile::END, PROBE) {
+            longest = attack.timers_at(event).iter().map(|(.., due)| due.since(attack.now())).fold(longest, Span::max);
+        }
+        self.count(&mut attack);
+        Ok(longest)
+    }
+
+    /// Puts requests on the timeline, several for each outage. A branch cannot have another workload.
+    fn add_requests(&mut self, scenario: &mut Scenario, until: Time, outage: Span) -> Result<(), Unplayable> {
+        let mut attack = self.attack(scenario.clone(), &mut Draw::new(scenario.seed))?;
+        let pace = outage.scale(1, 4).max(until.since(Time::ZERO).scale(1, REQUESTS));
+        attack.play_until(Phase::quiet(pace), until.min(network_profile::END), crate::hunt::MOST_EVENTS);
+        for Planned { when, what } in attack.session.interventions().iter().cloned() {
+            scenario.timeline.push(Planned { when: Moment { after: 0, ..when }, what });
+        }
+        self.count(&mut attack);
+        Ok(())
+    }
+}
