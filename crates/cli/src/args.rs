@@ -372,7 +372,7 @@ pub struct HuntArgs {
     #[arg(long = "for", value_name = "TIME", value_parser = minutes, default_value = "60s")]
     #[arg(default_value_if("faults", clap::builder::ArgPredicate::IsPresent, "0s"))]
     pub time: Span,
-    /// Play nothing but all runs with up to N faults at the points of one run, however long that takes
+    /// Try every fault at every point, in all combinations of up to N (1 to 8), and then end; only a --for that is given stops it sooner
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=8))]
     pub faults: Option<u8>,
     /// Play other runs than with the usual seed

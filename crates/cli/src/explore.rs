@@ -65,6 +65,9 @@ pub fn explore(how: &ExploreArgs, out: &mut impl Write) -> Result<ExitStatus, Co
         link.iter().try_for_each(|link| writeln!(out, "  {link}"))?;
         beyond.iter().try_for_each(|excess| writeln!(out, "  {}", excess.localise().en))?;
         tell_scope(&scope, out)?;
+        if found_nothing && base.tolerates().fifo {
+            writeln!(out, "Not tried with `fifo`: duplicated messages.")?;
+        }
         if found_nothing {
             never_ran::tell(&base, &covered, out)?;
         }

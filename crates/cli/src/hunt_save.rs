@@ -13,6 +13,8 @@ pub fn check(path: &Path, run: &str, base: &Scenario) -> Result<(), InputError> 
         format!("this find is saved as NAME{ending}")
     } else if path.canonicalize().is_ok_and(|path| Path::new(run).canonicalize().is_ok_and(|run| run == path)) {
         "that would overwrite the run that is searched; choose another name".to_owned()
+    } else if path.is_dir() {
+        "that is a folder".to_owned()
     } else if path.parent().is_some_and(|folder| folder != Path::new("") && !folder.is_dir()) {
         "there is no such folder".to_owned()
     } else {

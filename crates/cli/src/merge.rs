@@ -66,7 +66,15 @@ impl Merged {
         let mut ended = false;
         for (number, line) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {
             let unknown = || InputError::Unknown(format!("{file}:{number}: not a line of `netsplit hunt --json`"));
-            let value: Value = serde_json::from_str(line).map_err(|_| unknown())?;
+            let value: Value = match serde_json::from_str(line) {
+                Ok(value) => value,
+                // The hunt was stopped while it wrote this line.
+                Err(error) if error.is_eof() && line.starts_with('{') && text.trim_end().ends_with(line.trim_end()) => {
+                    ended = false;
+                    break;
+                }
+                Err(_) => return Err(unknown().into()),
+            };
             ended = value["find"].is_null();
             if let Some(find) = value["find"].as_str() {
                 if self.shortest.get(find).is_none_or(|known| value["events"].as_u64() < known["events"].as_u64()) {
@@ -96,14 +104,19 @@ impl Merged {
         let searched = totals["searched"].as_str().map(str::to_owned);
         let condition = totals["condition"].as_str().map(str::to_owned);
         let only = totals["only"].as_str().map(str::to_owned);
-        let runs_of = (number("seed").unwrap_or(0), number("most-faults").and_then(|most| most.try_into().ok()));
-        if let Some((_, first)) = self.parts.first() {
-            let same = |of: &(Part, String)| of.0.of == part.of;
-            if (&searched, &condition, &only) != (&self.summary.searched, &self.summary.condition, &self.summary.only)
-                || runs_of != (self.summary.seed, self.summary.most_faults)
-                || !self.parts.iter().all(same)
-            {
-                let why = format!("{file} and {first} are not parts of one hunt: add up each hunt by itself");
+        let (seed, most_faults) =
+            (number("seed").unwrap_or(0), number("most-faults").and_then(|most| most.try_into().ok()));
+        if let Some((known, first)) = self.parts.first() {
+            let differences = [
+                (searched != self.summary.searched, "the run or its bugs"),
+                (condition != self.summary.condition, "--find"),
+                (only != self.summary.only, "--only"),
+                (seed != self.summary.seed, "--seed"),
+                (most_faults != self.summary.most_faults, "--faults"),
+                (known.of != part.of, "the number of parts"),
+            ];
+            if let Some((_, what)) = differences.into_iter().find(|(differs, _)| *differs) {
+                let why = format!("{file} and {first} are not parts of one hunt, because they differ in {what}");
                 return Some(Err(InputError::Unknown(why)));
             }
         }
@@ -114,7 +127,7 @@ impl Merged {
         self.parts.push((part, file.to_owned()));
         self.summary.searched = searched;
         (self.summary.condition, self.summary.only) = (condition, only);
-        (self.summary.seed, self.summary.most_faults) = runs_of;
+        (self.summary.seed, self.summary.most_faults) = (seed, most_faults);
         self.summary.is_unfinished |= totals["unfinished"] == true;
         self.summary.add(runs, walks, events);
         self.summary.covered.add(&covered(totals));

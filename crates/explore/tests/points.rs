@@ -119,7 +119,9 @@ fn a_run_ends_when_it_comes_to_the_state_of_the_run_that_it_extends() {
         let script = HEARTBEATS.replace("beats += 1", handler);
         let base = scripted(&script, "nodes = { node = 2 }\ntolerates = { faults = 'lost' }");
         let mut hunter = Hunter::new(base, None, 0, 1).unwrap().with_faults_up_to(1);
-        hunter.turn().unwrap();
+        while hunter.covered().points.runs.is_empty() {
+            hunter.turn().unwrap();
+        }
         let before = hunter.done.events;
         hunter.turn().unwrap();
         hunter.done.events - before
@@ -136,4 +138,29 @@ fn an_ordinary_hunt_comes_to_the_points_too() {
     }
     assert!(hunter.covered().points.statement().unwrap().en.starts_with("Every single fault at "));
     assert!(!hunter.is_done());
+}
+
+#[test]
+fn a_message_is_struck_if_only_its_receiver_does_something_new() {
+    let script = "memory sent = 0  memory bonus = 0
+        on start { if me == nodes[0] { start timer next in 20ms } }
+        on timer next { sent += 1  send item(sent) to nodes[1]  start timer next in 20ms }
+        on item(number) { if number == 7 { bonus += 1 }  assert bonus <= 1 }";
+    let (catches, _) = all_runs(&scripted(script, "nodes = { node = 2 }\ntolerates = { faults = 'twice' }"), 1, 1);
+    assert_eq!(entries(&catches[0])[0], "duplicate");
+}
+
+#[test]
+fn every_run_lasts_as_long_as_its_scenario() {
+    let script = |expected: bool| {
+        format!(
+            "memory got = false
+            on start {{ if me == nodes[0] {{ send grant() to nodes[1] }}  start timer tick in 100ms }}
+            on grant() {{ got = true }}
+            on timer tick {{ assert me == nodes[0] or got == {expected} or clock() < 50s  start timer tick in 100ms }}"
+        )
+    };
+    let more = "until = '60s'\nnodes = { node = 2 }\ntolerates = { faults = 'lost' }";
+    let faults = |expected| all_runs(&scripted(&script(expected), more), 1, 1).0[0].scenario.timeline.len();
+    assert_eq!([faults(true), faults(false)], [1, 0]);
 }

@@ -126,7 +126,11 @@ fn a_hunt_of_all_single_faults_ends_and_its_parts_add_up() {
     assert!(out(&run(&["hunt", "--merge", &first])).contains("Of the single faults at "));
 
     let reseeded = file("points-seed.json", out(&hunt(&["--json", "--part", "2/2", "--seed", "7"])).as_bytes());
-    refused(&["hunt", "--merge", &first, &reseeded], &["not parts of one hunt"]);
+    refused(&["hunt", "--merge", &first, &reseeded], &["not parts of one hunt", "--seed"]);
+
+    let whole_line = std::fs::read(&second).unwrap();
+    let cut = run(&["hunt", "--merge", &first, &file("points-cut.json", &whole_line[..40])]);
+    assert!(code(&cut) == 1 && err(&cut).contains("ends before its hunt did"), "{}", err(&cut));
 }
 
 #[test]

@@ -235,7 +235,7 @@ impl Hunter {
         let is_test = Capabilities::of(&self.base).is_maelstrom_test;
         let is_first =
             if self.exam.is_some() { self.done.runs == 0 && turn.is_multiple_of(self.step) } else { turn == 0 };
-        if is_first && (is_test || self.only && self.wanted.is_none()) {
+        if is_first && (is_test || (self.only || self.points.is_exhaustive()) && self.wanted.is_none()) {
             return self.as_written(self.base.clone(), draw, number);
         }
         if let Some(exam) = self.exam.clone() {

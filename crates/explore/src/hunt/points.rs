@@ -1,5 +1,7 @@
 //! Tries every fault at every point, then every pair of them, and so on. A point is an event at which something is new for its
-//! node (`novelty.rs`). All runs have the same seed and load (`setup.rs`), so a run differs from another only by its faults, and
+//! node (`novelty.rs`), or that sends a message whose arrival is one.
+//!
+//! All runs have the same seed and load (`setup.rs`), so a run differs from another only by its faults, and
 //! goes on from a checkpoint of the run with one fault less.
 //!
 //! The parts of a hunt divide the single faults, and each part extends its own. A run is compared only with the one that it
@@ -16,9 +18,10 @@ pub use coverage::{PointCoverage, RunCount};
 use super::attack::{Attack, Exposure, Phase, PointFault, Steps};
 use super::coverage::{Coverage, Covered};
 use super::turns::Turn;
-use super::{Catch, FaultKind, Hunter, network_profile};
-use netsplit_scenario::Unplayable;
+use super::{Catch, FaultKind, Hunter, MOST_EVENTS, network_profile};
+use netsplit_scenario::{Session, Unplayable};
 use netsplit_sim::digest::digest;
+use netsplit_sim::trace::Fate;
 use netsplit_sim::{EventId, Time};
 use netsplit_study::sweep::Draw;
 use netsplit_text::internal::SharedSort;
@@ -88,11 +91,12 @@ struct Checkpoint {
     faults: Vec<PointFault>,
 }
 
-/// A point of a run that is being played.
+/// An event of a run that is being played, with the faults that can follow it.
 struct Seen {
     event: EventId,
     after: u32,
-    sort: u64,
+    /// Nothing if only the arrival of one of its messages can make it a point.
+    sort: Option<u64>,
     faults: Vec<PointFault>,
 }
 
@@ -255,20 +259,24 @@ impl Hunter {
         number: u64,
     ) -> Option<Catch> {
         let (points_until, end) = setup.course(origin.as_ref().map(|_| attack.now()));
-        let most_events = attack.session.cursor().events + setup.most_events();
+        let most_events = attack.session.cursor().events + MOST_EVENTS;
         let mut novelty = self.points.deeper.is_some().then(|| Novelty::new(&*attack.session));
         let mut seen = Vec::new();
-        let mut see = |attack: &Attack, event, sort| {
-            let faults = attack.faults_at(event, setup.outage_at(attack.now()));
+        let mut see = |attack: &Attack, event, sort: Option<u64>| {
+            let outage = setup.outage_at(attack.now());
+            let faults =
+                if sort.is_some() { attack.faults_at(event, outage) } else { attack.message_faults_at(event, outage) };
             seen.push(Seen { event, after: attack.session.cursor().events, sort, faults });
         };
         // A node can fail right after some of its messages were lost.
-        origin.iter().filter_map(|it| it.event).filter(|_| novelty.is_some()).for_each(|event| see(&attack, event, 0));
+        if let Some(event) = origin.as_ref().and_then(|it| it.event).filter(|_| novelty.is_some()) {
+            see(&attack, event, Some(0));
+        }
         while attack.now() < end {
             let until = setup.next_snapshot(attack.now()).min(end);
             if let Some(novelty) = &mut novelty {
                 while let Some(event) = attack.step(until.min(points_until), most_events) {
-                    novelty.of(&*attack.session, event).into_iter().for_each(|sort| see(&attack, event, sort));
+                    see(&attack, event, novelty.of(&*attack.session, event));
                 }
             }
             attack.play_until(Phase::default(), until, most_events.saturating_sub(attack.session.cursor().events));
@@ -287,7 +295,7 @@ impl Hunter {
                 }
             }
         }
-        let points = novelty.map(|_| points_of(Rc::new(run), seen, &Exposure::of(&*attack.session)));
+        let points = novelty.map(|_| points_of(Rc::new(run), seen, &*attack.session));
         let caught = self.judge(number, attack);
         if let (None, Some(points)) = (&caught, points) {
             self.points.extend(points);
@@ -305,11 +313,18 @@ struct Origin<'a> {
 
 /// The points of a run that has ended, without the faults that would change nothing in it. Of those that would first change the
 /// same event in the same way, the last one stays.
-fn points_of(run: Rc<Run>, seen: Vec<Seen>, exposure: &Exposure) -> Vec<Point> {
+fn points_of(run: Rc<Run>, seen: Vec<Seen>, session: &dyn Session) -> Vec<Point> {
     let first_steps = run.faults.iter().filter_map(|(_, steps)| steps.first());
     let kinds: Vec<_> = first_steps.map(|(what, _)| FaultKind::of(what).map(|kind| kind as u8)).collect();
     let (mut points, mut effects) = (Vec::new(), BTreeSet::new());
+    let (exposure, mut sorts) = (&Exposure::of(session), BTreeMap::new());
     for Seen { event, after, sort, faults } in seen.into_iter().rev() {
+        sorts.extend(sort.map(|sort| (event, sort)));
+        let mut arrivals = session.trace().sent_by(event).filter_map(|(_, message)| match message.fate {
+            Fate::Delivered(arrival) => sorts.get(&arrival).map(|sort| !sort),
+            _ => None,
+        });
+        let Some(sort) = sort.or_else(|| arrivals.next()) else { continue };
         let mut matters = |fault: &PointFault| fault.effect(exposure, after).is_some_and(|it| effects.insert(it));
         let faults: Vec<u16> = (0..).zip(&faults).filter(|(_, fault)| matters(fault)).map(|(place, _)| place).collect();
         if !faults.is_empty() {

@@ -97,6 +97,9 @@ impl<'a> Reader<'a> {
                 known.extend(of_scope.into_iter().flatten());
                 known.extend(self.outline.settings.iter().map(|(name, _)| *name));
                 known.extend(self.outline.kinds.iter().flat_map(|kind| [kind.name, kind.plural.as_str()]));
+                if name == "abandon" {
+                    return Err(Mistake { span, what: told!("write `abandon(request)`", "请写 `abandon(request)`") });
+                }
                 if self.outline.bugs.contains(&name) {
                     return Err(Mistake { span, what: told!("write `bug {name}`", "请写 `bug {name}`") });
                 }
@@ -132,6 +135,11 @@ impl<'a> Reader<'a> {
             return Ok(Intrinsic::Hash.call(self.given(name, span, 1..=1)?));
         }
         if name == "abandon" {
+            if self.scope == Scope::Invariant {
+                let what =
+                    told!("an invariant only looks: it cannot abandon anything", "不变式只能观察：不能使用 `abandon`");
+                return Err(Mistake { span, what });
+            }
             return Ok(Intrinsic::Abandon.call(self.given(name, span, 1..=1)?));
         }
         if name == "default" {

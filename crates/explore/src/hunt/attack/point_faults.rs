@@ -91,20 +91,31 @@ impl Exposure {
 }
 
 impl Attack {
-    /// The faults that are allowed now, if `event` is the latest at its node. Most last for `outage`.
+    /// The faults that are allowed now, if `event` is the latest at its node. Most last for `outage`. The list begins with those
+    /// of [`Attack::message_faults_at`].
     pub fn faults_at(&self, event: EventId, outage: Span) -> Vec<PointFault> {
+        let mut all = self.message_faults_at(event, outage);
         let node = self.session.trace().event(event).and_then(EventRow::somewhere);
         let is_up = |node: &NodeId| self.world().is_some_and(|world| world.condition(*node) == Condition::Up);
-        let Some(node) = node.filter(is_up).filter(|_| outage > Span::ZERO) else { return Vec::new() };
-        let mut all = Vec::new();
-        // Its messages get one fault at most.
-        if self.session.cursor().latest() == Some(event) {
-            all.extend(self.message_faults(event, outage).into_iter().map(|steps| (Strikes::Now, steps)));
+        if let Some(node) = node.filter(is_up) {
+            let others = self.link_faults(node, outage).into_iter().chain(self.node_faults(node, event, outage));
+            all.extend(others.filter_map(|(strikes, steps)| self.admitted(vec![steps], strikes, outage)));
         }
-        let others = self.link_faults(node, outage).into_iter().chain(self.node_faults(node, event, outage));
-        all.extend(others.map(|(strikes, steps)| (strikes, vec![steps])));
-        all.retain(|(_, steps)| self.would_admit(steps));
-        all.into_iter().map(|(strikes, steps)| PointFault { steps, strikes, until: self.now() + outage }).collect()
+        all
+    }
+
+    /// The faults of the messages that an event has just sent. After one of them there is none.
+    pub fn message_faults_at(&self, event: EventId, outage: Span) -> Vec<PointFault> {
+        let all = (self.session.cursor().latest() == Some(event)).then(|| self.message_faults(event, outage));
+        all.into_iter().flatten().filter_map(|steps| self.admitted(steps, Strikes::Now, outage)).collect()
+    }
+
+    fn admitted(&self, steps: Vec<Steps>, strikes: Strikes, outage: Span) -> Option<PointFault> {
+        (outage > Span::ZERO && self.would_admit(&steps)).then(|| PointFault {
+            steps,
+            strikes,
+            until: self.now() + outage,
+        })
     }
 
     /// Carries out a fault that [`Attack::faults_at`] has named.

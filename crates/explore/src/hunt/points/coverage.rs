@@ -38,8 +38,14 @@ impl PointCoverage {
         }
     }
 
-    /// What was tried, and what that is worth. Nothing if no fault was.
+    /// What was tried, and what that is worth. Nothing before the first fault.
     pub fn statement(&self) -> Option<Bilingual> {
+        if self.runs.first()?.all == 0 {
+            return Some(told!(
+                "No fault was tried at any point: none is allowed.",
+                "没有在任何点上尝试故障：不允许任何故障。"
+            ));
+        }
         let runs: Vec<_> = self.runs.iter().take_while(|runs| runs.all > 0).collect();
         let complete = runs.iter().take_while(|runs| runs.tried >= runs.all).count();
         let share = runs.get(complete).filter(|runs| runs.tried > 0).map(|runs| runs.share());
@@ -64,8 +70,8 @@ impl PointCoverage {
             ),
             most => told!(
                 [points],
-                "Every run with up to {most} faults was tried, from {points} on",
-                "已从 {points}起，尝试最多 {most} 个故障的所有运行"
+                "Every single fault at {points} and every combination of up to {most} were tried",
+                "已尝试 {points}上的每个单个故障，以及最多 {most} 个故障的所有组合"
             ),
         };
         let rest = match (complete, share) {
@@ -78,8 +84,8 @@ impl PointCoverage {
         };
         Some(told!(
             [whole, rest],
-            "{whole}{rest}. That is about one load and one timing, and is no proof.",
-            "{whole}{rest}。这只针对一种负载和一种时序，并非证明。"
+            "{whole}{rest}. That is about one load and one timing, with faults of fixed lengths, and is no proof.",
+            "{whole}{rest}。这只针对一种负载、一种时序和固定的故障时长，并非证明。"
         ))
     }
 }
@@ -122,5 +128,6 @@ mod tests {
         );
         assert_eq!(said(&[&[(3, 3), (0, 0), (0, 0)]]), "Every single fault at 212 points was tried");
         assert_eq!(first_sentence(&[&[(0, 10)]]), None);
+        assert!(part(&[(0, 0)]).statement().is_some_and(|said| said.en.starts_with("No fault was tried")));
     }
 }

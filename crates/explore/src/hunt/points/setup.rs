@@ -1,7 +1,7 @@
 //! What all runs of the search have in common: the scenario under a steady load, and how long faults and runs last.
 
 use crate::hunt::attack::Phase;
-use crate::hunt::{Hunter, network_profile};
+use crate::hunt::{Hunter, MOST_EVENTS, network_profile};
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::{Scenario, Unplayable};
 use netsplit_sim::{Moment, Planned, Span, Time};
@@ -13,8 +13,6 @@ const OUTAGE: (Span, Span) = (Span::millis(600), Span::secs(6));
 const PROBE: u32 = 300;
 /// A scenario without a workload gets about so many requests at most.
 const REQUESTS: u64 = 64;
-/// A run ends so many events after its last fault at the latest.
-const MOST_EVENTS: u32 = 10_000;
 /// A program's test has this time limit, so many requests, and faults of this length.
 const TEST: (Span, u64, Span) = (Span::secs(4), 24, Span::secs(2));
 
@@ -22,7 +20,7 @@ pub struct Setup {
     pub scenario: Scenario,
     /// How long a fault lasts.
     outage: Span,
-    /// The run without faults has points until then.
+    /// Every run has points until then at least.
     points_until: Time,
     ending: Ending,
 }
@@ -45,21 +43,13 @@ impl Setup {
 
     /// Until when a run has points, and when it ends, if its last fault began at this time.
     pub fn course(&self, last_fault: Option<Time>) -> (Time, Time) {
-        let points_until = last_fault.map_or(self.points_until, |at| at + self.outage.scale(2, 1));
+        let points_until = last_fault.map_or(Time::ZERO, |at| at + self.outage.scale(2, 1)).max(self.points_until);
         match self.ending {
             Ending::Quiet(quiet) => {
                 let end = last_fault.map_or(self.points_until, |at| at + self.outage) + quiet;
-                (points_until, end.min(network_profile::END))
+                (points_until, end.max(points_until).min(network_profile::END))
             }
             Ending::Test(limit) => (points_until.min(limit), self.scenario.until),
-        }
-    }
-
-    /// How many events a run may have after its last fault. A test has no verdict before its end.
-    pub fn most_events(&self) -> u32 {
-        match self.ending {
-            Ending::Quiet(_) => MOST_EVENTS,
-            Ending::Test(_) => crate::hunt::MOST_EVENTS,
         }
     }
 
@@ -82,9 +72,7 @@ impl Hunter {
         }
         let mut scenario = self.fitted(&network_profile::endless(&self.base, seed));
         let outage = self.longest_timer(&scenario)?.scale(2, 1).clamp(OUTAGE.0, OUTAGE.1);
-        let last_entry = self.base.timeline.iter().map(|planned| planned.when.at).max().unwrap_or_default();
-        let length = self.base.until.since(Time::ZERO).clamp(outage.scale(2, 1), outage.scale(8, 1));
-        let points_until = (Time::ZERO + length).max(last_entry.min(self.base.until) + outage);
+        let points_until = self.base.until.max(Time::ZERO + outage.scale(2, 1));
         let quiet = (Span::millis(500) + self.about.settles).max(outage);
         if scenario.workload.is_empty() {
             self.add_requests(&mut scenario, points_until + outage.scale(4, 1) + quiet, outage)?;
@@ -105,7 +93,7 @@ impl Hunter {
     fn add_requests(&mut self, scenario: &mut Scenario, until: Time, outage: Span) -> Result<(), Unplayable> {
         let mut attack = self.attack(scenario.clone(), &mut Draw::new(scenario.seed))?;
         let pace = outage.scale(1, 4).max(until.since(Time::ZERO).scale(1, REQUESTS));
-        attack.play_until(Phase::quiet(pace), until.min(network_profile::END), crate::hunt::MOST_EVENTS);
+        attack.play_until(Phase::quiet(pace), until.min(network_profile::END), MOST_EVENTS);
         for Planned { when, what } in attack.session.interventions().iter().cloned() {
             scenario.timeline.push(Planned { when: Moment { after: 0, ..when }, what });
         }
