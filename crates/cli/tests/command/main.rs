@@ -259,9 +259,9 @@ fn sweep_finds_a_bug_and_links_to_it() {
     let again = format!("{first}..{}", first.parse::<u64>().unwrap() + 1);
     let again = run(&["sweep", "raft/calm", "--seeds", &again, "--bug", "no-up-to-date-check", "--threads", "1"]);
     assert!(last_line(&again).ends_with(link), "a seed stands for one run");
-    let remarks = err(&output);
-    let is_about_the_find = |remark: &str| remark.starts_with("netsplit: Beyond the scenario's network");
-    assert!(remarks.lines().all(is_about_the_find), "no bar where nobody sits: {remarks}");
+    let remark = "netsplit: Beyond the scenario's network: links have another latency. \
+                  In [tolerates], `faults` without `slow` forbids that.\n";
+    assert_eq!(err(&output), remark, "no bar where nobody sits");
 }
 
 #[test]

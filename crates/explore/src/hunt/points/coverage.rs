@@ -41,10 +41,7 @@ impl PointCoverage {
     /// What was tried, and what that is worth. Nothing before the first fault.
     pub fn statement(&self) -> Option<Bilingual> {
         if self.runs.first()?.all == 0 {
-            return Some(told!(
-                "No fault was tried at any point: none is allowed.",
-                "没有在任何点上尝试故障：不允许任何故障。"
-            ));
+            return Some(told!("No fault was tried at any point.", "没有在任何点上尝试故障。"));
         }
         let runs: Vec<_> = self.runs.iter().take_while(|runs| runs.all > 0).collect();
         let complete = runs.iter().take_while(|runs| runs.tried >= runs.all).count();
