@@ -88,7 +88,9 @@ pub fn of(what: &Intervention<Tree>) -> &'static Fault {
 
 /// The row of an intervention in a trace, which keeps only its kind.
 pub fn of_kind(kind: InterventionKind) -> &'static Fault {
-    ALL.iter().find(|fault| fault.key == kind.name()).expect("every kind of intervention has a row")
+    let row = ALL[kind as usize];
+    debug_assert_eq!(row.key, kind.name(), "the rows are in the order of the kinds");
+    row
 }
 
 /// What lists call the faults of a family.

@@ -147,24 +147,14 @@ impl<'a> Machine<'a> {
         if self.steps <= MOST_STEPS && self.copies.first <= MOST_FIRST_COPIES {
             return Ok(());
         }
-        let what = told!(
-            "this takes too long: an event can have {MOST_STEPS} steps",
-            "耗时过长：一个事件最多 {MOST_STEPS} 步"
-        );
-        Err(Box::new(Mistake { span: at.span.clone(), what }))
+        Err(too_long(&at.span))
     }
     fn deeper(&mut self, span: &Range<u32>) -> Run<()> {
         self.depth += 1;
         if self.depth <= DEEPEST {
             return Ok(());
         }
-        Err(Box::new(Mistake {
-            span: span.clone(),
-            what: told!(
-                "this nests too deeply: functions that call each other, or a long expression",
-                "嵌套过深：函数相互调用，或表达式过长"
-            ),
-        }))
+        Err(too_deep(span))
     }
 
     fn block(&mut self, block: &Block) -> Run<End> {
@@ -373,6 +363,23 @@ impl<'a> Machine<'a> {
 /// The longest that a timer takes, in milliseconds.
 const LONGEST: u64 = 3_600_000;
 
+#[cold]
+fn too_long(span: &Range<u32>) -> Box<Mistake> {
+    let what =
+        told!("this takes too long: an event can have {MOST_STEPS} steps", "耗时过长：一个事件最多 {MOST_STEPS} 步");
+    Box::new(Mistake { span: span.clone(), what })
+}
+
+#[cold]
+fn too_deep(span: &Range<u32>) -> Box<Mistake> {
+    let what = told!(
+        "this nests too deeply: functions that call each other, or a long expression",
+        "嵌套过深：函数相互调用，或表达式过长"
+    );
+    Box::new(Mistake { span: span.clone(), what })
+}
+
+#[cold]
 fn unseen(span: &Range<u32>) -> Mistake {
     let what = told!(
         "an invariant calls this function, but only nodes have this variable: pass it what it needs",

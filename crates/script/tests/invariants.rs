@@ -61,6 +61,17 @@ fn the_durable_value_is_the_one_that_a_crash_leaves() {
 }
 
 #[test]
+fn an_invariant_runs_again_when_only_the_durable_value_changes() {
+    let script = r#"disk on_off = 0
+        on request add() { on_off = 1 - on_off  reply }
+        invariant i { for node in nodes { if node.on_off == 0 and durable(node.on_off) == 1 { fail "lags" at node } } }"#;
+    let mut lab = Lab::new(script, 1);
+    lab.with(Intervention::Disk(NodeId(0).into(), Span::millis(10), false));
+    assert_eq!(lab.ask(0, ADD).ask(0, ADD).play(5).violated(), []);
+    assert_eq!(lab.play(10).violated(), [("i", vec!["lags"])]);
+}
+
+#[test]
 fn only_disk_variables_are_durable_and_the_word_stays_a_name() {
     let mut lab = Lab::new("memory x = 0\ninvariant i { let y = durable(nodes[0].x) }", 1);
     assert_eq!(line_of_mistake(&lab.play(1).0.violations()[0]), Some((2, "nodes have no `disk` variable `x`")));

@@ -18,10 +18,12 @@ pub(super) struct Inputs {
     reads: u32,
     /// The number of reads before the latest statement but one, and before the latest.
     statements: [u32; 2],
-    /// It read something that is not compared: a clock, what is durable, or a request.
+    /// It read something that is not compared: a clock, a request, or what is durable while a write is pending.
     pub is_incomplete: bool,
     /// It saw that nobody asked or was answered.
     pub saw_no_requests: bool,
+    /// It asked what is durable. Without a pending write, that is the variable itself.
+    pub saw_disks: bool,
 }
 
 /// A run of an invariant that held and changed no ghost variable.
@@ -65,6 +67,7 @@ impl Held {
         let has_requests = || history.invoked_in(event).is_some() || history.answered_in(event).next().is_some();
         let is_same = |((node, place), value, _): &((NodeId, u16), Value, u32)| {
             world.view(*node).and_then(|view| view.at(*place)) == Some(value)
+                && !(self.inputs.saw_disks && world.unsynced(*node) > 0)
         };
         !(self.inputs.saw_no_requests && has_requests())
             && self.inputs.variables.iter().all(is_same)

@@ -25,8 +25,9 @@ use std::sync::Arc;
 /// The invariant that the script itself makes no mistake while it runs.
 pub const NO_MISTAKES: &str = "no-mistakes";
 
-/// Invariants are skipped only while no ghost variable weighs more: a write copies a variable that is kept for comparison.
-const SMALL_GHOST: u32 = 256;
+/// To skip an invariant, its ghost variables are kept for comparison, so a write copies them. That pays while they weigh no more
+/// than this, or than the steps that the invariant takes.
+const SMALL_GHOST: u64 = 256;
 
 /// Watches a run of a script.
 #[derive(Clone, Default)]
@@ -62,6 +63,8 @@ struct Observed {
 #[derive(Clone)]
 struct Check {
     held: Option<Arc<Held>>,
+    /// The steps of its latest run.
+    steps: u64,
     /// Of an invariant that was declared with `eventually`.
     deadline: Option<Deadline>,
     fails_since: Option<Time>,
@@ -137,7 +140,7 @@ impl Judge {
                 let within = design.eventually.iter().find(|(name, _)| *name == invariant.name);
                 let is_left_out = timeless.as_ref().is_some_and(|names| !names.contains(&invariant.name));
                 let deadline = within.map(|(_, within)| Deadline::new(*within));
-                Check { held: None, deadline, fails_since: None, is_left_out }
+                Check { held: None, steps: 0, deadline, fails_since: None, is_left_out }
             });
             self.observers.push(Observed { design: design.clone(), ghosts, checks: checks.collect() });
         }
@@ -176,7 +179,7 @@ impl Judge {
                     continue;
                 }
                 check.held = None;
-                let is_small = ghosts.iter().all(|ghost| ghost.weight() <= SMALL_GHOST);
+                let is_small = ghosts.iter().all(|ghost| u64::from(ghost.weight()) <= SMALL_GHOST.max(check.steps));
                 let (before, mut cost) = (is_small.then(|| ghosts.clone()), Cost::default());
                 let observer = Observer::new(scene, deployment, &self.disks, calm).with_steady(steady);
                 match observer.check(program, invariant, ghosts, &mut cost) {
@@ -202,6 +205,7 @@ impl Judge {
                         found.push(Err(mistaken(scene, scene.node.unwrap_or(NodeId(0)), program, &mistake)));
                     }
                 }
+                check.steps = cost.steps;
                 self.usage.charge(Consumer::Invariant(invariant.name), cost);
             }
         }

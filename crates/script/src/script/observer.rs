@@ -188,11 +188,13 @@ impl Host for Observer<'_, '_> {
             (None, _) => Ok(Value::None),
             (Some(view), _) => match name.strip_prefix(DURABLE) {
                 Some(name) => {
-                    self.inputs.borrow_mut().is_incomplete = true;
+                    let mut inputs = self.inputs.borrow_mut();
+                    inputs.saw_disks = true;
+                    inputs.is_incomplete |= self.scene.world.unsynced(node) > 0;
                     let of_another_kind = view.program().disk.names.contains(&name);
                     let value = self.disks.durable(self.scene.world, node, view).look(name);
                     if let (Some(place), Ok(value)) = (view.place(name), &value) {
-                        self.inputs.borrow_mut().note(node, place, value);
+                        inputs.note(node, place, value);
                     }
                     if of_another_kind { value.or(Ok(Value::None)) } else { value }
                 }
