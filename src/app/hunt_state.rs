@@ -175,6 +175,7 @@ mod tests {
             link: String::new(),
             is_branch: true,
             gave_up: false,
+            beyond_network: Vec::new(),
         };
         let mut finds = Vec::new();
         for (subject, events) in [("a", 30), ("b", 9), ("a", 12), ("a", 20)] {

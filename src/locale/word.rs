@@ -560,6 +560,8 @@ pub(crate) fn tolerates_requests(name: impl Display, time: impl Display) -> Bili
 pub(crate) fn tolerates_delay(time: impl Display) -> Bilingual { told!("Longest delay of a message: {time}", "消息的最长延迟：{time}") }
 pub(crate) const HUNT_NO_LIMIT: Words = words("no limit", "不限");
 pub(crate) const HUNT_NOTHING: Words = words("Nothing found so far. Other runs may still break a promise.", "目前没有发现。其他运行仍可能违背承诺。");
+pub(crate) fn hunt_covered(statement: Bilingual) -> Bilingual { told!([statement], "Nothing found so far. {statement}", "目前没有发现。{statement}") }
+pub(crate) const HUNT_POINT: Words = words("A point is an event in which a node does something for the first time.", "点是指节点第一次做某件事的事件。");
 pub(crate) fn hunt_without_verdict(count: impl Display) -> Bilingual { told!("Runs that ended without a verdict: {count}.", "没有得出结论就结束的运行：{count} 次。") }
 pub(crate) const HUNT_FIRST_REASON: Words = words("The first:", "第一次的原因：");
 pub(crate) const HUNT_ALL_RAN: Words = words("Every line of the protocol ran.", "协议的每一行都执行过。");

@@ -62,7 +62,7 @@ pub fn explore(base: &Scenario, limits: Limits, tell: &mut dyn FnMut(SearchRepor
             gave_up = shrinking.gave_up;
             true
         })?;
-        tell(SearchReport::Found(FoundRun::of(&caught, small, gave_up)));
+        tell(SearchReport::Found(FoundRun::of(&caught, small, gave_up, base)));
     }
     Ok(())
 }

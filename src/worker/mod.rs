@@ -36,7 +36,7 @@ pub mod internal {
 
 use js_sys::Function;
 use netsplit_explore::hunt::{Hunter, Tally, Wanted};
-use netsplit_scenario::{JUDGED_WITHIN, OpNow, catalogue, file, gallery, verdicts};
+use netsplit_scenario::{JUDGED_WITHIN, OpNow, Scenario, catalogue, file, gallery, verdicts};
 use news::{Pace, tell};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
@@ -108,13 +108,13 @@ pub fn work(task: &str, say: &Function) -> Result<(), JsError> {
         Task::Hunt { scenario, condition, part, of, only, branches, runs } => {
             let base = file::parse(&scenario)?;
             let wanted = condition.map(|text| Wanted::read(&text, &base)).transpose()?.transpose()?;
-            let hunter = Hunter::new(base, wanted, part, of)?;
+            let hunter = Hunter::new(base.clone(), wanted, part, of)?;
             let hunter = if branches { hunter.among_branches() } else { hunter };
             let hunter = match only {
                 Some(budget) => hunter.with_only(budget.parse()?),
                 None => hunter,
             };
-            hunt(hunter, runs.unwrap_or(u64::MAX), say)?;
+            hunt(hunter, &base, runs.unwrap_or(u64::MAX), say)?;
         }
         Task::Explore { scenario, limits } => {
             explore::explore(&file::parse(&scenario)?, limits, &mut |news| tell(say, &news))?;
@@ -123,7 +123,7 @@ pub fn work(task: &str, say: &Function) -> Result<(), JsError> {
     Ok(())
 }
 
-fn hunt(mut hunt: Hunter, runs: u64, say: &Function) -> Result<(), JsError> {
+fn hunt(mut hunt: Hunter, base: &Scenario, runs: u64, say: &Function) -> Result<(), JsError> {
     let mut pace = Pace::begin();
     while hunt.done.runs < runs {
         let caught = hunt.turn()?;
@@ -134,7 +134,7 @@ fn hunt(mut hunt: Hunter, runs: u64, say: &Function) -> Result<(), JsError> {
         let Some(caught) = caught else { continue };
         if is_first {
             // Stopping ends a worker at once, so the page gets a run that it can open before shrinking begins.
-            tell(say, &SearchReport::Caught(FoundRun::of(&caught, caught.shrink_with(&mut |_| false)?, true)));
+            tell(say, &SearchReport::Caught(FoundRun::of(&caught, caught.shrink_with(&mut |_| false)?, true, base)));
         }
         let mut gave_up = false;
         let small = hunt.news_with(&caught, &mut |shrinking| {
@@ -144,7 +144,9 @@ fn hunt(mut hunt: Hunter, runs: u64, say: &Function) -> Result<(), JsError> {
             }
             true
         })?;
-        small.into_iter().for_each(|small| tell(say, &SearchReport::Found(FoundRun::of(&caught, small, gave_up))));
+        if let Some(small) = small {
+            tell(say, &SearchReport::Found(FoundRun::of(&caught, small, gave_up, base)));
+        }
     }
     tell(say, &done(&hunt));
     Ok(())

@@ -3,6 +3,8 @@
 use js_sys::{Date, Function};
 use netsplit_explore::hunt::{Catch, Covered, Small};
 use netsplit_explore::space;
+use netsplit_scenario::Scenario;
+use netsplit_study::internal::NetworkExcess;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::{JsError, JsValue};
 
@@ -83,13 +85,16 @@ pub struct FoundRun {
     pub is_branch: bool,
     /// Whether its shrinking ran out of budget, or has not ended.
     pub gave_up: bool,
+    /// What its network does that the searched scenario's would not.
+    pub beyond_network: Vec<NetworkExcess>,
 }
 
 impl FoundRun {
-    pub(super) fn of(caught: &Catch, Small { events, link, is_branch, .. }: Small, gave_up: bool) -> FoundRun {
+    pub(super) fn of(caught: &Catch, small: Small, gave_up: bool, base: &Scenario) -> FoundRun {
+        let Small { scenario, events, link, is_branch } = small;
         let kind = caught.flaw.as_ref().map(|flaw| flaw.kind().to_owned());
         let subject = caught.flaw.as_ref().map_or_else(|| caught.subject(), |flaw| flaw.subject());
-        FoundRun { kind, subject, events, link, is_branch, gave_up }
+        FoundRun { kind, subject, events, link, is_branch, gave_up, beyond_network: NetworkExcess::of(&scenario, base) }
     }
 }
 

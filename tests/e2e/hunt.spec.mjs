@@ -150,10 +150,26 @@ on beat() { }
     '[network]\nfifo = true\n[tolerates]\nfaults = "crash=1"\nfifo = true',
   );
   await page.locator('[data-action="hunt-start"]').click();
-  await page.locator("[data-hunt-points]", { hasText: /^Every single fault at \d+ points was tried\..*no proof/ }).waitFor({ timeout: 120_000 });
+  await page.locator("[data-hunt-points]", { hasText: /^Nothing found so far\. Every single fault at \d+ points was tried\..*no proof/ }).waitFor({ timeout: 120_000 });
   await page.locator(".hunt").getByRole("button", { name: "Stop" }).click();
   await page.locator(".hunt-limits summary").click();
   await becomes(() => page.locator("[data-tolerates]").innerText(), /No message overtakes another/);
+  assert.deepEqual(await violations(page), []);
+  assert.deepEqual(errors, []);
+});
+
+test("a find that reorders the scenario's FIFO links names the key that forbids it", async () => {
+  const { page, errors } = await withScript(
+    `memory sent = 0
+memory got = 0
+on start { if me == nodes[0] { start timer next in 20ms } }
+on timer next { sent += 1  send item(sent) to peers  start timer next in 20ms }
+on item(number) { assert number > got  got = number }
+`,
+    '[network]\nfifo = true\n[tolerates]\nfaults = "late"',
+  );
+  await page.locator('[data-action="hunt-start"]').click();
+  await page.locator(".hunt-beyond", { hasText: /overtake each other.*fifo = true/ }).waitFor();
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(errors, []);
 });

@@ -79,7 +79,8 @@ impl Summary {
         let walks = if *walks > 0 { format!("{walks} random orders of events, ") } else { String::new() };
         let each: Vec<String> = finds.iter().map(|(what, times)| format!("{what} in {times}")).collect();
         let found = if each.is_empty() { "nothing found".to_owned() } else { each.join(", ") };
-        write!(out, "{runs} runs, {walks}{events} events in all, {seconds:.1} s: {}", line(&found))?;
+        let noun = if *runs == 1 { "run" } else { "runs" };
+        write!(out, "{runs} {noun}, {walks}{events} events in all, {seconds:.1} s: {}", line(&found))?;
         if *without_verdict > 0 {
             let joint = if finds.is_empty() { ", but" } else { ";" };
             write!(out, "{joint} {without_verdict} of the runs ended without a verdict")?;

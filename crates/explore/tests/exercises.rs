@@ -120,6 +120,26 @@ fn right_solutions_of_other_designs_pass() {
 }
 
 #[test]
+fn a_graded_node_never_forgets_what_the_exam_has_seen_on_its_slow_disk() {
+    let exam = r#"'''
+level crash, disk
+ghost most = {}
+invariant kept { for node in nodes {
+    if node.ticks < default(most[node], 0) { fail "forgets" at node }
+    most[node] = node.ticks
+} }
+'''"#;
+    let script = |place: &str| {
+        format!(
+            "{place} ticks = 0  on start {{ start timer tick in 90ms }}  on timer tick {{ ticks += 1  start timer tick in 90ms }}"
+        )
+    };
+    let exercise = parsed(&format!("nodes.node = 2\nprotocol.script = '{}'\nconfig.exam = {exam}", script("disk")));
+    assert_eq!(failing_batch(&exercise, &script("disk")), None);
+    assert_eq!(failing_batch(&exercise, &script("memory")), Some(0));
+}
+
+#[test]
 fn the_grader_sends_the_exercises_own_requests_with_values_like_its_own() {
     let exercise = parsed(PAYMENTS);
     let script = |pay: &str, balance: &str| {

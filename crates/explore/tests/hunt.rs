@@ -155,7 +155,7 @@ fn a_find_loses_the_long_pause_before_its_first_fault() {
 
 #[test]
 fn a_find_in_which_every_fault_changes_the_timing_becomes_small() {
-    let mut hunt = Hunter::new(broken("raft", "commit-older-terms"), None, 0, 1_009).unwrap().among_branches();
+    let mut hunt = Hunter::new(broken("raft", "commit-older-terms"), None, 1, 1_009).unwrap().among_branches();
     let caught = catches(&mut hunt, 2_400_000).find(|it| it.scenario.timeline.len() > 300).unwrap();
     let (before, after) = (&caught.scenario.timeline, hunt.news(&caught).unwrap().unwrap().scenario.timeline);
     assert!(before.len() > 300 && after.len() < 30, "{} of {} interventions", after.len(), before.len());
@@ -310,6 +310,83 @@ fn a_find_loses_the_nodes_that_play_no_part_unless_their_number_matters() {
     };
     assert_eq!(nodes_left(0), 2);
     assert_eq!(nodes_left(5), 5, "four nodes break the promise too, but for another reason");
+}
+
+#[test]
+fn a_limit_that_only_a_heavy_load_reaches_is_no_find() {
+    let hunt = |handler: &str, check: &str| {
+        let script = format!(
+            "memory count = 0  memory block = [0]  memory a = 0  memory b = 0  memory c = 0
+            on timer expire(number) {{ }}
+            function grown(list, doublings) {{ for i in 0..doublings {{ list += list }}  return list }}
+            on request add() {{ count += 1  {handler}  reply }}
+            invariant fine {{ for node in nodes {{ {check} }} }}"
+        );
+        Hunter::new(scripted(&script, "nodes = { node = 1 }"), None, 0, 1).unwrap().with_only("lost".parse().unwrap())
+    };
+    for (handler, check, limit) in [
+        ("start timer expire(count) in 3000s", "", "256 timers"),
+        ("if count > 250 { a = grown(block, 16) }", "", "50000 parts"),
+        ("if count > 250 { a = grown(block, 15)  b = a  c = a  block = a }", "", "keeps too much"),
+        ("", "while node.count > 250 { }", "takes too long"),
+    ] {
+        let mut hunter = hunt(handler, check);
+        while hunter.covered().at_limit == 0 {
+            assert!(hunter.turn().unwrap().is_none() && hunter.done.runs < 2_000, "{limit}");
+        }
+        assert!(hunter.covered().first_without_verdict.unwrap().contains(limit), "{limit}");
+    }
+    for mistake in ["block += block", "while count > 3 { }", "assert count < 250"] {
+        assert_eq!(first(hunt(mistake, ""), 2_000).flaw, Some(Flaw::Invariant("no-mistakes")), "{mistake}");
+    }
+}
+
+#[test]
+fn an_invented_compare_and_set_can_succeed() {
+    let hunt = |swap: &str| {
+        let script = format!(
+            "promise linearizable
+            disk store = {{}}
+            on request put(key, value) {{ store[key] = value  reply }}
+            on request get(key) {{ reply store[key] }}
+            on request cas(key, expect, value) {{ if store[key] == expect {{ {swap}  reply true }} else {{ reply false }} }}"
+        );
+        let mut hunter = Hunter::new(scripted(&script, "nodes = { node = 1 }"), None, 0, 1).unwrap();
+        catches(&mut hunter, 3_000).count()
+    };
+    assert!(hunt("") > 0);
+    assert_eq!(hunt("store[key] = value"), 0);
+}
+
+#[test]
+fn a_node_that_resumes_gets_its_messages_in_order_if_it_needs_that() {
+    let script = "memory sent = 0  memory got = {}
+        on start { start timer next in 5ms }
+        on timer next { sent += 1  send item(sent) to peers  start timer next in 5ms }
+        on item(number) from peer { assert number > default(got[peer], 0)  got[peer] = number }";
+    let more =
+        "nodes.node = 3\nnetwork = { fifo = true, latency = '10ms' }\ntolerates = { fifo = true, faults = 'pause' }";
+    let mut hunter = Hunter::new(scripted(script, more), None, 0, 1).unwrap();
+    assert_eq!(catches(&mut hunter, 100_000).count(), 0);
+}
+
+#[test]
+fn many_broadcasts_in_a_row_reach_a_bare_majority_and_each_time_another() {
+    let script = "kind leader {
+            memory round = 0  memory heard = {}  memory before = {}  memory streak = 0
+            on start { start timer next in 35ms }
+            on timer next {
+                if len(heard) == 3 and heard != before { streak += 1 } else { streak = 0 }
+                assert streak < 12
+                before = heard  heard = {}  round += 1
+                send ask(round) to voters
+                start timer next in 35ms
+            }
+            on vote(its_round) from voter { if its_round == round { heard += {voter} } }
+        }
+        kind voter = 5 { on ask(number) { send vote(number) to leader } }";
+    let hunt = Hunter::new(scripted(script, ""), None, 0, 1).unwrap().with_only("lost,late".parse().unwrap());
+    assert_eq!(first(hunt, 300).flaw, Some(Flaw::Invariant("no-mistakes")));
 }
 
 #[test]

@@ -141,6 +141,20 @@ fn an_ordinary_hunt_comes_to_the_points_too() {
 }
 
 #[test]
+fn a_budget_of_a_few_faults_goes_mostly_to_the_points() {
+    let runs_at_points = |budget: &str| {
+        let base = scripted(HEARTBEATS, "nodes = { node = 3 }");
+        let mut hunter = Hunter::new(base, None, 0, 1).unwrap().with_only(budget.parse().unwrap());
+        while hunter.done.events < 200_000 {
+            hunter.turn().unwrap();
+        }
+        hunter.covered().points.runs.iter().map(|runs| runs.tried).sum::<u64>()
+    };
+    let (few, any) = (runs_at_points("crash=3"), runs_at_points("crash"));
+    assert!(any > 0 && few > 2 * any, "{few} and {any} runs");
+}
+
+#[test]
 fn a_message_is_struck_if_only_its_receiver_does_something_new() {
     let script = "memory sent = 0  memory bonus = 0
         on start { if me == nodes[0] { start timer next in 20ms } }
@@ -148,6 +162,15 @@ fn a_message_is_struck_if_only_its_receiver_does_something_new() {
         on item(number) { if number == 7 { bonus += 1 }  assert bonus <= 1 }";
     let (catches, _) = all_runs(&scripted(script, "nodes = { node = 2 }\ntolerates = { faults = 'twice' }"), 1, 1);
     assert_eq!(entries(&catches[0])[0], "duplicate");
+}
+
+#[test]
+fn on_a_slow_network_a_run_lasts_until_a_late_message_has_been_answered() {
+    let script = "on start { if me == nodes[0] { send ping() to nodes[1] } }
+        on ping() { send pong() to nodes[0] }
+        on pong() { assert clock() <= 10s }";
+    let more = "nodes.node = 2\nnetwork.latency = '5s'\ntolerates.faults = 'late'";
+    assert_eq!(entries(&all_runs(&scripted(script, more), 1, 1).0[0]), ["delay"]);
 }
 
 #[test]

@@ -269,6 +269,23 @@ fn a_hunt_finds_what_a_calm_run_misses_and_shrinks_it() {
 }
 
 #[test]
+fn single_faults_at_points_break_a_program_that_never_retries_and_no_right_one() {
+    let hunt = |switch| {
+        let hunter = Hunter::new(written(switch, ""), None, 0, 1).expect("a hunt");
+        let mut hunter = hunter.with_only("partition=1".parse().expect("a budget")).with_faults_up_to(1);
+        let mut finds = 0;
+        while !hunter.is_done() {
+            finds += u32::from(hunter.turn().expect("a turn").is_some());
+        }
+        let singles = hunter.covered().points.runs[0];
+        assert!(singles.all > 0 && singles.tried == singles.all);
+        finds
+    };
+    assert!(hunt("broadcast no-pull") > 0);
+    assert_eq!(hunt("broadcast"), 0);
+}
+
+#[test]
 fn a_test_of_a_lab_loses_its_idle_clients_and_keeps_what_a_mended_program_needs() {
     for (workload, flaw) in [("lin-kv", "linearizable"), ("g-set", "convergent")] {
         let (whole, flaw) = (written(&format!("{workload} alone"), "client = 15"), Flaw::Invariant(flaw));

@@ -15,6 +15,8 @@ pub(crate) struct Cost {
     pub messages: u64,
     /// The parts of the messages that were sent and received. Each is hashed and measured.
     pub carried: u64,
+    /// Whether it ended at the limit on its steps, on the size of a value or a node, or on timers.
+    pub exceeds_limit: bool,
 }
 
 impl AddAssign for Cost {
@@ -23,6 +25,7 @@ impl AddAssign for Cost {
         self.copied += more.copied;
         self.messages += more.messages;
         self.carried += more.carried;
+        self.exceeds_limit |= more.exceeds_limit;
     }
 }
 

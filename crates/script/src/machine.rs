@@ -10,7 +10,7 @@ pub use host::{Act, Host};
 use crate::cost::Cost;
 use crate::mistake::Mistake;
 use crate::program::{Block, Deed, Expr, Handler, Place, Program, Step, Variable};
-use crate::value::{Change, Copies, Value, light_enough};
+use crate::value::{Change, Copies, Value};
 use netsplit_sim::told;
 use std::ops::Range;
 
@@ -133,7 +133,12 @@ impl<'a> Machine<'a> {
     pub(crate) fn cost(&self) -> Cost {
         let most = u64::from(MOST_STEPS);
         let copied = self.cost.copied.min(most) + u64::from(self.copies.first);
-        Cost { steps: self.cost.steps.min(most), copied, ..self.cost }
+        Cost {
+            steps: self.cost.steps.min(most),
+            copied,
+            exceeds_limit: self.cost.exceeds_limit || self.copies.has_refused,
+            ..self.cost
+        }
     }
 
     /// Takes steps, if there are any left.
@@ -147,6 +152,7 @@ impl<'a> Machine<'a> {
         if self.steps <= MOST_STEPS && self.copies.first <= MOST_FIRST_COPIES {
             return Ok(());
         }
+        self.cost.exceeds_limit = true;
         Err(too_long(&at.span))
     }
     fn deeper(&mut self, span: &Range<u32>) -> Run<()> {
@@ -335,7 +341,7 @@ impl<'a> Machine<'a> {
         let mut copies = std::mem::take(&mut self.copies);
         let Some(root) = self.variable_mut(place.variable) else { return Err(Box::new(unseen(&place.span))) };
         let done = root.change(&path, &mut copies, change);
-        let done = done.and_then(|copied| light_enough(root.weight()).map(|()| copied));
+        let done = done.and_then(|copied| copies.admit(root.weight()).map(|()| copied));
         self.copies = copies;
         let copied = done.map_err(|wrong| wrong.at(&place.span))?;
         self.cost.copied += u64::from(copied);

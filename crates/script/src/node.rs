@@ -234,7 +234,7 @@ impl ScriptNode {
         self.cost = machine.cost();
         self.cost += here.cost();
         self.printed = Printed(here.printed);
-        if let Err(mistake) = done.and_then(|()| self.is_light()) {
+        if let Err(mistake) = done.and_then(|()| self.is_light().inspect_err(|_| self.cost.exceeds_limit = true)) {
             self.mistake = Some(mistake.what.en.as_str().into());
             self.failure = Fixed::new(&Arc::new(Some(*mistake)));
         }

@@ -256,7 +256,7 @@ impl Value {
                 0
             }
             (Value::List(list), Value::List(more)) => {
-                light_enough(list.weight.saturating_add(more.weight))?;
+                copies.admit(list.weight.saturating_add(more.weight))?;
                 let (List { items, weight, notes }, copied) = List::writable(list, copies);
                 notes.levels = notes.levels.max(more.notes.levels);
                 items.extend(more.items.iter().cloned());
@@ -264,7 +264,7 @@ impl Value {
                 copied + more.weight
             }
             (Value::Map(map), Value::Map(more)) => {
-                light_enough(map.weight.saturating_add(more.weight))?;
+                copies.admit(map.weight.saturating_add(more.weight))?;
                 let (Pairs { pairs, weight, notes }, copied) = Pairs::writable(map, copies);
                 notes.levels = notes.levels.max(more.notes.levels);
                 for (key, value) in &more.pairs {
@@ -276,7 +276,7 @@ impl Value {
                 copied + more.weight
             }
             (Value::Text(text), more) => {
-                light_enough(((text.len() / 16) as u32).saturating_add(more.weight()))?;
+                copies.admit(((text.len() / 16) as u32).saturating_add(more.weight()))?;
                 *text = format!("{text}{more}").into();
                 1 + (text.len() / 16) as u32
             }
@@ -286,7 +286,7 @@ impl Value {
             }
             (value, more) => return Err(cannot("+", value, &more)),
         };
-        light_enough(self.weight())?;
+        copies.admit(self.weight())?;
         Ok(copied)
     }
 
@@ -357,14 +357,12 @@ fn place_in(place: i64, len: usize) -> Option<usize> {
     usize::try_from(place).ok().filter(|place| *place < len)
 }
 
-pub(crate) fn light_enough(weight: u32) -> Result<(), Wrong> {
-    if weight <= HEAVIEST {
-        return Ok(());
-    }
-    Err(Wrong(told!(
+#[cold]
+fn too_large_a_value() -> Wrong {
+    Wrong(told!(
         "this value becomes too large: {HEAVIEST} parts at most, and {MOST_LEVELS} within each other",
         "该值过大：最多 {HEAVIEST} 个部分，嵌套 {MOST_LEVELS} 层"
-    )))
+    ))
 }
 
 pub(crate) fn too_large_a_number() -> Wrong {

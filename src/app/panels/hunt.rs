@@ -3,6 +3,7 @@
 use super::controls::{button, roving};
 use super::explore::coverage;
 use super::hunt_limits::limits;
+use super::markdown::inline;
 use crate::app::actions::hunt;
 use crate::app::describe::span;
 use crate::app::handle::App;
@@ -12,6 +13,7 @@ use crate::locale::{Language, word};
 use crate::worker::FoundRun;
 use netsplit_explore::unreached::{Place, Unreached};
 use netsplit_sim::{Localise, Span};
+use netsplit_study::internal::NetworkExcess;
 use netsplit_text::grouped;
 use yew::prelude::*;
 
@@ -76,11 +78,21 @@ fn outcome(hunt: &HuntState, language: Language) -> Html {
         <>
             <p class="hunt-wanted">{ language.of(word::LOOKING_FOR) }{ " " }{ wanted }</p>
             <p class="find-told" data-hunt-done="">{ language.pick(done) }</p>
-            if hunt.finds.is_empty() && runs > 0 { <p class="faint">{ language.of(word::HUNT_NOTHING) }</p> }
-            if let Some(statement) = hunt.points.statement().filter(|_| hunt.finds.is_empty()) {
-                <p class="faint" data-hunt-points="">{ language.pick(statement) }</p>
-            }
+            if hunt.finds.is_empty() && runs > 0 { { nothing_found(hunt, language) } }
             { without_verdict(hunt, language) }
+        </>
+    }
+}
+
+/// What it means that nothing was found.
+fn nothing_found(hunt: &HuntState, language: Language) -> Html {
+    let Some(statement) = hunt.points.statement() else {
+        return html! { <p class="faint">{ language.of(word::HUNT_NOTHING) }</p> };
+    };
+    html! {
+        <>
+            <p class="hunt-wanted" data-hunt-points="">{ language.pick(word::hunt_covered(statement)) }</p>
+            <p class="faint">{ language.of(word::HUNT_POINT) }</p>
         </>
     }
 }
@@ -130,12 +142,18 @@ fn finds(app: &App, hunt: &HuntState, language: Language) -> Html {
         html! {
             <li><button type="button" class="row hunt-find" {onclick} onkeydown={roving(place, hunt.finds.len())} data-find={found.subject.clone()} data-shrinking={hunt.shrinking(found).map(|_| "")}>
                 { icon(Icon::Alert) }<span class="hunt-what">{ what(found, language) }</span><span class="faint">{ events }</span>
-            </button></li>
+            </button>
+            { for found.beyond_network.iter().map(|excess| beyond_network(excess, language)) }
+            </li>
         }
     };
     html! {
         <ul class="rows" aria-label={language.of(word::HUNT_FINDS)}>{ for hunt.finds.iter().enumerate().map(one) }</ul>
     }
+}
+
+fn beyond_network(excess: &NetworkExcess, language: Language) -> Html {
+    html! { <p class="faint hunt-beyond">{ for inline(&language.pick(excess.localise())) }</p> }
 }
 
 fn what(found: &FoundRun, language: Language) -> String {

@@ -25,8 +25,7 @@ consistency model has no such seed, even if `netsplit sweep` finds it.
 *Median seeds to find it* is the median number of seeds from one find to the next; a random run has 300 to 2,500 events.
 
 The last two columns are about one [hunt](searching.md) that knows nothing of the bug, but has the settings that it needs.
-**Hunts were tuned on all of these bugs but those of the protocols that are written as scripts**,
-so the columns say little about a bug of yours;
+**Hunts were tuned on these bugs**, so the columns say little about a bug of yours;
 [a benchmark](performance.md#searches) tries bugs that hunts were not tuned on. A turn is one run, or some random
 orders of events. *Its work* is in thousands of plain events, and a thousand take a few milliseconds. The hunt is given up
 at 40,000, and its find counts only if the same run is fine without the bug. A dash means that nothing was found, because the

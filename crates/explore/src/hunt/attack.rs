@@ -10,6 +10,7 @@ mod phase;
 mod point_faults;
 mod resume;
 mod rounds;
+mod swarm;
 mod triggers;
 
 pub use exam_load::ExamLoad;
@@ -18,7 +19,7 @@ pub use phase::{Phase, Tactic};
 pub use point_faults::{Exposure, PointFault};
 
 use super::coverage::{Coverage, Shown, leads};
-use super::fault_rule::{Action, FaultRule, Trigger};
+use super::fault_rule::Action;
 use super::{FaultKind, network_profile};
 use netsplit_protocols::About;
 use netsplit_protocols::any::AnyWorld;
@@ -79,6 +80,8 @@ pub struct Attack {
     late: Vec<(MsgName, MsgId)>,
     /// The latest value in a request.
     values: u64,
+    /// The latest `value` that was sent for each `key`, for a compare-and-set to expect.
+    written: Vec<(Option<Tree>, Tree)>,
     /// Whether a load may send the same few values again and again.
     repeats_values: bool,
     /// The most keys that a load has had.
@@ -141,6 +144,7 @@ impl Attack {
             late: Vec::new(),
             repeats_values: unused.is_none(),
             values: unused.map_or(1_000, |unused| unused.start), // above those of the scenario's own clients
+            written: Vec::new(),
             keys: 1,
             seen: 0,
             inherited: (0, 0),
@@ -163,6 +167,7 @@ impl Attack {
             shown: self.shown.clone(),
             clients: self.clients.clone(),
             late: self.late.clone(),
+            written: self.written.clone(),
             entries: self.entries.clone(),
             inherited: (work(&*self.session).saturating_sub(FORK), self.session.cursor().events),
             marks: Vec::new(),
@@ -325,10 +330,7 @@ impl Attack {
             }
             for at in 0..self.phase.rules.len() {
                 let rule = &mut self.phase.rules[at];
-                let fires = rule.left > 0
-                    && rule.ready <= now
-                    && rule.at.is_none_or(|node| node == here)
-                    && triggers.contains(&rule.trigger);
+                let fires = rule.left > 0 && rule.ready <= now && triggers.contains(&rule.trigger);
                 if fires && self.draw.one_in(rule.odds) {
                     (rule.left, rule.ready) = (rule.left - 1, now + rule.rest);
                     let actions = rule.actions.clone();
@@ -346,17 +348,18 @@ impl Attack {
     pub fn inject_faults(&mut self) {
         let Some(event) = self.seen.checked_sub(1).map(EventId) else { return };
         let Some(here) = self.session.trace().event(event).and_then(|row| row.somewhere()) else { return };
-        let harm = match self.draw.0.below(4) {
-            0 => FaultRule::plain(&mut self.draw, Trigger::Anything, 1, self.mean_latency),
-            1 => self.any_rule(Trigger::Anything),
-            _ => self.interruption(),
-        };
-        self.fire(Some(event), here, &harm.actions);
+        let rules = if self.draw.one_in(2) { self.swarm_rules(2) } else { vec![self.interruption()] };
+        for rule in rules {
+            self.fire(Some(event), here, &rule.actions);
+        }
     }
 
     fn intervene(&mut self, what: Intervention<Tree>) {
         if self.is_found() || self.ends_lasting_fault(&what) {
             return;
+        }
+        if self.resumes_out_of_order(&what) {
+            return self.plan(self.now() + Span(1), (what, None), false);
         }
         let heals = what == Intervention::Heal;
         // Each counts twice, which leaves room for the repairs at the end.

@@ -55,14 +55,14 @@ pub struct Coverage {
     pub covered: Covered,
     /// Whether some node has ever been in charge.
     pub has_leaders: bool,
+    /// The types of the messages that were sent.
+    pub message_types: BTreeSet<&'static str>,
     /// How many sorts of events were new when they came.
     pub news: u64,
     /// Events of the same sort have the same input and take the same branches at a node of the same role.
     sorts: BTreeMap<u64, Sort>,
     /// The events of long runs, and of short ones.
     events: [u64; 2],
-    /// The triggers with their frequencies, as they were after so many events.
-    triggers: (Vec<(Trigger, u64)>, u64),
 }
 
 /// What is known of a sort of event.
@@ -128,20 +128,5 @@ impl Coverage {
     /// How many different things were reached.
     pub fn count(&self) -> usize {
         self.sorts.len()
-    }
-
-    /// The triggers there are, each with about how often it comes in a thousand events.
-    pub fn triggers(&mut self) -> &[(Trigger, u64)] {
-        let events: u64 = self.events.iter().sum();
-        if events > self.triggers.1 + self.triggers.1 / 8 {
-            let mut times =
-                BTreeMap::from([Trigger::Rare, Trigger::Spoke, Trigger::Broadcast].map(|it| (it, events / 16)));
-            for sort in self.sorts.values() {
-                sort.triggers.iter().for_each(|trigger| *times.entry(*trigger).or_insert(0) += sort.times());
-            }
-            let often = |(trigger, times): (Trigger, u64)| (trigger, (1_000 * times / events).max(1));
-            self.triggers = (times.into_iter().map(often).collect(), events);
-        }
-        &self.triggers.0
     }
 }

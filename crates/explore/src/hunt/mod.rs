@@ -11,9 +11,9 @@
 //! There are four generators of faults, and each can do what the others cannot. Points (`points.rs`) try few faults
 //! exhaustively, so only they can say what is covered. Storms are the runs of a sweep
 //! (`netsplit_study::sweep`). They are drawn before the run, so they cannot react to events, and a seed's run is
-//! released and must stay the same. Tactics (`attack.rs`) react to events, and draw faults that belong together. They
-//! were tuned on the known bugs, so one that was made for a single bug stays only if it pays on others
-//! (`cargo xtask bench search`). Walks (`space/walk.rs`) have no clock, so they reach orders that no latency gives.
+//! released and must stay the same. Tactics (`attack.rs`) react to events, and draw many faults of random lengths. One stays only
+//! while it finds some bugs at least twice as soon as the points, the storms and the general tactic `Swarm` do. Walks
+//! (`space/walk.rs`) have no clock, so they reach orders that no latency gives.
 //!
 //! Random runs do not go on from checkpoints of runs that reached an unusual state: that finds no more bugs, and finds
 //! the common ones later. Nor are there tactics for stalled transactions, late duplicates, changes of members or growing
@@ -178,6 +178,12 @@ impl Hunter {
         // An exercise is graded by a number of runs, so all of them must be long.
         if self.base.exam().is_some() {
             self.shares.remove(Strategy::Short);
+            self.shares.remove(Strategy::Swarm);
+        }
+        // Random runs seldom spend so few faults at the right moments, and the points try every moment.
+        let faults: Option<u64> = FaultKind::NAMED.iter().map(|(_, kind)| budget.most(*kind).map(u64::from)).sum();
+        if faults.is_some_and(|faults| faults <= points::USUAL_FAULTS as u64) {
+            self.shares.prefer(Strategy::Points);
         }
         Hunter { allowance: Allowance::new(self.about, &self.base, Some(budget)), only: true, ..self }
     }
@@ -250,8 +256,10 @@ impl Hunter {
         let caught = match strategy {
             Strategy::Repeat => self.own_test(draw, number, nth),
             Strategy::Short if is_test => self.short_test(draw, number),
+            Strategy::Swarm if is_test => self.swarm_test(draw, number),
             Strategy::Long if is_test => self.long_test(draw, number),
             Strategy::Short => self.short(draw, number),
+            Strategy::Swarm => self.swarm(draw, number),
             Strategy::Sweep => self.sweep(draw, number, nth * self.step + turn % self.step + self.seed_offset),
             Strategy::Long if self.only => self.trial(draw, number),
             Strategy::Long => self.long(draw, number, nth),

@@ -31,7 +31,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// No hunt gets further than triples, unless it does nothing else.
-const USUAL_FAULTS: usize = 3;
+pub const USUAL_FAULTS: usize = 3;
 /// Unless the runs with one more fault were asked for, they are left out if they have more points than this. Listing them would
 /// take over 50 MB, and playing them takes days.
 const MOST_POINTS: u64 = 1_000_000;

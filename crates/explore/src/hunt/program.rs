@@ -4,7 +4,7 @@
 //! For the same reason a find is a scenario of its own, not a branch. The shrinker lowers its time limit, and puts its
 //! requests on the timeline.
 
-use super::attack::{Phase, Tactic};
+use super::attack::{Attack, Phase, Tactic};
 use super::strategy::Theme;
 use super::turns::Turn;
 use super::{FaultKind, Hunter, MOST_EVENTS};
@@ -31,15 +31,19 @@ impl Hunter {
         let mut attack = self.begin(&scenario, &mut draw)?;
         let phase = match draw.0.below(4) {
             _ if races => attack.stragglers(limit.scale(draw.between(4, 40), requests)),
-            0 => attack.phase(Tactic::Scatter),
-            1 => attack.phase(Theme::Crashes.tactic(1, &mut draw)),
+            0 => attack.phase(Theme::Crashes.tactic(1, &mut draw)),
             _ => attack.phase(Theme::ManyFaults.tactic(1, &mut draw)),
         };
-        let phase = Phase { pace: None, ..phase };
-        attack.play_until(phase, Time::ZERO + limit, MOST_EVENTS);
-        attack.repair(&scenario);
-        attack.play_until(Phase::default(), scenario.until, MOST_EVENTS);
-        Ok(self.judge(number, attack))
+        self.finish_test(number, attack, phase, limit)
+    }
+
+    /// A test of some seconds, with few requests and overlapping faults.
+    pub(super) fn swarm_test(&mut self, mut draw: Draw, number: u64) -> Turn {
+        let limit = draw.any_millis(1_000, 8_000);
+        let scenario = self.calm_test(limit, 12 << draw.0.below(3), number);
+        let mut attack = self.begin(&scenario, &mut draw)?;
+        let phase = attack.phase(Tactic::Swarm);
+        self.finish_test(number, attack, phase, limit)
     }
 
     /// A test of up to a minute, with one fault for most of it.
@@ -49,7 +53,13 @@ impl Hunter {
         let mut attack = self.begin(&scenario, &mut draw)?;
         attack.play_until(Phase::default(), Time::ZERO + draw.any_millis(1, 2_000), MOST_EVENTS);
         attack.begin_lasting_fault();
-        attack.play_until(Phase::default(), Time::ZERO + limit, MOST_EVENTS);
+        self.finish_test(number, attack, Phase::default(), limit)
+    }
+
+    /// Plays a phase until the test's time limit, repairs everything, and plays the rest.
+    fn finish_test(&mut self, number: u64, mut attack: Attack, phase: Phase, limit: Span) -> Turn {
+        let scenario = attack.session.scenario().clone();
+        attack.play_until(Phase { pace: None, ..phase }, Time::ZERO + limit, MOST_EVENTS);
         attack.end_lasting_fault();
         attack.repair(&scenario);
         attack.play_until(Phase::default(), scenario.until, MOST_EVENTS);

@@ -9,6 +9,8 @@ use netsplit_study::sweep::Draw;
 pub enum Strategy {
     /// A short run with one phase.
     Short,
+    /// A run of middling length with few requests, in which faults overlap and timers expire.
+    Swarm,
     /// The next seed of a sweep.
     Sweep,
     /// A long run with one phase after the other.
@@ -25,8 +27,9 @@ impl Strategy {
     /// Its share of the work, and after how many events of the hunt it begins: cheap turns come first.
     fn terms(self) -> (u64, u64) {
         match self {
-            Strategy::Short => (8, 0),
-            Strategy::Sweep => (6, 4_000),
+            Strategy::Short => (5, 0),
+            Strategy::Swarm => (12, 0),
+            Strategy::Sweep => (5, 4_000),
             Strategy::Long => (6, 16_000),
             Strategy::Walk => (1, 16_000),
             Strategy::Repeat => (4, 0),
@@ -40,22 +43,37 @@ pub struct Shares(Vec<Account>);
 
 struct Account {
     strategy: Strategy,
+    share: u64,
     turns: u64,
     charged: u64,
 }
 
+impl Account {
+    fn new(strategy: Strategy) -> Account {
+        Account { strategy, share: strategy.terms().0, turns: 0, charged: 0 }
+    }
+}
+
 impl Shares {
     pub fn new() -> Shares {
-        let all = [Strategy::Short, Strategy::Sweep, Strategy::Long, Strategy::Walk, Strategy::Points];
-        Shares(all.map(|strategy| Account { strategy, turns: 0, charged: 0 }).into())
+        let all = [Strategy::Short, Strategy::Swarm, Strategy::Sweep, Strategy::Long, Strategy::Walk, Strategy::Points];
+        Shares(all.map(Account::new).into())
     }
 
     /// The strategies for a program.
     pub fn of_program() -> Shares {
-        let all = [Strategy::Short, Strategy::Repeat, Strategy::Sweep, Strategy::Long, Strategy::Points];
-        Shares(all.map(|strategy| Account { strategy, turns: 0, charged: 0 }).into())
+        let all =
+            [Strategy::Short, Strategy::Swarm, Strategy::Repeat, Strategy::Sweep, Strategy::Long, Strategy::Points];
+        Shares(all.map(Account::new).into())
     }
 
+    /// Gives a strategy three quarters of the work.
+    pub fn prefer(&mut self, strategy: Strategy) {
+        let others: u64 = self.0.iter().filter(|it| it.strategy != strategy).map(|it| it.share).sum();
+        if let Some(account) = self.0.iter_mut().find(|it| it.strategy == strategy) {
+            account.share = 3 * others;
+        }
+    }
     /// Leaves out a strategy.
     pub fn remove(&mut self, strategy: Strategy) {
         self.0.retain(|account| account.strategy != strategy);
@@ -66,7 +84,7 @@ impl Shares {
             .0
             .iter()
             .filter(|it| it.strategy.terms().1 <= events)
-            .min_by_key(|account| account.charged / account.strategy.terms().0);
+            .min_by_key(|account| account.charged / account.share);
         next.or(self.0.first()).map_or((Strategy::Long, 0), |account| (account.strategy, account.turns))
     }
     /// Charges a turn's work; half of it if the turn has reached something new.
@@ -118,12 +136,10 @@ impl Theme {
                 LeaderChurn,
                 Split,
                 Split,
-                StaleMessages,
-                StaleMessages,
-                StaleMessages,
-                Filter,
-                RandomRules,
-                RandomRules,
+                Split,
+                BareQuorum,
+                Swarm,
+                Swarm,
                 Noise,
                 Noise,
             ],
@@ -138,7 +154,7 @@ mod tests {
 
     #[test]
     fn work_is_shared_whatever_a_turn_costs_and_news_double_a_share() {
-        let (mut shares, mut work) = (Shares::new(), [0u64; 6]);
+        let (mut shares, mut work) = (Shares::new(), [0u64; 7]);
         for _ in 0..20_000 {
             let (strategy, _) = shares.next(u64::MAX);
             let cost = if strategy == Strategy::Long { 20_000 } else { 500 };

@@ -6,11 +6,12 @@ use super::walk_room::WALKED;
 use super::{Catch, FaultKind, Hunter, MOST_EVENTS, network_profile};
 use crate::space::Walker;
 use netsplit_query::Watch;
-use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::internal::exam::recovery;
 use netsplit_scenario::internal::lab::Aim;
+use netsplit_scenario::internal::{Capabilities, has_exceeded_event_limit};
 use netsplit_scenario::script::Design;
-use netsplit_scenario::{Scenario, Tree, Unplayable, locals, names, open_to_judge};
+use netsplit_scenario::session::Recorded;
+use netsplit_scenario::{Scenario, Session, Tree, Unplayable, locals, names, open_to_judge};
 use netsplit_sim::{Planned, Span, Time};
 use netsplit_study::sweep::{Draw, generate};
 
@@ -29,6 +30,8 @@ const ORDINARY: u64 = 20_000;
 /// A run of an exam ends its faults after so many requests. With more, a right solution that sends its whole log would reach
 /// the limits of scripts.
 const EXAM_REQUESTS: u32 = 200;
+/// A load is heavy if its requests and faults, times the nodes, are more than this. A timer for each would soon be too many.
+const HEAVY_LOAD: usize = 200;
 /// An event of a walk is about as much work as so many plain ones.
 const WALKED_EVENT: u64 = 2;
 
@@ -36,8 +39,10 @@ impl Hunter {
     /// How many events a short run may have. It grows with the square root of the events so far, so there are ever more runs
     /// of every length.
     fn horizon(&self) -> u32 {
-        let least = 16 * names::size(&self.base) as u64;
-        (least + self.random_events().isqrt() / 4).min(LONG_RUN.into()) as u32
+        (self.first_horizon() + (self.random_events().isqrt() / 4) as u32).min(LONG_RUN)
+    }
+    fn first_horizon(&self) -> u32 {
+        16 * names::size(&self.base) as u32
     }
 
     /// A scenario as it stands.
@@ -64,6 +69,31 @@ impl Hunter {
         }
         let (phase, events) = (sparse_phase(&mut attack, &mut draw), self.horizon() >> draw.0.below(3));
         attack.play(phase, events);
+        Ok(self.conclude_short(number, attack))
+    }
+
+    /// A run with one phase of overlapping faults, often under the scenario's own network and load.
+    pub(super) fn swarm(&mut self, mut draw: Draw, number: u64) -> Turn {
+        let (tactic, theme) = match draw.0.below(3) {
+            0 => (Tactic::BareQuorum, Theme::FewFaults),
+            1 => (Tactic::Swarm, Theme::FewFaults),
+            _ => (Tactic::Swarm, Theme::ManyFaults),
+        };
+        let mut scenario = self.network(theme, &mut draw, number);
+        if draw.one_in(4) {
+            scenario.workload.clear();
+        }
+        let mut attack = self.begin(&scenario, &mut draw)?;
+        attack.is_short = true;
+        let mut phase = attack.phase(tactic);
+        let changes_cluster = attack.changes && self.about.ops.iter().any(|op| op.cluster);
+        if !scenario.workload.is_empty() && !changes_cluster && draw.one_in(2) {
+            phase.pace = None;
+        } else if tactic == Tactic::Swarm {
+            phase.pace = Some(attack.long(3..7));
+        }
+        let events = self.first_horizon() << draw.0.below(5);
+        attack.play(phase, events.min(4 * self.horizon()));
         Ok(self.conclude_short(number, attack))
     }
 
@@ -181,7 +211,7 @@ impl Hunter {
             attack.inject_faults();
         }
         let theme = if draw.one_in(8) { Theme::Crashes } else { Theme::ManyFaults };
-        let phase = attack.phase(if draw.one_in(2) { Tactic::RandomRules } else { theme.tactic(1, draw) });
+        let phase = attack.phase(if draw.one_in(2) { Tactic::Swarm } else { theme.tactic(1, draw) });
         attack.play(phase, 500 << draw.0.below(4));
     }
 
@@ -281,15 +311,34 @@ impl Hunter {
         self.count(&mut attack);
         self.done.runs += 1;
         let Attack { session, matched, .. } = attack;
-        match self.verdict(number, &*session, matched) {
-            Ok(catch) => return catch,
-            Err(reason) => {
-                self.coverage.covered.without_verdict += 1;
-                self.coverage.covered.at_limit += u64::from(session.limit_reached().is_some());
-                self.coverage.covered.first_without_verdict.get_or_insert(reason);
-            }
-        }
+        let (reason, is_at_limit) = match self.overload(&*session) {
+            Some(reason) => (reason, true),
+            None => match self.verdict(number, &*session, matched) {
+                Ok(catch) => return catch,
+                Err(reason) => (reason, session.limit_reached().is_some()),
+            },
+        };
+        let covered = &mut self.coverage.covered;
+        covered.without_verdict += 1;
+        covered.at_limit += u64::from(is_at_limit);
+        covered.first_without_verdict.get_or_insert(reason);
         None
+    }
+
+    /// The limit of one event or node to which the hunt's many requests and faults have driven a script. Enough of them do that to
+    /// a right script, too. An exam bounds its requests instead.
+    fn overload(&self, session: &dyn Session) -> Option<String> {
+        let Recorded::Run(run) = session.recorded() else { return None };
+        // The run of a sweep has its requests and faults in its scenario.
+        let Scenario { timeline, workload, .. } = session.scenario();
+        let is_own_load = *timeline == self.base.timeline && *workload == self.base.workload;
+        let added = if is_own_load { session.interventions().len() } else { session.trace().faults().len() };
+        let is_heavy = added * session.names().len() > HEAVY_LOAD;
+        if self.exam.is_some() || self.wanted.is_some() || !is_heavy || !has_exceeded_event_limit(run) {
+            return None;
+        }
+        let mistake = &session.violations().first()?.evidence.first()?.text;
+        Some(format!("{mistake} (after {added} requests and faults)"))
     }
 }
 
@@ -302,11 +351,7 @@ fn begin_lasting_fault(attack: &mut Attack, events: u32, draw: &mut Draw) {
 
 /// The phase of a short run. It has fewer requests than in a long one, so that its few events go further.
 fn sparse_phase(attack: &mut Attack, draw: &mut Draw) -> Phase {
-    let tactic = match draw.0.below(8) {
-        0..2 => Tactic::Scatter,
-        2..5 => Tactic::Noise,
-        _ => Theme::ManyFaults.tactic(0, draw),
-    };
+    let tactic = if draw.one_in(2) { Tactic::Noise } else { Theme::ManyFaults.tactic(0, draw) };
     let phase = attack.phase(tactic);
     Phase { pace: phase.pace.map(|pace| pace.scale(1 << draw.0.below(3), 1)), ..phase }
 }

@@ -5,7 +5,7 @@ use crate::intrinsic::Intrinsic;
 use crate::mistake::{Mistake, Wrong};
 use crate::program::{Built, Expr, Known, Operator, Term};
 use crate::value::sealed::unsealed;
-use crate::value::{Value, cannot, light_enough, too_large_a_number};
+use crate::value::{Value, cannot, too_large_a_number};
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{NodeId, OpId, told};
 use std::borrow::Cow;
@@ -95,7 +95,7 @@ impl Machine<'_> {
                 return self.built(*built, given, expr);
             }
         };
-        light_enough(value.weight()).map_err(wrong)?;
+        self.copies.admit(value.weight()).map_err(wrong)?;
         Ok(value)
     }
 

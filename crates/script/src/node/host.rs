@@ -177,7 +177,7 @@ impl Host for Here<'_, '_> {
         let (name, _) = self.deployment.design.program.timers[usize::from(timer)];
         match after {
             Some((from, to)) => {
-                let timer = self.timers.start(name, arguments)?;
+                let timer = self.timers.start(name, arguments).inspect_err(|_| self.sent.exceeds_limit = true)?;
                 self.cx.set_timer(timer, Span::millis(from)..Span::millis(to));
             }
             None => self.timers.stop(name, &arguments).into_iter().for_each(|timer| self.cx.cancel_timer(timer)),

@@ -13,6 +13,7 @@ use crate::machine::{Machine, State};
 use crate::node::{Deployment, parts};
 use crate::program::Variable;
 use crate::{Mistake, Program, Script, ScriptNode, Value};
+use netsplit_common::any::AnyRecording;
 use netsplit_common::shared::answers::Answers;
 use netsplit_common::shared::calm::Healed;
 use netsplit_common::shared::flood::Flood;
@@ -223,6 +224,12 @@ impl Judge {
         let shown = self.observers.first().map(|observed| super::about::measured(&observed.design));
         shown.unwrap_or_default().into_iter()
     }
+}
+
+/// Whether a mistake of a script's run is that it had too many steps in an event, too many timers, or too large a value or node.
+pub fn has_exceeded_event_limit(recording: &dyn AnyRecording) -> bool {
+    let judge = recording.monitor().and_then(|monitor| monitor.downcast_ref::<Judge>());
+    judge.is_some_and(|judge| judge.usage.has_exceeded_event_limit)
 }
 
 /// A node whose script made a mistake.

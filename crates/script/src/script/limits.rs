@@ -80,6 +80,8 @@ pub(super) struct Usage {
     steps_of: Map<Consumer, u64>,
     /// The limit that is reached.
     pub reached: Option<Box<Bilingual>>,
+    /// Whether a handler or an invariant has ended at [a limit of its own](Cost::exceeds_limit).
+    pub has_exceeded_event_limit: bool,
     /// The parts that this event has copied so far. Eight of them make a step.
     copied: u64,
     lines: u64,
@@ -99,6 +101,7 @@ impl Usage {
         // A step makes one small list at most. A message may need the counters of a new link.
         self.grown += 128 * cost.steps + 32 * cost.copied + 1_024 * cost.messages;
         self.copied += cost.copied;
+        self.has_exceeded_event_limit |= cost.exceeds_limit;
     }
 
     fn add_steps(&mut self, consumer: Consumer, steps: u64) {

@@ -24,6 +24,7 @@ pub use settings::{PROTOCOL, answers_within};
 /// What the grader and explanations need. It can change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use super::judge::has_exceeded_event_limit;
     pub use super::reads::{Reads, ghost, lines_that_set, reads, running_design};
     pub use crate::Value;
     pub use crate::exam::{Domain, ExamRequest, computes_with, mentions, recovery, requests};

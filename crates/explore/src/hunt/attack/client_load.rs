@@ -7,6 +7,7 @@ use netsplit_scenario::Tree;
 use netsplit_sim::{Intervention, NodeId, Span, Time};
 use netsplit_study::sweep::{self, Draw};
 use netsplit_text::internal::CollectMap;
+use std::collections::BTreeMap;
 
 /// A load.
 #[derive(Clone, Debug, Default)]
@@ -115,9 +116,30 @@ impl Attack {
                 Tree::List(items)
             }
             Tree::Map(fields) => {
-                Tree::Map(fields.into_iter().map(|(name, it)| (name, self.filled_in(it))).collect_map())
+                let mut fields = fields.into_iter().map(|(name, it)| (name, self.filled_in(it))).collect_map();
+                if !self.repeats_values && self.exam_load.is_none() {
+                    self.expect_written(&mut fields);
+                }
+                Tree::Map(fields)
             }
             other => other,
+        }
+    }
+
+    /// Lets most compare-and-sets expect the latest value of their key. Where values never repeat, none would succeed otherwise.
+    fn expect_written(&mut self, fields: &mut BTreeMap<String, Tree>) {
+        let Some(value) = fields.get("value").cloned() else { return };
+        let key = fields.get("key").cloned();
+        let place = self.written.iter().position(|(other, _)| *other == key);
+        if let Some(expected) = fields.get_mut("expect") {
+            match place {
+                Some(place) if !self.draw.one_in(4) => *expected = self.written[place].1.clone(),
+                _ => return,
+            }
+        }
+        match place {
+            Some(place) => self.written[place].1 = value,
+            None => self.written.push((key, value)),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Attack;
 use crate::hunt::FaultKind;
-use crate::hunt::fault_rule::{Action, Selector, Share};
+use crate::hunt::fault_rule::{Action, Lengths, Selector, Share};
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::session::MailNow;
 use netsplit_scenario::{Tree, names};
@@ -43,7 +43,7 @@ impl Attack {
         if !self.allowance.admit_request(&what, self.session.cursor().time, self.session.scenario()) {
             return;
         }
-        if self.breaks_fifo(&what) {
+        if self.breaks_fifo(&what) || self.misleads_exam(&what) {
             return;
         }
         self.allowance.bound_clock(&mut what);
@@ -63,6 +63,14 @@ impl Attack {
             self.plan(self.now() + later, (then, None), false);
         }
         self.intervene(what);
+    }
+
+    /// Whether a crash of a graded node would lose a write to a disk that was made slow. Nothing that depends on that write has
+    /// left the node. But the exam has seen the variables, and would blame the solution for forgetting them.
+    fn misleads_exam(&self, what: &Intervention<Tree>) -> bool {
+        let (Intervention::Crash(Target::Node(node)), Some(world)) = (what, self.world()) else { return false };
+        let (write, lies) = world.disk(*node);
+        self.exam_load.is_some() && write > self.session.scenario().disk && !lies && world.unsynced(*node) > 0
     }
 
     /// Whether an intervention could let a message overtake another, although the protocol needs them in order.
@@ -106,7 +114,7 @@ impl Attack {
     fn steps(&mut self, event: Option<EventId>, here: NodeId, action: Action) -> Vec<Steps> {
         use Intervention as Do;
         let once = |what| (what, None);
-        let mut node = |whom| self.whom(event, here, whom);
+        let mut node = |whom| self.whom(here, whom);
         let outage = |node: NodeId, begin: fn(Target) -> Do<Tree>, length, end: fn(Target) -> Do<Tree>| {
             vec![(begin(node.into()), Some((length, end(node.into()))))]
         };
@@ -134,6 +142,14 @@ impl Attack {
                 let event = event.filter(|event| !self.is_echo(*event));
                 let again = |name: MsgName| (Do::Duplicate(name), Some((Span::ZERO, Do::Delay(name.duplicated(), by))));
                 self.sent(event, share).into_iter().map(again).collect()
+            }
+            Action::Random(kind, lengths) => {
+                let fault = self.random_fault(kind, lengths, here);
+                self.steps(event, here, fault)
+            }
+            Action::ThinOut(name, eighths, lengths) => {
+                let broadcast = self.sent(event, Share::Eighths(name, 8));
+                self.thin_out(broadcast, eighths, lengths)
             }
             Action::Release => {
                 let mut late = self.late.clone();
@@ -172,6 +188,20 @@ impl Attack {
         }
     }
 
+    /// See [`Action::ThinOut`]. A single message is no broadcast.
+    fn thin_out(&mut self, mut broadcast: Vec<MsgName>, eighths: u64, lengths: Lengths) -> Vec<Steps> {
+        let half = broadcast.len() / 2;
+        let mut faults = Vec::new();
+        while half > 0 && !broadcast.is_empty() {
+            let name = broadcast.swap_remove(self.draw.0.below(broadcast.len() as u64) as usize);
+            if faults.len() < half || self.draw.0.below(8) < eighths {
+                let delay = Intervention::Delay(name, lengths.draw(&mut self.draw));
+                faults.push((self.any([Intervention::Drop(name), delay]), None));
+            }
+        }
+        faults
+    }
+
     /// Some of the messages that an event sent.
     fn sent(&mut self, event: Option<EventId>, share: Share) -> Vec<MsgName> {
         if let Share::InFlight(eighths) = share {
@@ -181,7 +211,6 @@ impl Attack {
         }
         let Some(event) = event else { return Vec::new() };
         let mut is_meant = |message: &MessageRow| match share {
-            Share::Type(name, to) => message.tag.name == name && to >> (message.name.to.0 % 64) & 1 == 1,
             Share::Eighths(name, eighths) => message.tag.name == name && self.draw.0.below(8) < eighths,
             _ => true,
         };
@@ -212,19 +241,10 @@ impl Attack {
         causes.map(|row| row.what).take_while(|what| matches!(what, What::Deliver(_) | What::Durable)).any(is_copy)
     }
 
-    fn whom(&mut self, event: Option<EventId>, here: NodeId, whom: Selector) -> NodeId {
+    fn whom(&mut self, here: NodeId, whom: Selector) -> NodeId {
         match whom {
             Selector::Here => here,
             Selector::This(node) => node,
-            Selector::Leader => self.leader().unwrap_or(here),
-            Selector::Peer => {
-                let (trace, Some(event)) = (self.session.trace(), event) else { return here };
-                let from = match trace.event(event).map(|row| row.what) {
-                    Some(What::Deliver(id)) => trace.message(id).map(|message| message.name.from),
-                    _ => None,
-                };
-                from.or_else(|| trace.sent_by(event).next().map(|(_, message)| message.name.to)).unwrap_or(here)
-            }
             Selector::Another => {
                 let other = self.anybody();
                 if other == here { NodeId((here.0 + 1) % self.shown.len() as u16) } else { other }

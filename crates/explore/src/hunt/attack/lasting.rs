@@ -32,9 +32,7 @@ impl Attack {
 
     fn draw_lasting_fault(&mut self) -> Vec<Intervention<Tree>> {
         let (one, other) = (self.anybody(), self.anybody());
-        let trace = self.session.trace();
-        let recent = trace.messages_in(trace.sent().saturating_sub(RECENT)..trace.sent());
-        let links: Vec<_> = recent.map(|(_, it)| (it.name.from, it.name.to)).filter(|(from, to)| from != to).collect();
+        let links = self.recent_links(RECENT);
         let (from, to) = self.draw.0.pick(&links).copied().unwrap_or((one, other));
         let cut = |from: NodeId, to: NodeId| Intervention::Cut(from.into(), to.into());
         match self.draw.0.below(8) {

@@ -1,11 +1,10 @@
-//! The faults of one phase of a run. A phase uses only a few kinds of fault, and uses them often (Groce et al.: Swarm
-//! Testing, 2012). Independently drawn faults rarely combine into a failure, so each phase follows one tactic.
+//! The faults of one phase of a run. Independently drawn faults rarely combine into a failure, so each phase follows one tactic.
 
 use super::Attack;
 use super::client_load::{Asked, ClientLoad};
 use super::rounds::{Outage, Rounds};
 use crate::hunt::fault_rule::Selector::{self, Here};
-use crate::hunt::fault_rule::{Action, FaultRule, Share, Trigger, some_kinds};
+use crate::hunt::fault_rule::{Action, FaultRule, Lengths, Share, Trigger};
 use netsplit_sim::{Manner, Span, Time};
 use netsplit_study::sweep;
 use std::ops::Range;
@@ -43,18 +42,14 @@ pub enum Tactic {
     LeaderChurn,
     /// A partition outlasts the timeouts, and clients ask on both sides of it.
     Split,
-    /// Old messages arrive again just when another node takes over.
-    StaleMessages,
-    /// Messages of some types are lost, while the others arrive.
-    Filter,
+    /// Every broadcast reaches barely enough nodes, and each time others: does one node in common tell the next round enough?
+    BareQuorum,
     /// Nodes crash, and others crash while they deal with that.
     Cascade,
     /// One thing goes wrong, or two.
     IsolatedFault,
-    /// Any faults at any triggers.
-    RandomRules,
-    /// A few faults of any kinds, each after a rare event.
-    Scatter,
+    /// Faults of a few kinds, at rare events.
+    Swarm,
     /// Each type of message is lost, late or doubled at a rate of its own, and nodes restart and time out at any moment.
     Noise,
 }
@@ -73,15 +68,12 @@ impl Attack {
             Tactic::PartialBroadcast => self.partial_broadcast(plain),
             Tactic::AnswerThenIsolate => self.answer_then_isolate(plain),
             Tactic::LeaderChurn => self.leader_churn(plain),
-            // Without leaders nobody takes over, and both sides of a partition go on serving their clients.
-            Tactic::StaleMessages if self.coverage.has_leaders || self.draw.one_in(4) => self.stale_messages(plain),
-            Tactic::Split | Tactic::StaleMessages => self.split(plain),
-            Tactic::Filter => self.filter(plain),
+            Tactic::Split => self.split(plain),
+            Tactic::BareQuorum => self.bare_quorum(plain),
             Tactic::Cascade => self.cascade(plain),
+            Tactic::Swarm => self.swarm(plain),
             Tactic::IsolatedFault => self.isolated_fault(plain),
-            Tactic::RandomRules => self.random_rules(plain),
             Tactic::Noise => self.noise(plain),
-            Tactic::Scatter => self.scatter(plain),
         }
     }
 
@@ -129,31 +121,21 @@ impl Attack {
     }
 
     fn split(&mut self, mut plain: Phase) -> Phase {
-        let (length, outage) = (self.long(7..9), self.any([Outage::Partition, Outage::Island, Outage::Cuts]));
+        let (length, outage) = (self.long(5..9), self.any([Outage::Partition, Outage::Island, Outage::Cuts]));
         plain.client_load.asked = Asked::Leaders;
         let pace = Some(length.scale(1, self.any([8, 16, 32])));
-        Phase { rounds: Some(Rounds { length, outage, timers: 0, requests: 1 }), pace, ..plain }
+        Phase { rounds: Some(Rounds { length, outage, timers: self.any([0, 0, 4]), requests: 1 }), pace, ..plain }
     }
 
-    fn stale_messages(&mut self, mut plain: Phase) -> Phase {
-        let length = self.long(5..6);
-        let actions = (0..24).map(|nth| (self.mean_latency.scale(nth, 3), Action::Ask(Selector::Leader))).collect();
-        let rules = vec![
-            FaultRule { actions, ..FaultRule::at(Trigger::Rivals, 1, &[]) },
-            FaultRule::at(Trigger::Broadcast, 1, &[Action::Again(Share::All, length.scale(6, 1))]),
-        ];
-        plain.client_load.keys = 1;
-        let rounds = Rounds { length, outage: Outage::Partition, timers: self.any([4, 8]), requests: 0 };
-        Phase { rules, rounds: Some(rounds), ..plain }
-    }
-
-    fn filter(&mut self, plain: Phase) -> Phase {
-        let (all_but_one, some) = (!(1 << (self.server().0 % 64)), self.draw.0.below(u64::MAX));
-        let deaf = self.any([u64::MAX, all_but_one, some]);
-        let rules = self.lose_types(deaf);
-        let outage = self.any([Outage::Partition, Outage::Crash]);
-        let rounds = Rounds { length: self.long(4..7), outage, timers: self.any([0, 2]), requests: 1 };
-        Phase { rules, rounds: self.any([None, Some(rounds)]), pace: Some(self.hops(0..5)), ..plain }
+    fn bare_quorum(&mut self, plain: Phase) -> Phase {
+        let other_kinds = self.any([0, 0, 1]);
+        let mut rules = self.swarm_rules(other_kinds);
+        for name in self.coverage.message_types.clone() {
+            let lengths = Lengths { longest: self.long(3..8), halvings: 2 };
+            let thin_out = Action::ThinOut(name, self.any([0, 0, 2, 6]), lengths);
+            rules.push(FaultRule::at(Trigger::Sent(name), 1, &[thin_out]));
+        }
+        Phase { rules, pace: Some(self.long(2..5)), ..plain }
     }
 
     fn cascade(&mut self, plain: Phase) -> Phase {
@@ -167,31 +149,37 @@ impl Attack {
     }
 
     fn isolated_fault(&mut self, plain: Phase) -> Phase {
-        let triggers = self.some_triggers(2).into_iter();
-        let rules = triggers
-            .map(|(trigger, usual)| FaultRule::plain(&mut self.draw, trigger, usual, self.mean_latency))
-            .collect();
+        let count = self.any([1, 2]);
+        let mut rules = self.swarm_rules(count);
+        for rule in &mut rules {
+            rule.left = 1;
+            rule.odds *= 4;
+        }
         Phase { rules, pace: Some(self.hops(0..5)), ..plain }
     }
 
-    fn random_rules(&mut self, plain: Phase) -> Phase {
-        let (kinds, nodes) = (some_kinds(&mut self.draw, &self.allowance), self.shown.len() as u16);
-        let triggers = self.some_triggers(4).into_iter();
-        let rules = triggers
-            .map(|(trigger, usual)| FaultRule::draw(&mut self.draw, trigger, usual, &kinds, self.mean_latency, nodes))
-            .collect();
-        Phase { rules, pace: Some(self.hops(0..6).scale(1, 2)), ..plain }
+    fn swarm(&mut self, plain: Phase) -> Phase {
+        let kinds = self.draw.between(2, 4);
+        let mut rules = self.swarm_rules(kinds);
+        if self.draw.one_in(2) {
+            // Requests come in bursts, so they overlap and still leave timers the time to expire.
+            let actions = vec![(self.hops(0..3), Action::Ask(self.any([Here, Selector::Another])))];
+            rules.push(FaultRule { actions, ..FaultRule::at(Trigger::Asked, 2, &[]) });
+        } else if self.draw.one_in(2) {
+            // Some states last for no more than an instant.
+            rules.push(FaultRule::at(Trigger::Rare, 4, &[Action::Ask(Here)]));
+        }
+        Phase { rules, pace: Some(self.hops(0..5)), ..plain }
     }
 
     fn noise(&mut self, plain: Phase) -> Phase {
         let mut rules = Vec::new();
-        for (trigger, _) in self.coverage.triggers().to_vec() {
-            let Trigger::Sent(name) = trigger else { continue };
-            let (share, long) = (Share::Eighths(name, self.any([2, 4, 4, 6])), self.long(2..8));
+        for name in self.coverage.message_types.clone() {
+            let (share, long) = (Share::Eighths(name, self.any([2, 4, 4, 6, 8])), self.long(2..8));
             let harms =
                 [Action::Lose(share), Action::Lose(share), Action::Hold(share, long), Action::Again(share, long)];
             if self.draw.one_in(2) {
-                rules.push(FaultRule::at(trigger, 1, &[self.any(harms)]));
+                rules.push(FaultRule::at(Trigger::Sent(name), 1, &[self.any(harms)]));
             }
         }
         for action in [Action::Crash(Here, Span::ZERO), Action::Fire(Selector::Another), Action::Release] {
@@ -205,27 +193,14 @@ impl Attack {
         Phase { rules, rounds: self.any([None, None, Some(rounds)]), pace: Some(self.hops(0..5)), ..plain }
     }
 
-    fn scatter(&mut self, plain: Phase) -> Phase {
-        let mut rules = Vec::new();
-        for _ in 0..self.draw.between(0, 3) {
-            let trigger = self.any([Trigger::Rare, Trigger::Spoke]);
-            rules.push(FaultRule { odds: self.any([1, 2, 4, 8]), ..self.any_rule(trigger) });
-        }
-        if self.draw.one_in(2) {
-            rules.push(FaultRule { left: 2, ..FaultRule::at(Trigger::Rare, self.any([1, 4]), &[Action::Release]) });
-        }
-        Phase { rules, pace: Some(self.hops(0..6)), ..plain }
-    }
-
     /// Single messages of some types are late by about this time, one after the other, while all others are on time.
     pub fn stragglers(&mut self, late_by: Span) -> Phase {
         let mut rules = Vec::new();
-        for (trigger, _) in self.coverage.triggers().to_vec() {
-            if let Trigger::Sent(name) = trigger
-                && self.draw.one_in(3)
-            {
-                let hold = Action::Hold(Share::Type(name, u64::MAX), late_by);
-                rules.push(FaultRule { rest: late_by, ..FaultRule::at(trigger, self.any([1, 2]), &[hold]) });
+        for name in self.coverage.message_types.clone() {
+            if self.draw.one_in(3) {
+                let hold = Action::Hold(Share::Eighths(name, 8), late_by);
+                let rule = FaultRule::at(Trigger::Sent(name), self.any([1, 2]), &[hold]);
+                rules.push(FaultRule { rest: late_by, ..rule });
             }
         }
         Phase { rules, ..Phase::default() }
@@ -240,28 +215,7 @@ impl Attack {
         FaultRule::at(Trigger::Anything, 1, &[stop, begin])
     }
 
-    /// A rule that fires once, with faults of any kinds.
-    pub(super) fn any_rule(&mut self, trigger: Trigger) -> FaultRule {
-        let (kinds, nodes) = (some_kinds(&mut self.draw, &self.allowance), self.shown.len() as u16);
-        FaultRule { at: None, left: 1, ..FaultRule::draw(&mut self.draw, trigger, 1, &kinds, self.mean_latency, nodes) }
-    }
-
-    /// Fault rules that lose all messages of some types, to the nodes whose bits are set.
-    fn lose_types(&mut self, deaf: u64) -> Vec<FaultRule> {
-        let lose = |(trigger, _)| match trigger {
-            Trigger::Sent(name) if self.draw.one_in(4) => {
-                Some(FaultRule::at(trigger, 1, &[Action::Lose(Share::Type(name, deaf))]))
-            }
-            _ => None,
-        };
-        self.coverage.triggers().iter().copied().filter_map(lose).collect()
-    }
-    /// Up to so many triggers that were seen before, each with how often it comes.
-    fn some_triggers(&mut self, most: u64) -> Vec<(Trigger, u64)> {
-        let triggers = self.coverage.triggers();
-        (0..self.draw.between(1, most)).filter_map(|_| self.draw.0.pick(triggers).copied()).collect()
-    }
-    fn any<T: Clone, const N: usize>(&mut self, choices: [T; N]) -> T {
+    pub(super) fn any<T: Clone, const N: usize>(&mut self, choices: [T; N]) -> T {
         choices[self.draw.0.below(N as u64) as usize].clone()
     }
     /// The time of a message, doubled so many times.
@@ -269,7 +223,7 @@ impl Attack {
         self.mean_latency.scale(1 << self.draw.between(doublings.start, doublings.end - 1), 1)
     }
     /// The same for what is to outlast timeouts.
-    fn long(&mut self, doublings: Range<u64>) -> Span {
+    pub fn long(&mut self, doublings: Range<u64>) -> Span {
         self.hops(doublings).scale(self.mean_latency.max(TIMEOUT_UNIT).0, self.mean_latency.0)
     }
 }

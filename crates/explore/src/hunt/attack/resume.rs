@@ -6,12 +6,20 @@
 
 use super::Attack;
 use crate::hunt::FaultKind;
-use netsplit_sim::{Intervention, NodeId};
+use netsplit_scenario::Tree;
+use netsplit_sim::{Intervention, NodeId, Target};
 
 /// More waiting messages than this keep their places: each takes an entry of the timeline.
 const MOST_MOVED: usize = 16;
 
 impl Attack {
+    /// Whether a node would resume in the instant in which a message arrives, although the protocol needs its messages in order.
+    /// That one would overtake those that have waited.
+    pub(super) fn resumes_out_of_order(&self, what: &Intervention<Tree>) -> bool {
+        let Intervention::Resume(Target::Node(node)) = what else { return false };
+        self.allowance.tolerance().fifo && self.in_flight().iter().any(|it| it.name.to == *node && it.due == self.now())
+    }
+
     /// Half of the time, puts the overdue timers of a node that has just resumed behind its waiting messages, or before them.
     /// That is a part of the pause, and no fault of its own.
     pub(super) fn reorder_waiting(&mut self, node: NodeId) {

@@ -11,16 +11,26 @@ use netsplit_sim::{EventId, InterventionKind, NodeId, Prominence, Shape, Trace};
 /// Each sort of event counts as rare at most once in about so many events.
 const RARE: u64 = 200;
 
-/// What sets off an event; nothing for a fault.
-fn input(trace: &Trace, event: EventId) -> Option<Trigger> {
+/// What sets off an event.
+#[derive(Clone, Copy, PartialEq, Hash)]
+enum Input {
+    Start,
+    Message(&'static str),
+    Timer(&'static str),
+    Durable,
+    Request,
+}
+
+/// Nothing for a fault.
+fn input(trace: &Trace, event: EventId) -> Option<Input> {
     match trace.event(event)?.what {
-        What::Deliver(id) => Some(Trigger::Arrived(trace.message(id)?.tag.name)),
-        What::Timer(name) => Some(Trigger::Timer(name)),
-        What::Durable => Some(Trigger::Durable),
+        What::Deliver(id) => Some(Input::Message(trace.message(id)?.tag.name)),
+        What::Timer(name) => Some(Input::Timer(name)),
+        What::Durable => Some(Input::Durable),
         What::Fault(number) => {
-            (trace.faults().get(number as usize)?.kind == InterventionKind::Invoke).then_some(Trigger::Asked)
+            (trace.faults().get(number as usize)?.kind == InterventionKind::Invoke).then_some(Input::Request)
         }
-        What::Boot => Some(Trigger::Anything),
+        What::Boot => Some(Input::Start),
     }
 }
 
@@ -32,7 +42,7 @@ impl Attack {
         let (world, trace) = (run.world(), run.trace());
         let (input, before) = (input(trace, event), self.shown[node.index()]);
         let (role, prominence) = before.map(|shown| (shown.role, shown.prominence)).unzip();
-        let wrote = world.unsynced(node) > 0 && input != Some(Trigger::Durable);
+        let wrote = world.unsynced(node) > 0 && input != Some(Input::Durable);
         let to_client = |to: NodeId| self.clients.binary_search(&to).is_ok();
 
         // Each line and each kind of message counts once, or loops would make ever more sorts.
@@ -49,8 +59,8 @@ impl Attack {
         let is_first = sort.triggers.is_empty();
         if is_first {
             let all = &mut sort.triggers;
-            all.extend([Trigger::Anything].into_iter().chain(input).chain(wrote.then_some(Trigger::Wrote)));
-            all.extend(trace.lines_of(event).map(Trigger::Line));
+            all.push(Trigger::Anything);
+            all.extend((input == Some(Input::Request)).then_some(Trigger::Asked));
             for (_, message) in trace.sent_by(event) {
                 let replied = message.tag.shape == Shape::Reply && prominence == Some(Prominence::Plain);
                 all.push(Trigger::Sent(message.tag.name));
@@ -72,11 +82,10 @@ impl Attack {
             let shown = world.face(node).map(|face| Shown::of(&face));
             self.shown[node.index()] = shown;
             sort.changes |= shown != before;
-            let rivals = leads(&shown) && !leads(&before) && self.shown.iter().filter(|it| leads(it)).count() > 1;
-            triggers.extend((waits && rivals).then_some(Trigger::Rivals));
             self.coverage.has_leaders |= leads(&shown);
         }
         if is_first {
+            self.coverage.message_types.extend(trace.sent_by(event).map(|(_, message)| message.tag.name));
             self.coverage.covered.add_path(trace.path_of(event));
         }
     }

@@ -9,6 +9,8 @@ use netsplit_study::sweep::Draw;
 
 /// A fault lasts twice as long as the longest timer, within these bounds. Some protocols count several ticks of a short timer.
 const OUTAGE: (Span, Span) = (Span::millis(600), Span::secs(6));
+/// On a slow network it lasts as long as so many messages in a row, and runs grow with it.
+const HOPS: u64 = 8;
 /// The timers are those of the first so many events.
 const PROBE: u32 = 300;
 /// A scenario without a workload gets about so many requests at most.
@@ -72,6 +74,7 @@ impl Hunter {
         }
         let mut scenario = self.fitted(&network_profile::endless(&self.base, seed));
         let outage = self.longest_timer(&scenario)?.scale(2, 1).clamp(OUTAGE.0, OUTAGE.1);
+        let outage = outage.max(network_profile::mean_latency(&scenario.link).scale(HOPS, 1));
         let points_until = self.base.until.max(Time::ZERO + outage.scale(2, 1));
         let quiet = (Span::millis(500) + self.about.settles).max(outage);
         if scenario.workload.is_empty() {
