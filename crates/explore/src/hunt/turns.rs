@@ -325,8 +325,8 @@ impl Hunter {
         None
     }
 
-    /// The limit of one event or node to which the hunt's many requests and faults have driven a script. Enough of them do that to
-    /// a right script, too. An exam bounds its requests instead.
+    /// Names the limit of one event or node that a script has exceeded under a heavy load. That happens to a right script, too,
+    /// so it is no find. An exam bounds its requests instead.
     fn overload(&self, session: &dyn Session) -> Option<String> {
         let Recorded::Run(run) = session.recorded() else { return None };
         // The run of a sweep has its requests and faults in its scenario.

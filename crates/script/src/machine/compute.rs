@@ -8,7 +8,6 @@ use crate::value::sealed::unsealed;
 use crate::value::{Value, cannot, too_large_a_number};
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{NodeId, OpId, told};
-use std::borrow::Cow;
 
 impl Machine<'_> {
     pub(super) fn several(&mut self, all: &[Expr]) -> Run<Vec<Value>> {
@@ -26,15 +25,6 @@ impl Machine<'_> {
         let value = self.computed(expr)?;
         self.depth -= 1;
         Ok(value)
-    }
-
-    /// The same without a copy of a literal, such as the name of a field: counting references would take longer than using it.
-    fn operand<'e>(&mut self, expr: &'e Expr) -> Run<Cow<'e, Value>> {
-        let Term::Value(literal) = &expr.term else { return self.value(expr).map(Cow::Owned) };
-        self.pay(1, expr)?;
-        self.deeper(&expr.span)?;
-        self.depth -= 1;
-        Ok(Cow::Borrowed(literal))
     }
 
     fn computed(&mut self, expr: &Expr) -> Run<Value> {
@@ -66,8 +56,8 @@ impl Machine<'_> {
                 return self.both(*operator, left, right, expr);
             }
             Term::At(pair) => {
-                let (of, key) = (self.value(&pair.0)?, self.operand(&pair.1)?);
-                match (&of, &*key) {
+                let (of, key) = (self.value(&pair.0)?, self.value(&pair.1)?);
+                match (&of, &key) {
                     (Value::Node(node), Value::Text(name)) => self.host.look(*node, name).map_err(wrong)?,
                     _ => of.at(&key).map_err(wrong)?,
                 }

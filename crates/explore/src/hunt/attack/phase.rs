@@ -162,7 +162,7 @@ impl Attack {
         let kinds = self.draw.between(2, 4);
         let mut rules = self.swarm_rules(kinds);
         if self.draw.one_in(2) {
-            // Requests come in bursts, so they overlap and still leave timers the time to expire.
+            // Requests come in bursts, so they overlap even under a light load.
             let actions = vec![(self.hops(0..3), Action::Ask(self.any([Here, Selector::Another])))];
             rules.push(FaultRule { actions, ..FaultRule::at(Trigger::Asked, 2, &[]) });
         } else if self.draw.one_in(2) {
