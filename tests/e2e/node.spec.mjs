@@ -82,6 +82,8 @@ test("what is lacking within a function is named, too", () => {
     "locale tr of toLocaleLowerCase": "'I'.toLocaleLowerCase('tr')",
     "access to an open file that was removed": "fs.writeSync(fs.openSync(F, 'w'), (fs.unlinkSync(F), 'a'))",
     "file /dev/urandom": "fs.existsSync('/dev/urandom')",
+    "algorithm sha3-256 of crypto.createHash": "crypto.createHash('sha3-256')",
+    "option signal of fs.createWriteStream": "fs.createWriteStream(F, { signal: new AbortController().signal })",
     "TextDecoder for gbk": "new TextDecoder('gbk')",
     "URL other than that of a file": "new URL('data:,a')",
     "util.inspect of an iterator's items": "util.inspect(new Set([1]).keys())",

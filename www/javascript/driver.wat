@@ -47,6 +47,7 @@
   (import "wasi_snapshot_preview1" "fd_pwrite" (func $fd_pwrite (param i32 i32 i32 i64 i32) (result i32)))
   (import "wasi_snapshot_preview1" "fd_readdir" (func $fd_readdir (param i32 i32 i32 i64 i32) (result i32)))
   (import "wasi_snapshot_preview1" "fd_read" (func $fd_read (param i32 i32 i32 i32) (result i32)))
+  (import "wasi_snapshot_preview1" "fd_sync" (func $fd_sync (param i32) (result i32)))
   (import "wasi_snapshot_preview1" "fd_write" (func $fd_write (param i32 i32 i32 i32) (result i32)))
   (import "wasi_snapshot_preview1" "path_create_directory" (func $path_create_directory (param i32 i32 i32) (result i32)))
   (import "wasi_snapshot_preview1" "path_open" (func $path_open (param i32 i32 i32 i32 i32 i64 i64 i32 i32) (result i32)))
@@ -198,8 +199,8 @@
     (unreachable))
 
   (func $files (result i32)
-    (block $remove (block $list (block $resize (block $stat (block $fstat (block $write_at (block $read_at
-      (br_table $read_at $write_at $fstat $stat $resize $list $remove (i32.sub (call $number (i32.const 0)) (i32.const 21))))
+    (block $sync (block $remove (block $list (block $resize (block $stat (block $fstat (block $write_at (block $read_at
+      (br_table $read_at $write_at $fstat $stat $resize $list $remove $sync (i32.sub (call $number (i32.const 0)) (i32.const 21))))
       (return (call $fd_pread (call $number (i32.const 1)) (call $number (i32.const 2)) (i32.const 1)
         (i64.extend_i32_u (call $number (i32.const 4))) (call $number (i32.const 3)))))
       (return (call $fd_pwrite (call $number (i32.const 1)) (call $number (i32.const 2)) (i32.const 1)
@@ -210,7 +211,8 @@
       (return (call $fd_filestat_set_size (call $number (i32.const 1)) (i64.extend_i32_u (call $number (i32.const 2))))))
       (return (call $fd_readdir (call $number (i32.const 1)) (call $number (i32.const 2)) (call $number (i32.const 3))
         (i64.const 0) (call $number (i32.const 4)))))
-    (call $path_remove_directory (i32.const 3) (call $number (i32.const 1)) (call $number (i32.const 2))))
+      (return (call $path_remove_directory (i32.const 3) (call $number (i32.const 1)) (call $number (i32.const 2)))))
+    (call $fd_sync (call $number (i32.const 1))))
 
   ;; Calls the listener with an event's number and two handles, which are freed.
   (func $tell (param $event i32) (param $first i32) (param $second i32) (result i32) (local $this i32) (local $result i32)

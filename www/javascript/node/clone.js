@@ -2,8 +2,12 @@
 
 const { className } = require("./system.js");
 const { refusal } = require("./lacking.js");
+const { revision } = require("./launch.js");
+const process = require("./process.js");
 
 const ERRORS = [EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError];
+/** These are proxies only here, so Node.js can clone them. */
+const PROXIES = new Map(revision > 1 ? [[process.argv, "Array"], [process.env, "Object"]] : []);
 
 const define = (object, key, value, enumerable) => Object.defineProperty(object, key, { value, enumerable, writable: true, configurable: true });
 
@@ -26,7 +30,7 @@ function clone(value, copies) {
   const type = typeof value;
   if (type === "object" ? value === null : type !== "function" && type !== "symbol") return value;
   if (copies.has(value)) return copies.get(value);
-  const kind = className(value) ?? type;
+  const kind = className(value) ?? PROXIES.get(value) ?? type;
   const copy = shell(value, kind, copies);
   copies.set(value, copy);
   if (kind === "Object" || kind === "Array") {

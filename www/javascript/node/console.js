@@ -2,6 +2,7 @@
 
 const process = require("./process.js");
 const { completeOnDemand, refuseOptions } = require("./lacking.js");
+const { revision } = require("./launch.js");
 
 const format = (values) => (values.length === 1 && typeof values[0] === "string" ? values[0] : require("./inspect.js").format(...values));
 
@@ -17,6 +18,8 @@ function Console(first, second) {
     if (label.length > 0) log(...label);
     indentation += " ".repeat(groupIndentation);
   }
+  let timers;
+  const timer = (/** @type {string} */ name) => (...args) => (timers ??= require("./console-time.js")(log))[name](...args);
   return completeOnDemand("console", {
     __proto__: Console.prototype,
     ...{ Console, log, info: log, debug: log, warn: error, error, group, groupCollapsed: group },
@@ -31,6 +34,7 @@ function Console(first, second) {
       log(`${label}: ${counts.get(`${label}`)}`);
     },
     countReset: (label = "default") => void counts.delete(`${label}`),
+    ...(revision > 1 && { time: timer("time"), timeLog: timer("timeLog"), timeEnd: timer("timeEnd") }),
   });
 }
 

@@ -1,10 +1,11 @@
-// The random values of `node:crypto`. They follow from the run's seed.
+// `node:crypto`. Its random values follow from the run's seed.
 
 const system = require("./system.js");
 const timers = require("./timers.js");
 const { bytesOf } = require("./encoding.js");
 const { expect, integer, wrongType } = require("./errors.js");
 const { complete } = require("./lacking.js");
+const { revision } = require("./launch.js");
 
 /** Returns a value, or gives it to a callback later. */
 function give(value, callback) {
@@ -35,6 +36,7 @@ function randomUUID() {
 }
 
 module.exports = {
+  ...(revision > 1 && { createHash: (algorithm) => require("./crypto-hash.js")(algorithm) }),
   getRandomValues,
   randomFillSync,
   randomUUID,

@@ -1,4 +1,4 @@
-// What `node:fs` does with the contents of files. Every write is durable at once.
+// What `node:fs` does with the contents of files. The data of one call is one write, because a kill can fall between two.
 
 const system = require("./system.js");
 const { isUtf8, fromUtf8, bytesOf } = require("./encoding.js");
@@ -11,7 +11,7 @@ const constants = {
   ...{ F_OK: 0, X_OK: 1, W_OK: 2, R_OK: 4, COPYFILE_EXCL: 1, O_RDONLY: 0, O_WRONLY: 1, O_RDWR: 2, O_CREAT: 64, O_EXCL: 128 },
   ...{ O_TRUNC: 512, O_APPEND: 1024, O_DSYNC: 4096, O_DIRECTORY: 65536, O_SYNC: 1052672 },
 };
-const { O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_DIRECTORY } = constants;
+const { O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_DSYNC, O_DIRECTORY, O_SYNC } = constants;
 const FLAGS = { r: 0, w: O_WRONLY | O_CREAT | O_TRUNC, a: O_WRONLY | O_CREAT | O_APPEND };
 const STREAMS = ["/dev/stdin", "/dev/stdout", "/dev/stderr"];
 
@@ -25,7 +25,7 @@ let writes = 0;
 function bitsOf(flags) {
   if (typeof flags === "number") return flags;
   if (!/^(rs?|sr|[wa]x?|x[wa]|as|sa)\+?$/.test(flags)) throw wrongValue("flags", flags);
-  const bits = FLAGS[flags.replace(/[sx+]/g, "")] | (flags.includes("x") ? O_EXCL : 0);
+  const bits = FLAGS[flags.replace(/[sx+]/g, "")] | (flags.includes("x") ? O_EXCL : 0) | (flags.includes("s") ? O_SYNC : 0);
   return flags.includes("+") ? (bits & ~O_WRONLY) | O_RDWR : bits;
 }
 
@@ -92,9 +92,16 @@ function partOf(buffer, offset, length, position) {
   return { bytes: rest.subarray(0, integer(length ?? rest.length, "length", 0, rest.length)), position: positionOf(position) };
 }
 
+/** `O_SYNC` includes the bit of `O_DSYNC`. @param {number} fd @param {string | Uint8Array} content @param {number} [position] */
+function write(fd, content, position, flushes = false) {
+  const count = system.write(fd, content, position);
+  if (flushes || openedWith[fd] & O_DSYNC) system.sync(fd);
+  return count;
+}
+
 const writer = (/** @type {string} */ flags) => (file, data, options) => {
   const content = contentOf(data, options);
-  using(file, options?.flag ?? flags, (fd) => system.write(fd, content));
+  using(file, options?.flag ?? flags, (fd) => write(fd, content, undefined, options?.flush));
 };
 
 /** The asynchronous `writeFile`. Between its steps, others can find the file empty, or write to it. */
@@ -105,7 +112,7 @@ function* writeInSteps(file, data, options) {
   try {
     yield;
     // Nobody can read a file that was removed meanwhile.
-    if (fd < STREAMS.length || system.stat(fd)?.isFile) system.write(fd, content);
+    if (fd < STREAMS.length || system.stat(fd)?.isFile) write(fd, content, undefined, options?.flush);
     yield;
   } finally {
     writes--;
@@ -121,7 +128,10 @@ function readAll(fd) {
   return bytes.slice(0, system.read(fd, bytes));
 }
 
-const sync = (fd) => void opened(fd, "fsync");
+function sync(fd) {
+  opened(fd, "fsync");
+  system.sync(fd);
+}
 
 function ftruncate(fd, length = 0) {
   opened(fd, "ftruncate");
@@ -141,7 +151,7 @@ const operations = {
     const { bytes, position } = typeof data === "string" ? { bytes: contentOf(data, rest[1]), position: positionOf(rest[0]) } : partOf(data, ...rest);
     opened(fd, "write");
     // Linux ignores the position of a write that appends.
-    return system.write(fd, bytes, openedWith[fd] & O_APPEND ? undefined : position);
+    return write(fd, bytes, openedWith[fd] & O_APPEND ? undefined : position);
   },
   readFile(file, options) {
     const [encoding, bytes] = [encodingOf(options), using(file, options?.flag, readAll)];

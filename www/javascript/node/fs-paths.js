@@ -3,6 +3,7 @@
 const system = require("./system.js");
 const { systemError, wrongType, wrongValue } = require("./errors.js");
 const { refusal } = require("./lacking.js");
+const { revision } = require("./launch.js");
 const { files } = require("./own-files.js");
 
 /** A text, a buffer or a URL as a text. @returns {string} */
@@ -22,6 +23,16 @@ function pathOf(path) {
 /** The directories that lead to a path, the outermost first. @param {string} path */
 const ancestors = (path) => Array.from(path.matchAll(/[^/]\//g), ({ index }) => path.slice(0, index + 1));
 
+/** A kill or a power cut must not leave a part of a file that the node has only read. @param {string} path */
+function writeOwn(path) {
+  const written = revision > 1 ? `${path}~` : path;
+  const fd = system.open(written, system.CREATE, system.MAY_WRITE, false);
+  system.write(fd, files[path]);
+  system.sync(fd);
+  system.close(fd);
+  if (written !== path) system.rename(written, path);
+}
+
 /**
  * The node's own files and their folders come onto the disk when it first misses them, so that other nodes do not pay for
  * writing them. Returns whether one did. @param {string} path
@@ -30,11 +41,8 @@ function provideOwn(path) {
   const own = Object.keys(files);
   const missed = ancestors(`${path.replace(/^\.?\//, "")}/`).filter((it) => own.some((file) => `${file}/`.startsWith(`${it}/`)) && !system.stat(it));
   for (const it of missed) {
-    if (it in files) {
-      const fd = system.open(it, system.CREATE, system.MAY_WRITE, false);
-      system.write(fd, files[it]);
-      system.close(fd);
-    } else system.makeDirectory(it);
+    if (it in files) writeOwn(it);
+    else system.makeDirectory(it);
   }
   return missed.length > 0;
 }

@@ -99,4 +99,4 @@ function completeOnDemand(owner, object) {
   return Object.setPrototypeOf(object, new Proxy(Object.create(parent), traps));
 }
 
-module.exports = { complete, completeOnDemand, lazy, note, refusal, refuseOptions, standsFor };
+module.exports = { PROBED, complete, completeOnDemand, lazy, note, refusal, refuseOptions, standsFor };

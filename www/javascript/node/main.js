@@ -66,7 +66,7 @@ const waitsForTimer = () => timers.untilNext() < Infinity && timers.armed.some((
 module.exports = (program) => {
   try {
     require("./globals.js");
-    process.argv.push(`/${program.main}`);
+    process.argv.push(`/${program.main}`, ...require("./launch.js").args);
     system.listen({
       rejected: (/** @type {unknown} */ promise, /** @type {unknown} */ reason) => rejections.set(promise, reason),
       handled: (/** @type {unknown} */ promise) => rejections.delete(promise) || process.nextTick(() => process.emit("rejectionHandled", promise)),

@@ -5,6 +5,7 @@ const system = require("./system.js");
 const builtins = require("./builtins.js");
 const { coded } = require("./errors.js");
 const { completeOnDemand, lazy, refusal } = require("./lacking.js");
+const { revision } = require("./launch.js");
 const { files, absolute } = require("./own-files.js");
 
 /** What may be left out of a name. `bundle.rs` has the same. */
@@ -59,9 +60,19 @@ function compiled(path) {
   try {
     return system.evaluate(`(function (exports, require, module, __filename, __dirname) {${source}\n})`, path);
   } catch (error) {
-    const mayBeModule = /^\s*(import|export)\b|\bawait\b|\bimport\.meta\b|[;}](import|export)\b/m.test(source);
+    const mayBeModule = revision > 1 || /^\s*(import|export)\b|\bawait\b|\bimport\.meta\b|[;}](import|export)\b/m.test(source);
     if (error instanceof SyntaxError && mayBeModule && !path.endsWith(".cjs")) return undefined;
     throw error;
+  }
+}
+
+/** Throws the syntax error of an ES module, if it has one, and runs nothing. @param {string} path */
+function checkSyntax(path) {
+  try {
+    // QuickJS misses this name only when all else is right.
+    system.evaluate(`${textOf(path)}\nexport { $netsplitUndeclared };`, path, true);
+  } catch (error) {
+    if (!String(error).includes("$netsplitUndeclared")) system.evaluate(textOf(path), path, true);
   }
 }
 
@@ -70,6 +81,7 @@ function requireOf(from) {
   const find = (/** @type {string} */ name) => resolve(from, name, "MODULE_NOT_FOUND");
   const required = (/** @type {string} */ name) => {
     const other = load(find(name), cache[absolute(from)]);
+    if (!other && revision > 1) checkSyntax(find(name));
     if (!other) throw refusal("require of an ES module", `Use import for ${name}`);
     return other.exports;
   };
@@ -105,6 +117,8 @@ function fillMeta(meta, path) {
 /** The source of an ES module. For any other, it is one that exports the same. @param {string} path */
 function source(path, record = load(path)) {
   const [hooks, quoted] = [`globalThis[Symbol.for("${HOOKS}")]`, JSON.stringify(path)];
+  // The module may have a `Symbol` of its own.
+  if (!record && revision > 1) return `globalThis[globalThis.Symbol.for("${HOOKS}")].fillMeta(import.meta, ${quoted});${textOf(path)}`;
   if (!record) return (textOf(path).includes("import.meta") ? `${hooks}.fillMeta(import.meta, ${quoted});` : "") + textOf(path);
   const all = `const $all = ${hooks}.load(${quoted}).exports; export default $all;`;
   const names = Object.keys(record.exports ?? {});

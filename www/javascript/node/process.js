@@ -5,6 +5,7 @@ const EventEmitter = require("./events.js");
 const stdin = require("./stdin.js");
 const { integer, wrongType } = require("./errors.js");
 const { completeOnDemand } = require("./lacking.js");
+const launch = require("./launch.js");
 const { nextTick } = require("./ticks.js");
 
 /** Packages choose their code by it. It is the oldest version that we compare with. */
@@ -33,6 +34,28 @@ const hrtime = ([seconds, rest] = [0, 0]) => {
   return [Math.floor(since / 1e9), since % 1e9];
 };
 
+/** @type {ProxyHandler<object>} */
+const VARIABLES = {
+  has: isSet,
+  get: (all, name) => (isSet(all, name) ? all[name] : undefined),
+  set: (all, name, value) => Reflect.set(all, name, `${value}`),
+};
+
+/** @param {object} variables @param {string | symbol} name */
+function isSet(variables, name) {
+  if (name in variables) return true;
+  require("./not-given.js").variable(name);
+  return false;
+}
+
+/** @type {ProxyHandler<string[]>} */
+const NO_ARGUMENTS = {
+  get(all, key) {
+    if (all.length === 2) require("./not-given.js").argument(key);
+    return all[key];
+  },
+};
+
 let isExiting = false;
 let exitCode;
 
@@ -41,9 +64,9 @@ const process = Object.assign(new EventEmitter(), {
   stdin,
   stdout: new StandardOutput(1),
   stderr: new StandardOutput(2),
-  argv: ["node"],
+  argv: launch.revision > 1 && launch.args.length === 0 ? new Proxy(["node"], NO_ARGUMENTS) : ["node"],
   execArgv: [],
-  env: new Proxy({ HOME: "/" }, { set: (all, name, value) => Reflect.set(all, name, `${value}`) }),
+  env: new Proxy({ HOME: "/", ...Object.fromEntries(launch.env) }, VARIABLES),
   // Real processes have different ones, and some nodes make identifiers of them.
   pid: 2 + (system.fillRandom(new Uint32Array(1))[0] % 4_000_000),
   platform: "linux",
@@ -68,6 +91,12 @@ const process = Object.assign(new EventEmitter(), {
     nextTick(() => process.emit("warning", warning));
   },
 });
+
+if (launch.revision > 1) {
+  // These are about those of a small node. Measured ones would change stored runs with each change to these files.
+  process.memoryUsage = () => ({ rss: 40 << 20, heapTotal: 8 << 20, heapUsed: 4 << 20, external: 1 << 20, arrayBuffers: 16 << 10 });
+  process.memoryUsage.rss = () => process.memoryUsage().rss;
+}
 
 Object.defineProperty(process, "exitCode", {
   get: () => exitCode,

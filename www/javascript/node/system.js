@@ -2,7 +2,7 @@
 
 const [EVALUATE, RUN_JOBS, LISTEN, ENCODE, DECODE, ADDRESS, CLOSE, READ, WRITE, DIRECTORY, OPEN, RENAME, UNLINK, POLL, RANDOM, EXIT] =
   Array(16).keys();
-const [CLASS, PROMISE_STATE, PROMISE_RESULT, INTERRUPT, READ_AT, WRITE_AT, FSTAT, STAT, RESIZE, LIST, RMDIR] = Array(28).keys().drop(17);
+const [CLASS, PROMISE_STATE, PROMISE_RESULT, INTERRUPT, READ_AT, WRITE_AT, FSTAT, STAT, RESIZE, LIST, RMDIR, SYNC] = Array(29).keys().drop(17);
 const [ENAMETOOLONG, ENOTDIR] = [37, 54];
 /** In bytes, of which a character has up to three. */
 const LONGEST_NAME = 255;
@@ -90,6 +90,7 @@ module.exports = {
     return words[RESULT];
   },
   close: (/** @type {number} */ fd) => check(host(CLOSE, fd), "close"),
+  sync: (/** @type {number} */ fd) => check(host(SYNC, fd), "fsync"),
   resize: (/** @type {number} */ fd, /** @type {number} */ length) => check(host(RESIZE, fd, length), "ftruncate"),
   makeDirectory: (/** @type {string} */ path) => check(withPath(DIRECTORY, path), "mkdir", path),
   removeDirectory: (/** @type {string} */ path) => check(withPath(RMDIR, path), "rmdir", path),
