@@ -140,6 +140,11 @@ class Instance {
     return this.#process.instructions();
   }
 
+  /** The `Journal` of the latest step. @returns {string} */
+  journal() {
+    return this.#process.journal();
+  }
+
   /** Runs the program to its end, in however many steps. */
   async #run() {
     this.#process.start(this.#guest);
@@ -207,6 +212,7 @@ class Program {
     return {
       step: (/** @type {string} */ input) => started.then((instance) => (running = instance).step(input)),
       instructions: () => running.instructions(),
+      journal: () => running.journal(),
       free: () => void started.then((instance) => instance.free()),
     };
   }

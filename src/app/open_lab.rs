@@ -85,7 +85,11 @@ pub(crate) async fn load(address: &str) -> Loaded {
     let unknown =
         || told!("There is no lab {address}. The labs are: {known}.", "没有实验 {address}。现有的实验：{known}。");
     let unreachable = || told!("The lab cannot be loaded. Check your connection.", "无法加载该实验。请检查网络连接。");
-    let text = browser::fetch(&SiteLab::at(address).ok_or_else(unknown)?.path()).await.ok_or_else(unreachable)?;
+    let mut files = Vec::new();
+    for path in SiteLab::at(address).ok_or_else(unknown)?.paths() {
+        files.push(browser::fetch(&path).await.ok_or_else(unreachable)?);
+    }
+    let text = SiteLab::text(&files).ok_or_else(unreachable)?;
     Ok(LabFile::read(&text, Some(address))?)
 }
 

@@ -7,6 +7,7 @@
 //! No JavaScript may lie between that export and the import that waits (`www/suspension.js`). So neither goes through
 //! the wrappers of `wasm-bindgen`.
 
+use netsplit_scenario::program::wasi::internal::Journal;
 use netsplit_scenario::program::wasi::{Boot, Input, Output, Refusal};
 use netsplit_scenario::program::{Instance, Interpreter, Loaded, install};
 use std::cell::{Cell, RefCell};
@@ -29,6 +30,8 @@ extern "C" {
     fn step(this: &JsInstance, input: &str) -> JsValue;
     #[wasm_bindgen(method)]
     fn instructions(this: &JsInstance) -> u64;
+    #[wasm_bindgen(method)]
+    fn journal(this: &JsInstance) -> String;
     #[wasm_bindgen(method)]
     fn free(this: &JsInstance);
 }
@@ -89,6 +92,10 @@ impl Instance for Running {
 
     fn instructions(&self) -> u64 {
         self.0.instructions()
+    }
+
+    fn journal(&self) -> Journal {
+        serde_json::from_str(&self.0.journal()).expect("the engine's host was built from the same types")
     }
 }
 

@@ -39,7 +39,7 @@ test("the example holds through partitions, keeps its hash, and passes as real p
   for (const engine of ["wasmtime", "wasmi"]) {
     process.env.NETSPLIT_ENGINE = engine;
     const { verdict, hash } = simulated(EXAMPLE[0], flags);
-    assert.deepEqual([verdict, hash], ["holds", "5bbd27f441c971fe"]);
+    assert.deepEqual([verdict, hash], ["holds", "819040db33c2a8c3"]);
   }
   const { folder } = simulated(withLibrary('import { show } from "./maelstrom.mjs"; show({ a: 1 });'), ONE);
   assert.match(readFileSync(join(folder, "n0.stderr"), "utf8"), /^netsplit:state \{"a":1\}$/m);
@@ -104,7 +104,7 @@ const FAILURES = [
   ["import 'fs';\nconst a = (;", /threw an exception at node\.js:2: SyntaxError/],
   ["require('uuid')", /no package uuid.*esbuild.*--format=esm.* FILE$/],
   ["import 'node:net'", /has no module node:net/],
-  ["require('crypto').createHash('sha1')", /at node\.js:1: .*has no crypto\.createHash/],
+  ["require('crypto').createHmac('sha1')", /at node\.js:1: .*has no crypto\.createHmac/],
   ["fetch('/')", /has no fetch/],
   ["require('./missing')", /Cannot find module '\.\/missing'/],
   ["process.stderr.write('half'); throw new Error('a' + '\\n b'.repeat(50))", /at node\.js:1: Error: a b b/],
@@ -171,14 +171,16 @@ test("a file survives a kill, and nodes draw different numbers", () => {
 
 test("a verdict on the history names a refusal that the node has caught", () => {
   const bin = withLibrary(`
-    import { createHash } from "node:crypto";
+    import { createHmac } from "node:crypto";
     import { on, reply } from "./maelstrom.mjs";
     for (const key of ["ppid", "title", "arch", "argv0", "execPath"]) try { process[key] } catch {}
-    const id = () => { try { return createHash("md5").update(String(Math.random())).digest("hex") } catch { return 0 } };
+    const id = () => { try { return createHmac("md5").update(String(Math.random())).digest("hex") } catch { return 0 } };
     on("generate", (_, message) => reply(message, { id: id() }));`);
   const { verdict, reason, saved } = simulated(bin, "-w unique-ids --node-count 1 --time-limit 1");
-  assert.equal(verdict, "fails");
-  for (const said of [reason, netsplit("run", saved, "--quiet"), netsplit("why", saved)]) assert.match(said, /asked for process\.ppid.*crypto\.createHash/);
+  assert.equal(verdict, "unknown");
+  assert.match(netsplit("run", saved, "--quiet"), /verdict: unknown/);
+  assert.match(netsplit("sweep", saved, "--seeds", "0..1"), /undecided 1/);
+  for (const said of [reason, netsplit("run", saved, "--quiet"), netsplit("why", saved)]) assert.match(said, /asked for process\.ppid.*crypto\.createHmac/);
 });
 
 test("an unknown verdict shows a request as the node has received it, and has a story", async () => {
@@ -320,4 +322,52 @@ test("a replay that differs from the run gives no lines", () => {
   const story = netsplit("why", saved);
   assert.match(story, /n0's timer expires/);
   assert.doesNotMatch(story, /\/\/|tick/);
+});
+
+test("a kill within a handler and a power cut are found, and the page plays and tells them alike", async () => {
+  const { page, errors } = await open("", { reducedMotion: "reduce" });
+  const answer = "reply(request, { id: count });";
+  const write = (flush) => `fs.writeFileSync("count", String(count), { flush: ${flush} });`;
+  for (const [handler, nemesis, told] of [
+    [answer + write(false), "kill --thorough", /n0 is killed after it answered, before it wrote count/],
+    [write(false) + answer, "power-cut", /n0 loses power; count /],
+    [write(false) + answer, "kill --thorough"],
+    [write(true) + answer, "power-cut"],
+  ]) {
+    const bin = withLibrary(`import fs from "node:fs";
+      import { on, reply } from "./maelstrom.mjs";
+      let count = fs.existsSync("count") ? Number(fs.readFileSync("count", "utf8")) : 0;
+      on("generate", (_, request) => { count += 1; ${handler} });`);
+    const { verdict, link } = simulated(bin, `-w unique-ids --node-count 1 --concurrency 20 --time-limit 3 --rate 8 --nemesis-interval 0.7 --nemesis ${nemesis}`);
+    assert.equal(verdict, told ? "fails" : "holds", `${nemesis}: ${handler}`);
+    if (!told) continue;
+    await page.evaluate((hash) => (location.hash = hash), link);
+    await becomes(async () => (await page.locator(".story-steps").innerText()).replaceAll("\n", " "), told);
+    await stands(page, { standing: "verified" });
+  }
+  assert.deepEqual(errors, []);
+});
+
+test("a node gets what the options give, and the output names what it misses", () => {
+  const bin = withLibrary(`import fs from "node:fs";
+    import { on, reply } from "./maelstrom.mjs";
+    console.error(process.env.PACE, process.argv[2], fs.existsSync("a/b.txt") && fs.readFileSync("a/b.txt", "utf8"));
+    on("echo", ({ echo }, request) => reply(request, { echo }));`);
+  assert.match(simulated(bin, ONE).remarks.join("\n"), /read its arguments.*\n.*not given: PACE\..*\n.*never wrote: a\/b\.txt/);
+  const { link, remarks } = simulated(bin, `${ONE} --env PACE=7 --file`, `a/b.txt=${written("text")}`, "--", "-v");
+  assert.deepEqual(remarks, []);
+  assert.match(netsplit("run", link), /7 -v text/);
+});
+
+test("no word in a node's text decides how it sorts or which services it has, except in a stored run", () => {
+  const order = (name, revision) => {
+    const { link } = simulated(written(`let n = 0; const ${name} = () => (n++ % 3) - 1; throw [1, 2, 3, 4, 5, 6, 7, 8, 9].sort(() => ${name}()).join("")`), ONE);
+    const file = written({ "run.toml": netsplit("show", link).replace("revision = 2", revision) });
+    return netsplit("run", file).match(/Uncaught '?(\d{9})/)[1];
+  };
+  assert.equal(order("rand", "revision = 2"), order("coin", "revision = 2"));
+  assert.notEqual(order("rand", ""), order("coin", ""));
+  const bin = withLibrary(`import { on, reply, rpc } from "./maelstrom.mjs";
+    on("echo", ({ echo }, request) => rpc("lin-" + "tso", { type: "ts" }).then(() => reply(request, { echo })));`);
+  assert.equal(simulated(bin, `${ONE} --rate 20`).verdict, "holds");
 });

@@ -536,7 +536,7 @@ pub struct CheckArgs {
     #[arg(long)]
     pub explain: bool,
     /// Give up after this many steps
-    #[arg(long, value_name = "N", default_value_t = 200_000_000)]
+    #[arg(long, value_name = "N", default_value_t = netsplit_scenario::program::maelstrom::internal::BUDGET.steps)]
     pub steps: u64,
     /// Give up when this many MiB of memory are used [default: 1024 beside the history itself]
     #[arg(long, value_name = "MIB")]

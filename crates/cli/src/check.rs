@@ -11,7 +11,7 @@ use std::io::Write;
 use std::time::Instant;
 
 /// The memory of a search if nobody says, in MiB.
-const USUAL_MEMORY: usize = 1_024;
+const USUAL_MEMORY: usize = netsplit_scenario::program::maelstrom::internal::BUDGET.bytes >> 20;
 
 /// Judges files, a line for each and each consistency model. A file that cannot be judged does not keep others from it.
 pub fn check(how: &CheckArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {

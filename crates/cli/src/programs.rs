@@ -85,6 +85,10 @@ impl Instance for Running {
     fn instructions(&self) -> u64 {
         self.0.instructions()
     }
+
+    fn journal(&self) -> wasi::internal::Journal {
+        self.0.journal()
+    }
 }
 
 fn timed<T>(work: impl FnOnce() -> T) -> T {

@@ -5,6 +5,7 @@ use crate::choices::Workload;
 use crate::json;
 use crate::op::{Micro, Op};
 use crate::outcome::Flaw;
+use crate::settings::Test;
 
 /// Whether a message's type is that of a successful answer to a request's type.
 pub fn confirms(kind: Option<&str>, request: &str) -> bool {
@@ -12,11 +13,14 @@ pub fn confirms(kind: Option<&str>, request: &str) -> bool {
 }
 
 /// Checks the fields of a successful answer to one of an operation's requests, which has the type `request`.
-pub fn check(workload: Workload, op: &Op, request: &str, answer: &Body) -> Result<(), Flaw> {
+pub fn check(test: &Test, op: &Op, request: &str, answer: &Body) -> Result<(), Flaw> {
+    let workload = test.workload;
     let field = |name| answer.field(name).ok_or(Flaw::Missing(name));
     let shaped = |name, like, fits: fn(&str) -> bool| fits(field(name)?).then_some(()).ok_or(Flaw::Shape(name, like));
     match op {
         Op::Echo(_) => field("echo").map(drop),
+        Op::Generate if test.strict => shaped("id", r#"17 or "a17""#, |id| !id.starts_with(['[', '{', 'n', 't', 'f'])),
+        Op::Get { .. } if test.strict => shaped("value", "7", is_integer),
         Op::Generate => field("id").map(drop),
         Op::Get { .. } => field("value").map(drop),
         Op::Read | Op::FinalRead => match workload {

@@ -135,7 +135,7 @@ impl Client {
                 return Some(self.send(&Request::of(test, self.node, &pending.op, &pending.offsets), pending));
             }
             Some("error") => return Some(Step::Done(Outcome::of_error(body.clone()))),
-            _ if confirms => answer::check(test.workload, &pending.op, pending.request, body),
+            _ if confirms => answer::check(test, &pending.op, pending.request, body),
             _ => Err(Flaw::Kind(pending.request)),
         };
         Some(match checked {

@@ -1,5 +1,6 @@
 //! The operations of clients.
 
+use crate::json;
 use netsplit_text::{Bilingual, told};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -133,6 +134,7 @@ impl Op {
         match self {
             Op::Init | Op::Topology | Op::Generate | Op::Read | Op::Poll => String::new(),
             Op::FinalRead | Op::FinalPoll(_) => "(final)".to_owned(),
+            Op::Echo(number) if AWKWARD_ECHOES.contains(number) => json::excerpt(&json::quoted(&greeting(*number))),
             Op::Echo(number) => greeting(*number),
             Op::Broadcast(number) | Op::Insert(number) | Op::Get { key: number } => number.to_string(),
             Op::Add(delta) => delta.to_string(),
@@ -184,9 +186,22 @@ impl Op {
     }
 }
 
+/// The echoes with these numbers have other texts than "hello". [`Op`] is released, and cannot hold a text.
+pub(crate) const AWKWARD_ECHOES: std::ops::Range<u32> = 3_141_592_000..3_141_592_008;
+
 /// The text of an echo.
 pub(crate) fn greeting(number: u32) -> String {
-    format!("hello {number}")
+    match number.checked_sub(AWKWARD_ECHOES.start) {
+        Some(0) => String::new(),
+        Some(1) => r#"she said "Hello", twice"#.into(),
+        Some(2) => r"C:\new\table".into(),
+        Some(3) => " two\nlines,\tand  spaces ".into(),
+        Some(4) => "Grüße, 你好 🙂".into(),
+        Some(5) => "007".into(),
+        Some(6) => r#"{"type":"echo"} 100%s $& <b>"#.into(),
+        Some(7) => "a long text, ".repeat(400),
+        _ => format!("hello {number}"),
+    }
 }
 
 impl fmt::Display for Op {

@@ -120,6 +120,11 @@ impl Outcome {
         matches!(self, Outcome::Ok(_))
     }
 
+    /// Whether it is the definite error with this code.
+    pub(crate) fn is_error(&self, wanted: u32) -> bool {
+        matches!(self, Outcome::Failed(error) if code(error) == Some(wanted))
+    }
+
     /// Whether the node did its job: the operation succeeded, or its error tells about the register's value.
     pub fn serves(&self, op: &Op) -> bool {
         match (self, op) {

@@ -84,6 +84,21 @@ impl Record {
     }
 }
 
+/// An operation and its outcome, as a part of a sentence.
+pub fn clause(record: &Record, test: &Test) -> Bilingual {
+    let node = test.node_of(record.client);
+    let asked = record.op.describe();
+    match record.outcome() {
+        None | Some(Outcome::Timeout) => {
+            told!([asked], "{asked} at n{node} got no answer", "n{node} 上的 {asked} 没有得到响应")
+        }
+        Some(outcome) => {
+            let outcome = outcome.describe(&record.op);
+            told!([asked, outcome], "{asked} at n{node} gave {outcome}", "n{node} 上的 {asked} 得到 {outcome}")
+        }
+    }
+}
+
 /// With a tenth of a millisecond, because an operation on one machine takes little more.
 fn seconds(moment: Moment) -> String {
     format!("{}.{:04}", moment.at / 1_000_000, moment.at % 1_000_000 / 100)

@@ -38,7 +38,7 @@ impl Test {
         let (mut schedule, mut at) = (Vec::new(), 0_u64);
         while let Some(period) = self.period {
             at = at.saturating_add(1 + (generator.random)(period.saturating_mul(2).max(2) - 1));
-            if at >= self.time_limit {
+            if at >= self.time_limit.min(self.requests_until.unwrap_or(u64::MAX)) {
                 break;
             }
             while rereads.next_if(|begins| *begins <= at).is_some() {
@@ -83,6 +83,11 @@ impl<'a> Generator<'a> {
 
     fn op(&mut self, client: u32) -> Op {
         let op = self.maelstrom_op(client);
+        if self.test.strict
+            && let Some(awkward) = self.values.awkward(&op, self.random)
+        {
+            return awkward;
+        }
         if self.test.thorough { self.values.redraw(self.test.workload, op, self.random) } else { op }
     }
 

@@ -54,6 +54,18 @@ pub struct Test {
     /// Whether the test asks more than Maelstrom's does (docs/workloads.md, "Thorough tests").
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub thorough: bool,
+    /// Whether a thorough test also sends awkward and repeated values, and judges the details of answers.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub strict: bool,
+    /// When the requests end, if the faults go on for longer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub requests_until: Option<u64>,
+    /// How long a node may take to answer `init`; `None` for 10 s.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub init_timeout: Option<u64>,
+    /// The checker gives up after so many steps; `None` for as many as `netsplit check` takes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub steps: Option<u64>,
 }
 
 impl Test {
@@ -75,6 +87,10 @@ impl Test {
             max_writes_per_key: 16,
             repairs: Vec::new(),
             thorough: false,
+            strict: false,
+            requests_until: None,
+            init_timeout: None,
+            steps: None,
         }
     }
 
@@ -88,6 +104,9 @@ impl Test {
             ("concurrency", self.concurrency.into(), 1, 2_000),
             ("time-limit", self.time_limit.div_ceil(SECOND), 0, 86_400),
             ("recovery", self.recovery.div_ceil(SECOND), 0, 86_400),
+            ("init-timeout", self.timeout(&Op::Init).div_ceil(SECOND), 1, 3_600),
+            ("requests-until", self.requests_until.unwrap_or(0).div_ceil(SECOND), 0, 86_400),
+            ("steps", self.steps.unwrap_or(1), 1, i64::MAX.cast_unsigned()),
             ("latency", self.latency.div_ceil(1_000), 0, 3_600_000),
             ("availability", self.availability.unwrap_or(0).div_ceil(TOTAL).into(), 0, 1),
             ("key-count", self.key_count.unwrap_or(1).into(), 1, 10_000),
@@ -99,6 +118,9 @@ impl Test {
                 "{name} is {value}, but must be from {least} to {most}",
                 "{name} 为 {value}，但必须在 {least} 到 {most} 之间"
             ));
+        }
+        if self.strict && !self.thorough {
+            return Err(told!("a strict test must be thorough, too", "strict 测试必须同时是 thorough 测试"));
         }
         if self.requests() > MOST_REQUESTS {
             return Err(told!(
@@ -184,7 +206,7 @@ impl Test {
     /// How long a client waits for a whole operation.
     pub fn timeout(&self, op: &Op) -> u64 {
         match op {
-            Op::Init => 10 * SECOND,
+            Op::Init => self.init_timeout.unwrap_or(10 * SECOND),
             // It reads every log in several rounds, and the node may ask a service about one log after the other.
             // A long log counts as one for every 16 messages.
             Op::FinalPoll(_) => {

@@ -2,7 +2,7 @@
 //! often right by chance.
 
 use crate::choices::Workload;
-use crate::op::{Micro, Op};
+use crate::op::{AWKWARD_ECHOES, Micro, Op};
 use crate::random::Random;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,6 +17,8 @@ pub struct Values {
     /// For each register: its value if all operations succeed in their order, and the value before.
     registers: BTreeMap<u32, (u32, u32)>,
     last_delta: Option<i32>,
+    /// By key. A set has the key 0.
+    latest: BTreeMap<u32, u32>,
 }
 
 impl Values {
@@ -45,6 +47,24 @@ impl Values {
         }
     }
 
+    /// Now and then, the same operation with a value that careless nodes get wrong: an awkward text, or one that came before.
+    pub fn awkward(&mut self, op: &Op, random: Random) -> Option<Op> {
+        match *op {
+            Op::Echo(_) if random(3) == 0 => {
+                Some(Op::Echo(AWKWARD_ECHOES.start + random(AWKWARD_ECHOES.len() as u64) as u32))
+            }
+            Op::Send { key, .. } if random(6) == 0 => Some(Op::Send { key, message: *self.latest.get(&key)? }),
+            Op::Write { key, .. } if random(4) == 0 => {
+                let (latest, before) = self.registers.get_mut(&key)?;
+                if random(3) > 0 {
+                    std::mem::swap(latest, before);
+                }
+                Some(Op::Write { key, value: *latest })
+            }
+            _ => None,
+        }
+    }
+
     fn redraw_part(&mut self, part: Micro, random: Random) -> Micro {
         match part {
             Micro::Read(_) => part,
@@ -61,6 +81,7 @@ impl Values {
         while !used.insert(value) {
             value += 1;
         }
+        self.latest.insert(key, value);
         value
     }
 

@@ -2,6 +2,7 @@
 
 use crate::deployment::{Checks, Rules};
 use crate::execution::digest::Digest;
+use crate::launch::{FIRST_REVISION, Launch, REVISION, disk_with};
 use netsplit_common::impossible::within;
 use netsplit_common::{Impossible, words};
 use netsplit_maelstrom::{Consistency, Test, Topology, Workload};
@@ -45,6 +46,19 @@ pub struct Config {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     repairs: Vec<Span>,
     thorough: bool,
+    strict: bool,
+    requests_until: Option<Span>,
+    init_timeout: Option<Span>,
+    /// The most steps of the checker.
+    steps: Option<u64>,
+    pub(crate) power_cuts: bool,
+    /// See [`REVISION`].
+    revision: u32,
+    /// Each entry is `NAME=value`.
+    env: Vec<String>,
+    args: Vec<String>,
+    /// The texts of the files that every node finds, by their paths, as a JSON object.
+    files: Option<String>,
     rules: Option<Rules>,
     elects_within: Option<Span>,
     serves_within: Option<Span>,
@@ -88,6 +102,15 @@ impl Config {
             instruction_limit: Limits::default().fuel,
             repairs: test.repairs.iter().copied().map(span).collect(),
             thorough: test.thorough,
+            strict: test.strict,
+            requests_until: test.requests_until.map(span),
+            init_timeout: test.init_timeout.map(span),
+            steps: test.steps,
+            power_cuts: false,
+            revision: FIRST_REVISION,
+            env: Vec::new(),
+            args: Vec::new(),
+            files: None,
             rules: None,
             elects_within: None,
             serves_within: None,
@@ -100,6 +123,23 @@ impl Config {
 
     pub(crate) fn checks(&self) -> Checks {
         Checks { rules: self.rules, elects_within: self.elects_within, serves_within: self.serves_within }
+    }
+
+    pub(crate) fn launch(&self) -> Result<Launch, Impossible> {
+        within("revision", self.revision, FIRST_REVISION..=REVISION)?;
+        let mut env = Vec::new();
+        for entry in &self.env {
+            let wanted = words("write each variable as \"NAME=value\"", "请把每个变量写成 \"NAME=value\"");
+            let (name, value) = entry.split_once('=').ok_or_else(|| Impossible::new("env", wanted))?;
+            env.push((name.to_owned(), value.to_owned()));
+        }
+        let wanted = words(
+            "the files must be a JSON object of texts, with paths like data/a.txt, none of which is a directory too",
+            "文件必须写成由文本组成的 JSON 对象，路径形如 data/a.txt，且不能同时是目录",
+        );
+        let files = serde_json::from_str(self.files.as_deref().unwrap_or("{}")).ok();
+        let disk = files.and_then(disk_with).ok_or_else(|| Impossible::new("files", wanted))?;
+        Ok(Launch { revision: self.revision, env, args: self.args.clone(), disk })
     }
 
     /// The limits at which a node is stopped.
@@ -126,6 +166,10 @@ impl Config {
         test.max_txn_length = self.max_txn_length;
         test.max_writes_per_key = self.max_writes_per_key;
         test.thorough = self.thorough;
+        test.strict = self.strict;
+        test.requests_until = self.requests_until.map(micros);
+        test.init_timeout = self.init_timeout.map(micros);
+        test.steps = self.steps;
         test.latency = micros(self.mean_latency);
         test.repairs = self.repairs.iter().copied().map(micros).collect();
         if test.period.is_some_and(|period| test.time_limit > period.saturating_mul(MOST_REQUESTS)) {

@@ -1,6 +1,7 @@
 //! What all processes of a run share: the program, the test, and which process has which address.
 
 use crate::execution::interpreter::Module;
+use crate::launch::Launch;
 use netsplit_maelstrom::{Address, ServiceKind, Test};
 use netsplit_sim::{Bilingual, NodeId, Span, Time, told};
 use netsplit_wasi_types::Limits;
@@ -11,6 +12,9 @@ use std::sync::Arc;
 pub(crate) struct Deployment {
     pub module: Arc<Module>,
     pub limits: Limits,
+    pub launch: Launch,
+    /// Whether searches may cut a node's power.
+    pub has_power_cuts: bool,
     pub test: Test,
     pub services: Vec<ServiceKind>,
     pub checks: Checks,

@@ -60,8 +60,17 @@ impl Entry for Program {
         let service = Seat::<Self, Service>::new;
         let (limits, instruction_budget) = (config.limits()?, config.instruction_budget);
         let (checks, is_lab) = (config.checks(), config.lab.is_some());
-        let deployment =
-            Arc::new(Arc::new(Deployment { module, limits, test, services, checks, instruction_budget, is_lab }));
+        let deployment = Arc::new(Arc::new(Deployment {
+            module,
+            limits,
+            launch: config.launch()?,
+            has_power_cuts: config.power_cuts,
+            test,
+            services,
+            checks,
+            instruction_budget,
+            is_lab,
+        }));
         cast.seats(&ABOUT, &deployment, &[node, client, service, service, service, service])
     }
 }

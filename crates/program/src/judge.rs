@@ -7,10 +7,13 @@
 use crate::about::KEEPS_RUNNING;
 use crate::activity::Activity;
 use crate::checks::Watches;
+use crate::crash::{Loss, loss_at};
 use crate::deployment::Deployment;
 use crate::execution::javascript::lacking::Lacking;
 use crate::flood::FloodWatch;
+use crate::launch::FIRST_REVISION;
 use crate::list::List;
+use crate::not_given::NotGiven;
 use crate::protocol::{Program, View};
 use crate::reasons;
 use netsplit_common::any::AnyRecording;
@@ -47,6 +50,8 @@ pub struct Summary {
     pub stopped: Vec<Stopped>,
     /// Whether the test has ended.
     pub is_complete: bool,
+    /// Whether a failure may be the fault of the simulation.
+    has_doubt: bool,
 }
 
 /// A node whose program has stopped.
@@ -65,7 +70,7 @@ impl Summary {
     /// Whether the test passed; nothing if that is unknown, or not known yet.
     pub fn holds(&self) -> Option<bool> {
         match self.report.holds() {
-            _ if !self.stopped.is_empty() => Some(false),
+            holds if holds == Some(false) || !self.stopped.is_empty() => (!self.has_doubt).then_some(false),
             Some(true) if !self.is_complete => None,
             holds => holds,
         }
@@ -81,6 +86,10 @@ pub(crate) struct Judge {
     flood: FloodWatch,
     watches: Watches,
     lacking: Lacking,
+    not_given: NotGiven,
+    lacks_service: bool,
+    /// The crashes that were no ordinary ones.
+    losses: List<(EventId, Rc<Loss>)>,
     /// Each invocation and each answer. Checkpoints share them.
     history: List<Record>,
     answers: u32,
@@ -101,35 +110,73 @@ pub(crate) struct Judge {
     limit: Option<Rc<Bilingual>>,
 }
 
+fn judge_of(recording: &dyn AnyRecording) -> Option<&Judge> {
+    recording.monitor()?.downcast_ref()
+}
+
 /// How the test of a recording went. Nothing if it is of another protocol, or has no event yet.
 pub fn summary(recording: &dyn AnyRecording) -> Option<Summary> {
-    let judge = recording.monitor()?.downcast_ref::<Judge>()?;
+    let judge = judge_of(recording)?;
     let deployment = judge.deployment.as_deref()?;
     let (mut report, statistics) = match &judge.result {
         Some(result) => (result.0.clone(), result.1),
         None => judge.results(deployment, &history(recording)),
     };
     report.findings.extend(judge.watches.findings(deployment.checks));
+    if !deployment.is_lab {
+        report.remarks.extend(judge.not_given.remarks());
+    }
     let mut stopped = judge.stopped.to_vec();
     let unmet = report.findings.iter_mut().filter(|it| it.holds != Some(true)).map(|it| &mut it.sentence);
     unmet.chain(stopped.iter_mut().map(|it| &mut it.reason)).for_each(|verdict| judge.lacking.add_to(verdict));
-    Some(Summary { report, statistics, stopped, is_complete: judge.result.is_some() })
+    Some(Summary {
+        report,
+        statistics,
+        stopped,
+        is_complete: judge.result.is_some(),
+        has_doubt: doubt(recording).is_some(),
+    })
 }
 
 /// The clients' history of a recording, as it is judged: with the final reads only once they are known to count.
 pub fn history(recording: &dyn AnyRecording) -> Vec<Record> {
-    let Some(judge) = recording.monitor().and_then(|it| it.downcast_ref::<Judge>()) else { return Vec::new() };
+    let Some(judge) = judge_of(recording) else { return Vec::new() };
     judge.result.as_ref().map_or_else(|| judge.records_so_far(), |result| result.2.clone())
 }
 
 /// What happened in the latest event of a recording. Nothing if it is of another protocol.
 pub fn activity(recording: &dyn AnyRecording) -> Option<&Activity> {
-    Some(&recording.monitor()?.downcast_ref::<Judge>()?.activity)
+    Some(&judge_of(recording)?.activity)
+}
+
+/// What the crash in an event has lost, if it was no ordinary one.
+pub fn loss_in(recording: &dyn AnyRecording, event: EventId) -> Option<&Loss> {
+    judge_of(recording)?.losses.backwards().find(|(at, _)| *at == event).map(|(_, loss)| &**loss)
+}
+
+/// Why a failure may be the fault of the simulation, as a clause. A test that fails has no verdict then.
+pub fn doubt(recording: &dyn AnyRecording) -> Option<Bilingual> {
+    let judge = judge_of(recording)?;
+    let deployment = judge.deployment.as_ref()?;
+    // A lab and a file without a revision have left a service out on purpose.
+    if judge.lacks_service && !deployment.is_lab && deployment.launch.revision > FIRST_REVISION {
+        return Some(told!(
+            "the program used a service that its test was made without. Write the service's name anywhere in the program, and make the test again",
+            "程序用到了创建测试时没有加入的服务。请在程序中任意位置写出该服务的名称，然后重新创建测试"
+        ));
+    }
+    let names = judge.lacking.functions()?;
+    Some(told!([names], "the program asked for {names}, which the simulation lacks", "程序用到了模拟不支持的 {names}"))
+}
+
+/// Whether a node has written to a service that its scenario lacks.
+pub fn lacks_service(recording: &dyn AnyRecording) -> bool {
+    judge_of(recording).is_some_and(|judge| judge.lacks_service)
 }
 
 /// If a test has ended without a verdict because requests did not succeed: some of them, as the evidence of a violation.
 pub fn unserved(recording: &dyn AnyRecording) -> Option<Violation> {
-    let judge = recording.monitor()?.downcast_ref::<Judge>()?;
+    let judge = judge_of(recording)?;
     let (report, _, records) = judge.result.as_deref().filter(|_| recording.violations().is_empty())?;
     let finding = report.findings.iter().find(|it| it.holds.is_none() && !it.operations.is_empty())?;
     let last = EventId(recording.trace().len().checked_sub(1)?);
@@ -138,7 +185,7 @@ pub fn unserved(recording: &dyn AnyRecording) -> Option<Violation> {
 
 /// The violation of a rule about log entries, if a recording has one, and the index of those entries.
 pub fn blamed_index(recording: &dyn AnyRecording) -> Option<(&Violation, u64)> {
-    let (invariant, index) = recording.monitor()?.downcast_ref::<Judge>()?.watches.blamed_index?;
+    let (invariant, index) = judge_of(recording)?.watches.blamed_index?;
     Some((recording.violations().iter().find(|it| it.invariant == invariant)?, index))
 }
 
@@ -153,7 +200,12 @@ impl Monitor<Program> for Judge {
             if view.deployment.module.is_javascript() {
                 self.lacking.note(&self.activity.stderr);
             }
+            self.note_missing(view);
             self.note_stop(node, view, scene.event);
+        } else if let Some(loss) = scene.node.and_then(|node| loss_at(scene.world, node))
+            && self.losses.backwards().all(|(_, known)| !Rc::ptr_eq(known, loss))
+        {
+            self.losses.push((scene.event, loss.clone()));
         }
         if let Some(deployment) = self.deployment.clone().filter(|_| self.result.is_none()) {
             self.watch(&deployment, scene);
@@ -214,6 +266,15 @@ impl Judge {
                 "the nodes have used up their budget of {millions} million instructions. Look for a busy loop, a very short timer, or data that is sent or saved far too often",
                 "各节点用完了 {millions} 百万条指令的预算。请检查是否有忙循环、过短的定时器，或过于频繁地发送或保存数据"
             )));
+        }
+    }
+
+    fn note_missing(&mut self, view: View) {
+        let Some((_, reactions)) = view.executed else { return };
+        let is_missing = |to: Address| matches!(to, Address::Service(_)) && view.deployment.id(to).is_none();
+        for reaction in reactions {
+            self.not_given.note(reaction);
+            self.lacks_service |= reaction.messages.iter().any(|it| is_missing(it.message.dest));
         }
     }
 

@@ -2,6 +2,7 @@
 
 use crate::about::Line;
 use crate::activity::Activity;
+use crate::crash::Handler;
 use crate::deployment::Deployment;
 use crate::execution::Execution;
 use crate::execution::reaction::{Reaction, Stop};
@@ -49,6 +50,8 @@ pub(crate) struct View<'a> {
     pub instructions: u64,
     /// A program's inputs, and what it did with those of its latest event.
     pub executed: Option<(&'a Execution, &'a [Arc<Reaction>])>,
+    /// The latest event of a program that has not stopped.
+    pub handler: Option<Handler<'a>>,
 }
 
 impl<'a> View<'a> {
@@ -63,6 +66,7 @@ impl<'a> View<'a> {
             output: 0,
             instructions: 0,
             executed: None,
+            handler: None,
         }
     }
 }

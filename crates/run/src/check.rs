@@ -398,7 +398,8 @@ impl Checker<'_> {
             _ => return Err(Unplayable::new(Problem::NotAnOperation { protocol: self.about.name, ops })),
         };
         let unknown = || Problem::NoOperation { protocol: self.about.name, op: Misspelt::new(name, &ops) };
-        ensure(ops.contains(&name), unknown)
+        // A program has no operations only if a setting is wrong, and the start of its run names that.
+        ensure(ops.contains(&name) || ops.is_empty() && self.about.name == netsplit_program::PROGRAM, unknown)
     }
 
     fn workloads(&self) -> Verdict {

@@ -48,6 +48,7 @@ pub mod internal {
     pub mod exam;
     pub mod lab;
 
+    pub use crate::program::kills::{unusual_crash, with_crash_modes};
     pub use crate::program::options::with_checks;
     pub use capabilities::{Capabilities, LOG};
     pub use netsplit_protocols::script::internal::has_exceeded_event_limit;

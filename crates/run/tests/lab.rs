@@ -100,10 +100,10 @@ fn the_digest_of_an_exam_changes_with_its_levels_and_not_with_its_texts() {
 
 #[test]
 fn a_test_leads_back_to_the_version_of_its_lab() {
-    for (address, path) in [("lab/raft", "labs/raft.toml"), ("lab/raft@1", "labs/v1/raft.toml")] {
+    for (address, path) in [("lab/raft", "labs/raft.toml"), ("lab/raft@1", "labs/v1/raft.diff")] {
         let scenario = LabFile::read(LAB, Some(address)).unwrap().test(0, "a.wasm", Digest::of(&[])).unwrap();
         assert_eq!(origin(&scenario), Some(Origin::Address(address.to_owned())));
-        assert_eq!(SiteLab::at(address).unwrap().path(), path);
+        assert_eq!(SiteLab::at(address).unwrap().paths().last().unwrap(), path);
     }
     assert_eq!(["lab/raft@0", "lab/raft@999", "lab/raft@", "lab/course"].map(SiteLab::at), [None; 4]);
 }

@@ -6,6 +6,9 @@ use crate::network::Link;
 use crate::time::{Span, Time};
 use serde::{Deserialize, Serialize};
 
+/// A `Fire` whose name begins so is a crash (`crash.rs`).
+pub(crate) const CRASH_PREFIX: &str = "crash/";
+
 /// The node that an intervention applies to.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum Target {
@@ -199,6 +202,7 @@ impl<Op> Intervention<Op> {
             Intervention::Restart(_) => InterventionKind::Restart,
             Intervention::Pause(_) => InterventionKind::Pause,
             Intervention::Resume(_) => InterventionKind::Resume,
+            Intervention::Fire(_, Some(name)) if name.starts_with(CRASH_PREFIX) => InterventionKind::Crash,
             Intervention::Fire(..) => InterventionKind::Fire,
             Intervention::Clock(..) => InterventionKind::Clock,
             Intervention::Disk(..) => InterventionKind::Disk,

@@ -84,6 +84,7 @@ pub mod card;
 pub mod causality;
 pub mod clock;
 pub mod closed_loop;
+mod crash;
 pub mod curves;
 pub mod digest;
 pub mod draw;
@@ -141,3 +142,12 @@ pub use world::{Aim, Condition, Mail, Setup, Step, World};
 
 /// A text in English and in Simplified Chinese, as [`told!`] formats it.
 pub type Bilingual = netsplit_text::Bilingual<String>;
+
+/// For Netsplit's own crates. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::crash::CrashMode;
+
+    /// How long a message on [`Route::Local`](crate::Route::Local) takes.
+    pub const LOCAL_LATENCY: crate::Span = crate::network::LOCAL_LATENCY;
+}

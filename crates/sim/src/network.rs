@@ -8,6 +8,9 @@ use crate::time::{Span, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// How long a message on [`Route::Local`] takes.
+pub(crate) const LOCAL_LATENCY: Span = Span::micros(100);
+
 /// How one link, in one direction, treats messages.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Link {
@@ -145,7 +148,7 @@ impl Network {
         let latency = match route {
             Route::Network => return None,
             Route::Reliable => self.link.latency,
-            Route::Local => Latency::Constant(Span::micros(100)),
+            Route::Local => Latency::Constant(LOCAL_LATENCY),
         };
         (!self.special.contains_key(&(from, to))).then(|| Link { latency, ..Link::default() })
     }

@@ -5,6 +5,7 @@
 
 use crate::card::{Card, Content, Item, Row};
 use crate::clock::Clock;
+use crate::crash::CrashMode;
 use crate::digest::StateHasher;
 use crate::draw::below;
 use crate::face::{Face, Tag};
@@ -117,6 +118,12 @@ pub trait Process<P: Protocol>: Clone + Hash + Serialize + 'static {
     }
     /// The data on its card while it is down. Without it, the card shows the first fields of the serialised disk.
     fn disk_card(_config: &Self::Config, _disk: &Self::Disk) -> Option<Card> {
+        None
+    }
+    /// Its disk after a crash that is not ordinary, and how many of its last messages it has not sent: none, unless
+    /// `can_unsend`. Nothing if such a crash is like any other.
+    #[doc(hidden)]
+    fn crashed(&self, _mode: CrashMode, _can_unsend: bool) -> Option<(Self::Disk, usize)> {
         None
     }
     /// Hashes the whole state for the run's hash. Override it to compute the same result as [`Hash`] faster
@@ -259,6 +266,11 @@ pub trait Node<P: Protocol> {
     fn disk_digest(&self) -> u64;
     /// A stopped copy of this node with its current disk: the state after a crash, if all writes were durable.
     fn durable(&self) -> Rc<dyn Node<P>>;
+    /// The same with the disk of [`Process::crashed`].
+    #[doc(hidden)]
+    fn crashed(&self, _mode: CrashMode, _can_unsend: bool) -> Option<(Rc<dyn Node<P>>, usize)> {
+        None
+    }
     /// The same node as if it had never run: down, with an empty disk.
     fn blank(&self) -> Rc<dyn Node<P>>;
     /// A copy to change while others keep the original.
@@ -283,6 +295,11 @@ pub trait Node<P: Protocol> {
     fn volatile(&self) -> Option<&dyn ErasedSerialize>;
     /// The durable state.
     fn disk(&self) -> &dyn ErasedSerialize;
+    /// The same with its type.
+    #[doc(hidden)]
+    fn typed_disk(&self) -> &dyn std::any::Any {
+        &()
+    }
 }
 
 /// A process, up or down, with the settings that it boots from. It adapts a [`Process`] to [`Node`].
@@ -336,6 +353,10 @@ impl<P: Protocol, R: Process<P>> Node<P> for Seat<P, R> {
     fn durable(&self) -> Rc<dyn Node<P>> {
         Seat::<P, R>::with_disk(self.config.clone(), self.current_disk().clone())
     }
+    fn crashed(&self, mode: CrashMode, can_unsend: bool) -> Option<(Rc<dyn Node<P>>, usize)> {
+        let (disk, unsent) = self.up()?.crashed(mode, can_unsend)?;
+        Some((Seat::<P, R>::with_disk(self.config.clone(), disk), unsent))
+    }
     fn blank(&self) -> Rc<dyn Node<P>> {
         Seat::<P, R>::new(self.config.clone())
     }
@@ -365,6 +386,9 @@ impl<P: Protocol, R: Process<P>> Node<P> for Seat<P, R> {
         self.up().map(|process| process as &dyn ErasedSerialize)
     }
     fn disk(&self) -> &dyn ErasedSerialize {
+        self.current_disk()
+    }
+    fn typed_disk(&self) -> &dyn std::any::Any {
         self.current_disk()
     }
 }

@@ -231,6 +231,9 @@ fn deed(session: &dyn Session, fault: &FaultRow) -> String {
     if fault.kind == InterventionKind::Partition {
         text.push_str(&format!(" {}", sides(session)));
     }
+    if let Some(loss) = netsplit_run::internal::unusual_crash(session, fault) {
+        text.push_str(&format!(" ({})", netsplit_text::line(&loss.en)));
+    }
     let aimless = fault.aim.nodes.is_empty() && fault.aim.message.is_none();
     let everywhere =
         matches!(fault.kind, InterventionKind::Partition | InterventionKind::Heal | InterventionKind::Network);

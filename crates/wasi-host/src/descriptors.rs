@@ -10,6 +10,8 @@ const MAX_OPEN: u64 = 256;
 /// Bits of WASI's `fdflags`.
 pub const APPEND: u64 = 1;
 pub const NONBLOCK: u64 = 4;
+pub const DSYNC: u64 = 2;
+pub const SYNC: u64 = 16;
 
 pub enum Target {
     Stdin,
@@ -31,6 +33,8 @@ pub struct OpenFile {
     pub position: u64,
     pub readable: bool,
     pub writable: bool,
+    /// Whether every write is synced.
+    pub syncs: bool,
 }
 
 pub struct Descriptor {

@@ -3,6 +3,7 @@
 use crate::abi::CallError;
 use crate::clock::Clock;
 use crate::descriptors::Descriptors;
+use crate::journal::JournalWriter;
 use crate::spin::Spin;
 use crate::storage::Storage;
 use crate::streams::Streams;
@@ -26,6 +27,7 @@ pub struct Host {
     pub streams: Streams,
     pub descriptors: Descriptors,
     pub storage: Storage,
+    pub journal: JournalWriter,
     pub spin: Spin,
     random: u64,
     has_started: bool,
@@ -42,6 +44,7 @@ impl Host {
             streams: Streams::new(boot.limits.output),
             descriptors: Descriptors::default(),
             storage: Storage::new(boot.disk, boot.limits.disk),
+            journal: JournalWriter::default(),
             spin: Spin::default(),
             random: boot.seed,
             has_started: false,

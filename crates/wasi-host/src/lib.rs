@@ -10,8 +10,8 @@
 //! timers. Computing takes no simulated time, except for each look at the clock (`clock.rs`) and for starting
 //! (`host.rs`). Busy waiting counts as waiting (`spin.rs`).
 //!
-//! The disk is a value: a step returns its changes, and a restart begins with them applied. Every write is durable at
-//! once. A limit stops the program, and is no error that it could handle. So the reason is the same in every language.
+//! The disk is a value: a step returns its changes, and a restart begins with them applied. Its journal says what
+//! was synced. A limit stops the program, and is no error that it could handle. So the reason is the same in every language.
 
 #![deny(clippy::float_arithmetic)]
 
@@ -21,6 +21,7 @@ mod clock;
 mod descriptors;
 mod guest;
 mod host;
+mod journal;
 mod memory;
 mod module;
 mod process;

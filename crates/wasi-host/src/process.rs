@@ -8,6 +8,7 @@ use crate::module::Module;
 use crate::rewrite::{OUT_OF_MEMORY, PAGE_BYTES, PAGES_OF_4_GIB};
 use crate::stderr_tail::StderrTail;
 use crate::streams::Stream;
+use netsplit_wasi_types::internal::Journal;
 use netsplit_wasi_types::{Boot, Input, Limits, Output, Reason};
 
 /// So much of standard error is reported for a step that printed too much.
@@ -50,6 +51,7 @@ impl Process {
     /// Sets the clocks, and adds to standard input.
     pub fn begin_step(&mut self, input: &Input) {
         self.instructions = 0;
+        self.host.journal.journal = Journal::default();
         if !self.has_stopped() {
             self.host.begin_step(input);
         }
@@ -115,6 +117,11 @@ impl Process {
     /// different depths.
     pub fn instructions(&self) -> u64 {
         self.instructions
+    }
+
+    /// The calls of this step.
+    pub fn journal(&self) -> &Journal {
+        &self.host.journal.journal
     }
 
     /// Takes what the program printed and stored in this step.

@@ -74,6 +74,11 @@ impl Storage {
         &self.disk
     }
 
+    /// The number of this step's changes.
+    pub fn change_count(&self) -> usize {
+        self.changes.len()
+    }
+
     pub fn take_changes(&mut self) -> Vec<DiskChange> {
         self.changed_bytes = 0;
         std::mem::take(&mut self.changes)

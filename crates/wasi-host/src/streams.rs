@@ -20,13 +20,14 @@ impl Streams {
         Streams { printed: Default::default(), limit }
     }
 
-    pub fn write(&mut self, stream: Stream, bytes: &[u8]) -> CallResult {
+    /// Returns how many lines these bytes end.
+    pub fn write(&mut self, stream: Stream, bytes: &[u8]) -> CallResult<usize> {
         let kept: u64 = self.printed.iter().map(|printed| printed.len() as u64).sum();
         if kept + bytes.len() as u64 > self.limit {
             return Err(CallError::Stop(Reason::Output { limit: self.limit }));
         }
         self.printed[stream as usize].extend(bytes);
-        Ok(())
+        Ok(bytes.iter().filter(|byte| **byte == b'\n').count())
     }
 
     /// Ends an unfinished line, so that the last words of a program are not lost.

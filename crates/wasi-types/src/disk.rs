@@ -12,7 +12,7 @@ pub struct Disk {
     pub directories: BTreeSet<String>,
 }
 
-/// One change to a [`Disk`]. It is durable at once: a crash loses nothing that the program wrote.
+/// One change to a [`Disk`]. It survives a crash of the program, whether or not it was synced.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "each variant describes its fields")]
 pub enum DiskChange {

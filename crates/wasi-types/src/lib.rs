@@ -3,6 +3,7 @@
 //! They have a crate of their own so that the page can use them without the interpreter, which it loads later.
 
 mod disk;
+mod journal;
 mod reasons;
 mod text;
 
@@ -10,6 +11,12 @@ pub use disk::{Disk, DiskChange};
 pub use reasons::{Reason, Refusal, Stop, Trap};
 use serde::{Deserialize, Serialize};
 pub use text::shortened;
+
+/// For Netsplit's own crates. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::journal::{Call, Journal};
+}
 
 /// Everything that a program is started with. The same boot and the same inputs give the same outputs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]

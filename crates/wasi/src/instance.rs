@@ -1,6 +1,7 @@
 //! A running program: its process, and the engine's instance that executes it.
 
 use crate::engines::{Machine, Shared};
+use netsplit_wasi_types::internal::Journal;
 use netsplit_wasi_types::{Input, Output};
 use std::sync::{Mutex, PoisonError};
 
@@ -33,5 +34,11 @@ impl Instance {
     #[doc(hidden)]
     pub fn instructions(&self) -> u64 {
         self.process.lock().instructions()
+    }
+
+    /// The calls of the latest step. For Netsplit's own crates.
+    #[doc(hidden)]
+    pub fn journal(&self) -> Journal {
+        self.process.lock().journal().clone()
     }
 }

@@ -101,7 +101,7 @@ pub(crate) fn set_kind(document: &mut Document, entry: usize, kind: &Kind) -> Ch
     let node =
         old.and_then(|key| document.get(&path!["timeline", entry, key])).filter(|it| matches!(it, Tree::Text(_)));
     let fields = usual(document, kind, node.cloned());
-    for key in old.into_iter().chain(["timer", "offset", "drift", "write", "lies", "op"]) {
+    for key in old.into_iter().chain(["effects", "power-cut", "timer", "offset", "drift", "write", "lies", "op"]) {
         document.set(&path!["timeline", entry, key], None)?;
     }
     fields.into_iter().try_for_each(|(key, value)| document.set(&path!["timeline", entry, key], Some(value)))

@@ -142,4 +142,9 @@ impl Process {
     pub fn instructions(&self) -> u64 {
         self.0.instructions()
     }
+
+    /// The `Journal` of the latest step.
+    pub fn journal(&self) -> String {
+        serde_json::to_string(self.0.journal()).unwrap_or_default()
+    }
 }

@@ -3,6 +3,7 @@
 use super::values::seed;
 use clap::Args;
 use netsplit_scenario::program::internal::{Checks, Rules};
+use netsplit_scenario::program::maelstrom::internal::BUDGET;
 use netsplit_scenario::program::maelstrom::{Consistency, Test, Topology, Workload};
 use netsplit_scenario::program::{LatencyDist, Nemesis, Options};
 use netsplit_sim::Span;
@@ -10,6 +11,7 @@ use std::ffi::OsString;
 use std::num::NonZeroU32;
 use std::path::PathBuf;
 
+const POWER_CUT: &str = "power-cut";
 const SECOND: f64 = 1e6;
 const MILLISECOND: f64 = 1e3;
 
@@ -48,8 +50,8 @@ pub struct TestArgs {
         help = format!("The distribution of latencies: {}", LatencyDist::ALL.map(LatencyDist::name).join(", ")))]
     latency_dist: LatencyDist,
     #[arg(long, value_name = "FAULT,...", value_parser = nemesis, value_delimiter = ',',
-        help = format!("The faults to inject: {}", Nemesis::ALL.map(Nemesis::name).join(", ")))]
-    nemesis: Vec<Nemesis>,
+        help = format!("The faults to inject: {}. A power cut is a kill that also loses what was not synced", fault_names().join(", ")))]
+    nemesis: Vec<Fault>,
     /// The mean time until a fault begins or ends
     #[arg(long, value_name = "SECONDS", value_parser = seconds, default_value = "10")]
     nemesis_interval: u64,
@@ -74,9 +76,27 @@ pub struct TestArgs {
     /// The most writes to one key
     #[arg(long, value_name = "N", value_parser = count, default_value = "16")]
     max_writes_per_key: u32,
-    /// Ask more than Maelstrom does: use values that cannot be guessed, and judge early reads too
+    /// Ask more than Maelstrom does: use values that cannot be guessed, judge early reads, and kill simulated nodes in the middle of a handler
     #[arg(long)]
     thorough: bool,
+    /// Ask more than --thorough does: send awkward texts and equal values, and judge error codes and other details of answers
+    #[arg(long)]
+    strict: bool,
+    /// End the requests at this time, while the faults go on until the time limit
+    #[arg(long, value_name = "SECONDS", value_parser = seconds)]
+    requests_until: Option<u64>,
+    /// How long a node may take to answer init [default: 10]
+    #[arg(long, value_name = "SECONDS", value_parser = seconds)]
+    init_timeout: Option<u64>,
+    #[arg(long, value_name = "N",
+        help = format!("Give up judging the history after this many steps [default: {}]", BUDGET.steps))]
+    steps: Option<u64>,
+    /// Give the nodes an environment variable; without a value, the one that it has here. Links and saved runs hold it
+    #[arg(long, value_name = "NAME[=VALUE]", value_parser = variable)]
+    pub env: Vec<(String, String)>,
+    /// Put a copy of a text file beside each simulated node. Links and saved runs hold it
+    #[arg(long, value_name = "[NAME=]FILE")]
+    pub file: Vec<String>,
     #[command(flatten)]
     pub checks: CheckOptions,
     /// The most instructions that a simulated node may run without waiting [default: 2e9]
@@ -103,7 +123,7 @@ pub struct TestArgs {
     /// Print a JSON object for each test
     #[arg(long)]
     pub json: bool,
-    /// Arguments for a program that runs in real time; put -- before them
+    /// Arguments for the program; put -- before them
     #[arg(value_name = "ARGUMENT")]
     pub arguments: Vec<OsString>,
 }
@@ -123,10 +143,16 @@ impl TestArgs {
         (test.topology, test.availability) = (self.topology, self.availability);
         (test.consistency, test.key_count) = (self.consistency_models, self.key_count);
         (test.max_txn_length, test.max_writes_per_key) = (self.max_txn_length, self.max_writes_per_key);
-        test.thorough = self.thorough;
+        test.thorough = self.thorough || self.strict;
+        test.strict = self.strict;
+        test.requests_until = self.requests_until;
+        test.init_timeout = self.init_timeout;
+        test.steps = self.steps;
         let mut options = Options::new(test);
         (options.latency_dist, options.nemesis_interval) = (self.latency_dist, self.nemesis_interval);
-        options.nemesis = Nemesis::ALL.into_iter().filter(|fault| self.nemesis.contains(fault)).collect();
+        options.nemesis =
+            Nemesis::ALL.into_iter().filter(|kind| self.nemesis.iter().any(|it| it.kind == *kind)).collect();
+        options.power_cuts = self.nemesis.iter().any(|it| it.is_power_cut);
         options.seed = self.seed.unwrap_or(options.seed);
         options.instruction_limit = self.instruction_limit.unwrap_or(options.instruction_limit);
         options
@@ -230,8 +256,33 @@ fn latency_dist(text: &str) -> Result<LatencyDist, String> {
     one_of(LatencyDist::named(text), &LatencyDist::ALL.map(LatencyDist::name))
 }
 
-fn nemesis(text: &str) -> Result<Nemesis, String> {
-    one_of(Nemesis::named(text.trim()), &Nemesis::ALL.map(Nemesis::name))
+/// A value of `--nemesis`.
+#[derive(Clone, Copy, Debug)]
+struct Fault {
+    kind: Nemesis,
+    is_power_cut: bool,
+}
+
+fn fault_names() -> Vec<&'static str> {
+    Nemesis::ALL.map(Nemesis::name).into_iter().chain([POWER_CUT]).collect()
+}
+
+fn nemesis(text: &str) -> Result<Fault, String> {
+    let is_power_cut = text.trim() == POWER_CUT;
+    let kind = if is_power_cut { Nemesis::Kill } else { one_of(Nemesis::named(text.trim()), &fault_names())? };
+    Ok(Fault { kind, is_power_cut })
+}
+
+fn variable(text: &str) -> Result<(String, String), String> {
+    match text.split_once('=') {
+        None if text.is_empty() => Err("expected NAME or NAME=VALUE".to_owned()),
+        Some(("", _)) => Err("expected a name before the =".to_owned()),
+        Some((name, value)) => Ok((name.to_owned(), value.to_owned())),
+        None => match std::env::var(text) {
+            Ok(value) => Ok((text.to_owned(), value)),
+            Err(_) => Err(format!("this variable is not set here. Write {text}=VALUE")),
+        },
+    }
 }
 
 fn consistency(text: &str) -> Result<Consistency, String> {

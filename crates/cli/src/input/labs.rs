@@ -11,12 +11,17 @@ pub fn at(address: &str) -> Option<Result<LabFile, InputError>> {
     address.starts_with(PREFIX).then(|| {
         let known =
             || format!("there is no lab {address:?}. The labs are {PREFIX}{}", NAMES.join(&format!(", {PREFIX}")));
-        let path = SiteLab::at(address).ok_or_else(|| InputError::Unknown(known()))?.path();
+        let paths = SiteLab::at(address).ok_or_else(|| InputError::Unknown(known()))?.paths();
         let site =
             site::find(None).map_err(|why| InputError::Unknown(format!("labs are files of the site, but {why}")))?;
-        let path = site.join(path).display().to_string();
-        let text = file_text(&path).ok_or_else(|| InputError::Unknown(format!("{path} is missing")))??;
-        LabFile::read(&text, Some(address)).map_err(|error| InputError::File(path, error))
+        let paths: Vec<String> = paths.iter().map(|path| site.join(path).display().to_string()).collect();
+        let mut files = Vec::new();
+        for path in &paths {
+            files.push(file_text(path).ok_or_else(|| InputError::Unknown(format!("{path} is missing")))??);
+        }
+        let misfit = || InputError::Unknown(format!("{} do not fit each other", paths.join(" and ")));
+        let text = SiteLab::text(&files).ok_or_else(misfit)?;
+        LabFile::read(&text, Some(address)).map_err(|error| InputError::File(paths[0].clone(), error))
     })
 }
 

@@ -2,7 +2,7 @@
 
 use netsplit_scenario::{NodeNow, Session, Tree};
 use netsplit_sim::trace::Fate;
-use netsplit_sim::{Condition, EventId, Intervention, Target};
+use netsplit_sim::{Condition, EventId, Intervention, InterventionKind, Target};
 use netsplit_study::lesson::{self, Step};
 
 /// A hint names at most so many nodes.
@@ -68,7 +68,9 @@ fn without_effect(deed: &Intervention<Tree>, node: &NodeNow) -> Option<&'static 
         (Intervention::Crash(_) | Intervention::Pause(_), Condition::Down) => Some("is down already"),
         (Intervention::Restart(_), Condition::Up | Condition::Paused) => Some("is not down. Crash it first"),
         (Intervention::Resume(_), Condition::Up | Condition::Down) => Some("is not paused"),
-        (Intervention::Fire(_, name), _) if !is_armed(name) => Some("has no such timer running"),
+        (Intervention::Fire(_, name), _) if deed.kind() == InterventionKind::Fire && !is_armed(name) => {
+            Some("has no such timer running")
+        }
         _ => None,
     }
 }

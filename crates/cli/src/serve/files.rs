@@ -121,7 +121,7 @@ fn media_type(name: &str) -> &'static str {
         ".webp" => "image/webp",
         ".mp4" => "video/mp4",
         ".pdf" => "application/pdf",
-        ".txt" | ".md" | ".toml" | ".script" | ".log" | ".csv" => TEXT,
+        ".txt" | ".md" | ".toml" | ".diff" | ".script" | ".log" | ".csv" => TEXT,
         _ => "application/octet-stream",
     }
 }

@@ -1,6 +1,7 @@
 //! `netsplit test`: tests a node that speaks Maelstrom's protocol (docs/your-own-program.md).
 
 mod folder;
+mod given;
 mod level;
 mod log;
 mod next;
@@ -32,9 +33,17 @@ pub fn test(how: &TestArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
             InputError::Unknown("`netsplit test` takes its program from --bin, not --program".to_owned()).into()
         );
     }
-    if how.checks.given().is_some() && !how.simulate && !is_webassembly(&how.bin) {
-        let why = "--rules, --elects-within and --serves-within need the simulation: a .wasm program, or JavaScript with --simulate";
-        return Err(InputError::Unknown(why.to_owned()).into());
+    let only_simulated = [
+        (how.checks.given().is_some(), "--rules, --elects-within and --serves-within need"),
+        (options.power_cuts, "--nemesis power-cut needs"),
+        (!how.file.is_empty(), "real processes read the current folder, and --file needs"),
+    ];
+    if let Some((_, what)) = only_simulated.iter().find(|(is_asked, _)| *is_asked)
+        && !how.simulate
+        && !is_webassembly(&how.bin)
+    {
+        let why = format!("{what} the simulation: a .wasm program, or JavaScript with --simulate");
+        return Err(InputError::Unknown(why).into());
     }
     for left in (0..how.test_count.get()).rev() {
         let (begun, in_engine) = (Instant::now(), programs::time_in_engine());

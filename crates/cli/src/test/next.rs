@@ -47,6 +47,7 @@ fn check(outcome: &Outcome) -> Option<String> {
     let (folder, failure) = (shell::word(outcome.folder.as_deref()?), outcome.report.failure()?);
     let (workload, level) = (outcome.test.workload, failure.property);
     let is_promise = workload != Workload::Echo && outcome.test.properties().get(2) == Some(&level);
-    (is_promise && failure.anomaly != Some("unseen"))
+    // `check` knows nothing of what only a strict test asks.
+    (is_promise && !outcome.test.strict && failure.anomaly != Some("unseen"))
         .then(|| format!("netsplit check --model {} --level {level} --explain {folder}", workload.name()))
 }

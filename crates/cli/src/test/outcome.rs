@@ -36,6 +36,8 @@ pub struct Outcome {
     pub stopped: Vec<Stopped>,
     /// Why the run ended before the test did, if no node is to blame.
     pub unfinished: Option<String>,
+    /// Whether a node has asked for a function that the simulation lacks. A failure has no verdict then.
+    pub lacks_function: bool,
     /// The file that holds the run.
     pub saved: Option<PathBuf>,
     /// The folder with the history and the logs, if it did not pass.
@@ -56,7 +58,8 @@ impl Outcome {
     /// Whether the test holds; nothing if that is not known.
     pub fn holds(&self) -> Option<bool> {
         let judged = self.report.holds().filter(|holds| self.unfinished.is_none() || !holds);
-        if self.stopped.is_empty() { judged } else { Some(false) }
+        let holds = self.stopped.is_empty() && judged?;
+        (holds || !self.lacks_function).then_some(holds)
     }
 
     /// The verdict, in the words of `netsplit run`.

@@ -3,18 +3,21 @@
 use super::folder::{Folder, failed};
 use super::log::log;
 use super::outcome::{Outcome, Stopped};
-use super::save;
 use super::stderr::StandardErrors;
+use super::{given, save};
 use crate::args::TestArgs;
 use crate::input::{Input, InputError};
 use crate::progress::{self, Bar};
 use crate::{CommandError, play, programs, remark};
 use netsplit_scenario::internal::with_checks;
-use netsplit_scenario::program::internal::{Activity, activity};
+use netsplit_scenario::program::internal::javascript::{is_bundle, is_javascript};
+use netsplit_scenario::program::internal::{Activity, activity, doubt, lacks_service};
+use netsplit_scenario::program::maelstrom::ServiceKind;
 use netsplit_scenario::program::{self, Options, SAVED_ENDING};
 use netsplit_scenario::session::Recorded;
 use netsplit_scenario::{Progress, Session};
 use netsplit_sim::{EventId, Time};
+use std::ffi::OsStr;
 use std::io::Write;
 use std::time::Duration;
 
@@ -25,25 +28,38 @@ pub fn run(how: &TestArgs, options: &Options, folder: &mut Folder) -> Result<Out
         SAVED_ENDING,
         if how.simulate { "a simulated run" } else { "the run of a WebAssembly program" },
     )?;
-    if let Some(argument) = how.arguments.first() {
-        let why = if how.simulate {
-            "with --simulate, --bin names the node's own file"
-        } else {
-            "a WebAssembly program gets no arguments"
-        };
-        return Err(InputError::Unknown(format!("{argument:?}: {why}")).into());
+    let is_source = |path: &OsStr| is_javascript(&path.to_string_lossy());
+    if let Some(argument) = how.arguments.iter().find(|it| is_source(it))
+        && how.simulate
+        && !is_source(how.bin.as_os_str())
+    {
+        return Err(
+            InputError::Unknown(format!("{argument:?}: with --simulate, --bin names the node's own file")).into()
+        );
     }
     let digest = programs::load(&how.bin).map_err(InputError::from)?;
     let name = how.bin.file_name().unwrap_or_default().to_string_lossy();
     let scenario = program::scenario(&name, digest, options).map_err(|why| InputError::Unknown(why.en.to_string()))?;
-    let scenario = with_checks(scenario, how.checks.given().unwrap_or_default());
+    let mut scenario = with_checks(scenario, how.checks.given().unwrap_or_default());
+    given::add_to(&mut scenario, how).map_err(InputError::Unknown)?;
     let until = scenario.until;
-    let mut session = Input::from(scenario).start()?;
+    let mut session = Input::from(scenario.clone()).start()?;
     let asked = save::create(how)?;
     let mut errors = StandardErrors::new(&options.test);
-    let link = play_and_log(how, &mut *session, &mut errors);
+    let mut link = play_and_log(how, &mut *session, &mut errors);
+    if matches!(session.recorded(), Recorded::Run(run) if lacks_service(run)) {
+        remark("the nodes use a service, so the test starts again with the services");
+        scenario.nodes.retain(|part, _| ServiceKind::named(part).is_none());
+        session = Input::from(scenario).start()?;
+        errors = StandardErrors::new(&options.test);
+        link = play_and_log(how, &mut *session, &mut errors);
+    }
     let unfinished = play::play(&mut *session, until).map(|(_, flaw)| flaw.to_string());
-    let summary = program::report(&*session).expect("the scenario is that of a program");
+    let mut summary = program::report(&*session).expect("the scenario is that of a program");
+    let bytes = program::program_bytes(digest).expect("the program is loaded");
+    if !is_bundle(&bytes) {
+        summary.report.remarks.extend(given::withheld_variables(how, &bytes));
+    }
     let stopped = |it: program::Stopped| Stopped { reason: it.reason.en.to_string(), stderr: it.stderr };
     let mut outcome = Outcome {
         test: options.test.clone(),
@@ -56,12 +72,13 @@ pub fn run(how: &TestArgs, options: &Options, folder: &mut Folder) -> Result<Out
         statistics: summary.statistics,
         stopped: summary.stopped.into_iter().map(stopped).collect(),
         unfinished,
+        lacks_function: matches!(session.recorded(), Recorded::Run(run) if doubt(run).is_some()),
         saved: None,
         folder: None,
         next: Vec::new(),
     };
     if asked.is_some() || outcome.holds() != Some(true) {
-        let packed = program::pack(&link, &program::program_bytes(digest).expect("the program is loaded"));
+        let packed = program::pack(&link, &bytes);
         let saved = match asked {
             Some((path, mut file)) => file.write_all(&packed).map_err(failed(&path)).map(|()| path.clone()),
             None => folder.write(&format!("run{SAVED_ENDING}"), &packed),

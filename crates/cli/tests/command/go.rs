@@ -95,3 +95,9 @@ fn a_limit_of_the_simulation_is_named_with_the_native_build() {
         assert_eq!(result["remarks"].to_string().contains("os.Getpid"), has_remark, "{result}");
     }
 }
+
+#[test]
+#[ignore = "needs Go 1.21 or newer: cargo xtask test --only go-programs"]
+fn kills_and_power_cuts_find_a_late_write_and_each_missing_sync() {
+    super::kills::check_ways_to_save(&built("tests/command/guests", "saves_count.go", "go-saves-count.wasm"));
+}

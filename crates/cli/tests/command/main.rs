@@ -6,6 +6,7 @@ mod files;
 mod go;
 mod gradebooks;
 mod help;
+mod kills;
 mod program_history;
 mod programs;
 mod python;

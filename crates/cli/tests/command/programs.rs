@@ -197,7 +197,7 @@ fn wrong_input_names_what_is_wrong() {
         ("--nemesis partition,flood", "partition"),
         ("--availability 2", "total"),
         ("--save run.txt", "NAME.netsplit"),
-        ("-- argument", "no arguments"),
+        ("--env =1", "a name before"),
     ] {
         refused(&[&["test", "--bin", &bin][..], &options.split(' ').collect::<Vec<_>>()].concat(), &[words]);
     }
@@ -236,4 +236,15 @@ fn a_find_is_saved_with_its_program_and_says_whether_the_test_asked_for_its_faul
     let why = out(&run(&["why", &found]));
     assert!(why.contains("gets broadcast(") && why.contains("(lost)") && why.contains("the run holds."), "{why}");
     refused(&["hunt", &tested, "--save", "find.toml"], &["NAME.netsplit"]);
+}
+
+#[test]
+fn the_checker_gives_up_after_the_steps_that_it_is_given() {
+    let bin = node("steps.wasm", "txn-rw-register");
+    let options = "-w txn-rw-register --node-count 1 --time-limit 2 --rate 20";
+    assert_eq!(result(&bin, options)["verdict"], "holds");
+    assert_eq!(
+        result(&bin, &format!("{options} --steps 5"))["reason"],
+        "gave up after 5 steps. Raise --steps of `netsplit test`"
+    );
 }

@@ -140,10 +140,14 @@ fn a_node_that_never_answers_init_or_never_reads_is_named() {
         scope.spawn(|| {
             let started = file("mute-after-restart", b"");
             let options = "-w g-counter --node-count 1 --time-limit 1 --rate 0 --recovery 60 --nemesis kill \
-                           --nemesis-interval 0.15";
+                           --nemesis-interval 0.15 --init-timeout 9";
             let (output, _) =
                 test("mute-after-restart", options, &["node", MISBEHAVING, "mute-after-restart", &started]);
-            assert!(last_line(&output).contains("n0 did not answer init within 10 s"), "{}", out(&output));
+            assert!(
+                ["n0 did not answer init within 9 s", "busy machine"].iter().all(|it| last_line(&output).contains(it)),
+                "{}",
+                out(&output)
+            );
         });
         // Too few messages to fill a pipe. A node that reads them and does not answer is only unavailable.
         for (behaviour, verdict) in [("hangs", "fails: n0 hangs"), ("ignores", "unknown")] {

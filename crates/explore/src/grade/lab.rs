@@ -2,17 +2,17 @@
 
 use super::{FailingRun, Failure, Finding};
 use crate::hunt::Catch;
-use crate::hunt::aimed_test::play_aimed;
+use crate::hunt::aimed_test::{MOST_TEST_EVENTS, play_aimed};
 use netsplit_scenario::internal::lab::{Costs, LabFile, costs};
-use netsplit_scenario::program::{self, Digest};
+use netsplit_scenario::program::{self, Digest, maelstrom};
 use netsplit_scenario::{Link, Recorded, Scenario, Session, View, link, open, open_to_judge};
 use netsplit_sim::Span;
 use netsplit_study::flaws::Flaw;
 use netsplit_study::internal::{Leeway, shrink_within};
 use netsplit_text::{Bilingual, Localise, told};
 
-/// A test with more events fails. A flood that timers feed would otherwise take minutes.
-const MOST_EVENTS: u32 = 100_000;
+/// A reason names so many operations at most.
+const TOLD_OPERATIONS: usize = 4;
 /// A smaller run would fail it for no good reason, such as one request before the first election.
 const AVAILABLE: &str = "available";
 
@@ -89,7 +89,7 @@ impl LabSolution {
 
 fn play_on(session: &mut dyn Session) {
     if session.violations().is_empty() {
-        session.advance(session.scenario().until, MOST_EVENTS.saturating_sub(session.cursor().events));
+        session.advance(session.scenario().until, MOST_TEST_EVENTS.saturating_sub(session.cursor().events));
     }
 }
 
@@ -113,6 +113,34 @@ fn first_operation(session: &dyn Session, places: &[usize]) -> Option<Bilingual>
     Some(program::history(run).get(*places.first()?)?.describe(&program::test_of(session.scenario())?))
 }
 
+/// The last operations that show a broken promise, with their nodes, keys and values.
+fn operations(session: &dyn Session, finding: &maelstrom::Finding) -> Option<Bilingual> {
+    let Recorded::Run(run) = session.recorded() else { return None };
+    let test = program::test_of(session.scenario())?;
+    let history = program::history(run);
+    let last = &finding.operations[finding.operations.len().saturating_sub(TOLD_OPERATIONS)..];
+    let mut all: Option<Bilingual> = None;
+    let mut answered = None;
+    for record in last.iter().filter_map(|place| history.get(*place)) {
+        // The sentences about these have all of it.
+        if test.workload == maelstrom::Workload::Echo
+            || matches!(record.completed, Some((_, maelstrom::Outcome::Malformed(..))))
+        {
+            return None;
+        }
+        let next = maelstrom::internal::clause(record, &test);
+        all = Some(match all {
+            None => next,
+            Some(all) if answered.is_some_and(|it| it < record.invoked) => {
+                told!([all, next], "{all}, then {next}", "{all}，随后 {next}")
+            }
+            Some(all) => told!([all, next], "{all}, and {next}", "{all}，{next}"),
+        });
+        answered = record.completed.as_ref().map(|(when, _)| *when);
+    }
+    all
+}
+
 /// Why a program's test has not passed, if it was played to its first violation or as far as it may go.
 pub fn why_not_passed(session: &dyn Session) -> Option<Bilingual> {
     let summary = program::report(session)?;
@@ -129,6 +157,8 @@ pub fn why_not_passed(session: &dyn Session) -> Option<Bilingual> {
                 "{sentence}. The first that did not: {first}",
                 "{sentence}。第一个未成功的：{first}"
             );
+        } else if let Some(told) = operations(session, finding) {
+            sentence = told!([sentence, told], "{sentence}: {told}", "{sentence}：{told}");
         }
         return Some(told!([sentence], "{property} is violated: {sentence}", "{property} 被破坏：{sentence}"));
     }

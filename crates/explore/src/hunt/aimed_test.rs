@@ -1,10 +1,11 @@
 //! A lab's test under the aimed faults that exercises get, too. It has its own requests, and its faults end at its time limit.
 
-use super::attack::Attack;
+pub(crate) use super::attack::MOST_TEST_EVENTS;
+use super::attack::{Attack, Phase};
 use super::{FaultBudget, FaultKind};
 use netsplit_scenario::Session;
 use netsplit_scenario::internal::lab::{Aim, Level};
-use netsplit_scenario::program::Nemesis;
+use netsplit_scenario::program::{self, Nemesis};
 use netsplit_scenario::tolerance::Tolerance;
 use netsplit_sim::{Span, Time};
 use netsplit_study::sweep::{Allowance, Draw};
@@ -13,13 +14,18 @@ use netsplit_study::sweep::{Allowance, Draw};
 pub(crate) fn play_aimed(session: Box<dyn Session>, level: &Level, aim: Aim, turn: usize) -> Box<dyn Session> {
     let base = session.scenario().clone().with_tolerance(&Tolerance::default());
     let outages: Vec<FaultKind> = level.options.nemesis.iter().copied().map(outage).collect();
-    let of_network = [FaultKind::Lose, FaultKind::Again].into_iter().filter(|_| outages.contains(&FaultKind::Part));
+    let of_network =
+        [FaultKind::Cut, FaultKind::Lose, FaultKind::Again].into_iter().filter(|_| outages.contains(&FaultKind::Part));
     let kinds = outages.iter().copied().chain(of_network).chain([FaultKind::Hold]);
     let budget = kinds.fold(FaultBudget::default(), |budget, kind| budget.with(kind, None));
     let allowance = Allowance::new(session.about(), &base, Some(budget));
     let mut attack = Attack::new(session, None, allowance, Draw::new(base.seed));
     let limit = Time::ZERO + Span::micros(level.options.test.time_limit);
     (attack.time_limit, attack.coverage.has_leaders) = (Some(limit), level.checks.has_leaders());
+    attack.interrupts_handlers = level.interrupts_handlers();
+    if level.interrupts_handlers() && outages.contains(&FaultKind::Crash) && aim != Aim::Races {
+        attack.restart_at_first_points();
+    }
     let mut begun = None;
     // The time stands still at the limit, and in a run that has failed.
     while begun.replace(attack.now()) != Some(attack.now()) && attack.now() < limit {
@@ -27,6 +33,12 @@ pub(crate) fn play_aimed(session: Box<dyn Session>, level: &Level, aim: Aim, tur
         attack.aim(aim, outages.iter().copied().cycle().nth(turn).unwrap_or(FaultKind::Part), turn);
         attack.deliver_late_messages();
         attack.repair(&base);
+    }
+    if aim.makes_requests() {
+        let test = program::test_of(&base).expect("it is a test");
+        let events_left = MOST_TEST_EVENTS.saturating_sub(attack.events());
+        attack.play_until(Phase::default(), Time::ZERO + Span::micros(test.last_request()), events_left);
+        attack.read_everywhere();
     }
     attack.session
 }

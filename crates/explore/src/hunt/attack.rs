@@ -2,18 +2,24 @@
 
 mod aims;
 mod client_load;
+mod every_point;
 mod exam_load;
 mod exam_steps;
+mod handovers;
 mod interventions;
+mod kills;
 mod lasting;
 mod phase;
 mod point_faults;
+mod races;
 mod resume;
 mod rounds;
 mod swarm;
+mod test_clients;
 mod triggers;
 
 pub use exam_load::ExamLoad;
+pub use exam_steps::MOST_TEST_EVENTS;
 pub use interventions::Steps;
 pub use phase::{Phase, Tactic};
 pub use point_faults::{Exposure, PointFault};
@@ -62,6 +68,10 @@ pub struct Attack {
     pub phase: Phase,
     /// Whether a node that resumes may get its timers and messages in another order.
     pub reorders: bool,
+    /// Whether a crash may fall between two effects of a program's handler.
+    pub interrupts_handlers: bool,
+    /// If the run is a test of a lab in which nodes restart at their points: those that were tried.
+    first_points: Option<every_point::FirstPoints>,
     /// The fault that repairs leave in place.
     lasting: Vec<Intervention<Tree>>,
     /// What may still go wrong.
@@ -136,6 +146,8 @@ impl Attack {
             is_too_busy: false,
             phase: Phase::default(),
             reorders: false,
+            interrupts_handlers: true,
+            first_points: None,
             lasting: Vec::new(),
             allowance,
             watch,
@@ -158,6 +170,7 @@ impl Attack {
             session: self.session.fork(Fork::default())?,
             coverage: Coverage::default(),
             exam_load: None,
+            first_points: None,
             phase: self.phase.clone(),
             lasting: self.lasting.clone(),
             allowance: self.allowance.clone(),
@@ -324,6 +337,7 @@ impl Attack {
             let Some(here) = self.session.trace().event(event).and_then(|row| row.somewhere()) else { continue };
             triggers.clear();
             self.classify(event, here, &mut triggers);
+            self.restart_at_first_point(event, here);
             let (trace, now) = (self.session.trace(), self.now());
             if self.is_short {
                 self.late.retain(|(_, id)| trace.message(*id).is_some_and(|message| message.fate == Fate::InFlight));

@@ -35,6 +35,7 @@ mod fault_rule;
 pub(crate) mod known_bug;
 pub(crate) mod needed_faults;
 mod network_profile;
+mod novelty;
 mod points;
 mod program;
 mod shorten;

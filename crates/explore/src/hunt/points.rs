@@ -8,15 +8,14 @@
 //! extends. So all parts together play the same runs, however many there are.
 
 mod coverage;
-mod novelty;
 mod setup;
 mod snapshot;
-mod variables;
 
 pub use coverage::{PointCoverage, RunCount};
 
 use super::attack::{Attack, Exposure, Phase, PointFault, Steps};
 use super::coverage::{Coverage, Covered};
+use super::novelty::Novelty;
 use super::turns::Turn;
 use super::{Catch, FaultKind, Hunter, MOST_EVENTS, network_profile};
 use netsplit_scenario::{Session, Unplayable};
@@ -25,7 +24,6 @@ use netsplit_sim::trace::Fate;
 use netsplit_sim::{EventId, Time};
 use netsplit_study::sweep::Draw;
 use netsplit_text::internal::SharedSort;
-use novelty::Novelty;
 use setup::Setup;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

@@ -10,6 +10,7 @@ use super::turns::Turn;
 use super::{FaultKind, Hunter, MOST_EVENTS};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::program::{self, Nemesis, Options, with_requests, with_time_limit};
+use netsplit_sim::internal::CrashMode;
 use netsplit_sim::{Intervention, Span, Time, in_order};
 use netsplit_study::sweep::Draw;
 
@@ -103,9 +104,12 @@ fn with_other_faults(scenario: &Scenario) -> Option<Scenario> {
     let limit = Time::ZERO + Span::micros(options.test.time_limit);
     let (mut begun, mut lengths) = ([None; Nemesis::ALL.len()], Vec::new());
     for planned in in_order(scenario.timeline.clone()) {
+        let crash = CrashMode::of(&planned.what);
+        options.power_cuts |= crash.is_some_and(|it| it.power_cut.is_some());
         let nemesis = match planned.what {
             Intervention::Partition(_) | Intervention::Cut(..) | Intervention::Heal => Nemesis::Partition,
-            Intervention::Crash(_) | Intervention::Restart(_) => Nemesis::Kill,
+            _ if crash.is_some() => Nemesis::Kill,
+            Intervention::Restart(_) => Nemesis::Kill,
             Intervention::Pause(_) | Intervention::Resume(_) => Nemesis::Pause,
             _ => return None,
         };

@@ -2,8 +2,9 @@
 
 use crate::choices::Workload;
 use crate::op::Op;
-use crate::outcome::Outcome;
+use crate::outcome::{KEY_DOES_NOT_EXIST, Outcome};
 use crate::record::Record;
+use crate::settings::Test;
 use crate::sightings::sightings;
 use crate::{json, request};
 use netsplit_check::formats::{Call, Position, Value};
@@ -11,7 +12,8 @@ use netsplit_check::workload::History;
 use std::collections::BTreeMap;
 
 /// The history of the workload's operations, and for each of its calls the index of the record.
-pub fn history(workload: Workload, records: &[Record]) -> (History, Vec<usize>) {
+pub fn history(test: &Test, records: &[Record]) -> (History, Vec<usize>) {
+    let workload = test.workload;
     let places: Vec<usize> = (0..records.len()).filter(|place| records[*place].counts()).collect();
     let mut first_seen: BTreeMap<usize, Vec<Value>> = BTreeMap::new();
     for (element, sighting) in sightings(workload, records).elements {
@@ -22,7 +24,8 @@ pub fn history(workload: Workload, records: &[Record]) -> (History, Vec<usize>) 
     let mut processes: BTreeMap<u32, i64> = BTreeMap::new();
     let mut calls = Vec::with_capacity(places.len());
     for &place in &places {
-        let record = &records[place];
+        let as_read = if test.strict { read_of_nothing(&records[place]) } else { None };
+        let record = as_read.as_ref().unwrap_or(&records[place]);
         // A final poll starts over. And after an indefinite outcome, the client's next operation may overlap this one.
         // Either way the client counts as a new process, which is named after its first record.
         if matches!(record.op, Op::FinalPoll(_)) {
@@ -37,6 +40,12 @@ pub fn history(workload: Workload, records: &[Record]) -> (History, Vec<usize>) 
     }
     let finals = (0..places.len()).filter(|call| records[places[*call]].op == Op::FinalRead);
     (History::new(calls, finals), places)
+}
+
+/// A compare-and-set that found no value tells as much as a read that found none.
+fn read_of_nothing(record: &Record) -> Option<Record> {
+    let Op::Cas { key, .. } = record.op else { return None };
+    record.outcome()?.is_error(KEY_DOES_NOT_EXIST).then(|| Record { op: Op::Get { key }, ..record.clone() })
 }
 
 /// `first_seen` are the elements of a set that no read had shown before this one.

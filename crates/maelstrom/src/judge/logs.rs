@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// What is wrong or unknown, if anything. Other workloads have nothing.
 pub fn judge(property: &'static str, test: &Test, records: &[Record]) -> Option<Finding> {
     if test.thorough && test.workload == Workload::Kafka {
-        incomplete_poll(property, test, records).or_else(|| wrong_commit(property, records)).or_else(|| {
+        incomplete_poll(property, test, records).or_else(|| wrong_commit(property, test, records)).or_else(|| {
             let is_polled = records.iter().any(|record| record.op.is_final() && record.is_served());
             (!is_polled).then(|| unanswered(property))
         })
@@ -120,8 +120,8 @@ fn commits(records: &[Record]) -> BTreeMap<u32, Vec<Commit>> {
 }
 
 /// Finds a listed offset that nobody committed, or that a higher commit had replaced. So a node may keep the latest commit,
-/// or the highest. Before the first, it may list nothing, 0 or less.
-fn wrong_commit(property: &'static str, records: &[Record]) -> Option<Finding> {
+/// or the highest. Before the first, it may list nothing, or unless the test is strict, 0 or less.
+fn wrong_commit(property: &'static str, test: &Test, records: &[Record]) -> Option<Finding> {
     let commits = commits(records);
     let check = |place: usize, list: &Record, key: u32| {
         let (answered, offsets) = list.succeeded().zip(list.result(Workload::Kafka))?;
@@ -131,7 +131,7 @@ fn wrong_commit(property: &'static str, records: &[Record]) -> Option<Finding> {
             return None;
         }
         let source = begun().filter_map(|it| it.done).filter(|(_, it)| Some(*it) == listed).map(|(at, _)| at).max();
-        if let Some(offset) = listed.filter(|offset| *offset > 0 && source.is_none()) {
+        if let Some(offset) = listed.filter(|offset| (*offset > 0 || test.strict) && source.is_none()) {
             let sentence = told!(
                 "offset {offset} of key {key} is listed as committed, but nobody committed it",
                 "键 {key} 的偏移量 {offset} 被列为已提交，但没有人提交过它"

@@ -7,6 +7,7 @@ mod finding;
 mod keys;
 mod logs;
 mod promise;
+mod strict;
 
 pub use finding::{Finding, Report, finding};
 
@@ -22,12 +23,17 @@ const SET_UP: &str = "set-up";
 const WELL_FORMED: &str = "well-formed";
 const AVAILABLE: &str = "available";
 
-const BUDGET: Budget = Budget { steps: 20_000_000, bytes: 256 << 20 };
+/// What the checker may use, unless somebody says otherwise. `netsplit check` has the same.
+pub const BUDGET: Budget = Budget { steps: 200_000_000, bytes: 1 << 30 };
 
 /// So many operations show a lack of availability.
 const SHOWN: usize = 3;
 
 impl Test {
+    fn budget(&self) -> Budget {
+        Budget { steps: self.steps.unwrap_or(BUDGET.steps), ..BUDGET }
+    }
+
     /// The names of the properties that are judged.
     pub fn properties(&self) -> Vec<&'static str> {
         [SET_UP, WELL_FORMED, promise::name(self)].into_iter().chain(self.availability.map(|_| AVAILABLE)).collect()
@@ -38,13 +44,13 @@ impl Test {
 ///
 /// A failure of a beginning is one of the whole history, except that an availability below 100% may yet be reached.
 pub fn judge(test: &Test, records: &[Record]) -> Report {
-    judge_within(test, records, BUDGET)
+    judge_within(test, records, test.budget())
 }
 
 /// The same for a caller that knows the faults, and judges for itself when the nodes must serve. However few operations
 /// have succeeded under the faults, one after the recovery is then enough for a verdict.
 pub fn judge_excusing_outages(test: &Test, records: &[Record]) -> Report {
-    report(test, records, BUDGET, records.iter().any(|record| record.is_final(test) && record.is_served()))
+    report(test, records, test.budget(), records.iter().any(|record| record.is_final(test) && record.is_served()))
 }
 
 /// The same with another budget for the checker's searches.

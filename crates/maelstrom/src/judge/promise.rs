@@ -1,14 +1,14 @@
 //! Judges what the workload promises. `netsplit-check` does that for all workloads but `echo`.
 
 use super::finding::Finding;
-use super::{calls, early_reads, logs};
+use super::{calls, early_reads, logs, strict};
 use crate::choices::Workload;
 use crate::json;
 use crate::op::{self, Op};
 use crate::record::Record;
 use crate::settings::Test;
 use netsplit_check::object::{Object, Standard};
-use netsplit_check::verdict::{Budget, Contradiction, Refutation, Verdict};
+use netsplit_check::verdict::{Budget, Contradiction, Refutation, Unknown, Verdict};
 use netsplit_check::workload::{self as check, Options, Promise};
 use netsplit_text::{Bilingual, Localise, told};
 
@@ -41,13 +41,13 @@ pub fn judge(test: &Test, records: &[Record], budget: Budget) -> (Finding, Vec<B
     if promise == Promise::CONVERGENT && !records.iter().any(|record| record.op == Op::FinalRead && record.counts()) {
         return (Finding::unknown(property, told!("no final read was made", "没有进行最终读取")), Vec::new());
     }
-    let (history, places) = calls::history(test.workload, records);
+    let (history, places) = calls::history(test, records);
     let mut options = Options::new(budget);
     options.explain = true;
     let finding = match workload.judge(promise, &history, &options) {
-        Ok(check::Finding::Verdict(Verdict::Holds { .. }, _)) => {
-            logs::judge(property, test, records).unwrap_or_else(|| Finding::kept(property, kept(test)))
-        }
+        Ok(check::Finding::Verdict(Verdict::Holds { .. }, _)) => logs::judge(property, test, records)
+            .or_else(|| strict::judge(property, test, records))
+            .unwrap_or_else(|| Finding::kept(property, kept(test))),
         Ok(check::Finding::Verdict(Verdict::Fails(refutation), anomaly)) => {
             let refutation = refutation.in_places(&places);
             if let Some(finding) = refused_write(property, &refutation, records) {
@@ -59,6 +59,13 @@ pub fn judge(test: &Test, records: &[Record], budget: Budget) -> (Finding, Vec<B
                 operations.extend(refutation.stuck);
             }
             Finding::broken(property, name, sentence, operations)
+        }
+        Ok(check::Finding::Verdict(Verdict::Unknown(why @ Unknown::Steps(_)), _)) => {
+            let why = why.localise();
+            Finding::unknown(
+                property,
+                told!([why], "{why}. Raise --steps of `netsplit test`", "{why}。请调高 `netsplit test` 的 --steps"),
+            )
         }
         Ok(check::Finding::Verdict(Verdict::Unknown(why), _)) => Finding::unknown(property, why.localise()),
         Ok(check::Finding::NothingJudged(why)) => Finding::unknown(property, why),
@@ -150,7 +157,16 @@ fn judge_echoes(records: &[Record]) -> Finding {
         let sent = op::greeting(number);
         if json::string(result).is_none_or(|text| text != sent) {
             let result = json::excerpt(result);
-            let sentence = told!("{sent:?} was sent, but {result} came back", "发送的是 {sent:?}，返回的却是 {result}");
+            let shown = json::excerpt(&json::quoted(&sent));
+            let sentence = if shown == result {
+                let length = sent.chars().count();
+                told!(
+                    "a text of {length} characters came back with another end",
+                    "一段 {length} 个字符的文本返回时结尾变了"
+                )
+            } else {
+                told!("{shown} was sent, but {result} came back", "发送的是 {shown}，返回的却是 {result}")
+            };
             return Finding::broken(ECHOED, "wrong-echo", sentence, vec![place]);
         }
     }

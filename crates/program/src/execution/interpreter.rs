@@ -3,6 +3,8 @@
 
 use super::digest::Digest;
 use super::javascript;
+use crate::launch::{FIRST_REVISION, Launch};
+use netsplit_wasi_types::internal::Journal;
 use netsplit_wasi_types::{Boot, Input, Output, Refusal};
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -40,6 +42,12 @@ pub trait Instance {
     fn instructions(&self) -> u64 {
         0
     }
+
+    /// The calls of the latest step. Without them, no kill interrupts it. For Netsplit's own crates.
+    #[doc(hidden)]
+    fn journal(&self) -> Journal {
+        Journal::default()
+    }
 }
 
 /// A program that was added.
@@ -64,16 +72,20 @@ impl Module {
         javascript::is_bundle(&self.bytes)
     }
 
-    /// Nothing but the runtime of JavaScript has any.
-    pub fn arguments(&self, entry: javascript::Entry) -> Vec<String> {
-        if self.is_javascript() { javascript::arguments(&self.bytes, entry) } else { Vec::new() }
+    /// The runtime of JavaScript has arguments of its own, and passes the others on.
+    pub fn arguments(&self, entry: javascript::Entry, launch: &Launch) -> Vec<String> {
+        if self.is_javascript() { javascript::arguments(&self.bytes, entry, launch) } else { launch.args.clone() }
     }
 
-    /// Only a program that names `HOME` gets it. A variable takes memory, which moves Go's garbage collections, and so
-    /// would change the stored runs of all other programs.
-    pub fn environment(&self) -> Vec<(String, String)> {
-        let names_home = *self.names_home.get_or_init(|| self.mentions(HOME));
-        names_home.then(|| (HOME.to_owned(), "/".to_owned())).into_iter().collect()
+    /// In the first revision, only a program that names `HOME` gets it. A variable takes memory, which moves Go's garbage
+    /// collections, and so would change the stored runs of all other programs.
+    pub fn environment(&self, launch: &Launch) -> Vec<(String, String)> {
+        let mut all = launch.env.clone();
+        let has_home = launch.revision > FIRST_REVISION || *self.names_home.get_or_init(|| self.mentions(HOME));
+        if has_home && all.iter().all(|(name, _)| name != HOME) {
+            all.push((HOME.to_owned(), "/".to_owned()));
+        }
+        all
     }
 }
 

@@ -8,6 +8,7 @@
 //! An exploration cannot run a program: it would never recognise equal states that different inputs led to.
 
 pub(crate) mod digest;
+pub(crate) mod effects;
 pub(crate) mod files;
 pub(crate) mod interpreter;
 pub(crate) mod javascript;
@@ -27,6 +28,7 @@ use key::Key;
 
 use netsplit_maelstrom::Message;
 use netsplit_sim::{Span, Time};
+use netsplit_wasi_types::internal::Journal;
 use netsplit_wasi_types::{Boot, Input, Limits, Output, Reason, Stop, Trap};
 use reaction::Reaction;
 use std::cell::RefCell;
@@ -58,6 +60,8 @@ pub(crate) struct Execution {
     count: u64,
     /// The key of all this.
     key: Key,
+    /// The key of the program's launch, which is no part of the run's hash.
+    launch: Key,
 }
 
 struct Step {
@@ -71,12 +75,19 @@ struct Step {
 
 impl Execution {
     /// A program that has not run yet.
-    pub fn new(Deployment { module, limits, test, .. }: &Deployment, seed: u64, files: &Files) -> Execution {
+    pub fn new(Deployment { module, limits, test, launch, .. }: &Deployment, seed: u64, files: &Files) -> Execution {
         // The numbers of nodes and clients decide which lines are messages.
         let key = Key::default().then(&(module.digest, test.nodes, test.concurrency, seed, files));
         // The key is part of the run's hash, and stored runs with the usual limits must keep theirs.
         let key = if *limits == Limits::default() { key } else { key.then(limits) };
-        Execution { seed, files: files.clone(), steps: List::default(), count: 0, key }
+        Execution {
+            seed,
+            files: files.clone(),
+            steps: List::default(),
+            count: 0,
+            key,
+            launch: Key::default().then(launch),
+        }
     }
 
     /// What the program does with one more message, or when it is woken. Nothing if that is not remembered and no
@@ -87,15 +98,15 @@ impl Execution {
         (monotonic, clock): (Span, Time),
         message: Option<Message>,
     ) -> Option<Arc<Reaction>> {
-        let (after, number) = (self.key, self.count);
-        (self.key, self.count) = (after.then(&(monotonic, clock, &message)), number + 1);
+        let (after, number) = (self.memo_key(), self.count);
+        (self.key, self.count) = (self.key.then(&(monotonic, clock, &message)), number + 1);
         self.steps.push(Step { after, number, monotonic, clock, message });
-        memo::recall(self.key).or_else(|| {
+        memo::recall(self.memo_key()).or_else(|| {
             let Some(loaded) = &deployment.module.loaded else {
                 memo::miss();
                 return None;
             };
-            let (output, instructions) = self.execute(deployment, &**loaded);
+            let (output, journal, instructions) = self.execute(deployment, &**loaded);
             let explain = |stop: &Stop, stderr: &[String]| match &deployment.module {
                 module if module.is_javascript() => {
                     // The first step also runs the top level, which may stop before it reads `init`.
@@ -106,14 +117,19 @@ impl Execution {
                 }
                 _ => reasons::stopped(stop),
             };
-            let reaction = Arc::new(Reaction::of(output, instructions, &deployment.test, explain));
-            memo::keep(self.key, &reaction);
+            let reaction = Arc::new(Reaction::of(output, journal, instructions, &deployment.test, explain));
+            memo::keep(self.memo_key(), &reaction);
             Some(reaction)
         })
     }
 
-    fn boot(&self, Deployment { module, limits, .. }: &Deployment, entry: Entry) -> Boot {
-        let (args, env) = (module.arguments(entry), module.environment());
+    /// What outputs and live instances are kept under.
+    fn memo_key(&self) -> Key {
+        self.key.then(&self.launch)
+    }
+
+    fn boot(&self, Deployment { module, limits, launch, .. }: &Deployment, entry: Entry) -> Boot {
+        let (args, env) = (module.arguments(entry, launch), module.environment(launch));
         Boot { args, env, seed: self.seed, disk: self.files.disk(), limits: *limits }
     }
 
@@ -131,8 +147,8 @@ impl Execution {
         Busy::of(&last_output(&mut *instance, &self.steps.backwards().collect::<Vec<_>>()).stderr)
     }
 
-    /// Brings an instance up to the latest input, and returns the output and the instructions of its last step.
-    fn execute(&self, deployment: &Deployment, loaded: &dyn Loaded) -> (Output, u64) {
+    /// Brings an instance up to the latest input, and returns the output, the journal and the instructions of its last step.
+    fn execute(&self, deployment: &Deployment, loaded: &dyn Loaded) -> (Output, Journal, u64) {
         let (module, nodes) = (&deployment.module, deployment.test.nodes as usize);
         let boot = || self.boot(deployment, Entry::Main);
         INSTANCES.with_borrow_mut(|instances| {
@@ -157,10 +173,11 @@ impl Execution {
                 output = last_output(&mut *instance, &self.steps.backwards().collect::<Vec<_>>());
             }
             let instructions = instance.instructions();
+            let journal = instance.journal();
             if output.stop.is_none() {
-                instances.push_back((self.key, instance));
+                instances.push_back((self.memo_key(), instance));
             }
-            (output, instructions)
+            (output, journal, instructions)
         })
     }
 }

@@ -1,10 +1,12 @@
 //! What a program did in one step, with its lines read as messages.
 
+use super::effects::{self, Fsync, Progress};
 use crate::letter::Envelope;
 use crate::reasons;
 use netsplit_maelstrom::{Message, Test};
 use netsplit_sim::digest::digest;
 use netsplit_sim::{Bilingual, Localise};
+use netsplit_wasi_types::internal::Journal;
 use netsplit_wasi_types::{DiskChange, Output};
 use serde::{Deserialize, Serialize};
 use std::hash::{Hash, Hasher};
@@ -21,6 +23,11 @@ pub(crate) struct Reaction {
     /// When the program wants to be woken, in nanoseconds on its monotonic clock.
     pub wake_at: Option<u64>,
     pub changes: Arc<[DiskChange]>,
+    pub syncs: Vec<Fsync>,
+    /// How far the step has come after each of its effects.
+    pub effects: Vec<Progress>,
+    /// The paths that it asked for in vain.
+    pub missing: Vec<String>,
     pub stop: Option<Arc<Stop>>,
     /// The digest of the output, for the run's hash.
     pub digest: u64,
@@ -62,6 +69,7 @@ impl Reaction {
     /// given the step's standard error.
     pub fn of(
         output: Output,
+        journal: Journal,
         instructions: u64,
         test: &Test,
         explain: impl FnOnce(&netsplit_wasi_types::Stop, &[String]) -> Bilingual,
@@ -78,21 +86,30 @@ impl Reaction {
         let digest = digest(&(&output.stdout, &output.stderr, output.wake_at));
         let mut stop = output.stop.map(|stop| Stop::new(explain(&stop, &output.stderr), stop.stderr));
         let mut messages = Vec::new();
-        for line in &output.stdout {
+        let mut message_lines = Vec::new();
+        for (index, line) in output.stdout.iter().enumerate() {
             match Message::parse(line.as_bytes(), test) {
-                Ok(message) => messages.extend(message.map(Envelope::new)),
+                Ok(None) => {}
+                Ok(Some(message)) => {
+                    messages.push(Envelope::new(message));
+                    message_lines.push(index);
+                }
                 Err(why) => {
                     stop.get_or_insert_with(|| Stop::new(reasons::no_message(&why.localise()), Vec::new()));
                     break;
                 }
             }
         }
+        let (effects, syncs) = effects::divide(journal.calls, &message_lines, &output.disk);
         let stderr = output.stderr.into_iter().map(Arc::from).collect();
         Reaction {
             messages,
             stderr,
             wake_at: output.wake_at,
             changes: output.disk.into(),
+            syncs,
+            effects,
+            missing: journal.missing,
             stop,
             digest,
             bytes,

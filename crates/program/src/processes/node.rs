@@ -6,6 +6,7 @@
 use super::{Settings, arm, send, skip};
 use crate::about::{Line, NODE, STOPPED};
 use crate::activity::Activity;
+use crate::crash::{Durable, Handler};
 use crate::deployment::Deployment;
 use crate::execution::Execution;
 use crate::execution::files::Files;
@@ -17,11 +18,13 @@ use crate::request::Request;
 use crate::shown::Shown;
 use netsplit_maelstrom::{Address, Body, Client, Message, Outcome, Step};
 use netsplit_sim::card::{Card, Item, Row, words};
+use netsplit_sim::internal::CrashMode;
 use netsplit_sim::{Bilingual, Cx, Face, Fixed, NodeId, OpId, Process, Span, Time};
 use netsplit_wasi_types::shortened;
 use serde::ser::{Serialize, SerializeMap, Serializer};
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// The key of a node's state under which the lines of standard error of its latest event stand. Scripts have the same.
@@ -38,7 +41,9 @@ const SHORTEST_SLEEP: Span = Span::micros(1);
 pub(crate) struct Node {
     deployment: Settings,
     execution: Execution,
-    files: Files,
+    durable: Durable,
+    /// The files before the latest event.
+    files_before: Files,
     stage: Stage,
     /// What the program gets as soon as it is set up: the requests of clients.
     held: VecDeque<Message>,
@@ -65,6 +70,7 @@ impl Node {
     /// Runs an event: starts the program if need be, gives it the input, and then all that it is ready for.
     fn handle(&mut self, input: Option<Option<Message>>, cx: &mut Cx<Program>) {
         self.latest.clear();
+        self.files_before = self.durable.files.clone();
         let mut inputs = VecDeque::new();
         if let Stage::Booted = self.stage {
             cx.line(Line::Start);
@@ -116,7 +122,7 @@ impl Node {
     }
 
     fn carry_out(&mut self, reaction: &Reaction, inputs: &mut VecDeque<Option<Message>>, cx: &mut Cx<Program>) {
-        self.files.change(&reaction.changes);
+        self.durable.files.change(reaction);
         self.activity.stderr.extend(reaction.stderr.iter().cloned());
         let mut has_printed = false;
         for line in &reaction.stderr {
@@ -188,6 +194,15 @@ impl Node {
         self.last_lines.iter().map(|line| shortened(line, 300))
     }
 
+    fn handler(&self) -> Option<Handler<'_>> {
+        self.stopped().is_none().then_some(Handler {
+            deployment: &self.deployment,
+            files_before: &self.files_before,
+            files: &self.durable.files,
+            reactions: &self.latest,
+        })
+    }
+
     fn stopped(&self) -> Option<&Stop> {
         if let Stage::Stopped(stop) = &self.stage { Some(stop) } else { None }
     }
@@ -195,14 +210,16 @@ impl Node {
 
 impl Process<Program> for Node {
     type Config = Arc<Deployment>;
-    type Disk = Files;
+    type Disk = Durable;
 
-    fn boot(deployment: &Arc<Arc<Deployment>>, files: Files, cx: &mut Cx<Program>) -> Node {
+    fn boot(deployment: &Arc<Arc<Deployment>>, durable: Durable, cx: &mut Cx<Program>) -> Node {
+        let files = durable.files.or_given(&deployment.launch.disk);
         arm(Timer::Begin, Span::ZERO, cx);
         Node {
             deployment: Fixed::new(deployment),
             execution: Execution::new(deployment, cx.choose(u64::MAX), &files),
-            files,
+            files_before: files.clone(),
+            durable: Durable { files, loss: None },
             stage: Stage::Booted,
             held: VecDeque::new(),
             wake_at: None,
@@ -251,8 +268,14 @@ impl Process<Program> for Node {
         skip(id, request, cx);
     }
 
-    fn disk(&self) -> &Files {
-        &self.files
+    fn disk(&self) -> &Durable {
+        &self.durable
+    }
+
+    fn crashed(&self, mode: CrashMode, can_unsend: bool) -> Option<(Durable, usize)> {
+        let (files, loss) = self.handler()?.crash(mode, can_unsend);
+        let unsent = loss.unsent.len();
+        Some((Durable { files, loss: Some(Rc::new(loss)) }, unsent))
     }
 
     fn view(&self) -> View<'_> {
@@ -261,7 +284,16 @@ impl Process<Program> for Node {
         let setting_up = if let Stage::SettingUp(client, _) = &self.stage { client.op() } else { None };
         let (stop, shown) = (self.stopped(), self.shown.as_ref());
         let executed = Some((&self.execution, &self.latest[..]));
-        View { setting_up, stop, shown, output, instructions, executed, ..View::idle(&self.deployment, &self.activity) }
+        View {
+            setting_up,
+            stop,
+            shown,
+            output,
+            instructions,
+            executed,
+            handler: self.handler(),
+            ..View::idle(&self.deployment, &self.activity)
+        }
     }
 
     fn face(&self) -> Face {
@@ -288,7 +320,7 @@ impl Process<Program> for Node {
         Some(Card::new(stop.into_iter().chain(read).chain(lines)))
     }
 
-    fn disk_card(_: &Arc<Deployment>, _: &Files) -> Option<Card> {
+    fn disk_card(_: &Arc<Deployment>, _: &Durable) -> Option<Card> {
         Some(Card::default())
     }
 }
@@ -305,7 +337,7 @@ fn without_date(mut line: &str) -> &str {
 /// The rest follows from the inputs.
 impl Hash for Node {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (&self.execution, &self.files, &self.stage, &self.held).hash(state);
+        (&self.execution, &self.durable, &self.stage, &self.held).hash(state);
         self.latest.iter().for_each(|reaction| reaction.digest.hash(state));
     }
 }

@@ -151,7 +151,7 @@ impl LabFile {
             return Err(at(text, 0..0, Misread::TooLong { bytes: text.len(), most }));
         }
         let lab = read::lab(text, &document(text)?).map_err(|bad| at(text, bad.span, *bad.misread))?;
-        Ok(LabFile { address: address.map(str::to_owned), ..lab })
+        Ok(lab.at(address))
     }
 }
 

@@ -4,6 +4,7 @@
 use crate::model::{Expectation, Prose, Scenario, Workload, repeats};
 use crate::tree::Tree;
 use crate::{catalogue, names, sites, tolerance};
+use netsplit_sim::internal::CrashMode;
 use netsplit_sim::{
     Intervention, Latency, Link, Moment, MsgName, NodeId, Planned, Span, Target, Time, Timing, Topology,
 };
@@ -209,7 +210,15 @@ impl Printer<'_> {
             | Intervention::Wipe(target)
             | Intervention::Turn(target, _) => self.target(target),
             Intervention::Fire(target, timer) => {
-                more.extend(timer.as_ref().map(|timer| ("timer", text(timer))));
+                if let Some(CrashMode { effects, power_cut }) = CrashMode::of(what) {
+                    more.extend(effects.map(|count| ("effects", count.to_string())));
+                    more.extend(
+                        power_cut
+                            .map(|seed| ("power-cut", if seed == 0 { true.to_string() } else { seed.to_string() })),
+                    );
+                } else {
+                    more.extend(timer.as_ref().map(|timer| ("timer", text(timer))));
+                }
                 self.target(target)
             }
             Intervention::Clock(target, offset, drift) => {

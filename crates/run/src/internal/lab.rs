@@ -5,6 +5,7 @@
 //! in the link too, so a later library changes no stored run.
 
 mod aim;
+mod diff;
 mod exam;
 mod level;
 mod origin;

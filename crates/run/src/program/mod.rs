@@ -2,6 +2,7 @@
 //! results, and saves them with their program.
 
 pub(crate) mod held;
+pub(crate) mod kills;
 mod nemesis;
 pub(crate) mod options;
 mod requests;

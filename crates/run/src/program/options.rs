@@ -1,8 +1,8 @@
 //! Turns Maelstrom's options into a scenario. The command and the page both do it here, so their runs are the same.
 
-use super::held;
 use super::nemesis::{self, Nemesis};
 use super::requests::usual_faults;
+use super::{held, kills};
 use crate::check::check;
 use crate::fault_budget::FaultKind;
 use crate::model::{Prose, Scenario};
@@ -10,7 +10,7 @@ use crate::program_test::{end, test_of};
 use crate::tolerance::Tolerance;
 use crate::tree::Tree;
 use netsplit_maelstrom::{Op, ServiceKind, Test, Workload};
-use netsplit_program::internal::Checks;
+use netsplit_program::internal::{Checks, FIRST_REVISION, REVISION};
 use netsplit_program::{CLIENT, Config, Digest, NODE, PROGRAM, program_bytes};
 use netsplit_sim::{Bilingual, Intervention, Latency, Link, Localise, NodeId, Planned, Span, Target, told};
 use serde_json::Value;
@@ -34,6 +34,10 @@ pub struct Options {
     pub seed: u64,
     /// The most instructions that a simulated node may run without waiting.
     pub instruction_limit: u64,
+    /// Whether the kills of a simulated test are power cuts, which lose what was not synced.
+    pub power_cuts: bool,
+    /// Only the earlier versions of the site's labs have an earlier one.
+    pub(crate) revision: u32,
 }
 
 /// A distribution of latencies.
@@ -65,7 +69,16 @@ impl Options {
     /// A test without faults, with Maelstrom's defaults and seed 1.
     pub fn new(test: Test) -> Options {
         let (latency_dist, instruction_limit) = (LatencyDist::Constant, Config::default().instruction_limit);
-        Options { test, latency_dist, nemesis: Vec::new(), nemesis_interval: 10_000_000, seed: 1, instruction_limit }
+        Options {
+            test,
+            latency_dist,
+            nemesis: Vec::new(),
+            nemesis_interval: 10_000_000,
+            seed: 1,
+            instruction_limit,
+            power_cuts: false,
+            revision: REVISION,
+        }
     }
 
     /// The test, with the times at which the nemesis repairs its faults.
@@ -129,6 +142,13 @@ pub fn scenario(name: &str, digest: Digest, options: &Options) -> Result<Scenari
         let differing = settings.into_iter().filter(|(key, value)| key == "workload" || usual[key] != *value);
         scenario.config.extend(differing.filter_map(|(key, value)| Some((key, Tree::try_from(value).ok()?))));
     }
+    if options.revision > FIRST_REVISION {
+        scenario.config.insert("revision".to_owned(), Tree::Int(options.revision.into()));
+    }
+    if options.power_cuts {
+        scenario.config.insert(kills::POWER_CUTS.to_owned(), Tree::Bool(true));
+    }
+    scenario = kills::with_crash_modes(scenario, test.thorough && options.revision > FIRST_REVISION);
     held::hold(&mut scenario, digest);
     scenario.until = end(&scenario).unwrap_or(scenario.until);
     let asked = [(Nemesis::Kill, FaultKind::Crash), (Nemesis::Pause, FaultKind::Pause)];
@@ -170,7 +190,7 @@ pub fn with_checks(mut scenario: Scenario, checks: Checks) -> Scenario {
 }
 
 /// Whether a scenario gets a service. Idle services crowd the picture, so the workloads that need none have only those
-/// whose names occur in the program.
+/// whose names occur in the program. If a node writes to another one, `netsplit test` starts again with all.
 fn may_use(digest: Digest, workload: Workload, service: ServiceKind) -> bool {
     let name = service.name().as_bytes();
     let mentions = |bytes: &[u8]| bytes.windows(name.len()).any(|part| part[0] == name[0] && part == name);

@@ -25,7 +25,7 @@ pub(crate) fn scheduled(scenario: &Scenario) -> impl Iterator<Item = Planned<Tre
 }
 
 /// Each request with the id of its client.
-fn schedule(scenario: &Scenario) -> Vec<(NodeId, maelstrom::Planned)> {
+pub(super) fn schedule(scenario: &Scenario) -> Vec<(NodeId, maelstrom::Planned)> {
     let Some(test) = test_of(scenario) else { return Vec::new() };
     let mut dice = Dice::new(Seed(scenario.seed ^ SCHEDULE));
     let all = test.schedule(&mut |bound| dice.below(bound)).into_iter();
@@ -59,6 +59,7 @@ pub fn with_time_limit(mut scenario: Scenario, limit: Span) -> Scenario {
 #[must_use]
 pub fn with_requests(mut scenario: Scenario, rate: u32) -> Scenario {
     scenario.config.remove("every");
+    scenario.config.remove("requests-until");
     scenario.config.insert("rate".to_owned(), Tree::Int(rate.into()));
     scenario
 }

@@ -2,6 +2,7 @@
 
 use super::aim::{Aim, Nodes};
 use super::{Condition, Due, Mail, World};
+use crate::crash::CrashMode;
 use crate::digest::digest;
 use crate::face::Face;
 use crate::ids::{EventId, MsgId, MsgName, NodeId};
@@ -58,9 +59,11 @@ impl<P: Protocol> World<P> {
             Intervention::Wipe(_) => node.into_iter().for_each(|node| self.wipe(node, record)),
             Intervention::Pause(_) => node.into_iter().for_each(|node| self.pause(node)),
             Intervention::Resume(_) => node.into_iter().for_each(|node| self.resume(node)),
-            Intervention::Fire(_, name) => {
-                node.into_iter().for_each(|node| self.fire(node, name.as_deref()));
-            }
+            Intervention::Fire(_, name) => match (node, CrashMode::of(what)) {
+                (Some(node), Some(mode)) => self.crash_in_mode(node, mode, record),
+                (Some(node), None) => self.fire(node, name.as_deref()),
+                (None, _) => {}
+            },
             Intervention::Clock(_, offset, drift) => {
                 let now = self.now;
                 node.into_iter().for_each(|node| self.slots[node.index()].clock.adjust(now, *offset, *drift));
@@ -98,6 +101,25 @@ impl<P: Protocol> World<P> {
         slot.node = slot.disk.crash(&*slot.node);
         slot.condition = Condition::Down;
         slot.timers.iter_mut().for_each(|armed| armed.due = None);
+    }
+
+    #[cold]
+    fn crash_in_mode(&mut self, node: NodeId, mode: CrashMode, record: &mut impl Recorder<P>) {
+        // Messages have left once time has passed, or any other event has happened.
+        let is_fresh =
+            |mail: &&Mail<P>| mail.name.from == node && mail.sent == self.now && mail.cause.0 + 2 == self.events;
+        let fresh: Vec<(MsgId, MsgName)> =
+            self.in_flight().map(|(_, mail)| mail).filter(is_fresh).map(|mail| (mail.id, mail.name)).collect();
+        let slot = &self.slots[node.index()];
+        let can_unsend = !fresh.is_empty() && slot.liar.is_none();
+        // A slow disk loses whole handlers.
+        let crashed = if slot.disk.pending() == 0 { slot.node.crashed(mode, can_unsend) } else { None };
+        self.crash(node, record);
+        let Some((left, unsent)) = crashed else { return };
+        self.slots[node.index()].node = left;
+        for name in last_messages(fresh, unsent) {
+            self.drop_message(name, record);
+        }
     }
 
     fn wipe(&mut self, node: NodeId, record: &mut impl Recorder<P>) {
@@ -211,6 +233,18 @@ impl<P: Protocol> World<P> {
         };
         taken.into_iter().filter_map(mail).collect()
     }
+}
+
+/// The last so many of some messages, with their copies. Those have lower ids than their original.
+#[inline(never)]
+fn last_messages(mut all: Vec<(MsgId, MsgName)>, mut count: usize) -> Vec<MsgName> {
+    all.sort_unstable_by_key(|(id, _)| id.0);
+    let mut last = Vec::new();
+    while let Some((_, name)) = all.pop_if(|(_, name)| count > 0 || name.copy > 0) {
+        count -= usize::from(name.copy == 0);
+        last.push(name);
+    }
+    last
 }
 
 /// The network of one world, copied first if checkpoints share it. Not generic, so that the copying is compiled once.

@@ -112,7 +112,18 @@ pub fn binding_promise(session: &dyn Session) -> Option<Level> {
 
 /// The violated invariants, the earliest first.
 pub(crate) fn violations(session: &dyn Session) -> impl Iterator<Item = (EventId, FlawKind)> {
-    session.violations().iter().map(|violation| (violation.event, FlawKind::Invariant(violation.invariant)))
+    session.violations().iter().map(|violation| {
+        let invariant = violation.invariant;
+        let Some(doubt) = doubt(session) else { return (violation.event, FlawKind::Invariant(invariant)) };
+        let why = told!([doubt], "{invariant} is violated, but {doubt}", "{invariant} 被破坏，但{doubt}");
+        (violation.event, FlawKind::NoVerdict(why))
+    })
+}
+
+/// Why a program's failure may be the fault of the simulation.
+pub(crate) fn doubt(session: &dyn Session) -> Option<Bilingual> {
+    let netsplit_run::Recorded::Run(run) = session.recorded() else { return None };
+    program::internal::doubt(run)
 }
 
 /// Whether clients saw less than the store promises.
@@ -152,6 +163,10 @@ pub(crate) fn no_logged_verdict(session: &dyn Session) -> Option<(EventId, FlawK
 fn no_verdict(session: &dyn Session) -> Option<(EventId, FlawKind)> {
     if let Some(logged) = no_logged_verdict(session) {
         return Some(logged);
+    }
+    // `violations` has said why.
+    if doubt(session).is_some() && !session.violations().is_empty() {
+        return None;
     }
     let is_over = session.recorded_until() >= session.scenario().until;
     // A history is reported as a violation only when its test is over. Until then, a failing one must not pass.

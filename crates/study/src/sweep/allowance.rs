@@ -148,7 +148,7 @@ impl Allowance {
             Intervention::Network(link) => return self.allows_link(link),
             Intervention::Relink(_, _, link) => self.of_links.allows_link(link),
             _ if kind.strikes_node() && node.is_some_and(|node| !self.tolerance.may_fail(node)) => false,
-            Intervention::Crash(_) | Intervention::Wipe(_) | Intervention::Pause(_) => {
+            _ if matches!(kind, FaultKind::Crash | FaultKind::Wipe | FaultKind::Pause) => {
                 let others = down.iter().filter(|other| Some(**other) != node).count();
                 self.tolerance.allows_down(others + reserved + 1)
             }

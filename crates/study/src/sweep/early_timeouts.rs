@@ -7,9 +7,11 @@ use netsplit_sim::{Intervention, InterventionKind, in_order};
 /// How many timers a run that has been played makes expire before their time. This moves its cursor.
 pub fn early_timeouts(session: &mut dyn Session) -> usize {
     let planned = in_order([&session.scenario().timeline[..], session.interventions()].concat());
-    let names = planned.into_iter().filter_map(|planned| match planned.what {
-        Intervention::Fire(_, name) => Some(name),
-        _ => None,
+    let names = planned.into_iter().filter(|it| it.what.kind() == InterventionKind::Fire).filter_map(|planned| {
+        match planned.what {
+            Intervention::Fire(_, name) => Some(name),
+            _ => None,
+        }
     });
     let fired = session.trace().faults().iter().filter(|fault| fault.kind == InterventionKind::Fire);
     let fired: Vec<_> = fired.map(|fault| (fault.event, fault.aim.nodes.first().copied())).collect();

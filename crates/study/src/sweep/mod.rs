@@ -132,6 +132,7 @@ fn play(base: &Scenario, seed: u64, as_written: bool, judge: Judge) -> Result<(T
 pub fn first_flaw(session: &mut dyn Session, budget: u32, judge: Judge) -> (Option<(EventId, Flaw)>, bool) {
     let until = session.scenario().until;
     match session.advance(until, budget) {
+        Progress::Violated if crate::flaws::doubt(session).is_some() => (None, true),
         Progress::Violated => {
             let first = session.violations().first();
             (first.map(|violation| (violation.event, Flaw::Invariant(violation.invariant))), false)

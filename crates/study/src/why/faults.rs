@@ -3,6 +3,7 @@
 use super::narrator::{Narrator, part};
 use super::text::name;
 use netsplit_run::Session;
+use netsplit_run::internal::unusual_crash;
 use netsplit_sim::trace::{Fate, FaultRow, MessageRow};
 use netsplit_sim::{Bilingual, EventId, InterventionKind, told};
 use netsplit_text::internal::SharedSort;
@@ -19,7 +20,9 @@ pub fn fault_in_words(session: &dyn Session, fault: &FaultRow) -> Bilingual {
     let message = aimed_at(session, fault).unwrap_or_default();
     let asks = fault.aim.nodes.first().is_some_and(|node| part(session, *node) == "client");
     match fault.kind {
-        InterventionKind::Crash => told!("{node} crashes", "{node} 崩溃"),
+        InterventionKind::Crash => {
+            unusual_crash(session, fault).unwrap_or_else(|| told!("{node} crashes", "{node} 崩溃"))
+        }
         InterventionKind::Restart => told!("{node} restarts from its disk", "{node} 从磁盘重启"),
         InterventionKind::Wipe => told!("{node} stops and loses its disk", "{node} 停止运行并丢失磁盘"),
         InterventionKind::Pause => told!("{node} is paused", "{node} 被暂停"),

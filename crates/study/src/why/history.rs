@@ -50,7 +50,11 @@ impl History {
             let writer =
                 if row.what == What::Boot || history.writes.contains_key(&row.node) { writer } else { EventId(0) };
             let (known, before) = (history.writes.entry(row.node).or_default(), kept);
-            let mut now: Map<_, _> = known.keys().filter(|_| shows_all).map(|it| (it.clone(), Value::Null)).collect();
+            let mut now: Map<_, _> = known
+                .keys()
+                .filter(|it| shows_all || it.starts_with(FILE))
+                .map(|it| (it.clone(), Value::Null))
+                .collect();
             for (name, state) in [("disk", durable), ("state", volatile)] {
                 match state {
                     Value::Object(variables) => now.extend(variables),

@@ -8,6 +8,7 @@ use netsplit_protocols::script::internal::{Flow, flow, running_design};
 use netsplit_run::internal::Capabilities;
 use netsplit_run::internal::held::main_source;
 use netsplit_run::program::internal::{EventCode, code_of};
+use netsplit_run::program::internal::{Loss, loss_in};
 use netsplit_run::script::Design;
 use netsplit_run::{OpNow, Recorded, Session, program};
 use netsplit_sim::trace::{EventRow, Fate, FaultRow, MessageRow, What};
@@ -106,6 +107,24 @@ impl<'a> Narrator<'a> {
         own.rfind(|it| matches!(it.kind, Crash | Wipe | Restart)).filter(|it| it.kind != Restart).map(|it| it.event)
     }
 
+    /// What a crash has kept a program's handler from doing. The event is that handler, or the crash.
+    pub fn interruption(&self, event: EventId) -> Option<&'a Loss> {
+        let Recorded::Run(run) = self.session.recorded() else { return None };
+        let node = self.node(event).filter(|_| self.is_test)?;
+        for later in (event.0..self.session.trace().len()).map(EventId) {
+            if self.node(later) != Some(node) {
+                continue;
+            }
+            if let Some(loss) = loss_in(run, later) {
+                return Some(loss);
+            }
+            if later > event && self.fault(later).is_none() {
+                break;
+            }
+        }
+        None
+    }
+
     /// The event itself; for the end of a write, the event that wrote.
     pub fn handler(&self, event: EventId) -> EventId {
         self.row(event).filter(|row| row.what == What::Durable).map_or(event, |row| row.cause)
@@ -134,7 +153,14 @@ impl<'a> Narrator<'a> {
     /// The messages that an event's handler sent.
     pub fn sent_by(&self, event: EventId) -> impl Iterator<Item = (MsgId, &'a MessageRow)> {
         let all = self.with_write(event).flat_map(|event| self.session.trace().sent_by(event));
-        all.filter(move |(_, mail)| self.sender(mail) == event)
+        all.filter(move |(_, mail)| self.sender(mail) == event && !self.is_unsent(mail))
+    }
+
+    /// Whether a kill has taken a message back. The trace has it as lost at once.
+    pub fn is_unsent(&self, mail: &MessageRow) -> bool {
+        mail.fate == Fate::Lost
+            && mail.ends == mail.sent
+            && self.interruption(mail.cause).is_some_and(|it| !it.unsent.is_empty())
     }
 
     /// What an event of a script read and did.

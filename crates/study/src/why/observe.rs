@@ -61,12 +61,16 @@ impl State {
         if let (true, Value::Object(texts)) = (narrator.is_test, &mut durable) {
             let parsed =
                 |text: &str| serde_json::from_str(text).unwrap_or_else(|_| Value::from(text.trim().replace('\n', " ")));
-            let name =
-                |key: &str| if narrator.is_service(node) { whole(&parsed(key)) } else { format!("{FILE}{key})") };
+            let name = |key: &str| if narrator.is_service(node) { whole(&parsed(key)) } else { file_variable(key) };
             *texts = texts.iter().map(|(key, text)| (name(key), parsed(&whole(text)))).collect();
         }
         State { durable, volatile }
     }
+}
+
+/// The variable that stands for a program's file.
+pub(super) fn file_variable(path: &str) -> String {
+    format!("{FILE}{path})")
 }
 
 /// What a message in flight carries.

@@ -3,7 +3,7 @@
 use super::changes::Change;
 use super::history::History;
 use super::narrator::{Narrator, is_lost};
-use super::observe::{Observed, find};
+use super::observe::{Observed, file_variable, find};
 use super::slice::Reached;
 use super::spread::Spread;
 use super::story::{Arrow, StoryStep};
@@ -12,6 +12,7 @@ use super::text::{
     transaction, whole, words,
 };
 use netsplit_protocols::script::internal::{Output, Source};
+use netsplit_run::internal::unusual_crash;
 use netsplit_sim::InterventionKind::{Crash, Cut, Mend, Partition, Relink, Restart, Wipe};
 use netsplit_sim::trace::{Fate, MessageRow, What};
 use netsplit_sim::{Bilingual, EventId, Localise, MsgId, NodeId, told};
@@ -57,7 +58,7 @@ impl<'a> Teller<'a> {
         let told = changes.iter().take(most);
         let has_more = !narrator.is_built_in()
             && !narrator.is_start(event)
-            && node.is_some_and(|it| self.history.changes(it, event).len() > changes.len());
+            && node.is_some_and(|it| self.all_changes(it, event).len() > changes.len());
         let told = told.map(|change| same(change.told(self.follows_step(event, change))));
         let told: Vec<_> = told.chain(has_more.then(|| told!("and more", "等"))).collect();
         let own = narrator.history.iter().filter(|op| Some(op.node) == node && narrator.answered_at(op) == event);
@@ -143,7 +144,10 @@ impl<'a> Teller<'a> {
     fn input(&self, it: &Observed) -> Bilingual {
         let (narrator, session) = (self.narrator, self.narrator.session);
         let node = narrator.node(it.event).map_or("", |node| name(session, node));
-        if narrator.crash_before(it.event).is_some_and(|crash| self.index(crash).is_none()) {
+        if let Some(crash) = narrator.crash_before(it.event).filter(|crash| self.index(*crash).is_none()) {
+            if let Some(how) = narrator.fault(crash).and_then(|fault| unusual_crash(session, fault)) {
+                return told!([how], "{how}. It restarts", "{how}。随后重启");
+            }
             return told!("{node} crashes and restarts", "{node} 崩溃后重启");
         }
         let Some(mail) = narrator.mail_of(it.event) else { return capitalised(narrator.input(it)) };
@@ -160,6 +164,16 @@ impl<'a> Teller<'a> {
                 told!("{node} gets {what} from {from}", "{node} 收到 {from} 的 {what}")
             }
         }
+    }
+
+    /// Without the writes that a kill has prevented.
+    fn all_changes(&self, node: NodeId, event: EventId) -> Vec<Change> {
+        let mut all = self.history.changes(node, event);
+        let crash_or_handler = self.narrator.crash_before(event).unwrap_or(event);
+        for path in self.narrator.interruption(crash_or_handler).into_iter().flat_map(|loss| &loss.unwritten) {
+            all.retain(|change| change.variable() != file_variable(path));
+        }
+        all
     }
 
     /// The changes that fit into a line: first those that the failure names, then those that the slice follows.
@@ -181,7 +195,7 @@ impl<'a> Teller<'a> {
                 || words(line).next() == Some(variable);
             (!is_named, own.unwrap_or(usize::MAX), usize::MAX - others, change.is.len())
         };
-        let (mut all, mut used) = (self.history.changes(node, event), 0);
+        let (mut all, mut used) = (self.all_changes(node, event), 0);
         all.shared_sort_by_key(rank);
         let is_fault = self.narrator.fault(event).is_some();
         if let Some(flow) = self.narrator.flow(event).filter(|_| self.narrator.is_start(event)) {

@@ -116,7 +116,8 @@ impl Waits {
         // An event that changes a variable which the request had changed may have forgotten the request.
         let written = history.written(here, asked).map(|(name, ..)| history.writes(here, name, end));
         self.events.extend(written.filter_map(|writes| Some((writes.iter().find(|it| it.0 > asked)?.0, distance + 2))));
-        let sent = || effects.iter().flat_map(|event| trace.sent_by(*event));
+        let sent =
+            || effects.iter().flat_map(|event| trace.sent_by(*event)).filter(|(_, mail)| !narrator.is_unsent(mail));
         // A round that is still under way says nothing about who answers.
         let ended = |mail: &MessageRow| has_ended(mail, end);
         let last = sent().rev().find(|(_, mail)| mail.name.from == here && ended(mail)).map(|(_, mail)| mail);
@@ -135,6 +136,9 @@ impl Waits {
             }
             Some(kind) => {
                 told!([whom], "it sent {kind} to {whom} and has no reply", "它向 {whom} 发出了 {kind}，但没有回复")
+            }
+            None if narrator.interruption(asked).is_some() => {
+                told!("it crashed before it sent anything", "它还没有发出任何消息就崩溃了")
             }
             None if Capabilities::of_protocol(&session.scenario().protocol).is_maelstrom_test => told!(
                 "the request itself set off no message. A message is sent only when its line break is written and flushed",

@@ -51,8 +51,12 @@ fn content_from<'a>(storage: &'a Storage, file: &OpenFile, offset: u64) -> CallR
 pub fn write(host: &mut Host, memory: &mut Memory<'_>, [fd, list, count, result, ..]: Args) -> CallResult {
     let (descriptor, buffers) = (host.descriptors.get(fd)?, memory.buffers(list, count)?);
     if let Target::Stream(stream) = descriptor.target {
-        buffers.iter().try_for_each(|&(at, length)| host.streams.write(stream, &memory.get(at, length)?))?;
+        let mut lines = 0;
+        for &(at, length) in &buffers {
+            lines += host.streams.write(stream, &memory.get(at, length)?)?;
+        }
         if stream == Stream::Stdout {
+            host.journal.print(lines);
             host.spin.reset();
         }
     } else {
@@ -86,6 +90,13 @@ fn write_file(
 fn writable(descriptor: &mut Descriptor) -> CallResult<&mut OpenFile> {
     let file = descriptor.file()?;
     if file.writable { Ok(file) } else { Err(Errno::BadDescriptor.into()) }
+}
+
+pub fn sync(host: &mut Host, _: &mut Memory<'_>, [fd, ..]: Args) -> CallResult {
+    if let Some(path) = host.descriptors.get(fd)?.path() {
+        host.journal.sync(path);
+    }
+    Ok(())
 }
 
 pub fn set_size(host: &mut Host, _: &mut Memory<'_>, [fd, length, ..]: Args) -> CallResult {

@@ -9,10 +9,11 @@ mod stat;
 mod tests;
 
 use crate::abi::{Args, CallError, CallResult, Errno};
+use crate::descriptors::Descriptor;
 use crate::guest::Guest;
 use crate::host::Host;
 use crate::memory::Memory;
-use netsplit_wasi_types::Reason;
+use netsplit_wasi_types::{Reason, internal};
 
 /// The module from which programs import them.
 pub const MODULE: &str = "wasi_snapshot_preview1";
@@ -65,7 +66,10 @@ impl Call {
     pub(crate) fn attempt(&self, host: &mut Host, guest: &mut dyn Guest, args: Args) -> Result<(i32, u64), Halt> {
         let mut memory = Memory::new(guest);
         let allowed = host.spin.check(host.clock.now(), !host.stdin.is_empty());
-        let errno = match allowed.and_then(|()| (self.handler)(host, &mut memory, args)) {
+        let changes_before = host.storage.change_count();
+        let result = allowed.and_then(|()| (self.handler)(host, &mut memory, args));
+        self.note_changes(host, host.storage.change_count() - changes_before, args);
+        let errno = match result {
             Ok(()) => 0,
             Err(CallError::Errno(errno)) => errno as i32,
             Err(CallError::Wait(until)) => return Err(Halt::Wait(until)),
@@ -73,6 +77,23 @@ impl Call {
             Err(CallError::WildPointer) => return Err(Halt::Stop(Reason::WildPointer { call: self.name.to_owned() })),
         };
         Ok((errno, FUEL_PER_CALL + memory.touched() + FUEL_PER_DISK_ENTRY * host.storage.count()))
+    }
+
+    /// Every call that changes the disk has a descriptor as its first argument.
+    fn note_changes(&self, host: &mut Host, count: usize, [fd, ..]: Args) {
+        if count == 0 {
+            return;
+        }
+        host.journal.change(if self.name == "path_open" {
+            internal::Call::Open
+        } else {
+            internal::Call::Change(count)
+        });
+        if let Ok(file) = host.descriptors.get(fd).and_then(Descriptor::file)
+            && file.syncs
+        {
+            host.journal.sync(&file.path);
+        }
     }
 }
 
@@ -83,7 +104,7 @@ const fn call(name: &'static str, parameters: &'static str, handler: Handler) ->
 /// The disk has no links, and there are no signals.
 const UNSUPPORTED: Handler = |_, _, _| Err(Errno::NotSupported.into());
 const NO_SOCKET: Handler = |_, _, _| Err(Errno::NotSocket.into());
-/// Writes are durable at once, and files have neither times nor rights that could be set.
+/// Files have neither times nor rights that could be set.
 const NOTHING_TO_DO: Handler = |host, _, [fd, ..]| host.descriptors.get(fd).map(drop);
 
 /// All functions.
@@ -97,7 +118,7 @@ pub static CALLS: [Call; 46] = [
     call("fd_advise", "iLLi", NOTHING_TO_DO),
     call("fd_allocate", "iLL", fd::allocate),
     call("fd_close", "i", |host, _, [fd, ..]| host.descriptors.close(fd).map(drop)),
-    call("fd_datasync", "i", NOTHING_TO_DO),
+    call("fd_datasync", "i", fd::sync),
     call("fd_fdstat_get", "ii", stat::descriptor),
     call("fd_fdstat_set_flags", "ii", fd::set_flags),
     call("fd_fdstat_set_rights", "iLL", NOTHING_TO_DO),
@@ -112,7 +133,7 @@ pub static CALLS: [Call; 46] = [
     call("fd_readdir", "iiiLi", stat::read_directory),
     call("fd_renumber", "ii", fd::renumber),
     call("fd_seek", "iLii", fd::seek),
-    call("fd_sync", "i", NOTHING_TO_DO),
+    call("fd_sync", "i", fd::sync),
     call("fd_tell", "ii", fd::tell),
     call("fd_write", "iiii", fd::write),
     call("path_create_directory", "iii", path::create_directory),

@@ -2,7 +2,7 @@
 
 use super::stat::put_file;
 use crate::abi::{Args, CallResult, Errno};
-use crate::descriptors::{APPEND, Descriptor, NONBLOCK, OpenFile, Target};
+use crate::descriptors::{APPEND, DSYNC, Descriptor, NONBLOCK, OpenFile, SYNC, Target};
 use crate::host::Host;
 use crate::memory::Memory;
 use crate::storage::{Kind, resolve};
@@ -22,6 +22,14 @@ fn named(host: &mut Host, memory: &mut Memory<'_>, [fd, at, length]: [u64; 3]) -
     resolve(host.descriptors.directory(fd)?, &memory.get(at, length)?)
 }
 
+fn expect_present(host: &mut Host, path: &str) -> CallResult {
+    if host.storage.kind(path).is_none() {
+        host.journal.miss(path);
+        return Err(Errno::NoEntry.into());
+    }
+    Ok(())
+}
+
 pub fn open(host: &mut Host, memory: &mut Memory<'_>, args: Args) -> CallResult {
     let [directory, _lookup, at, length, how, rights, _inherited, flags, result] = args;
     let (path, fd) = (named(host, memory, [directory, at, length])?, host.descriptors.free()?);
@@ -29,6 +37,7 @@ pub fn open(host: &mut Host, memory: &mut Memory<'_>, args: Args) -> CallResult 
     if how & (CREATE | DIRECTORY) == CREATE && (how & EXCLUSIVE != 0 || host.storage.kind(&path).is_none()) {
         host.storage.create(&path, Kind::File)?;
     }
+    expect_present(host, &path)?;
     let only_reads = !writable && how & (CREATE | TRUNCATE) == 0;
     let target = if how & DIRECTORY != 0 || (only_reads && host.storage.kind(&path) == Some(Kind::Directory)) {
         host.storage.expect(&path, Kind::Directory)?;
@@ -38,7 +47,7 @@ pub fn open(host: &mut Host, memory: &mut Memory<'_>, args: Args) -> CallResult 
         if how & TRUNCATE != 0 && !host.storage.content(&path).is_empty() {
             host.storage.resize(&path, 0)?;
         }
-        Target::File(OpenFile { path, position: 0, readable, writable })
+        Target::File(OpenFile { path, position: 0, readable, writable, syncs: flags & (DSYNC | SYNC) != 0 })
     };
     host.descriptors.insert(fd, Descriptor { target, flags: flags & (APPEND | NONBLOCK) });
     memory.put_size(result, fd)
@@ -46,7 +55,7 @@ pub fn open(host: &mut Host, memory: &mut Memory<'_>, args: Args) -> CallResult 
 
 pub fn stat(host: &mut Host, memory: &mut Memory<'_>, [fd, _lookup, at, length, result, ..]: Args) -> CallResult {
     let path = named(host, memory, [fd, at, length])?;
-    host.storage.kind(&path).ok_or(Errno::NoEntry)?;
+    expect_present(host, &path)?;
     put_file(&host.storage, Some(&path), memory, result)
 }
 

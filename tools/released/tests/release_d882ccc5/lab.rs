@@ -22,9 +22,12 @@ const VERSION_2: [(&str, u64, &[usize]); 10] = [
 
 /// The lab that the site has at an address.
 fn of_site(address: &str) -> LabFile {
-    let path = SiteLab::at(address).unwrap_or_else(|| panic!("the site lacks {address}")).path();
-    let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../www").join(&path));
-    let text = text.unwrap_or_else(|error| panic!("www/{path}: {error}"));
+    let paths = SiteLab::at(address).unwrap_or_else(|| panic!("the site lacks {address}")).paths();
+    let read = |path: &String| {
+        fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../www").join(path)).expect(path)
+    };
+    let text = SiteLab::text(&Vec::from_iter(paths.iter().map(read)))
+        .unwrap_or_else(|| panic!("{paths:?} do not fit each other"));
     LabFile::read(&text, Some(address)).expect("a lab")
 }
 

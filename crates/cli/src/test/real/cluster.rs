@@ -185,10 +185,15 @@ impl<'a> Cluster<'a> {
                 return Err(self.stop(node, stop));
             }
             if let Some(op) = self.member(node).and_then(|member| member.overdue(test, now)) {
-                let (name, seconds) = (op.name(), test.timeout(op) / 1_000_000);
+                let (name, seconds) = (op.name(), test.timeout(op) as f64 / 1e6);
+                let advice = if *op == Op::Init {
+                    ". On a busy machine it may only be slow to start: raise --init-timeout"
+                } else {
+                    ""
+                };
                 let why = format!(
                     "did not answer {name} within {seconds} s. A node reads lines from standard input, answers with \
-                     {name}_ok and in_reply_to, ends each message with a line break, and flushes standard output"
+                     {name}_ok and in_reply_to, ends each message with a line break, and flushes standard output{advice}"
                 );
                 return Err(self.stop(node, why));
             }

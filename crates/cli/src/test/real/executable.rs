@@ -11,7 +11,7 @@ use std::process::Command;
 pub fn command(how: &Setup, node: u32) -> io::Result<Command> {
     let is_here = how.disks.is_none() && how.bin.is_file();
     let mut command = Command::new(if is_here { Path::new(".").join(&how.bin) } else { how.bin.clone() });
-    command.args(&how.arguments);
+    command.args(&how.arguments).envs(how.env.iter().cloned());
     if let Some(disk) = how.disks.as_ref().map(|disks| disks.join(format!("n{node}"))) {
         std::fs::create_dir_all(&disk)?;
         command.current_dir(disk);

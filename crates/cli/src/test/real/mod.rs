@@ -66,6 +66,7 @@ pub fn play(
         errors: cluster.errors,
         stopped: stopped.into_iter().collect(),
         unfinished: None,
+        lacks_function: false,
         saved: Some(path.clone()),
         folder: None,
         next: Vec::new(),

@@ -11,6 +11,8 @@ use std::path::PathBuf;
 pub struct Setup {
     pub bin: PathBuf,
     pub arguments: Vec<OsString>,
+    /// Variables beside those of this process.
+    pub env: Vec<(String, String)>,
     /// Each node runs in a folder of its own below this one. Without it, all run in the current folder.
     pub disks: Option<PathBuf>,
     /// The share of messages between nodes that are lost.
@@ -29,6 +31,7 @@ impl From<&TestArgs> for Setup {
         Setup {
             bin: how.bin.clone(),
             arguments: how.arguments.clone(),
+            env: how.env.clone(),
             services: ServiceKind::ALL.into(),
             log_stderr: how.log_stderr,
             log_net_send: how.log_net_send,

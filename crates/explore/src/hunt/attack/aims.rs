@@ -41,6 +41,9 @@ impl Attack {
             Aim::Rotation => self.rotation(),
             Aim::RoleChanges => self.role_changes(),
             Aim::FormerLeader => self.former_leader(),
+            Aim::Points => self.at_every_point(outage),
+            Aim::Handovers => self.handovers(),
+            Aim::Races => self.races(turn),
         }
     }
 
@@ -70,11 +73,12 @@ impl Attack {
             if self.draw.one_in(2) {
                 self.fire(None, victim, &[(Span::ZERO, Action::Blackout)]);
             }
-            self.fault(match kind {
-                FaultKind::Crash => Intervention::Crash(victim.into()),
+            let outage = match kind {
+                FaultKind::Crash => self.crash(victim),
                 FaultKind::Pause => Intervention::Pause(victim.into()),
                 _ => Intervention::Partition(vec![victims.clone()]),
-            });
+            };
+            self.fault(outage);
         }
         self.wait(self.time_limit.map_or(OUTAGE, |limit| limit.since(self.now())), PACE);
         self.ask_everybody();
@@ -126,7 +130,10 @@ impl Attack {
                 self.await_leader();
                 self.await_answer(asked);
             }
-            victims.iter().for_each(|node| self.fault(Intervention::Crash((*node).into())));
+            for node in &victims {
+                let crash = self.crash(*node);
+                self.fault(crash);
+            }
             for node in &victims {
                 if nth > 0 {
                     self.fault(Intervention::Clock((*node).into(), -((before + after).0 as i64), 0));
@@ -262,7 +269,7 @@ impl Attack {
     }
 
     /// Cuts off a side of this size: a node, and random ones that are not among `spared`. Returns that side.
-    fn cut_off(&mut self, node: NodeId, size: u64, spared: &[NodeId]) -> Vec<NodeId> {
+    pub(super) fn cut_off(&mut self, node: NodeId, size: u64, spared: &[NodeId]) -> Vec<NodeId> {
         let mut side = self.everybody();
         side.retain(|it| *it != node && !spared.contains(it));
         while side.len() as u64 >= size.max(1) {
@@ -273,12 +280,12 @@ impl Attack {
         side
     }
 
-    fn minority(&self) -> u64 {
+    pub(super) fn minority(&self) -> u64 {
         self.servers.saturating_sub(1) / 2
     }
 
     /// No fault begins at a test's time limit.
-    fn fault(&mut self, what: Intervention<netsplit_scenario::Tree>) {
+    pub(super) fn fault(&mut self, what: Intervention<netsplit_scenario::Tree>) {
         if self.now() < self.time_limit.unwrap_or(Time::NEVER) {
             self.carry_out((what, None), true);
         }

@@ -15,6 +15,9 @@ const LATE_ANSWER: Span = Span::millis(1_200);
 /// Late messages are awaited for so long at the end.
 const LATEST_MESSAGE: Span = Span::secs(5);
 
+/// A lab's test with more events fails. A flood that timers feed would otherwise take minutes.
+pub const MOST_TEST_EVENTS: u32 = 100_000;
+
 /// An event of a server.
 #[derive(Clone, Copy)]
 pub(super) struct Seen {
@@ -169,9 +172,19 @@ impl Attack {
     /// Plays until a node passes something on to all others, and no timer is the cause.
     pub(super) fn await_relay(&mut self, node: NodeId) {
         self.await_event(USUAL_ANSWER.scale(3, 1), |it, seen| {
-            let sent = it.session.trace().sent_by(seen.event).count() as u64;
-            seen.node == node && !matches!(seen.what, What::Timer(_)) && sent + 1 >= it.servers
+            seen.node == node && !matches!(seen.what, What::Timer(_)) && it.is_broadcast(seen)
         });
+    }
+
+    /// Whether a node has sent as many messages as there are others.
+    pub(super) fn is_broadcast(&self, seen: Seen) -> bool {
+        self.session.trace().sent_by(seen.event).count() as u64 + 1 >= self.servers
+    }
+
+    /// Whether a lab's test has time for more faults.
+    pub(super) fn goes_on(&self) -> bool {
+        let has_ended = self.is_found() || self.is_too_busy || self.full || self.session.limit_reached().is_some();
+        !has_ended && Some(self.now()) < self.time_limit && self.seen < MOST_TEST_EVENTS
     }
 
     /// The time so much later, or a test's time limit if that comes first.

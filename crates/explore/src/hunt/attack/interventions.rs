@@ -119,7 +119,10 @@ impl Attack {
             vec![(begin(node.into()), Some((length, end(node.into()))))]
         };
         match action {
-            Action::Crash(who, back) => outage(node(who), Do::Crash, back, Do::Restart),
+            Action::Crash(who, back) => {
+                let node = node(who);
+                vec![(self.crash(node), Some((back, Do::Restart(node.into()))))]
+            }
             Action::Wipe(who, back) => outage(node(who), Do::Wipe, back, Do::Restart),
             Action::Pause(who, back) => outage(node(who), Do::Pause, back, Do::Resume),
             Action::Part(who, others, heal) => {

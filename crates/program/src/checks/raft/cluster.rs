@@ -27,6 +27,10 @@ pub(super) struct Cluster {
     servers: Vec<Server>,
     /// What each had when it last told something to another. Until then, it need not have written it to a file.
     promised: Vec<Server>,
+    /// The same for the time before.
+    promised_before: Vec<Server>,
+    /// The highest term that any node has shown.
+    highest_term: u64,
     /// The votes of each term. Many programs show a vote only with their next change, so a node without one may have voted for
     /// anybody, until it shows its state again after the election.
     votes: BTreeMap<(u64, NodeId), Option<NodeId>>,
@@ -41,12 +45,13 @@ pub(super) struct Cluster {
 impl Cluster {
     pub fn new(nodes: usize) -> Cluster {
         let servers = vec![Server::default(); nodes];
-        Cluster { promised: servers.clone(), servers, ..Cluster::default() }
+        Cluster { promised: servers.clone(), promised_before: servers.clone(), servers, ..Cluster::default() }
     }
 
     /// A node shows a state, perhaps the first since its start.
     pub fn shows(&mut self, at: At, state: &State, is_first: bool) -> Checked {
         let before = self.servers[at.node.index()];
+        self.highest_term = self.highest_term.max(state.term);
         let promised = if is_first { self.promised[at.node.index()] } else { before };
         self.check_term_and_vote(at, state, &promised, is_first)?;
         let votes = (state.term, state.vote) != (before.term, before.vote);
@@ -63,7 +68,7 @@ impl Cluster {
             (votes.then_some(at).or(before.voted), (log != before.log).then_some(at).or(before.logged));
         self.servers[at.node.index()] = Server { term: state.term, vote: state.vote, voted, log, logged, ..before };
         if is_first {
-            self.check_restored_log(at, log, &promised)?;
+            self.check_restored_log(at, log, &promised, before.log)?;
         } else {
             self.check_changed_log(at, state.term, log, &before)?;
         }
@@ -73,7 +78,28 @@ impl Cluster {
     /// A node sends something to another.
     pub fn tells(&mut self, at @ At { node, .. }: At) {
         self.servers[node.index()].told = Some(at);
+        self.promised_before[node.index()] = self.promised[node.index()];
         self.promised[node.index()] = self.servers[node.index()];
+    }
+
+    /// A node was killed in that handler, before it had promised anything.
+    pub fn takes_back(&mut self, node: NodeId) {
+        self.promised[node.index()] = self.promised_before[node.index()];
+    }
+
+    /// A node must not make up a term when it restarts. It may have heard of a later one already, or stand at once.
+    pub fn check_restored_term(&self, at: At, state: &State) -> Checked {
+        let before = self.servers[at.node.index()];
+        if before.told.is_none() || state.term <= self.highest_term + u64::from(state.vote == Some(at.node)) {
+            return Ok(());
+        }
+        let then = told!("is in term {}", "处于任期 {}", before.term);
+        let now = told!(
+            "restarts in term {}, which no node has reached",
+            "重启后处于任期 {}，而没有节点到过该任期",
+            state.term
+        );
+        breach(RESTART, [(before.voted.unwrap_or(at), then), (at, now)])
     }
 
     /// A node acknowledges a write that a client asked for in an event. One entry may hold many writes, so all that is sure
@@ -101,6 +127,11 @@ impl Cluster {
 
     fn copies(&self, entry: Position) -> usize {
         self.servers.iter().filter(|server| self.entries.has(server.log, entry)).count()
+    }
+
+    /// The last entry that was committed in this term or before.
+    fn committed_by(&self, term: u64) -> Position {
+        self.commits.range(..=term).map(|(_, (_, entry))| *entry).max().unwrap_or_default()
     }
 
     fn is_majority(&self, count: usize) -> bool {
@@ -181,12 +212,12 @@ impl Cluster {
 
     /// The log's end may have been waiting for its write, unless it is committed. If a leader counts it later, that fails.
     /// Entries that the node had replaced must not be back.
-    fn check_restored_log(&self, at: At, log: Position, promised: &Server) -> Checked {
-        let has_replaced = log < promised.log && !self.entries.has(promised.log, log);
+    fn check_restored_log(&self, at: At, log: Position, promised: &Server, latest: Position) -> Checked {
+        let has_replaced = log < promised.log && !self.entries.has(promised.log, log) && !self.entries.has(latest, log);
         // A leader may send an entry before it has written it (Ongaro's thesis, 10.2.1). Later terms do not count its copy.
         let has_led = self.entries.terms.get(&promised.term).is_some_and(|led| led.elected.node == at.node);
-        let by_then = self.commits.range(..=promised.term).map(|(_, (_, entry))| *entry).max().unwrap_or_default();
-        let committed = if has_led { by_then } else { self.committed };
+        let committed = if has_led { self.committed_by(promised.term) } else { self.committed };
+        let committed = self.entries.common(committed, latest);
         let needed = if has_replaced { promised.log } else { self.entries.common(promised.log, committed) };
         if self.entries.has(log, needed) {
             return Ok(());
@@ -208,11 +239,13 @@ impl Cluster {
             );
             return breach_at(log.index, MATCHING, [(at, fact)]);
         }
-        let needed = self.entries.common(before.log, of_leader).max(self.entries.common(before.log, self.committed));
+        // A later term may have committed an entry without this copy, which the leader of this term may still overwrite.
+        let committed = self.committed_by(term);
+        let needed = self.entries.common(before.log, of_leader).max(self.entries.common(before.log, committed));
         if self.entries.has(log, needed) {
             return Ok(());
         }
-        let fact = match self.entries.has(self.committed, needed) {
+        let fact = match self.entries.has(committed, needed) {
             true => told!("removes that entry, although it is committed", "删除了该条目，尽管它已提交"),
             false => told!(
                 "removes that entry, although the leader of term {term} has it",

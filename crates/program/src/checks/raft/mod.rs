@@ -12,15 +12,17 @@ pub(super) use invariants::{OF_LOGS, OF_VOTES};
 
 use super::breach::{At, Checked, Fact, breach};
 use crate::activity::Activity;
+use crate::crash::loss_at;
 use crate::deployment::{Deployment, Rules};
 use crate::protocol::Program;
 use crate::shown::Shown;
 use cluster::Cluster;
 use invariants::SHOWS;
 use netsplit_maelstrom::{Address, Message, Op};
+use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, NodeId, Scene, Span, Time, told};
 use state::State;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 #[derive(Clone, Default)]
@@ -29,6 +31,10 @@ pub(super) struct RaftWatch {
     cluster: Option<Rc<Cluster>>,
     /// What each node has shown last since its start.
     shown: BTreeMap<NodeId, Shown>,
+    /// The nodes whose latest handler has sent something to another, and whether that was an answer, or came of a timer.
+    has_promised: BTreeMap<NodeId, bool>,
+    /// The nodes that have ever received a message from another.
+    informed: BTreeSet<NodeId>,
     /// Each client's latest write.
     writes: BTreeMap<NodeId, Write>,
     /// Why the first state that could not be read was wrong.
@@ -69,6 +75,20 @@ impl RaftWatch {
             return Ok(());
         }
         let cluster = Rc::make_mut(self.cluster.get_or_insert_with(|| Cluster::new(nodes).into()));
+        let sender = activity.received.as_ref().map(|it| it.src);
+        if sender.is_some_and(is_node) {
+            self.informed.insert(node);
+        }
+        if scene.trace.event(scene.event).is_some_and(|row| matches!(row.what, What::Deliver(_) | What::Timer(_))) {
+            self.has_promised.remove(&node);
+        }
+        // Nobody knows which of a handler's messages depend on its new state. The last one does, if any.
+        if let Some(loss) = loss_at(scene.world, node).filter(|loss| loss.before.is_some())
+            && let Some(has_promised) = self.has_promised.remove(&node)
+            && (!has_promised || loss.unsent.iter().copied().any(is_node))
+        {
+            cluster.takes_back(node);
+        }
         let Some(shown) = scene.world.view(node).and_then(|view| view.shown) else {
             self.shown.remove(&node);
             if activity.sent.iter().all(|it| it.body.kind().as_deref() == Some("error")) {
@@ -82,15 +102,28 @@ impl RaftWatch {
         };
         let before = self.shown.insert(node, shown.clone());
         if before.as_ref() != Some(shown) {
-            let state = State::read(&shown.json(), rules, nodes).or_else(|fact| breach(SHOWS, [(at, fact)]))?;
+            let json = shown.json();
+            let state = State::read(&json, rules, nodes).or_else(|fact| breach(SHOWS, [(at, fact)]))?;
+            if deployment.test.strict {
+                let flaw = state.implausible(&json, node, self.informed.contains(&node));
+                flaw.map_or(Ok(()), |fact| breach(SHOWS, [(at, fact)]))?;
+                if before.is_none() {
+                    cluster.check_restored_term(at, &state)?;
+                }
+            }
             cluster.shows(at, &state, before.is_none())?;
         }
         // A follower that passes a request on promises nothing with it.
-        let forwards = activity.received.as_ref().is_some_and(|it| matches!(it.src, Address::Client(_)))
-            && !shown.claim().is_leader;
-        let tells = activity.sent.iter().any(|it| matches!(it.dest, Address::Node(_)));
+        let forwards = matches!(sender, Some(Address::Client(_))) && !shown.claim().is_leader;
+        let tells = activity.sent.iter().any(|it| is_node(it.dest));
         if tells && !forwards && scene.world.unsynced(node) == 0 {
             cluster.tells(at);
+            let promises = |it: &Message| {
+                is_node(it.dest)
+                    && sender.is_none_or(|sender| it.dest == sender)
+                    && it.body.kind().as_deref() != Some("error")
+            };
+            self.has_promised.insert(node, activity.sent.iter().any(promises));
         }
         for Message { dest, body, .. } in &activity.sent {
             if let Some(write) = deployment.id(*dest).and_then(|client| self.writes.get(&client))
@@ -102,6 +135,10 @@ impl RaftWatch {
         }
         Ok(())
     }
+}
+
+fn is_node(address: Address) -> bool {
+    matches!(address, Address::Node(_))
 }
 
 /// The write that a client sends in this event.

@@ -71,4 +71,27 @@ impl State {
         (state.last, state.committed) = ((first + log.len() as u64).saturating_sub(1), number(COMMITTED)?);
         Ok(state)
     }
+
+    /// What a strict test finds wrong with the roles and names that `node` shows. `is_informed` if it has ever heard from another.
+    pub fn implausible(&self, shown: &Json, node: NodeId, is_informed: bool) -> Option<Bilingual> {
+        let role = short(shown[ROLE].as_str()?).to_ascii_lowercase();
+        let own_name = format!("n{}", node.0);
+        let leader = shown[LEADER].as_str().filter(|name| !name.is_empty());
+        let follows = leader.is_some_and(|it| it != own_name);
+        if (self.leads || role == "candidate") && self.vote != Some(node) {
+            Some(told!(
+                "is a {role}, but its `votedFor` is not {own_name}",
+                "是 {role}，但它的 `votedFor` 不是 {own_name}"
+            ))
+        } else if self.leads && leader != Some(&own_name) {
+            Some(told!("is a leader, but its `leader` is not {own_name}", "是领导者，但它的 `leader` 不是 {own_name}"))
+        } else if follows && !is_informed {
+            Some(told!(
+                "follows a leader before it has received a message from any node",
+                "还没有收到任何节点的消息，就跟随了某个领导者"
+            ))
+        } else {
+            None
+        }
+    }
 }

@@ -9,8 +9,12 @@ const SECOND_TERM: &str = "1 c 2 n1 11 0; 2 f 2 n1 - 0; 1 leader 2 n1 11 0";
 /// A step is a node, its role, term and vote, the terms of its entries, and its commit index. A dot is an entry that is not shown.
 /// The role `restarted` begins a life, and `silent` tells nobody.
 fn played(steps: &str) -> Checked<Cluster> {
-    let mut cluster = Cluster::new(3);
-    for (event, step) in (0..).zip(BEGINNING.split(';').chain(steps.split(';'))) {
+    played_by(3, &format!("{BEGINNING};{steps}"))
+}
+
+fn played_by(nodes: usize, steps: &str) -> Checked<Cluster> {
+    let mut cluster = Cluster::new(nodes);
+    for (event, step) in (0..).zip(steps.split(';')) {
         let [node, role, term, vote, log, committed] = step.split_whitespace().collect::<Vec<_>>()[..] else {
             continue;
         };
@@ -20,7 +24,7 @@ fn played(steps: &str) -> Checked<Cluster> {
         let shown = json!({ "role": role, "term": number(term), "votedFor": vote.trim_matches('-'), "log": entries,
             "first": 1 + log.matches('.').count(), "committed": number(committed) });
         let at = At { node: NodeId(number(node)), event: EventId(event) };
-        cluster.shows(at, &State::read(&shown, Rules::Raft, 3).unwrap(), role == "restarted")?;
+        cluster.shows(at, &State::read(&shown, Rules::Raft, nodes).unwrap(), role == "restarted")?;
         if role != "silent" {
             cluster.tells(at);
         }
@@ -64,6 +68,15 @@ fn each_rule_fails_at_its_first_wrong_step() {
         assert_eq!(broken(played(before)), None, "{before}");
         assert_eq!(broken(played(&format!("{before};{wrong}"))), Some(invariant), "{wrong}");
     }
+}
+
+#[test]
+fn a_node_of_an_earlier_term_may_lose_its_copy_of_a_committed_entry() {
+    let steps = "0 c 1 n0 - 0; 1 f 1 n0 - 0; 2 f 1 n0 - 0; 0 leader 1 n0 1 0; 1 f 1 n0 1 0;
+        2 c 2 n2 - 0; 3 f 2 n2 - 0; 4 f 2 n2 - 0; 2 leader 2 n2 2 0;
+        1 c 3 n1 1 0; 3 f 3 n1 - 0; 4 f 3 n1 - 0; 1 leader 3 n1 13 0; 3 f 3 n1 13 0; 4 f 3 n1 13 0; 1 leader 3 n1 13 2";
+    assert_eq!(broken(played_by(5, &format!("{steps}; 0 silent 2 - 2 0; 0 restarted 2 - 2 0"))), None);
+    assert_eq!(broken(played_by(5, &format!("{steps}; 0 f 3 - - 0"))), Some("keeps-entries"));
 }
 
 #[test]

@@ -36,6 +36,13 @@ impl Lacking {
         }
     }
 
+    /// The names as a list, if there are any. Limits do not count: an endless recursion reaches those of Node.js too.
+    pub fn functions(&self) -> Option<Bilingual> {
+        let mut names = self.0.to_vec();
+        names.retain(|name| LIMITS.iter().all(|(_, limit)| name != limit));
+        (!names.is_empty()).then(|| Bilingual::list(&names))
+    }
+
     /// Adds the names that a verdict does not have yet.
     pub fn add_to(&self, verdict: &mut Bilingual) {
         let is_news = |name: &&String| !verdict.en.contains(&format!("has no {name}."));

@@ -13,11 +13,13 @@ pub(crate) mod stop;
 
 pub use bundle::{LIBRARY, bundle, files, is_bundle, is_javascript, typescript_advice};
 
+use crate::launch::Launch;
+
 /// The runtime, by its path in the site.
 pub const RUNTIME: &str = "programs/javascript.wasm";
 
 /// An export of `driver.wat`. Its number goes up with each release that changes what a node can notice.
-const VERSION: &[u8] = b"netsplit runtime 2.";
+const VERSION: &[u8] = b"netsplit runtime 3.";
 
 /// Whether a runtime plays the runs of this release. The command may find the site of another.
 pub fn is_current_runtime(wasm: &[u8]) -> bool {
@@ -35,11 +37,15 @@ pub(crate) enum Entry {
 }
 
 /// The arguments with which the runtime runs a bundle: a function that calls `start.js`, and what that is given.
-pub(crate) fn arguments(bundle: &[u8], entry: Entry) -> Vec<String> {
+pub(crate) fn arguments(bundle: &[u8], entry: Entry, launch: &Launch) -> Vec<String> {
     let file = match entry {
         Entry::Main => "./main.js",
         Entry::Trace => "./trace.js",
         Entry::Sample => "./sample.js",
     };
-    vec![format!("(host, program) => host(16, './start.js')(host, '{file}', program)"), bundle::json(bundle).into()]
+    let launch = serde_json::to_string(launch).unwrap_or_default();
+    vec![
+        format!("(host, program) => host(16, './start.js')(host, '{file}', program, {launch})"),
+        bundle::json(bundle).into(),
+    ]
 }

@@ -44,7 +44,7 @@ impl Replay {
         for (step, expected) in steps {
             let mut output = self.instance.step(&step.input());
             let reports = self.take_reports(&mut output.stderr);
-            if !are_alike(&Reaction::of(output, 0, test, |_, _| Bilingual::default()), expected) {
+            if !are_alike(&Reaction::of(output, Default::default(), 0, test, |_, _| Bilingual::default()), expected) {
                 return None;
             }
             add(&mut code, reports);

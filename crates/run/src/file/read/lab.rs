@@ -180,6 +180,29 @@ fn check_level(level: &Level) -> Result<(), Bilingual> {
         let (en, zh) = (needs.join(" or "), needs.join(" 或 "));
         return Err(told!("the aim {aim} needs {en} in `nemesis`", "目标 {aim} 要求 `nemesis` 中有 {zh}"));
     }
+    if level.aims.contains(&Aim::Handovers)
+        && (level.options.test.workload != Workload::LinKv || !level.checks.has_leaders())
+    {
+        return Err(told!(
+            "the aim handovers needs the workload lin-kv, and `rules` or `elects-within`",
+            "目标 handovers 要求工作负载为 lin-kv，并设置 `rules` 或 `elects-within`"
+        ));
+    }
+    let has_keys = matches!(
+        level.options.test.workload,
+        Workload::LinKv | Workload::Kafka | Workload::TxnRwRegister | Workload::TxnListAppend
+    );
+    if level.aims.contains(&Aim::Races) && !has_keys {
+        return Err(told!("the aim races needs a workload with keys", "目标 races 要求工作负载带有键"));
+    }
+    if level.aims.iter().any(|aim| aim.makes_requests())
+        && level.sizes.iter().any(|(nodes, clients)| *nodes < 2 || *clients < 2 * nodes)
+    {
+        return Err(told!(
+            "the aims handovers and races need at least two nodes, and two clients for each (`concurrency`)",
+            "目标 handovers 和 races 要求至少两个节点，且每个节点至少有两个客户端（`concurrency`）"
+        ));
+    }
     match level.sizes.len().max(level.aims.len() + 1) {
         least if level.runs < least => Err(told!(
             "`runs` must be at least {least}, so that each size and each aim gets a test; the first test has no aim",
@@ -233,6 +256,8 @@ fn test(fields: &mut Fields<'_, '_>, test: &mut Test) -> Read<()> {
     })?;
     set(fields, "key-count", &mut test.key_count, |it| count(it).map(Some))?;
     set(fields, "thorough", &mut test.thorough, Value::bool)?;
+    set(fields, "strict", &mut test.strict, Value::bool)?;
+    set(fields, "requests-until", &mut test.requests_until, |it| micros(it).map(Some))?;
     set(fields, "max-txn-length", &mut test.max_txn_length, count)?;
     set(fields, "max-writes-per-key", &mut test.max_writes_per_key, count)
 }

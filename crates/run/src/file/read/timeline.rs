@@ -8,11 +8,20 @@ use crate::file::misread::Misread;
 use crate::file::value::{Fields, Read, Value};
 use crate::tree::Tree;
 use crate::workload::GAPS;
+use netsplit_sim::internal::CrashMode;
 use netsplit_sim::{Intervention, Manner, Moment, MsgName, Planned, Span, Target};
 
 /// Keys of an entry that say more about what happens there.
-const MORE: [(&str, &str); 6] =
-    [("timer", "fire"), ("offset", "clock"), ("drift", "clock"), ("write", "disk"), ("lies", "disk"), ("op", "invoke")];
+const MORE: [(&str, &str); 8] = [
+    ("effects", "crash"),
+    ("power-cut", "crash"),
+    ("timer", "fire"),
+    ("offset", "clock"),
+    ("drift", "clock"),
+    ("write", "disk"),
+    ("lies", "disk"),
+    ("op", "invoke"),
+];
 
 impl Reader<'_> {
     pub(super) fn timeline(&self, value: Value<'_, '_>) -> Read<(Vec<Planned<Tree>>, Vec<u32>)> {
@@ -57,7 +66,11 @@ impl Reader<'_> {
             return Ok(vec![Intervention::Turn(self.target(value)?, manner)]);
         }
         let one = match key {
-            "crash" => Intervention::Crash(self.target(value)?),
+            "crash" => {
+                let effects = fields.read("effects", |value| value.whole(0..=u16::MAX))?;
+                let power_cut = fields.read("power-cut", power_cut)?.flatten();
+                CrashMode { effects, power_cut }.at(self.target(value)?)
+            }
             "restart" => Intervention::Restart(self.target(value)?),
             "wipe" => Intervention::Wipe(self.target(value)?),
             "pause" => Intervention::Pause(self.target(value)?),
@@ -147,6 +160,15 @@ impl Reader<'_> {
         };
         fields.done()?;
         Ok(what)
+    }
+}
+
+/// The seed of a power cut. `true` stands for 0.
+fn power_cut(value: Value<'_, '_>) -> Read<Option<u32>> {
+    match value.clone().bool() {
+        Ok(is_cut) => Ok(is_cut.then_some(0)),
+        Err(error) if value.is_text() => Err(error),
+        Err(_) => value.whole(0..=u32::MAX).map(Some),
     }
 }
 

@@ -19,11 +19,17 @@ pub enum Aim {
     RoleChanges,
     /// A leader is replaced, and leads again.
     FormerLeader,
+    /// Nodes fail at every point at which they show, send or write something else than before.
+    Points,
+    /// One leader of a store after the other is cut off, and clients ask the old and the new one.
+    Handovers,
+    /// A node is held up at each point of a request, while another changes the same data.
+    Races,
 }
 
 impl Aim {
     /// All of them.
-    pub const ALL: [Aim; 7] = [
+    pub const ALL: [Aim; 10] = [
         Aim::Minority,
         Aim::EachNode,
         Aim::Restarts,
@@ -31,20 +37,39 @@ impl Aim {
         Aim::Rotation,
         Aim::RoleChanges,
         Aim::FormerLeader,
+        Aim::Points,
+        Aim::Handovers,
+        Aim::Races,
     ];
 
     /// Its name in a lab's file.
     pub fn name(self) -> &'static str {
-        ["minority", "each-node", "restarts", "late-messages", "rotation", "role-changes", "former-leader"]
-            [self as usize]
+        [
+            "minority",
+            "each-node",
+            "restarts",
+            "late-messages",
+            "rotation",
+            "role-changes",
+            "former-leader",
+            "points",
+            "handovers",
+            "races",
+        ][self as usize]
+    }
+
+    /// Whether it makes the test's requests, in place of the schedule.
+    pub fn makes_requests(self) -> bool {
+        matches!(self, Aim::Handovers | Aim::Races)
     }
 
     /// It needs one of these kinds of faults, if there are any.
     pub fn needs(self) -> &'static [Nemesis] {
         match self {
-            Aim::Minority | Aim::EachNode | Aim::RoleChanges => &Nemesis::ALL,
+            Aim::Minority | Aim::EachNode | Aim::RoleChanges | Aim::Points => &Nemesis::ALL,
             Aim::Restarts => &[Nemesis::Kill],
-            Aim::Rotation | Aim::FormerLeader => &[Nemesis::Partition],
+            Aim::Rotation | Aim::FormerLeader | Aim::Handovers => &[Nemesis::Partition],
+            Aim::Races => &[Nemesis::Pause],
             Aim::LateMessages => &[],
         }
     }

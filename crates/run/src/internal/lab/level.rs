@@ -6,7 +6,7 @@ use crate::program::{self, Digest, Options};
 use crate::session::Session;
 use crate::tree::Tree;
 use netsplit_maelstrom::{ServiceKind, Statistics, Workload};
-use netsplit_program::internal::Checks;
+use netsplit_program::internal::{Checks, FIRST_REVISION};
 use netsplit_sim::Ratio;
 use netsplit_text::{Bilingual, told};
 
@@ -115,7 +115,15 @@ impl Level {
         if !options.nemesis.is_empty() {
             program::options::wait_for_clients(&mut options.test);
         }
+        if self.aim(nth).is_some_and(|(aim, _)| aim.makes_requests()) {
+            options.test.requests_until = Some(0);
+        }
         options
+    }
+
+    /// Whether its kills may fall in the middle of a handler.
+    pub fn interrupts_handlers(&self) -> bool {
+        self.options.revision > FIRST_REVISION
     }
 
     /// Its nth test. One with an aim has no faults yet.

@@ -5,9 +5,11 @@
 //! the first.
 
 use super::LabFile;
+use super::diff::patched;
 use crate::model::Scenario;
 use crate::program::held;
 use crate::tree::Tree;
+use netsplit_program::internal::FIRST_REVISION;
 
 /// What the addresses of the site's labs begin with.
 pub const PREFIX: &str = "lab/";
@@ -27,8 +29,11 @@ pub const NAMES: [&str; 10] = [
 
 const SETTING: &str = "lab";
 const FIRST_VERSION: u32 = 1;
-/// Before you change the levels of a released lab, copy all labs to `www/labs/vN` for this number, and raise it.
-const VERSION: u32 = 2;
+/// When you change the levels of a released lab, write `diff -U1 CHANGED RELEASED` for each lab to `www/labs/vN/NAME.diff` for this
+/// number, and raise it.
+const VERSION: u32 = 3;
+/// Up to this version, tests have the first revision.
+const LAST_OF_FIRST_REVISION: u32 = 2;
 
 /// A version of one of the site's labs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -53,12 +58,16 @@ impl SiteLab {
         (FIRST_VERSION..=VERSION).contains(&version).then_some(SiteLab { name, version })
     }
 
-    /// The path of its file in the site.
-    pub fn path(self) -> String {
-        match self.version {
-            VERSION => format!("labs/{}.toml", self.name),
-            version => format!("labs/v{version}/{}.toml", self.name),
-        }
+    /// The paths of its files in the site: the current version, and a diff for each step back.
+    pub fn paths(self) -> Vec<String> {
+        let diffs = (self.version..VERSION).rev().map(|version| format!("labs/v{version}/{}.diff", self.name));
+        std::iter::once(format!("labs/{}.toml", self.name)).chain(diffs).collect()
+    }
+
+    /// The text of a lab, given those of its files. Nothing if they do not fit each other.
+    pub fn text(files: &[String]) -> Option<String> {
+        let (current, diffs) = files.split_first()?;
+        diffs.iter().try_fold(current.clone(), |text, diff| patched(&text, diff))
     }
 
     /// The address of its current version.
@@ -86,6 +95,14 @@ impl SiteLab {
 }
 
 impl LabFile {
+    /// The same lab at an address.
+    pub(crate) fn at(mut self, address: Option<&str>) -> LabFile {
+        if address.and_then(SiteLab::at).is_some_and(|lab| lab.version <= LAST_OF_FIRST_REVISION) {
+            self.levels.iter_mut().for_each(|level| level.options.revision = FIRST_REVISION);
+        }
+        LabFile { address: address.map(str::to_owned), ..self }
+    }
+
     /// The address of the current version, if this is an earlier one of the site's.
     pub fn newer_address(&self) -> Option<String> {
         SiteLab::at(self.address.as_ref()?).filter(|lab| lab.version < VERSION).map(SiteLab::current_address)

@@ -26,7 +26,7 @@ pub fn enact(story: &NeededEvents, session: &mut dyn Session, most: u32) -> bool
     let mut fired: Vec<_> = fired.map(|(_, row)| (row.node, row.what)).collect();
     let drops = if story.has_added_loss { usize::MAX } else { of_kind(InterventionKind::Drop).count() };
     let (mut entries, mut before) = (story.timeline.clone(), Time::ZERO);
-    entries.retain(|it| !matches!(it.what, Intervention::Fire(..)));
+    entries.retain(|it| it.what.kind() != InterventionKind::Fire);
     let mut run = Steered { story, session, done: vec![false; story.needed.len()], seen: 0, drops };
     for (nth, row) in story.needed.iter().enumerate() {
         let what = match row.what {

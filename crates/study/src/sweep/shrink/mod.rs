@@ -26,7 +26,7 @@ use netsplit_run::program::with_clients_beside_nodes;
 use netsplit_run::session::Session;
 use netsplit_run::tree::Tree;
 use netsplit_sim::intervention::DEEDS;
-use netsplit_sim::{Intervention, Link, Moment, Planned, Ratio, Span, Time, in_order};
+use netsplit_sim::{Intervention, InterventionKind, Link, Moment, Planned, Ratio, Span, Time, in_order};
 use netsplit_text::{Bilingual, Localise, told};
 use std::ops::Range;
 
@@ -265,7 +265,7 @@ fn drop_repeats(op: &mut Tree) {
 
 /// Whether a timer is made to expire in the instant in which its node resumes.
 fn fires_at_resume(scenario: &Scenario) -> bool {
-    scenario.timeline.iter().any(|fire| {
+    scenario.timeline.iter().filter(|it| it.what.kind() == InterventionKind::Fire).any(|fire| {
         let Intervention::Fire(node, _) = &fire.what else { return false };
         scenario.timeline.iter().any(|it| it.when.at == fire.when.at && it.what == Intervention::Resume(node.clone()))
     })

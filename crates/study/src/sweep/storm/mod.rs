@@ -108,7 +108,10 @@ pub fn generate(base: &Scenario, seed: u64) -> Scenario {
         timeline.retain(|planned| !matches!(planned.what, Intervention::Invoke(..)));
         let rate = Draw::new(seed).between(16, 32) as u32;
         let test = program::with_requests(Scenario { timeline, workload: Vec::new(), ..scenario }, rate);
-        return program::with_time_limit(test, storm_ends.since(Time::ZERO));
+        return netsplit_run::internal::with_crash_modes(
+            program::with_time_limit(test, storm_ends.since(Time::ZERO)),
+            true,
+        );
     }
     for planned in &mut timeline {
         if let Intervention::Invoke(target, op) = &mut planned.what {

@@ -1,10 +1,12 @@
 //! Finds the points of a run: the events at which a line or branch runs, a variable changes, a timer starts or a type of message
-//! is sent, for the first time at that node since the latest fault.
+//! is sent, for the first time at that node since the latest fault. A program's variables are its files and the fields that it shows.
 
-use super::variables;
+mod variables;
+
 use netsplit_protocols::any::AnyWorld;
 use netsplit_scenario::Session;
 use netsplit_scenario::internal::faults;
+use netsplit_scenario::program;
 use netsplit_scenario::session::Recorded;
 use netsplit_sim::digest::digest;
 use netsplit_sim::{Condition, EventId, NodeId};
@@ -40,6 +42,18 @@ impl Novelty {
 
     /// If the event that has just happened is a point: a digest of its features, which is the same at every node.
     pub fn of(&mut self, session: &dyn Session, event: EventId) -> Option<u64> {
+        let (node, features) = self.features(session, event)?;
+        let known = self.known.len();
+        self.known.extend(features.iter().map(|feature| (node, *feature)));
+        (self.known.len() > known).then(|| sum(&features))
+    }
+
+    /// The same digest, whether or not anything is new. For callers that count for themselves.
+    pub fn class_of(&mut self, session: &dyn Session, event: EventId) -> Option<u64> {
+        self.features(session, event).map(|(_, features)| sum(&features))
+    }
+
+    fn features(&mut self, session: &dyn Session, event: EventId) -> Option<(NodeId, BTreeSet<u64>)> {
         let Recorded::Run(run) = session.recorded() else { return None };
         let (world, trace) = (run.world(), run.trace());
         if trace.faults().last().is_some_and(|it| it.event == event && faults::of_kind(it.kind).family.is_some()) {
@@ -53,23 +67,37 @@ impl Novelty {
             .map(|feature| digest(&feature))
             .chain(self.changes(world, node))
             .collect();
-        let known = self.known.len();
-        self.known.extend(features.iter().map(|feature| (node, *feature)));
-        (self.known.len() > known).then(|| features.iter().fold(0, |sum: u64, feature| sum.wrapping_add(*feature)))
+        Some((node, features))
     }
 
     /// The features of a node's variables that have changed for the first time.
     fn changes(&mut self, world: &dyn AnyWorld, node: NodeId) -> Vec<u64> {
         let mut changes = Vec::new();
-        for (is_durable, state) in [(true, Some(world.durable(node))), (false, world.volatile(node))] {
-            let Some(state) = state else { continue };
-            let feature = |name| digest(&Feature::Change(is_durable, name));
-            for (name, value) in variables::digests(state, &|name| !self.known.contains(&(node, feature(name)))) {
-                if self.unchanged.insert((node, feature(name)), value).is_some_and(|before| before != value) {
-                    changes.push(feature(name));
-                }
+        for (feature, value) in self.unknown_variables(world, node) {
+            if self.unchanged.insert((node, feature), value).is_some_and(|before| before != value) {
+                changes.push(feature);
             }
         }
         changes
     }
+
+    /// The feature and the digest of each variable that has not changed yet.
+    fn unknown_variables(&self, world: &dyn AnyWorld, node: NodeId) -> Vec<(u64, u64)> {
+        if let Some(mut all) = program::internal::variables(world, node) {
+            all.retain(|(name, _)| !self.known.contains(&(node, *name)));
+            return all;
+        }
+        let mut all = Vec::new();
+        for (is_durable, state) in [(true, Some(world.durable(node))), (false, world.volatile(node))] {
+            let Some(state) = state else { continue };
+            let feature = |name| digest(&Feature::Change(is_durable, name));
+            let unknown = variables::digests(state, &|name| !self.known.contains(&(node, feature(name))));
+            all.extend(unknown.into_iter().map(|(name, value)| (feature(name), value)));
+        }
+        all
+    }
+}
+
+fn sum(features: &BTreeSet<u64>) -> u64 {
+    features.iter().fold(0, |sum, feature| sum.wrapping_add(*feature))
 }

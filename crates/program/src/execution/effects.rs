@@ -1,0 +1,92 @@
+//! Divides a step into its effects. A kill can fall between any two.
+//!
+//! An effect is one call: it sends messages, changes a file, or syncs. But `writeFileSync`, `os.WriteFile` and `fs::write`
+//! each make two calls, of which the first empties the file. So an effect that opens a file lasts until its first write.
+
+use netsplit_wasi_types::DiskChange;
+use netsplit_wasi_types::internal::Call;
+use serde::{Deserialize, Serialize};
+
+/// How many of a step's messages, changes and syncs have happened.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Progress {
+    pub messages: usize,
+    pub changes: usize,
+    pub syncs: usize,
+}
+
+/// A call of `fsync`.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Fsync {
+    pub path: String,
+    /// So many of the step's changes come before it.
+    pub after: usize,
+}
+
+/// The progress after each effect, and the syncs. `message_lines` has the index of each message's line.
+pub(super) fn divide(calls: Vec<Call>, message_lines: &[usize], changes: &[DiskChange]) -> (Vec<Progress>, Vec<Fsync>) {
+    let mut effects = Vec::new();
+    let mut syncs = Vec::new();
+    let mut done = Progress::default();
+    let mut lines = 0;
+    // No effect ends before so many changes are made.
+    let mut open_until = 0;
+    for call in calls {
+        let before = done;
+        match call {
+            Call::Print(count) => {
+                lines += count;
+                done.messages = message_lines.partition_point(|line| *line < lines);
+            }
+            Call::Open => {
+                open_until = open_until.max(end_of_first_write(changes, done.changes));
+                done.changes += 1;
+            }
+            Call::Change(count) => done.changes += count,
+            Call::Sync(path) => {
+                syncs.push(Fsync { path, after: done.changes });
+                done.syncs += 1;
+            }
+        }
+        if done != before && done.changes >= open_until {
+            effects.push(done);
+        }
+    }
+    (effects, syncs)
+}
+
+/// The number of changes up to the write that follows the change `opened` in its file; 0 if none does.
+fn end_of_first_write(changes: &[DiskChange], opened: usize) -> usize {
+    let next = (opened + 1..changes.len()).find(|at| path_of(&changes[*at]) == path_of(&changes[opened]));
+    match next {
+        Some(at) if matches!(changes[at], DiskChange::Write { .. }) => at + 1,
+        _ => 0,
+    }
+}
+
+/// The file or directory that a change is about. For a rename, that is the old name.
+pub(crate) fn path_of(change: &DiskChange) -> &str {
+    match change {
+        DiskChange::Resize { path, .. }
+        | DiskChange::Write { path, .. }
+        | DiskChange::MakeDirectory { path }
+        | DiskChange::Remove { path }
+        | DiskChange::Rename { from: path, .. } => path,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn emptying_a_file_and_filling_it_are_one_effect_and_a_blank_line_is_none() {
+        let empty = |path: &str| DiskChange::Resize { path: path.into(), length: 0 };
+        let write = DiskChange::Write { path: "a".into(), offset: 0, bytes: vec![1] };
+        let changes = [empty("marker"), empty("a"), write.clone(), write];
+        let calls = [Call::Print(1), Call::Open, Call::Print(2), Call::Open, Call::Change(1), Call::Change(1)];
+        let (effects, _) = divide(calls.into(), &[1, 2], &changes);
+        let counts = Vec::from_iter(effects.iter().map(|it| (it.messages, it.changes)));
+        assert_eq!(counts, [(0, 1), (2, 1), (2, 3), (2, 4)]);
+    }
+}

@@ -1,0 +1,75 @@
+//! Power cuts, and kills in the middle of a handler, in a simulated test.
+
+use super::requests::schedule;
+use crate::model::Scenario;
+use crate::program_test::test_of;
+use crate::session::{Recorded, Session};
+use crate::tree::Tree;
+use netsplit_maelstrom::Op;
+use netsplit_program::internal::loss_in;
+use netsplit_sim::internal::{CrashMode, LOCAL_LATENCY};
+use netsplit_sim::trace::FaultRow;
+use netsplit_sim::{Bilingual, Dice, Intervention, Moment, NodeId, Seed, Span, Target, Time, in_order};
+
+/// The setting that asks for power cuts.
+pub(super) const POWER_CUTS: &str = "power-cuts";
+const SOON: Span = Span::micros(1);
+/// What sets these draws apart from others of a seed.
+const KILLS: u64 = 0x6b11_1500_0000_0000;
+
+/// What a crash has lost, as a sentence, if it has interrupted a handler or cut the power.
+pub fn unusual_crash(session: &dyn Session, fault: &FaultRow) -> Option<Bilingual> {
+    let Recorded::Run(run) = session.recorded() else { return None };
+    loss_in(run, fault.event)?.describe(&session.names()[fault.aim.nodes.first()?.index()])
+}
+
+/// The same test with its crashes as power cuts, if it asks for those. With `interrupts`, a crash waits for its node's next update,
+/// and interrupts the handler of that request.
+#[must_use]
+pub fn with_crash_modes(mut scenario: Scenario, interrupts: bool) -> Scenario {
+    let cuts_power = scenario.config.get(POWER_CUTS) == Some(&Tree::Bool(true));
+    let has_crashes = scenario.timeline.iter().any(|it| matches!(it.what, Intervention::Crash(_)));
+    if !has_crashes || !(interrupts || cuts_power) {
+        return scenario;
+    }
+    let updates = if interrupts { updates(&scenario) } else { Vec::new() };
+    let mut dice = Dice::new(Seed(scenario.seed ^ KILLS));
+    let mut timeline = in_order(scenario.timeline);
+    for index in 0..timeline.len() {
+        let Intervention::Crash(target) = timeline[index].what.clone() else { continue };
+        let restart = timeline[index..].iter().find(|it| it.what == Intervention::Restart(target.clone()));
+        let ends = restart.map_or(Time::ZERO, |it| it.when.at);
+        let crash = &mut timeline[index];
+        let mut mode = CrashMode::default();
+        if cuts_power {
+            mode.power_cut = Some(if dice.below(2) == 0 { 0 } else { dice.below(1_000) as u32 });
+        }
+        let later = &updates[updates.partition_point(|(at, _)| *at < crash.when.at)..];
+        if let Some(&(at, _)) = later.iter().take_while(|(at, _)| *at + SOON < ends).find(|(_, node)| *node == target) {
+            if dice.below(3) == 0 {
+                crash.when = Moment { at, after: 1 };
+                mode.effects = Some(1 + dice.below(3) as u16);
+            } else {
+                // By then the messages have left, so the kill falls right after the last of them.
+                crash.when = Moment { at: at + SOON, after: 0 };
+                mode.effects = Some(0);
+            }
+        }
+        crash.what = mode.at(target);
+    }
+    scenario.timeline = in_order(timeline);
+    scenario
+}
+
+/// When and where the requests arrive that may change something.
+fn updates(scenario: &Scenario) -> Vec<(Time, Target)> {
+    let Some(test) = test_of(scenario) else { return Vec::new() };
+    let mut all = Vec::new();
+    for (_, request) in schedule(scenario) {
+        if !matches!(request.op, Op::Read | Op::Get { .. } | Op::Assign(_) | Op::Poll) {
+            let node = NodeId(test.node_of(request.client) as u16);
+            all.push((Time::ZERO + Span::micros(request.at) + LOCAL_LATENCY, node.into()));
+        }
+    }
+    all
+}
