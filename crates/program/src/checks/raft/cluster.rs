@@ -55,7 +55,9 @@ impl Cluster {
         let promised = if is_first { self.promised[at.node.index()] } else { before };
         self.check_term_and_vote(at, state, &promised, is_first)?;
         let votes = (state.term, state.vote) != (before.term, before.vote);
-        if votes {
+        // A kill may have undone a later vote. The one that is back was checked when it was given.
+        let is_restored = is_first && state.term <= before.term;
+        if votes && !is_restored {
             self.check_candidate(at, state, before.log)?;
         }
         self.count_vote(at, state)?;

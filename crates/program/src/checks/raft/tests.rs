@@ -80,6 +80,11 @@ fn a_node_of_an_earlier_term_may_lose_its_copy_of_a_committed_entry() {
 }
 
 #[test]
+fn a_restart_may_bring_back_an_earlier_vote_if_nobody_was_told_of_the_later_one() {
+    assert_eq!(broken(played("1 silent 2 n1 11 0; 1 restarted 1 n0 11 0")), None);
+}
+
+#[test]
 fn a_rule_about_entries_names_their_index() {
     let index = |steps| played(steps).err().unwrap().index;
     assert_eq!(["0 leader 1 n0 111 3", "1 f 1 n0 1 0", "1 f 0 - 11 0"].map(index), [Some(3), Some(2), None]);
