@@ -1,13 +1,11 @@
 //! Interventions: the faults and client requests that users, scenarios and sweeps inject into a run, as data.
 
+use crate::crash::CrashMode;
 use crate::ids::{MsgName, NodeId};
 use crate::liar::Manner;
 use crate::network::Link;
 use crate::time::{Span, Time};
 use serde::{Deserialize, Serialize};
-
-/// A `Fire` whose name begins so is a crash (`crash.rs`).
-pub(crate) const CRASH_PREFIX: &str = "crash/";
 
 /// The node that an intervention applies to.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
@@ -72,6 +70,26 @@ pub enum Intervention<Op> {
     /// Corrupts a field of a message in flight, using [`Protocol::forge`](crate::Protocol::forge). Nothing happens if
     /// the protocol does not implement that method.
     Damage(MsgName),
+}
+
+impl CrashMode {
+    /// The intervention that crashes a node in this way.
+    pub fn at<Op>(self, target: Target) -> Intervention<Op> {
+        if self == CrashMode::default() {
+            Intervention::Crash(target)
+        } else {
+            Intervention::Fire(target, Some(self.name()))
+        }
+    }
+
+    /// Nothing if the intervention is no crash.
+    pub fn of<Op>(what: &Intervention<Op>) -> Option<CrashMode> {
+        match what {
+            Intervention::Crash(_) => Some(CrashMode::default()),
+            Intervention::Fire(_, Some(name)) => CrashMode::named(name),
+            _ => None,
+        }
+    }
 }
 
 /// Whether a disk says that a write is durable before it is.
@@ -202,7 +220,7 @@ impl<Op> Intervention<Op> {
             Intervention::Restart(_) => InterventionKind::Restart,
             Intervention::Pause(_) => InterventionKind::Pause,
             Intervention::Resume(_) => InterventionKind::Resume,
-            Intervention::Fire(_, Some(name)) if name.starts_with(CRASH_PREFIX) => InterventionKind::Crash,
+            Intervention::Fire(_, Some(name)) if CrashMode::named(name).is_some() => InterventionKind::Crash,
             Intervention::Fire(..) => InterventionKind::Fire,
             Intervention::Clock(..) => InterventionKind::Clock,
             Intervention::Disk(..) => InterventionKind::Disk,
