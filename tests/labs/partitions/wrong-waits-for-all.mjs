@@ -1,4 +1,4 @@
-// Fails level 3: available. It answers only when all nodes have the value.
+// Fails level 2: available. It answers only when all nodes have the value.
 
 import { node, on, reply, rpc } from "./maelstrom.mjs";
 
