@@ -1,11 +1,15 @@
-//! The entries of the catalogue that are written as scripts. Each has a folder with its script, its scenarios and an
-//! `about.rs`. They all run on the engine of the protocol `script`, which gets their text as its setting.
+//! The entries of the catalogue that are written as scripts. Each has a folder with its script, its scenarios, an
+//! `about.rs` and a `sentences.rs`. They all run on the engine of the protocol `script`, which gets their text as its
+//! setting.
 //!
 //! So they add no compiled code, and their links hold only a name.
+
+mod sentence;
 
 use crate::script::PROTOCOL as SCRIPT;
 use netsplit_common::any::{AnyProtocol, Obstacle, Outset};
 use netsplit_common::{About, Impossible, Invariant, OpForm, Role, Words, words};
+use sentence::{Sentence, narrated};
 use serde_json::{Value as Json, json};
 use std::sync::LazyLock;
 
@@ -27,12 +31,15 @@ pub struct System {
     pub labels: &'static [Words],
     /// As [`About::scenarios`].
     pub scenarios: &'static [(&'static str, &'static str)],
+    /// What is told when its lines run.
+    pub(crate) sentences: &'static [Sentence],
 }
 
 macro_rules! systems {
     ($($folder:ident,)+) => {
         $(mod $folder {
             pub mod about;
+            mod sentences;
         })+
 
         /// All of them, in the order of showing.
@@ -77,6 +84,7 @@ impl System {
             }
             Err(_) => unreachable!("a text is a script"),
         };
+        let design = crate::design(self.script).expect("it was read above");
         let word = |name: &str, word: Words| {
             self.labels.iter().find(|label| label.en == name).map_or(word, |label| words(word.en, label.zh))
         };
@@ -93,6 +101,7 @@ impl System {
             ops: ops.collect::<Vec<_>>().leak(),
             invariants: invariants.collect::<Vec<_>>().leak(),
             measures: measures.collect::<Vec<_>>().leak(),
+            lines: narrated(own.lines, &design.program, self.sentences).leak(),
             scenarios: self.scenarios,
             ..*own
         }

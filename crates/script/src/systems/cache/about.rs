@@ -12,6 +12,7 @@ pub static SYSTEM: System = System {
     ),
     source: "Nishtala et al. 2013",
     script: include_str!("protocol.script"),
+    sentences: super::sentences::SENTENCES,
     labels: &[
         words("database", "数据库"),
         words("cache", "缓存"),

@@ -12,6 +12,7 @@ pub static SYSTEM: System = System {
     ),
     source: "van Renesse and Schneider 2004",
     script: include_str!("protocol.script"),
+    sentences: super::sentences::SENTENCES,
     labels: &[
         words("server", "服务器"),
         words("master", "主控节点"),

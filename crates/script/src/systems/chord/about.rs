@@ -12,6 +12,7 @@ pub static SYSTEM: System = System {
     ),
     source: "Stoica et al. 2001; Zave 2015",
     script: include_str!("protocol.script"),
+    sentences: super::sentences::SENTENCES,
     labels: &[
         words("node", "节点"),
         words("joining", "加入中"),

@@ -12,6 +12,7 @@ pub static SYSTEM: System = System {
     ),
     source: "Apache Kafka's design documents; KIP-101, KIP-279, KIP-497",
     script: include_str!("protocol.script"),
+    sentences: super::sentences::SENTENCES,
     labels: &[
         words("broker", "Broker"),
         words("controller", "控制器"),

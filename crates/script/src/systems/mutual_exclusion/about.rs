@@ -12,6 +12,7 @@ pub static SYSTEM: System = System {
     ),
     source: "Ricart and Agrawala 1981; Le Lann 1977",
     script: include_str!("protocol.script"),
+    sentences: super::sentences::SENTENCES,
     labels: &[
         words("node", "节点"),
         words("idle", "空闲"),

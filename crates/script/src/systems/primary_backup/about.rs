@@ -12,6 +12,7 @@ pub static SYSTEM: System = System {
     ),
     source: "Alsberg and Day 1976; the manuals of PostgreSQL, MySQL and Redis",
     script: include_str!("protocol.script"),
+    sentences: super::sentences::SENTENCES,
     labels: &[
         words("server", "服务器"),
         words("monitor", "监控器"),

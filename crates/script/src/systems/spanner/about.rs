@@ -12,6 +12,7 @@ pub static SYSTEM: System = System {
     ),
     source: "Corbett et al. 2012",
     script: include_str!("protocol.script"),
+    sentences: super::sentences::SENTENCES,
     labels: &[
         words("shard", "分片"),
         words("client", "客户端"),
