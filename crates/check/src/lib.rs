@@ -52,4 +52,5 @@ pub use models::kv;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::abandoned::judge_with_abandoned;
+    pub use crate::formats::failed_update::failed_update;
 }

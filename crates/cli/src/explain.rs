@@ -1,6 +1,7 @@
 //! Prints the evidence for a verdict on a history.
 
 use netsplit_check::formats::{Call, Contents, Value};
+use netsplit_check::internal::failed_update;
 use netsplit_check::verdict::{Because, Contradiction, Edge, Refutation, Verdict};
 use netsplit_check::workload::{Anomaly, Finding};
 use netsplit_text::line;
@@ -10,6 +11,9 @@ use std::io::Write;
 pub fn explain(finding: &Finding, contents: &Contents, out: &mut impl Write) -> std::io::Result<()> {
     let verdict = match finding {
         Finding::Verdict(verdict, anomaly) => {
+            if let Some((sentence, places)) = read_of_failed_update(verdict, anomaly.as_ref(), contents) {
+                return list(out, &sentence, &places, contents);
+            }
             if let Some(Anomaly { name, sentence, .. }) = anomaly {
                 writeln!(out, "  anomaly {name}: {}", line(&sentence.en))?;
             }
@@ -24,6 +28,32 @@ pub fn explain(finding: &Finding, contents: &Contents, out: &mut impl Write) -> 
         Verdict::Unknown(why) => writeln!(out, "  {why}"),
         Verdict::Fails(refutation) => refuted(refutation, contents, out),
     }
+}
+
+/// If a value that seems to come from nowhere is that of a failed update: a sentence, and the two operations.
+fn read_of_failed_update(
+    verdict: &Verdict,
+    anomaly: Option<&Anomaly>,
+    contents: &Contents,
+) -> Option<(String, [usize; 2])> {
+    let Verdict::Fails(refutation) = verdict else { return None };
+    let (heading, read) = match (&refutation.contradiction, anomaly) {
+        (Some(Contradiction::NeverWritten { read }), _) => ("", *read),
+        (_, Some(Anomaly { name: "thin-air", .. })) => ("anomaly thin-air: ", *refutation.culprits().first()?),
+        _ => return None,
+    };
+    let (place, value) = failed_update(&contents.calls, read)?;
+    let update = &contents.calls[place];
+    let reader = contents.names.client(contents.calls[read].process);
+    let (saw, did) = match update.function.as_str() {
+        "enqueue" => ("dequeued", "enqueued"),
+        "add" | "broadcast" => ("read", "added"),
+        "append" => ("read", "appended"),
+        _ => ("read", "wrote"),
+    };
+    let outcome = if update.failed { "is marked as failed" } else { "was answered false" };
+    let sentence = format!("{heading}{reader} {saw} {value}; line {} {did} {value}, but {outcome}", update.at.line);
+    Some((sentence, [place, read]))
 }
 
 fn refuted(refutation: &Refutation, contents: &Contents, out: &mut impl Write) -> std::io::Result<()> {

@@ -4,12 +4,13 @@ use crate::args::{OutputForm, RunArgs};
 use crate::input::{self, Input, InputError};
 use crate::{CommandError, ExitStatus, mended, remark};
 use netsplit_scenario::branches::Branches;
+use netsplit_scenario::internal::NO_MISTAKES;
 use netsplit_scenario::{Cursor, Link, Progress, Session, View, file, link as codec, script};
 use netsplit_sim::{EventId, Span, Time};
 use netsplit_study::flaws::{Flaw, flaws, unfinished};
 use netsplit_study::internal::Conclusion;
 use netsplit_study::performance::{measure, report};
-use netsplit_study::transcript::{self, Summary};
+use netsplit_study::transcript::{self, Summary, Violated};
 use serde_json::json;
 use std::io::Write;
 
@@ -41,12 +42,19 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
         }
         return Ok(ExitStatus::of(&conclusion));
     }
+    let mistake = input.mistake_in_file(&*session);
     if how.json {
         transcript::tell(&mut *session, |told| writeln!(out, "{}", json!(told)))?;
     } else if !how.quiet {
-        transcript::tell(&mut *session, |told| writeln!(out, "{}", input.with_file_lines(&told.text())))?;
+        transcript::tell(&mut *session, |told| {
+            let mut told = told.clone();
+            for violated in &mut told.violated {
+                place_mistake(violated, mistake.as_deref());
+            }
+            writeln!(out, "{}", told.text())
+        })?;
     }
-    let summary = transcript::summary(&*session);
+    let mut summary = transcript::summary(&*session);
     let conclusion = conclude(&*session, summary.flaws.clone());
     let comparison = conclusion.holds().is_none().then(|| mended::comparison(&input, &*session, end(&input))).flatten();
     if how.json {
@@ -55,7 +63,12 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
         let performance = report::json(&measure(&*session, how.limit), session.names());
         writeln!(out, "{}", conclusion.added_to(json!({ "performance": performance })))?;
     } else {
-        out.write_all(input.with_file_lines(&summary.text()).as_bytes())?;
+        for (_, violated) in &mut summary.invariants {
+            if let Some(violated) = violated {
+                place_mistake(violated, mistake.as_deref());
+            }
+        }
+        out.write_all(summary.text().as_bytes())?;
         measures(&*session, how.limit, OutputForm::Table, out)?;
         match comparison {
             Some(said) => writeln!(out, "verdict: {}: {said}", conclusion.word())?,
@@ -63,6 +76,15 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
         }
     }
     Ok(ExitStatus::of(&conclusion))
+}
+
+/// Replaces the evidence of a script's mistake by that of [`Input::mistake_in_file`].
+fn place_mistake(violated: &mut Violated, in_file: Option<&str>) {
+    if violated.invariant == NO_MISTAKES
+        && let Some(evidence) = in_file
+    {
+        violated.evidence = vec![evidence.to_owned()];
+    }
 }
 
 /// How well a run went.

@@ -71,7 +71,11 @@ const RUNNING: Invariant = Invariant {
     source: "docs/your-own-program.md",
 };
 
-// `netsplit_run::script` finds the events that have output by the word "print" in a line.
+/// Whether a line of a trace says that the program wrote to its standard error.
+pub fn line_prints(line: u16) -> bool {
+    line == u16::from(Line::Print)
+}
+
 lines! {
     /// What is done around the program.
     pub enum Line, LINES;

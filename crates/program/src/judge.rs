@@ -127,8 +127,14 @@ pub fn summary(recording: &dyn AnyRecording) -> Option<Summary> {
         report.remarks.extend(judge.not_given.remarks());
     }
     let mut stopped = judge.stopped.to_vec();
-    let unmet = report.findings.iter_mut().filter(|it| it.holds != Some(true)).map(|it| &mut it.sentence);
-    unmet.chain(stopped.iter_mut().map(|it| &mut it.reason)).for_each(|verdict| judge.lacking.add_to(verdict));
+    for finding in &mut report.findings {
+        if finding.holds != Some(true) {
+            judge.lacking.add_to(&mut finding.sentence, &[]);
+        }
+    }
+    for stop in &mut stopped {
+        judge.lacking.add_to(&mut stop.reason, &stop.stderr);
+    }
     Some(Summary {
         report,
         statistics,
@@ -224,10 +230,12 @@ impl Monitor<Program> for Judge {
         let Some(mut violation) = self.unreported.pop() else { return Ok(()) };
         // A stop's evidence begins with its reason, and any other ends with it.
         let evidence = &mut violation.evidence;
-        let reason = if violation.invariant == KEEPS_RUNNING { evidence.first_mut() } else { evidence.last_mut() };
+        let is_stop = violation.invariant == KEEPS_RUNNING;
+        let reason = if is_stop { evidence.first_mut() } else { evidence.last_mut() };
         if let Some(reason) = reason {
             let mut text = Bilingual { en: reason.text.clone(), zh: reason.zh.clone() };
-            self.lacking.add_to(&mut text);
+            let stop = self.stopped.iter().find(|stop| is_stop && stop.node == reason.node);
+            self.lacking.add_to(&mut text, stop.map_or(&[], |stop| &stop.stderr));
             *reason = Evidence::new(reason.node, reason.event, text);
         }
         Err(Violation { event: scene.event, ..violation })

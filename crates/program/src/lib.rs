@@ -55,6 +55,7 @@ pub use request::request;
 /// For Netsplit's own crates. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::about::line_prints;
     pub use crate::activity::Activity;
     pub use crate::config::millionths;
     pub use crate::crash::{Effect, Loss};
@@ -64,7 +65,7 @@ pub mod internal {
     pub use crate::judge::{activity, blamed_index, doubt, lacks_service, loss_in, unserved};
     pub use crate::launch::{FIRST_REVISION, REVISION};
     pub use crate::protocol::WAKE_TIMER;
-    pub use crate::shown::{LOG, LogEntry, ROLE, Replica, SHOWN_ROLES, TERM};
+    pub use crate::shown::{LogEntry, Replica, SHOWN_ROLES};
     pub use crate::tracer::{Tracer, code_of};
 
     /// Nodes in JavaScript.

@@ -3,6 +3,7 @@
 use crate::letter::{self, short};
 use netsplit_maelstrom::Body;
 use netsplit_sim::card::{Item, MOST_VALUES, Row, Value};
+use netsplit_sim::internal::{Topic, with_term};
 use netsplit_sim::{Bilingual, Localise, Prominence, told};
 use netsplit_wasi_types::shortened;
 use serde_json::Value as Json;
@@ -180,7 +181,8 @@ impl Shown {
                 Row::new(label, (text != "null").then(|| Item::number(short(text))))
             }
         };
-        let first = leading.into_iter().filter_map(|name| Some(row(name, object.field(name)?)));
+        let topics = [(ROLE, Topic::Role), (TERM, Topic::Term(number(&object, TERM))), (LOG, Topic::Log)];
+        let first = topics.into_iter().filter_map(|(name, topic)| Some(topic.mark(row(name, object.field(name)?))));
         let others = object.fields().filter(|(name, _)| !is_told(name)).map(|(name, text)| row(&name, text));
         first.chain(others).take(MOST_ROWS).collect()
     }
@@ -229,7 +231,7 @@ impl LogEntry {
     fn value(&self) -> Value {
         match self.term {
             Some(term) if self.command.is_empty() => Value::new(format!("t{term}")),
-            Some(term) => Value::new(&self.command).detailed(told!("term {term}", "任期 {term}")),
+            Some(term) => with_term(Value::new(&self.command), term).detailed(told!("term {term}", "任期 {term}")),
             None => Value::new(&self.command),
         }
     }

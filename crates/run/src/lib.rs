@@ -51,7 +51,7 @@ pub mod internal {
     pub use crate::program::kills::{unusual_crash, with_crash_modes};
     pub use crate::program::options::with_checks;
     pub use capabilities::{Capabilities, LOG};
-    pub use netsplit_protocols::script::internal::has_exceeded_event_limit;
+    pub use netsplit_protocols::script::internal::{NO_MISTAKES, RunMistake, has_exceeded_event_limit, mistake};
 
     /// Whether a scenario is the short one that its protocol opens on.
     pub fn is_intro(scenario: &crate::Scenario) -> bool {

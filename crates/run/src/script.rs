@@ -3,7 +3,7 @@
 
 use crate::catalogue::{self, SCRIPT};
 use crate::check::{Unplayable, check, check_interventions};
-use crate::internal::exam;
+use crate::internal::{Capabilities, exam};
 use crate::model::{Scenario, Workload};
 use crate::problem::Problem;
 use crate::reserved;
@@ -72,9 +72,13 @@ pub fn printed_in(session: &dyn Session, events: &[EventId]) -> Vec<(EventId, Ve
 
 /// Whether an event ran a line with `print` in it. Few do, and only for those is the node's state worth a look.
 pub fn may_print(session: &dyn Session, event: EventId) -> bool {
-    let prints =
-        |line: u16| session.about().lines.get(usize::from(line)).is_some_and(|it| it.text.en.contains("print"));
-    session.trace().lines_of(event).any(prints)
+    let Recorded::Run(recording) = session.recorded() else { return false };
+    let mut lines = session.trace().lines_of(event);
+    if let Some(design) = script::internal::running_design(recording) {
+        return lines.any(|line| script::internal::line_prints(&design, line));
+    }
+    let has_stderr = Capabilities::of_protocol(&session.scenario().protocol).needs_runtime;
+    has_stderr && lines.any(netsplit_program::internal::line_prints)
 }
 
 /// What the node of an event has printed, in the world right after it.

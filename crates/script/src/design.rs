@@ -44,6 +44,8 @@ pub struct Design {
     pub(crate) conditions: Vec<Condition>,
     /// For each of the program's lines, whether a node can run a step on it.
     pub(crate) runnable: Vec<bool>,
+    /// The lines on which a node prints.
+    pub(crate) printing: Vec<u16>,
 }
 
 /// A constant of the script that a scenario can change.

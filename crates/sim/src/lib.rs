@@ -146,6 +146,7 @@ pub type Bilingual = netsplit_text::Bilingual<String>;
 /// For Netsplit's own crates. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::card::meaning::{Topic, term_of, with_term};
     pub use crate::crash::CrashMode;
 
     /// How long a message on [`Route::Local`](crate::Route::Local) takes.

@@ -6,9 +6,9 @@ use crate::draw::phrase::first_value;
 use crate::draw::refusals::row_with_refusals;
 use crate::draw::requests::{client_rows, request_row};
 use netsplit_protocols::Arrows;
-use netsplit_scenario::program::internal::{ROLE, TERM};
 use netsplit_scenario::{NodeNow, Recorded};
 use netsplit_sim::card::{Card, Item, Row, RowKind, Value, text, words};
+use netsplit_sim::internal::Topic;
 use netsplit_sim::{Condition, EventId, Span};
 use netsplit_study::picture::{self, internal::BeforeCrashes, internal::Symbol, internal::server_count};
 use netsplit_text::internal::SharedSort;
@@ -105,14 +105,20 @@ impl NodeData {
         if let Some(card) = before {
             self.card = card;
         }
-        let mut take = |name: &str| {
-            let is_it = |row: &Row| row.label.en == name && matches!(row.items[..], [Item::Text(_)]);
-            // The card of a program that has stopped begins with the reason, which says more.
-            let row = self.card.rows.first().is_some_and(is_it).then(|| self.card.rows.remove(0))?;
-            Some(text(&row.items, &[]).en)
-        };
-        self.role = take(ROLE);
-        self.term = self.role.as_ref().and_then(|_| take(TERM));
+        // The card of a program that has stopped begins with the reason, which says more.
+        self.role = None;
+        self.term = None;
+        while let Some(row) = self.card.rows.first()
+            && let [Item::Text(_)] = row.items[..]
+        {
+            let shown = Some(text(&row.items, &[]).en);
+            match Topic::of(row) {
+                Some(Topic::Role) => self.role = shown,
+                Some(Topic::Term(_)) if self.role.is_some() => self.term = shown,
+                _ => break,
+            }
+            self.card.rows.remove(0);
+        }
     }
     /// Puts a count of votes back on a card that was just read. Only a paused run is searched for one.
     fn keep_tally(&mut self, glance: &Glance, now: &NodeNow) {

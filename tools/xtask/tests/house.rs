@@ -20,7 +20,7 @@ fn manifest_in(folder: &Path) -> String {
 }
 
 /// Every Rust file below a folder, with its path from the root, written with `/`. Files of tests are none of the code.
-fn sources(folder: &str) -> BTreeMap<String, String> {
+pub fn sources(folder: &str) -> BTreeMap<String, String> {
     let mut found = BTreeMap::new();
     let mut todo = vec![root().join(folder)];
     while let Some(path) = todo.pop() {

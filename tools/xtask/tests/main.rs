@@ -2,5 +2,6 @@
 
 mod house;
 mod modules;
+mod sentences;
 mod shared_build;
 mod source;

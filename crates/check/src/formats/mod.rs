@@ -5,6 +5,7 @@
 
 mod calls;
 mod contents;
+pub(crate) mod failed_update;
 mod jepsen;
 mod maps;
 mod names;

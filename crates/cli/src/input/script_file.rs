@@ -3,7 +3,9 @@
 use super::files::file_text;
 use super::{Input, InputError};
 use crate::remark;
-use netsplit_scenario::{Session, file, script};
+use netsplit_scenario::internal::{RunMistake, mistake};
+use netsplit_scenario::session::Recorded;
+use netsplit_scenario::{Session, file};
 use std::borrow::Cow;
 use std::ops::Range;
 use std::path::Path;
@@ -30,13 +32,37 @@ pub(super) fn with_script<'a>(name: &str, text: &'a str) -> Result<(Cow<'a, str>
     Ok((whole.into(), Some(path)))
 }
 
+/// The mistake of a run, unless its exam made it.
+fn mistake_of_script(session: &dyn Session) -> Option<&RunMistake> {
+    let Recorded::Run(recording) = session.recorded() else { return None };
+    mistake(recording).filter(|mistake| !mistake.is_in_exam)
+}
+
 impl Input {
     /// If the script made a mistake in this run, says on standard error at which line of which file.
     pub fn locate_mistake(&self, session: &dyn Session) {
-        let mistake = session.violations().iter().find_map(script::line_of_mistake);
-        if let Some(((file, above), (line, what))) = self.script_in.as_ref().zip(mistake) {
-            remark(&format!("{file}: line {}: {what}", above + line));
+        if let Some((file, above)) = &self.script_in
+            && let Some(mistake) = mistake_of_script(session)
+        {
+            remark(&format!("{file}: line {}: {}", above + mistake.line, mistake.what.en));
         }
+    }
+
+    /// If the script stands inside a scenario file: the file's name, and its line for a line of the script.
+    pub fn file_line(&self, line: u32) -> Option<(&str, u32)> {
+        let (file, above) = self.script_in.as_ref()?;
+        if *above == 0 {
+            return None;
+        }
+        Some((file, line.checked_add(*above)?))
+    }
+
+    /// The evidence of the script's mistake as a transcript has it, but with the line of the scenario file.
+    pub fn mistake_in_file(&self, session: &dyn Session) -> Option<String> {
+        let RunMistake { node, event, line, what, .. } = mistake_of_script(session)?;
+        let (file, line) = self.file_line(*line)?;
+        let name = session.names().get(node.index())?;
+        Some(format!("{event} {name} line {line} of {file}: {}", what.en))
     }
 
     /// A text in which each "line 3 of the script" names that line of the scenario file, if the script stands in one.

@@ -43,3 +43,45 @@ fn what_nobody_wrote_may_have_been_there_at_first() {
     let later = "1 :invoke :write 1\n1 :ok :write 1\n0 :invoke :read nil\n0 :ok :read 7\n";
     assert!(!said(&[], later).2.contains("--initial"));
 }
+
+/// Explains a failed update and a later read. Each is a function and its value; the read also has an answer.
+fn after_failed(model: &str, [update, value]: [&str; 2], [read, asked, answer]: [&str; 3]) -> String {
+    let history = format!(
+        "{{:process 0, :type :invoke, :f :{update}, :value {value}}}\n\
+         {{:process 0, :type :fail, :f :{update}, :value {value}}}\n\
+         {{:process 1, :type :invoke, :f :{read}, :value {asked}}}\n\
+         {{:process 1, :type :ok, :f :{read}, :value {answer}}}\n"
+    );
+    out(&run_with(&["check", "--model", model, "--explain", "-"], history.as_bytes())).to_owned()
+}
+
+#[test]
+fn a_failed_update_whose_value_was_read_is_named() {
+    for (model, update, read, did) in [
+        ("register", ["write", "52"], ["read", "nil", "52"], "wrote"),
+        ("register", ["cas", "[1 52]"], ["read", "nil", "52"], "wrote"),
+        ("register", ["write", "52"], ["cas", "[52 1]", "[52 1]"], "wrote"),
+        ("register", ["write", "[7 52]"], ["read", "[7 nil]", "[7 52]"], "wrote"),
+        ("kv", ["append", "52"], ["get", "nil", "52"], "appended"),
+        ("set", ["add", "52"], ["read", "nil", "[52]"], "added"),
+        ("set", ["add", "52"], ["contains", "52", "true"], "added"),
+        ("broadcast", ["broadcast", "52"], ["read", "nil", "[52]"], "added"),
+        ("queue", ["enqueue", "52"], ["dequeue", "nil", "52"], "enqueued"),
+        ("queue", ["enqueue", "52"], ["drain", "nil", "[52]"], "enqueued"),
+    ] {
+        let told = after_failed(model, update, read);
+        assert!(told.contains(&format!("line 1 {did} 52, but is marked as failed:")), "{model}: {told}");
+        assert!(told.contains("-> failed") && !told.contains("nobody"), "{model}: {told}");
+    }
+}
+
+#[test]
+fn a_failed_write_of_another_value_or_key_or_after_the_read_explains_nothing() {
+    for told in [
+        after_failed("register", ["write", "51"], ["read", "nil", "52"]),
+        after_failed("register", ["write", "[8 52]"], ["read", "[7 nil]", "[7 52]"]),
+        said(&[], "1 :invoke :read nil\n1 :ok :read 52\n0 :invoke :write 52\n0 :fail :write 52\n").1,
+    ] {
+        assert!(told.contains("read 52, which nobody wrote"), "{told}");
+    }
+}

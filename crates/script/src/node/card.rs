@@ -6,6 +6,7 @@ use super::{Answer, Deployment, Disk, Letter, Request, ScriptNode};
 use crate::design::NodeKind;
 use crate::value::Value;
 use netsplit_sim::card::{self, Card, Content, Item, Row, words};
+use netsplit_sim::internal::{Topic, with_term};
 use netsplit_sim::{Bilingual, told};
 use netsplit_text::internal::SharedSort;
 
@@ -55,7 +56,7 @@ fn asking(deployment: &Deployment, kind: &NodeKind, card: Card) -> Card {
 
 /// Lists and maps on the disk are what replicas hold: logs and keys.
 fn row(name: &str, value: &Value, is_durable: bool, names: &[Value]) -> Row {
-    match value {
+    let row = match value {
         Value::List(_) if is_durable => {
             Row::log(same(name), 1, length(value) as u64, |index| item(&nth(value, index as usize - 1)))
         }
@@ -65,6 +66,12 @@ fn row(name: &str, value: &Value, is_durable: bool, names: &[Value]) -> Row {
             Row::keys(same(name), pairs(value).filter_map(|(key, it)| keyed(&key.named(names), it)))
         }
         _ => Row::new(same(name), items(name, value)),
+    };
+    match (name, value) {
+        ("log", _) => Topic::Log.mark(row),
+        ("term", Value::Number(term)) => Topic::Term(u64::try_from(*term).ok()).mark(row),
+        ("term", Value::Text(term)) => Topic::Term(term.parse().ok()).mark(row),
+        _ => row,
     }
 }
 
@@ -169,7 +176,7 @@ fn datum(value: &Value) -> Option<card::Value> {
             let inner = field("value").or_else(|| field("entry"))?;
             let datum = field("key").map_or_else(|| datum(inner), |key| keyed(key, inner))?;
             Some(match field("term").map(label) {
-                Some(term) => datum.detailed(told!("term {term}", "任期 {term}")),
+                Some(term) => with_term(datum, &term).detailed(told!("term {term}", "任期 {term}")),
                 None => datum,
             })
         }

@@ -48,6 +48,9 @@ impl Reader<'_> {
         }
         if self.token().is_some_and(|token| token.kind == Kind::Name) {
             let is_builtin = matches!(word, "print" | "assert") && self.after(1) != "=" && !self.is_declared(word);
+            if is_builtin && word == "print" && self.drawing.is_none() {
+                self.design.printing.push(line);
+            }
             let deed = if is_builtin { self.print_or_assert()? } else { self.named_step()? };
             return Ok(Step { span: self.since(from), line, deed });
         }

@@ -19,7 +19,9 @@ use netsplit_common::shared::calm::Healed;
 use netsplit_common::shared::flood::Flood;
 use netsplit_sim::digest::StateHasher;
 use netsplit_sim::ordered::Set;
-use netsplit_sim::{Bilingual, Evidence, Fixed, Monitor, NodeId, Reported, Scene, Span, Time, Violation, World, told};
+use netsplit_sim::{
+    Bilingual, EventId, Evidence, Fixed, Monitor, NodeId, Reported, Scene, Span, Time, Violation, World, told,
+};
 use std::hash::Hash;
 use std::sync::Arc;
 
@@ -42,6 +44,8 @@ pub struct Judge {
     reported: Reported,
     /// What each violated invariant of the script or its exam had read.
     pub(super) failed: Vec<Arc<Reads>>,
+    /// The first mistake of the latest event, or the one that was reported.
+    mistake: Option<Arc<RunMistake>>,
     flood: Flood,
     answers: Answers,
     healed: Healed,
@@ -78,7 +82,11 @@ impl Monitor<Script> for Judge {
         self.meet(scene);
         self.disks.after(scene);
         self.note_crash(scene);
-        let mut found = vec![gone_wrong(scene), self.flood.after(scene, scene.world.size().pow(2))];
+        if !self.reported.has(NO_MISTAKES) {
+            // An event reports one violation, so an earlier mistake may have been passed over.
+            self.mistake = None;
+        }
+        let mut found = vec![self.gone_wrong(scene), self.flood.after(scene, scene.world.size().pow(2))];
         self.check_invariants(scene, works_since, &mut found);
         if self.usage.count(scene) {
             self.usage.measured(self.bytes(scene.world));
@@ -147,6 +155,17 @@ impl Judge {
         }
     }
 
+    /// Fails if the script of the event's node has made a mistake.
+    fn gone_wrong(&mut self, scene: &Scene<Script>) -> Result<(), Violation> {
+        let Some(node) = scene.node else { return Ok(()) };
+        let Some(view) = scene.world.view(node) else { return Ok(()) };
+        let Some(mistake) = view.mistake() else { return Ok(()) };
+        let mistake = RunMistake::new(scene, node, view.program(), mistake);
+        let violation = mistake.violation();
+        self.mistake.get_or_insert(Arc::new(mistake));
+        Err(violation)
+    }
+
     /// Too many crashes end the promise of answers.
     fn note_crash(&mut self, scene: &Scene<Script>) {
         let Some(node) = scene.node.filter(|node| scene.world.view(*node).is_none()) else { return };
@@ -190,7 +209,7 @@ impl Judge {
                             check.held = inputs.held(scene, ghosts.clone(), cost).map(Arc::new);
                         }
                     }
-                    Outcome::Fails(violation, read, ghosts) => {
+                    Outcome::Fails(violation, kinds, read, ghosts) => {
                         let since = *check.fails_since.get_or_insert(now);
                         let is_late = |deadline: &Deadline| {
                             let awaits_request = !program.requests.is_empty() && scene.history.operations().is_empty();
@@ -198,12 +217,14 @@ impl Judge {
                                 || deadline.has_passed(scene, since, &self.healed)
                         };
                         if check.deadline.as_ref().is_none_or(is_late) {
-                            self.failed.push(Arc::new(Reads::of(scene, design, invariant, read, ghosts)));
+                            self.failed.push(Arc::new(Reads::of(scene, design, invariant, read, ghosts, kinds)));
                             found.push(Err(violation));
                         }
                     }
                     Outcome::Mistaken(mistake) => {
-                        found.push(Err(mistaken(scene, scene.node.unwrap_or(NodeId(0)), program, &mistake)));
+                        let mistake = RunMistake::new(scene, scene.node.unwrap_or(NodeId(0)), program, &mistake);
+                        found.push(Err(mistake.violation()));
+                        self.mistake.get_or_insert(Arc::new(mistake));
                     }
                 }
                 check.steps = cost.steps;
@@ -232,30 +253,50 @@ pub fn has_exceeded_event_limit(recording: &dyn AnyRecording) -> bool {
     judge.is_some_and(|judge| judge.usage.has_exceeded_event_limit)
 }
 
-/// A node whose script made a mistake.
-fn gone_wrong(scene: &Scene<Script>) -> Result<(), Violation> {
-    let Some((node, view)) = scene.node.and_then(|node| Some((node, scene.world.view(node)?))) else { return Ok(()) };
-    match view.mistake() {
-        Some(mistake) => Err(mistaken(scene, node, view.program(), mistake)),
-        None => Ok(()),
+/// A mistake that a script or its exam made while it ran.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct RunMistake {
+    /// The node that made it. For a mistake of an invariant, the node of the event.
+    pub node: NodeId,
+    /// The event in which it was made.
+    pub event: EventId,
+    /// The line of the script or the exam, from 1.
+    pub line: u32,
+    /// Whether that is a line of the exam.
+    pub is_in_exam: bool,
+    /// What is wrong there.
+    pub what: Bilingual,
+}
+
+impl RunMistake {
+    fn new(scene: &Scene<Script>, node: NodeId, program: &Program, mistake: &Mistake) -> RunMistake {
+        let (line, _) = mistake.place(&program.text);
+        let in_exam = |node: &ScriptNode| node.exam().is_some_and(|exam| std::ptr::eq(&**exam, program));
+        let is_in_exam = scene.world.ids().find_map(|node| scene.world.view(node)).is_some_and(in_exam);
+        RunMistake { node, event: scene.event, line: line as u32, is_in_exam, what: mistake.what.clone() }
+    }
+
+    fn violation(&self) -> Violation {
+        let RunMistake { node, event, line, what, .. } = self;
+        let text = if self.is_in_exam {
+            told!([what], "line {line} of the exam: {what}", "考题第 {line} 行：{what}")
+        } else {
+            told!([what], "line {line} of the script: {what}", "脚本第 {line} 行：{what}")
+        };
+        Violation { invariant: NO_MISTAKES, event: *event, evidence: vec![Evidence::new(*node, *event, text)] }
     }
 }
 
-fn mistaken(scene: &Scene<Script>, node: NodeId, program: &Program, mistake: &Mistake) -> Violation {
-    let (line, _) = mistake.place(&program.text);
-    let what = &mistake.what;
-    let in_exam = |node: &ScriptNode| node.exam().is_some_and(|exam| std::ptr::eq(&**exam, program));
-    let text = if scene.world.ids().find_map(|node| scene.world.view(node)).is_some_and(in_exam) {
-        told!([what], "line {line} of the exam: {what}", "考题第 {line} 行：{what}")
-    } else {
-        told!([what], "line {line} of the script: {what}", "脚本第 {line} 行：{what}")
-    };
-    Violation { invariant: NO_MISTAKES, event: scene.event, evidence: vec![Evidence::new(node, scene.event, text)] }
+/// The mistake that has violated [`NO_MISTAKES`] in a recording, wherever its cursor is.
+pub fn mistake(recording: &dyn AnyRecording) -> Option<&RunMistake> {
+    let judge = recording.monitor()?.downcast_ref::<Judge>()?;
+    if judge.reported.has(NO_MISTAKES) { judge.mistake.as_deref() } else { None }
 }
 
 /// The line of the script, from 1, at which a node made a mistake, and what is wrong there, in English. Nothing for other
 /// violations.
 pub fn line_of_mistake(violation: &Violation) -> Option<(u32, &str)> {
+    // A released violation has only its sentence. Our own code asks `mistake`.
     let evidence = violation.evidence.first().filter(|_| violation.invariant == NO_MISTAKES)?;
     let (line, what) = evidence.text.strip_prefix("line ")?.split_once(" of the script: ")?;
     Some((line.parse().ok()?, what))

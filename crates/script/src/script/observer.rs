@@ -2,6 +2,7 @@
 
 use super::durable::Disks;
 use super::inputs::{Inputs, Read};
+use super::reads::EvidenceKind;
 use crate::cost::Cost;
 use crate::machine::{Act, Host, Machine, State};
 use crate::node::{Deployment, list_of};
@@ -10,6 +11,7 @@ use crate::read::DURABLE;
 use crate::{Answer, Mistake, Program, Request, Script, Value, Wrong};
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{EventId, Evidence, NodeId, Operation, Scene, Span, Violation, told};
+use netsplit_text::internal::SharedSort;
 use std::cell::{OnceCell, RefCell};
 
 /// An invariant's view of all nodes.
@@ -30,8 +32,8 @@ pub(super) struct Observer<'a, 's> {
 /// How a run of an invariant ended.
 pub(super) enum Outcome {
     Holds(Inputs),
-    /// With the variables that decided it, and the ghost variables at that moment.
-    Fails(Violation, Vec<Read>, Vec<Value>),
+    /// With the kinds of its evidence, the variables that decided it, and the ghost variables at that moment.
+    Fails(Violation, Vec<EvidenceKind>, Vec<Read>, Vec<Value>),
     Mistaken(Box<Mistake>),
 }
 
@@ -67,12 +69,21 @@ impl<'a, 's> Observer<'a, 's> {
             let somewhere = here.or(read.last().map(|(node, ..)| *node)).unwrap_or(NodeId(0));
             let nodes = if nodes.is_empty() { vec![somewhere] } else { nodes };
             let event = self.scene.event;
-            let seen = |node| Evidence::new(node, self.scene.world.latest(node), reason(&why));
-            let losses = self.losses.take().into_iter().filter(|(node, ..)| nodes.contains(node));
-            let mut evidence: Vec<_> = losses.map(lost_write).collect();
-            evidence.extend(nodes.into_iter().filter(|node| self.scene.world.has(*node)).map(seen));
-            Evidence::sort(&mut evidence);
-            return Outcome::Fails(Violation { invariant: invariant.name, event, evidence }, read, ghosts);
+            let mut pieces = Vec::new();
+            for (node, crash, name) in self.losses.take() {
+                if nodes.contains(&node) {
+                    pieces.push((lost_write(node, crash, name), EvidenceKind::LostWrite(name)));
+                }
+            }
+            for node in nodes {
+                if self.scene.world.has(node) {
+                    let seen = Evidence::new(node, self.scene.world.latest(node), reason(&why));
+                    pieces.push((seen, EvidenceKind::OwnWords));
+                }
+            }
+            pieces.shared_sort_by_key(|(piece, _)| piece.event);
+            let (evidence, kinds) = pieces.into_iter().unzip();
+            return Outcome::Fails(Violation { invariant: invariant.name, event, evidence }, kinds, read, ghosts);
         }
         done.map_or_else(Outcome::Mistaken, |_| Outcome::Holds(self.inputs.take()))
     }
@@ -104,7 +115,7 @@ fn reason(why: &Value) -> netsplit_sim::Bilingual {
     told!("{en}", "{zh}")
 }
 
-fn lost_write((node, crash, name): (NodeId, EventId, &str)) -> Evidence {
+fn lost_write(node: NodeId, crash: EventId, name: &str) -> Evidence {
     let text = told!(
         "crashed before its write of `{name}` was durable: the write was lost",
         "在 `{name}` 的写入持久化之前崩溃：该写入已丢失"

@@ -18,6 +18,17 @@ pub struct Reads {
     pub ghosts: Vec<(&'static str, Value)>,
     /// Whether it was declared with `eventually`.
     pub is_liveness: bool,
+    /// One for each piece of the violation's evidence, in the same order.
+    pub evidence: Vec<EvidenceKind>,
+}
+
+/// What a piece of evidence says, where an invariant of a script or an exam is violated.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum EvidenceKind {
+    /// The author's words after `fail`. They may have any grammar.
+    OwnWords,
+    /// A crash lost a write of this variable.
+    LostWrite(&'static str),
 }
 
 impl Reads {
@@ -27,6 +38,7 @@ impl Reads {
         invariant: &Invariant,
         read: Vec<Read>,
         ghosts: Vec<Value>,
+        evidence: Vec<EvidenceKind>,
     ) -> Reads {
         let variable = |(node, place, value)| Some((node, scene.world.view(node)?.name_at(place)?, value));
         let lines = design.program.lines.get(usize::from(invariant.handler.line)..).unwrap_or_default();
@@ -39,6 +51,7 @@ impl Reads {
             variables: read.into_iter().filter_map(variable).collect(),
             ghosts: ghosts.filter(|(name, _)| is_named(name)).collect(),
             is_liveness: design.eventually.iter().any(|(name, _)| *name == invariant.name),
+            evidence,
         }
     }
 }
@@ -57,6 +70,11 @@ pub fn running_design(recording: &dyn AnyRecording) -> Option<Arc<Design>> {
 /// A ghost variable of an invariant, after the latest recorded event.
 pub fn ghost<'a>(recording: &'a dyn AnyRecording, invariant: &str, name: &str) -> Option<&'a Value> {
     recording.monitor()?.downcast_ref::<Judge>()?.ghost(invariant, name)
+}
+
+/// Whether a line of a script has a `print` step.
+pub fn line_prints(design: &Design, line: u16) -> bool {
+    design.printing.contains(&line)
 }
 
 /// The lines that set a variable of a kind of node, or a part of it, as indices of the program's lines.

@@ -1,5 +1,6 @@
 //! The pieces that cards and messages are made of.
 
+use super::meaning::Meaning;
 use crate::{Bilingual, Localise, NodeId, Span, told};
 use std::fmt::Display;
 
@@ -149,12 +150,13 @@ pub struct Value {
     pub neutral: bool,
     /// What tells it from an equal value, shown where there is room: `term 2`.
     pub detail: Option<Bilingual>,
+    pub(super) term: Meaning<String>,
 }
 
 impl Value {
     /// A settled value.
     pub fn new(text: impl Display) -> Value {
-        Value { key: None, text: text.to_string(), settled: true, neutral: false, detail: None }
+        Value { key: None, text: text.to_string(), settled: true, neutral: false, detail: None, term: Meaning(None) }
     }
     /// The settled value of a key: `x=2`.
     pub fn keyed(key: impl Display, text: impl Display) -> Value {

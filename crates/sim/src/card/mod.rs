@@ -11,11 +11,13 @@
 //! ```
 
 mod item;
+pub(crate) mod meaning;
 
 pub use item::{Item, Value, text};
 pub use netsplit_text::{Words, words};
 
 use crate::{Bilingual, Localise, NodeId, told};
+use meaning::{Meaning, Topic};
 
 /// A row keeps at most so many of its values. The table of replicas shows them all, and a card as many as fit.
 pub const MOST_VALUES: usize = 32;
@@ -71,6 +73,7 @@ pub struct Row {
     /// Whether an [`Item::No`] in it is part of the protocol, such as an abort, and no failure.
     #[doc(hidden)]
     pub may_refuse: bool,
+    topic: Meaning<Topic>,
 }
 
 /// What the items of a row are. Logs and keys are also lined up in the table of replicas.
@@ -105,11 +108,19 @@ impl Row {
             kind: RowKind::Log,
             more: first - 1,
             may_refuse: false,
+            topic: Meaning(None),
         }
     }
     /// A logical clock: [`Item::Vector`] or [`Item::number`].
     pub fn clock(label: impl Localise, stamp: Item) -> Row {
-        Row { label: label.localise(), items: vec![stamp], kind: RowKind::Clock, more: 0, may_refuse: false }
+        Row {
+            label: label.localise(),
+            items: vec![stamp],
+            kind: RowKind::Clock,
+            more: 0,
+            may_refuse: false,
+            topic: Meaning(None),
+        }
     }
     /// Says that a no in the row is no failure.
     #[doc(hidden)]
@@ -137,7 +148,7 @@ impl Row {
             (least, Some(most)) if least == most => least,
             _ => all.count(),
         };
-        Row { label, items, kind, more: more as u64, may_refuse: false }
+        Row { label, items, kind, more: more as u64, may_refuse: false, topic: Meaning(None) }
     }
 }
 

@@ -139,18 +139,22 @@ fn add_ticks(ruler: &mut Ruler, recording: &dyn AnyRecording) {
 fn add_outages(ruler: &mut Ruler, recording: &dyn AnyRecording) {
     let (trace, events, start) = (recording.trace(), recording.world().events(), ruler.start());
     let (crashed, paused) = (Item::note(words("crashed", "已崩溃")), Item::note(words("paused", "已暂停")));
+    let mut are_down = vec![false; ruler.lanes.len()];
     for fault in trace.faults().iter().take_while(|fault| fault.event.0 < events) {
         let Some(at) = trace.event(fault.event).map(|row| row.at) else { continue };
-        for lane in ruler.lanes.iter_mut().filter(|lane| fault.aim.nodes.contains(&lane.node)) {
+        for (lane, is_down) in ruler.lanes.iter_mut().zip(&mut are_down) {
+            if !fault.aim.nodes.contains(&lane.node) {
+                continue;
+            }
             let open = lane.outages.last_mut().filter(|outage| outage.until == Time::NEVER);
-            let is_down = open.as_ref().is_some_and(|outage| outage.label.contains(&crashed));
             let begins = match fault.kind {
-                InterventionKind::Crash | InterventionKind::Wipe if !is_down => Some(&crashed),
+                InterventionKind::Crash | InterventionKind::Wipe if !*is_down => Some(&crashed),
                 InterventionKind::Pause if open.is_none() => Some(&paused),
-                InterventionKind::Restart if is_down => None,
-                InterventionKind::Resume if !is_down => None,
+                InterventionKind::Restart if *is_down => None,
+                InterventionKind::Resume if !*is_down => None,
                 _ => continue,
             };
+            *is_down = matches!(fault.kind, InterventionKind::Crash | InterventionKind::Wipe);
             if let Some(outage) = open {
                 outage.until = at;
             }

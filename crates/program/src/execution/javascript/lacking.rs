@@ -1,6 +1,7 @@
 //! Remembers what nodes have asked for that Node.js has, and the simulation has not. A node may catch the refusal and go
 //! wrong much later, so a test that does not pass names it.
 
+use super::stop::UNCAUGHT;
 use netsplit_sim::{Bilingual, told};
 use netsplit_wasi_types::shortened;
 use std::rc::Rc;
@@ -43,10 +44,13 @@ impl Lacking {
         (!names.is_empty()).then(|| Bilingual::list(&names))
     }
 
-    /// Adds the names that a verdict does not have yet.
-    pub fn add_to(&self, verdict: &mut Bilingual) {
-        let is_news = |name: &&String| !verdict.en.contains(&format!("has no {name}."));
-        let names: Vec<String> = self.0.iter().filter(is_news).cloned().collect();
+    /// Adds the names to a verdict. If that says why a node has stopped, `stderr` is the end of the node's standard error.
+    pub fn add_to(&self, verdict: &mut Bilingual, stderr: &[String]) {
+        let mut names = self.0.to_vec();
+        // The verdict quotes an uncaught exception, so a refusal of `lacking.js` is named already.
+        if let Some(exception) = stderr.iter().rfind(|line| line.contains(UNCAUGHT)) {
+            names.retain(|name| !exception.contains(&format!("has no {name}.")));
+        }
         if names.is_empty() {
             return;
         }

@@ -9,6 +9,8 @@ use serde::Deserialize;
 
 /// What `sample.js` prints before a [`Busy`].
 const MARK: &str = "\u{1}netsplit:busy ";
+/// What `main.js` prints before an exception that ends the node.
+pub(super) const UNCAUGHT: &str = "Uncaught ";
 const LONGEST_EXCEPTION: usize = 300;
 const LONGEST_CODE: usize = 100;
 const LONGEST_BODY: usize = 60;
@@ -86,7 +88,7 @@ fn last_input<'a>(mut received: impl Iterator<Item = &'a Message>) -> Option<Bil
 /// `main.js` prints an uncaught exception and then its stack, perhaps behind a line that the node has not finished.
 fn exception(stderr: &[String], bundle: &[u8]) -> Option<Bilingual> {
     let (at, (_, first)) =
-        stderr.iter().enumerate().rev().find_map(|(at, line)| Some((at, line.split_once("Uncaught ")?)))?;
+        stderr.iter().enumerate().rev().find_map(|(at, line)| Some((at, line.split_once(UNCAUGHT)?)))?;
     let rest = &stderr[at + 1..];
     let calls = rest.iter().rev().take_while(|line| line.starts_with("    at ")).count();
     let (message, stack) = rest.split_at(rest.len() - calls);

@@ -2,6 +2,7 @@
 
 use super::kv::{Op, Ret, Store};
 use netsplit_sim::card::{Item, Row, Value, words};
+use netsplit_sim::internal::Topic;
 
 /// An operation as an entry of a log, or on a message: `x=2`, `get x`.
 pub fn entry(op: &Op) -> Value {
@@ -15,13 +16,13 @@ pub fn entry(op: &Op) -> Value {
 pub fn request(op: &Op) -> Row {
     match op {
         Op::Put { .. } => Row::new(words("write", "写入"), [entry(op).into()]),
-        Op::Get { key } => Row::new(words("read", "读取"), [Item::number(key)]),
+        Op::Get { key } => Topic::Read.mark(Row::new(words("read", "读取"), [Item::number(key)])),
         Op::Delete { key } => Row::new(words("delete", "删除"), [Item::number(key)]),
         Op::Cas { expect, .. } => {
             let condition = Item::group([Item::note(words("if", "若为")), Value::new(expect).into()]);
             Row::new(words("write", "写入"), [entry(op).into(), condition])
         }
-        Op::Keys {} => Row::new(words("read", "读取"), [Item::word(words("all keys", "所有键"))]),
+        Op::Keys {} => Topic::Read.mark(Row::new(words("read", "读取"), [Item::word(words("all keys", "所有键"))])),
     }
 }
 

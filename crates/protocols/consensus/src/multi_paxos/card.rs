@@ -6,6 +6,7 @@ use super::{
 use netsplit_common::shared::disk_card::{entry_at, with_crashed};
 use netsplit_common::shared::kv_card;
 use netsplit_sim::card::{Card, Content, Item, Quorum, Row, Value, Words, words};
+use netsplit_sim::internal::{Topic, with_term};
 use netsplit_sim::{World, told};
 
 pub(super) use kv_card::request;
@@ -52,12 +53,17 @@ pub(super) fn leader(leader: &Leader) -> Card {
         }
     };
     let ballot = Some(leader.ballot()).filter(|ballot| ballot.round > 0);
-    Card::new([proposes, answers, Row::new(BALLOT, ballot.map(Item::number))])
+    leader_card(proposes, answers, ballot.map(Item::number))
+}
+
+fn leader_card(proposes: Row, answers: Row, ballot: Option<Item>) -> Card {
+    let ballot = Row::new(BALLOT, ballot);
+    Card::new([Topic::Proposals.mark(proposes), Topic::Answers.mark(answers), Topic::Ballot.mark(ballot)])
 }
 
 pub(super) fn crashed_leader(last: &LastRound) -> Card {
     let round = (last.0 > 0).then(|| Item::word(told!("round {}", "第 {} 轮", last.0)));
-    Card::new([Row::new(PROPOSES, []), Row::new(ANSWERS, []), Row::new(BALLOT, round)])
+    leader_card(Row::new(PROPOSES, []), Row::new(ANSWERS, []), round)
 }
 
 /// An acceptor never learns what is decided, so all its values are pending.
@@ -66,12 +72,12 @@ pub(super) fn acceptor(settings: &Settings, vows: &Vows) -> Card {
         let vote = vows.accepted.get(&slot)?;
         Some(accepted_in(&vote.command, vote.ballot))
     });
-    Card::new([accepted, Row::new(ADOPTED, vows.adopted.map(ballot))])
+    Card::new([Topic::Log.mark(accepted), Topic::Ballot.mark(Row::new(ADOPTED, vows.adopted.map(ballot)))])
         .voting(settings.majority(), settings.acceptors.len())
 }
 
 fn accepted_in(it: &Command, ballot: Ballot) -> Value {
-    command(it, false).detailed(told!("ballot {ballot}", "轮次 {ballot}"))
+    with_term(command(it, false), ballot).detailed(told!("ballot {ballot}", "轮次 {ballot}"))
 }
 
 fn ballot(ballot: Ballot) -> Item {

@@ -7,6 +7,7 @@ use super::{
 use netsplit_common::shared::disk_card::{entry_at, with_crashed};
 use netsplit_common::shared::{kv, kv_card};
 use netsplit_sim::card::{Card, Content, Item, MOST_VALUES, Quorum, Row, RowKind, Value, Words, words};
+use netsplit_sim::internal::{Topic, with_term};
 use netsplit_sim::{NodeId, Span, World, told};
 use std::cmp::Reverse;
 
@@ -62,7 +63,7 @@ fn entry(entry: &Entry) -> Value {
             Value::new(format!("config {}{next}", configuration.servers.len())).neutral()
         }
     };
-    value.detailed(told!("term {}", "任期 {}", entry.term))
+    with_term(value, entry.term).detailed(told!("term {}", "任期 {}", entry.term))
 }
 
 /// Whom a server follows or has voted for, or whose answers it is counting.
@@ -80,11 +81,12 @@ fn election(server: &Server, counted: Span) -> Row {
             if let Some(transfer) = *server.transfer {
                 Row::new(words("hands to", "移交给"), [Item::Node(transfer.to)])
             } else if !server.queries.none_waits() {
-                Row::new(words("confirmed", "已确认"), tally(server, |id| id == me || server.queries.confirms(id)))
+                let confirms = |id| id == me || server.queries.confirms(id);
+                Topic::Confirmations.mark(Row::new(words("confirmed", "已确认"), tally(server, confirms)))
             } else if server.commit_index >= last && server.settings.config.reads == Reads::Lease {
                 Row::new(words("lease", "租约"), [lease(server, counted)]).may_refuse()
             } else if last > 0 {
-                Row::new(words("stored by", "已存储"), tally(server, stores))
+                Topic::Copies.mark(Row::new(words("stored by", "已存储"), tally(server, stores)))
             } else {
                 Row::new(VOTED_FOR, server.disk.voted_for.map(Item::Node))
             }

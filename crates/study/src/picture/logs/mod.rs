@@ -16,9 +16,10 @@ use netsplit_protocols::multi_paxos::MultiPaxos;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_protocols::raft::Raft;
 use netsplit_run::internal::Capabilities;
-use netsplit_run::program::internal::{LOG, TERM, blamed_index, replica, shows_log};
+use netsplit_run::program::internal::{blamed_index, replica, shows_log};
 use netsplit_run::{NodeNow, Session};
-use netsplit_sim::card::{RowKind, text};
+use netsplit_sim::card::RowKind;
+use netsplit_sim::internal::Topic;
 use netsplit_sim::{Bilingual, NodeId, Prominence, World, told};
 
 /// More nodes have no room for a row each.
@@ -174,8 +175,12 @@ impl Logs {
 
 fn script_row(session: &dyn Session, now: &NodeNow) -> Option<LogRow> {
     let card = card_of(session, now.id);
-    let row = |name: &str| card.rows.iter().find(|row| row.label.en == name);
-    let log = row(LOG).filter(|row| row.kind == RowKind::Log)?;
-    let term = row(TERM).and_then(|row| text(&row.items, session.names()).en.parse().ok());
+    let log = Topic::Log.find(&card).filter(|row| row.kind == RowKind::Log)?;
+    let mut term = None;
+    for row in &card.rows {
+        if let Some(Topic::Term(number)) = Topic::of(row) {
+            term = number;
+        }
+    }
     Some(LogRow { term, compacted: 0, ..LogRow::from_card(session, now, log) })
 }

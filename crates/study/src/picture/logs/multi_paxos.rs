@@ -5,6 +5,7 @@ use super::row::{LogCell, LogRow, counted, remark};
 use crate::picture::card_of;
 use netsplit_run::Session;
 use netsplit_sim::card::{Item, MOST_VALUES, Row, text};
+use netsplit_sim::internal::Topic;
 use netsplit_sim::{Bilingual, Prominence, told};
 
 /// Leaders and acceptors have a row. The replicas take the requests, and stand where clients do.
@@ -20,30 +21,30 @@ pub(super) fn logs(session: &dyn Session, names: &[String]) -> Logs {
             row.entries.retain(|it| matches!(log.items[(it.index - log.more - 1) as usize], Item::Value(_)));
             row
         };
-        match &card_of(session, now.id).rows[..] {
-            [accepted, adopted] => {
-                let ballot = adopted.items.iter().map(|it| Item::Note(text(it.parts(), names)));
-                acceptors.push(LogRow { remark: ballot.collect(), ..row(accepted) });
+        let card = card_of(session, now.id);
+        let Some(ballot) = Topic::Ballot.find(&card) else { continue };
+        if let Some(accepted) = Topic::Log.find(&card) {
+            let adopted = ballot.items.iter().map(|it| Item::Note(text(it.parts(), names)));
+            acceptors.push(LogRow { remark: adopted.collect(), ..row(accepted) });
+        } else if let Some(proposes) = Topic::Proposals.find(&card)
+            && let Some(answers) = Topic::Answers.find(&card)
+        {
+            let mut row = row(proposes);
+            if row.prominence == Prominence::Leading {
+                row.remark = remark(if answers.items.is_empty() { ballot } else { answers });
+            } else {
+                // Only an active leader sends its proposals.
+                (row.entries, row.last) = (Vec::new(), Some(0));
             }
-            [proposes, answers, ballot] => {
-                let mut row = row(proposes);
-                if row.prominence == Prominence::Leading {
-                    row.remark = remark(if answers.items.is_empty() { ballot } else { answers });
-                } else {
-                    // Only an active leader sends its proposals.
-                    (row.entries, row.last) = (Vec::new(), Some(0));
-                }
-                if row.prominence == Prominence::Striving {
-                    (row.remark, row.supporters, row.timer) = (remark(answers), counted(&answers.items), None);
-                    let (name, ballot) = (&names[now.id.index()], text(&ballot.items, names).en);
-                    election = Some(told!(
-                        "{name} asks a majority to adopt ballot {ballot}, once for all slots",
-                        "{name} 请求多数派采用轮次 {ballot}，一次适用于所有槽位"
-                    ));
-                }
-                leaders.push(row);
+            if row.prominence == Prominence::Striving {
+                (row.remark, row.supporters, row.timer) = (remark(answers), counted(&answers.items), None);
+                let (name, ballot) = (&names[now.id.index()], text(&ballot.items, names).en);
+                election = Some(told!(
+                    "{name} asks a majority to adopt ballot {ballot}, once for all slots",
+                    "{name} 请求多数派采用轮次 {ballot}，一次适用于所有槽位"
+                ));
             }
-            _ => {}
+            leaders.push(row);
         }
     }
     mark_chosen(&mut acceptors, &leaders);

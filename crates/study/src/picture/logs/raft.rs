@@ -8,12 +8,9 @@ use crate::picture::{card_of, requests};
 use netsplit_protocols::raft::{Bug, Line, Raft, Reads, Role, Server, View};
 use netsplit_run::{NodeNow, Session};
 use netsplit_sim::card::{Item, Row, words};
+use netsplit_sim::internal::Topic;
 use netsplit_sim::{Bilingual, EventId, NodeId, World, told};
 
-/// The labels of a leader's last row, while it counts copies and while a read waits; and the label of a read.
-const STORED_BY: &str = "stored by";
-const CONFIRMED: &str = "confirmed";
-const READ: &str = "read";
 /// An overwritten entry is shown for so many events of its server.
 const RECENT: usize = 8;
 
@@ -126,7 +123,7 @@ impl Cluster<'_> {
         let (members, all) = (counted(&status.items), leader.configuration().all().count());
         let is_older = leader.log().last_term() < term;
         row.remark = remark(status);
-        if status.label.en == CONFIRMED {
+        if Topic::of(status) == Some(Topic::Confirmations) {
             (row.supporters, row.is_read) = (members, true);
             return told!(
                 "A read waits until a majority confirms that {name} still leads",
@@ -157,7 +154,7 @@ impl Cluster<'_> {
                 row.is_read = has_it && leader.settings().config.reads != Reads::Stale;
                 read
             }
-            _ if status.label.en != STORED_BY || (is_older && !is_open) => {
+            _ if Topic::of(status) != Some(Topic::Copies) || (is_older && !is_open) => {
                 told!("{name} leads term {term}", "{name} 是任期 {term} 的领导者")
             }
             _ if !is_open => told!(
@@ -245,8 +242,10 @@ impl Cluster<'_> {
             Reads::Lease => told!("the leader relies on its lease", "领导者依靠它的租约"),
             _ => told!("a majority confirmed the leader", "多数派确认了领导者"),
         };
-        let read =
-            requests(self.session).into_iter().max_by_key(|it| it.id.0).filter(|it| it.asked.label.en == READ)?;
+        let read = requests(self.session).into_iter().max_by_key(|it| it.id.0)?;
+        if Topic::of(&read.asked) != Some(Topic::Read) {
+            return None;
+        }
         let answer = read.answer?.0.into_iter().next()?;
         let Item::Value(value) = &answer else { return None };
         let (name, value) = (&self.names[read.node.index()], value_text(value));

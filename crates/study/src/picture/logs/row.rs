@@ -4,6 +4,7 @@ use crate::picture::tone::{tone, value_text};
 use netsplit_run::program::internal::{LogEntry, Replica};
 use netsplit_run::{NodeNow, Session};
 use netsplit_sim::card::{Item, MOST_VALUES, Row, Value, text};
+use netsplit_sim::internal::term_of;
 use netsplit_sim::{Bilingual, Condition, Localise, NodeId, Prominence, Span, told};
 
 /// The text of a row has so many of its last entries.
@@ -101,14 +102,14 @@ impl LogRow {
         LogRow { fault, prominence: now.face.as_ref().map(|face| face.prominence).unwrap_or_default(), ..self }
     }
 
-    /// A node with a row of its card as its log. A value's detail ends with the number of its term.
+    /// A node with a row of its card as its log.
     pub(super) fn from_card(session: &dyn Session, now: &NodeNow, log: &Row) -> LogRow {
         let cell = |(index, item): (u64, &Item)| {
             let value = match item {
                 Item::Value(value) => value.clone(),
                 _ => Value::new(text(item.parts(), session.names()).en),
             };
-            let term = value.detail.as_ref().and_then(|it| it.en.rsplit(' ').next()).map(str::to_owned);
+            let term = term_of(&value).map(str::to_owned);
             LogCell { index, command: value_text(&value), term, tone: tone(&value), is_committed: value.settled }
         };
         let (face, roles) = (now.face.as_ref(), session.about().roles);
