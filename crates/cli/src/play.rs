@@ -42,7 +42,7 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
         }
         return Ok(ExitStatus::of(&conclusion));
     }
-    let mistake = input.mistake_in_file(&*session);
+    let mistake = input.mistake_in_file(&*session).map(|(event, node, place)| format!("{event} {node} {place}"));
     if how.json {
         transcript::tell(&mut *session, |told| writeln!(out, "{}", json!(told)))?;
     } else if !how.quiet {

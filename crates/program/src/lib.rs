@@ -57,6 +57,7 @@ pub use request::request;
 pub mod internal {
     pub use crate::about::line_prints;
     pub use crate::activity::Activity;
+    pub use crate::checks::{checked_fields, is_liveness};
     pub use crate::config::millionths;
     pub use crate::crash::{Effect, Loss};
     pub use crate::deployment::{Checks, Rules};
@@ -64,8 +65,9 @@ pub mod internal {
     pub use crate::inspect::{has_power_cuts, is_waiting, latest_effects, replica, shows_log, variables};
     pub use crate::judge::{activity, blamed_index, doubt, lacks_service, loss_in, unserved};
     pub use crate::launch::{FIRST_REVISION, REVISION};
-    pub use crate::protocol::WAKE_TIMER;
-    pub use crate::shown::{LogEntry, Replica, SHOWN_ROLES};
+    pub use crate::protocol::{BEGIN_TIMER, WAKE_TIMER};
+    pub use crate::request::operation;
+    pub use crate::shown::{FIRST, LOG, LogEntry, ROLE, Replica, SHOWN_ROLES, TERM};
     pub use crate::tracer::{Tracer, code_of};
 
     /// Nodes in JavaScript.

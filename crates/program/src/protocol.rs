@@ -16,6 +16,8 @@ use std::sync::Arc;
 
 /// The engine's one timer for all of a program's timers. Links and conditions have this name, but people are not shown it.
 pub const WAKE_TIMER: &str = "tick";
+/// The name of the timer at which a program first runs, right after its node has started.
+pub const BEGIN_TIMER: &str = "begin";
 
 /// The protocol `program`.
 #[derive(Clone, Copy, Debug)]
@@ -111,7 +113,7 @@ impl Protocol for Program {
     /// All are among the labels that protocols share, which have their Chinese.
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
-            Timer::Begin => "begin",
+            Timer::Begin => BEGIN_TIMER,
             Timer::Wake => WAKE_TIMER,
             Timer::Answer => "answer",
             Timer::Check => "check",

@@ -74,6 +74,11 @@ pub fn request(op: Op) -> Value {
     serde_json::to_value(Request(op)).unwrap_or_default()
 }
 
+/// The inverse of [`request`].
+pub fn operation(request: &Value) -> Option<Op> {
+    Some(Request::deserialize(request).ok()?.0)
+}
+
 impl From<Request> for Written {
     fn from(Request(op): Request) -> Written {
         match op {

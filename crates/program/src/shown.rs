@@ -17,9 +17,11 @@ pub const ROLE: &str = "role";
 pub const TERM: &str = "term";
 pub(crate) const VOTED_FOR: &str = "votedFor";
 pub(crate) const LEADER: &str = "leader";
-/// The entries of a log, the index of the first of them, and the index of the last one that is committed.
+/// The field for the entries of a log.
 pub const LOG: &str = "log";
-pub(crate) const FIRST: &str = "first";
+/// The field for the index of the first entry that a node shows.
+pub const FIRST: &str = "first";
+/// The index of the last entry that is committed.
 pub(crate) const COMMITTED: &str = "committed";
 /// What an entry with a term holds.
 pub(crate) const OP: &str = "op";

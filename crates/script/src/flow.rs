@@ -43,7 +43,7 @@ type Sources = BTreeSet<Source>;
 pub struct Effect {
     /// The output.
     pub output: Output<'static>,
-    /// The line that computes it, or for a constant the condition that led to it; an index of the program's lines.
+    /// The statement that has it, as an index of the program's lines.
     pub line: u16,
     /// What it was computed from.
     pub data: Sources,
@@ -56,12 +56,8 @@ pub struct Effect {
 pub struct Flow {
     /// In the order in which they happened.
     pub effects: Vec<Effect>,
-    /// The variables that it read.
-    pub read: BTreeSet<&'static str>,
     /// What its conditions tested.
     pub tested: Sources,
-    /// The line of its last condition.
-    pub last_test: Option<u16>,
 }
 
 /// The flow of the event that took a path, as [`Trace::path_of`] gives it, in a run with these `bugs`.
@@ -93,7 +89,6 @@ struct Frame {
     /// What the enclosing conditions tested. A local value that they choose comes from that, too.
     enclosing: Sources,
     result: Sources,
-    last_test: Option<u16>,
     depth: usize,
 }
 
@@ -102,7 +97,6 @@ impl Walk<'_> {
         locals.resize(handler.places.into(), Sources::new());
         let mut frame = Frame { locals, depth, ..Frame::default() };
         self.block(&handler.body, &mut frame);
-        self.flow.last_test = frame.last_test.or(self.flow.last_test);
         frame.result
     }
 
@@ -123,7 +117,7 @@ impl Walk<'_> {
                         data.extend(self.read(name));
                     }
                     self.written.insert(name, data.clone());
-                    self.note(Output::Variable(name), *line, data, frame);
+                    self.note(Output::Variable(name), *line, data);
                 }
             }
             Deed::If(arms, otherwise) => {
@@ -132,7 +126,6 @@ impl Walk<'_> {
                     let (tested, was_true, was_false) = self.test(condition, frame);
                     self.flow.tested.extend(&tested);
                     frame.enclosing.extend(tested);
-                    frame.last_test = Some(*line);
                     goes_on |= was_true && self.block(arm, frame);
                     was_false
                 });
@@ -164,20 +157,20 @@ impl Walk<'_> {
                 let message = &self.design.program.messages[usize::from(*message)];
                 for (field, value) in message.fields.iter().zip(given) {
                     let data = self.sources([value], frame);
-                    self.note(Output::Field(message.name, field), *line, data, frame);
+                    self.note(Output::Field(message.name, field), *line, data);
                 }
                 self.sources([to], frame);
-                self.note(Output::Message(message.name), *line, Sources::new(), frame);
+                self.note(Output::Message(message.name), *line, Sources::new());
             }
             Deed::Reply(value, _) => {
                 let data = self.sources(value, frame);
-                self.note(Output::Answer, *line, data, frame);
+                self.note(Output::Answer, *line, data);
             }
-            Deed::Refuse(..) => self.note(Output::Answer, *line, Sources::new(), frame),
+            Deed::Refuse(..) => self.note(Output::Answer, *line, Sources::new()),
             Deed::Call(Expr { term: Term::Call(number, _), .. })
                 if Intrinsic::of(*number) == Some(Intrinsic::Abandon) =>
             {
-                self.note(Output::Answer, *line, Sources::new(), frame);
+                self.note(Output::Answer, *line, Sources::new());
             }
             Deed::Call(value) | Deed::Start(_, value, _) => drop(self.sources([value], frame)),
             Deed::Stop(_) | Deed::Fail(..) => {}
@@ -185,9 +178,7 @@ impl Walk<'_> {
         true
     }
 
-    fn note(&mut self, output: Output<'static>, line: u16, data: Sources, frame: &Frame) {
-        let is_decided = !frame.enclosing.is_empty() || !matches!(output, Output::Variable(_));
-        let line = frame.last_test.filter(|_| data.is_empty() && is_decided).unwrap_or(line);
+    fn note(&mut self, output: Output<'static>, line: u16, data: Sources) {
         self.flow.effects.push(Effect { output, line, data, tested: self.flow.tested.clone() });
     }
 
@@ -266,8 +257,7 @@ impl Walk<'_> {
         found
     }
 
-    fn read(&mut self, name: &'static str) -> Sources {
-        self.flow.read.insert(name);
+    fn read(&self, name: &'static str) -> Sources {
         self.written.get(name).cloned().unwrap_or_else(|| Sources::from([Source::Variable(name)]))
     }
 

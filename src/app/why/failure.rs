@@ -102,7 +102,7 @@ impl Why {
         let Some(story) = self.story().filter(|_| cursor.events <= self.at.events) else { return Vec::new() };
         let passed = &story.steps[..story.steps.partition_point(|step| step.event.0 < cursor.events)];
         // The story's own list holds only at its end. Before that, each node's latest step counts.
-        let at_end = story.conflicts.iter().filter(|_| passed.len() == story.steps.len()).map(|it| {
+        let at_end = story.conflicts.iter().filter(|_| passed.len() == story.steps.len()).filter_map(|it| {
             // A variable may conflict with its own earlier value.
             let it =
                 story.conflicts.iter().rfind(|last| last.node == it.node && last.variable == it.variable).unwrap_or(it);
@@ -114,7 +114,7 @@ impl Why {
                 ("", None) => value.clone(),
                 (variable, _) => format!("{variable} = {value}"),
             };
-            (it.node, Some(text))
+            Some((it.node?, Some(text)))
         });
         let latest = passed.iter().rev().filter_map(|it| Some((it.node?, it.is_conflict.then(|| it.value.clone()))));
         let (mut seen, mut marks) = (Vec::new(), Vec::new());

@@ -6,6 +6,7 @@ use crate::remark;
 use netsplit_scenario::internal::{RunMistake, mistake};
 use netsplit_scenario::session::Recorded;
 use netsplit_scenario::{Session, file};
+use netsplit_sim::EventId;
 use std::borrow::Cow;
 use std::ops::Range;
 use std::path::Path;
@@ -48,37 +49,10 @@ impl Input {
         }
     }
 
-    /// If the script stands inside a scenario file: the file's name, and its line for a line of the script.
-    pub fn file_line(&self, line: u32) -> Option<(&str, u32)> {
-        let (file, above) = self.script_in.as_ref()?;
-        if *above == 0 {
-            return None;
-        }
-        Some((file, line.checked_add(*above)?))
-    }
-
-    /// The evidence of the script's mistake as a transcript has it, but with the line of the scenario file.
-    pub fn mistake_in_file(&self, session: &dyn Session) -> Option<String> {
+    /// If the script stands inside a scenario file: the event and the node of its mistake, and that mistake with the file's line.
+    pub fn mistake_in_file<'a>(&self, session: &'a dyn Session) -> Option<(EventId, &'a str, String)> {
         let RunMistake { node, event, line, what, .. } = mistake_of_script(session)?;
-        let (file, line) = self.file_line(*line)?;
-        let name = session.names().get(node.index())?;
-        Some(format!("{event} {name} line {line} of {file}: {}", what.en))
-    }
-
-    /// A text in which each "line 3 of the script" names that line of the scenario file, if the script stands in one.
-    pub fn with_file_lines(&self, text: &str) -> String {
-        const SCRIPT: &str = " of the script: ";
-        let Some((file, above)) = self.script_in.as_ref().filter(|(_, above)| *above > 0) else {
-            return text.to_owned();
-        };
-        let moved = |part: &str| {
-            let (before, line) = part.strip_suffix(SCRIPT)?.rsplit_once("line ")?;
-            Some(format!(
-                "{before}line {} of {}: ",
-                line.parse::<u32>().ok()?.checked_add(*above)?,
-                netsplit_text::line(file)
-            ))
-        };
-        text.split_inclusive(SCRIPT).map(|part| moved(part).unwrap_or_else(|| part.to_owned())).collect()
+        let (file, above) = self.script_in.as_ref().filter(|(_, above)| *above > 0)?;
+        Some((*event, session.names().get(node.index())?, format!("line {} of {file}: {}", line + above, what.en)))
     }
 }

@@ -42,7 +42,7 @@ impl Sequence<'_> {
             lines.extend(self.arrows_at(index).filter(|it| it.received.is_none()).map(|it| self.message(it)));
             lines.extend(colour.map(|_| "end".to_owned()));
         }
-        lines.push(note(&all, &[self.say(&story.change), self.small_print(), self.say(&story.left_out)]));
+        lines.push(note(&all, &[self.say(&story.trigger), self.small_print(), self.say(&story.left_out)]));
         lines.join("\n  ") + "\n"
     }
 

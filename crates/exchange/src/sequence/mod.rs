@@ -17,7 +17,7 @@ pub(crate) mod text;
 use columns::Columns;
 use netsplit_plot::Shape;
 use netsplit_sim::NodeId;
-use netsplit_study::internal::{Arrow, Story};
+use netsplit_study::internal::{Arrow, Conflict, Story};
 use netsplit_text::{Bilingual, told};
 
 /// A story, with the names and the language in which to draw it.
@@ -87,10 +87,22 @@ impl Sequence<'_> {
         text.chars().filter_map(|letter| if letter == '`' { quotes.next() } else { Some(letter) }).collect()
     }
 
-    /// The variables that conflict, with their values. Empty if no variable does.
+    /// The variables and answers that conflict, each with its step.
     pub fn values(self) -> String {
-        let named = self.story.conflicts.iter().filter(|it| !it.variable.is_empty());
-        named.map(|it| format!("{}.{} = {}", self.name(it.node), it.variable, it.value)).collect::<Vec<_>>().join("; ")
+        let mut all = Vec::new();
+        for Conflict { node, variable, request, value, step } in &self.story.conflicts {
+            let what = match node.map(|node| self.name(node)) {
+                None => told!("the check's {variable} = {value}", "检查项的 {variable} = {value}"),
+                Some(node) if request.is_empty() => told!("{node}.{variable} = {value}", "{node}.{variable} = {value}"),
+                Some(node) if value.is_empty() => {
+                    told!("{request} at {node} → no answer", "{node}：{request} → 没有响应")
+                }
+                Some(node) => told!("{request} at {node} → {value}", "{node}：{request} → {value}"),
+            };
+            let step = step.map(|step| told!(" (step {step})", "（第 {step} 步）")).unwrap_or_default();
+            all.push(self.say(&told!([what, step], "{what}{step}", "{what}{step}")));
+        }
+        all.join("; ")
     }
 
     /// The names of the check and of the bug.
@@ -118,8 +130,8 @@ impl Sequence<'_> {
     }
 
     fn label(self, arrow: &Arrow) -> String {
-        let label = &arrow.label;
-        if arrow.is_lost { self.say(&told!("lost: {label}", "丢失：{label}")) } else { label.clone() }
+        let label = self.say(&arrow.label);
+        if arrow.is_lost { self.say(&told!("lost: {label}", "丢失：{label}")) } else { label }
     }
 
     /// An arrow within one row cannot show that other steps came while it was in flight, so its label says so.

@@ -40,7 +40,7 @@ impl Sequence<'_> {
         let banner = Rect { centre: (WIDTH / 2.0, height / 2.0), width: WIDTH - 6.0, height: height - 6.0 };
         header.insert(0, banner.shape("seq-banner"));
         let footer = paragraphs(&[
-            ("seq-strong", Font::Strong, &self.say(&story.change)),
+            ("seq-strong", Font::Strong, &self.say(&story.trigger)),
             ("seq-small seq-muted", Font::Label, &format!("{} {}", self.small_print(), self.say(&story.left_out))),
         ]);
         let rows = ([drawing.bands, drawing.shapes].concat(), drawing.height);

@@ -17,6 +17,7 @@ use netsplit_maelstrom::Finding;
 use netsplit_maelstrom::internal::finding;
 use netsplit_sim::{Bilingual, Evidence, Localise, Scene, Violation, told};
 use raft::RaftWatch;
+pub use raft::checked_fields;
 use serving::ServingWatch;
 use std::rc::Rc;
 
@@ -33,6 +34,11 @@ pub(crate) fn invariants(checks: Checks) -> Vec<&'static Invariant> {
         (checks.serves_within.is_some(), &[serving::SERVES]),
     ];
     all.into_iter().filter(|(is_asked, _)| *is_asked).flat_map(|(_, invariants)| invariants).collect()
+}
+
+/// Whether an invariant demands that something happens in time.
+pub fn is_liveness(invariant: &str) -> bool {
+    [election::STABLE.name, serving::SERVES.name].contains(&invariant)
 }
 
 #[derive(Clone, Default)]

@@ -18,10 +18,11 @@ pub fn contradiction_in_words(session: &dyn Session, wrong: &Contradiction, hist
     let (reader, other) = (history.get(reader)?, history.get(other)?);
     let (value, (found, wrote)) = (values(reader).0?, values(other));
     let (reader, other) = (name(session, reader.node), name(session, other.node));
-    let newer = wrote.clone().or(found).unwrap_or_default();
+    let newer = quoted(&wrote.clone().or(found).unwrap_or_default());
     // An operation that was refused has no values, but would have had without its answer.
     let is_refused_write =
         |op: &OpNow| values(op).1.is_none() && values(&OpNow { answer: None, ..op.clone() }).1.as_ref() == Some(&value);
+    let value = quoted(&value);
     Some(match wrong {
         Contradiction::NeverWritten { .. } if history.iter().any(is_refused_write) => told!(
             "{reader} read {value}, which only a refused request wrote.",
@@ -47,10 +48,15 @@ pub fn contradiction_in_words(session: &dyn Session, wrong: &Contradiction, hist
             "{reader} 和 {other} 都替换了 {value}，而这个值只出现过一次。"
         ),
         Contradiction::RefusedWrongly { .. } => told!(
-            "{reader} was told that the value is not {value}, although it was all the time.",
-            "{reader} 被告知当前值不是 {value}，但在此期间它一直就是这个值。"
+            "{reader} was told that the value is not {value}, although no other request had replaced it.",
+            "{reader} 被告知当前值不是 {value}，但没有别的请求替换过它。"
         ),
     })
+}
+
+/// A value of a key. `values` says `absent` for none.
+fn quoted(value: &str) -> String {
+    if value == "absent" || value.parse::<i64>().is_ok() { value.to_owned() } else { format!("\"{value}\"") }
 }
 
 /// Why one operation comes before another. Nothing if the history has no such operations.
@@ -80,7 +86,7 @@ pub fn edge_in_words(session: &dyn Session, edge: &Edge, history: &[OpNow]) -> O
 }
 
 /// An operation and its answer: `c1: get x → value 1`.
-pub(super) fn operation(session: &dyn Session, OpNow { node, op, answer, .. }: &OpNow) -> String {
+fn operation(session: &dyn Session, OpNow { node, op, answer, .. }: &OpNow) -> String {
     let answer = answer.as_ref().map_or(String::new(), |(.., answer)| format!(" → {}", form::short(answer)));
     format!("{}: {}{answer}", name(session, *node), form::asked(session.about(), op))
 }

@@ -1,30 +1,27 @@
 //! Explains a failure: a story, and the steps that led there.
 
-use super::conflict::{Conflicts, shown_by, sums};
-use super::failure::{Failure, Kind};
-use super::faults::around;
-use super::history::History;
-use super::mended::{Divergence, blame, is_cured};
-use super::narrator::{Narrator, is_lost, success};
+use super::code::code_of;
+use super::failure::Failure;
+use super::findings::Findings;
 use super::needs::{Answer, Needs, pasts};
-use super::neighbour::{Neighbour, Search};
-use super::observe::{Observed, find, in_run};
-use super::slice::{Reached, Slice};
-use super::spread::Spread;
-use super::step::Step;
-use super::story::{Story, StoryStep};
-use super::telling::Teller;
-use super::text::{Detail, Sentence, clauses};
-use super::waits::Waits;
-use netsplit_protocols::Bug;
-use netsplit_protocols::script::internal::{Output, reads};
-use netsplit_run::{OpNow, Recorded, Session};
-use netsplit_sim::{Bilingual, EventId, Localise, MsgId, NodeId, Time, told};
+use super::neighbour::Neighbour;
+use super::record::{Input, Record};
+use super::recorder::record;
+use super::step::{Step, detailed, steps};
+use super::story::Story;
+use super::text::Sentence;
+use netsplit_run::Session;
+use netsplit_sim::trace::What;
+use netsplit_sim::{Bilingual, EventId, MsgId, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// So many steps are told if nobody says otherwise, besides faults.
-pub const USUAL_STEPS: usize = 12;
+/// About so many steps stay in view if nobody says otherwise. The others are folded.
+pub const USUAL_STEPS: usize = 7;
+/// The changes and messages of so many events before a failure are looked at, and of so many after an earlier fact.
+const LAST_EVENTS: u32 = 20_000;
+const AROUND_FACT: u32 = 500;
+const MOST_EVIDENCE: usize = 24;
 
 /// Why a run failed.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -41,9 +38,9 @@ pub struct Explanation {
     /// The events that are enough to cause it. Nothing if no set of events is, as for a wait that never ends. For a
     /// program's test, the whole causal past.
     pub needed: Option<Answer>,
-    /// The steps that matter, in the order of the run. One step can stand for several events.
+    /// The steps that are not folded, in the order of the run.
     pub steps: Vec<Step>,
-    /// How many more steps there are than were asked for.
+    /// How many steps are folded.
     pub untold: usize,
     /// Always empty: all steps have the values of the run.
     pub differing: Vec<EventId>,
@@ -94,7 +91,7 @@ impl Chance {
     }
 }
 
-/// Explains a failure of a run in at most `most_steps` steps, besides its faults and the events that its evidence names. The
+/// Explains a failure of a run in about `most_steps` steps. Its evidence and its triggers may take more. The
 /// work is bounded: some seconds at most, besides replaying the run a few times. The cursor ends where it was.
 pub fn explain(session: &mut dyn Session, failure: &Failure, most_steps: usize) -> Explanation {
     explain_with_progress(session, failure, most_steps, &mut |_| {})
@@ -109,15 +106,7 @@ pub fn explain_with_progress(
 ) -> Explanation {
     let cursor = session.cursor();
     session.seek(cursor.events.max(failure.event.0.saturating_add(1)));
-    let narrator = Narrator::of(session);
-    let end = failure.shows_at(&narrator);
-    let history = History::of(&narrator, end);
-    progress(10);
-    // Each excerpt of a program would start its nodes again.
-    let needed = (!narrator.is_test).then(|| needed(&narrator, &history, failure, progress)).flatten();
-    let findings = Findings::of(&narrator, &history, failure, needed, end);
-    progress(80);
-    let explanation = findings.tell(most_steps);
+    let explanation = explain_played(session, failure, most_steps, progress);
     session.seek(cursor.events);
     if session.cursor().time < cursor.time {
         session.seek_time(cursor.time);
@@ -125,10 +114,77 @@ pub fn explain_with_progress(
     explanation
 }
 
-fn needed(narrator: &Narrator, history: &History, failure: &Failure, progress: &mut dyn FnMut(u8)) -> Option<Answer> {
+fn explain_played(
+    session: &dyn Session,
+    failure: &Failure,
+    most_steps: usize,
+    progress: &mut dyn FnMut(u8),
+) -> Explanation {
+    let code = code_of(session);
+    let facts = failure.events();
+    let last = failure.last;
+    let is_wanted =
+        |event: EventId| last.0 - event.0 < LAST_EVENTS || facts.iter().any(|it| it.0.abs_diff(event.0) < AROUND_FACT);
+    let record = record(session, &*code, last, &is_wanted);
+    progress(10);
+    // Each excerpt of a program would start its nodes again.
+    let needed = if code.has_hidden_state() {
+        let events = Vec::from_iter(pasts(session.trace(), &facts));
+        Some(Answer { minimal: false, of: last.0 + 1, past: events.len() as u32, events })
+    } else {
+        needed(session, failure, Some(&record), progress)
+    };
+    let minimal = needed.as_ref().filter(|it| it.minimal).map(|it| &it.events[..]);
+    let mut findings = Findings::of(session, failure, (&record, &*code), minimal, needed.is_none());
+    progress(90);
+    findings.outline.fold(most_steps);
+    let drawn = findings.story();
+    let shown: Vec<_> = drawn.steps.iter().filter(|step| !step.is_folded).map(|step| step.event).collect();
+    let evidence: Vec<_> = failure.evidence.iter().take(MOST_EVIDENCE).cloned().chain(findings.waits()).collect();
+    let neighbour = findings.neighbour();
+    let mut story = vec![Sentence::at(failure.event, failure.sentence(&|_| None))];
+    story.extend(sentence(&drawn.cause).into_iter().chain(neighbour.as_ref().map(|it| it.change.clone())));
+    let mut events = BTreeSet::from_iter(findings.outline.events());
+    events.extend(story.iter().chain(&evidence).filter_map(|sentence| sentence.event));
+    // A message is drawn from the event that released it.
+    events.extend(drawn.arrows.iter().filter_map(|arrow| Some(session.trace().message(arrow.message)?.cause)));
+    let lost: BTreeSet<_> = drawn.arrows.iter().filter(|arrow| arrow.is_lost).map(|arrow| arrow.message).collect();
+    let decisive = findings.bug.as_ref().and_then(|bug| {
+        let mut step = detailed(&record, &*code, &[bug.event], true).pop()?;
+        step.details.extend(bug.details(session));
+        Some(step)
+    });
+    Explanation {
+        story,
+        evidence,
+        decisive,
+        chances: Vec::new(),
+        needed: needed.clone(),
+        steps: detailed(&record, &*code, &shown, !code.is_narrated()),
+        untold: drawn.steps.len() - shown.len(),
+        differing: Vec::new(),
+        events: Vec::from_iter(events),
+        lost: Vec::from_iter(lost),
+        neighbour,
+        left_out: sentence(&drawn.left_out),
+        drawn,
+    }
+}
+
+fn sentence(text: &Bilingual) -> Option<Sentence> {
+    (!text.en.is_empty()).then(|| Sentence::plain(text.clone()))
+}
+
+fn needed(
+    session: &dyn Session,
+    failure: &Failure,
+    record: Option<&Record>,
+    progress: &mut dyn FnMut(u8),
+) -> Option<Answer> {
     let goal = failure.goal()?;
-    let busy = history.without_idle(narrator, &goal.roots(), failure.event);
-    let (mut needs, mut said) = (Needs::towards(narrator.session, goal).ok()?.guessing(&busy), 0);
+    let guess = record.map(|record| without_polls(session, record, &goal.roots()));
+    let mut needs = Needs::towards(session, goal).ok()?.guessing(&guess.unwrap_or_default());
+    let mut said = 0;
     while !needs.go_on() {
         let percent = 10 + needs.percent_spent() / 10 * 7;
         if std::mem::replace(&mut said, percent) != percent {
@@ -138,275 +194,35 @@ fn needed(narrator: &Narrator, history: &History, failure: &Failure, progress: &
     needs.answer().ok()
 }
 
+/// A first guess of the needed events: those that change or answer something, `roots`, and what sets them off.
+fn without_polls(session: &dyn Session, record: &Record, roots: &[EventId]) -> Vec<EventId> {
+    let mut kept: BTreeSet<EventId> = roots.iter().copied().collect();
+    kept.extend(record.requests.iter().filter_map(|request| request.ended));
+    let mut arming = BTreeSet::new();
+    for (event, row) in session.trace().events_in(0..record.events.len() as u32).rev() {
+        let is_reaction = matches!(record[event].input, Input::Message(_) | Input::Timer(_) | Input::Continues(_));
+        let is_poll = is_reaction && record[event].changes.is_empty() && !kept.contains(&event);
+        if is_poll && !arming.contains(&event) {
+            continue;
+        }
+        kept.insert(event);
+        // A timer that is overdue expires whoever started it, so the chain of a periodic one can end at a poll.
+        if !matches!(row.what, What::Timer(_)) {
+            kept.extend(row.cause.some());
+        } else if !is_poll {
+            arming.insert(row.cause);
+        }
+    }
+    Vec::from_iter(kept)
+}
+
 /// The events that a failure needs, searched for also in a program's test. Then these and the story's steps, with all their
 /// details. The cursor must be after the failure.
 pub fn all_needed(session: &dyn Session, failure: &Failure, explanation: &Explanation) -> (Option<Answer>, Vec<Step>) {
-    let narrator = Narrator::of(session);
-    let needed = match narrator.is_test {
-        true => needed(&narrator, &History::default(), failure, &mut |_| {}),
-        false => explanation.needed.clone(),
-    };
-    let others =
-        needed.iter().flat_map(|it| &it.events).filter(|it| explanation.steps.iter().all(|step| step.event != **it));
-    narrator.trace_code(&others.clone().copied().collect::<Vec<_>>());
-    let others = in_run(&narrator, &others.copied().collect()).into_iter().map(|it| narrator.step(&it, false));
-    let all: BTreeMap<_, _> =
-        others.chain(explanation.steps.clone()).chain(explanation.decisive.clone()).map(|it| (it.event, it)).collect();
-    (needed, all.into_values().collect())
-}
-
-/// What is known of a failure before its steps are chosen.
-struct Findings<'a> {
-    narrator: &'a Narrator<'a>,
-    history: &'a History,
-    failure: &'a Failure,
-    /// The event at which it shows.
-    end: EventId,
-    needed: Option<Answer>,
-    bug: Option<Divergence>,
-    conflicts: Conflicts,
-    spread: Spread<'a>,
-    waits: Waits,
-}
-
-impl<'a> Findings<'a> {
-    fn of(
-        narrator: &'a Narrator<'a>,
-        history: &'a History,
-        failure: &'a Failure,
-        needed: Option<Answer>,
-        end: EventId,
-    ) -> Self {
-        let reads = if let Recorded::Run(recording) = narrator.session.recorded() {
-            reads(recording, failure.name)
-        } else {
-            None
-        };
-        let mut conflicts = match reads {
-            Some(reads) => Conflicts::of_reads(narrator, history, failure, reads),
-            None => Conflicts::of_evidence(narrator, history, failure),
-        };
-        let is_limit =
-            narrator.design.is_some() && !failure.evidence.is_empty() && failure.culprits(narrator).is_empty();
-        if reads.map_or(is_limit, |it| !it.is_liveness)
-            && conflicts.makers.iter().all(|it| it.0 != narrator.handler(end))
-        {
-            conflicts.makers.push(shown_by(narrator, end));
-        }
-        let facts = || failure.evidence.iter().filter_map(|fact| fact.event);
-        let nodes = conflicts.values.iter().map(|it| it.node).chain(
-            facts().filter_map(|it| narrator.node(it)).filter(|it| !narrator.is_test || !narrator.is_client(*it)),
-        );
-        let (nodes, mut culprits): (BTreeSet<NodeId>, _) = (nodes.collect(), failure.culprits(narrator));
-        if narrator.design.is_none() && culprits.is_empty() {
-            culprits.extend(facts().filter_map(|event| narrator.invoked(event).or(narrator.answered(event))));
-        }
-        let waits = match culprits.iter().map(|op| success(op)).max() {
-            _ if matches!(failure.kind, Kind::Deadlock) => Waits::of_requests(narrator, history, Vec::new(), end),
-            _ if reads.is_some_and(|it| it.is_liveness) => Waits::of_nodes(narrator, &nodes, reads, end),
-            _ if needed.is_some() => Waits::default(),
-            Some(best)
-                if best.is_eq() || !narrator.is_test && culprits.iter().all(|op| narrator.answered_at(op) > end) =>
-            {
-                Waits::of_requests(narrator, history, culprits.clone(), end)
-            }
-            Some(best) if best.is_gt() => Waits::default(),
-            _ => Waits::of_nodes(narrator, &nodes, None, end),
-        };
-        let is_needed = |op: &&OpNow| match &needed {
-            Some(needed) => needed.events.binary_search(&op.invoked.0).is_ok(),
-            None => op.invoked.0 <= end && !culprits.is_empty(),
-        };
-        let others: Vec<&OpNow> = narrator.history.iter().filter(is_needed).collect();
-        let spread = Spread::of(&culprits, &others, &format!("{} {}", failure.told.en, conflicts.differing));
-        let spread = spread.follow(narrator, history, &nodes, end);
-        let bug = blame(narrator, failure, failure.goal().as_ref().zip(needed.as_ref()));
-        Findings { narrator, history, failure, end, needed, bug, conflicts, spread, waits }
-    }
-
-    /// The event at which a bug acts.
-    fn decisive(&self) -> Option<EventId> {
-        self.bug.as_ref().map(|bug| self.narrator.handler(bug.with.event))
-    }
-
-    /// Where the slice begins: each event with its output that matters, and its distance.
-    fn seeds(&self) -> Vec<(EventId, Option<Output<'a>>, u32)> {
-        let (narrator, Conflicts { makers, aside, .. }) = (self.narrator, &self.conflicts);
-        let mut seeds = self.spread.writes.clone();
-        seeds.extend(makers.iter().map(|it| (it.0, it.1, if aside.contains(it) { 2 } else { 0 })));
-        if let Some((bug, event)) = self.bug.as_ref().zip(self.decisive()) {
-            let written = narrator.node(event).into_iter().flat_map(|node| self.history.written(node, event));
-            let affected = written.filter(|it| bug.affects(it.0)).map(|it| Some(Output::Variable(it.0)));
-            seeds.extend(affected.chain([None]).map(|output| (event, output, 0)));
-        }
-        seeds.extend(self.failure.culprits(narrator).into_iter().map(|op| (narrator.asked_at(op), None, 1)));
-        seeds.extend(
-            self.failure.culprits(narrator).into_iter().filter_map(|op| Some((narrator.last_call(op)?, None, 4))),
-        );
-        // The fewer requests a failure needs, the more each of them says.
-        let needed = self.needed.iter().flat_map(|it| &it.events);
-        let asked: Vec<_> = needed.filter(|it| narrator.invoked(**it).is_some()).collect();
-        seeds.extend(asked.iter().map(|event| (**event, None, asked.len() as u32)));
-        seeds.extend(self.spread.events.iter().chain(&self.waits.events).map(|it| (it.0, None, it.1)));
-        seeds
-    }
-
-    /// The nearest steps with the faults around them, and how many more steps are near.
-    fn choose(&self, most: usize) -> (BTreeMap<EventId, Reached<'_>>, usize) {
-        let (narrator, needed) = (self.narrator, self.needed.as_ref().map(|it| &it.events[..]));
-        let mut slice = Slice::new(narrator, self.history, needed);
-        for (event, output, distance) in self.seeds().into_iter().filter(|it| it.0 <= self.end) {
-            slice.seed(event, output, distance);
-        }
-        let (mut steps, untold) = slice.nearest(most);
-        if steps.is_empty() || self.conflicts.makers.iter().any(|it| it.0 == self.end) {
-            steps.entry(narrator.handler(self.end)).or_default();
-        }
-        let observed = self.observe(&steps);
-        let teller = self.teller(&steps, &observed);
-        let sent: Vec<_> = steps.keys().flat_map(|event| teller.sent(*event)).map(|(_, mail, _)| mail).collect();
-        for fault in around(narrator, &steps.keys().copied().collect(), needed.unwrap_or_default(), &sent, self.end) {
-            steps.entry(fault).or_default();
-        }
-        (steps, untold)
-    }
-
-    fn observe(&self, steps: &BTreeMap<EventId, Reached>) -> Vec<Observed> {
-        in_run(self.narrator, &steps.keys().flat_map(|event| self.narrator.with_write(*event)).collect())
-    }
-
-    fn teller<'b>(&'b self, steps: &'b BTreeMap<EventId, Reached>, observed: &'b [Observed]) -> Teller<'b> {
-        Teller { narrator: self.narrator, history: self.history, steps, observed, spread: &self.spread, end: self.end }
-    }
-
-    fn tell(&self, most_steps: usize) -> Explanation {
-        let Findings { narrator, failure, .. } = *self;
-        let (steps, untold) = self.choose(most_steps);
-        let (observed, events) = (self.observe(&steps), steps.keys().copied().collect::<Vec<_>>());
-        narrator.trace_code(&events);
-        let (teller, told) =
-            (self.teller(&steps, &observed), || events.iter().filter_map(|event| find(&observed, *event)));
-        let sent: Vec<_> = events.iter().flat_map(|event| teller.sent(*event)).collect();
-        let received = events.iter().filter_map(|event| narrator.mail_of(*event));
-        let others = sent.iter().map(|it| it.1).filter(|it| received.clone().all(|other| other.name != it.name));
-        let messages: Vec<_> = others.chain(received.clone()).collect();
-        let until = failure.horizon(narrator.session, self.needed.is_none());
-        let neighbour = Search::new(narrator, failure, &events, until).run(&messages, self.decisive());
-        let change = neighbour.as_ref().map(|it| it.change.clone());
-        let (bug, marked) = (self.blamed(), self.decisive().or(change.as_ref().and_then(|it| it.event)));
-        let cause = bug
-            .map(|bug| Sentence::plain(bug.what.localise()))
-            .or(self.waits.told.first().cloned())
-            .or_else(|| sums(narrator, self.end));
-        let left_out = self.left_out(&steps);
-        let text = |sentence: &Option<Sentence>| sentence.as_ref().map(|it| it.text.clone()).unwrap_or_default();
-        let drawn = Story {
-            name: failure.name.to_owned(),
-            contradiction: self.contradiction(),
-            conflicts: self.conflicts.values.clone(),
-            bug: bug.map(|bug| bug.name.to_owned()),
-            cause: text(&cause),
-            steps: told()
-                .map(|it| StoryStep { is_decisive: marked == Some(it.event), ..self.step(&teller, it) })
-                .collect(),
-            arrows: teller.arrows(),
-            change: text(&change),
-            left_out: text(&left_out),
-        };
-        let evidence: Vec<Sentence> = failure.evidence.iter().take(24).chain(&self.waits.told).cloned().collect();
-        // A message is drawn from the event that sent it.
-        let named = messages.iter().map(|mail| mail.cause).chain(evidence.iter().filter_map(|it| it.event));
-        Explanation {
-            story: [Sentence::at(failure.event, self.contradiction())].into_iter().chain(cause).chain(change).collect(),
-            decisive: self
-                .bug
-                .as_ref()
-                .and_then(|bug| Some(decisive(narrator, bug, find(&observed, self.decisive()?)?))),
-            chances: Vec::new(),
-            needed: self.needed.clone().or_else(|| narrator.is_test.then(|| self.causal_past())),
-            steps: told().map(|it| narrator.step(it, narrator.design.is_some())).collect(),
-            untold,
-            differing: Vec::new(),
-            events: named.chain(events.clone()).chain([failure.event]).collect::<BTreeSet<_>>().into_iter().collect(),
-            lost: sent.iter().filter(|it| is_lost(it.1)).map(|it| it.0).collect::<BTreeSet<_>>().into_iter().collect(),
-            evidence,
-            neighbour,
-            left_out,
-            drawn,
-        }
-    }
-
-    fn contradiction(&self) -> Bilingual {
-        let (told, ghosts) = (&self.failure.told, self.conflicts.remembered.join(", "));
-        let (en, zh) = (told.en.trim_end_matches('.'), told.zh.trim_end_matches('。'));
-        if ghosts.is_empty() { told.clone() } else { told!("{en}, with {ghosts}.", "{zh}，此时 {ghosts}。") }
-    }
-
-    /// A step with what the invariant says of it, how often it repeats, and what the rule would have done.
-    fn step(&self, teller: &Teller, it: &Observed) -> StoryStep {
-        let (narrator, is_here) = (self.narrator, |event| self.narrator.handler(event) == it.event);
-        let has_facts = narrator.design.is_none() && self.failure.culprits(narrator).is_empty();
-        let facts = self.failure.evidence.iter().filter(|fact| has_facts && fact.event.is_some_and(is_here));
-        let facts: Vec<Bilingual> = facts.take(2).map(|fact| fact.text.clone()).collect();
-        let step =
-            teller.step(it, Some(&clauses(&facts)).filter(|_| !facts.is_empty()), self.decisive() == Some(it.event));
-        let again = self.waits.repeats.get(&it.event).filter(|again| **again > 1);
-        let again = again
-            .map(|again| told!(" {again} more like it follow.", "此后类似的事又发生 {again} 次。"))
-            .unwrap_or_default();
-        // The rule was put back in an excerpt, which may have other values than the run.
-        let bug = self.bug.as_ref().filter(|bug| bug.with.event == it.event && bug.with.lines == it.lines);
-        let instead = bug.and_then(|bug| bug.instead(narrator, it)).unwrap_or_default();
-        let (again, instead) = (&again, &instead);
-        let [text, summary] = [&step.text, &step.summary]
-            .map(|text| told!([text, again, instead], "{text}{again}{instead}", "{text}{again}{instead}"));
-        StoryStep { text, summary, is_conflict: self.conflicts.makers.iter().any(|(event, _)| is_here(*event)), ..step }
-    }
-
-    /// The bug that causes the failure. One in how long a timer runs, or in what a node only shows, acts in no step.
-    fn blamed(&self) -> Option<&'static Bug> {
-        let session = self.narrator.session;
-        let only = || session.about().bugs.iter().find(|bug| session.scenario().bugs == [bug.name]);
-        self.bug.as_ref().map(|it| it.bug).or_else(|| only().filter(|_| is_cured(session, self.failure)))
-    }
-
-    fn causal_past(&self) -> Answer {
-        let roots: Vec<EventId> = self.failure.evidence.iter().filter_map(|fact| fact.event).collect();
-        let events: Vec<EventId> = pasts(self.narrator.session.trace(), &roots).into_iter().collect();
-        Answer { minimal: false, of: self.end.0 + 1, past: events.len() as u32, events }
-    }
-
-    fn left_out(&self, steps: &BTreeMap<EventId, Reached>) -> Option<Sentence> {
-        let narrator = self.narrator;
-        let told = steps
-            .iter()
-            .flat_map(|(event, it)| it.alike.iter().copied().chain([*event]).chain(narrator.crash_before(*event)));
-        let told: BTreeSet<EventId> = told.collect();
-        let is_left_out = |event: &EventId| !told.contains(&narrator.handler(*event));
-        let all = (narrator.session.names().len() as u32..=self.end.0).map(EventId).filter(is_left_out).count();
-        let text = match self
-            .needed
-            .iter()
-            .filter(|it| it.minimal)
-            .flat_map(|it| it.events.iter().copied())
-            .filter(is_left_out)
-            .count()
-        {
-            0 => told!("Events left out: {all}.", "未列出的事件：{all} 个。"),
-            needed => told!(
-                "Events left out: {all}. The run needs {needed} of them to get there.",
-                "未列出的事件：{all} 个，其中 {needed} 个是运行到这里所必需的。"
-            ),
-        };
-        (all > 0).then(|| Sentence::plain(text))
-    }
-}
-
-/// The step at which a bug makes the difference, with the rules that it switches off.
-fn decisive(narrator: &Narrator, bug: &Divergence, it: &Observed) -> Step {
-    let mut step = narrator.step(it, true);
-    step.details.push(Detail { label: told!("bug", "缺陷"), text: bug.bug.what.localise() });
-    let label = || told!("switches off", "关闭了");
-    step.details.extend(bug.rules(narrator).into_iter().map(|text| Detail { label: label(), text }));
-    step
+    let is_searched = !code_of(session).has_hidden_state();
+    let needed = if is_searched { explanation.needed.clone() } else { needed(session, failure, None, &mut |_| {}) };
+    let events: Vec<EventId> = needed.iter().flat_map(|it| it.events.clone()).collect();
+    let all = steps(session, &events).into_iter().chain(explanation.steps.clone()).chain(explanation.decisive.clone());
+    let by_event: BTreeMap<_, _> = all.map(|step| (step.event, step)).collect();
+    (needed, by_event.into_values().collect())
 }

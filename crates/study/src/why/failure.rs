@@ -1,19 +1,21 @@
 //! The failures of a run that can be explained, each with its evidence.
 
-use super::contradiction::{contradiction_in_words, dated, edge_in_words, operation};
+use super::TreeStep;
+use super::contradiction::{contradiction_in_words, dated, edge_in_words};
 use super::goal::{Answers, Asked, Goal, Model};
-use super::narrator::{Narrator, success};
-use super::text::{Sentence, at_most, capitalised, clauses, name, same, shortened, transaction, words};
+use super::record::request::Outcome;
+use super::text::{NODES, Sentence, at_most, capitalised, clauses, listed, name, same};
+use super::value::shortened;
 use crate::flaws::{binding_promise, deadlock};
-use crate::performance::requests::tag;
 use netsplit_check::transactions::Isolation;
 use netsplit_check::verdict::{Contradiction, Level, Verdict};
+use netsplit_protocols::script::internal::{EvidenceKind, NO_MISTAKES, Reads, reads};
 use netsplit_protocols::shared::answers::EVERY_REQUEST;
 use netsplit_run::internal::Capabilities;
 use netsplit_run::transactions::{PROMISED, judge_transactions};
 use netsplit_run::{Expectation, JUDGED_WITHIN, OpNow, Progress, Recorded, Session, program, script};
-use netsplit_sim::{Bilingual, EventId, Evidence, InterventionKind, Localise, Span, Time, Violation, told};
-use netsplit_text::words::listed;
+use netsplit_sim::{Bilingual, EventId, Evidence, InterventionKind, Localise, NodeId, Span, Time, Violation, told};
+use netsplit_text::words::bilingual_list;
 use std::collections::BTreeSet;
 
 /// The name of the failure in which a request waits, and nothing is left to happen.
@@ -23,8 +25,10 @@ const GRACE: Span = Span::secs(1);
 /// ...but for at most so many events.
 const LONGEST: u32 = 200_000;
 
-/// A longer fact is cut in the middle.
-const LONGEST_FACT: usize = 200;
+/// The contradiction has so many facts, each with so many characters and nodes.
+const MOST_FACTS: usize = 3;
+const LONGEST_FACT: usize = 300;
+const MOST_NODES: usize = 5;
 
 /// Something that went wrong in a run: a violated invariant, answers that a consistency model forbids, or a deadlock.
 #[derive(Clone, Debug)]
@@ -34,17 +38,26 @@ pub struct Failure {
     pub name: &'static str,
     /// The event after which it showed.
     pub event: EventId,
-    /// What went wrong, in a sentence.
-    pub(super) told: Bilingual,
+    /// What went wrong: a sentence, or else clauses with the events that each is about.
+    told: Option<Bilingual>,
+    clauses: Vec<(Bilingual, Vec<EventId>)>,
     /// The facts that show it.
     pub(super) evidence: Vec<Sentence>,
-    pub(super) kind: Kind,
+    /// The requests that have the wrong answers or none, by the events of their invocations.
+    pub(super) requests: Vec<EventId>,
+    /// The variables or parts of them that a check of programs is about.
+    pub(super) places: Vec<Vec<TreeStep>>,
+    /// Whether it is known to be about something that does not happen.
+    pub(super) is_liveness: bool,
+    /// The last event that its story can have. A test is judged long after its wrong answers.
+    pub(super) last: EventId,
+    kind: Kind,
     /// Whether nothing is violated, and a test has only no verdict.
     is_unknown: bool,
 }
 
 #[derive(Clone, Debug)]
-pub(super) enum Kind {
+enum Kind {
     Invariant(Violation),
     Answers(Answers),
     Deadlock,
@@ -101,7 +114,7 @@ impl Failure {
         let (event, _) = deadlock(session)?;
         let told =
             told!("A request still waits, but nothing is left to happen.", "仍有请求在等待，但不会再发生任何事。");
-        Some(Failure { name: DEADLOCK, event, told, evidence: Vec::new(), kind: Kind::Deadlock, is_unknown: false })
+        Some(Failure::new(DEADLOCK, event, Some(told), Kind::Deadlock))
     }
 
     /// The names that [`Failure::named`] knows for a run.
@@ -114,49 +127,141 @@ impl Failure {
             .collect()
     }
 
+    fn new(name: &'static str, event: EventId, told: Option<Bilingual>, kind: Kind) -> Failure {
+        let (clauses, evidence, requests, places) = Default::default();
+        Failure {
+            name,
+            event,
+            told,
+            clauses,
+            evidence,
+            requests,
+            places,
+            is_liveness: false,
+            last: event,
+            kind,
+            is_unknown: false,
+        }
+    }
+
     fn of_violation(session: &dyn Session, violation: &Violation) -> Failure {
-        let Violation { invariant, event, .. } = *violation;
-        let evidence: Vec<Sentence> =
-            violation.evidence.iter().map(|it| Sentence::at(it.event, fact(&[name(session, it.node)], it))).collect();
-        let mut facts = facts(session, violation);
-        let findings = program::report(session).map(|it| it.report.findings).unwrap_or_default();
-        let finding =
-            findings.into_iter().find(|it| it.property == invariant && (it.anomaly.is_some() || it.holds.is_none()));
-        facts.truncate(facts.len().saturating_sub(usize::from(finding.is_some())));
-        let facts = clauses(&at_most(facts, 3, ("facts", "项事实")));
-        let told = match finding.map(|it| capitalised(it.sentence)) {
-            // The operations supply the values that a workload's sentence lacks.
-            Some(what) if facts.en.is_empty() || what.en.contains(char::is_numeric) => {
-                told!([what], "{what}.", "{what}。")
+        let mut failure = Failure::new(violation.invariant, violation.event, None, Kind::Invariant(violation.clone()));
+        let reads = failure.reads(session);
+        failure.is_liveness = reads.is_some_and(|reads| reads.is_liveness);
+        // Facts in the same words are told once, with all their nodes.
+        let mut groups: Vec<(Bilingual, bool, Vec<&Evidence>)> = Vec::new();
+        for (nth, piece) in violation.evidence.iter().enumerate() {
+            let what = Bilingual { en: shortened(&piece.text, LONGEST_FACT), zh: shortened(&piece.zh, LONGEST_FACT) };
+            let is_quote = session.scenario().script().is_some()
+                && reads.is_some_and(|it| it.evidence[nth] == EvidenceKind::OwnWords);
+            failure.evidence.push(Sentence::at(piece.event, failure.fact(session, &[piece], &what, is_quote)));
+            match groups.iter_mut().find(|group| group.0 == what) {
+                Some((.., pieces)) => pieces.push(piece),
+                None => groups.push((what, is_quote, vec![piece])),
             }
-            Some(what) => told!([what, facts], "{what}: {facts}.", "{what}：{facts}。"),
-            None if evidence.is_empty() => told!("`{invariant}` is violated.", "`{invariant}` 被破坏。"),
-            None => capitalised(told!([facts], "{facts}.", "{facts}。")),
+        }
+        for (what, is_quote, pieces) in groups {
+            // A script's evidence has only its node's latest event.
+            let events = if reads.is_some() { Vec::new() } else { pieces.iter().map(|piece| piece.event).collect() };
+            failure.clauses.push((failure.fact(session, &pieces, &what, is_quote), events));
+        }
+        if violation.invariant == EVERY_REQUEST.name {
+            failure.note_requests(session);
+            failure.told = Some(told!(
+                "A request gets no answer, although no fault lasts.",
+                "没有持续的故障，却有请求得不到响应。"
+            ));
+        }
+        failure.note_test(session);
+        failure
+    }
+
+    /// What some nodes show in the same words. Our own words have one node as their subject, and those of users are quoted.
+    fn fact(&self, session: &dyn Session, pieces: &[&Evidence], what: &Bilingual, is_quote: bool) -> Bilingual {
+        let nodes: BTreeSet<NodeId> = pieces.iter().map(|piece| piece.node).collect();
+        let names = nodes.iter().map(|node| name(session, *node));
+        let who = if nodes.len() > MOST_NODES {
+            listed(&at_most(names.map(same).collect(), MOST_NODES, NODES))
+        } else {
+            bilingual_list(names)
         };
-        Failure { name: invariant, event, told, evidence, kind: Kind::Invariant(violation.clone()), is_unknown: false }
+        if is_quote {
+            told!([who, what], "the check says of {who}: “{what}”", "检查项对 {who} 的判断：“{what}”")
+        } else if self.name == NO_MISTAKES {
+            told!([who, what], "{who} fails in {what}", "{who} {what}")
+        } else if nodes.len() > 1 {
+            told!([who, what], "each of {who} {what}", "{who} 都{what}")
+        } else {
+            told!([who, what], "{who} {what}", "{who} {what}")
+        }
+    }
+
+    /// Notes the requests that the evidence begins or ends.
+    fn note_requests(&mut self, session: &dyn Session) {
+        let events = self.events();
+        let history = session.history();
+        let is_named =
+            |op: &&OpNow| events.contains(&op.invoked.0) || op.answer.as_ref().is_some_and(|it| events.contains(&it.0));
+        let mut named: Vec<&OpNow> = history.iter().filter(is_named).collect();
+        // Requests that all fail are only examples. A right node, too, may refuse the first ones.
+        match named.iter().map(|op| Outcome::of(op)).max() {
+            Some(Outcome::Refused) if named.len() > 1 => {
+                named = Vec::from_iter(
+                    history.iter().rfind(|op| Outcome::of(op) == Outcome::Refused && op.invoked.0 < self.event),
+                );
+                self.evidence.extend(named.iter().map(|op| dated(session, op)));
+            }
+            Some(Outcome::Unknown) => named.truncate(1),
+            _ => {}
+        }
+        let ends = named.iter().map(|op| op.answer.as_ref().map_or(self.event, |(ended, ..)| *ended));
+        self.last = ends.max().unwrap_or(self.event).min(self.event);
+        self.requests = named.iter().map(|op| op.invoked.0).collect();
+    }
+
+    /// Adds what a program's test knows beyond its violation.
+    fn note_test(&mut self, session: &dyn Session) {
+        let (Some(summary), Recorded::Run(recording)) = (program::report(session), session.recorded()) else { return };
+        self.note_requests(session);
+        let mut findings = summary.report.findings.into_iter();
+        if let Some(finding) =
+            findings.find(|it| it.property == self.name && (it.anomaly.is_some() || it.holds.is_none()))
+        {
+            let what = capitalised(finding.sentence);
+            self.told = Some(told!([what], "{what}.", "{what}。"));
+        }
+        // After the reason why a program stopped come its last lines of output.
+        if self.name == program::KEEPS_RUNNING {
+            self.clauses.truncate(1);
+        }
+        self.is_liveness = program::internal::is_liveness(self.name);
+        let key = |name: &str| TreeStep::Key(name.to_owned());
+        if let Some((_, index)) = program::internal::blamed_index(recording).filter(|it| it.0.invariant == self.name) {
+            self.places.push(vec![key(program::internal::LOG), key(&index.to_string())]);
+        }
+        self.places.extend(program::internal::checked_fields(self.name).iter().map(|field| vec![key(field)]));
     }
 
     fn of_level(session: &dyn Session, level: Level) -> Option<Failure> {
-        let (judged, history) = (session.judged(level)?, session.history());
+        let judged = session.judged(level)?;
+        let history = session.history();
         let Verdict::Fails(refutation) = &judged.verdict else { return None };
         let mut places = refutation.culprits();
         if places.is_empty() {
             places.extend(refutation.cycle.iter().map(|edge| edge.from).chain(refutation.stuck));
         }
         let culprits: Vec<OpNow> = places.iter().filter_map(|place| history.get(*place).cloned()).collect();
-        let (all, name) = (operations(session, &culprits), level.name());
-        let told = refutation.contradiction.and_then(|wrong| contradiction_in_words(session, &wrong, &history));
         let is_stale = matches!(refutation.contradiction, Some(Contradiction::Stale { .. }));
-        let told = told.map(|it| if is_stale { told!([it], "A stale read: {it}", "过期读：{it}") } else { it });
-        let told = told.unwrap_or_else(|| {
-            told!([all], "These answers cannot all be right: {all}.", "这些响应不可能全对：{all}。")
-        });
-        let edges = refutation.cycle.iter().filter_map(|edge| edge_in_words(session, edge, &history));
-        let evidence = culprits.iter().map(|op| dated(session, op)).chain(edges.map(Sentence::plain)).collect();
-        let event = last_event(session, &culprits);
-        let kind =
-            Kind::Answers(Answers { about: session.about(), model: Model::Consistency(level), culprits, history });
-        Some(Failure { name, event, told, evidence, kind, is_unknown: false })
+        let told = match refutation.contradiction.and_then(|wrong| contradiction_in_words(session, &wrong, &history)) {
+            Some(told) if is_stale => told!([told], "A stale read: {told}", "过期读：{told}"),
+            Some(told) => told,
+            None => told!("These answers cannot all be right.", "这些响应不可能全对。"),
+        };
+        let edges: Vec<_> = refutation.cycle.iter().filter_map(|edge| edge_in_words(session, edge, &history)).collect();
+        let answers = Answers { about: session.about(), model: Model::Consistency(level), culprits, history };
+        let mut failure = Failure::of_answers(session, level.name(), told, answers);
+        failure.evidence.extend(edges.into_iter().map(Sentence::plain));
+        Some(failure)
     }
 
     fn of_transactions(session: &dyn Session, isolation: Isolation) -> Option<Failure> {
@@ -164,20 +269,39 @@ impl Failure {
         let (anomaly, answers) = judge_transactions(&history, JUDGED_WITHIN)?.evidence(isolation)?;
         let is_culprit = |op: &&OpNow| op.answer.as_ref().is_some_and(|(event, ..)| answers.contains(event));
         let culprits: Vec<OpNow> = history.iter().filter(is_culprit).cloned().collect();
-        let (what, all) = (capitalised(anomaly.localise()), operations(session, &culprits));
-        Some(Failure {
-            name: isolation.name(),
-            is_unknown: false,
-            event: last_event(session, &culprits),
-            told: told!([what, all], "{what}: {all}.", "{what}：{all}。"),
-            evidence: culprits.iter().map(|op| dated(session, op)).collect(),
-            kind: Kind::Answers(Answers {
-                about: session.about(),
-                model: Model::Isolation(isolation),
-                culprits,
-                history,
-            }),
-        })
+        let what = capitalised(anomaly.localise());
+        let answers = Answers { about: session.about(), model: Model::Isolation(isolation), culprits, history };
+        Some(Failure::of_answers(session, isolation.name(), told!([what], "{what}.", "{what}。"), answers))
+    }
+
+    fn of_answers(session: &dyn Session, name: &'static str, told: Bilingual, answers: Answers) -> Failure {
+        let evidence: Vec<_> = answers.culprits.iter().map(|op| dated(session, op)).collect();
+        let requests = answers.culprits.iter().map(|op| op.invoked.0).collect();
+        let last = evidence.iter().filter_map(|fact| fact.event).max();
+        let event = last.unwrap_or(EventId(session.trace().len().saturating_sub(1)));
+        Failure { evidence, requests, ..Failure::new(name, event, Some(told), Kind::Answers(answers)) }
+    }
+
+    /// What went wrong, with the number of each fact's step.
+    pub(super) fn sentence(&self, step_of: &dyn Fn(EventId) -> Option<usize>) -> Bilingual {
+        if let Some(told) = &self.told {
+            return told.clone();
+        }
+        if self.clauses.is_empty() {
+            return told!("`{}` is violated.", "`{}` 被破坏。", self.name);
+        }
+        let mut all = Vec::new();
+        for (text, events) in &self.clauses {
+            let steps: BTreeSet<usize> = events.iter().take(MOST_NODES).filter_map(|event| step_of(*event)).collect();
+            let numbers = Bilingual::list(&steps.iter().map(usize::to_string).collect::<Vec<_>>());
+            all.push(match steps.len() {
+                0 => text.clone(),
+                1 => told!([text, numbers], "{text} (step {numbers})", "{text}（第 {numbers} 步）"),
+                _ => told!([text, numbers], "{text} (steps {numbers})", "{text}（第 {numbers} 步）"),
+            });
+        }
+        let all = clauses(&at_most(all, MOST_FACTS, ("facts", "项事实")));
+        capitalised(told!([all], "{all}.", "{all}。"))
     }
 
     /// The time up to which another run must keep the promise. A failure that is a wait needs as long again, because a
@@ -196,37 +320,23 @@ impl Failure {
         }
     }
 
-    /// The requests that it is about: those with the wrong answers, or those that wait.
-    pub(super) fn culprits<'a>(&'a self, narrator: &'a Narrator) -> Vec<&'a OpNow> {
-        let mut culprits: Vec<&OpNow> = match &self.kind {
-            Kind::Answers(answers) => answers.culprits.iter().collect(),
-            Kind::Invariant(it) if narrator.is_test || it.invariant == EVERY_REQUEST.name => {
-                it.evidence.iter().filter_map(|it| narrator.invoked(it.event).or(narrator.answered(it.event))).collect()
-            }
-            Kind::Invariant(_) | Kind::Deadlock => Vec::new(),
-        };
-        culprits.dedup_by_key(|op| op.id);
-        // A right node, too, refuses its first requests. The last refusal comes after all that has kept it from serving.
-        if narrator.is_test && culprits.len() > 1 && culprits.iter().all(|op| success(op).is_lt()) {
-            return narrator.history.iter().rfind(|op| success(op).is_lt()).into_iter().collect();
-        }
-        culprits
+    /// What it has read, if it is a script's own invariant.
+    pub(super) fn reads<'a>(&self, session: &'a dyn Session) -> Option<&'a Reads> {
+        if let Recorded::Run(recording) = session.recorded() { reads(recording, self.name) } else { None }
     }
 
-    /// The event at which a story ends. A test is judged long after it, and a write may be acknowledged after the read that
-    /// contradicts it.
-    pub(super) fn shows_at(&self, narrator: &Narrator) -> EventId {
-        let culprits = self.culprits(narrator);
-        let is_write = |op: &OpNow| matches!(tag(&op.op), "put" | "write") && success(op).is_gt();
-        let has_read = !culprits.iter().all(|op| is_write(op));
-        let shown = |op: &&OpNow| match &op.answer {
-            _ if has_read && is_write(op) => narrator.asked_at(op),
-            Some((answer, ..)) => *answer,
-            None if narrator.is_test => self.event,
-            None => op.invoked.0,
-        };
-        let is_about_answers = narrator.is_test || matches!(self.kind, Kind::Answers(_));
-        culprits.iter().map(shown).max().filter(|_| is_about_answers).unwrap_or(self.event)
+    /// The events of its evidence.
+    pub(super) fn events(&self) -> Vec<EventId> {
+        self.evidence.iter().filter_map(|fact| fact.event).collect()
+    }
+
+    /// The nodes at which an invariant is violated.
+    pub(super) fn nodes(&self) -> Vec<NodeId> {
+        if let Kind::Invariant(violation) = &self.kind { violation.nodes() } else { Vec::new() }
+    }
+
+    pub(super) fn is_deadlock(&self) -> bool {
+        matches!(self.kind, Kind::Deadlock)
     }
 
     /// What an excerpt must bring about.
@@ -267,55 +377,7 @@ pub fn unknown_verdict(session: &dyn Session) -> Option<Failure> {
     Some(Failure { is_unknown: true, ..Failure::of_violation(session, &program::internal::unserved(recording)?) })
 }
 
-/// What some nodes show in the same words.
-fn fact(nodes: &[&str], piece: &Evidence) -> Bilingual {
-    let more = format!("{} more", nodes.len().saturating_sub(4));
-    let named = || nodes.iter().take(4).copied();
-    let (en, zh) = (listed(named().chain(nodes.get(4).map(|_| more.as_str()))), named().collect::<Vec<_>>().join("、"));
-    let (is_singular, rest) =
-        (words(&piece.text).next().is_some_and(|verb| verb.ends_with('s')), nodes.get(4).map_or("", |_| "等"));
-    let text = piece.text.strip_suffix(", too").filter(|_| nodes.len() > 1).unwrap_or(&piece.text);
-    let what = Bilingual { en: shortened(text, LONGEST_FACT), zh: shortened(&piece.zh, LONGEST_FACT) };
-    match nodes.len() {
-        1 if text.starts_with("line ") => told!([what], "{en} fails in {what}", "{zh} {what}"),
-        1 => told!([what], "{en} {what}", "{zh} {what}"),
-        _ if is_singular => told!([what], "each of {en} {what}", "{zh} {rest}都{what}"),
-        2 => told!([what], "{en} both {what}", "{zh} 都{what}"),
-        _ => told!([what], "{en} {what}", "{zh} {rest}都{what}"),
-    }
-}
-
-/// The evidence of a violation, as clauses that are understood without their events.
-fn facts(session: &dyn Session, violation: &Violation) -> Vec<Bilingual> {
-    let (narrator, pieces) = (Narrator::of(session), &violation.evidence);
-    let told = |piece: &Evidence| {
-        let (node, op) = (name(session, piece.node), narrator.invoked(piece.event).or(narrator.answered(piece.event)));
-        if let Some(op) = op.filter(|_| violation.invariant == EVERY_REQUEST.name).map(|op| narrator.request(op.id)) {
-            return told!(
-                "{node} does not answer {op}, although no fault lasts",
-                "没有持续的故障，{node} 却不响应 {op}"
-            );
-        }
-        // The answer to a transaction repeats its request.
-        if let Some(steps) = op.filter(|_| narrator.is_test).and_then(|op| transaction(&op.answer.as_ref()?.2)) {
-            return told!("{node} did `{steps}`", "{node} 执行了 `{steps}`");
-        }
-        let nodes: BTreeSet<_> = pieces.iter().filter(|it| it.text == piece.text).map(|it| it.node).collect();
-        fact(&nodes.into_iter().map(|node| name(session, node)).collect::<Vec<_>>(), piece)
-    };
-    let mut seen = BTreeSet::new();
-    // After the reason why a program stopped come its last lines of output.
-    let has_stopped =
-        narrator.is_test && pieces.iter().all(|it| it.event == pieces[0].event && !narrator.is_client(it.node));
-    pieces.iter().filter(|it| seen.insert(&it.text)).take(if has_stopped { 1 } else { usize::MAX }).map(told).collect()
-}
-
-fn operations(session: &dyn Session, ops: &[OpNow]) -> Bilingual {
-    clauses(&at_most(ops.iter().map(|op| same(operation(session, op))).collect(), 3, ("operations", "个操作")))
-}
-
-/// The last request or answer of some operations; without any, the last event of the run.
-fn last_event(session: &dyn Session, ops: &[OpNow]) -> EventId {
-    let last = ops.iter().map(|op| op.answer.as_ref().map_or(op.invoked.0, |(event, ..)| *event)).max();
-    last.unwrap_or(EventId(session.trace().len().saturating_sub(1)))
+/// What went wrong, in a sentence. It takes no replay.
+pub fn contradiction_of(failure: &Failure) -> Bilingual {
+    failure.sentence(&|_| None)
 }

@@ -1,16 +1,15 @@
-//! Interventions in words, and those that belong to a story.
+//! Interventions in words.
 
-use super::narrator::{Narrator, part};
-use super::text::name;
-use netsplit_run::Session;
-use netsplit_run::internal::unusual_crash;
-use netsplit_sim::trace::{Fate, FaultRow, MessageRow};
-use netsplit_sim::{Bilingual, EventId, InterventionKind, told};
-use netsplit_text::internal::SharedSort;
-use std::collections::BTreeSet;
+use super::text::{name, part};
+use super::value::shortened;
+use netsplit_run::internal::{Capabilities, unusual_crash};
+use netsplit_run::{Session, program};
+use netsplit_sim::trace::FaultRow;
+use netsplit_sim::{Bilingual, InterventionKind, NodeId, told};
+use std::collections::BTreeMap;
 
-/// A story gains so many faults, besides their repairs.
-const MOST_FAULTS: usize = 3;
+/// The characters for the names on one side of a partition.
+const LONGEST_SIDE: usize = 60;
 
 /// An intervention in a few words: `n2 crashes`.
 pub fn fault_in_words(session: &dyn Session, fault: &FaultRow) -> Bilingual {
@@ -82,63 +81,15 @@ fn aimed_at(session: &dyn Session, fault: &FaultRow) -> Option<Bilingual> {
     })
 }
 
-/// The faults that some steps depend on, with their repairs up to the event `end`: those that are `needed` at a step's node, those
-/// that come after a step at their node, and those that lose a step's messages.
-pub(super) fn around(
-    narrator: &Narrator,
-    steps: &BTreeSet<EventId>,
-    needed: &[EventId],
-    sent: &[&MessageRow],
-    end: EventId,
-) -> Vec<EventId> {
-    use InterventionKind::*;
-    let all = || narrator.session.trace().faults().iter().filter(|it| it.event <= end);
-    let repair = |fault: &FaultRow| {
-        all().filter(|it| it.event > fault.event).find(|it| match (fault.kind, it.kind) {
-            (Partition | Cut, Heal) | (Partition, Partition) => true,
-            (Crash | Wipe, Restart) | (Pause, Resume) | (Cut, Mend) => it.aim.nodes == fault.aim.nodes,
-            _ => false,
-        })
-    };
-    let loses = |fault: &FaultRow, mail: &MessageRow| {
-        let hits = match (fault.kind, mail.fate) {
-            (Partition, Fate::Lost | Fate::Doomed) => {
-                [mail.name.from, mail.name.to].iter().any(|it| fault.aim.nodes.contains(it))
-            }
-            (Cut, Fate::Lost | Fate::Doomed) => fault.aim.nodes == [mail.name.from, mail.name.to],
-            (Crash | Wipe, Fate::NobodyThere) => fault.aim.nodes == [mail.name.to],
-            _ => false,
-        };
-        hits && narrator.row(fault.event).is_some_and(|row| row.at <= mail.ends)
-            && repair(fault).is_none_or(|it| it.event > mail.cause)
-    };
-    let is_step =
-        |fault: &FaultRow| steps.contains(&fault.event) || repair(fault).is_some_and(|it| steps.contains(&it.event));
-    let matters = |fault: &&FaultRow| {
-        let mut here =
-            steps.iter().filter(|step| narrator.node(**step).is_some_and(|it| fault.aim.nodes.contains(&it)));
-        let lasts = |step: &EventId| *step > fault.event && repair(fault).is_none_or(|it| it.event > *step);
-        let is_felt = match fault.kind {
-            Crash | Wipe | Pause => here.any(|step| *step < fault.event || needed.contains(&fault.event)),
-            Partition => !narrator.is_test && here.any(lasts),
-            Clock | Silence | Equivocate | Replay | Corrupt | Deceive => {
-                needed.contains(&fault.event) || here.any(lasts)
-            }
-            _ => false,
-        };
-        is_felt || steps.contains(&fault.event) || sent.iter().any(|mail| loses(fault, mail))
-    };
-    let mut faults: Vec<&FaultRow> = all().rev().filter(|it| it.kind.is_fault()).filter(matters).collect();
-    faults
-        .shared_sort_by_key(|it| (!is_step(it), !needed.contains(&it.event), !sent.iter().any(|mail| loses(it, mail))));
-    let told =
-        faults.iter().enumerate().filter(|(nth, it)| *nth < MOST_FAULTS || is_step(it)).flat_map(|(_, fault)| {
-            // A crash and its restart are one step if no other comes between.
-            let repairs = std::iter::successors(repair(fault), |it| repair(it).filter(|_| !it.aim.nodes.is_empty()));
-            let repairs = repairs.take(MOST_FAULTS).map(|it| it.event);
-            let is_brief = fault.kind == Crash
-                && repair(fault).is_some_and(|it| steps.range(fault.event..it.event).next().is_none());
-            (!is_brief).then_some(fault.event).into_iter().chain(repairs.collect::<Vec<_>>())
-        });
-    told.collect()
+/// A partition with the side of each node, which only a replay knows.
+pub(super) fn partition_in_words(session: &dyn Session, sides: &[u16]) -> Bilingual {
+    let reaches_only_nodes = Capabilities::of(session.scenario()).is_maelstrom_test;
+    let mut groups: BTreeMap<u16, Vec<&str>> = BTreeMap::new();
+    for (node, side) in (0..).map(NodeId).zip(sides) {
+        if !reaches_only_nodes || part(session, node) == program::NODE {
+            groups.entry(*side).or_default().push(name(session, node));
+        }
+    }
+    let groups: Vec<_> = groups.values().map(|group| shortened(&group.join(" "), LONGEST_SIDE)).collect();
+    told!("the network is partitioned into {}", "网络分区为 {}", groups.join(" | "))
 }

@@ -2,8 +2,9 @@
 //! [`WriteSearch`] finds the event that wrote a field, and [`Needs`] the events that were necessary. `docs/why.md` defines
 //! the terms.
 //!
-//! A story begins at the values that conflict (`conflict.rs`). From there `slice.rs` goes back to the events that made them, and
-//! `spread.rs` follows requests forward to where their values were lost. The nearest events become steps (`telling.rs`).
+//! A story is made in three stages. `recorder.rs` turns the run into plain data (`record/`), and asks the nodes' kind of code
+//! (`code/`) what each event read, wrote and sent. `outline/` chooses the steps from that data, and `telling/` puts them into
+//! words. `findings.rs` calls them in order. No stage reads a sentence.
 //!
 //! Whatever else a story claims is the result of a replay. Excerpts give the needed events (`needs.rs`). An excerpt with one
 //! node's process exchanged gives the step at which a bug matters (`mended.rs`). Comparing whole runs would give their first
@@ -12,29 +13,27 @@
 //! An `Explanation` is plain data in both languages. So the command and the page tell the same, and a worker can
 //! compute it.
 
-mod changes;
-mod conflict;
+pub(crate) mod changes;
+mod code;
 mod contradiction;
 pub(crate) mod explanation;
 pub(crate) mod failure;
 mod faults;
 mod field;
+mod findings;
 mod goal;
-mod held_back;
-mod history;
 mod mended;
-mod narrator;
 mod needs;
 mod neighbour;
-mod observe;
+mod outline;
 mod passages;
-mod slice;
-mod spread;
+mod record;
+mod recorder;
 mod step;
 pub(crate) mod story;
 mod telling;
 mod text;
-mod waits;
+mod value;
 mod writes;
 
 pub use contradiction::{contradiction_in_words, edge_in_words};

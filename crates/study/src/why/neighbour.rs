@@ -1,23 +1,26 @@
-//! Finds one change to a story's steps after which the same run holds. Each change is an edit of the run's interventions,
-//! and is replayed. So what the story says of it is no guess.
+//! Finds the triggers of a failure: small changes after which the same run holds. Each change is an edit of the run's
+//! interventions, and is replayed. So what the story says of it is no guess.
 //!
 //! The result is a whole run, not an excerpt. So it can show that a wait ends, and it has a link.
 
 use super::failure::Failure;
-use super::narrator::{Narrator, success};
-use super::text::{Sentence, name};
+use super::outline::Outline;
+use super::outline::steps::{BACKGROUND, REQUIRED};
+use super::record::request::Outcome;
+use super::record::{Fault, Input};
+use super::text::Sentence;
 use crate::flaws::flaws;
 use crate::sweep::work;
 use netsplit_run::branches::Branches;
 use netsplit_run::link::encode;
 use netsplit_run::tree::Tree;
-use netsplit_run::{Link, OpNow, Recorded, Scenario, Session, View, open, open_to_judge};
-use netsplit_sim::trace::{Fate, FaultRow, MessageRow};
+use netsplit_run::{Link, Recorded, Scenario, Session, View, open, open_to_judge};
+use netsplit_sim::trace::{Fate, MessageRow};
 use netsplit_sim::{
-    Bilingual, EventId, Intervention, InterventionKind, Moment, MsgName, Network, NodeId, Planned, Ratio, Target, Time,
-    in_order, told,
+    Bilingual, EventId, Intervention, InterventionKind, Moment, MsgId, MsgName, Network, NodeId, Planned, Ratio,
+    Target, Time, in_order, told,
 };
-use netsplit_text::internal::SharedSort;
+use netsplit_text::words::bilingual_list;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -35,25 +38,47 @@ pub struct Neighbour {
     pub link: String,
 }
 
-/// A fault as it was planned, and as it happened.
-type Fault<'a> = (&'a Planned<Tree>, &'a FaultRow);
-
-/// A change as interventions.
-struct Edit<'a> {
-    removed: Option<&'a Planned<Tree>>,
-    added: Vec<Planned<Tree>>,
-    /// The sentence is true only if this message arrives then.
-    arrives: Option<MsgName>,
-    change: Sentence,
+/// A change to a run.
+#[derive(Clone, Copy)]
+pub(super) enum Edit {
+    /// The fault in this event does not happen.
+    Without(EventId),
+    /// A lost message arrives.
+    Arrives(MsgId),
+    /// A message arrives just before an event at its receiver.
+    Sooner(MsgId, EventId),
+    /// A timer expires, at this time, before the event that stops it.
+    TimerFirst(&'static str, Time, EventId),
 }
 
-/// The search for a neighbour of one run.
+/// What the replays have shown.
+#[derive(Default)]
+pub(super) struct Triggers {
+    /// The faults without which the failure does not happen...
+    pub faults: Vec<EventId>,
+    /// ...and whether something else is wrong without one of them.
+    has_other_flaws: bool,
+    /// The other faults, unless the failure is known to happen without them.
+    pub doubtful: Vec<EventId>,
+    /// One change after which the run holds, and the link to that run.
+    pub neighbour: Option<(Edit, String)>,
+}
+
+/// The search for the triggers of one run.
 pub(super) struct Search<'a> {
-    narrator: &'a Narrator<'a>,
+    session: &'a dyn Session,
     failure: &'a Failure,
-    /// The events of the story's steps, in order.
-    steps: &'a [EventId],
+    outline: &'a Outline<'a>,
     until: Time,
+    spent: u64,
+}
+
+/// A changed run that has been played.
+struct Trial {
+    session: Box<dyn Session>,
+    /// The interventions of the failing run, in the same scenario.
+    original: Vec<Planned<Tree>>,
+    fails: bool,
 }
 
 fn planned(at: Time, what: Intervention<Tree>) -> Planned<Tree> {
@@ -69,194 +94,260 @@ fn just_after(at: Time) -> Time {
     Time(at.0.saturating_add(1))
 }
 
+impl Edit {
+    /// The event that it changes.
+    fn event(self, outline: &Outline) -> Option<EventId> {
+        match self {
+            Edit::Without(event) | Edit::Sooner(_, event) | Edit::TimerFirst(.., event) => Some(event),
+            Edit::Arrives(id) => outline.record[id].sender,
+        }
+    }
+
+    /// Adds the steps that its sentence names.
+    pub fn add_to(self, outline: &mut Outline) {
+        if let Edit::Arrives(id) | Edit::Sooner(id, _) = self {
+            outline.add_sender(id, BACKGROUND);
+        }
+        if let Some(event) = self.event(outline).filter(|_| !matches!(self, Edit::Without(_))) {
+            outline.add(event, None, REQUIRED);
+        }
+    }
+
+    /// As a condition: `if n1's vote to n2 of step 3 arrives`.
+    fn text(self, outline: &Outline) -> Option<Bilingual> {
+        let record = outline.record;
+        let step = outline.number(self.event(outline)?)?;
+        let (id, how) = match self {
+            Edit::Without(event) => {
+                let fault = record.fault(event)?;
+                let Some(id) = fault.message else { return Some(told!("without step {step}", "没有第 {step} 步")) };
+                let how = match fault.kind {
+                    InterventionKind::Delay => told!("is not delayed", "不被延迟"),
+                    InterventionKind::Duplicate => told!("is not duplicated", "不被复制"),
+                    InterventionKind::Damage => told!("is not damaged", "不被损坏"),
+                    _ => told!("is not dropped", "不被丢弃"),
+                };
+                (id, how)
+            }
+            Edit::Arrives(id) => (id, told!("arrives", "到达")),
+            Edit::Sooner(id, _) => (id, told!("arrives before step {step}", "早于第 {step} 步到达")),
+            Edit::TimerFirst(timer, ..) => {
+                return Some(told!(
+                    "if the timer `{timer}` expires before step {step}",
+                    "如果定时器 `{timer}` 早于第 {step} 步到期"
+                ));
+            }
+        };
+        let message = &record[id];
+        let sent = message.sender.and_then(|sender| outline.number(sender)).unwrap_or(step);
+        let (kind, [from, to]) = (&message.kind, [message.from, message.to].map(|node| record.name(node)));
+        Some(told!(
+            [how],
+            "if {from}'s `{kind}` to {to} of step {sent} {how}",
+            "如果第 {sent} 步中 {from} 发给 {to} 的 `{kind}` {how}"
+        ))
+    }
+}
+
+impl Triggers {
+    /// The numbers of the steps that are triggers.
+    pub fn steps(&self, outline: &Outline) -> BTreeSet<usize> {
+        let changed = self.neighbour.as_ref().and_then(|(edit, _)| edit.event(outline));
+        self.faults.iter().chain(&changed).filter_map(|event| outline.number(*event)).collect()
+    }
+
+    pub fn text(&self, outline: &Outline) -> Option<Bilingual> {
+        let result = if self.has_other_flaws {
+            told!("this failure does not happen", "这个故障就不会出现")
+        } else {
+            told!("the run holds", "这次运行就不会出错")
+        };
+        if self.faults.len() > 1 {
+            let numbers: Vec<String> = self.steps(outline).iter().map(usize::to_string).collect();
+            let noun = if numbers.len() > 1 { "steps" } else { "step" };
+            let steps = bilingual_list(numbers.iter().map(String::as_str));
+            return Some(told!(
+                [steps, result],
+                "The triggers are faults in {noun} {steps}: without any one of them, {result}.",
+                "诱因是第 {steps} 步中的故障：少了其中任何一个，{result}。"
+            ));
+        }
+        let edit = self
+            .faults
+            .first()
+            .map(|fault| Edit::Without(*fault))
+            .or(self.neighbour.as_ref().map(|(edit, _)| *edit))?;
+        let change = edit.text(outline)?;
+        Some(told!([change, result], "The trigger: {change}, {result}.", "诱因：{change}，{result}。"))
+    }
+
+    pub fn neighbour(&self, outline: &Outline) -> Option<Neighbour> {
+        let (edit, link) = self.neighbour.clone()?;
+        let text = self.text(outline)?;
+        let event = outline.events()[outline.number(edit.event(outline)?)? - 1];
+        Some(Neighbour { change: Sentence::at(event, text), link })
+    }
+}
+
 impl<'a> Search<'a> {
-    /// A neighbour must hold `until` a time.
-    pub fn new(narrator: &'a Narrator<'a>, failure: &'a Failure, steps: &'a [EventId], until: Time) -> Search<'a> {
-        Search { narrator, failure, steps, until }
+    /// A changed run must hold `until` a time.
+    pub fn new(session: &'a dyn Session, failure: &'a Failure, outline: &'a Outline<'a>, until: Time) -> Search<'a> {
+        Search { session, failure, outline, until, spent: 0 }
     }
 
-    /// Tries first the step at which a bug acts. Then the losses among the `messages` of the steps, the faults, and at last the
-    /// races, each from the failure backwards.
-    pub fn run(self, messages: &[&'a MessageRow], bug: Option<EventId>) -> Option<Neighbour> {
-        let losses = messages.iter().rev().filter_map(|mail| self.arrives(mail));
-        let faults = self.faults().rev().filter_map(|fault| self.without(fault, messages));
-        let races = self.steps.iter().rev().flat_map(|step| self.races(*step, messages));
-        let mut edits: Vec<Edit> = losses.chain(faults).chain(races).collect();
-        edits.shared_sort_by_key(|edit| edit.change.event != bug);
-        let (mut spent, each) = (0, work(self.session()));
-        edits.into_iter().find_map(|edit| (spent + each <= BUDGET).then(|| self.try_out(edit, &mut spent))?)
+    /// Leaves out each fault, from the failure backwards. If none is a trigger, it tries the steps' losses and races.
+    pub fn run(mut self) -> Triggers {
+        let mut found = Triggers::default();
+        let faults = self.outline.record.faults.iter().filter(|it| it.event <= self.outline.end && !it.is_repair());
+        for fault in faults.rev() {
+            let edit = Edit::Without(fault.event);
+            match self.play(edit) {
+                Some(trial) if trial.fails => {}
+                Some(trial) if !fault.is_scheduling() => {
+                    found.faults.push(fault.event);
+                    if !flaws(&*trial.session).is_empty() {
+                        found.has_other_flaws = true;
+                    } else if found.neighbour.is_none() {
+                        found.neighbour = self.link(&trial).map(|link| (edit, link));
+                    }
+                }
+                _ => found.doubtful.push(fault.event),
+            }
+        }
+        if found.faults.is_empty() {
+            found.neighbour = self.losses_and_races().into_iter().find_map(|edit| {
+                let trial = self.play(edit).filter(|trial| !trial.fails && self.is_well(&*trial.session, edit))?;
+                Some((edit, self.link(&trial)?))
+            });
+        }
+        found
     }
 
-    /// The event and the number of the step that tells an event. A restart can tell its crash.
-    fn step(&self, event: EventId) -> Option<(EventId, usize)> {
-        let tells =
-            |step: EventId| step == self.narrator.handler(event) || self.narrator.crash_before(step) == Some(event);
-        self.steps.iter().copied().zip(1..).find(|(step, _)| tells(*step))
+    fn losses_and_races(&self) -> Vec<Edit> {
+        let record = self.outline.record;
+        let Recorded::Run(recording) = self.session.recorded() else { return Vec::new() };
+        let sent = self.outline.steps.keys().rev().flat_map(|event| record[*event].sent.clone());
+        let (lost, others): (Vec<_>, Vec<_>) = sent.partition(|id| record[*id].is_lost);
+        let mut edits: Vec<Edit> = lost.into_iter().map(Edit::Arrives).collect();
+        for (&event, _) in self.outline.steps.iter().rev().filter(|(_, step)| step.distance < BACKGROUND) {
+            let Some(node) = record[event].node else { continue };
+            for id in &others {
+                let message = &record[*id];
+                if message.to == node && message.sender < Some(event) && message.arrival_by(event).is_none() {
+                    edits.push(Edit::Sooner(*id, event));
+                }
+            }
+            // A program has one timer for all of its own.
+            if record.received(event).is_some() && !self.outline.code.has_hidden_state() {
+                let kept = recording.world_after(event.0 + 1).timers(node);
+                for (timer, _, due) in recording.world_after(event.0).timers(node) {
+                    if kept.iter().all(|(name, ..)| *name != timer) {
+                        edits.push(Edit::TimerFirst(timer, due, event));
+                    }
+                }
+            }
+        }
+        edits
     }
 
-    fn session(&self) -> &'a dyn Session {
-        self.narrator.session
-    }
-
-    fn planned(&self) -> impl DoubleEndedIterator<Item = &'a Planned<Tree>> + use<'a> {
-        self.session().scenario().timeline.iter().chain(self.session().interventions())
-    }
-
-    /// The faults up to the failure.
-    fn faults(&self) -> impl DoubleEndedIterator<Item = Fault<'a>> + use<'a> {
-        let (trace, end) = (self.session().trace(), self.failure.event);
-        self.planned().filter(|it| it.what.kind().is_fault()).filter_map(move |it| {
-            let is_aimed = |row: &FaultRow| {
-                it.what.targets().iter().zip(&row.aim.nodes).all(|(target, node)| match target {
-                    Target::Node(named) => named == node,
-                    Target::Role(_) => true,
-                })
-            };
-            let is_it = |row: &&FaultRow| {
-                (row.kind, row.aim.message) == (it.what.kind(), it.what.message())
-                    && trace.event(row.event).is_some_and(|event| event.at == it.when.at)
-                    && is_aimed(row)
-            };
-            Some((it, trace.faults().iter().take_while(|row| row.event <= end).find(is_it)?))
+    /// A fault as it was planned.
+    fn entry(&self, fault: &Fault) -> Option<&'a Planned<Tree>> {
+        let message = fault.message.and_then(|id| self.session.trace().message(id)).map(|mail| mail.name);
+        let at = self.outline.record[fault.event].at;
+        self.session.scenario().timeline.iter().chain(self.session.interventions()).find(|it| {
+            let is_other = |(target, node): (&&Target, &NodeId)| matches!(target, Target::Node(named) if named != node);
+            let is_aimed = !fault.sides.is_empty() || !it.what.targets().iter().zip(&fault.nodes).any(is_other);
+            let has_message = message.is_none() || it.what.message() == message;
+            it.when.at == at && it.what.kind() == fault.kind && has_message && is_aimed
         })
     }
 
-    /// A lost message arrives.
-    fn arrives(&self, mail: &MessageRow) -> Option<Edit<'a>> {
-        let ((event, step), what) =
-            (self.step(self.narrator.sender(mail)).filter(|_| is_dropped(mail))?, self.narrator.mail(mail));
-        let removed = self.planned().find(|it| it.what == Intervention::Drop(mail.name));
-        let added = if removed.is_some() { Vec::new() } else { self.passage(mail)? };
-        let text = told!(
-            [what],
-            "If {what} of step {step} arrives, the run holds.",
-            "如果第 {step} 步中 {what} 到达，这次运行就不会出错。"
-        );
-        Some(Edit { removed, added, arrives: Some(mail.name), change: Sentence::at(event, text) })
-    }
-
-    /// A fault does not happen. It must be a step, or delay or copy the message of one.
-    fn without(&self, (entry, fault): Fault<'a>, messages: &[&MessageRow]) -> Option<Edit<'a>> {
-        let Some(aim) = fault.aim.message else {
-            let (event, step) = self.step(fault.event)?;
-            let text = told!("Without step {step}, the run holds.", "没有第 {step} 步，这次运行就不会出错。");
-            return Some(Edit {
-                removed: Some(entry),
-                added: Vec::new(),
-                arrives: None,
-                change: Sentence::at(event, text),
-            });
-        };
-        let mail = messages.iter().rfind(|mail| MsgName { copy: aim.copy, ..mail.name } == aim)?;
-        let arrival = if let Fate::Delivered(arrival) = mail.fate { self.step(arrival) } else { None };
-        let ((event, step), what) = (arrival.or(self.step(self.narrator.sender(mail)))?, self.narrator.mail(mail));
-        let how = match fault.kind {
-            InterventionKind::Delay => told!("on time", "准时到达"),
-            InterventionKind::Duplicate => told!("only once", "只到达一次"),
-            InterventionKind::Damage => told!("undamaged", "完好地到达"),
-            _ => return None,
-        };
-        let text = told!(
-            [what, how],
-            "If {what} of step {step} arrives {how}, the run holds.",
-            "如果第 {step} 步中 {what} {how}，这次运行就不会出错。"
-        );
-        Some(Edit { removed: Some(entry), added: Vec::new(), arrives: Some(aim), change: Sentence::at(event, text) })
-    }
-
-    /// The other orders at a step: another step's message comes first, or a timer that the step stops.
-    fn races(&self, event: EventId, messages: &[&MessageRow]) -> Vec<Edit<'a>> {
-        let (Some(row), Some((_, step)), Recorded::Run(recording)) =
-            (self.narrator.row(event), self.step(event), self.session().recorded())
-        else {
-            return Vec::new();
-        };
-        let race = |first: Bilingual, what: Intervention<Tree>| {
-            let text = told!(
-                [first],
-                "If {first} comes before step {step}, the run holds.",
-                "如果 {first} 早于第 {step} 步，这次运行就不会出错。"
-            );
-            Edit {
-                removed: None,
-                arrives: what.message(),
-                added: vec![planned(just_before(row.at), what)],
-                change: Sentence::at(event, text),
-            }
-        };
-        let on_its_way = messages
-            .iter()
-            .filter(|it| it.name.to == row.node && it.sent < row.at && it.ends > row.at && !is_dropped(it));
-        let mut races: Vec<Edit> =
-            on_its_way.map(|mail| race(self.narrator.mail(mail), Intervention::Deliver(mail.name))).collect();
-        if let Some(mail) = self.narrator.mail_of(event).filter(|_| self.narrator.design.is_some()) {
-            let [before, after] = [event.0, event.0 + 1].map(|events| recording.world_after(events).timers(row.node));
-            let node = name(self.session(), row.node);
-            for (timer, _, due) in before.into_iter().filter(|it| after.iter().all(|kept| kept.0 != it.0)) {
-                let first = told!("{node}'s timer `{timer}`", "{node} 的定时器 `{timer}`");
-                races.push(race(first, Intervention::Delay(mail.name, just_after(due).since(row.at))));
-            }
-        }
-        races
-    }
-
-    fn try_out(&self, edit: Edit<'a>, spent: &mut u64) -> Option<Neighbour> {
-        let (scenario, own) = self.split(edit.removed);
-        let deeds = in_order([without(&own, edit.removed), edit.added].concat());
-        let mut other = start(open_to_judge(scenario.clone()).ok()?, &deeds)?;
-        let holds = self.failure.recurs(&mut *other, self.until) == Some(false) && self.is_well(&*other, edit.arrives);
-        *spent += work(&*other);
-        if !holds {
+    /// Plays the run with a change. Nothing if that cannot be done within the budget, or has no verdict.
+    fn play(&mut self, edit: Edit) -> Option<Trial> {
+        let record = self.outline.record;
+        let trace = self.session.trace();
+        if self.session.is_log() || self.spent + work(self.session) > BUDGET {
             return None;
         }
-        let mut failing = start(open(scenario.clone()).ok()?, &own)?;
+        let before = |event: EventId, what| vec![planned(just_before(record[event].at), what)];
+        let (removed, added) = match edit {
+            Edit::Without(event) => (Some(self.entry(record.fault(event)?)?), Vec::new()),
+            Edit::Arrives(id) => (None, self.passage(trace.message(id).filter(|mail| is_dropped(mail))?)?),
+            Edit::Sooner(id, event) => (None, before(event, Intervention::Deliver(trace.message(id)?.name))),
+            Edit::TimerFirst(_, due, event) => {
+                let Input::Message(id) = record[event].input else { return None };
+                (
+                    None,
+                    before(
+                        event,
+                        Intervention::Delay(trace.message(id)?.name, just_after(due).since(record[event].at)),
+                    ),
+                )
+            }
+        };
+        let (scenario, original) = self.split(removed);
+        let kept = original.iter().filter(|it| Some(*it) != removed).cloned();
+        let mut session = start(open_to_judge(scenario).ok()?, &in_order(kept.chain(added).collect()))?;
+        let fails = self.failure.recurs(&mut *session, self.until);
+        self.spent += work(&*session);
+        Some(Trial { session, original, fails: fails? })
+    }
+
+    /// The link to a run that holds, with the failing run as its first branch.
+    fn link(&self, Trial { session, original, .. }: &Trial) -> Option<String> {
+        let scenario = session.scenario().clone();
+        let interventions = session.interventions().to_vec();
+        let mut failing = start(open(scenario.clone()).ok()?, original)?;
         self.failure.recurs(&mut *failing, self.until)?.then_some(())?;
         let mut branches = Branches::default();
-        let number = branches.add(&*failing, deeds.clone(), other.cursor());
+        let number = branches.add(&*failing, interventions.clone(), session.cursor());
         let mut holding = branches.switch(number, &*failing).ok()?;
-        holding.fast_forward(other.cursor());
-        let (cursor, hash, view) = (holding.cursor(), holding.hash(), View::default());
-        let link = encode(&Link { scenario, interventions: deeds, cursor, hash, view, branches });
-        Some(Neighbour { change: edit.change, link })
+        holding.fast_forward(session.cursor());
+        let view = View::default();
+        Some(encode(&Link { scenario, interventions, cursor: holding.cursor(), hash: holding.hash(), view, branches }))
     }
 
     /// Whether nothing else is wrong, and the promise is not kept by doing less: the story's requests still succeed.
-    fn is_well(&self, other: &dyn Session, arrives: Option<MsgName>) -> bool {
-        let mut messages = other.trace().messages_in(0..other.trace().sent());
-        let has_arrived = |name| messages.any(|(_, mail)| mail.name == name && matches!(mail.fate, Fate::Delivered(_)));
-        let (narrator, history) = (self.narrator, other.history());
-        let (culprits, is_told) = (self.failure.culprits(narrator), |event| self.step(event).is_some());
-        let mut requests =
-            narrator.history.iter().filter(|op| is_told(narrator.asked_at(op)) || is_told(narrator.answered_at(op)));
-        let does_as_well = |op: &OpNow| {
-            let is_same = |it: &&OpNow| it.op == op.op && (it.id == op.id || it.invoked.1 == op.invoked.1);
-            let waits = op.answer.is_none() && culprits.contains(&op);
-            history
-                .iter()
-                .find(is_same)
-                .is_some_and(|it| if waits { it.answer.is_some() } else { success(it) >= success(op) })
-        };
-        arrives.is_none_or(has_arrived) && requests.all(does_as_well) && flaws(other).is_empty()
+    fn is_well(&self, other: &dyn Session, edit: Edit) -> bool {
+        if let Edit::Arrives(id) | Edit::Sooner(id, _) = edit {
+            let name = self.session.trace().message(id).map(|mail| mail.name);
+            let mut messages = other.trace().messages_in(0..other.trace().sent());
+            if !messages.any(|(_, mail)| Some(mail.name) == name && matches!(mail.fate, Fate::Delivered(_))) {
+                return false;
+            }
+        }
+        let history = other.history();
+        for (request, op) in self.outline.record.requests.iter().zip(self.session.history()) {
+            if !self.outline.steps.contains_key(&request.asked) {
+                continue;
+            }
+            let twin = history.iter().find(|it| it.op == op.op && (it.id == op.id || it.invoked.1 == op.invoked.1));
+            let waits = op.answer.is_none() && self.failure.requests.contains(&request.invoked);
+            if !twin.is_some_and(|it| if waits { it.answer.is_some() } else { Outcome::of(it) >= Outcome::of(&op) }) {
+                return false;
+            }
+        }
+        flaws(other).is_empty()
     }
 
     /// The run as a scenario and interventions. Branches share their scenario, so an entry that is to change leaves the
     /// timeline, with the others of its moment.
     fn split(&self, entry: Option<&Planned<Tree>>) -> (Scenario, Vec<Planned<Tree>>) {
-        let mut scenario = Scenario { expect: Vec::new(), ..self.session().scenario().clone() };
+        let mut scenario = Scenario { expect: Vec::new(), ..self.session.scenario().clone() };
         let when = entry.filter(|entry| scenario.timeline.contains(entry)).map(|entry| entry.when);
         let moved = scenario.timeline.extract_if(.., |it| Some(it.when) == when);
-        let deeds = in_order(moved.chain(self.session().interventions().iter().cloned()).collect());
+        let deeds = in_order(moved.chain(self.session.interventions().iter().cloned()).collect());
         (scenario, deeds)
     }
 
     /// The interventions that let one lost message through, and no other. Its link must work when it is sent, and when it
     /// arrives.
     fn passage(&self, mail: &MessageRow) -> Option<Vec<Planned<Tree>>> {
-        let Recorded::Run(recording) = self.session().recorded() else { return None };
-        let (sent, due) = (recording.world_after(mail.cause.0), self.session().trace().first_after(mail.ends));
+        let Recorded::Run(recording) = self.session.recorded() else { return None };
+        let (sent, due) = (recording.world_after(mail.cause.0), self.session.trace().first_after(mail.ends));
         let mut added = opened(sent.network(), mail.name, just_before(mail.sent)..just_after(mail.sent));
         let siblings = self
-            .session()
+            .session
             .trace()
             .sent_by(mail.cause)
             .map(|(_, it)| it)
@@ -294,10 +385,6 @@ fn opened(network: &Network, MsgName { from, to, .. }: MsgName, moment: Range<Ti
         pairs.push([Partition(Vec::new()), Partition(groups)]);
     }
     pairs.into_iter().flat_map(|[open, close]| [planned(moment.start, open), planned(moment.end, close)]).collect()
-}
-
-fn without(all: &[Planned<Tree>], entry: Option<&Planned<Tree>>) -> Vec<Planned<Tree>> {
-    all.iter().filter(|it| Some(*it) != entry).cloned().collect()
 }
 
 fn start(mut session: Box<dyn Session>, deeds: &[Planned<Tree>]) -> Option<Box<dyn Session>> {

@@ -1,10 +1,13 @@
 //! The story of a failure as plain data, which the command prints and the page draws.
 
+use super::changes::Change;
 use super::text::Sides;
-use netsplit_sim::{Bilingual, EventId, NodeId};
+use netsplit_sim::{Bilingual, EventId, MsgId, NodeId, Time, told};
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use std::ops::Range;
 
-/// A contradiction, the steps that made it, and a change that avoids it.
+/// A contradiction, the steps that made it, and a change that avoids it. A text is empty if there is nothing to say.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Story {
     /// The name of the invariant or the model, for the small print.
@@ -16,73 +19,125 @@ pub struct Story {
     pub conflicts: Vec<Conflict>,
     /// The name of the bug that is switched on and causes the failure.
     pub bug: Option<String>,
-    /// What that bug does, or who waits for what. Empty if the steps must speak for themselves.
+    /// What that bug does, or who waits for what.
     #[serde(with = "Sides")]
     pub cause: Bilingual,
-    /// In the order of the run. Sentences count them from 1.
+    /// In the order of the run, with the folded ones.
     pub steps: Vec<StoryStep>,
     /// The messages that the steps are about.
     pub arrows: Vec<Arrow>,
-    /// One change after which the run holds. Empty if none is known.
+    /// What happens in the decisive step.
     #[serde(with = "Sides")]
-    pub change: Bilingual,
-    /// How many events are no step. Empty if all are.
+    pub origin: Bilingual,
+    /// The triggers: changes after which the run holds.
+    #[serde(with = "Sides")]
+    pub trigger: Bilingual,
+    /// How many events are no step.
     #[serde(with = "Sides")]
     pub left_out: Bilingual,
 }
 
-/// A node's part in the contradiction.
+/// A variable or an answer that is part of the contradiction.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Conflict {
-    /// The node.
-    pub node: NodeId,
-    /// Its variable, such as `log`. Empty if the value is in none, as an answer is.
+    /// Nothing for a ghost variable of the check.
+    pub node: Option<NodeId>,
+    /// The variable or a part of it, such as `log[2]`. Empty for an answer.
     pub variable: String,
-    /// The value, as a script would write it.
+    /// The request, such as `get x`. Empty for a variable.
+    pub request: String,
+    /// The value as a script would write it, or the answer. Empty for a request without one.
     pub value: String,
+    /// The number of the step that makes it.
+    pub step: Option<usize>,
 }
 
-/// One line of a story.
+/// One event of a story.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct StoryStep {
+    /// From 1. Sentences name it by this.
+    pub number: usize,
     /// The event.
     pub event: EventId,
+    /// Its time.
+    pub at: Time,
     /// Nothing for a fault of the network.
     pub node: Option<NodeId>,
     /// Who does what, in one sentence.
     #[serde(with = "Sides")]
     pub text: Bilingual,
-    /// The same without the values that a picture has beside it.
+    /// The same with only the main change, and without the contents of messages.
     #[serde(with = "Sides")]
     pub summary: Bilingual,
-    /// The change that matters, in a few characters: `votedFor = n1`. It may be empty.
+    /// The answer or the main change, if a few characters can say it: `votedFor = n1`.
     pub value: String,
-    /// The function of a node in JavaScript that ran: `on vote, line 61`. It may be empty.
-    #[serde(with = "Sides", default)]
+    /// The variables that it says it read, with their values.
+    pub reads: Vec<(String, Value)>,
+    /// The changes that it tells, the main one first. An old value is null if only an event that is left out explains it.
+    pub changes: Vec<Change>,
+    /// The faults and repairs that it tells: its own event, a restart's crash, and those that hit its messages or its timer.
+    pub faults: Vec<EventId>,
+    /// The function of a node in JavaScript that ran: `on vote, line 61`.
+    #[serde(with = "Sides")]
     pub handler: Bilingual,
-    /// The number and the text of the line of code that made the change.
+    /// The number and the text of the line of code that made the change or sent the message.
     pub line: Option<(u32, String)>,
     /// Whether the node crashes, or starts again after a crash.
     pub is_crash: bool,
     /// Whether it makes or shows one of the values that conflict.
     pub is_conflict: bool,
-    /// Whether the bug acts here, or else the story's change does.
+    /// Whether a bug acts here, or else the good value is lost or the bad one is made.
     pub is_decisive: bool,
+    /// Whether the run holds after a change to it.
+    pub is_trigger: bool,
+    /// Whether it is folded into the next step that is not. The last step never is.
+    pub is_folded: bool,
 }
 
 /// A message. At least one of its ends is a step.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Arrow {
+    /// Its number in the run.
+    pub message: MsgId,
     /// The sender.
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// The index of the step that sends it, if that event is a step.
+    /// The index of the step that sends it. Nothing for a request of a test's client.
     pub sent: Option<usize>,
     /// The index of the step that receives it, if that event is a step.
     pub received: Option<usize>,
-    /// Its type, with the fields that matter if they are short: `vote(term: 1)`.
-    pub label: String,
+    /// Its type.
+    pub kind: String,
+    /// What it carries.
+    pub fields: Value,
+    /// Its type, with its content if that is short: `vote(term: 1)`.
+    #[serde(with = "Sides")]
+    pub label: Bilingual,
     /// Whether it never arrives.
     pub is_lost: bool,
+}
+
+impl Story {
+    /// The indexes of the steps that are folded into one.
+    pub fn fold(&self, index: usize) -> Range<usize> {
+        let folded = self.steps[..index].iter().rev().take_while(|step| step.is_folded).count();
+        if self.steps[index].is_folded { index..index } else { index - folded..index }
+    }
+
+    /// What a step's fold holds: `after steps 4 to 9`. Nothing if it has none.
+    pub fn fold_text(&self, index: usize) -> Option<Bilingual> {
+        let folded = &self.steps[self.fold(index)];
+        let first = folded.first()?.number;
+        let last = folded.last()?.number;
+        let text = if first == last {
+            told!("after step {first}", "此前有第 {first} 步")
+        } else {
+            told!("after steps {first} to {last}", "此前有第 {first} 至 {last} 步")
+        };
+        if folded.iter().any(|step| step.is_crash || step.node.is_none()) {
+            return Some(told!([text], "{text}, with a fault or repair", "{text}，含故障或修复"));
+        }
+        Some(text)
+    }
 }

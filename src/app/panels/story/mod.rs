@@ -107,7 +107,7 @@ fn footer(app: &App, why: &Why, sequence: Sequence) -> Html {
         let (app, run) = (app.clone(), neighbour.link.clone());
         link(COMPARE, Callback::from(move |_| compare::with_neighbour(&app, &run)))
     });
-    let change = sequence.say(&sequence.story.change);
+    let change = sequence.say(&sequence.story.trigger);
     html! {
         <div class="story-notes">
             if !change.is_empty() { <p data-story-change=""><strong>{ change }</strong>{ " " }{ for compare }</p> }

@@ -1,6 +1,7 @@
 //! Raft's rules, from Figures 2 and 3 of Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (2014).
 
 use crate::checks::breach::invariant;
+use crate::shown::{COMMITTED, LOG, ROLE, TERM, VOTED_FOR};
 use netsplit_common::Invariant;
 
 pub(super) const SHOWS: Invariant = invariant(
@@ -52,3 +53,15 @@ pub(super) const ANSWERS: Invariant = invariant(
 
 pub const OF_VOTES: [Invariant; 5] = [SHOWS, TERMS, ONE_VOTE, VOTED_IN, RESTART];
 pub const OF_LOGS: [Invariant; 6] = [MATCHING, KEEPS, COMPLETE, OWN_TERM, ON_MAJORITY, ANSWERS];
+
+/// The fields of the shown state that one of these rules is about.
+pub fn checked_fields(invariant: &str) -> &'static [&'static str] {
+    let all: [(&[Invariant], &'static [&'static str]); 5] = [
+        (&[TERMS], &[TERM]),
+        (&[ONE_VOTE], &[VOTED_FOR]),
+        (&[VOTED_IN], &[ROLE, VOTED_FOR]),
+        (&[MATCHING, KEEPS, COMPLETE], &[LOG]),
+        (&[OWN_TERM, ON_MAJORITY], &[COMMITTED]),
+    ];
+    all.iter().find(|(rules, _)| rules.iter().any(|rule| rule.name == invariant)).map_or(&[], |(_, fields)| fields)
+}

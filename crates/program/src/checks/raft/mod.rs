@@ -8,6 +8,7 @@ mod state;
 #[cfg(test)]
 mod tests;
 
+pub use invariants::checked_fields;
 pub(super) use invariants::{OF_LOGS, OF_VOTES};
 
 use super::breach::{At, Checked, Fact, breach};

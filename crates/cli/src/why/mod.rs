@@ -1,11 +1,14 @@
 //! `netsplit why`: explains a failure or a field's value, and lists the events that it depends on.
 
+mod json;
+
 use crate::args::{StoryFormat, WhyArgs};
 use crate::input::{self, Input, InputError};
 use crate::play::{end, to_the_end};
 use crate::{CommandError, ExitStatus};
 use netsplit_exchange::internal::Sequence;
 use netsplit_scenario::Session;
+use netsplit_scenario::internal::NO_MISTAKES;
 use netsplit_sim::{EventId, InterventionKind, NodeId, Time};
 use netsplit_study::internal::{Conclusion, Story, StoryStep, all_needed, story_of, unknown_verdict};
 use netsplit_study::why::{
@@ -15,8 +18,7 @@ use netsplit_text::line;
 use netsplit_text::words::Misspelt;
 use std::io::Write;
 
-const LEGEND: &str =
-    "! makes a value that conflicts, > decides. `--steps N` tells more, `--all` lists all needed events";
+const LEGEND: &str = "! is in the contradiction, > is the decisive step, * is a trigger. `--steps N` opens folds, `--all` tells everything";
 const NO_EVENTS: &str = "no set of events is enough: the cause is timing, or a message that never arrived";
 
 /// Says why, in causal order.
@@ -40,7 +42,10 @@ fn of_failure(
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
     let (failure, others) = failure(session, how.violation.as_deref().unwrap_or_default())?;
-    let explanation = explain(session, &failure, how.steps);
+    let explanation = explain(session, &failure, if how.all { usize::MAX } else { how.steps });
+    if how.json {
+        return Ok(writeln!(out, "{}", json::story(session, &explanation))?);
+    }
     if let Some(format) = how.to {
         let sequence = Sequence { story: story_of(&explanation), names: session.names(), is_chinese: false };
         let text = match format {
@@ -87,39 +92,37 @@ fn failure(session: &dyn Session, wanted: &str) -> Result<(Failure, Vec<&'static
     Ok((failure?, Vec::new()))
 }
 
-/// `!` marks the steps that make the values that conflict, and `>` the decisive one.
 fn print_story(session: &dyn Session, story: &Story, input: &Input, out: &mut impl Write) -> std::io::Result<()> {
     let values = Sequence { story, names: session.names(), is_chinese: false }.values();
-    for text in [&story.contradiction.en, &values, &story.cause.en].into_iter().filter(|text| !text.is_empty()) {
-        writeln!(out, "{}", input.with_file_lines(&line(text)))?;
-    }
-    writeln!(out)?;
-    let place = |step: &StoryStep| {
-        format!("{} {}ms", step.event, session.trace().event(step.event).map_or(0, |row| row.at.0 / 1_000_000))
+    let contradiction = match input.mistake_in_file(session) {
+        Some((_, node, place)) if story.name == NO_MISTAKES => format!("{node} fails in {place}."),
+        _ => story.contradiction.en.clone(),
     };
+    print_sentences([&contradiction, &values, &story.cause.en], out)?;
+    writeln!(out)?;
+    let place = |step: &StoryStep| format!("{} {}ms", step.event, step.at.0 / 1_000_000);
     let width = story.steps.last().map_or(0, |last| place(last).len());
-    for (number, step) in (1..).zip(&story.steps) {
-        let mark = if step.is_decisive {
-            '>'
-        } else if step.is_conflict {
-            '!'
-        } else {
-            ' '
-        };
-        let code = step.line.as_ref().map(|(row, code)| format!("line {row}: {code}"));
-        let code = match (step.handler.en.as_str(), code) {
-            ("", None) => String::new(),
-            ("", Some(code)) => format!("  // {code}"),
-            (handler, None) => format!("  // {handler}"),
-            (handler, Some(code)) => format!("  // {handler}; {code}"),
-        };
-        writeln!(out, "{mark}{number:>3}  {:width$}  {}{}", place(step), line(&step.text.en), line(&code))?;
+    for (index, step) in story.steps.iter().enumerate().filter(|(_, step)| !step.is_folded) {
+        let marks = [(step.is_decisive, '>'), (step.is_trigger, '*'), (step.is_conflict, '!')];
+        let mark = marks.into_iter().find(|(applies, _)| *applies).map_or(' ', |(_, mark)| mark);
+        let fold = story.fold_text(index).map(|fold| format!(" [{}]", fold.en)).unwrap_or_default();
+        let text = line(&format!("{}{fold}{}", step.text.en, code(step))).to_string();
+        writeln!(out, "{mark}{:>3}  {:width$}  {text}", step.number, place(step))?;
     }
     writeln!(out)?;
-    [&story.change.en, &story.left_out.en]
-        .into_iter()
-        .filter(|text| !text.is_empty())
-        .try_for_each(|text| writeln!(out, "{}", line(text)))
+    print_sentences([&story.origin.en, &story.trigger.en, &story.left_out.en], out)
+}
+
+fn print_sentences(texts: [&String; 3], out: &mut impl Write) -> std::io::Result<()> {
+    texts.into_iter().filter(|text| !text.is_empty()).try_for_each(|text| writeln!(out, "{}", line(text)))
+}
+
+/// A step's function and line, as a comment.
+fn code(step: &StoryStep) -> String {
+    let mut parts = vec![step.handler.en.clone()];
+    parts.extend(step.line.as_ref().map(|(number, text)| format!("line {number}: {text}")));
+    parts.retain(|part| !part.is_empty());
+    if parts.is_empty() { String::new() } else { format!("  // {}", parts.join("; ")) }
 }
 
 fn print_all(

@@ -1,0 +1,82 @@
+//! The story as `netsplit why --json` prints it. docs/why.md describes the fields.
+
+use netsplit_scenario::Session;
+use netsplit_sim::{Bilingual, NodeId};
+use netsplit_study::internal::{Arrow, Change, Conflict, StoryStep, story_of};
+use netsplit_study::why::Explanation;
+use serde_json::{Map, Value, json};
+
+pub fn story(session: &dyn Session, explanation: &Explanation) -> Value {
+    let story = story_of(explanation);
+    json!({
+        "check": story.name,
+        "contradiction": story.contradiction.en,
+        "conflicts": Value::from_iter(story.conflicts.iter().map(|it| conflict(session, it))),
+        "bug": story.bug,
+        "cause": sentence(&story.cause),
+        "steps": Value::from_iter(story.steps.iter().map(|it| step(session, it))),
+        "messages": Value::from_iter(story.arrows.iter().map(|it| message(session, it))),
+        "decisive": sentence(&story.origin),
+        "trigger": sentence(&story.trigger),
+        "link": explanation.neighbour.as_ref().map(|neighbour| &neighbour.link),
+    })
+}
+
+fn sentence(text: &Bilingual) -> Option<&str> {
+    filled(&text.en)
+}
+
+fn filled(text: &str) -> Option<&str> {
+    (!text.is_empty()).then_some(text)
+}
+
+fn name(session: &dyn Session, node: Option<NodeId>) -> Option<&String> {
+    session.names().get(node?.index())
+}
+
+fn conflict(session: &dyn Session, Conflict { node, variable, request, value, step }: &Conflict) -> Value {
+    json!({
+        "node": name(session, *node),
+        "variable": filled(variable),
+        "request": filled(request),
+        "value": filled(value),
+        "step": step,
+    })
+}
+
+fn step(session: &dyn Session, step: &StoryStep) -> Value {
+    let faults = session.trace().faults().iter().filter(|fault| step.faults.contains(&fault.event));
+    json!({
+        "number": step.number,
+        "event": step.event,
+        "at": step.at.0,
+        "node": name(session, step.node),
+        "text": step.text.en,
+        "reads": Map::from_iter(step.reads.clone()),
+        "changes": Value::from_iter(step.changes.iter().map(change)),
+        "faults": Value::from_iter(faults.map(|fault| json!({ "event": fault.event, "kind": fault.name() }))),
+        "handler": sentence(&step.handler),
+        "line": step.line.as_ref().map(|(number, text)| json!({ "number": number, "text": text })),
+        "folded": step.is_folded,
+        "conflict": step.is_conflict,
+        "decisive": step.is_decisive,
+        "trigger": step.is_trigger,
+    })
+}
+
+fn change(change: &Change) -> Value {
+    let [old, new] = if change.is_items { ["lost", "gained"] } else { ["old", "new"] };
+    json!({ "variable": change.place(), old: change.old, new: change.new })
+}
+
+fn message(session: &dyn Session, arrow: &Arrow) -> Value {
+    json!({
+        "from": name(session, Some(arrow.from)),
+        "to": name(session, Some(arrow.to)),
+        "type": arrow.kind,
+        "fields": arrow.fields,
+        "sent": arrow.sent.map(|index| index + 1),
+        "received": arrow.received.map(|index| index + 1),
+        "lost": arrow.is_lost,
+    })
+}

@@ -1,0 +1,79 @@
+//! A protocol in Rust. It has a sentence for each rule, and does not say what a rule reads.
+
+use super::interface::{Code, Output, Wording};
+use crate::why::TreeStep;
+use crate::why::changes::Change;
+use crate::why::record::{Input, Record};
+use crate::why::text::Detail;
+use crate::why::value::{is_word, parts, size, variant};
+use netsplit_protocols::Line;
+use netsplit_run::Session;
+use netsplit_sim::{Bilingual, EventId, Localise, told};
+use serde_json::Value;
+
+/// A change with more fields, or deeper within its variable, shows more of our data structures than of the protocol.
+const MOST_FIELDS: usize = 2;
+const DEEPEST: usize = 3;
+
+pub(super) struct BuiltIn<'a> {
+    pub session: &'a dyn Session,
+}
+
+impl Code for BuiltIn<'_> {
+    fn is_narrated(&self) -> bool {
+        true
+    }
+
+    fn wordings(&self, record: &Record, events: &[(EventId, Vec<Output>)]) -> Vec<Wording> {
+        let mut all = Vec::new();
+        for (event, _) in events {
+            all.push(Wording { sentence: narration(self.session, record, *event), ..Wording::default() });
+        }
+        all
+    }
+
+    fn change_text(&self, record: &Record, change: &Change) -> Option<Bilingual> {
+        let is_plain = [&change.old, &change.new].into_iter().all(is_plain)
+            && change.path.iter().all(|step| !matches!(step, TreeStep::Key(name) if !is_word(name)));
+        if let (Some((old, _)), Some((new, _))) = (variant(&change.old), variant(&change.new))
+            && change.is_other_case()
+        {
+            let place = change.place();
+            return Some(told!("{place} {old} → {new}", "{place} {old} → {new}"));
+        }
+        (is_plain && change.path.len() <= DEEPEST).then(|| change.text(record.printer()))
+    }
+
+    fn lines(&self, event: EventId, in_full: bool) -> Vec<Detail> {
+        if !in_full {
+            return Vec::new();
+        }
+        rules(self.session, event).map(|line| Detail::new(told!("rule", "规则"), line.text.localise())).collect()
+    }
+}
+
+fn is_plain(value: &Value) -> bool {
+    parts(value).all(|part| size(part) == 1) && value.as_object().is_none_or(|fields| fields.len() <= MOST_FIELDS)
+}
+
+fn rules(session: &dyn Session, event: EventId) -> impl Iterator<Item = &'static Line> {
+    session.trace().lines_of(event).filter_map(|line| session.about().lines.get(usize::from(line)))
+}
+
+/// The sentence of the weightiest rule that a message or a timer has set off.
+pub(super) fn narration(session: &dyn Session, record: &Record, event: EventId) -> Option<Bilingual> {
+    let it = &record[event];
+    if !matches!(it.input, Input::Message(_) | Input::Timer(_)) {
+        return None;
+    }
+    let line = rules(session, event).filter(|line| !line.say.en.is_empty()).max_by_key(|line| line.weight)?;
+    let node = record.name(it.node?);
+    let from = record.received(event).map_or("?", |message| record.name(message.from));
+    let figure = it.figure.map_or("?".to_owned(), |figure| figure.to_string());
+    let waited = it.at.since(record[it.cause.unwrap_or(event)].at).to_string();
+    let fill = |text: &str| {
+        let text = text.trim_end_matches(['.', '。']).replace("{node}", node).replace("{from}", from);
+        text.replace("{figure}", &figure).replace("{waited}", &waited)
+    };
+    Some(Bilingual { en: fill(line.say.en), zh: fill(line.say.chinese()) })
+}

@@ -1,0 +1,135 @@
+//! What a kind of code can say about its events. The defaults are for code that says nothing.
+
+use crate::why::TreeStep;
+use crate::why::changes::{Change, changes};
+use crate::why::record::Record;
+use crate::why::text::Detail;
+use netsplit_protocols::any::AnyWorld;
+use netsplit_run::script::PRINTED;
+use netsplit_run::state::tree;
+use netsplit_sim::{Bilingual, EventId, MsgId, NodeId};
+use serde_json::{Map, Value};
+
+/// Something that an event did.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::why) enum Output {
+    /// An index of its changes.
+    Change(usize),
+    /// A field of a message.
+    Field(MsgId, &'static str),
+    Message(MsgId),
+    Answer,
+}
+
+/// Something that an event read.
+#[derive(Clone, PartialEq, Eq)]
+pub(in crate::why) enum Source {
+    Variable(String),
+    /// A field of its message or request.
+    Field(&'static str),
+}
+
+/// What an output depends on.
+#[derive(Default)]
+pub(in crate::why) struct Sources {
+    /// What it was computed from.
+    pub data: Vec<Source>,
+    /// What decided that it happened.
+    pub tested: Vec<Source>,
+}
+
+/// A node's variables.
+#[derive(Clone, PartialEq, Default)]
+pub(in crate::why) struct State {
+    pub durable: Map<String, Value>,
+    pub volatile: Map<String, Value>,
+}
+
+/// What a step says about its code.
+#[derive(Default)]
+pub(in crate::why) struct Wording {
+    /// The event in its protocol's own words.
+    pub sentence: Option<Bilingual>,
+    /// A better name for its timer.
+    pub timer: Option<Bilingual>,
+    /// The function that ran.
+    pub handler: Bilingual,
+    /// The number and text of the line that had the output.
+    pub line: Option<(u32, String)>,
+    /// A last clause, such as the condition that kept it from doing anything.
+    pub remark: Option<Bilingual>,
+}
+
+pub(in crate::why) trait Code {
+    /// Whether the protocol has its own sentences, and readers do not know its source.
+    fn is_narrated(&self) -> bool {
+        false
+    }
+    /// Whether nodes may have more state than their variables, so that it cannot be compared or copied.
+    fn has_hidden_state(&self) -> bool {
+        false
+    }
+    /// The variables after an event, from what the inspector shows. Nothing if they are not known yet.
+    fn state(&self, _event: EventId, _before: &State, inspected: State) -> Option<State> {
+        Some(inspected)
+    }
+    /// What an event wrote.
+    fn changes(&self, before: &State, after: &State) -> Vec<Change> {
+        before.changes(after)
+    }
+    /// Corrects who sent, asked and answered what, where the trace has more than the nodes' own events.
+    fn amend(&self, _record: &mut Record) {}
+    /// What an event read for an output, or for doing nothing. Nothing if that is unknown.
+    fn sources(&self, _record: &Record, _event: EventId, _output: Option<Output>) -> Option<Sources> {
+        None
+    }
+    /// The words for each of some events, with the outputs that matter first.
+    fn wordings(&self, record: &Record, events: &[(EventId, Vec<Output>)]) -> Vec<Wording>;
+    /// A change in words. Nothing if it would mean nothing to a reader.
+    fn change_text(&self, record: &Record, change: &Change) -> Option<Bilingual> {
+        Some(change.text(record.printer()))
+    }
+    /// The lines that ran in an event whose wording was asked for. With `in_full`, each is quoted.
+    fn lines(&self, _event: EventId, _in_full: bool) -> Vec<Detail> {
+        Vec::new()
+    }
+}
+
+impl State {
+    /// Nothing while the node is down. What it prints is output, and no state.
+    pub fn of(world: &dyn AnyWorld, node: NodeId, names: &[String]) -> Option<State> {
+        let mut volatile = table("state", tree(world.volatile(node)?, names));
+        volatile.remove(PRINTED);
+        Some(State { durable: table("disk", tree(world.durable(node), names)), volatile })
+    }
+
+    pub fn get(&self, variable: &str) -> &Value {
+        self.volatile.get(variable).or(self.durable.get(variable)).unwrap_or(&Value::Null)
+    }
+
+    /// The variables that have another value in a later state, the durable ones first.
+    pub fn differing<'a>(&'a self, later: &'a State) -> Vec<&'a str> {
+        let mut names = Vec::new();
+        for name in [&later.durable, &self.durable, &later.volatile, &self.volatile].into_iter().flat_map(Map::keys) {
+            if self.get(name) != later.get(name) && !names.contains(&name.as_str()) {
+                names.push(name.as_str());
+            }
+        }
+        names
+    }
+
+    pub fn changes(&self, later: &State) -> Vec<Change> {
+        let mut all = Vec::new();
+        for name in self.differing(later) {
+            all.extend(changes(&[TreeStep::Key(name.to_owned())], self.get(name), later.get(name)));
+        }
+        all
+    }
+}
+
+fn table(name: &str, state: Value) -> Map<String, Value> {
+    match state {
+        Value::Object(variables) => variables,
+        other => Map::from_iter([(name.to_owned(), other)]),
+    }
+}

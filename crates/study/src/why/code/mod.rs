@@ -1,0 +1,25 @@
+//! The one interface through which scripts, protocols in Rust and programs say what an event read, wrote and sent.
+
+mod built_in;
+pub(super) mod interface;
+mod maelstrom;
+mod program;
+mod script;
+
+pub(super) use interface::{Code, Output, Source, State};
+use netsplit_protocols::script::internal::running_design;
+use netsplit_run::internal::Capabilities;
+use netsplit_run::{Recorded, Session};
+
+/// The code that the nodes of a run have.
+pub(super) fn code_of(session: &dyn Session) -> Box<dyn Code + '_> {
+    if let Recorded::Run(recording) = session.recorded() {
+        if let Some(design) = running_design(recording) {
+            return Box::new(script::Script::new(session, design));
+        }
+        if Capabilities::of(session.scenario()).is_maelstrom_test {
+            return Box::new(program::Program::new(session, recording));
+        }
+    }
+    Box::new(built_in::BuiltIn { session })
+}

@@ -1,0 +1,266 @@
+//! A simulated program with Maelstrom's services. Its variables are what it shows, and its files.
+
+use super::interface::{Code, Output, Source, Sources, State, Wording};
+use super::maelstrom::{hide_clients, pair_replies, set_values};
+use crate::why::TreeStep;
+use crate::why::changes::Change;
+use crate::why::record::request::KEY;
+use crate::why::record::{Input, Record};
+use crate::why::text::{Detail, part, same};
+use crate::why::value::{bare, parts, shortened};
+use netsplit_protocols::any::AnyRecording;
+use netsplit_run::internal::held::main_source;
+use netsplit_run::program::internal::{
+    BEGIN_TIMER, EventCode, FIRST, LOG, Loss, ROLE, TERM, WAKE_TIMER, code_of, loss_in, operation,
+};
+use netsplit_run::program::maelstrom::internal::as_received;
+use netsplit_run::{Session, program};
+use netsplit_sim::trace::Fate;
+use netsplit_sim::{Bilingual, EventId, Localise, NodeId, told};
+use serde_json::{Map, Value};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
+/// A bundler can put a whole program into one line.
+const LONGEST_LINE: usize = 160;
+
+pub(super) struct Program<'a> {
+    session: &'a dyn Session,
+    recording: &'a dyn AnyRecording,
+    /// The lines of the main file, if it is JavaScript.
+    source: Vec<String>,
+    /// The handlers that a kill has interrupted.
+    interrupted: BTreeMap<EventId, &'a Loss>,
+    /// The JavaScript that ran in the events whose wordings were asked for. Finding it takes a replay.
+    traced: RefCell<BTreeMap<EventId, EventCode>>,
+}
+
+impl<'a> Program<'a> {
+    pub fn new(session: &'a dyn Session, recording: &'a dyn AnyRecording) -> Program<'a> {
+        let trace = session.trace();
+        let mut interrupted = BTreeMap::new();
+        for fault in trace.faults() {
+            if let Some(loss) = loss_in(recording, fault.event) {
+                let mut earlier = std::iter::successors(Some(fault.event), |it| trace.event(*it)?.before.some());
+                interrupted.extend(earlier.find(|it| trace.lines_of(*it).next().is_some()).map(|it| (it, loss)));
+            }
+        }
+        let source = main_source(session.scenario()).unwrap_or_default();
+        let source = source.lines().map(|line| shortened(line.trim(), LONGEST_LINE)).collect();
+        Program { session, recording, source, interrupted, traced: RefCell::default() }
+    }
+
+    fn is_service(&self, node: NodeId) -> bool {
+        ![program::CLIENT, program::NODE].contains(&part(self.session, node))
+    }
+
+    fn line(&self, number: u32) -> Option<(u32, String)> {
+        Some((number, self.source.get(number.checked_sub(1)? as usize)?.clone()))
+    }
+
+    /// The variable of the key that a service is asked for.
+    fn key(&self, record: &Record, event: EventId) -> Option<String> {
+        let request = record.received(event).filter(|message| self.is_service(message.to))?;
+        Some(key_variable(request.fields().get(KEY)?))
+    }
+
+    /// Whether a service answers a read with a value that it has replaced.
+    fn is_stale(&self, record: &Record, event: EventId) -> Option<bool> {
+        let newest = record.value(event, &self.key(record, event)?)?;
+        let reply = &record[*record[event].sent.first()?];
+        Some(record.received(event)?.kind == "read" && reply.fields()["value"] != *newest)
+    }
+}
+
+impl Code for Program<'_> {
+    fn has_hidden_state(&self) -> bool {
+        true
+    }
+
+    fn state(&self, event: EventId, before: &State, mut inspected: State) -> Option<State> {
+        // A program runs one event after its node has started.
+        self.session.trace().lines_of(event).next()?;
+        let is_service = self.is_service(self.session.trace().event(event)?.node);
+        let mut state = State::default();
+        if let Some(Value::Object(shown)) = inspected.volatile.remove("state") {
+            state.volatile = with_indexed_log(shown);
+        }
+        for (name, text) in inspected.durable.iter().filter(|(_, text)| !text.is_null()) {
+            let name = if is_service { key_variable(&parsed(name)) } else { file_variable(name) };
+            state.durable.insert(name, parsed(&bare(text)));
+        }
+        for path in self.interrupted.get(&event).into_iter().flat_map(|loss| &loss.unwritten) {
+            state.durable.insert(file_variable(path), before.get(&file_variable(path)).clone());
+        }
+        Some(state)
+    }
+
+    fn changes(&self, before: &State, after: &State) -> Vec<Change> {
+        let mut all = before.changes(after);
+        // A program that has not shown its state since its restart may have anything.
+        all.retain(|change| !after.volatile.is_empty() || !before.volatile.contains_key(change.variable()));
+        if let Some(first) = after.get(FIRST).as_u64().filter(|_| after.get(LOG).is_object()) {
+            all.retain(|change| ![LOG, FIRST].contains(&change.variable()));
+            let first = first.max(before.get(FIRST).as_u64().unwrap_or(0));
+            all.splice(..0, changed_entries(before.get(LOG), after.get(LOG), first));
+        }
+        // Files mostly repeat the shown state.
+        if all.iter().any(|change| after.volatile.contains_key(change.variable())) {
+            all.retain(|change| !after.durable.contains_key(change.variable()));
+        }
+        all
+    }
+
+    fn amend(&self, record: &mut Record) {
+        for event in (0..record.events.len() as u32).map(EventId) {
+            if let (Input::Timer(BEGIN_TIMER), Some(start)) = (record[event].input, record[event].cause) {
+                record.merge(event, start);
+            }
+        }
+        // The trace has the messages that a kill has taken back as lost at once.
+        for (event, _) in self.interrupted.iter().filter(|(_, loss)| !loss.unsent.is_empty()) {
+            for (id, row) in self.session.trace().sent_by(*event) {
+                if row.fate == Fate::Lost
+                    && row.ends == row.sent
+                    && let Some(sender) = record.messages.get_mut(id.index()).and_then(|it| it.sender.take())
+                {
+                    record.events[sender.index()].sent.retain(|sent| *sent != id);
+                }
+            }
+        }
+        for (request, op) in record.requests.iter_mut().zip(self.session.history()) {
+            if let Some(asked) = operation(&op.op) {
+                set_values(request, &asked);
+                request.text = shortened(&as_received(&asked), LONGEST_LINE / 2);
+            }
+            if let Some(described) = parts(&request.answer).next() {
+                request.answer_text = shortened(&bare(described), LONGEST_LINE / 2);
+            }
+        }
+        record.messages.iter_mut().for_each(|message| message.description = None);
+        pair_replies(record);
+        hide_clients(record);
+        for event in &mut record.events {
+            event.becomes_leader =
+                event.changes.iter().any(|change| change.variable() == ROLE && change.new == "leader");
+        }
+        // A step cannot say what a variable holds if its changes are not told.
+        for variables in record.variables.iter_mut().filter(|all| all.values().any(|it| !it.is_durable)) {
+            for (name, variable) in variables {
+                if variable.is_durable || [LOG, FIRST].contains(&name.as_str()) {
+                    variable.writes.iter_mut().for_each(|(_, value)| *value = None);
+                }
+            }
+        }
+    }
+
+    fn sources(&self, record: &Record, event: EventId, _: Option<Output>) -> Option<Sources> {
+        Some(Sources { data: vec![Source::Variable(self.key(record, event)?)], tested: Vec::new() })
+    }
+
+    fn wordings(&self, record: &Record, events: &[(EventId, Vec<Output>)]) -> Vec<Wording> {
+        let mut traced = self.traced.borrow_mut();
+        if !self.source.is_empty() && traced.is_empty() {
+            *traced = code_of(self.recording, &events.iter().map(|(event, _)| *event).collect::<Vec<_>>());
+        }
+        let mut all = Vec::new();
+        for (event, _) in events {
+            let code = traced.get(event).cloned().unwrap_or_default();
+            let mut wording = Wording::default();
+            if record[*event].input == Input::Timer(WAKE_TIMER) {
+                wording.timer = Some(code.timer.localise());
+            }
+            if record.fault(*event).is_none() {
+                wording.handler = code.handlers.first().map(Localise::localise).unwrap_or_default();
+                wording.line = code.main_line(!record[*event].sent.is_empty()).and_then(|number| self.line(number));
+            }
+            if self.is_stale(record, *event) == Some(true) {
+                wording.remark = Some(told!("that answer is stale", "该响应已过期"));
+            }
+            all.push(wording);
+        }
+        all
+    }
+
+    fn change_text(&self, record: &Record, change: &Change) -> Option<Bilingual> {
+        let (LOG, [_, TreeStep::Key(index)]) = (change.variable(), &change.path[..]) else {
+            return Some(change.text(record.printer()));
+        };
+        Some(match (entry_text(&change.old), entry_text(&change.new)) {
+            (Some(old), Some(new)) => {
+                told!([old, new], "entry {index}, {old}, is replaced by {new}", "第 {index} 条（{old}）被替换为{new}")
+            }
+            (Some(old), None) => told!([old], "entry {index}, {old}, is removed", "第 {index} 条（{old}）被删除"),
+            (None, Some(new)) => told!([new], "entry {index} is {new}", "第 {index} 条是{new}"),
+            (None, None) => change.text(record.printer()),
+        })
+    }
+
+    fn lines(&self, event: EventId, _in_full: bool) -> Vec<Detail> {
+        let code = self.traced.borrow().get(&event).cloned().unwrap_or_default();
+        let mut all: Vec<_> =
+            code.handlers.iter().map(|it| Detail::new(told!("runs", "运行"), it.localise())).collect();
+        for (number, text) in code.lines().into_iter().filter_map(|(number, _)| self.line(number)) {
+            all.push(Detail::new(told!("line {number}", "第 {number} 行"), same(text)));
+        }
+        all
+    }
+}
+
+fn file_variable(path: &str) -> String {
+    format!("file({path})")
+}
+
+fn key_variable(key: &Value) -> String {
+    format!("key({})", bare(key))
+}
+
+/// A file as JSON, as a list of its lines, or as a text.
+fn parsed(text: &str) -> Value {
+    match serde_json::from_str(text) {
+        Ok(value) => value,
+        Err(_) if text.contains('\n') => text.lines().map(parsed).collect(),
+        Err(_) => text.into(),
+    }
+}
+
+/// A node with a term shows the end of its log as a list. That becomes a table by index, so that entries keep their places.
+fn with_indexed_log(mut shown: Map<String, Value>) -> Map<String, Value> {
+    if let Some(Value::Array(entries)) = shown.get(LOG).filter(|_| shown.contains_key(TERM)).cloned() {
+        let has_placeholder = entries.first().is_some_and(|it| it.is_null() || it.get(TERM).unwrap_or(it) == 0);
+        let first = shown.get(FIRST).and_then(Value::as_u64).unwrap_or(0).clamp((!has_placeholder).into(), 1 << 53);
+        shown.insert(LOG.to_owned(), (first..).map(|index| index.to_string()).zip(entries).collect());
+        shown.insert(FIRST.to_owned(), first.into());
+    }
+    shown
+}
+
+/// The entries that differ, from the `first` index that both logs show.
+fn changed_entries(old: &Value, new: &Value, first: u64) -> Vec<Change> {
+    let mut all = Vec::new();
+    for index in (first.max(1)..).map(|index| index.to_string()) {
+        let (old, new) = (old[&index].clone(), new[&index].clone());
+        if old != new {
+            all.push(Change {
+                path: vec![TreeStep::Key(LOG.to_owned()), TreeStep::Key(index)],
+                old,
+                new,
+                is_items: false,
+            });
+        } else if old.is_null() {
+            break;
+        }
+    }
+    all
+}
+
+/// An entry of a log with a request in it: `` `write 0 3` of term 2 ``.
+fn entry_text(entry: &Value) -> Option<Bilingual> {
+    let term = entry.get(TERM)?.as_u64()?;
+    let Some(request) = parts(entry).chain([entry]).find(|part| part.get("type").is_some()) else {
+        return Some(told!("an entry of term {term}", "任期 {term} 的条目"));
+    };
+    let words: Vec<_> =
+        ["type", KEY, "value", "from", "to"].iter().filter_map(|field| request.get(field)).map(bare).collect();
+    Some(told!("`{}` of term {term}", "任期 {term} 的 `{}`", words.join(" ")))
+}

@@ -1,0 +1,148 @@
+//! A script. It says which line had each output, and what that line read.
+
+use super::built_in::narration;
+use super::interface::{Code, Output, Source, Sources, Wording};
+use crate::why::record::{Input, Record};
+use crate::why::text::{Detail, listed, same};
+use netsplit_protocols::script::internal::{self as script, Effect, Flow, flow};
+use netsplit_run::Session;
+use netsplit_run::script::{Design, SourceLine};
+use netsplit_sim::{Bilingual, EventId, told};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+pub(super) struct Script<'a> {
+    session: &'a dyn Session,
+    design: Arc<Design>,
+}
+
+impl<'a> Script<'a> {
+    pub fn new(session: &'a dyn Session, design: Arc<Design>) -> Script<'a> {
+        Script { session, design }
+    }
+
+    fn flow(&self, event: EventId) -> Flow {
+        let path: Vec<u16> = self.session.trace().path_of(event).collect();
+        flow(&self.design, &self.session.scenario().bugs, &path)
+    }
+
+    /// The lines and conditions that ran, in order.
+    fn path(&self, event: EventId) -> Vec<SourceLine> {
+        self.session.trace().path_of(event).filter_map(|step| self.design.line(step)).collect()
+    }
+
+    fn wording(&self, record: &Record, event: EventId, outputs: &[Output]) -> Wording {
+        let mut wording = Wording::default();
+        if self.is_narrated() {
+            wording.sentence = narration(self.session, record, event);
+            return wording;
+        }
+        let flow = self.flow(event);
+        // The last statement counts, because it overwrites the others.
+        if let Some(effect) = outputs.iter().find_map(|output| effects(&flow, record, event, *output).pop()) {
+            wording.line = self.design.line(effect.line).map(|line| (line.row, line.text));
+        }
+        if !record.has_effect(event) {
+            let path = self.path(event);
+            wording.remark = path.iter().rev().find_map(|line| outcome(&path, line));
+        }
+        wording
+    }
+}
+
+impl Code for Script<'_> {
+    fn is_narrated(&self) -> bool {
+        self.session.scenario().script().is_none()
+    }
+
+    /// A start gives every variable its first value, but has changed only those that its handler sets.
+    fn amend(&self, record: &mut Record) {
+        // Readers of a script know its messages by their fields.
+        record.messages.iter_mut().for_each(|message| message.description = None);
+        for (id, event) in (0..).map(EventId).zip(&mut record.events).filter(|(_, it)| it.input == Input::Start) {
+            let outputs: Vec<_> = self.flow(id).effects.iter().map(|effect| effect.output).collect();
+            event.changes.retain(|change| outputs.contains(&script::Output::Variable(change.variable())));
+        }
+    }
+
+    fn sources(&self, record: &Record, event: EventId, output: Option<Output>) -> Option<Sources> {
+        let flow = self.flow(event);
+        let mut data = BTreeSet::new();
+        let mut tested = BTreeSet::new();
+        match output {
+            None => tested.extend(&flow.tested),
+            Some(output) => {
+                for effect in effects(&flow, record, event, output) {
+                    data.extend(&effect.data);
+                    tested.extend(&effect.tested);
+                }
+            }
+        }
+        Some(Sources { data: data.iter().map(source).collect(), tested: tested.iter().map(source).collect() })
+    }
+
+    fn wordings(&self, record: &Record, events: &[(EventId, Vec<Output>)]) -> Vec<Wording> {
+        events.iter().map(|(event, outputs)| self.wording(record, *event, outputs)).collect()
+    }
+
+    fn lines(&self, event: EventId, in_full: bool) -> Vec<Detail> {
+        let path = self.path(event);
+        let mut rows = Vec::new();
+        let mut details = Vec::new();
+        for SourceLine { row, text, .. } in path.iter().filter(|line| line.outcome.is_none()) {
+            if rows.contains(row) {
+                continue;
+            }
+            rows.push(*row);
+            let mut tests: Vec<_> =
+                path.iter().filter(|it| it.row == *row).filter_map(|it| outcome(&path, it)).collect();
+            tests.dedup();
+            let (gap, tests) = (if tests.is_empty() { "" } else { "  // " }, listed(&tests));
+            let text = told!([tests], "{text}{gap}{tests}", "{text}{gap}{tests}");
+            details.push(Detail::new(told!("line {row}", "第 {row} 行"), text));
+        }
+        if in_full { details } else { vec![Detail::new(told!("lines", "行"), same(ranges(&rows)))] }
+    }
+}
+
+/// The statements that had an output, in order.
+fn effects<'f>(flow: &'f Flow, record: &Record, event: EventId, output: Output) -> Vec<&'f Effect> {
+    let wanted = match output {
+        Output::Change(nth) => script::Output::Variable(record[(event, nth)].variable()),
+        Output::Field(id, field) => script::Output::Field(&record[id].kind, field),
+        Output::Message(id) => script::Output::Message(&record[id].kind),
+        Output::Answer => script::Output::Answer,
+    };
+    flow.effects.iter().filter(|effect| effect.output == wanted).collect()
+}
+
+fn source(source: &script::Source) -> Source {
+    match source {
+        script::Source::Variable(name) => Source::Variable((*name).to_owned()),
+        script::Source::Field(name) => Source::Field(name),
+    }
+}
+
+/// How a condition of a path came out. Nothing for a line.
+fn outcome(path: &[SourceLine], condition: &SourceLine) -> Option<Bilingual> {
+    let is_true = condition.outcome?;
+    let mut opposite = condition.clone();
+    opposite.outcome = Some(!is_true);
+    let text = &condition.text;
+    Some(if path.contains(&opposite) {
+        told!("`{text}` is true in one pass and false in another", "`{text}` 有时为真，有时为假")
+    } else if is_true {
+        told!("`{text}` is true", "`{text}` 为真")
+    } else {
+        told!("`{text}` is false", "`{text}` 为假")
+    })
+}
+
+/// `12-14, 3, 15`.
+fn ranges(rows: &[u32]) -> String {
+    let mut all = Vec::new();
+    for range in rows.chunk_by(|row, next| row + 1 == *next) {
+        all.push(if let [first, .., last] = range { format!("{first}-{last}") } else { range[0].to_string() });
+    }
+    all.join(", ")
+}

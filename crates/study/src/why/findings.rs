@@ -1,0 +1,237 @@
+//! Builds the story of a failure from the record of its run, in one way for every kind of node.
+
+use super::code::{Code, Output};
+use super::failure::Failure;
+use super::mended::{Divergence, blame, blamed_bug};
+use super::neighbour::{Neighbour, Search, Triggers};
+use super::outline::Outline;
+use super::outline::conflicts::Held;
+use super::outline::origin::Origin;
+use super::outline::steps::{BACKGROUND, FAR, REQUIRED};
+use super::outline::waits::Wait;
+use super::record::request::{Outcome, Request};
+use super::record::{Input, Record};
+use super::story::{Conflict, Story};
+use super::telling::remarks::{awaited_text, origin_text, sums_text, waits_text};
+use super::telling::steps::{arrows, story_steps};
+use super::text::Sentence;
+use super::value::path_text;
+use netsplit_run::Session;
+use netsplit_sim::{Bilingual, EventId, Localise, told};
+use std::collections::BTreeSet;
+
+/// In a run with more triggers, any change shifts what comes after it. Then they stay in view only if they explain a step.
+const MOST_TRIGGERS: usize = 4;
+
+/// All that is found out about a failure, before it is put into words.
+pub(super) struct Findings<'a> {
+    session: &'a dyn Session,
+    failure: &'a Failure,
+    pub outline: Outline<'a>,
+    /// The operations of the contradiction.
+    requests: Vec<&'a Request>,
+    held: Vec<Held>,
+    waits: Vec<Wait<'a>>,
+    pub bug: Option<Divergence>,
+    origin: Option<(EventId, Origin<'a>)>,
+    triggers: Triggers,
+}
+
+impl<'a> Findings<'a> {
+    /// `needed` is a minimal set of events that causes the failure. `is_timing` says that no set does.
+    pub fn of(
+        session: &'a dyn Session,
+        failure: &'a Failure,
+        (record, code): (&'a Record, &'a dyn Code),
+        needed: Option<&'a [EventId]>,
+        is_timing: bool,
+    ) -> Findings<'a> {
+        let requests: Vec<_> = record.requests.iter().filter(|it| failure.requests.contains(&it.invoked)).collect();
+        let last = EventId(record.events.len() as u32 - 1);
+        let is_served = requests.iter().any(|request| request.outcome == Outcome::Served);
+        let end = requests.iter().map(|request| request.event_by(last)).max().filter(|_| is_served).unwrap_or(last);
+        let mut findings = Findings {
+            session,
+            failure,
+            outline: Outline { record, code, end, needed, steps: Default::default() },
+            requests,
+            held: Vec::new(),
+            waits: Vec::new(),
+            bug: None,
+            origin: None,
+            triggers: Triggers::default(),
+        };
+        let is_wait = !is_served && (is_timing || failure.is_liveness || !findings.requests.is_empty());
+        findings.add_contradiction();
+        findings.add_causes(is_wait);
+        findings.add_triggers(is_timing);
+        findings.outline.close_gaps();
+        findings
+    }
+
+    fn add_contradiction(&mut self) {
+        for request in &self.requests {
+            self.outline.add_request(request);
+        }
+        match self.failure.reads(self.session) {
+            Some(reads) => self.held = self.outline.add_reads(self.session, self.failure, reads),
+            None if self.requests.is_empty() => self.outline.add_evidence(self.failure),
+            None => {}
+        }
+    }
+
+    fn add_causes(&mut self, is_wait: bool) {
+        let Findings { session, failure, outline, .. } = self;
+        let record = outline.record;
+        let mut unserved = self.requests.clone();
+        unserved.extend(
+            record.requests.iter().filter(|it| it.answered.is_none() && failure.events().contains(&it.invoked)),
+        );
+        unserved.dedup_by_key(|request| request.invoked);
+        let is_about_requests = is_wait && (!unserved.is_empty() || failure.is_deadlock());
+        let values = if is_about_requests { Vec::new() } else { outline.add_spread(&self.held) };
+        self.bug = blame(*session, failure, outline);
+        if let Some(bug) = &self.bug {
+            let affected = record[bug.event].changes.iter().position(|change| bug.affects(change.variable()));
+            outline.add(bug.event, affected.map(Output::Change), REQUIRED);
+        }
+        if is_about_requests {
+            self.waits = outline.add_waits(unserved);
+        }
+        for event in outline.needed.unwrap_or_default() {
+            let distance = match record[*event].input {
+                Input::Fault(index) if record.faults[index].is_scheduling() => continue,
+                Input::Fault(index) => {
+                    outline.add_fault(&record.faults[index], FAR);
+                    continue;
+                }
+                Input::Request(_) => FAR,
+                _ => BACKGROUND,
+            };
+            outline.add(*event, None, distance);
+        }
+        outline.add_dependencies();
+        if is_wait && (!is_about_requests || failure.is_liveness) {
+            let nodes: BTreeSet<_> = self.held.iter().filter_map(|held| held.node).chain(failure.nodes()).collect();
+            outline.add_routines(&Vec::from_iter(nodes));
+        }
+        outline.add_elections();
+        self.origin = match (&self.bug, self.waits.first()) {
+            (Some(bug), _) => Some((bug.event, Origin::Bug)),
+            (None, Some(Wait { request, dead_end, .. })) if request.answered.is_none() => {
+                Some((dead_end.unwrap_or(request.asked), Origin::DeadEnd(request)))
+            }
+            _ => outline.origin(&values, is_wait || self.requests.iter().any(|request| request.is_final)),
+        };
+        // Where something fails to happen, the last value that was made is seldom wrong.
+        self.origin.take_if(|(_, origin)| matches!(origin, Origin::Made) && is_wait && !is_about_requests);
+        if let Some((event, _)) = self.origin {
+            outline.add(event, None, REQUIRED);
+        }
+        outline.remove_idle();
+        if outline.steps.is_empty() {
+            outline.add(outline.end, None, REQUIRED);
+        }
+    }
+
+    fn add_triggers(&mut self, is_timing: bool) {
+        let until = self.failure.horizon(self.session, is_timing);
+        self.triggers = Search::new(self.session, self.failure, &self.outline, until).run();
+        let Triggers { faults, doubtful, .. } = &self.triggers;
+        let record = self.outline.record;
+        for fault in &record.faults {
+            if faults.contains(&fault.event) && faults.len() <= MOST_TRIGGERS {
+                self.outline.add_fault(fault, REQUIRED);
+                self.outline.add_first_loss(fault);
+            } else if faults.contains(&fault.event) || doubtful.contains(&fault.event) {
+                self.outline.add_fault(fault, if fault.is_scheduling() { BACKGROUND } else { FAR });
+            }
+        }
+        if let Some((edit, _)) = &self.triggers.neighbour {
+            edit.add_to(&mut self.outline);
+        }
+    }
+
+    pub fn neighbour(&self) -> Option<Neighbour> {
+        self.triggers.neighbour(&self.outline)
+    }
+
+    pub fn waits(&self) -> Vec<Sentence> {
+        let mut all = waits_text(&self.outline, &self.waits);
+        if let Some(reads) =
+            self.failure.reads(self.session).filter(|it| it.is_liveness && !self.outline.code.is_narrated())
+        {
+            all.extend(awaited_text(self.session, reads).map(Sentence::plain));
+        }
+        all
+    }
+
+    pub fn story(&self) -> Story {
+        let Findings { session, failure, outline, .. } = self;
+        let bug = self.bug.as_ref().map(|it| it.bug).or_else(|| blamed_bug(*session, failure));
+        let wait = self.waits().into_iter().next().map(|sentence| sentence.text);
+        let mut steps = story_steps(outline, self.bug.as_ref().map(|bug| bug.event));
+        let triggers = self.triggers.steps(outline);
+        let decisive = self.origin.and_then(|(event, _)| outline.number(event));
+        for step in &mut steps {
+            step.is_decisive = decisive == Some(step.number);
+            step.is_trigger = triggers.contains(&step.number);
+        }
+        Story {
+            name: failure.name.to_owned(),
+            contradiction: failure.sentence(&|event| self.step_of_fact(event)),
+            conflicts: self.conflicts(),
+            bug: bug.map(|bug| bug.name.to_owned()),
+            cause: bug.map(|bug| bug.what.localise()).or(wait).or_else(|| sums_text(outline)).unwrap_or_default(),
+            steps,
+            arrows: arrows(outline),
+            origin: self.origin().unwrap_or_default(),
+            trigger: self.triggers.text(outline).unwrap_or_default(),
+            left_out: self.left_out(),
+        }
+    }
+
+    /// A test's evidence has the events of its clients, and its story those of the nodes.
+    fn step_of_fact(&self, event: EventId) -> Option<usize> {
+        let request = self.outline.record.requests.iter().find(|request| request.ended == Some(event));
+        self.outline.number(request.map_or(event, |request| request.event_by(self.outline.end)))
+    }
+
+    fn origin(&self) -> Option<Bilingual> {
+        let (event, origin) = self.origin?;
+        let text = origin_text(&self.outline, event, origin)?;
+        let Some(instead) = self.bug.as_ref().and_then(|bug| bug.instead(&self.outline)) else { return Some(text) };
+        Some(told!([text, instead], "{text} {instead}", "{text}{instead}"))
+    }
+
+    fn conflicts(&self) -> Vec<Conflict> {
+        let outline = &self.outline;
+        let variables = self.held.iter().map(|held| Conflict {
+            node: held.node,
+            variable: path_text(&held.path),
+            request: String::new(),
+            value: outline.record.printer().value(&held.value),
+            step: held.since.and_then(|event| outline.number(event)),
+        });
+        let answers = self.requests.iter().map(|request| Conflict {
+            node: Some(request.node),
+            variable: String::new(),
+            request: request.text.clone(),
+            value: request.answer_text.clone(),
+            step: outline.number(request.event_by(outline.end)),
+        });
+        variables.chain(answers).collect()
+    }
+
+    fn left_out(&self) -> Bilingual {
+        let Outline { record, steps, end, .. } = &self.outline;
+        let faults: usize = steps.values().map(|step| step.faults.len()).sum();
+        let counts =
+            |event: &EventId| !matches!(record[*event].input, Input::Start | Input::Continues(_) | Input::Outside);
+        let others = (0..=end.0).map(EventId).filter(counts).filter(|event| !steps.contains_key(event));
+        match others.count().saturating_sub(faults) {
+            0 => Bilingual::default(),
+            count => told!("Events left out: {count}.", "未列出的事件：{count} 个。"),
+        }
+    }
+}

@@ -1,0 +1,282 @@
+//! Closes the gaps between the steps: every message has its sender, every value its writer, and every loss its fault.
+
+use super::steps::{BACKGROUND, CLOSE, FAR, NEAR, Outline, RELATED, REQUIRED};
+use crate::why::TreeStep;
+use crate::why::code::Output;
+use crate::why::record::{ChangeId, Fault, Input};
+use netsplit_sim::{EventId, InterventionKind, MsgId, NodeId};
+use netsplit_text::internal::SharedSort;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// So many elections stay in view.
+const MOST_ELECTIONS: usize = 4;
+/// A step tells so many changes besides those that matter, and so many variables that it read. In a protocol's own words, it
+/// tells fewer.
+const MOST_CHANGES: usize = 5;
+const MOST_READS: usize = 4;
+const MOST_NARRATED: usize = 2;
+
+impl Outline<'_> {
+    /// Adds the elections of the leaders that the story meets.
+    pub fn add_elections(&mut self) {
+        let record = self.record;
+        let first = self.steps.iter().find(|(_, step)| step.distance <= NEAR).map(|(event, _)| *event);
+        let mut elections: Vec<EventId> = (0..=self.end.0).map(EventId).collect();
+        elections.retain(|it| record[*it].becomes_leader && matches!(record[*it].input, Input::Message(_)));
+        elections.retain(|event| self.needed.is_none() || self.is_needed(*event));
+        for event in elections.into_iter().rev().take(MOST_ELECTIONS) {
+            self.add(event, None, NEAR);
+            if Some(event) <= first {
+                break;
+            }
+        }
+    }
+
+    /// Removes the steps that do nothing, unless the failure needs them or they are the first to ignore some message.
+    pub fn remove_idle(&mut self) {
+        let record = self.record;
+        let mut heard = BTreeSet::new();
+        for event in self.events() {
+            let is_news = record.received(event).is_some_and(|it| heard.insert((it.to, &it.kind, &it.json)));
+            let is_given = matches!(record[event].input, Input::Request(_) | Input::Fault(_));
+            let is_kept = self.steps[&event].distance == REQUIRED || self.is_needed(event);
+            if !(record.has_effect(event) || is_news || is_given || is_kept) {
+                self.steps.remove(&event);
+            }
+        }
+    }
+
+    /// Adds a fault. One that hits a message or a timer is told by the step that has it.
+    pub fn add_fault(&mut self, fault: &Fault, distance: u32) {
+        let record = self.record;
+        let message = fault.message.map(|id| &record[id]);
+        let teller = match fault.kind {
+            InterventionKind::Deliver => message.and_then(|it| it.arrival_by(self.end)),
+            InterventionKind::Fire => {
+                let next = (fault.event.0 + 1..=self.end.0)
+                    .map(EventId)
+                    .find(|it| record[*it].node == record[fault.event].node);
+                next.filter(|next| matches!(record[*next].input, Input::Timer(_)))
+            }
+            _ => message.and_then(|it| it.sender),
+        };
+        if let Some(id) = fault.message.filter(|_| !fault.is_scheduling()) {
+            self.add_sender(id, distance);
+            for arrival in record.arrivals(id) {
+                self.add(arrival, None, distance + NEAR);
+            }
+        }
+        match teller.and_then(|event| self.add(event, None, distance)) {
+            Some(step) if step.faults.contains(&fault.event) => {}
+            Some(step) => step.faults.push(fault.event),
+            None => _ = self.add(fault.event, None, distance),
+        }
+    }
+
+    /// Adds what a trigger does to the story: the first message of a step that it loses, and the receiver's next step.
+    pub fn add_first_loss(&mut self, fault: &Fault) {
+        let record = self.record;
+        let is_hit = |id: &MsgId| {
+            fault.message == Some(*id) || record[*id].lost_by.is_some_and(|it| record.faults[it].event == fault.event)
+        };
+        let sent = self.steps.keys().flat_map(|event| record[*event].sent.clone());
+        let Some(lost) = sent.filter(|id| record[*id].is_lost).find(is_hit) else { return };
+        self.add_sender(lost, RELATED);
+        let mut later = self.steps.range(fault.event..).map(|(event, _)| *event);
+        if let Some(next) = later.find(|event| record[*event].node == Some(record[lost].to)) {
+            self.add(next, None, if fault.message.is_some() { NEAR } else { FAR });
+        }
+    }
+
+    /// Adds the duplicates of the messages that the steps receive, and what has made them late.
+    fn add_oddities(&mut self) {
+        let record = self.record;
+        for event in self.events() {
+            let distance = self.steps[&event].distance;
+            let (Input::Message(id), ..=RELATED) = (record[event].input, distance) else { continue };
+            let earlier = record.oddity(event).filter(|_| distance <= NEAR).map(|(_, earlier)| earlier);
+            for other in record.arrivals(id).chain(earlier) {
+                if self.needed.is_none() && (record.has_effect(other) || self.code.has_hidden_state()) {
+                    self.add(other, None, distance + CLOSE);
+                }
+            }
+        }
+    }
+
+    /// Decides what each step tells, and adds all that a reader needs to follow that.
+    pub fn close_gaps(&mut self) {
+        self.add_oddities();
+        self.add_senders();
+        self.add_causes_of_losses();
+        self.add_crashes_and_repairs();
+        self.choose_reads();
+        self.choose_changes();
+        self.add_writers();
+        self.add_senders();
+        self.add_crashes_and_repairs();
+        self.merge_crashes();
+    }
+
+    /// Adds the sender of each message that a step receives, and the arrival of each request that it answers.
+    fn add_senders(&mut self) {
+        let record = self.record;
+        let mut next = EventId::NONE;
+        while let Some((&event, step)) = self.steps.range(..next).next_back() {
+            if step.outputs.contains(&Output::Answer) {
+                for request in record.answered_in(event) {
+                    self.add(request.asked, None, BACKGROUND);
+                }
+            }
+            if let Input::Message(id) = record[event].input {
+                self.add_sender(id, BACKGROUND);
+            }
+            next = event;
+        }
+    }
+
+    /// A lost message matters if it is the step's only one, or if its receiver has a later step near the failure.
+    fn add_causes_of_losses(&mut self) {
+        let record = self.record;
+        for event in self.events() {
+            let distance = self.steps[&event].distance;
+            for id in
+                record[event].sent.iter().filter(|id| record[**id].is_lost && event < self.end).collect::<Vec<_>>()
+            {
+                let mut later = self.steps.range(event..).filter(|(_, step)| step.distance <= RELATED);
+                let is_missed =
+                    !record[event].becomes_leader && later.any(|(step, _)| record[*step].node == Some(record[*id].to));
+                let is_followed = self.steps[&event].messages().contains(id);
+                if is_followed || is_missed || record[event].sent.len() == 1 {
+                    self.add_sender(*id, distance);
+                    if let Some(fault) = record[*id].lost_by {
+                        self.add_fault(&record.faults[fault], distance + if is_followed { NEAR } else { RELATED });
+                    }
+                }
+            }
+        }
+    }
+
+    /// Adds the crashes between two steps of a node, and the repair of each fault.
+    fn add_crashes_and_repairs(&mut self) {
+        let record = self.record;
+        let mut spans: BTreeMap<Option<NodeId>, (EventId, EventId)> = BTreeMap::new();
+        for event in self.steps.keys() {
+            spans.entry(record[*event].node).or_insert((*event, *event)).1 = *event;
+        }
+        for fault in &record.faults {
+            let repair = record.repair(fault).map(|repair| repair.event);
+            let is_between =
+                spans.get(&fault.nodes.first().copied()).is_some_and(|it| (it.0..it.1).contains(&fault.event));
+            if fault.is_crash() && (is_between || repair.is_some_and(|repair| self.steps.contains_key(&repair))) {
+                self.add(fault.event, None, FAR);
+            }
+            if let Some(repair) = repair.filter(|_| self.steps.contains_key(&fault.event)) {
+                self.add(repair, None, BACKGROUND);
+            }
+        }
+    }
+
+    /// A crash and its restart are one step if no other comes between.
+    fn merge_crashes(&mut self) {
+        for pair in self.events().windows(2) {
+            if self.record.crash_before(pair[1]).is_some_and(|crash| crash.event == pair[0])
+                && let Some(crash) = self.steps.remove(&pair[0])
+                && let Some(restart) = self.add(pair[1], None, crash.distance)
+            {
+                restart.faults.push(pair[0]);
+                restart.is_conflict |= crash.is_conflict;
+            }
+        }
+    }
+
+    fn choose_reads(&mut self) {
+        let record = self.record;
+        for (event, step) in &mut self.steps {
+            let is_unchanged = |name: &String| record[*event].changes.iter().all(|change| change.variable() != name);
+            step.reads.retain(|name| is_unchanged(name) && record.value(*event, name).is_some());
+            if self.code.is_narrated() && (step.distance > REQUIRED || record.is_at_client(*event)) {
+                step.reads.clear();
+            }
+            if !self.code.has_hidden_state() {
+                step.reads.truncate(MOST_READS);
+            }
+        }
+    }
+
+    /// First the changes that matter to the step, then those of variables that matter to others, then the rest.
+    fn choose_changes(&mut self) {
+        let record = self.record;
+        let mut important = BTreeSet::new();
+        for (event, step) in self.steps.iter().filter(|(_, step)| step.distance <= CLOSE) {
+            important.extend(step.changes().map(|nth| record[(*event, nth)].variable()));
+        }
+        for (event, step) in &mut self.steps {
+            let changes = &record[*event].changes;
+            let own: Vec<usize> = step.changes().collect();
+            let mut told: Vec<usize> = (0..changes.len()).collect();
+            told.retain(|nth| self.code.change_text(record, &changes[*nth]).is_some());
+            told.shared_sort_by_key(|nth| {
+                let change = &changes[*nth];
+                let place =
+                    own.iter().position(|it| changes[*it].variable() == change.variable()).unwrap_or(usize::MAX);
+                (!change.is_other_case(), !own.contains(nth), place, !important.contains(change.variable()))
+            });
+            let is_bookkeeping = record.is_at_client(*event) && (step.distance > REQUIRED || own.is_empty());
+            told.truncate(match self.code.is_narrated() {
+                true if is_bookkeeping => 0,
+                true if step.distance > REQUIRED || record[*event].becomes_leader => 1,
+                true => MOST_NARRATED,
+                false => MOST_CHANGES.max(own.len()),
+            });
+            // The first output chooses the quoted line.
+            let main = step.outputs.first().copied().filter(|main| !matches!(main, Output::Change(_)));
+            step.outputs.retain(|output| !matches!(output, Output::Change(_)));
+            let place = usize::from(main.is_some());
+            step.outputs.splice(place..place, told.into_iter().map(Output::Change));
+        }
+    }
+
+    /// Adds the changes behind each value that a step reads, if an earlier step has said anything about its variable.
+    fn add_writers(&mut self) {
+        let mut reads = Vec::new();
+        for event in self.events() {
+            for variable in self.steps[&event].reads.clone() {
+                let path = [TreeStep::Key(variable)];
+                let last = self.record.last_change(event, &path).filter(|(writer, _)| self.steps.contains_key(writer));
+                last.into_iter().for_each(|change| self.add_change(change, BACKGROUND));
+                reads.push((event, path));
+            }
+        }
+        for (event, path) in reads {
+            for change in self.untold_changes(event, &path) {
+                self.add_change(change, BACKGROUND);
+            }
+        }
+    }
+
+    /// The changes that a reader lacks to get from the earlier steps to the value that a place has before an event.
+    pub fn untold_changes(&self, event: EventId, path: &[TreeStep]) -> Vec<ChangeId> {
+        let record = self.record;
+        let (Some(node), Some(TreeStep::Key(variable))) = (record[event].node, path.first()) else { return Vec::new() };
+        let mut earlier = self.steps.range(..event).filter(|(step, _)| record[**step].node == Some(node));
+        let first = earlier.find(|(id, step)| {
+            step.reads.contains(variable) || step.changes().any(|nth| record[(**id, nth)].overlaps(path))
+        });
+        let Some((first, _)) = first else { return Vec::new() };
+        let mut overwritten: Vec<&[TreeStep]> = Vec::new();
+        let mut untold = Vec::new();
+        for (writer, nth) in record.changes_of(node, path, *first..event).into_iter().rev() {
+            let change = &record[(writer, nth)];
+            if overwritten.iter().any(|later| change.path.starts_with(later)) {
+                continue;
+            }
+            if !change.is_items {
+                overwritten.push(&change.path);
+            }
+            if !self.steps.get(&writer).is_some_and(|step| step.outputs.contains(&Output::Change(nth))) {
+                untold.push((writer, nth));
+            }
+        }
+        untold
+    }
+}

@@ -1,0 +1,110 @@
+//! Messages in words: what they carry, and what becomes of them.
+
+use crate::why::record::{Message, Oddity, Record};
+use crate::why::text::{NODES, at_most, listed, same};
+use crate::why::value::{is_empty, shortened};
+use netsplit_sim::{Bilingual, EventId, InterventionKind, MsgId, NodeId, told};
+use serde_json::Value;
+use std::collections::BTreeSet;
+
+/// So many receivers of one message are named, and so many of its fields.
+const MOST_RECEIVERS: usize = 5;
+const MOST_FIELDS: usize = 8;
+const LONGEST_DESCRIPTION: usize = 60;
+
+/// A message with what it carries: `vote(term: 2)`.
+pub(in crate::why) fn message_text(record: &Record, message: &Message) -> Bilingual {
+    let kind = &message.kind;
+    let printer = record.printer();
+    let content = match (&message.description, message.fields()) {
+        (Some(Bilingual { en, zh }), _) => {
+            Bilingual { en: shortened(en, LONGEST_DESCRIPTION), zh: shortened(zh, LONGEST_DESCRIPTION) }
+        }
+        (None, Value::Object(fields)) => {
+            let told = fields.iter().map(|(name, value)| same(format!("{name}: {}", printer.value(value))));
+            listed(&at_most(told.collect(), MOST_FIELDS, ("fields", "个字段")))
+        }
+        (None, other) if is_empty(&other) => same(""),
+        (None, other) => same(printer.value(&other)),
+    };
+    if content.en.is_empty() { same(kind) } else { told!([content], "{kind}({content})", "{kind}({content})") }
+}
+
+/// Some messages, the equal ones together: `vote to n1, n2, and to n3 (lost)`. A fate counts up to the event `end`.
+pub(in crate::why) fn sent_text(
+    record: &Record,
+    sent: &[MsgId],
+    with_content: &[MsgId],
+    end: EventId,
+) -> Vec<Bilingual> {
+    let mut groups: Vec<(Bilingual, Bilingual, BTreeSet<NodeId>)> = Vec::new();
+    for id in sent {
+        let message = &record[*id];
+        let is_equal = |other: &MsgId| record[*other].kind == message.kind && record[*other].json == message.json;
+        let what = if with_content.iter().any(is_equal) { message_text(record, message) } else { same(&message.kind) };
+        let fate = fate(record, *id, end);
+        if let Some((.., receivers)) = groups.iter_mut().find(|group| group.0 == what && group.1 == fate) {
+            receivers.insert(message.to);
+        } else {
+            let place = groups.iter().rposition(|group| group.0 == what).map_or(groups.len(), |equal| equal + 1);
+            groups.insert(place, (what, fate, BTreeSet::from([message.to])));
+        }
+    }
+    let mut told = Vec::new();
+    for (nth, (what, fate, receivers)) in groups.iter().enumerate() {
+        let to = listed(&at_most(receivers.iter().map(|to| same(record.name(*to))).collect(), MOST_RECEIVERS, NODES));
+        told.push(if nth == 0 {
+            told!([what, to, fate], "{what} to {to}{fate}", "{what} 给 {to}{fate}")
+        } else if groups[nth - 1].0 == *what {
+            told!([to, fate], "and to {to}{fate}", "也发给 {to}{fate}")
+        } else {
+            told!([what, to, fate], "and {what} to {to}{fate}", "以及 {what} 给 {to}{fate}")
+        });
+    }
+    told
+}
+
+/// What is unusual about a message's way. Empty if nothing is.
+pub(in crate::why) fn fate(record: &Record, id: MsgId, end: EventId) -> Bilingual {
+    let message = &record[id];
+    let is_hit = |kind| record.faults.iter().any(|fault| fault.message == Some(id) && fault.kind == kind);
+    let is_late = message.arrival_by(end).is_none() && message.sender < Some(end) && end.some().is_some();
+    if message.is_lost && record.arrivals(id).next().is_some() {
+        told!(" (lost, but a duplicate arrives)", "（丢失，但其副本到达）")
+    } else if message.lost_by.is_some_and(|fault| record.faults[fault].is_crash()) {
+        told!(" (lost: it is down)", "（对方已崩溃，丢失）")
+    } else if message.is_lost {
+        told!(" (lost)", "（丢失）")
+    } else if is_hit(InterventionKind::Delay) {
+        told!(" (delayed)", "（被延迟）")
+    } else if is_hit(InterventionKind::Duplicate) {
+        told!(" (duplicated)", "（被复制）")
+    } else if is_hit(InterventionKind::Damage) {
+        told!(" (damaged on its way)", "（途中被损坏）")
+    } else if is_late && !record.clients.contains(&message.to) {
+        told!(" (still on its way at the end)", "（到最后仍在途中）")
+    } else {
+        same("")
+    }
+}
+
+/// What is unusual about the message that an event receives. Empty if nothing is, or if the reason has no `name`.
+pub(in crate::why) fn oddity(
+    record: &Record,
+    event: EventId,
+    name: &dyn Fn(EventId) -> Option<Bilingual>,
+) -> Bilingual {
+    if record.received(event).is_some_and(|message| message.is_lie) {
+        return told!(" (the message is a lie)", "（该消息是谎言）");
+    }
+    match record.oddity(event).and_then(|(oddity, earlier)| Some((oddity, name(earlier)?))) {
+        Some((Oddity::Duplicate, it)) => {
+            told!([it], " (a duplicate: it came in {it}, too)", "（重复的消息：{it}已收到过）")
+        }
+        Some((Oddity::AfterCrash, it)) => told!([it], " (sent before the crash of {it})", "（发于{it}的崩溃之前）"),
+        Some((Oddity::Overtaken, it)) => {
+            told!([it], " (late: a newer one came in {it})", "（迟到：{it}已收到更新的消息）")
+        }
+        None => same(""),
+    }
+}

@@ -1,0 +1,5 @@
+//! Puts an outline into words.
+
+pub(super) mod messages;
+pub(super) mod remarks;
+pub(super) mod steps;
