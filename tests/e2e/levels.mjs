@@ -7,10 +7,16 @@ import { test } from "node:test";
 import { netsplit } from "./command.mjs";
 import { DIST, ROOT } from "./lab.mjs";
 import { NAMES, SOLUTIONS, check, fileOf, firstVersion, graded, solutionsOf, text, written } from "./solutions.mjs";
+import { brokenRules, storyOf } from "./stories/rules.mjs";
 
 for (const name of NAMES) {
-  test(`${name}: the right solutions pass, and the first version and the wrong ones fail where they should`, () => {
-    check(name, [firstVersion(name), ...solutionsOf(name)]);
+  test(`${name}: the right solutions pass, and the first version and the wrong ones fail where they should`, async (t) => {
+    const solutions = [firstVersion(name), ...solutionsOf(name)];
+    for (const [nth, { link }] of check(name, solutions).entries()) {
+      const { file } = solutions[nth];
+      const story = file.startsWith("wrong-") && storyOf(link);
+      if (story) await t.test(`the story of ${file} keeps the rules`, () => assert.deepEqual(brokenRules(link, story), []));
+    }
   });
 
   for (const seed of [1, 2, 3, 4]) {

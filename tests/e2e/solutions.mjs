@@ -47,9 +47,10 @@ export function firstVersion(name) {
   return { file: "the first version", path, level: 1, word: "" };
 }
 
-/** Grades solutions. Those without a `level` to fail must pass all. */
+/** Grades solutions. Those without a `level` to fail must pass all. Returns the grades. */
 export function check(name, solutions) {
-  for (const [nth, grade] of graded(`lab/${name}`, ...solutions.map(({ path }) => path)).entries()) {
+  const grades = graded(`lab/${name}`, ...solutions.map(({ path }) => path));
+  for (const [nth, grade] of grades.entries()) {
     const { file, level, word } = solutions[nth];
     assert.equal(grade.passed, level ? level - 1 : grade.levels, `${name}, ${file}: ${grade.reason}`);
     if (level) assert.ok(grade.reason.includes(word) && grade.link, `${name}, ${file}: ${grade.reason}`);
@@ -58,6 +59,7 @@ export function check(name, solutions) {
     assert.match(netsplit("show", grade.link), /^seed = 1$/m, name);
     assert.doesNotMatch(grade.reason, /exception/, name);
   }
+  return grades;
 }
 
 export const solutionsOf = (name) => readdirSync(join(SOLUTIONS, name)).filter((it) => !it.endsWith(".md")).map((it) => solutionIn(name, it));
