@@ -1,14 +1,19 @@
 //! `netsplit run` and `why` for a recording of real processes. It cannot be played again, so they print what it holds.
 
 use crate::args::{RunArgs, WhyArgs};
+use crate::why::{export, print_story};
 use crate::{CommandError, ExitStatus, exchange};
 use netsplit_exchange::Replay;
 use netsplit_exchange::internal::RecordedTest;
 use netsplit_scenario::Session;
-use netsplit_study::internal::Conclusion;
+use netsplit_study::internal::{Conclusion, recorded_failure, story_of};
+use netsplit_study::why::explain;
 use netsplit_text::line;
 use serde_json::json;
 use std::io::Write;
+
+const LEGEND: &str = "Real processes cannot be replayed, so the steps say what happened, and not what caused it\n\
+    ! is in the contradiction, > is the decisive step. `--steps N` opens folds, `--all` opens all";
 
 fn open_test(path: &str, options: &[(&str, bool)]) -> Result<(Replay, RecordedTest), CommandError> {
     let (replay, test) = exchange::open_log(path, options)?;
@@ -45,22 +50,44 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
 /// Prints why the recorded test did not pass.
 pub fn why(how: &WhyArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
     let options = [("--seed", how.seed.is_some()), ("--bug", !how.bug.is_empty()), ("--field", how.field.is_some())];
-    let (_, test) = open_test(&how.run, &options)?;
-    match test.holds {
-        Some(true) => {
-            return Err(exchange::refusal(&how.run, "the recorded test has passed, so there is no failure to explain"));
+    let (mut replay, test) = open_test(&how.run, &options)?;
+    let Some(failure) = recorded_failure(&replay) else {
+        return Err(exchange::refusal(&how.run, "the recorded test has passed, so there is no failure to explain"));
+    };
+    let explanation = explain(&mut replay, &failure, if how.all { usize::MAX } else { how.steps });
+    if how.json || how.to.is_some() {
+        export(&replay, how, &explanation, out)?;
+    } else if explanation.steps.is_empty() {
+        print_without_steps(&test, out)?;
+    } else {
+        print_story(&replay, story_of(&explanation), None, out)?;
+        if how.all || !test.stderr.is_empty() {
+            print_evidence(&test, out)?;
         }
-        Some(false) => print_failure(&test, out)?,
-        None => writeln!(out, "the test has no verdict: {}", line(&test.reason))?,
-    }
-    if test.holds == Some(false) && test.operations.is_empty() && test.stderr.is_empty() {
-        writeln!(out, "the recording names no operations. `netsplit open` shows all its messages")?;
+        let verdict = if test.holds.is_some() { "has failed" } else { "has no verdict" };
+        writeln!(out, "the test {verdict}. {LEGEND}")?;
     }
     Ok(ExitStatus::Well)
 }
 
+/// An older or a full recording has its operations only in words.
+fn print_without_steps(test: &RecordedTest, out: &mut impl Write) -> std::io::Result<()> {
+    if test.holds.is_none() {
+        return writeln!(out, "the test has no verdict: {}", line(&test.reason));
+    }
+    print_failure(test, out)?;
+    if test.operations.is_empty() && test.stderr.is_empty() {
+        writeln!(out, "the recording names no operations. `netsplit open` shows all its messages")?;
+    }
+    Ok(())
+}
+
 fn print_failure(test: &RecordedTest, out: &mut impl Write) -> std::io::Result<()> {
     writeln!(out, "the test has failed: {}", line(&test.reason))?;
+    print_evidence(test, out)
+}
+
+fn print_evidence(test: &RecordedTest, out: &mut impl Write) -> std::io::Result<()> {
     let lists = [("the operations that show it", &test.operations), ("the end of its standard error", &test.stderr)];
     for (heading, lines) in lists.into_iter().filter(|(_, lines)| !lines.is_empty()) {
         writeln!(out, "{heading}:")?;

@@ -39,8 +39,9 @@ pub mod internal {
     pub use crate::synonyms::rank::ranked;
     pub use crate::theory::pictures::{aids as theory_aids, request_times, wrong_nodes};
     pub use crate::why::changes::Change;
+    pub use crate::why::code::recording::recorded_fault;
     pub use crate::why::explanation::{all_needed, explain_with_progress, story_of};
-    pub use crate::why::failure::{contradiction_of, unknown_verdict};
+    pub use crate::why::failure::{contradiction_of, recorded_failure, unknown_verdict};
     pub use crate::why::story::{Arrow, Conflict, Story, StoryStep};
 
     /// The invariant of a recording of real processes that stands for its test.

@@ -24,7 +24,7 @@ pub fn commands(how: &TestArgs, outcome: &Outcome) -> Vec<(&'static str, String)
         next.extend(check(outcome).map(|command| ("to judge the history again", command)));
     }
     let has_unserved = outcome.holds().is_none() && outcome.report.findings.iter().any(|it| !it.operations.is_empty());
-    if let Some(file) = saved.as_ref().filter(|_| has_unserved && link.is_some() && outcome.unfinished.is_none()) {
+    if let Some(file) = saved.as_ref().filter(|_| has_unserved && outcome.unfinished.is_none()) {
         next.push(("to follow a request that did not succeed", format!("netsplit why {file}")));
     }
     if link.is_some() && outcome.holds() == Some(true) {

@@ -2,9 +2,10 @@
 
 use netsplit_scenario::Session;
 use netsplit_sim::{Bilingual, NodeId};
-use netsplit_study::internal::{Arrow, Change, Conflict, StoryStep, story_of};
+use netsplit_study::internal::{Arrow, Change, Conflict, StoryStep, recorded_fault, story_of};
 use netsplit_study::why::Explanation;
 use serde_json::{Map, Value, json};
+use std::collections::BTreeSet;
 
 pub fn story(session: &dyn Session, explanation: &Explanation) -> Value {
     let story = story_of(explanation);
@@ -45,7 +46,12 @@ fn conflict(session: &dyn Session, Conflict { node, variable, request, value, st
 }
 
 fn step(session: &dyn Session, step: &StoryStep) -> Value {
-    let faults = session.trace().faults().iter().filter(|fault| step.faults.contains(&fault.event));
+    let mut faults = Vec::new();
+    for event in BTreeSet::from_iter(step.faults.iter().copied()) {
+        let simulated = session.trace().faults().iter().find(|fault| fault.event == event).map(|fault| fault.name());
+        let recorded = recorded_fault(session, event).map(|kind| kind.name());
+        faults.push(json!({ "event": event, "kind": simulated.or(recorded) }));
+    }
     json!({
         "number": step.number,
         "event": step.event,
@@ -54,7 +60,7 @@ fn step(session: &dyn Session, step: &StoryStep) -> Value {
         "text": step.text.en,
         "reads": Map::from_iter(step.reads.clone()),
         "changes": Value::from_iter(step.changes.iter().map(change)),
-        "faults": Value::from_iter(faults.map(|fault| json!({ "event": fault.event, "kind": fault.name() }))),
+        "faults": faults,
         "handler": sentence(&step.handler),
         "line": step.line.as_ref().map(|(number, text)| json!({ "number": number, "text": text })),
         "folded": step.is_folded,

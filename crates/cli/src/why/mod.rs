@@ -43,18 +43,10 @@ fn of_failure(
 ) -> Result<(), CommandError> {
     let (failure, others) = failure(session, how.violation.as_deref().unwrap_or_default())?;
     let explanation = explain(session, &failure, if how.all { usize::MAX } else { how.steps });
-    if how.json {
-        return Ok(writeln!(out, "{}", json::story(session, &explanation))?);
+    if how.json || how.to.is_some() {
+        return Ok(export(session, how, &explanation, out)?);
     }
-    if let Some(format) = how.to {
-        let sequence = Sequence { story: story_of(&explanation), names: session.names(), is_chinese: false };
-        let text = match format {
-            StoryFormat::Svg => sequence.svg(),
-            StoryFormat::Mermaid => sequence.mermaid(),
-        };
-        return Ok(out.write_all(text.as_bytes())?);
-    }
-    print_story(session, story_of(&explanation), input, out)?;
+    print_story(session, story_of(&explanation), Some(input), out)?;
     match failure.name {
         DEADLOCK => write!(out, "the run ends in a deadlock at {}", failure.event)?,
         name if unknown_verdict(session).is_some_and(|it| it.name == name) => write!(out, "{name} has no verdict")?,
@@ -68,6 +60,21 @@ fn of_failure(
         writeln!(out, "also violated: {}. `--violation NAME` explains one", line(&others.join(", ")))?;
     }
     Ok(())
+}
+
+/// Writes a story as `--to` or else `--json` asks.
+pub fn export(
+    session: &dyn Session,
+    how: &WhyArgs,
+    explanation: &Explanation,
+    out: &mut impl Write,
+) -> std::io::Result<()> {
+    let sequence = Sequence { story: story_of(explanation), names: session.names(), is_chinese: false };
+    match how.to {
+        Some(StoryFormat::Svg) => write!(out, "{}", sequence.svg()),
+        Some(StoryFormat::Mermaid) => write!(out, "{}", sequence.mermaid()),
+        None => writeln!(out, "{}", json::story(session, explanation)),
+    }
 }
 
 /// The failure of that name; without a name the first one, and the names of the others.
@@ -92,16 +99,22 @@ fn failure(session: &dyn Session, wanted: &str) -> Result<(Failure, Vec<&'static
     Ok((failure?, Vec::new()))
 }
 
-fn print_story(session: &dyn Session, story: &Story, input: &Input, out: &mut impl Write) -> std::io::Result<()> {
+/// Prints the contradiction and the steps. A recording has no `input`.
+pub fn print_story(
+    session: &dyn Session,
+    story: &Story,
+    input: Option<&Input>,
+    out: &mut impl Write,
+) -> std::io::Result<()> {
     let values = Sequence { story, names: session.names(), is_chinese: false }.values();
-    let contradiction = match input.mistake_in_file(session) {
+    let contradiction = match input.and_then(|input| input.mistake_in_file(session)) {
         Some((_, node, place)) if story.name == NO_MISTAKES => format!("{node} fails in {place}."),
         _ => story.contradiction.en.clone(),
     };
     print_sentences([&contradiction, &values, &story.cause.en], out)?;
     writeln!(out)?;
     let place = |step: &StoryStep| format!("{} {}ms", step.event, step.at.0 / 1_000_000);
-    let width = story.steps.last().map_or(0, |last| place(last).len());
+    let width = story.steps.iter().map(|step| place(step).len()).max().unwrap_or(0);
     for (index, step) in story.steps.iter().enumerate().filter(|(_, step)| !step.is_folded) {
         let marks = [(step.is_decisive, '>'), (step.is_trigger, '*'), (step.is_conflict, '!')];
         let mark = marks.into_iter().find(|(applies, _)| *applies).map_or(' ', |(_, mark)| mark);

@@ -26,6 +26,7 @@ pub fn test(name: &str, options: &str, program: &[&str]) -> (Output, String) {
 fn stopped(behaviour: &str, nodes: u32, reason: &str) -> String {
     let options = format!("-w echo --time-limit 600 --rate 0 --node-count {nodes}");
     let (output, _) = test(behaviour, &options, &["node", MISBEHAVING, behaviour]);
+    assert!(out(&output).contains("netsplit why "), "{behaviour}: {}", out(&output));
     assert_eq!(code(&output), 1, "{behaviour}: {}", err(&output));
     assert!(last_line(&output).starts_with(&format!("verdict: fails: {reason}")), "{behaviour}: {}", out(&output));
     out(&output)
@@ -58,6 +59,8 @@ fn a_partition_loses_messages_between_nodes_and_the_judge_sees_it() {
     });
     assert_eq!((&result["hash"], &result["stopped"]), (&Value::Null, &Value::Array(Vec::new())));
     assert!(!recording.contains("a message from c"), "clients are never cut off");
+    let story = out(&run(&["why", result["saved"].as_str().unwrap()]));
+    assert!(story.contains("broadcast_ok") && story.contains("read_ok"), "{story}");
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use super::{code, err, file, last_line, out, refused, run};
 use serde_json::Value;
+use std::collections::BTreeMap;
 
 /// A client sends `init`, and then these events happen at the network.
 fn recording(name: &str, ending: &[&str]) -> String {
@@ -45,6 +46,68 @@ fn why_gives_the_reason_and_the_operations() {
     let without = out(&run(&["why", &recording("recorded-by-a-release.log", &ending[2..])]));
     assert!(without.contains("a read was stale") && without.contains("names no operations"), "{without}");
     refused(&["why", &recording("recorded-pass.log", &["verdict: all holds"])], &["has passed"]);
+}
+
+/// Each line is a host and its event.
+const LOST_BROADCAST: &str = r#"n0 partition: n0 | n1
+n1 partition: n0 | n1
+c0 begins operation 0: {"broadcast":7}
+c0 sends to n0: {"type":"broadcast","msg_id":1,"message":7}
+n0 receives from c0: {"type":"broadcast","msg_id":1,"message":7}
+n0 sends to c0: {"type":"broadcast_ok","in_reply_to":1}
+n0 sends to n1: {"type":"share","value":7}
+network a message from n0 to n1 is lost (partition): {"type":"share","value":7}
+c0 receives from n0: {"type":"broadcast_ok","in_reply_to":1}
+c0 broadcast 7: ok
+c1 begins operation 1: "final-read"
+c1 sends to n1: {"type":"read","msg_id":1}
+n1 receives from c1: {"type":"read","msg_id":1}
+n1 sends to c1: {"type":"read_ok","in_reply_to":1,"messages":[]}
+c1 receives from n1: {"type":"read_ok","in_reply_to":1,"messages":[]}
+c1 read (final): []
+network evidence: {"operations":[0,1]}
+network verdict: fails: a final read lacks 7"#;
+
+/// Only the network's clocks know of other hosts, so the order of the log is not that of the file.
+fn handwritten(name: &str, lines: &str) -> String {
+    let mut text = String::from("(?<time>\\S*) (?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n");
+    let mut counts = BTreeMap::new();
+    for (millis, line) in lines.lines().enumerate() {
+        let (host, event) = line.split_once(' ').unwrap();
+        *counts.entry(host).or_insert(0) += 1;
+        let mut clock = counts.clone();
+        clock.retain(|known, _| host == "network" || *known == host);
+        text.push_str(&format!("0.{millis:03}s {event}\n{host} {}\n", serde_json::json!(clock)));
+    }
+    file(name, text.as_bytes())
+}
+
+#[test]
+fn a_story_follows_the_recording_in_real_time_and_claims_no_cause() {
+    let path = handwritten("recorded-story.log", LOST_BROADCAST);
+    let story: Value = serde_json::from_slice(&run(&["why", &path, "--json"]).stdout).unwrap();
+    let steps: Vec<_> = story["steps"].as_array().unwrap().iter().map(|step| step["text"].as_str().unwrap()).collect();
+    let expected = [
+        "The network is partitioned into n0 | n1.",
+        "n0 gets broadcast(message: 7) from c0: answers broadcast_ok.",
+        "n0 sends share(value: 7) to n1 (lost).",
+        "n1 gets read from c1: answers read_ok(messages: []).",
+    ];
+    assert_eq!(steps, expected);
+    assert_eq!(story["steps"][0]["faults"][0]["kind"], "partition");
+    assert_eq!(story["steps"][2]["decisive"], true);
+    let all = out(&run(&["why", &path, "--all"]));
+    assert!(all.contains(expected[2]) && !all.contains("trigger") && !all.contains("needed"), "{all}");
+    assert!(out(&run(&["why", &path, "--to", "mermaid"])).contains("share"));
+}
+
+#[test]
+fn why_takes_a_recording_that_lacks_any_one_line() {
+    for line in LOST_BROADCAST.lines() {
+        let path = handwritten("recorded-gap.log", &LOST_BROADCAST.replace(&format!("{line}\n"), ""));
+        let why = run(&["why", &path, "--to", "svg"]);
+        assert_eq!(code(&why), 0, "without {line}: {}", err(&why));
+    }
 }
 
 #[test]

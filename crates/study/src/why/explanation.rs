@@ -1,6 +1,6 @@
 //! Explains a failure: a story, and the steps that led there.
 
-use super::code::code_of;
+use super::code::{code_of, recording};
 use super::failure::Failure;
 use super::findings::Findings;
 use super::needs::{Answer, Needs, pasts};
@@ -10,6 +10,7 @@ use super::recorder::record;
 use super::step::{Step, detailed, steps};
 use super::story::Story;
 use super::text::Sentence;
+use crate::flaws::TEST_PASSES;
 use netsplit_run::Session;
 use netsplit_sim::trace::What;
 use netsplit_sim::{Bilingual, EventId, MsgId, Time};
@@ -104,6 +105,9 @@ pub fn explain_with_progress(
     most_steps: usize,
     progress: &mut dyn FnMut(u8),
 ) -> Explanation {
+    if session.is_log() {
+        return explain_log(session, failure, most_steps);
+    }
     let cursor = session.cursor();
     session.seek(cursor.events.max(failure.event.0.saturating_add(1)));
     let explanation = explain_played(session, failure, most_steps, progress);
@@ -112,6 +116,44 @@ pub fn explain_with_progress(
         session.seek_time(cursor.time);
     }
     explanation
+}
+
+/// Only the recording of a test has steps. They are in the order of real time, and the story has the recorded times.
+fn explain_log(session: &dyn Session, failure: &Failure, most_steps: usize) -> Explanation {
+    let contradiction = failure.sentence(&|_| None);
+    let mut drawn = Story { name: failure.name.to_owned(), contradiction, ..Story::default() };
+    if failure.name == TEST_PASSES
+        && let Some(recording) = recording::read(session)
+    {
+        let failure = failure.in_recording(&recording);
+        let mut findings = Findings::of(session, &failure, (&recording.record, &recording), None, false);
+        findings.outline.fold(most_steps);
+        drawn = findings.story();
+        recording.renumber(&mut drawn, session.trace());
+    }
+    let mut events = BTreeSet::from_iter(failure.events().into_iter().chain([failure.event]));
+    let mut steps = Vec::new();
+    for step in &drawn.steps {
+        events.insert(step.event);
+        if !step.is_folded {
+            steps.push(Step { event: step.event, at: step.at, text: step.text.clone(), details: Vec::new() });
+        }
+    }
+    Explanation {
+        story: vec![Sentence::at(failure.event, drawn.contradiction.clone())],
+        evidence: failure.evidence.clone(),
+        decisive: None,
+        chances: Vec::new(),
+        needed: None,
+        untold: drawn.steps.len() - steps.len(),
+        steps,
+        differing: Vec::new(),
+        events: Vec::from_iter(events),
+        lost: Vec::new(),
+        neighbour: None,
+        left_out: sentence(&drawn.left_out),
+        drawn,
+    }
 }
 
 fn explain_played(

@@ -1,12 +1,13 @@
 //! The failures of a run that can be explained, each with its evidence.
 
 use super::TreeStep;
+use super::code::recording::{Recording, reason};
 use super::contradiction::{contradiction_in_words, dated, edge_in_words};
 use super::goal::{Answers, Asked, Goal, Model};
 use super::record::request::Outcome;
 use super::text::{NODES, Sentence, at_most, capitalised, clauses, listed, name, same};
 use super::value::shortened;
-use crate::flaws::{binding_promise, deadlock};
+use crate::flaws::{TEST_PASSES, binding_promise, deadlock};
 use netsplit_check::transactions::Isolation;
 use netsplit_check::verdict::{Contradiction, Level, Verdict};
 use netsplit_protocols::script::internal::{EvidenceKind, NO_MISTAKES, Reads, reads};
@@ -173,7 +174,26 @@ impl Failure {
             ));
         }
         failure.note_test(session);
+        if session.is_log() && failure.name == TEST_PASSES {
+            failure.told = reason(session, failure.event).map(recorded_sentence);
+        }
         failure
+    }
+
+    /// The failure of a recorded test, with the numbers that the events have in its record.
+    pub(super) fn in_recording(&self, recording: &Recording) -> Failure {
+        let Recording { record, guilty, stop, .. } = recording;
+        let mut named: Vec<_> = record.requests.iter().filter(|it| guilty.contains(&it.invoked)).collect();
+        // Requests that all fail are only examples. One that has reached its node says most.
+        if named.iter().all(|request| request.outcome != Outcome::Served) {
+            named.retain(|request| request.asked != request.invoked);
+            named.truncate(1);
+        }
+        Failure {
+            requests: named.iter().map(|request| request.invoked).collect(),
+            evidence: Vec::from_iter(stop.map(|stop| Sentence::at(stop, contradiction_of(self)))),
+            ..self.clone()
+        }
     }
 
     /// What some nodes show in the same words. Our own words have one node as their subject, and those of users are quoted.
@@ -375,6 +395,20 @@ impl Failure {
 pub fn unknown_verdict(session: &dyn Session) -> Option<Failure> {
     let Recorded::Run(recording) = session.recorded() else { return None };
     Some(Failure { is_unknown: true, ..Failure::of_violation(session, &program::internal::unserved(recording)?) })
+}
+
+/// The failure of the test that a log records, or its lack of a verdict.
+pub fn recorded_failure(session: &dyn Session) -> Option<Failure> {
+    let Recorded::Log(log) = session.recorded() else { return None };
+    let Some(reason) = log.undecided() else { return Failure::named(session, TEST_PASSES) };
+    let event = EventId(session.trace().len().checked_sub(1)?);
+    let kind = Kind::Invariant(Violation { invariant: TEST_PASSES, event, evidence: Vec::new() });
+    Some(Failure::new(TEST_PASSES, event, Some(recorded_sentence(reason)), kind))
+}
+
+/// A recording has its reason only in English.
+fn recorded_sentence(reason: &str) -> Bilingual {
+    capitalised(same(format!("{reason}.")))
 }
 
 /// What went wrong, in a sentence. It takes no replay.

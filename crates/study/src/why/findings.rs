@@ -63,8 +63,12 @@ impl<'a> Findings<'a> {
         };
         let is_wait = !is_served && (is_timing || failure.is_liveness || !findings.requests.is_empty());
         findings.add_contradiction();
-        findings.add_causes(is_wait);
-        findings.add_triggers(is_timing);
+        if session.is_log() {
+            findings.origin = findings.outline.add_recorded(&findings.requests);
+        } else {
+            findings.add_causes(is_wait);
+            findings.add_triggers(is_timing);
+        }
         findings.outline.close_gaps();
         findings
     }

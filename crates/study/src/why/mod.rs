@@ -14,7 +14,7 @@
 //! compute it.
 
 pub(crate) mod changes;
-mod code;
+pub(crate) mod code;
 mod contradiction;
 pub(crate) mod explanation;
 pub(crate) mod failure;

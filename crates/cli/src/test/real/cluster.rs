@@ -34,6 +34,8 @@ pub struct Cluster<'a> {
     outputs: (SyncSender<Heard>, Receiver<Heard>),
     /// What the nodes have logged, in all their lives.
     pub errors: StandardErrors,
+    /// The node that could not go on.
+    pub stopped: Option<u32>,
 }
 
 struct Member {
@@ -64,7 +66,7 @@ impl<'a> Cluster<'a> {
     pub fn new(how: &'a Setup, test: &'a Test) -> Self {
         let members = (0..test.nodes).map(|_| None).collect();
         let (outputs, errors) = (sync_channel(WAITING_LINES), StandardErrors::new(test));
-        Cluster { how, test, members, started: Vec::new(), outputs, errors }
+        Cluster { how, test, members, started: Vec::new(), outputs, errors, stopped: None }
     }
 
     fn member(&mut self, node: u32) -> Option<&mut Member> {
@@ -220,6 +222,7 @@ impl<'a> Cluster<'a> {
 
     /// Ends a node that cannot go on, and with it the test. `why` follows the node's name in a sentence.
     pub fn stop(&mut self, node: u32, why: impl Display) -> Stopped {
+        self.stopped = Some(node);
         let reason = format!("{} {why}", Address::Node(node));
         let member = self.members.get_mut(node as usize).and_then(Option::take);
         self.members.fill_with(|| None);

@@ -241,6 +241,8 @@ impl<'a> Driver<'a> {
         let now = self.now();
         if let Some((record, step)) = self.clients.begin(now - self.began, client) {
             self.plan(now + self.test.timeout(&self.clients.records[record].op), Due::Timeout(record));
+            let op = serde_json::json!(self.clients.records[record].op);
+            self.network.event(now, Address::Client(client), &format!("begins operation {record}: {op}"));
             self.take_step(client, step);
         }
     }

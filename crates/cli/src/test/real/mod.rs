@@ -19,9 +19,11 @@ use crate::args::TestArgs;
 use crate::input::{InputError, LOG_ENDING};
 use crate::{CommandError, remark};
 use driver::{Driver, Early};
-use netsplit_scenario::program::maelstrom::{Statistics, judge};
+use netsplit_exchange::internal::NETWORK;
+use netsplit_scenario::program::maelstrom::{Address, Statistics, judge};
 use netsplit_scenario::program::{Nemesis, Options};
 use netsplit_sim::Span;
+use serde_json::{Value, json};
 use std::fs::File;
 use std::path::PathBuf;
 
@@ -74,7 +76,12 @@ pub fn play(
     let stderr = outcome.stopped.first().map_or(&[][..], |stopped| &stopped.stderr);
     let guilty = outcome.report.failure().into_iter().flat_map(|finding| &finding.operations);
     let guilty: Vec<String> = guilty.map(|place| outcome.records[*place].describe(test).en).collect();
-    network.recording.conclude(std::time::Duration::from_micros(now), stderr, &guilty, &outcome.verdict());
+    let now = std::time::Duration::from_micros(now);
+    if let Some(evidence) = evidence(&outcome, cluster.stopped) {
+        // A full recording leaves this out, and so it has no story: that would be about events which it lacks.
+        network.recording.add(now, NETWORK, &format!("evidence: {evidence}"), &[]);
+    }
+    network.recording.conclude(now, stderr, &guilty, &outcome.verdict());
     // Trouble with the recording must not hide the verdict.
     match network.recording.finish() {
         Ok(None) => {}
@@ -82,4 +89,14 @@ pub fn play(
         Err(error) => remark(&format!("the recording is not complete: cannot write {}: {error}", path.display())),
     }
     Ok(outcome)
+}
+
+/// What the verdict is about, as data for `netsplit why`.
+fn evidence(outcome: &Outcome, stopped: Option<u32>) -> Option<Value> {
+    if let Some(node) = stopped {
+        return Some(json!({ "stopped": Address::Node(node).to_string() }));
+    }
+    let undecided = outcome.report.findings.iter().find(|finding| finding.holds.is_none());
+    let operations = &outcome.report.failure().or(undecided)?.operations;
+    Some(json!({ "operations": operations[..operations.len().min(recording::MOST_EVIDENCE)] }))
 }

@@ -1,4 +1,5 @@
 //! Records a run of real processes as a ShiViz log, which the page opens like the log of any real system.
+//! `netsplit why` reads the lines back, in the study's `why/code/recording.rs`, so their words are a format.
 
 use netsplit_exchange::internal::{NETWORK, OPERATION, STDERR, VERDICT};
 use netsplit_exchange::shiviz::{MOST_EVENTS, USUAL_PARSER};
@@ -13,7 +14,7 @@ const MOST_BYTES: usize = 256 << 20;
 /// An event's text is cut after so many characters.
 const LONGEST_TEXT: usize = 4_000;
 /// The verdict comes with at most so many lines of evidence of each kind. A full log has room left for them.
-const MOST_EVIDENCE: usize = 20;
+pub const MOST_EVIDENCE: usize = 20;
 
 /// A vector clock: by host, the number of its events that are known.
 pub type Clock = Vec<u32>;
@@ -65,7 +66,8 @@ impl<W: Write> Recording<W> {
         let clock = self.tick(host, heard);
         let known = self.hosts.iter().zip(&clock).filter(|(_, count)| **count > 0);
         let entries: Vec<String> = known.map(|((name, _), count)| format!("\"{name}\":{count}")).collect();
-        let (time, text) = (now.as_secs_f64(), shortened(text, LONGEST_TEXT));
+        let time = now.as_secs_f64();
+        let text = shortened(text, LONGEST_TEXT);
         let event = format!("{time:.6}s {}\n{host} {{{}}}\n", line(&text), entries.join(","));
         (self.events, self.bytes) = (self.events + 1, self.bytes + event.len());
         self.error = self.out.write_all(event.as_bytes()).err();

@@ -3,7 +3,9 @@
 mod built_in;
 pub(super) mod interface;
 mod maelstrom;
+mod processes;
 mod program;
+pub(crate) mod recording;
 mod script;
 
 pub(super) use interface::{Code, Output, Source, State};

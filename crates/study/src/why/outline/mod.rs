@@ -4,6 +4,7 @@ pub(super) mod conflicts;
 pub(super) mod folds;
 pub(super) mod gaps;
 pub(super) mod origin;
+mod recorded;
 pub(super) mod slice;
 pub(super) mod spread;
 pub(super) mod steps;

@@ -54,6 +54,8 @@ pub(super) enum Input {
     Fault(usize),
     /// It finishes an earlier event, as the end of a write does. That one has its effects.
     Continues(EventId),
+    /// A real process acts, and its recording does not say on what.
+    Unknown,
     /// It is no part of any story: a test's own client does something.
     #[default]
     Outside,

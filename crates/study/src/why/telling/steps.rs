@@ -67,6 +67,7 @@ pub(in crate::why) fn input_text(record: &Record, event: EventId, wording: &Word
             told!("{node} gets the request `{}`", "{node} 收到请求 `{}`", record.requests[index].text)
         }
         (Input::Fault(index), _) => record.faults[index].text.clone(),
+        (Input::Unknown, _) => same(node),
         (Input::Start, _) => told!("{node} starts", "{node} 启动"),
         (Input::Continues(earlier), _) => told!("{node} finishes {earlier}", "{node} 完成 {earlier}"),
         (Input::Message(_) | Input::Outside, _) => told!("{node} acts as a client", "{node} 作为客户端行动"),
@@ -118,7 +119,10 @@ impl Teller<'_> {
         }
         if !done.is_empty() {
             let done = clauses(&done);
-            text = told!([text, done], "{text}: {done}", "{text}：{done}");
+            text = match record[event].input {
+                Input::Unknown => told!([text, done], "{text} {done}", "{text} {done}"),
+                _ => told!([text, done], "{text}: {done}", "{text}：{done}"),
+            };
         }
         match self.step.repeats {
             0 | 1 => told!([text], "{text}.", "{text}。"),
