@@ -34,12 +34,14 @@ fn explained(scenario: Scenario, name: &str) -> (Box<dyn Session>, Explanation) 
     }
     assert!(steps.iter().chain(decisive).all(|step| events.contains(&step.event)), "{name}");
     let drawn = story_of(&explanation);
-    assert!(drawn.steps.iter().map(|it| it.event).eq(steps.iter().map(|it| it.event)), "{name}");
+    assert!(
+        drawn.steps.iter().filter(|it| !it.is_folded).map(|it| it.event).eq(steps.iter().map(|it| it.event)),
+        "{name}"
+    );
     assert!(
         steps.is_sorted_by_key(|it| it.event) && steps.last().is_some_and(|it| it.event <= failure.event),
         "{name}"
     );
-    assert!(!lines(&explanation).contains('#'), "a story counts steps, not events: {}", lines(&explanation));
     for arrow in &drawn.arrows {
         let ends = [(arrow.sent, arrow.from), (arrow.received, arrow.to)];
         assert!(ends.iter().all(|(step, node)| step.is_none_or(|it| drawn.steps[it].node == Some(*node))), "{arrow:?}");
@@ -82,7 +84,7 @@ fn lines(why: &Explanation) -> String {
         let code = step.line.as_ref().map(|(row, code)| format!(" // {row}: {code}")).unwrap_or_default();
         format!("\n{number} {}{code}", step.text.en)
     });
-    english(&why.story) + &steps.collect::<String>()
+    english(&why.story) + "\n" + &story_of(why).origin.en + &steps.collect::<String>()
 }
 
 fn told(step: &Step) -> String {
@@ -99,7 +101,7 @@ fn says(text: &str, parts: &[&str]) {
 fn with_a_bug_the_decisive_step_is_the_one_that_the_rule_would_have_prevented() {
     let (_, why) = explained(of_gallery("raft/no-up-to-date-check"), "leader-completeness");
     says(&lines(&why), &["Servers vote for any candidate", "voteGranted = false instead of true"]);
-    says(&told(&why.decisive.unwrap()), &["RequestVote(", "lastLogIndex: 0", "votedFor: n1 → n4"]);
+    says(&told(&why.decisive.unwrap()), &["RequestVote(", "lastLogIndex: 0", "votedFor n1 → n4"]);
 }
 
 /// n2 counts a message twice only with the bug. The invariant is about the second tally.
@@ -136,7 +138,7 @@ fn an_earlier_harmless_use_of_the_bug_is_not_blamed() {
     let (session, why) = explained(Scenario { bugs: vec!["counts-again".to_owned()], ..scenario }, "once");
     let decisive = why.decisive.unwrap();
     assert_eq!(decisive.event, session.violations()[0].event);
-    says(&told(&decisive), &["add(name: b)", "line 8: if name in seen", "`name in seen` is true", "b: 2"]);
+    says(&told(&decisive), &["add(name: \"b\")", "line 8: if name in seen", "`name in seen` is true", "tally.b 1 → 2"]);
 }
 
 #[test]
@@ -145,8 +147,8 @@ fn a_duplicate_is_named_and_a_fault_that_does_not_matter_is_not() {
     let faults = r#", { at = "105ms", duplicate = { from = "n1", to = "n2", nth = 0 } },
         { at = "106ms", crash = "n1" }, { at = "107ms", restart = "n1" }"#;
     let (_, why) = explained(of_script(&script, &(adds(&["b"]) + faults)), "once");
-    says(change(&why), &["If n1's `add` to n2 of step", "arrives only once, the run holds."]);
-    says(&told(why.steps.last().unwrap()), &["(a duplicate message)", "line 10: tally[name] += 1"]);
+    says(change(&why), &["if n1's `add` to n2 of step", "is not duplicated, the run holds."]);
+    says(&told(why.steps.last().unwrap()), &["(a duplicate: it came in ", "line 10: tally[name] += 1"]);
 }
 
 /// n1 owns a size, and n2 polls it. Nothing keeps an old answer from replacing a newer one.
@@ -177,26 +179,35 @@ fn with_a_late_answer() -> Explanation {
 
 #[test]
 fn values_are_followed_back_to_their_requests() {
-    let late = "(a late message, overtaken by a newer one): copy 2 → 1. // 11: copy = n";
+    let late = "): copy 2 → 1. // 11: copy = n";
     says(
         &lines(&with_a_late_answer()),
-        &["the request `add a`: size = 1", "`add bb`: size 1 → 2", late, "arrives on time"],
+        &[
+            "the request `add a`: size 0 → 1",
+            "`add bb`: size 1 → 2",
+            "(late: a newer one came in step ",
+            late,
+            "is not delayed",
+        ],
     );
 }
 
 #[test]
-fn polls_are_counted_and_not_shown() {
+fn polls_are_folded_or_counted() {
     let why = with_a_late_answer();
-    assert!(why.steps.len() <= 8 && !lines(&why).contains("`poll`"), "{}", lines(&why));
-    says(&why.left_out.unwrap().text.en, &["Events left out: ", "The run needs"]);
+    assert!(why.steps.len() <= 8 && why.steps.iter().all(|step| !told(step).contains("`poll`")), "{}", lines(&why));
+    says(&why.left_out.unwrap().text.en, &["Events left out: "]);
 }
 
 #[test]
 fn two_leaders_are_seven_steps() {
     let (session, why) = explained(of_gallery("raft/vote-not-durable"), "election-safety");
     let story = story_of(&why);
-    assert_eq!((story.contradiction.en.as_str(), story.steps.len()), ("n1 and n2 both became leader of term 1.", 7));
-    says(&lines(&why), &["3 n3 votes for n1", "5 n3 crashes and restarts: votedFor n1 → none", "Without step 5,"]);
+    assert_eq!(
+        (story.contradiction.en.as_str(), story.steps.len()),
+        ("Each of n1 and n2 became leader of term 1 (steps 4, 7).", 7)
+    );
+    says(&lines(&why), &["3 n3 votes for n1", "5 n3 crashes and restarts: votedFor n1 → none", "without step 5,"]);
     assert_eq!(
         (story.steps[2].summary.en.as_str(), story.steps[2].value.as_str()),
         ("n3 votes for n1 in term 1.", "votedFor = n1")
@@ -217,7 +228,10 @@ invariant stays {
     first = nodes[0].x
 }
 ";
-    says(&lines(&explained(of_script(script, ""), "stays").1), &["n1 has changed x, with first = 1.", "x 1 → 2"]);
+    let why = explained(of_script(script, ""), "stays").1;
+    says(&lines(&why), &["The check says of n1: “has changed x”.", "x 1 → 2"]);
+    let values: Vec<_> = story_of(&why).conflicts.iter().map(|it| (&*it.variable, &*it.value)).collect();
+    assert_eq!(values, [("x", "2"), ("first", "1")]);
 }
 
 #[test]
@@ -236,8 +250,8 @@ bug odd breaks good
 invariant good { for node in nodes { if durable(node.x) != \"good\" { fail \"is spoilt\" at node } } }
 ";
     let (_, why) = explained(of_script(script, &adds(&["bad"])), "good");
-    says(&lines(&why), &["1 n1 gets the request `add bad`", "x good → bad"]);
-    says(&told(&why.steps[1]), &["reads: info = {link: 1}, role = leader\n"]);
+    says(&lines(&why), &["1 n1 gets the request `add bad`", r#"x "good" → "bad""#]);
+    says(&told(&why.steps[1]), &["reads: info = {link: 1}, role = \"leader\"\n"]);
 }
 
 #[test]
@@ -253,8 +267,8 @@ invariant no_b { for node in nodes { if node.got == \"b\" { fail \"has b\" at no
 ";
     let timeline = format!(r#"{{ at = "1ms", disk = "n1", write = "500ms" }}, {}"#, adds(&["a", "b"]));
     let story = lines(&explained(of_script(script, &timeline), "no_b").1);
-    says(&story, &["the request `add b`: sends tell(name: b) to n2; answers value b."]);
-    assert_eq!((story.matches("tell(name: b)").count(), story.matches("value b").count()), (1, 1), "{story}");
+    says(&story, &["the request `add b`: sends tell(name: \"b\") to n2; answers value \"b\"."]);
+    assert_eq!((story.matches("tell(name: \"b\")").count(), story.matches("value \"b\"").count()), (1, 1), "{story}");
 }
 
 #[test]
@@ -307,7 +321,7 @@ invariant never {
 }
 
 #[test]
-fn equal_votes_are_one_step() {
+fn every_vote_is_a_step_and_some_are_folded() {
     let script = "\
 memory votes = {}
 memory voted = false
@@ -323,8 +337,7 @@ invariant few {
 ";
     let text = format!("timeline = [{}]\n[protocol]\nscript = '''\n{script}'''\n[nodes]\nnode = 5\n", adds(&["a"]));
     let (_, why) = explained(file::parse(&text).unwrap(), "few");
-    assert_eq!(lines(&why).matches("voted = true").count() - lines(&why).matches("{ voted = true").count(), 1);
-    says(&lines(&why), &["Likewise at n"]);
+    assert_eq!((lines(&why).matches("voted false → true").count(), why.steps.len(), why.untold), (4, 7, 2));
 }
 
 #[test]
@@ -348,7 +361,7 @@ invariant few {
 ";
     let (_, why) = explained(of_script(script, &adds(&["a", "a", "a", "a", "a", "a", "b", "c"])), "few");
     assert!(!lines(&why).contains("tell(n: 1)"), "{}", lines(&why));
-    says(&told(why.steps.last().unwrap()), &["receives tell(n: 2)", "got: 0 → 2"]);
+    says(&told(why.steps.last().unwrap()), &["receives tell(n: 2)", "got 0 → 2"]);
 }
 
 #[test]
@@ -357,7 +370,7 @@ fn a_bug_that_is_not_the_cause_is_not_blamed() {
     scenario.bugs.push("vote-not-durable".to_owned());
     let (_, why) = explained(scenario, "leader-completeness");
     assert_eq!((&story_of(&why).bug, &why.decisive), (&None, &None));
-    says(change(&why), &["If n1's `AppendEntries` to n3 of step"]);
+    says(change(&why), &["The triggers are faults in steps"]);
     assert!(why.steps.iter().any(|step| step.text.en == "n2 stops and loses its disk"));
 }
 
@@ -386,7 +399,8 @@ fn a_lost_message_is_named_whatever_lost_it() {
     ];
     for loss in losses {
         let (_, why) = explained(of_script(COPIED, &format!("{PUT_AND_GET}, {loss}")), "linearizable");
-        says(&lines(&why), &["sends copy(key: x, value: 7) to n2 (lost)", "If n1's `copy` to n2 of step"]);
+        says(&lines(&why), &["sends copy(key: \"x\", value: \"7\") to n2 (lost)", "the run holds"]);
+        assert!(story_of(&why).steps.iter().any(|step| step.is_trigger && !step.faults.is_empty()), "{loss}");
         assert_eq!(lines(&why).contains("The network heals"), loss.contains("heal"));
     }
 }
@@ -396,7 +410,7 @@ fn a_delayed_message_is_named() {
     let timeline =
         format!(r#"{PUT_AND_GET}, {{ at = "101ms", delay = {{ from = "n1", to = "n2", nth = 0, by = "1s" }} }}"#);
     let (_, why) = explained(of_script(COPIED, &timeline), "linearizable");
-    says(change(&why), &["n1's `copy` to n2", "arrives on time"]);
+    says(change(&why), &["n1's `copy` to n2", "is not delayed"]);
 }
 
 #[test]
@@ -411,7 +425,7 @@ fn a_crash_that_loses_a_message_is_a_step_with_its_restart() {
     let script = COPIED.replace("memory store", "disk store");
     let timeline = format!(r#"{PUT_AND_GET}, {{ at = "50ms", crash = "n2" }}, {{ at = "200ms", restart = "n2" }}"#);
     let (_, why) = explained(of_script(&script, &timeline), "linearizable");
-    says(&lines(&why), &["1 n2 crashes.", "to n2 (lost: it is down)", "3 n2 restarts", "Without step 1,"]);
+    says(&lines(&why), &["1 n2 crashes.", "to n2 (lost: it is down)", "3 n2 restarts", "without step 1,"]);
 }
 
 #[test]
@@ -429,10 +443,10 @@ fn a_stale_read_is_told_with_its_operations_and_the_way_of_the_value() {
         { at = "105ms", invoke = "n2", op = { get = { key = "x" } } }"#;
     let (session, why) = explained(of_script(script, timeline), "linearizable");
     says(&english(&why.story), &["A stale read: n2 read absent although n1 had written 7"]);
-    says(change(&why), &["If n1's `copy` to n2 comes before step"]);
+    says(change(&why), &["if n1's `copy` to n2 of step 1 arrives before step 2"]);
     says(&english(&why.evidence), &["n1: put x 7", "n2: get x → absent"]);
     assert_eq!(why.needed.as_ref().unwrap().events, [EventId(4), EventId(5)]);
-    says(&lines(&why), &["copy(key: x, value: 7) to n2 (still on its way at the end)"]);
+    says(&lines(&why), &["copy(key: \"x\", value: \"7\") to n2 (still on its way at the end)"]);
     says(&told(&steps(&*session, &[EventId(4)])[0]), &["lines: 4-6"]);
 }
 
@@ -455,7 +469,7 @@ const LOCK: &str = r#"{ at = "100ms", invoke = "n1", op = { lock = {} } }"#;
 fn a_deadlock_names_who_waits_for_whom() {
     let (_, why) = explained(of_script(POLITE, &format!("{LOCK}, {}", LOCK.replace("n1", "n2"))), "deadlock");
     says(&english(&why.story), &["n1, n2 wait for each other"]);
-    says(&english(&why.evidence), &["n1 has not answered `lock`: it sent ask to n2", "it sent ask to n1"]);
+    says(&english(&why.evidence), &["n1 has not answered `lock` of step 1", "it sent ask to n2", "it sent ask to n1"]);
     assert!(why.steps.iter().any(|step| told(step).contains("`caller == none` is false")));
 }
 
@@ -465,7 +479,7 @@ fn an_unanswered_request_names_the_lost_message() {
         format!("{POLITE}on start {{ start timer tick in 100ms }}\non timer tick {{ start timer tick in 100ms }}\n");
     let timeline = format!(r#"{LOCK}, {{ at = "115ms", drop = {{ from = "n2", to = "n1", nth = 0 }} }}"#);
     let (session, why) = explained(of_script(&script, &timeline), "every-request-answered");
-    says(&lines(&why), &["n1 does not answer `lock`", "sends grant to n1 (lost)", "If n2's `grant` to n1 of step"]);
+    says(&lines(&why), &["n1 has not answered `lock`", "sends grant to n1 (lost)", "if n2's `grant` to n1 of step"]);
     assert_eq!(why.lost.iter().map(|id| session.trace().message(*id).unwrap().tag.name).collect::<Vec<_>>(), ["grant"]);
 }
 
@@ -485,7 +499,7 @@ eventually finishes {
     let (session, why) = explained(of_script(script, ""), "finishes");
     says(&english(&why.story), &["waits for n1.done, which changes only in line 5 of `on hello(n)`"]);
     assert!(why.steps.len() < 8 && session.violations()[0].event.0 > 50);
-    says(&lines(&why), &["nothing changes.", "more like it follow", "if n > 1"]);
+    says(&lines(&why), &["no variable changes", "more of this type follow", "`n > 1` is false"]);
 }
 
 #[test]
@@ -507,7 +521,7 @@ eventually settled {
 '''";
     let (_, why) = explained(file::parse(text).unwrap(), "settled");
     let all = english(&why.story) + &why.steps.iter().map(told).collect::<String>();
-    says(&all, &["b1 is not paid", "waits for b1.paid", "line 4", "p1 receives bill from b1"]);
+    says(&all, &["b1: “is not paid”", "waits for b1.paid", "line 4", "p1 receives bill from b1"]);
     assert!(!all.contains("w1"), "{all}");
 }
 
@@ -528,7 +542,7 @@ fn every_failure_of_the_gallery_has_a_short_story() {
     for scenario in gallery::entries().map(|entry| of_gallery(&entry.full_name())) {
         let Some(failure) = Failure::all(&*played(scenario.clone())).into_iter().next() else { continue };
         let (_, why) = explained(scenario, failure.name);
-        assert!((1..=25).contains(&why.steps.len()), "{}", lines(&why));
+        assert!((1..=12).contains(&why.steps.len()), "{}", lines(&why));
     }
 }
 
@@ -538,4 +552,50 @@ fn a_script_can_fail_where_no_invariant_reports_it() {
     assert_eq!(failure(of_script(POLITE, &format!("{LOCK}, {}", LOCK.replace("n1", "n2")))), Some("deadlock"));
     assert_eq!(failure(of_gallery("spanner/no-commit-wait")), Some("strict-serializable"));
     assert_eq!(failure(of_gallery("spanner/calm")), None);
+}
+
+#[test]
+fn figure_8_has_its_elections_in_view_and_its_triggers_apart_from_the_bug() {
+    let (_, why) = explained(of_gallery("raft/figure-8-rule-off"), "leader-completeness");
+    let in_view: Vec<_> = story_of(&why).steps.iter().filter(|step| !step.is_folded).collect();
+    let text: String = in_view.iter().map(|step| step.text.en.as_str()).collect();
+    says(&text, &["leads term 2", "`put x 2`", "leads term 3", "`put x 3`", "leads term 4", "leads term 5"]);
+    let decisive = in_view.iter().find(|step| step.is_decisive).unwrap();
+    assert!(decisive.is_conflict && !decisive.is_trigger && in_view.iter().any(|step| step.is_trigger));
+}
+
+#[test]
+fn a_harmless_write_is_not_blamed_for_a_lost_invalidation() {
+    let (_, why) = explained(of_gallery("cache/lost-invalidation"), "cache_catches_up");
+    says(&told(why.decisive.as_ref().unwrap()), &[r#"rows.x "1" → "2""#]);
+    assert!(story_of(&why).steps.iter().all(|step| step.line.is_none()));
+}
+
+#[test]
+fn a_record_that_comes_back_changed_after_a_crash_is_decisive() {
+    let script = "\
+disk lives = 0
+memory job = none
+on start { lives += 1 }
+on request add(name) { job = {name: name, life: lives, tries: 0}
+    reply }
+invariant first { if nodes[0].up and nodes[0].job != none and nodes[0].job.life > 1 { fail \"line is busy\" at nodes[0] } }
+";
+    let crash = r#", { at = "150ms", crash = "n1" }, { at = "160ms", restart = "n1" }"#;
+    let (_, why) = explained(of_script(script, &(adds(&["a", "a"]) + crash)), "first");
+    says(&lines(&why), &["of n1: “line is busy”", "job.life 1 → 2", "has job again, but not as before its crash"]);
+}
+
+#[test]
+fn a_term_is_not_taken_for_an_equal_value() {
+    let script = "\
+memory term = 1
+memory log = []
+on request add(name) { term += 1
+    if term == 3 { log = [0] }
+    reply }
+invariant empty { if nodes[0].term == 3 and nodes[0].log != [] { fail \"has a log\" at nodes[0] } }
+";
+    let (_, why) = explained(of_script(script, &adds(&["2", "3"])), "empty");
+    assert!(!lines(&why).contains("loses"), "{}", lines(&why));
 }

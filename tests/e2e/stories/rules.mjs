@@ -72,7 +72,7 @@ function learnt(facts, fact, isWhole = true) {
   return isWhole ? [...others, fact] : others;
 }
 
-/** 3. No step is idle. One that does nothing visible must be needed, or bring its node something new. */
+/** 3. No step is idle. One that does nothing visible must be needed or decisive, or bring its node something new. */
 function* noStepIsIdle({ steps, messages }, run) {
   const arrived = new Set();
   for (const step of steps) {
@@ -81,7 +81,7 @@ function* noStepIsIdle({ steps, messages }, run) {
     const content = json([step.node, message?.from, message?.type, messages.find((it) => it.received === step.number)?.fields]);
     const isNews = message && !arrived.has(content);
     arrived.add(content);
-    if (isNews || event.fault || step.conflict || run.isTestClient(message?.from)) continue;
+    if (isNews || event.fault || step.conflict || step.decisive || run.isTestClient(message?.from)) continue;
     if (event.answers || run.sent(event).length > 0 || !equal(run.before(event), run.after(run.acting(event)))) continue;
     const overtakes = (it) => it.from === message.from && it.to === message.to && it.nth >= message.nth && (it.event ?? Infinity) < step.event;
     const mayMatter = run.isProgram ? message && run.messages.some(overtakes) : run.details(event).isNeeded;

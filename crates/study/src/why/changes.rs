@@ -1,7 +1,7 @@
 //! The smallest parts in which two values differ.
 
 use super::TreeStep;
-use super::value::{Printer, at, is_empty, named_parts, path_text, size, variant};
+use super::value::{Printer, at, is_empty, is_word, named_parts, path_text, size, variant};
 use netsplit_sim::{Bilingual, told};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -49,7 +49,12 @@ impl Change {
     /// Whether one case takes the place of another, as a role does.
     pub(super) fn is_other_case(&self) -> bool {
         let cases = variant(&self.old).zip(variant(&self.new));
-        cases.is_some_and(|((_, old), (_, new))| old.is_object() || new.is_object())
+        cases.is_some_and(|((name, old), (_, new))| is_word(name) && (old.is_object() || new.is_object()))
+    }
+
+    /// Whether its path has only words and numbers.
+    pub(super) fn has_plain_path(&self) -> bool {
+        self.path.iter().all(|step| !matches!(step, TreeStep::Key(name) if !is_word(name)))
     }
 
     /// Whether nothing is left of a value.
@@ -82,7 +87,7 @@ pub(super) fn changes(path: &[TreeStep], old: &Value, new: &Value) -> Vec<Change
         return Vec::new();
     }
     let is_other_case = variant(old).zip(variant(new)).is_some_and(|(old, new)| old.0 != new.0);
-    let is_fresh_variable = path.len() == 1 && old.is_null();
+    let is_fresh_variable = path.len() == 1 && old.is_null() && size(new) > SHORT_LIST;
     if new.is_object() && (old.is_object() || is_fresh_variable) && !is_other_case {
         return of_parts(path, old, new);
     }
@@ -107,15 +112,20 @@ pub(super) fn changes(path: &[TreeStep], old: &Value, new: &Value) -> Vec<Change
 fn of_parts(path: &[TreeStep], old: &Value, new: &Value) -> Vec<Change> {
     let mut pairs = BTreeMap::new();
     for (step, part) in named_parts(old) {
-        pairs.insert(step, (part, &Value::Null));
+        pairs.insert(step, [Some(part), None]);
     }
     for (step, part) in named_parts(new) {
-        pairs.entry(step).or_insert((&Value::Null, part)).1 = part;
+        pairs.entry(step).or_default()[1] = Some(part);
     }
     let mut found = Vec::new();
-    for (step, (old, new)) in pairs {
-        if old != new {
-            found.extend(changes(&[path, &[step]].concat(), old, new));
+    for (step, pair) in pairs.into_iter().filter(|(_, [old, new])| old != new) {
+        let path = [path, &[step]].concat();
+        match pair.map(|part| part.unwrap_or(&Value::Null)) {
+            // A table has gained or lost a key that holds none.
+            [Value::Null, Value::Null] => {
+                found.push(Change { path, old: Value::Null, new: Value::Null, is_items: false })
+            }
+            [old, new] => found.extend(changes(&path, old, new)),
         }
     }
     found
@@ -151,6 +161,7 @@ mod tests {
     fn a_change_is_the_smallest_part() {
         assert_eq!(told(json!([{"id": 1, "job": 1}]), json!([{"id": 1, "job": 2}])), ["x[0].job 1 → 2"]);
         assert_eq!(told(json!({"7": 1}), json!({"7": 1, "a b": 2})), ["x[\"a b\"] = 2"]);
+        assert_eq!(told(json!({}), json!({"n1": null})), ["x.n1 = none"]);
         assert_eq!(told(json!([1]), json!([1, 2])), ["x [1] → [1, 2]"]);
     }
 

@@ -153,7 +153,7 @@ impl Failure {
         let mut groups: Vec<(Bilingual, bool, Vec<&Evidence>)> = Vec::new();
         for (nth, piece) in violation.evidence.iter().enumerate() {
             let what = Bilingual { en: shortened(&piece.text, LONGEST_FACT), zh: shortened(&piece.zh, LONGEST_FACT) };
-            let is_quote = session.scenario().script().is_some()
+            let is_quote = Capabilities::of(session.scenario()).can_edit_source
                 && reads.is_some_and(|it| it.evidence[nth] == EvidenceKind::OwnWords);
             failure.evidence.push(Sentence::at(piece.event, failure.fact(session, &[piece], &what, is_quote)));
             match groups.iter_mut().find(|group| group.0 == what) {
@@ -231,7 +231,9 @@ impl Failure {
                 );
                 self.evidence.extend(named.iter().map(|op| dated(session, op)));
             }
-            Some(Outcome::Unknown) => named.truncate(1),
+            Some(Outcome::Unknown) => {
+                named = Vec::from_iter(named.into_iter().max_by_key(|op| op.answer.as_ref().map(|it| it.0)))
+            }
             _ => {}
         }
         let ends = named.iter().map(|op| op.answer.as_ref().map_or(self.event, |(ended, ..)| *ended));
@@ -334,10 +336,8 @@ impl Failure {
         let waited = time(self.event).since(faults.next_back().map_or(Time::ZERO, |fault| time(fault.event)));
         let patience = script::answers_within(scenario).filter(|_| matches!(self.kind, Kind::Deadlock));
         let grace = if is_wait { GRACE.max(waited) + patience.unwrap_or_default() } else { GRACE };
-        match Capabilities::of(scenario).is_maelstrom_test {
-            true => scenario.until,
-            false => scenario.until.max(time(self.event) + grace),
-        }
+        let is_judged = program::report(session).is_some_and(|test| test.is_complete);
+        if is_judged { scenario.until } else { scenario.until.max(time(self.event) + grace) }
     }
 
     /// What it has read, if it is a script's own invariant.

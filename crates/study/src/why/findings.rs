@@ -1,13 +1,13 @@
 //! Builds the story of a failure from the record of its run, in one way for every kind of node.
 
-use super::code::{Code, Output};
+use super::code::Code;
 use super::failure::Failure;
 use super::mended::{Divergence, blame, blamed_bug};
 use super::neighbour::{Neighbour, Search, Triggers};
 use super::outline::Outline;
 use super::outline::conflicts::Held;
 use super::outline::origin::Origin;
-use super::outline::steps::{BACKGROUND, FAR, REQUIRED};
+use super::outline::steps::{BACKGROUND, FAR, RELATED, REQUIRED};
 use super::outline::waits::Wait;
 use super::record::request::{Outcome, Request};
 use super::record::{Input, Record};
@@ -16,6 +16,7 @@ use super::telling::remarks::{awaited_text, origin_text, sums_text, waits_text};
 use super::telling::steps::{arrows, story_steps};
 use super::text::Sentence;
 use super::value::path_text;
+use netsplit_protocols::Bug;
 use netsplit_run::Session;
 use netsplit_sim::{Bilingual, EventId, Localise, told};
 use std::collections::BTreeSet;
@@ -32,6 +33,8 @@ pub(super) struct Findings<'a> {
     requests: Vec<&'a Request>,
     held: Vec<Held>,
     waits: Vec<Wait<'a>>,
+    /// The bug that causes the failure, and the step in which it acts.
+    blamed: Option<&'static Bug>,
     pub bug: Option<Divergence>,
     origin: Option<(EventId, Origin<'a>)>,
     triggers: Triggers,
@@ -57,6 +60,7 @@ impl<'a> Findings<'a> {
             requests,
             held: Vec::new(),
             waits: Vec::new(),
+            blamed: None,
             bug: None,
             origin: None,
             triggers: Triggers::default(),
@@ -80,7 +84,16 @@ impl<'a> Findings<'a> {
         match self.failure.reads(self.session) {
             Some(reads) => self.held = self.outline.add_reads(self.session, self.failure, reads),
             None if self.requests.is_empty() => self.outline.add_evidence(self.failure),
-            None => {}
+            // Further requests of the evidence are only more examples.
+            None => {
+                let events = self.failure.events();
+                for request in &self.outline.record.requests {
+                    if events.contains(&request.ended.unwrap_or(request.invoked)) {
+                        self.outline.add(request.asked, None, BACKGROUND);
+                        self.outline.add(request.event_by(self.outline.end), None, BACKGROUND);
+                    }
+                }
+            }
         }
     }
 
@@ -96,9 +109,14 @@ impl<'a> Findings<'a> {
         let values = if is_about_requests { Vec::new() } else { outline.add_spread(&self.held) };
         self.bug = blame(*session, failure, outline);
         if let Some(bug) = &self.bug {
-            let affected = record[bug.event].changes.iter().position(|change| bug.affects(change.variable()));
-            outline.add(bug.event, affected.map(Output::Change), REQUIRED);
+            outline.add(bug.event, None, REQUIRED);
+            for nth in bug.affected(record) {
+                if outline.code.change_text(record, &record[(bug.event, nth)]).is_some() {
+                    outline.add_change((bug.event, nth), REQUIRED);
+                }
+            }
         }
+        self.blamed = self.bug.as_ref().map(|it| it.bug).or_else(|| blamed_bug(*session, failure));
         if is_about_requests {
             self.waits = outline.add_waits(unserved);
         }
@@ -114,6 +132,7 @@ impl<'a> Findings<'a> {
             };
             outline.add(*event, None, distance);
         }
+        outline.add_makers();
         outline.add_dependencies();
         if is_wait && (!is_about_requests || failure.is_liveness) {
             let nodes: BTreeSet<_> = self.held.iter().filter_map(|held| held.node).chain(failure.nodes()).collect();
@@ -122,15 +141,17 @@ impl<'a> Findings<'a> {
         outline.add_elections();
         self.origin = match (&self.bug, self.waits.first()) {
             (Some(bug), _) => Some((bug.event, Origin::Bug)),
+            (None, _) if self.blamed.is_some() => None,
             (None, Some(Wait { request, dead_end, .. })) if request.answered.is_none() => {
-                Some((dead_end.unwrap_or(request.asked), Origin::DeadEnd(request)))
+                let at_once = record[request.asked].sent.is_empty().then_some(request.asked);
+                dead_end.or(at_once).map(|event| (event, Origin::DeadEnd(request)))
             }
             _ => outline.origin(&values, is_wait || self.requests.iter().any(|request| request.is_final)),
         };
         // Where something fails to happen, the last value that was made is seldom wrong.
         self.origin.take_if(|(_, origin)| matches!(origin, Origin::Made) && is_wait && !is_about_requests);
         if let Some((event, _)) = self.origin {
-            outline.add(event, None, REQUIRED);
+            outline.add_origin(event);
         }
         outline.remove_idle();
         if outline.steps.is_empty() {
@@ -147,6 +168,8 @@ impl<'a> Findings<'a> {
             if faults.contains(&fault.event) && faults.len() <= MOST_TRIGGERS {
                 self.outline.add_fault(fault, REQUIRED);
                 self.outline.add_first_loss(fault);
+            } else if faults.contains(&fault.event) && fault.message.is_none() {
+                self.outline.add_fault(fault, RELATED);
             } else if faults.contains(&fault.event) || doubtful.contains(&fault.event) {
                 self.outline.add_fault(fault, if fault.is_scheduling() { BACKGROUND } else { FAR });
             }
@@ -172,9 +195,10 @@ impl<'a> Findings<'a> {
 
     pub fn story(&self) -> Story {
         let Findings { session, failure, outline, .. } = self;
-        let bug = self.bug.as_ref().map(|it| it.bug).or_else(|| blamed_bug(*session, failure));
+        let bug = self.blamed;
         let wait = self.waits().into_iter().next().map(|sentence| sentence.text);
-        let mut steps = story_steps(outline, self.bug.as_ref().map(|bug| bug.event));
+        let mut steps =
+            story_steps(outline, &|event| self.bug.as_ref().is_some_and(|bug| bug.is_like(*session, event)));
         let triggers = self.triggers.steps(outline);
         let decisive = self.origin.and_then(|(event, _)| outline.number(event));
         for step in &mut steps {

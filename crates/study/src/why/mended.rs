@@ -5,9 +5,10 @@ use super::changes::{Change, changes};
 use super::code::State;
 use super::failure::Failure;
 use super::outline::Outline;
+use super::record::Record;
 use super::record::request::answer_text;
 use super::recorder::fields;
-use super::text::{Detail, at_most, listed};
+use super::text::{Detail, NODES, at_most, listed, same};
 use super::value::size;
 use netsplit_protocols::Bug;
 use netsplit_protocols::any::{AnyExcerpts, AnyWorld};
@@ -26,6 +27,8 @@ const MOST_EVENTS: usize = 5_000;
 const MOST_NODES: usize = 12;
 /// So many of the rules that a bug switches off are named.
 const MOST_RULES: usize = 3;
+/// A difference is told if its two values have at most so many parts.
+const MOST_PARTS: usize = 10;
 
 /// An event that goes otherwise when a rule is in place.
 pub(super) struct Divergence {
@@ -66,8 +69,8 @@ pub(super) fn blame(session: &dyn Session, failure: &Failure, outline: &Outline)
         let fails = |excerpts: &dyn AnyExcerpts| goal.replay(excerpts, events, session.names(), &mut 0).is_some();
         if let Some(found) = divergence(session, &mut *excerpts, events, &fails) {
             // The run has more events than the excerpt, so a quorum may be complete sooner.
-            let mut conflicts = outline.steps.range(..=found.event).map(|(event, _)| *event).chain([found.event]);
-            let event = conflicts.rfind(|event| is_alike(event, &found)).unwrap_or(found.event);
+            let mut earlier = outline.steps.range(..=found.event).map(|(event, _)| *event).chain([found.event]);
+            let event = earlier.rfind(|event| is_alike(event, &found)).unwrap_or(found.event);
             return Some(Divergence { event: record.handler(event), ..found });
         }
     }
@@ -75,11 +78,10 @@ pub(super) fn blame(session: &dyn Session, failure: &Failure, outline: &Outline)
     // may be harmless, so the same lines in a step of the contradiction come first.
     let all: Vec<EventId> = (0..=outline.end.0).map(EventId).collect();
     let found = divergence(session, &mut *excerpts, &all, &|_| false).filter(|_| is_cured(session, failure))?;
-    let lines = |event| session.trace().lines_of(event);
     let mut conflicts =
         outline.steps.range(found.event..).filter(|(_, step)| step.is_conflict).map(|(event, _)| *event);
-    let event = conflicts
-        .rfind(|event| record[*event].node == record[found.event].node && lines(*event).eq(lines(found.event)));
+    let event =
+        conflicts.rfind(|event| record[*event].node == record[found.event].node && found.is_like(session, *event));
     Some(Divergence { event: record.handler(event.unwrap_or(found.event)), ..found })
 }
 
@@ -190,9 +192,17 @@ fn first_difference(session: &dyn Session, with: &Replay, without: &Replay) -> O
 }
 
 impl Divergence {
-    /// Whether a variable would have another value with the rule in place.
-    pub fn affects(&self, variable: &str) -> bool {
-        self.without.as_ref().is_some_and(|without| self.with.state.get(variable) != without.state.get(variable))
+    /// The indexes of the event's changes that would be others with the rule in place.
+    pub fn affected(&self, record: &Record) -> Vec<usize> {
+        let differences =
+            self.without.as_ref().map(|without| self.with.state.changes(&without.state)).unwrap_or_default();
+        let changes = &record[self.event].changes;
+        (0..changes.len()).filter(|nth| differences.iter().any(|it| changes[*nth].overlaps(&it.path))).collect()
+    }
+
+    /// Whether an event runs the same lines as the one in which the bug acts.
+    pub fn is_like(&self, session: &dyn Session, event: EventId) -> bool {
+        session.trace().lines_of(event).eq(session.trace().lines_of(self.event))
     }
 
     /// What the node would do with the rule in place, in a sentence.
@@ -216,18 +226,20 @@ impl Divergence {
             });
         }
         let has = |it: &Replayed, to: NodeId, kind: &str| it.sent.iter().any(|sent| sent.0 == to && sent.1 == kind);
-        if let Some(it) = in_run.iter().find(|it| has(with, it.to, &it.kind) && !has(without, it.to, &it.kind)) {
-            return Some(told!(
-                "not send {} to {} in this step",
-                "在这一步不发送 {} 给 {}",
-                it.kind,
-                record.name(it.to)
-            ));
+        let added = without
+            .sent
+            .iter()
+            .find(|(to, kind, _)| !has(with, *to, kind) && in_run.iter().all(|it| it.to != *to || it.kind != *kind));
+        if let Some((_, kind, _)) = added {
+            let receivers: Vec<_> =
+                without.sent.iter().filter(|it| it.1 == *kind).map(|it| same(record.name(it.0))).collect();
+            let to = listed(&at_most(receivers, MOST_NODES / 2, NODES));
+            return Some(told!([to], "send {kind} to {to}", "发送 {kind} 给 {to}"));
         }
-        for (to, kind, _) in &without.sent {
-            if !has(with, *to, kind) && in_run.iter().all(|it| it.to != *to || it.kind != *kind) {
-                return Some(told!("send {kind} to {}", "发送 {kind} 给 {}", record.name(*to)));
-            }
+        if let Some(it) =
+            in_run.iter().find(|it| has(with, it.to, &it.kind) && without.sent.iter().all(|sent| sent.1 != it.kind))
+        {
+            return Some(told!("send no {} in this step", "在这一步不发送 {}", it.kind));
         }
         for ((_, kind, one), (_, other_kind, other)) in with.sent.iter().zip(&without.sent) {
             if let Some(values) = in_place_of(outline, changes(&[], one, other))
@@ -267,7 +279,9 @@ impl Divergence {
 /// The two smallest differences: `votedFor = none instead of n4`.
 fn in_place_of(outline: &Outline, mut differences: Vec<Change>) -> Option<Bilingual> {
     let printer = outline.record.printer();
-    differences.retain(|it| !it.is_items && !it.path.is_empty());
+    differences.retain(|it| {
+        !it.is_items && !it.path.is_empty() && it.has_plain_path() && size(&it.old) + size(&it.new) <= MOST_PARTS
+    });
     differences.shared_sort_by_key(|it| size(&it.old) + size(&it.new) + it.path.len());
     let mut told = Vec::new();
     for it in differences.iter().take(2) {

@@ -10,7 +10,7 @@ use netsplit_protocols::any::AnyWorld;
 use netsplit_run::internal::unusual_crash;
 use netsplit_run::state::tree;
 use netsplit_run::{Recorded, Session, program};
-use netsplit_sim::card::{Content, Item};
+use netsplit_sim::card::Item;
 use netsplit_sim::trace::{EventRow, Fate, MessageRow, What};
 use netsplit_sim::{EventId, InterventionKind, MsgId, MsgName, NodeId};
 use serde_json::Value;
@@ -67,6 +67,8 @@ pub(super) fn record(
             if wanted(event) {
                 recorder.note_contents(event, world);
                 recorder.note_state(event, world);
+            } else if let Some(node) = recorder.record[event].node {
+                recorder.states.remove(&node);
             }
         });
     }
@@ -191,7 +193,10 @@ impl Recorder<'_> {
             if self.has_room_for(json.len()) {
                 let message = &mut self.record.messages[id.index()];
                 message.json = json;
-                message.description = content.description.map(|it| settled(it).text(names));
+                message.description = content.description.map(|mut it| {
+                    settle(&mut it.items);
+                    it.text(names)
+                });
             }
         });
     }
@@ -214,10 +219,12 @@ impl Recorder<'_> {
         }
         let becomes_leader = world.has_leaders() && world.leads(node) && !has_led;
         let mut changes = if known.is_some() { self.code.changes(before, &after) } else { Vec::new() };
+        let changes_nothing = known.is_some() && changes.is_empty();
         changes.retain(|it| self.has_room_for((size(&it.old) + size(&it.new)) * BYTES_PER_PART));
         self.states.insert(node, (after, world.leads(node)));
         let it = &mut self.record.events[event.index()];
         it.changes = changes;
+        it.changes_nothing = changes_nothing;
         it.becomes_leader = becomes_leader;
         it.figure = world.face(node)?.headline.map(|(_, figure)| figure);
         Some(())
@@ -246,13 +253,14 @@ impl Recorder<'_> {
 }
 
 /// Nearly all values in messages are pending, so a story does not say that.
-fn settled(mut content: Content) -> Content {
-    for item in &mut content.items {
-        if let Item::Value(value) = item {
-            value.settled = true;
+fn settle(items: &mut [Item]) {
+    for item in items {
+        match item {
+            Item::Value(value) => value.settled = true,
+            Item::Group(parts) => settle(parts),
+            _ => {}
         }
     }
-    content
 }
 
 fn loses(record: &Record, fault: &Fault, repair: Option<EventId>, mail: &MessageRow) -> bool {

@@ -56,7 +56,8 @@ pub const OF_LOGS: [Invariant; 6] = [MATCHING, KEEPS, COMPLETE, OWN_TERM, ON_MAJ
 
 /// The fields of the shown state that one of these rules is about.
 pub fn checked_fields(invariant: &str) -> &'static [&'static str] {
-    let all: [(&[Invariant], &'static [&'static str]); 5] = [
+    let all: [(&[Invariant], &'static [&'static str]); 6] = [
+        (&[RESTART], &[TERM, VOTED_FOR]),
         (&[TERMS], &[TERM]),
         (&[ONE_VOTE], &[VOTED_FOR]),
         (&[VOTED_IN], &[ROLE, VOTED_FOR]),

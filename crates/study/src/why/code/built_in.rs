@@ -1,7 +1,6 @@
 //! A protocol in Rust. It has a sentence for each rule, and does not say what a rule reads.
 
 use super::interface::{Code, Output, Wording};
-use crate::why::TreeStep;
 use crate::why::changes::Change;
 use crate::why::record::{Input, Record};
 use crate::why::text::Detail;
@@ -33,15 +32,23 @@ impl Code for BuiltIn<'_> {
     }
 
     fn change_text(&self, record: &Record, change: &Change) -> Option<Bilingual> {
-        let is_plain = [&change.old, &change.new].into_iter().all(is_plain)
-            && change.path.iter().all(|step| !matches!(step, TreeStep::Key(name) if !is_word(name)));
-        if let (Some((old, _)), Some((new, _))) = (variant(&change.old), variant(&change.new))
-            && change.is_other_case()
+        let place = change.place();
+        if !change.has_plain_path() || change.path.len() > DEEPEST {
+            None
+        } else if let (true, Some((old, _)), Some((new, _))) =
+            (change.is_other_case(), variant(&change.old), variant(&change.new))
         {
-            let place = change.place();
-            return Some(told!("{place} {old} → {new}", "{place} {old} → {new}"));
+            Some(told!("{place} {old} → {new}", "{place} {old} → {new}"))
+        } else if let (Value::Null, Some((new, Value::Object(_)))) = (&change.old, variant(&change.new))
+            && change.path.len() == 1
+            && is_word(new)
+        {
+            Some(told!("{place} = {new}", "{place} = {new}"))
+        } else if is_plain(&change.old) && is_plain(&change.new) {
+            Some(change.text(record.printer()))
+        } else {
+            change.new.is_null().then(|| told!("{place} is gone", "{place} 没有了"))
         }
-        (is_plain && change.path.len() <= DEEPEST).then(|| change.text(record.printer()))
     }
 
     fn lines(&self, event: EventId, in_full: bool) -> Vec<Detail> {

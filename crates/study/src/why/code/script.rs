@@ -6,6 +6,7 @@ use crate::why::record::{Input, Record};
 use crate::why::text::{Detail, listed, same};
 use netsplit_protocols::script::internal::{self as script, Effect, Flow, flow};
 use netsplit_run::Session;
+use netsplit_run::internal::Capabilities;
 use netsplit_run::script::{Design, SourceLine};
 use netsplit_sim::{Bilingual, EventId, told};
 use std::collections::BTreeSet;
@@ -52,7 +53,7 @@ impl<'a> Script<'a> {
 
 impl Code for Script<'_> {
     fn is_narrated(&self) -> bool {
-        self.session.scenario().script().is_none()
+        !Capabilities::of(self.session.scenario()).can_edit_source
     }
 
     /// A start gives every variable its first value, but has changed only those that its handler sets.

@@ -16,9 +16,8 @@ use serde_json::Value;
 use std::mem::discriminant;
 use std::slice::from_ref;
 
-/// So many of the variables that an invariant read last are told, and so many of its ghost variables.
+/// So many of the variables that an invariant read last are told.
 const MOST_VALUES: usize = 4;
-const MOST_GHOSTS: usize = 2;
 /// So many facts stay in view.
 const MOST_FACTS: usize = 6;
 
@@ -53,6 +52,14 @@ impl Outline<'_> {
         let output = request.answered.map(|_| Output::Answer);
         self.add_conflict(request.event_by(self.end), output, REQUIRED);
         self.add(request.asked, None, FAR);
+        // The answer may come with a change to what the request had stored, such as its entry in a log.
+        let answered = request.event_by(self.end);
+        for (nth, change) in self.record[answered].changes.iter().enumerate() {
+            let writer = self.record.last_change(answered, &change.path).map(|(writer, _)| writer);
+            if writer == Some(request.asked) && change.path.len() > 1 && !change.is_loss() {
+                self.add_change((answered, nth), REQUIRED);
+            }
+        }
         for call in &request.calls {
             self.add(*call, None, NEAR);
         }
@@ -87,7 +94,7 @@ impl Outline<'_> {
         for (name, value) in &reads.ghosts {
             let value = tree(value, session.names());
             // A flag only says when the check applies.
-            if !reads.is_liveness && !is_empty(&value) && !value.is_boolean() {
+            if !reads.is_liveness && (value.is_number() || !is_empty(&value)) && !value.is_boolean() {
                 ghosts.push((*name, value));
             }
         }
@@ -104,12 +111,9 @@ impl Outline<'_> {
             }
             all.push(held);
         }
-        for (name, value) in ghosts.iter().take(MOST_GHOSTS) {
+        if let Some((name, value)) = ghosts.first() {
             let rivals: Vec<&Value> = read.iter().map(|(.., value)| value).collect();
             let mut held = Held::new(None, name, value, remembered_part(value, &rivals));
-            if is_empty(&held.value) {
-                continue;
-            }
             held.since = remembered_at(session, failure, name, &held);
             if let Some(event) = held.since {
                 self.add_fact(event, REQUIRED);
@@ -175,7 +179,17 @@ fn remembered_part(ghost: &Value, read: &[&Value]) -> Option<TreeStep> {
         return Some(TreeStep::Key(key));
     }
     let is_held = |part: &Value| read.iter().any(|value| covers(value, part));
-    Some(named_parts(ghost).into_iter().find(|(_, part)| !is_held(part))?.0)
+    for (step, part) in named_parts(ghost) {
+        // A set of tuples has their words as its keys.
+        let tuple = match &step {
+            TreeStep::Key(words) if words.contains(' ') => &words.split(' ').collect(),
+            _ => part,
+        };
+        if !is_held(tuple) {
+            return Some(step);
+        }
+    }
+    None
 }
 
 /// Whether a value has all numbers and texts of another.

@@ -4,6 +4,7 @@ use super::steps::{BACKGROUND, CLOSE, FAR, NEAR, Outline, RELATED, REQUIRED};
 use crate::why::TreeStep;
 use crate::why::code::Output;
 use crate::why::record::{ChangeId, Fault, Input};
+use crate::why::value::size;
 use netsplit_sim::{EventId, InterventionKind, MsgId, NodeId};
 use netsplit_text::internal::SharedSort;
 use std::collections::{BTreeMap, BTreeSet};
@@ -38,7 +39,8 @@ impl Outline<'_> {
         let mut heard = BTreeSet::new();
         for event in self.events() {
             let is_news = record.received(event).is_some_and(|it| heard.insert((it.to, &it.kind, &it.json)));
-            let is_given = matches!(record[event].input, Input::Request(_) | Input::Fault(_));
+            let is_given =
+                record.fault(event).is_some() || record.requests.iter().any(|request| request.asked == event);
             let is_kept = self.steps[&event].distance == REQUIRED || self.is_needed(event);
             if !(record.has_effect(event) || is_news || is_given || is_kept) {
                 self.steps.remove(&event);
@@ -63,7 +65,9 @@ impl Outline<'_> {
         if let Some(id) = fault.message.filter(|_| !fault.is_scheduling()) {
             self.add_sender(id, distance);
             for arrival in record.arrivals(id) {
-                self.add(arrival, None, distance + NEAR);
+                if record.has_effect(arrival) || self.code.has_hidden_state() && distance == REQUIRED {
+                    self.add(arrival, None, distance + NEAR);
+                }
             }
         }
         match teller.and_then(|event| self.add(event, None, distance)) {
@@ -79,9 +83,11 @@ impl Outline<'_> {
         let is_hit = |id: &MsgId| {
             fault.message == Some(*id) || record[*id].lost_by.is_some_and(|it| record.faults[it].event == fault.event)
         };
-        let sent = self.steps.keys().flat_map(|event| record[*event].sent.clone());
+        let is_routine =
+            |event: EventId| record[event].becomes_leader || matches!(record[event].input, Input::Timer(_));
+        let sent = self.steps.keys().filter(|event| !is_routine(**event)).flat_map(|event| record[*event].sent.clone());
         let Some(lost) = sent.filter(|id| record[*id].is_lost).find(is_hit) else { return };
-        self.add_sender(lost, RELATED);
+        self.add_sender(lost, if fault.is_crash() { RELATED } else { NEAR });
         let mut later = self.steps.range(fault.event..).map(|(event, _)| *event);
         if let Some(next) = later.find(|event| record[*event].node == Some(record[lost].to)) {
             self.add(next, None, if fault.message.is_some() { NEAR } else { FAR });
@@ -203,28 +209,37 @@ impl Outline<'_> {
         }
     }
 
-    /// First the changes that matter to the step, then those of variables that matter to others, then the rest.
+    /// First a role and the changes that matter to the step, then those that matter to other steps. A protocol's own words
+    /// make the rest needless.
     fn choose_changes(&mut self) {
         let record = self.record;
-        let mut important = BTreeSet::new();
+        let mut important = Vec::new();
         for (event, step) in self.steps.iter().filter(|(_, step)| step.distance <= CLOSE) {
-            important.extend(step.changes().map(|nth| record[(*event, nth)].variable()));
+            important.extend(step.changes().take(1).map(|nth| &record[(*event, nth)].path));
         }
         for (event, step) in &mut self.steps {
             let changes = &record[*event].changes;
             let own: Vec<usize> = step.changes().collect();
-            let mut told: Vec<usize> = (0..changes.len()).collect();
-            told.retain(|nth| self.code.change_text(record, &changes[*nth]).is_some());
-            told.shared_sort_by_key(|nth| {
-                let change = &changes[*nth];
-                let place =
-                    own.iter().position(|it| changes[*it].variable() == change.variable()).unwrap_or(usize::MAX);
-                (!change.is_other_case(), !own.contains(nth), place, !important.contains(change.variable()))
-            });
-            let is_bookkeeping = record.is_at_client(*event) && (step.distance > REQUIRED || own.is_empty());
-            told.truncate(match self.code.is_narrated() {
+            let mut ranked = Vec::new();
+            for (nth, change) in changes.iter().enumerate() {
+                let is_role = change.is_other_case() && change.path.len() == 1;
+                let is_important = important.iter().any(|path| change.overlaps(path));
+                let place = own.iter().position(|it| *it == nth).unwrap_or(usize::MAX);
+                let is_told = !self.code.is_narrated()
+                    || is_role
+                    || is_important
+                    || own.contains(&nth)
+                    || record.fault(*event).is_some();
+                if is_told && self.code.change_text(record, change).is_some() {
+                    ranked.push((!is_role, place, !is_important, size(&change.old) + size(&change.new), nth));
+                }
+            }
+            ranked.shared_sort_by_key(|rank| *rank);
+            let is_bookkeeping =
+                record.is_at_client(*event) && (step.distance > REQUIRED || step.outputs.contains(&Output::Answer));
+            ranked.truncate(match self.code.is_narrated() {
                 true if is_bookkeeping => 0,
-                true if step.distance > REQUIRED || record[*event].becomes_leader => 1,
+                true if step.distance > REQUIRED => 1,
                 true => MOST_NARRATED,
                 false => MOST_CHANGES.max(own.len()),
             });
@@ -232,18 +247,26 @@ impl Outline<'_> {
             let main = step.outputs.first().copied().filter(|main| !matches!(main, Output::Change(_)));
             step.outputs.retain(|output| !matches!(output, Output::Change(_)));
             let place = usize::from(main.is_some());
-            step.outputs.splice(place..place, told.into_iter().map(Output::Change));
+            step.outputs.splice(place..place, ranked.into_iter().map(|(.., nth)| Output::Change(nth)));
         }
     }
 
-    /// Adds the changes behind each value that a step reads, if an earlier step has said anything about its variable.
+    /// Adds the changes behind each value that a step reads, and behind the main old value of a required one.
     fn add_writers(&mut self) {
         let mut reads = Vec::new();
         for event in self.events() {
+            let step = &self.steps[&event];
+            if let (REQUIRED, Some(main)) = (step.distance, step.changes().next()) {
+                reads.push((event, self.record[(event, main)].path.clone()));
+            }
             for variable in self.steps[&event].reads.clone() {
-                let path = [TreeStep::Key(variable)];
+                let path = vec![TreeStep::Key(variable)];
                 let last = self.record.last_change(event, &path).filter(|(writer, _)| self.steps.contains_key(writer));
-                last.into_iter().for_each(|change| self.add_change(change, BACKGROUND));
+                if let (Some((writer, _)), Some(node)) = (last, self.record[event].node) {
+                    for change in self.record.changes_of(node, &path, writer..event) {
+                        self.add_change(change, BACKGROUND);
+                    }
+                }
                 reads.push((event, path));
             }
         }

@@ -1,7 +1,7 @@
 //! Finds the step at which the good value is lost, or else the bad one is first made.
 
 use super::spread::Followed;
-use super::steps::Outline;
+use super::steps::{NEAR, Outline, REQUIRED};
 use crate::why::TreeStep;
 use crate::why::changes::{Change, changes};
 use crate::why::code::{Output, Source};
@@ -37,8 +37,12 @@ impl<'a> Outline<'a> {
     /// With `is_final`, every value has had the time to reach every node. Otherwise a node may well lack one.
     pub fn origin(&self, values: &[Followed<'a>], is_final: bool) -> Option<(EventId, Origin<'a>)> {
         let record = self.record;
-        if let Some(found) = values.iter().find_map(|it| Some((it.dropped?, Origin::Dropped(it.request)))) {
-            return Some(found);
+        for value in values {
+            // If the last step only takes over what a message says, the loss has begun at the sender.
+            if let Some(event) = value.dropped.filter(|it| Some(*it) != self.last_conflict() || self.maker(*it) == *it)
+            {
+                return Some((event, Origin::Dropped(value.request)));
+            }
         }
         for (event, step) in self.steps.iter().rev() {
             for change in step.changes().map(|nth| (*event, nth)) {
@@ -67,7 +71,27 @@ impl<'a> Outline<'a> {
                 return Some((record[id].sender?, Origin::Lost(value.request, id)));
             }
         }
-        Some((self.maker(last, self.steps[&last].outputs.first().copied()), Origin::Made))
+        Some((self.maker(last), Origin::Made))
+    }
+
+    /// Brings the steps near in which the conflicting values are first made.
+    pub fn add_makers(&mut self) {
+        for event in self.events() {
+            if self.steps[&event].is_conflict && !self.record.is_at_client(event) {
+                self.add(self.maker(event), None, NEAR);
+            }
+        }
+    }
+
+    /// Adds the decisive step. Code with hidden state may have read anything there, so the step tells all its variables.
+    pub fn add_origin(&mut self, event: EventId) {
+        let record = self.record;
+        let tells_all = self.code.has_hidden_state()
+            && self.code.sources(record, event, None).is_none()
+            && record.fault(event).is_none();
+        if let (Some(step), Some(node), true) = (self.add(event, None, REQUIRED), record[event].node, tells_all) {
+            step.reads = record.variables[node.index()].keys().cloned().collect();
+        }
     }
 
     /// The crash of a request's node, if that has changed and sent nothing since the request, except answers.
@@ -93,14 +117,13 @@ impl<'a> Outline<'a> {
         let record = self.record;
         self.steps.range(change.0..).any(|(event, step)| {
             let reads_it = step.reads.iter().any(|read| read == record[change].variable());
-            reads_it
-                && record.last_change(*event, &record[change].path) == Some(change)
-                && !self.code.has_hidden_state()
+            reads_it && record.last_change(*event, &record[change].path) == Some(change)
         })
     }
 
-    /// Goes back from an output for as long as its value only comes out of a message.
-    fn maker(&self, mut event: EventId, mut output: Option<Output>) -> EventId {
+    /// Goes back from a step for as long as its value only comes out of a message.
+    fn maker(&self, mut event: EventId) -> EventId {
+        let mut output = self.steps[&event].outputs.first().copied();
         let record = self.record;
         while let Input::Message(id) = record[event].input {
             let Some(sender) = record[id].sender else { break };

@@ -90,11 +90,12 @@ impl Slice<'_, '_> {
 
     fn visit(&mut self, event: EventId, output: Option<Output>, distance: u32) {
         let record = self.outline.record;
-        for (nth, change) in record[event].changes.iter().enumerate() {
-            if output == Some(Output::Change(nth)) && distance <= NEAR || output.is_none() && distance == REQUIRED {
-                let length = if record.fault(event).is_some() { DATA } else { CONTEXT };
-                self.reach_change(record.last_change(event, &change.path), distance + length);
-            }
+        if let (Some(Output::Change(nth)), ..=NEAR) = (output, distance) {
+            let change = &record[(event, nth)];
+            let length = if is_empty(&change.old) { CONTEXT } else { DATA };
+            let previous =
+                record.last_change(event, &change.path).filter(|(writer, _)| record[*writer].input != Input::Start);
+            self.reach_change(previous, distance + length);
         }
         let Some(sources) = self.outline.code.sources(record, event, output) else {
             return self.guess(event, distance);
@@ -129,17 +130,22 @@ impl Slice<'_, '_> {
     fn guess(&mut self, event: EventId, distance: u32) {
         let record = self.outline.record;
         self.reach_sender(event, None, distance + DECISION);
-        let Some(node) = record[event].node.filter(|_| distance == REQUIRED && record.fault(event).is_none()) else {
+        let Some(node) = record[event].node.filter(|_| distance == REQUIRED) else {
             return;
         };
         let variables = &record.variables[node.index()];
         for name in variables.keys() {
-            self.reach_change(record.last_change(event, &[TreeStep::Key(name.clone())]), CONTROL);
+            match record.last_change(event, &[TreeStep::Key(name.clone())]) {
+                Some((writer, _)) if self.outline.is_needed(writer) => self.reach(writer, None, CONTROL),
+                change => self.reach_change(change, CONTROL),
+            }
         }
-        if !self.outline.code.has_hidden_state() || self.outline.last_conflict() != Some(event) {
+        if !self.outline.code.has_hidden_state()
+            || self.outline.last_conflict() != Some(event)
+            || record.fault(event).is_some()
+        {
             return;
         }
-        self.outline.steps.entry(event).or_default().reads = variables.keys().cloned().collect();
         self.reach_other_replies(event);
         if variables.values().all(|variable| variable.is_durable) {
             self.reach_news(event);

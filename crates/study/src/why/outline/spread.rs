@@ -5,7 +5,8 @@
 
 use super::conflicts::Held;
 use super::steps::{CLOSE, FAR, NEAR, Outline, RELATED};
-use crate::why::record::request::{Request, Written};
+use crate::why::code::Output;
+use crate::why::record::request::{Outcome, Request, Written};
 use crate::why::record::{ChangeId, Input, Message, Record};
 use crate::why::value::contains;
 use netsplit_sim::{EventId, MsgId, NodeId};
@@ -66,7 +67,7 @@ impl<'a> Outline<'a> {
         let record = self.record;
         let is_own = |request: &&Request| {
             let step = self.steps.get(&request.event_by(self.end)).filter(|step| step.is_conflict);
-            step.is_some_and(|step| step.changes().next().is_none())
+            step.is_some_and(|step| step.outputs.contains(&Output::Answer) || step.changes().next().is_none())
         };
         let (own, others): (Vec<_>, Vec<_>) =
             record.requests.iter().rev().filter(|it| it.asked <= self.end).partition(is_own);
@@ -80,9 +81,9 @@ impl<'a> Outline<'a> {
                 let is_written = is_own(request) && (request.writes.len() == 1 || users > 1);
                 let is_read = last.is_some_and(|last| last.asked != request.asked && has_read(last, written));
                 let holders = held.iter().filter(|it| written.is_at(&it.path, &it.value)).count();
-                let is_shown = holders > 0
-                    || is_read && users > 0
-                    || own.is_empty() && held.is_empty() && self.is_in_conflict(written);
+                let has_no_values = own.is_empty() && held.is_empty();
+                let is_changed = has_no_values && request.outcome != Outcome::Refused && self.is_in_conflict(written);
+                let is_shown = holders > 0 || is_read && users > 0 || is_changed;
                 let is_central = is_written || is_shown || written.is_delta;
                 let is_missing = !is_read && (held.is_empty() || holders < held.len());
                 if is_central || own.is_empty() && self.is_needed(request.invoked) {
@@ -137,7 +138,8 @@ impl<'a> Outline<'a> {
         }
         let is_gone = copies.values().all(|count| *count == 0);
         for (node, loss) in drops.into_iter().filter(|(node, _)| value.is_missing && copies[node] == 0) {
-            if is_gone || Some(node) == reader || record.fault(loss.0).is_some() {
+            let is_cleanup = record[loss].is_loss() && record.answered_in(loss.0).next().is_some();
+            if !is_cleanup && (is_gone || Some(node) == reader || record.fault(loss.0).is_some()) {
                 self.add_change(loss, NEAR);
                 self.add_change(gained[&node][0], CLOSE);
                 value.dropped = Some(loss.0);

@@ -82,14 +82,15 @@ impl<'a> Outline<'a> {
         if let Some(id) = unanswered.first().or(last) {
             self.add_sender(*id, RELATED);
         }
-        let leads_nowhere = |id: &&MsgId| record[**id].arrival.is_none_or(|arrival| record[arrival].sent.is_empty());
-        let mut dead_ends: Vec<_> = sent.iter().filter(has_ended).filter(leads_nowhere).collect();
         // While some replies are missing, the others are no dead ends.
-        dead_ends.retain(|id| unanswered.is_empty() || record[**id].is_lost || record[**id].to != request.node);
-        let dead_end = dead_ends.last().and_then(|id| record[**id].arrival.or(record[**id].sender));
-        if let Some((id, event)) = dead_ends.last().zip(dead_end) {
-            self.add(event, record[**id].is_lost.then_some(Output::Message(**id)), NEAR);
+        let mut dead_ends: Vec<_> = sent.iter().filter_map(|id| Some((*id, dead_end(record, *id, end)?))).collect();
+        dead_ends.shared_sort_by_key(|(id, _)| {
+            unanswered.is_empty() || record[*id].is_lost || record[*id].to != request.node
+        });
+        if let Some((id, event)) = dead_ends.last() {
+            self.add(*event, record[*id].is_lost.then_some(Output::Message(*id)), NEAR);
         }
+        let dead_end = dead_ends.last().map(|(_, event)| *event);
         Wait { request, last_sent, unanswered, dead_end }
     }
 
@@ -125,6 +126,14 @@ impl<'a> Outline<'a> {
                 step.repeats = repeats;
             }
         }
+    }
+}
+
+/// The event that receives a message and sends nothing, or that sends only lost ones with it.
+fn dead_end(record: &Record, id: MsgId, end: EventId) -> Option<EventId> {
+    match record[id].arrival_by(end) {
+        Some(arrival) => record[arrival].sent.is_empty().then_some(arrival),
+        None => record[id].sender.filter(|sender| record[*sender].sent.iter().all(|sent| record[*sent].is_lost)),
     }
 }
 

@@ -39,6 +39,8 @@ pub(super) struct Event {
     pub sent: Vec<MsgId>,
     /// The number under its node afterwards, such as the term.
     pub figure: Option<u64>,
+    /// Whether it is known to have changed no variable. The changes of early events are not recorded.
+    pub changes_nothing: bool,
     pub becomes_leader: bool,
 }
 

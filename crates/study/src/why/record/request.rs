@@ -10,6 +10,7 @@ use serde_json::Value;
 
 /// The field of a request that names its key.
 pub(in crate::why) const KEY: &str = "key";
+const SMALL: u64 = 100;
 
 /// How a request has ended, from worst to best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -140,9 +141,18 @@ impl Written {
     /// The same for a part of a variable, whose path may have the key.
     pub fn is_at(&self, path: &[TreeStep], held: &Value) -> bool {
         let is_under_key = path.iter().any(|step| matches!(step, TreeStep::Key(name) if self.has_key(name)));
-        let is_member =
-            self.key.is_none() && !held.is_null() && path.last() == Some(&TreeStep::Key(self.value.clone()));
-        is_member || is_under_key && contains(held, &self.value) || self.is_in(held)
+        // A set of tuples has their words as its keys.
+        let is_member = match path.last() {
+            Some(TreeStep::Key(name))
+                if !held.is_null() && (self.key.is_none() || name.contains(' ') && is_under_key) =>
+            {
+                name.split(' ').any(|word| word == self.value)
+            }
+            _ => false,
+        };
+        // A small number that stands alone is more often a term or a count.
+        let is_ambiguous = self.key.is_none() && !self.is_delta && held.as_u64().is_some_and(|number| number < SMALL);
+        is_member || is_under_key && contains(held, &self.value) || self.is_in(held) && !is_ambiguous
     }
 
     /// Programs make their own keys from those of requests: `log-7`.

@@ -32,8 +32,8 @@ struct Teller<'a> {
     changes: Vec<Change>,
 }
 
-/// All steps. A protocol's sentence says what should happen, so the step at which a `bug` acts does without it.
-pub(in crate::why) fn story_steps(outline: &Outline, bug: Option<EventId>) -> Vec<StoryStep> {
+/// All steps. A protocol's sentence says what should happen, so the steps in which a bug acts do without it.
+pub(in crate::why) fn story_steps(outline: &Outline, has_bug: &dyn Fn(EventId) -> bool) -> Vec<StoryStep> {
     let record = outline.record;
     let mut wanted = Vec::new();
     for (event, step) in &outline.steps {
@@ -42,7 +42,7 @@ pub(in crate::why) fn story_steps(outline: &Outline, bug: Option<EventId>) -> Ve
     }
     let mut all = Vec::new();
     for ((&event, step), mut wording) in outline.steps.iter().zip(outline.code.wordings(record, &wanted)) {
-        if bug == Some(event) {
+        if has_bug(event) {
             wording.sentence = None;
         }
         let mut changes: Vec<Change> = step.changes().map(|nth| record[(event, nth)].clone()).collect();
@@ -105,8 +105,12 @@ impl Teller<'_> {
         let Teller { record, event, .. } = *self;
         let mut done = vec![self.changes_text(in_full), self.sends(in_full), self.answers()];
         let is_reaction = matches!(record[event].input, Input::Message(_) | Input::Timer(_));
-        if is_reaction && !record.has_effect(event) && !self.outline.code.has_hidden_state() {
-            done.push(told!("nothing changes", "没有任何变化"));
+        if is_reaction
+            && record[event].changes_nothing
+            && !record.has_effect(event)
+            && !self.outline.code.has_hidden_state()
+        {
+            done.push(told!("no variable changes", "没有变量改变"));
         }
         done.extend(self.wording.remark.clone());
         done.retain(|clause| !clause.en.is_empty());
@@ -169,7 +173,7 @@ impl Teller<'_> {
             Some(own) if !in_full => told!([own, odd], "{own}{odd}", "{own}{odd}"),
             Some(own) => told!(
                 [own, what, odd],
-                "{own} (it gets {what} of step {number}){odd}",
+                "{own} (on the {what} of step {number}){odd}",
                 "{own}（收到第 {number} 步的 {what}）{odd}"
             ),
             None => told!(
