@@ -44,7 +44,7 @@ fn a_write_shows_on_the_message_the_card_and_the_disk() {
 #[test]
 fn without_show_the_first_variables_are_shown() {
     let script = "memory a = 1\nmemory b = [[1, 2]]\nmemory c = none\nmemory d = true\nmemory e = 5";
-    assert_eq!(card(Lab::new(script, 1).play(1), 0).text(&[]).en, "a 1; b [2]; c none; d yes");
+    assert_eq!(card(Lab::new(script, 1).play(1), 0).text(&[]).en, "a 1; b [1, 2]; c none; d yes");
 }
 
 #[test]

@@ -156,7 +156,7 @@ fn items<'a>(name: &str, value: &'a Value) -> Box<dyn Iterator<Item = Item> + 'a
     }
 }
 
-/// A value as one item. Of a list or map inside another, only the size is shown.
+/// A value as one item. A list or map inside another is only hinted at, unless it is a few numbers.
 fn item(value: &Value) -> Item {
     match (value, datum(value)) {
         (_, Some(datum)) => datum.into(),
@@ -192,10 +192,14 @@ fn keyed(key: &Value, value: &Value) -> Option<card::Value> {
 
 /// A short text for any value.
 fn label(value: &Value) -> String {
+    const FEW: usize = 3;
+    let is_number = |item: Value| matches!(item, Value::Number(_));
     match value {
         Value::Text(text) => cut(text),
-        Value::List(_) => format!("[{}]", length(value)),
-        Value::Map(_) => format!("{{{}}}", length(value)),
+        Value::List(_) if length(value) > FEW || !value.items().into_iter().flatten().all(is_number) => {
+            "[…]".to_owned()
+        }
+        Value::Map(_) if length(value) > 0 => "{…}".to_owned(),
         other => other.to_string(),
     }
 }
