@@ -203,9 +203,9 @@ impl Address {
         failure::remember(&self.shown, None);
     }
 
-    /// The link to a run as it stands.
-    pub fn compose(&self, lab: &Lab, view: View) -> String {
-        plain(link::encode(&lab.link(view)))
+    /// A link as an address.
+    pub fn compose(&self, run: &Link) -> String {
+        plain(link::encode(run))
     }
     /// A new entry in the browser's history. A frame makes none, because its history is that of the page around it.
     pub fn push(&mut self, link: &str) {

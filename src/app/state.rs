@@ -30,6 +30,7 @@ use netsplit_study::internal::Conclusion;
 use netsplit_study::lesson::Picking;
 use netsplit_study::lesson::internal::Direction;
 use netsplit_study::picture::has_replicas;
+use netsplit_text::{Bilingual, told};
 
 /// The run and the page around it.
 pub(crate) struct State {
@@ -109,7 +110,12 @@ impl State {
     /// That story, ready to be drawn.
     pub fn sequence(&self) -> Option<Sequence<'_>> {
         let (names, is_chinese) = (self.lab.session().names(), self.ui.language == Language::Zh);
-        Some(Sequence { story: self.story()?.story()?, names, is_chinese })
+        Some(Sequence { names, is_chinese, ..self.story()?.sequence()? })
+    }
+    /// The picture's caption at the failure. Its own caption does not know the check, and may say that all is well.
+    pub fn failure_caption(&self) -> Option<Bilingual> {
+        let is_at_failure = self.story()?.moment(&self.lab).events == self.lab.cursor().events;
+        is_at_failure.then(|| told!("The moment of the failure", "出错的时刻"))
     }
     /// The failure whose reason other panels need not repeat. On a phone they hide its story.
     pub fn told_failure(&self) -> Option<&'static str> {

@@ -2,7 +2,7 @@
 //! tests, they are estimated for the widest of the usual system fonts.
 
 use super::palette::Fonts;
-use netsplit_exchange::internal::letter_width;
+use netsplit_exchange::internal::{letter_width, whole_words};
 use std::borrow::Cow;
 
 /// A font of the drawings.
@@ -49,7 +49,11 @@ impl Font {
         let ends: Vec<usize> = text.char_indices().map(|(at, _)| at).take((most / 2.0) as usize + 1).collect();
         let cut = |end: usize| format!("{}…", &text[..end]);
         let fitting = ends.partition_point(|end| self.width(&cut(*end)) <= most);
-        fitting.checked_sub(1).map_or_else(String::new, |last| cut(ends[last]))
+        let Some(&end) = ends[..fitting].last() else { return String::new() };
+        let words = whole_words(text, end);
+        // The beginning of a single word says more than nothing. The beginning of a number would be another number.
+        let is_one_word = words.is_empty() && !text[..end].ends_with(|letter: char| letter.is_ascii_digit());
+        cut(if is_one_word { end } else { words.len() })
     }
 
     /// A text in at most so many lines of at most `most` pixels. It breaks at spaces and between Chinese characters.

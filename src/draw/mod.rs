@@ -142,6 +142,8 @@ pub struct Now {
     names: Option<Vec<String>>,
     /// The nodes that a lesson marks as wrong, each with a word that says how.
     pub(crate) wrong: Vec<(NodeId, String)>,
+    /// Replaces the picture's own caption.
+    pub(crate) caption: Option<netsplit_text::Bilingual>,
     /// The step of the lesson that is open.
     pub(crate) step: Option<LessonStep>,
 }

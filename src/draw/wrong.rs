@@ -15,7 +15,7 @@ pub(super) fn place(node: Rect, word: &str, height: f64, is_free: &dyn Fn(Rect) 
     let size = size(word);
     let corner = node.at(1.0, 1.0);
     // A node at the lower edge of the picture has its tag on top.
-    let y = if corner.y + size.y <= height { corner.y + 10.0 } else { node.corner().y - 10.0 };
+    let y = if corner.y + size.y <= height { corner.y + 10.0 } else { (node.corner().y - 10.0).max(size.y / 2.0) };
     let tag = Rect { middle: point((corner.x - size.x / 2.0 - 6.0).max(node.middle.x).max(size.x / 2.0), y), size };
     let apart = point((size.x - node.size.x) / 2.0, (node.size.y + size.y) / 2.0 + 2.0);
     let places = [(0.0, -1.0), (1.0, -1.0), (-1.0, -1.0), (0.0, 1.0), (1.0, 1.0), (-1.0, 1.0)];

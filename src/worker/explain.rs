@@ -1,11 +1,12 @@
 //! Explains a failure of a linked run.
 
 use netsplit_scenario::{Link, open_link};
-use netsplit_study::internal::explain_with_progress;
+use netsplit_study::internal::{contradiction_of, explain_with_progress};
 use netsplit_study::why::{Explanation, Failure, USUAL_STEPS};
+use netsplit_text::Bilingual;
 use serde::{Deserialize, Serialize};
 
-/// Asks a worker to explain a failure. It says its progress in percent, then an [`Explanation`] if there is such a failure.
+/// Asks a worker to explain a failure. If there is such a failure, it answers with [`ExplainNews`].
 #[derive(Serialize, Deserialize)]
 pub struct ExplainTask {
     /// The run, with its cursor after the failure.
@@ -14,11 +15,23 @@ pub struct ExplainTask {
     pub name: String,
 }
 
+/// What a worker says while it explains, in this order.
+#[derive(Serialize, Deserialize)]
+pub enum ExplainNews {
+    Contradiction { en: String, zh: String },
+    Percent(u8),
+    Explained(Box<Explanation>),
+}
+
 /// Why an invariant or a consistency model is violated at the link's cursor; nothing if it is not.
-pub fn explain_link(link: &Link, name: &str, progress: &mut dyn FnMut(u8)) -> Option<Explanation> {
+pub fn explain_link(link: &Link, name: &str, tell: &mut dyn FnMut(ExplainNews)) -> Option<Explanation> {
     let mut session = open_link(link).ok()?.session;
     let failure = Failure::named(&*session, name)?;
-    Some(explain_with_progress(&mut *session, &failure, USUAL_STEPS, progress))
+    let Bilingual { en, zh } = contradiction_of(&failure);
+    tell(ExplainNews::Contradiction { en, zh });
+    Some(explain_with_progress(&mut *session, &failure, USUAL_STEPS, &mut |percent| {
+        tell(ExplainNews::Percent(percent))
+    }))
 }
 
 #[cfg(test)]

@@ -12,7 +12,7 @@ mod released;
 mod test_outcome;
 
 pub(crate) use execute::{ExecutionNews, Goal, Order};
-pub(crate) use explain::{ExplainTask, explain_link};
+pub(crate) use explain::{ExplainNews, ExplainTask, explain_link};
 pub(crate) use grade::{BatchResult, GradeTask, Graded};
 pub(crate) use known_bug::BugTask;
 pub(crate) use news::{Exploration, FoundRun, Scope, SearchReport};
@@ -97,7 +97,9 @@ pub fn work(task: &str, say: &Function) -> Result<(), JsError> {
         return grade::grade(task, say);
     }
     if let Ok(ExplainTask { link, name }) = serde_json::from_str(task) {
-        explain_link(&link, &name, &mut |percent| tell(say, &percent)).iter().for_each(|it| tell(say, it));
+        if let Some(explanation) = explain_link(&link, &name, &mut |news| tell(say, &news)) {
+            tell(say, &ExplainNews::Explained(Box::new(explanation)));
+        }
         return Ok(());
     }
     match serde_json::from_str(task)? {

@@ -4,13 +4,18 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, faster, lab, painted, sample, stands } from "./lab.mjs";
+import { setCode } from "./editor.mjs";
+import { becomes, copyLink, faster, lab, painted, run, sample, stands } from "./lab.mjs";
 
 const { open } = lab();
 
 const TWO_LEADERS = "#raft/vote-not-durable";
+const FIGURE_8 = "#raft/figure-8-rule-off";
+const STALE_READ = "#chain-replication/removed-tail";
+const LAPTOP = { viewport: { width: 1366, height: 768 } };
 const story = (page) => page.locator(".failure-story");
 const steps = (page) => story(page).getByRole("option");
+const headline = (page) => page.locator("[data-picture-text] li").first().textContent();
 const press = (page, name) => page.getByRole("button", { name }).click();
 
 async function failed(address, options) {
@@ -37,7 +42,7 @@ const cutOff = (page) =>
 
 test("a failure opens as a diagram, is said once, and keys walk its steps", async () => {
   const { page, errors } = await failed(TWO_LEADERS);
-  assert.deepEqual(await page.locator(".story-heads text").allTextContents(), ["n1", "n3", "n2"]);
+  assert.deepEqual((await page.locator(".story-heads text").allTextContents()).sort(), ["n1", "n2", "n3"]);
   assert.equal(await page.locator("[data-alarm]").count(), 1);
   assert.match((await page.locator(".seq-on-conflict").allTextContents()).join(), /leader.*leader/);
   const lit = () => page.locator(".code-line.lit").allInnerTexts();
@@ -49,6 +54,65 @@ test("a failure opens as a diagram, is said once, and keys walk its steps", asyn
   }
   await becomes(lit, (lines) => lines.length > 0 && lines.join() !== atEnd);
   assert.deepEqual([await cutOff(page), await violations(page), errors], [[], [], []]);
+});
+
+test("a fold opens and closes by mouse, touch and keys, and walking follows the rows in view", async () => {
+  const { page, errors } = await failed(FIGURE_8, { hasTouch: true });
+  const fold = page.locator(".story-folds").getByRole("button").first();
+  const closed = await steps(page).count();
+  const folded = Number((await fold.textContent()).match(/\d+/));
+  let isOpen = false;
+  for (const toggle of [() => fold.click(), () => fold.tap(), () => fold.press("Enter"), () => fold.press("Space")]) {
+    await toggle();
+    isOpen = !isOpen;
+    await becomes(() => steps(page).count(), isOpen ? closed + folded : closed);
+    assert.equal(await fold.getAttribute("aria-expanded"), `${isOpen}`);
+    await page.getByRole("listbox").press("Home");
+    await page.keyboard.press("ArrowDown");
+    await isAt(page, 1);
+  }
+  await fold.click();
+  assert.deepEqual([await violations(page), errors], [[], []]);
+});
+
+async function isInView(page) {
+  const body = await page.locator(".story-body").boundingBox();
+  const list = await page.locator(".story-steps").boundingBox();
+  return list.y >= body.y && list.y + list.height <= body.y + body.height;
+}
+
+test("Figure 8 fits a laptop, marks its triggers, and shows the moment of the failure", async () => {
+  const { page } = await failed(FIGURE_8, LAPTOP);
+  await becomes(() => isInView(page), true);
+  await isAt(page, -1);
+  assert.match(await headline(page), /failure/);
+  assert.equal(await page.locator(".seq-trigger").first().textContent(), "trigger");
+  assert.equal(await page.locator(".seq-origin, .story-origin, .story-trigger").count(), 3);
+});
+
+test("a lab's story fits beside the code, and the run stands at its last step until it closes", async () => {
+  const { page } = await open("#lab/partitions", LAPTOP);
+  const code = `import { node, on, reply, send } from "./maelstrom.mjs";
+    const all = [];
+    on("topology", (_, request) => reply(request));
+    on("broadcast", ({ message }, request) => {
+      all.push(message);
+      node.peers.forEach((peer) => send(peer, { type: "tell", message }));
+      reply(request);
+    });
+    on("tell", ({ message }) => all.push(message));
+    on("read", (_, request) => reply(request, { messages: all }));`;
+  await setCode(page, code);
+  await page.locator(".level").nth(1).press("Enter");
+  await page.locator('[data-action="check-level"]').click();
+  await isAt(page, -1);
+  await becomes(() => isInView(page), true);
+  await setCode(page, `// An edit moves the handlers down.\n${code}`);
+  await page.getByRole("option", { name: /on read, line 11/ }).last().waitFor();
+  await isAt(page, -1);
+  const { events } = await run(page);
+  await press(page, "Close the story");
+  await becomes(() => run(page), (now) => Number(now.events) > Number(events));
 });
 
 test("the cluster marks the conflicting values only once they are there", async () => {
@@ -81,13 +145,13 @@ test("the story of a known bug offers to replay the run with the rule", async ()
   await page.locator('.break [data-outcome="holds"]').waitFor();
 });
 
-test("while the worker searches, the page shows progress and the evidence", async () => {
+test("while the worker searches, the page shows progress and the contradiction", async () => {
   let load;
   const mayLoad = new Promise((resolve) => (load = resolve));
   const { page } = await open(TWO_LEADERS, { route: [/worker.*\.js/, (asked) => mayLoad.then(() => asked.continue())] });
   await faster(page, 12);
   await story(page).getByRole("progressbar").waitFor();
-  assert.match(await story(page).innerText(), /n1 became leader/);
+  assert.match(await story(page).locator("h2").innerText(), /n1.*leader/);
   load();
   await steps(page).first().waitFor();
 });
@@ -102,10 +166,16 @@ test("the story is saved as SVG and copied as Mermaid", async () => {
   assert.deepEqual(errors, []);
 });
 
-test("a failure that only the history shows opens at the end of the run", async () => {
-  const { page } = await failed("#chain-replication/removed-tail");
+test("a failure that only the history shows opens at its last step, and so does its link", async () => {
+  const { page } = await failed(STALE_READ, { permissions: ["clipboard-read", "clipboard-write"] });
   await story(page).locator('[data-alarm="linearizable"]').waitFor();
-  assert.match((await page.locator(".seq-code").allTextContents()).join(), /line \d+: /);
+  await isAt(page, -1);
+  assert.match(await headline(page), /failure/);
+  const again = await open(new URL(await copyLink(page)).hash);
+  await isAt(again.page, -1);
+  await stands(again.page, { standing: "verified" });
+  await steps(page).first().click();
+  await becomes(() => headline(page), (text) => !/failure/.test(text));
 });
 
 test("the tab Clients leads to the story of a consistency model", async () => {

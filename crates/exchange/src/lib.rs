@@ -30,6 +30,6 @@ pub use replay::Replay;
 pub mod internal {
     pub use crate::history::records_as_json_lines;
     pub use crate::recorded_test::{NETWORK, OPERATION, RecordedTest, STDERR, VERDICT};
-    pub use crate::sequence::text::letter_width;
+    pub use crate::sequence::text::{letter_width, whole_words};
     pub use crate::sequence::{Sequence, SequenceDrawing};
 }

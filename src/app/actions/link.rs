@@ -13,7 +13,13 @@ pub(crate) fn compose(app: &App) -> String {
     let state = app.state();
     let folded =
         state.ui.folded() | state.lab.picture_bits() | state.compared.as_ref().map_or(0, ComparisonState::bits);
-    app.address().borrow().compose(&state.lab, View { folded, ..app.stage().borrow().view() })
+    let mut link = state.lab.link(View { folded, ..app.stage().borrow().view() });
+    if let Some(rewound) = state.why_state.rewound.filter(|it| it.to == link.cursor) {
+        link.cursor = rewound.from;
+        link.hash = rewound.hash;
+        link.view.selection = None;
+    }
+    app.address().borrow().compose(&link)
 }
 
 /// Makes a new entry in the browser's history: from here one can come back.

@@ -83,6 +83,7 @@ pub(crate) fn rerun(app: &App) {
     if scenario.as_ref().is_ok_and(|scenario| digest(scenario).is_some()) {
         program::forget(); // The outputs of every version that was ever typed would stay.
     }
+    story::undo_rewind(app);
     match scenario.and_then(|scenario| Ok(begun(app, scenario)?)) {
         Ok(lab) => {
             let playing = app.state().lab.playing();

@@ -6,7 +6,8 @@ use crate::app::handle::App;
 use crate::app::lab::MOST_AT_ONCE;
 use crate::app::state::State;
 use crate::app::ui::Diagram;
-use crate::app::why::{Autoplay, InterruptedStory, Why};
+use crate::app::why::{Autoplay, InterruptedStory, Rewound, Why};
+use netsplit_scenario::Selection;
 use netsplit_text::{Words, words};
 
 /// The id of the story's panel.
@@ -33,6 +34,10 @@ pub(crate) fn open(app: &App, name: &'static str) {
         if state.why_state.why().and_then(Why::failure) != Some(name) {
             state.why_state.ask_of(&state.lab, name);
         }
+        if let Some(why) = state.why_state.why().filter(|why| state.lab.cursor() < why.at) {
+            state.lab.return_to(why.at);
+        }
+        state.why_state.set_shown(false);
         (state.compared, state.lab.editing) = (None, false);
         state.ui.uncover_run();
         state.ui.leave_comparison();
@@ -136,10 +141,47 @@ fn resume(app: &App) {
     });
 }
 
+/// A story opens at the moment of its failure. A reader who stands at an earlier step, as after an edit, stays there.
+fn show_first(State { lab, why_state, .. }: &mut State) {
+    why_state.set_shown(true);
+    let Some((why, sequence)) = why_state.why().and_then(|why| Some((why, why.sequence()?))) else { return };
+    let from = lab.cursor();
+    let to = why.moment(lab);
+    if from.events >= why.at.events {
+        lab.selection.take_if(|it| matches!(it, Selection::Event(_)));
+        if from.events > to.events && !lab.moving() {
+            why_state.rewound = Some(Rewound { from, hash: lab.session().hash(), to });
+            lab.return_to(to);
+        }
+    } else if let Some(index) = sequence.story.steps.iter().position(|step| Some(step.event) == from.latest())
+        && !sequence.in_view().contains(&index)
+    {
+        why_state.toggle_fold(sequence.owner(index));
+    }
+}
+
+/// Returns to where the run stood before its story opened, unless the reader has gone elsewhere.
+pub(super) fn undo_rewind(app: &App) {
+    let Some(Rewound { from, to, .. }) = app.state().why_state.rewound else { return };
+    app.change(|State { lab, why_state, .. }| {
+        why_state.rewound = None;
+        if lab.cursor() == to && !lab.moving() {
+            lab.return_to(from);
+            why_state.set_shown(false);
+        }
+    });
+}
+
 /// Fits the diagram to its panel, and plays the next step when it is due.
 pub(crate) fn frame(app: &App) {
     resume(app);
-    let Some(autoplay) = app.state().story().map(|why| why.autoplay) else { return };
+    if app.state().story().is_none() {
+        return undo_rewind(app);
+    }
+    if app.state().story().is_some_and(|why| why.story().is_some() && !why.was_shown) {
+        app.change(show_first);
+    }
+    let autoplay = app.state().story().and_then(|why| why.autoplay);
     let width = browser::element(BODY).map_or(0, |body| body.client_width());
     if width > 0 && width != app.state().ui.story_width {
         app.change_ui(|ui| ui.story_width = width);

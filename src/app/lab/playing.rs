@@ -204,7 +204,8 @@ impl Lab {
     /// Records the run up to a time, but at most so many events more; the moment that is shown stays.
     pub fn record(&mut self, until: Time, most: u32) {
         let (here, enough) = (self.cursor(), self.session.trace().len().saturating_add(most));
-        if until <= self.session.recorded_until() {
+        // Events at `until` itself may still be missing.
+        if until < self.session.recorded_until() {
             return;
         }
         self.session.seek(self.session.trace().len());

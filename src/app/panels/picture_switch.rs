@@ -52,10 +52,12 @@ pub(super) fn twin(app: &App) -> Html {
         // The list of nodes has the cards themselves.
         PictureKind::Cards => network_and_clients(),
         _ if state.lab.is_logs(shown) => {
-            let logs = Logs::of(session, state.lab.names(), &mut BeforeCrashes::default()).unwrap_or_default();
+            let mut logs = Logs::of(session, state.lab.names(), &mut BeforeCrashes::default()).unwrap_or_default();
+            logs.caption = logs.caption.map(|own| state.failure_caption().unwrap_or(own));
             [logs.text(state.lab.names()), network_and_clients()].concat()
         }
-        _ => own(session).map_or_else(Vec::new, |picture| {
+        _ => own(session).map_or_else(Vec::new, |mut picture| {
+            picture.caption = state.failure_caption().unwrap_or(picture.caption);
             let has_chart = matches!(&picture.body, Body::Pipeline(pipeline) if pipeline.has_curve);
             let chart = if has_chart { throughput(session).text() } else { Vec::new() };
             [picture.text(state.lab.names()), chart].concat()

@@ -5,19 +5,22 @@ use crate::app::lab::Lab;
 use crate::app::worker_client::{WorkerClient, WorkerMessage};
 use crate::draw::Lit;
 use crate::locale::Language;
-use crate::worker::{ExplainTask, explain_link};
+use crate::worker::{ExplainNews, ExplainTask, explain_link};
+use netsplit_exchange::internal::Sequence;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::{Cursor, Session, View};
 use netsplit_sim::NodeId;
-use netsplit_study::internal::{Story, story_of};
-use netsplit_study::why::Explanation;
-use netsplit_text::{Words, told, words};
+use netsplit_study::internal::{Conflict, Story, contradiction_of, story_of};
+use netsplit_study::why::{DEADLOCK, Explanation, Failure};
+use netsplit_text::{Bilingual, Words, told, words};
+use std::collections::BTreeMap;
 
 /// Without a worker, the page itself explains a run of at most so many events.
 const MOST_WITHOUT_WORKER: u32 = 1_000;
 /// A longer value would cover the picture. In characters.
 const LONGEST_MARK: usize = 20;
 const CONFLICT: Words = words("conflict", "矛盾");
+const NO_ANSWER: Words = words("no answer", "没有响应");
 
 impl WhyState {
     /// Asks about a failure automatically, unless a question is open or this one was closed. True if it did.
@@ -40,6 +43,8 @@ impl WhyState {
             link.cursor = Cursor { events: violation.event.0 + 1, time };
             let shown = violation.evidence.iter().filter_map(|piece| piece.event.some());
             why.lit = Lit::of(shown.chain([violation.event]).collect(), trace);
+            // Judging a consistency model may be slow, so that is left to the worker.
+            why.contradiction = Failure::named(lab.session(), name).as_ref().map(contradiction_of);
         }
         // A worker that still explains something else would delay this.
         self.worker = self.worker.take().filter(|worker| !worker.is_busy()).or_else(WorkerClient::spawn);
@@ -59,19 +64,22 @@ impl WhyState {
             self.worker.take_if(|worker| worker.is_busy());
             return false;
         };
-        let percent = why.percent;
-        for message in self.worker.as_mut().map(WorkerClient::listen).unwrap_or_default() {
+        let messages = self.worker.as_mut().map(WorkerClient::listen).unwrap_or_default();
+        let has_news = !messages.is_empty();
+        for message in messages {
             match message {
-                WorkerMessage::Part(text) => match text.parse() {
-                    Ok(percent) => why.percent = percent,
-                    Err(_) => why.explanation = serde_json::from_str(&text).ok(),
+                WorkerMessage::Part(text) => match serde_json::from_str(&text) {
+                    Ok(ExplainNews::Contradiction { en, zh }) => why.contradiction = Some(Bilingual { en, zh }),
+                    Ok(ExplainNews::Percent(percent)) => why.percent = percent,
+                    Ok(ExplainNews::Explained(explanation)) => why.explanation = Some(*explanation),
+                    Err(_) => {}
                 },
                 WorkerMessage::Failed(_) => self.worker = None,
                 WorkerMessage::Done => {}
             }
         }
         let Some(link) = why.explaining.take_if(|_| !self.worker.as_ref().is_some_and(WorkerClient::is_busy)) else {
-            return why.percent != percent;
+            return has_news;
         };
         if let (None, Subject::Violation(name)) = (&self.worker, &why.subject)
             && link.cursor.events <= MOST_WITHOUT_WORKER
@@ -97,40 +105,63 @@ impl Why {
         self.explanation.as_ref().map(story_of)
     }
 
+    /// The story with its open folds, still without names and a language.
+    pub fn sequence(&self) -> Option<Sequence<'_>> {
+        Some(Sequence { story: self.story()?, names: &[], is_chinese: false, opened: &self.opened })
+    }
+
+    /// The moment of the failure. Tests and histories are judged long after it, so there it is the story's last step.
+    pub fn moment(&self, lab: &Lab) -> Cursor {
+        let is_invariant = lab.session().violations().iter().any(|it| Some(it.invariant) == self.failure());
+        let is_history = !is_invariant && self.failure() != Some(DEADLOCK);
+        let is_judged_later = is_history || lab.capabilities().is_maelstrom_test;
+        match self.story().and_then(|story| story.steps.last()) {
+            Some(last) if is_judged_later => Cursor { events: last.event.0 + 1, time: last.at },
+            _ => self.at,
+        }
+    }
+
     /// The nodes that have a conflicting value at the cursor, each with that value.
     pub fn conflicts(&self, cursor: Cursor, language: Language) -> Vec<(NodeId, String)> {
         let Some(story) = self.story().filter(|_| cursor.events <= self.at.events) else { return Vec::new() };
         let passed = &story.steps[..story.steps.partition_point(|step| step.event.0 < cursor.events)];
         // The story's own list holds only at its end. Before that, each node's latest step counts.
-        let at_end = story.conflicts.iter().filter(|_| passed.len() == story.steps.len()).filter_map(|it| {
-            // A variable may conflict with its own earlier value.
-            let it =
-                story.conflicts.iter().rfind(|last| last.node == it.node && last.variable == it.variable).unwrap_or(it);
-            let value = &it.value;
-            // A red "ok" alone would puzzle.
-            let answer = value.strip_prefix("ok ").or((value == "ok").then_some(value));
-            let text = match (it.variable.as_str(), answer) {
-                ("", Some(answer)) => language.pick(told!("answered {answer}", "回答了 {answer}")),
-                ("", None) => value.clone(),
-                (variable, _) => format!("{variable} = {value}"),
-            };
-            Some((it.node?, Some(text)))
-        });
-        let latest = passed.iter().rev().filter_map(|it| Some((it.node?, it.is_conflict.then(|| it.value.clone()))));
-        let (mut seen, mut marks) = (Vec::new(), Vec::new());
-        for (node, value) in at_end.chain(latest) {
-            if !seen.contains(&node) {
-                seen.push(node);
-                marks.extend(value.map(|value| (node, mark(&value, language))));
+        // An invariant in Rust has no such list, so at the end all its conflicting steps count.
+        let mut marks = BTreeMap::new();
+        for step in passed {
+            let Some(node) = step.node else { continue };
+            if step.is_conflict {
+                let place = step.changes.first().map(|change| change.place()).unwrap_or_default();
+                marks.insert(node, first_short(&[&step.value, &place], language));
+            } else if passed.len() < story.steps.len() || !story.conflicts.is_empty() {
+                marks.remove(&node);
             }
         }
-        marks
+        if passed.len() == story.steps.len() {
+            // A variable may conflict with its own earlier value, so the latest one counts.
+            let mut conflicts: Vec<&Conflict> = story.conflicts.iter().rev().collect();
+            conflicts.sort_by_key(|conflict| conflict.step);
+            for conflict in conflicts {
+                marks.extend(conflict.node.map(|node| (node, mark(conflict, language))));
+            }
+        }
+        marks.into_iter().collect()
     }
 }
 
-/// The first that is short enough: `variable = value`, the value, the variable. The beginnings of long values look alike.
-fn mark(text: &str, language: Language) -> String {
-    let (variable, value) = text.split_once(" = ").unwrap_or_default();
-    let short = [text, value, variable].into_iter().find(|it| (1..=LONGEST_MARK).contains(&it.chars().count()));
+fn mark(Conflict { variable, value, .. }: &Conflict, language: Language) -> String {
+    if !variable.is_empty() {
+        first_short(&[&format!("{variable} = {value}"), value, variable], language)
+    } else if value.is_empty() {
+        language.of(NO_ANSWER).to_owned()
+    } else {
+        // A red "ok" alone would puzzle.
+        first_short(&[&language.pick(told!("answered {value}", "回答了 {value}")), value], language)
+    }
+}
+
+/// The first text that is short enough. None is cut, because the beginnings of long values look alike.
+fn first_short(texts: &[&str], language: Language) -> String {
+    let short = texts.iter().copied().find(|it| (1..=LONGEST_MARK).contains(&it.chars().count()));
     short.unwrap_or(language.of(CONFLICT)).to_owned()
 }

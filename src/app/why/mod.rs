@@ -9,6 +9,7 @@ use crate::draw::Lit;
 use netsplit_scenario::{Cursor, Link};
 use netsplit_sim::{EventId, NodeId};
 use netsplit_study::why::{Answer, Chain, Explanation, Needs, Passage, StateField, Unanswered, WriteSearch};
+use netsplit_text::Bilingual;
 
 /// What is asked about.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -30,6 +31,17 @@ pub(crate) struct WhyState {
     worker: Option<WorkerClient>,
     /// The story that was open before an edit of the code replaced the run.
     pub interrupted: Option<InterruptedStory>,
+    /// Set while the run stands where its story has put it.
+    pub rewound: Option<Rewound>,
+}
+
+/// A story has moved the run back to the failure. Links and edits need the later place, at which the failure is found.
+#[derive(Clone, Copy)]
+pub(crate) struct Rewound {
+    pub from: Cursor,
+    /// The run's hash at `from`.
+    pub hash: u64,
+    pub to: Cursor,
 }
 
 /// Where a story stood.
@@ -69,6 +81,12 @@ pub(crate) struct Why {
     /// How far the worker has come.
     pub percent: u8,
     pub autoplay: Option<Autoplay>,
+    /// What is wrong. It is known long before the story.
+    pub contradiction: Option<Bilingual>,
+    /// The indexes of the story's steps whose folds are open.
+    pub opened: Vec<usize>,
+    /// Whether the story has been on the screen since it was asked for.
+    pub was_shown: bool,
     /// Why it failed.
     pub explanation: Option<Explanation>,
     /// What stands out in the diagram.
@@ -92,6 +110,21 @@ impl WhyState {
             why.autoplay = autoplay;
         }
     }
+    /// Opens the fold of a step, or closes it.
+    pub fn toggle_fold(&mut self, owner: usize) {
+        let Some(why) = &mut self.why else { return };
+        if why.opened.contains(&owner) {
+            why.opened.retain(|it| *it != owner);
+        } else {
+            why.opened.push(owner);
+        }
+    }
+    /// Notes whether the story has been on the screen.
+    pub fn set_shown(&mut self, was_shown: bool) {
+        if let Some(why) = &mut self.why {
+            why.was_shown = was_shown;
+        }
+    }
     /// Resets the state for another run.
     pub fn forget(&mut self) {
         let worker = self.worker.take().filter(|worker| !worker.is_busy());
@@ -112,6 +145,7 @@ impl WhyState {
         if std::mem::replace(&mut self.of, version(lab)) != self.of {
             // A story does not come back after each intervention, but a failure on another branch is news.
             stale = self.put_away();
+            self.rewound = None;
             let violations = lab.session().violations();
             self.put_away.retain(|name| branch == self.of.1 && violations.iter().any(|it| it.invariant == *name));
         }
@@ -141,6 +175,9 @@ impl Why {
             explaining: None,
             percent: 0,
             autoplay: None,
+            contradiction: None,
+            opened: Vec::new(),
+            was_shown: false,
             explanation: None,
             lit: Lit::default(),
             passages: Vec::new(),
@@ -150,10 +187,10 @@ impl Why {
     pub fn works(&self) -> bool {
         self.search.is_some() || self.needs.is_some() || self.explaining.is_some()
     }
-    /// The events to step through, in order: the steps of a failure; of a field, those that were needed or else the chain.
+    /// The events to step through, in order: a story's steps in view; of a field, those that were needed or else the chain.
     pub fn events(&self) -> Vec<EventId> {
-        if let Some(story) = self.story() {
-            return story.steps.iter().map(|step| step.event).collect();
+        if let Some(sequence) = self.sequence() {
+            return sequence.in_view().into_iter().map(|index| sequence.story.steps[index].event).collect();
         }
         match (&self.answer, &self.chain) {
             (Some(Ok(answer)), _) => answer.events.clone(),

@@ -126,6 +126,7 @@ pub struct ClusterView {
     footer: Footer,
     /// The nodes that were marked as wrong when the data was read.
     wrong: Vec<(NodeId, String)>,
+    caption: Option<netsplit_text::Bilingual>,
     /// What a lesson shows of the run.
     direction: Direction,
     lesson: Option<LessonLayout>,
@@ -267,10 +268,12 @@ impl ClusterView {
             (*at, *hash, *lang, shown) == (cursor, session.hash(), glance.lang, &glance.asked.shown)
         };
         let subject = if let Some(Selection::Node(node)) = glance.selection { Some(node) } else { None };
-        if self.subject == subject && self.wrong == glance.now.wrong && self.read.as_ref().is_some_and(same) {
+        let is_marked_alike = self.wrong == glance.now.wrong && self.caption == glance.now.caption;
+        if self.subject == subject && is_marked_alike && self.read.as_ref().is_some_and(same) {
             return false;
         }
         (self.subject, self.wrong) = (subject, glance.now.wrong.clone());
+        self.caption.clone_from(&glance.now.caption);
         if self.read.as_ref().is_some_and(|(before, ..)| cursor.events < before.events) {
             self.pills.forget();
         }

@@ -20,11 +20,16 @@ impl ClusterView {
 
     /// Lays the picture out at the cursor. The cards must have been read.
     pub(super) fn read_scene(&mut self, glance: &Glance) {
-        let picture = own_with(glance.session, &mut self.history);
-        let logs = picture
+        let mut picture = own_with(glance.session, &mut self.history);
+        let mut logs = picture
             .is_none()
             .then(|| Logs::of(glance.session, glance.names(), &mut self.cards.before_crashes))
             .flatten();
+        let own_caption =
+            picture.as_mut().map(|it| &mut it.caption).or(logs.as_mut().and_then(|it| it.caption.as_mut()));
+        if let (Some(own), Some(caption)) = (own_caption, &glance.now.caption) {
+            own.clone_from(caption);
+        }
         let setting = Setting { past: Past::of(picture.as_ref(), glance), ..self.setting(glance) };
         let scene = match &logs {
             Some(logs) => {

@@ -69,7 +69,7 @@ pub fn export(
     explanation: &Explanation,
     out: &mut impl Write,
 ) -> std::io::Result<()> {
-    let sequence = Sequence { story: story_of(explanation), names: session.names(), is_chinese: false };
+    let sequence = Sequence { story: story_of(explanation), names: session.names(), is_chinese: false, opened: &[] };
     match how.to {
         Some(StoryFormat::Svg) => write!(out, "{}", sequence.svg()),
         Some(StoryFormat::Mermaid) => write!(out, "{}", sequence.mermaid()),
@@ -106,7 +106,7 @@ pub fn print_story(
     input: Option<&Input>,
     out: &mut impl Write,
 ) -> std::io::Result<()> {
-    let values = Sequence { story, names: session.names(), is_chinese: false }.values();
+    let values = Sequence { story, names: session.names(), is_chinese: false, opened: &[] }.values();
     let contradiction = match input.and_then(|input| input.mistake_in_file(session)) {
         Some((_, node, place)) if story.name == NO_MISTAKES => format!("{node} fails in {place}."),
         _ => story.contradiction.en.clone(),

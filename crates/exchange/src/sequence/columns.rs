@@ -5,16 +5,19 @@ use super::text::Font;
 use super::{Sequence, SequenceDrawing};
 use netsplit_plot::{Anchor, Shape};
 use netsplit_sim::NodeId;
-use netsplit_study::internal::Story;
 
 /// The room for the numbers of the steps.
-const NUMBERS: f64 = 30.0;
+pub(super) const NUMBERS: f64 = 30.0;
+/// The room for numbers, tags and folds, left of the columns of a wide diagram.
+const MARGIN: f64 = 84.0;
 /// The room around the sentences.
-const PADDING: f64 = 12.0;
+const PADDING: f64 = 8.0;
 /// Sentences stand beside the columns if they get this width, and each column gets `NARROWEST_COLUMN`.
-const NARROWEST_SENTENCE: f64 = 290.0;
-const NARROWEST_COLUMN: f64 = 45.0;
+const NARROWEST_SENTENCE: f64 = 280.0;
+const NARROWEST_COLUMN: f64 = 40.0;
 const WIDEST_COLUMN: f64 = 220.0;
+/// Most summaries take two lines of this width. The columns grow only once the sentences have it.
+const USUAL_SENTENCE: f64 = 420.0;
 
 /// Where things stand from left to right.
 pub(super) struct Columns {
@@ -29,14 +32,16 @@ pub(super) struct Columns {
 }
 
 impl Columns {
-    pub fn new(story: &Story, width: f64) -> Columns {
-        let nodes = order(story);
+    pub fn new(sequence: Sequence, width: f64) -> Columns {
+        let nodes = order(sequence);
         let count = nodes.len().max(1) as f64;
-        let room = width - NUMBERS - NARROWEST_SENTENCE.max(width * 0.38);
         // Labels and values need the room of a few columns, even if there are only two.
-        let is_narrow = room < count.max(6.0) * NARROWEST_COLUMN;
-        let right = if is_narrow { width - PADDING } else { NUMBERS + room.min(count * WIDEST_COLUMN) };
-        let (left, sentence_left) = if is_narrow { (PADDING, NUMBERS) } else { (NUMBERS, right + PADDING) };
+        let names = nodes.iter().map(|node| Font::Strong.width(sequence.name(*node)));
+        let least = (count * names.fold(NARROWEST_COLUMN, f64::max)).max(5.0 * NARROWEST_COLUMN);
+        let is_narrow = width - MARGIN - least < NARROWEST_SENTENCE;
+        let room = (width - MARGIN - USUAL_SENTENCE.max(width * 0.48)).min(count * WIDEST_COLUMN).max(least);
+        let right = if is_narrow { width - PADDING } else { MARGIN + room };
+        let (left, sentence_left) = if is_narrow { (PADDING, NUMBERS) } else { (MARGIN, right + PADDING) };
         Columns { nodes, left, right, is_narrow, sentence_left, sentence_width: width - PADDING - sentence_left }
     }
 
@@ -51,8 +56,8 @@ impl Columns {
 
     pub fn heads(&self, sequence: Sequence) -> Vec<Shape> {
         let head = |node: &NodeId| {
-            let name = Font::Strong.shortened(sequence.name(*node), self.gap());
-            text("seq-strong", (self.x(*node), SequenceDrawing::HEAD_HEIGHT / 2.0), Anchor::Middle, &name)
+            let name = sequence.name(*node);
+            text("seq-strong", (self.x(*node), SequenceDrawing::HEAD_HEIGHT / 2.0), Anchor::Middle, name)
         };
         self.nodes.iter().map(head).collect()
     }
@@ -62,17 +67,19 @@ fn position(nodes: &[NodeId], node: NodeId) -> usize {
     nodes.iter().position(|it| *it == node).unwrap_or(0)
 }
 
-/// The nodes that take part, in the order of their first steps. A node moves if that makes the arrows shorter.
-pub(super) fn order(story: &Story) -> Vec<NodeId> {
-    let ends = story.arrows.iter().flat_map(|arrow| [arrow.from, arrow.to]);
+/// The nodes that the rows in view need, in the order of their first steps. A node moves if that makes the arrows shorter.
+pub(super) fn order(sequence: Sequence) -> Vec<NodeId> {
+    let in_view = sequence.in_view();
+    let arrows: Vec<_> = in_view.iter().flat_map(|index| sequence.arrows_at(*index)).collect();
+    let ends = arrows.iter().flat_map(|arrow| [arrow.from, arrow.to]);
     let mut nodes = Vec::new();
-    for node in story.steps.iter().filter_map(|step| step.node).chain(ends) {
+    for node in in_view.iter().filter_map(|index| sequence.story.steps[*index].node).chain(ends) {
         if !nodes.contains(&node) {
             nodes.push(node);
         }
     }
     let length = |nodes: &[NodeId]| -> usize {
-        story.arrows.iter().map(|arrow| position(nodes, arrow.from).abs_diff(position(nodes, arrow.to))).sum()
+        arrows.iter().map(|arrow| position(nodes, arrow.from).abs_diff(position(nodes, arrow.to))).sum()
     };
     for node in nodes.clone().into_iter().rev() {
         for to in 0..nodes.len() {

@@ -13,10 +13,10 @@ const CONFLICT: &str = "rgba(220, 60, 20, 0.2)";
 const DECISIVE: &str = "rgba(230, 160, 0, 0.2)";
 
 impl Sequence<'_> {
-    /// The whole story as Mermaid's text.
+    /// The steps in view as Mermaid's text.
     pub fn mermaid(self) -> String {
         let story = self.story;
-        let mut nodes = columns::order(story);
+        let mut nodes = columns::order(self);
         if nodes.is_empty() {
             nodes.push(NodeId(0)); // a note needs a participant
         }
@@ -24,25 +24,31 @@ impl Sequence<'_> {
         let mut lines = vec!["sequenceDiagram".to_owned()];
         lines.extend(nodes.iter().map(|node| format!("participant p{} as {}", node.0, escaped(self.name(*node)))));
         lines.push(note(&all, &[self.say(&story.contradiction), self.values(), self.say(&story.cause)]));
-        for (index, step) in story.steps.iter().enumerate() {
+        for index in self.in_view() {
+            let step = &story.steps[index];
+            let tags: String = self.tags(step).iter().flat_map(|(_, word)| ["(", word, ") "]).collect();
             let colour = step.is_conflict.then_some(CONFLICT).or(step.is_decisive.then_some(DECISIVE));
             let over = step.node.map_or_else(|| all.clone(), |node| format!("p{}", node.0));
             let code = step.line.as_ref().map(|line| self.code(line)).unwrap_or_default();
             lines.extend(colour.map(|colour| format!("rect {colour}")));
-            lines.extend(self.arrows_at(index).filter(|it| it.received.is_some()).map(|it| self.message(it)));
+            lines.extend(self.arrows_at(index).filter(|it| it.received == Some(index)).map(|it| self.message(it)));
             lines.push(note(
                 &over,
                 &[
-                    format!("{}. {}", index + 1, self.say(&step.text)),
+                    format!("{}. {tags}{}", step.number, self.say(&step.text)),
                     step.value.clone(),
                     self.say(&step.handler),
                     code,
+                    self.folded_note(index),
                 ],
             ));
-            lines.extend(self.arrows_at(index).filter(|it| it.received.is_none()).map(|it| self.message(it)));
+            lines.extend(self.arrows_at(index).filter(|it| it.received != Some(index)).map(|it| self.message(it)));
             lines.extend(colour.map(|_| "end".to_owned()));
         }
-        lines.push(note(&all, &[self.say(&story.trigger), self.small_print(), self.say(&story.left_out)]));
+        lines.push(note(
+            &all,
+            &[self.say(&story.origin), self.say(&story.trigger), self.small_print(), self.say(&story.left_out)],
+        ));
         lines.join("\n  ") + "\n"
     }
 

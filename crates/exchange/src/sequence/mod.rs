@@ -1,11 +1,13 @@
-//! Draws the story of a failure as a sequence diagram: a column for each node that takes part, and a row for each step.
+//! Draws the story of a failure as a sequence diagram: a column for each node that takes part, and a row for each step in view.
 //!
 //! The result is plain shapes, which the page and the SVG file both show with `sequence.css`. In a wide diagram, sentences
 //! stand beside the columns, and an arrow runs from the step that sends to the step that receives. In a narrow one, each
 //! sentence stands below its step. An arrow would cross the sentences there, so it stays within one row.
+//! So does an arrow whose other end is folded.
 
 mod arrows;
 mod columns;
+mod folds;
 mod mermaid;
 mod rows;
 mod shapes;
@@ -15,9 +17,10 @@ mod tests;
 pub(crate) mod text;
 
 use columns::Columns;
+use folds::Fold;
 use netsplit_plot::Shape;
 use netsplit_sim::NodeId;
-use netsplit_study::internal::{Arrow, Conflict, Story};
+use netsplit_study::internal::{Arrow, Conflict, Story, StoryStep};
 use netsplit_text::{Bilingual, told};
 
 /// A story, with the names and the language in which to draw it.
@@ -29,29 +32,33 @@ pub struct Sequence<'a> {
     pub names: &'a [String],
     /// Chinese instead of English.
     pub is_chinese: bool,
+    /// The indexes of the steps whose folds are open.
+    pub opened: &'a [usize],
 }
 
 /// A story's diagram for one width, in pixels.
 pub struct SequenceDrawing {
     /// The names above the columns. They have their own coordinates, so that they can stay while the rows scroll.
     pub heads: Vec<Shape>,
-    /// For each step, the background of its row.
+    /// For each step in view, the background of its row.
     pub bands: Vec<Shape>,
     /// Everything on top of the bands, the lowest first.
     pub shapes: Vec<Shape>,
+    /// The folds, each with the height of its label's middle. The page makes buttons of them.
+    pub folds: Vec<(Fold, f64)>,
     /// The height of all rows.
     pub height: f64,
 }
 
 impl SequenceDrawing {
     /// The height of the names above the columns.
-    pub const HEAD_HEIGHT: f64 = 28.0;
+    pub const HEAD_HEIGHT: f64 = 24.0;
 }
 
 impl Sequence<'_> {
-    /// Lays the diagram out for a width. A long text is cut, unless its step is marked or `is_expanded` says so of its index.
+    /// Lays the diagram out for a width. A step has only its summary, unless `is_expanded` says so of its index.
     pub fn draw(self, width: f64, is_expanded: &dyn Fn(usize) -> bool) -> SequenceDrawing {
-        let columns = Columns::new(self.story, width);
+        let columns = Columns::new(self, width);
         let mut rows = rows::lay_out(self, &columns, is_expanded);
         let mut shapes: Vec<Shape> = rows.iter().map(|row| row.lifelines(&columns)).collect();
         shapes.extend(arrows::draw(self, &columns, &mut rows));
@@ -60,6 +67,7 @@ impl Sequence<'_> {
             heads: columns.heads(self),
             bands: rows.iter().map(|row| row.band(width)).collect(),
             shapes,
+            folds: rows.iter().filter_map(|row| row.fold.clone()).collect(),
             height: rows.last().map_or(0.0, |row| row.bottom),
         }
     }
@@ -67,7 +75,7 @@ impl Sequence<'_> {
     /// All that the row of a step shows, for people who do not see it.
     pub fn describe(self, index: usize) -> String {
         let step = &self.story.steps[index];
-        let mut parts = vec![format!("{}. {}", index + 1, self.say(&step.text)), step.value.clone()];
+        let mut parts = vec![format!("{}. {}", step.number, self.say(&step.text)), step.value.clone()];
         parts.extend(self.arrows_at(index).map(|arrow| {
             let (label, from, to) = (self.label_in_row(arrow), self.name(arrow.from), self.name(arrow.to));
             self.say(&told!("{label} from {from} to {to}", "{from} 发给 {to} 的 {label}"))
@@ -75,14 +83,19 @@ impl Sequence<'_> {
         parts.push(self.say(&step.handler));
         parts.extend(step.line.as_ref().map(|line| self.code(line)));
         parts.extend(step.is_conflict.then(|| self.say(&told!("Part of the contradiction", "矛盾的一方"))));
-        parts.extend(step.is_decisive.then(|| self.say(&told!("The decisive step", "决定性的一步"))));
+        parts.extend(self.tags(step).into_iter().map(|(_, word)| word));
+        parts.push(self.folded_note(index));
         let parts = parts.iter().map(|part| part.trim_end_matches(['.', '。'])).filter(|part| !part.is_empty());
         parts.collect::<Vec<_>>().join(". ")
     }
 
-    /// A text in the diagram's language, with quotes for the backticks that mark code.
+    /// A text in the diagram's language.
     pub fn say(self, text: &Bilingual) -> String {
-        let text = if self.is_chinese && !text.zh.is_empty() { &text.zh } else { &text.en };
+        Self::quoted(if self.is_chinese && !text.zh.is_empty() { &text.zh } else { &text.en })
+    }
+
+    /// A text with quotes for the backticks that mark code.
+    pub fn quoted(text: &str) -> String {
         let mut quotes = ['“', '”'].into_iter().cycle();
         text.chars().filter_map(|letter| if letter == '`' { quotes.next() } else { Some(letter) }).collect()
     }
@@ -122,24 +135,44 @@ impl Sequence<'_> {
         self.say(&told!("line {number}: ", "第 {number} 行：")) + code.trim()
     }
 
-    /// The arrows that a step receives, then those that it sends and no step receives.
+    /// The words that mark a step, each with its class.
+    fn tags(self, step: &StoryStep) -> Vec<(&'static str, String)> {
+        let mut tags = Vec::new();
+        if step.is_decisive {
+            tags.push(("seq-small seq-strong seq-origin", self.say(&told!("decisive", "关键步骤"))));
+        }
+        if step.is_trigger {
+            tags.push(("seq-small seq-strong seq-trigger", self.say(&told!("trigger", "诱因"))));
+        }
+        tags
+    }
+
+    /// The arrows that a step receives, then those that it sends and no step in view receives.
     fn arrows_at(&self, index: usize) -> impl Iterator<Item = &Arrow> {
         let all = self.story.arrows.iter();
-        let sent = all.clone().filter(move |arrow| arrow.received.is_none() && arrow.sent == Some(index));
+        let sent = all.clone().filter(move |arrow| arrow.sent == Some(index) && !self.is_received_in_view(arrow));
         all.filter(move |arrow| arrow.received == Some(index)).chain(sent)
     }
 
-    fn label(self, arrow: &Arrow) -> String {
-        let label = self.say(&arrow.label);
-        if arrow.is_lost { self.say(&told!("lost: {label}", "丢失：{label}")) } else { label }
+    fn is_received_in_view(self, arrow: &Arrow) -> bool {
+        arrow.received.is_some_and(|index| self.is_in_view(index))
+    }
+
+    /// An arrow's whole label, and one with only the message's type.
+    fn labels(self, arrow: &Arrow) -> [String; 2] {
+        let lost = if arrow.is_lost { self.say(&told!("lost: ", "丢失：")) } else { String::new() };
+        [format!("{lost}{}", self.say(&arrow.label)), format!("{lost}{}", arrow.kind)]
     }
 
     /// An arrow within one row cannot show that other steps came while it was in flight, so its label says so.
     fn label_in_row(self, arrow: &Arrow) -> String {
-        let label = self.label(arrow);
-        match arrow.sent.map(|sent| sent + 1).filter(|next| Some(*next) < arrow.received) {
-            Some(number) => self.say(&told!("{label}, sent in step {number}", "{label}，发于第 {number} 步")),
-            None => label,
+        let [label, _] = self.labels(arrow);
+        let Some(sent) = arrow.sent else { return label };
+        let follows_at_once = self.is_in_view(sent) && arrow.received == Some(sent + 1);
+        if follows_at_once || !self.is_received_in_view(arrow) {
+            return label;
         }
+        let number = self.story.steps[sent].number;
+        self.say(&told!("{label}, sent in step {number}", "{label}，发于第 {number} 步"))
     }
 }

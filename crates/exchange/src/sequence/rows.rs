@@ -1,33 +1,45 @@
 //! The row of a step: its number, its mark on a column, the changed value, the sentence and the line of code.
 
 use super::Sequence;
-use super::columns::Columns;
+use super::columns::{Columns, NUMBERS};
+use super::folds::Fold;
 use super::shapes::{Rect, cross, path, text};
 use super::text::Font;
 use netsplit_plot::{Anchor, Shape};
 use netsplit_study::internal::StoryStep;
 
 /// The height of a line of text, and of a value.
-pub(super) const LINE: f64 = 17.0;
-/// The height of a wide row. It holds three lines, and only a longer text gets more.
-pub(super) const ROW: f64 = 62.0;
+pub(super) const LINE: f64 = 16.0;
+/// The least height of a wide row with an arrow, which needs room for its label.
+pub(super) const ROW: f64 = 44.0;
+/// The same with a value, which may stand above or below the mark.
+const ROW_WITH_VALUE: f64 = 54.0;
+/// In narrower columns, only marked steps have their values.
+const ROOM_FOR_VALUES: f64 = 300.0;
 /// The height of an arrow with its label in a narrow row.
 pub(super) const ARROW: f64 = 24.0;
-const PADDING: f64 = ROW - 3.0 * LINE;
-const WIDEST_VALUE: f64 = 260.0;
+/// The height of a fold's label in a narrow row, where a finger must hit it.
+const FOLD: f64 = 28.0;
+const PADDING: f64 = 8.0;
+
+/// Lines of text, each with its class.
+type Lines = Vec<(&'static str, String)>;
 
 /// A step and its position.
 pub(super) struct Row<'a> {
     step: &'a StoryStep,
-    index: usize,
+    pub index: usize,
+    pub fold: Option<(Fold, f64)>,
+    /// A narrow row has them among its lines.
+    tags: Lines,
+    number_y: f64,
     top: f64,
     pub bottom: f64,
     /// The height of its mark.
     pub y: f64,
     value: Option<(Rect, String)>,
     text_top: f64,
-    /// Each with its class.
-    lines: Vec<(&'static str, String)>,
+    lines: Lines,
 }
 
 pub(super) fn lay_out<'a>(
@@ -36,45 +48,65 @@ pub(super) fn lay_out<'a>(
     is_expanded: &dyn Fn(usize) -> bool,
 ) -> Vec<Row<'a>> {
     let mut rows: Vec<Row> = Vec::new();
-    for (index, step) in sequence.story.steps.iter().enumerate() {
+    for index in sequence.in_view() {
         let top = rows.last().map_or(0.0, |row| row.bottom);
-        let lines = lines(sequence, step, columns.sentence_width, is_expanded(index));
-        let text_height = lines.len() as f64 * LINE;
-        let mut bottom = top + ROW.max(text_height + PADDING);
-        let y = match columns.is_narrow {
-            true => top + (sequence.arrows_at(index).count() as f64 * ARROW).max(LINE),
-            false => top.midpoint(bottom),
-        };
-        let value = value(sequence, index, columns, y);
-        let mut text_top = y - text_height / 2.0;
-        if columns.is_narrow {
-            text_top = value.as_ref().map_or(y, |(rect, _)| rect.centre.1) + 12.0;
-            bottom = text_top + text_height + PADDING;
-        }
-        rows.push(Row { step, index, top, bottom, y, value, text_top, lines });
+        let lines = lines(sequence, &sequence.story.steps[index], columns.sentence_width, is_expanded(index));
+        let row = if columns.is_narrow { narrow_row } else { wide_row };
+        rows.push(row(sequence, columns, index, top, lines));
     }
     rows
 }
 
-fn lines(sequence: Sequence, step: &StoryStep, width: f64, is_expanded: bool) -> Vec<(&'static str, String)> {
-    let (class, font) = match (step.is_conflict, step.is_decisive) {
-        (true, _) => ("seq-strong seq-conflict", Font::Strong),
-        (false, true) => ("seq-strong", Font::Strong),
-        (false, false) => ("", Font::Sentence),
+/// The margin has the fold, and below it the number with the tags.
+fn wide_row<'a>(sequence: Sequence<'a>, columns: &Columns, index: usize, top: f64, lines: Lines) -> Row<'a> {
+    let step = &sequence.story.steps[index];
+    let tags = sequence.tags(step);
+    let fold = sequence.fold_at(index).map(|fold| (fold, top + LINE.midpoint(PADDING)));
+    let margin_lines = usize::from(fold.is_some()) + tags.len().max(1);
+    let mut height = lines.len().max(margin_lines) as f64 * LINE + PADDING;
+    if value(sequence, index, columns, top).is_some() {
+        height = height.max(ROW_WITH_VALUE);
+    } else if sequence.arrows_at(index).next().is_some() {
+        height = height.max(ROW);
+    }
+    let y = top + height / 2.0;
+    let mut number_y = y - tags.len().saturating_sub(1) as f64 * LINE / 2.0;
+    if let Some((_, fold_y)) = fold {
+        number_y = number_y.max(fold_y + LINE);
+    }
+    let text_top = y - lines.len() as f64 * LINE / 2.0;
+    let value = value(sequence, index, columns, y);
+    Row { step, index, fold, tags, number_y, top, bottom: top + height, y, value, text_top, lines }
+}
+
+/// The fold, the arrows, the tags and the text stand below each other.
+fn narrow_row<'a>(sequence: Sequence<'a>, columns: &Columns, index: usize, top: f64, lines: Lines) -> Row<'a> {
+    let step = &sequence.story.steps[index];
+    let lines = [sequence.tags(step), lines].concat();
+    let fold = sequence.fold_at(index).map(|fold| (fold, top + FOLD / 2.0));
+    let arrows_top = if fold.is_some() { top + FOLD } else { top };
+    let y = arrows_top + (sequence.arrows_at(index).count() as f64 * ARROW).max(LINE);
+    let value = value(sequence, index, columns, y);
+    let text_top = value.as_ref().map_or(y, |(rect, _)| rect.centre.1) + 12.0;
+    let bottom = text_top + lines.len() as f64 * LINE + PADDING;
+    Row { step, index, fold, tags: Vec::new(), number_y: text_top + LINE / 2.0, top, bottom, y, value, text_top, lines }
+}
+
+fn lines(sequence: Sequence, step: &StoryStep, width: f64, is_expanded: bool) -> Lines {
+    let mut lines = Lines::new();
+    let mut add = |class, font: Font, text: String| {
+        lines.extend(font.wrapped(&text, width).into_iter().map(|line| (class, line)));
     };
-    let handler = Font::Label.wrapped(&sequence.say(&step.handler), width);
-    let (most, most_code) = match step.line {
-        _ if is_expanded => (usize::MAX, usize::MAX),
-        _ if step.is_conflict || step.is_decisive => (usize::MAX, 1),
-        None if handler.is_empty() => (3, 1),
-        _ => (2, 1),
-    };
-    let text = if is_expanded { &step.text } else { &step.summary };
-    let sentence = font.clamped(&sequence.say(text), width, most).into_iter().map(|line| (class, line));
-    let code = step.line.iter().filter(|_| handler.is_empty() || most == usize::MAX);
-    let code = code.flat_map(|line| Font::Code.clamped(&sequence.code(line), width, most_code));
-    let handler = handler.iter().map(|line| ("seq-small seq-handler", line.clone()));
-    handler.chain(sentence).chain(code.map(|line| ("seq-code seq-muted", line))).collect()
+    let class = if step.is_conflict { "seq-conflict" } else { "" };
+    add(class, Font::Sentence, sequence.say(if is_expanded { &step.text } else { &step.summary }));
+    let code = step.line.as_ref().map(|line| sequence.code(line)).unwrap_or_default();
+    if is_expanded {
+        add("seq-small seq-handler", Font::Label, sequence.say(&step.handler));
+        add("seq-code seq-muted", Font::Code, code);
+    } else if step.is_decisive {
+        add("seq-code seq-muted", Font::Code, Font::Code.shortened(&code, width));
+    }
+    lines
 }
 
 /// A value stands beside its mark, on a side that has room and no arrow. Otherwise it stands above the mark, or below
@@ -82,8 +114,13 @@ fn lines(sequence: Sequence, step: &StoryStep, width: f64, is_expanded: bool) ->
 fn value(sequence: Sequence, index: usize, columns: &Columns, y: f64) -> Option<(Rect, String)> {
     let step = &sequence.story.steps[index];
     let x = columns.x(step.node.filter(|_| !step.value.is_empty())?);
-    let words = Font::Code.shortened(&step.value, WIDEST_VALUE.min(columns.right - columns.left - 12.0));
+    let words = step.value.clone();
     let width = Font::Code.width(&words) + 12.0;
+    let room = columns.right - columns.left;
+    let is_marked = step.is_conflict || step.is_decisive;
+    if width > room || (room < ROOM_FOR_VALUES && !is_marked) {
+        return None; // The sentence says it, too.
+    }
     let arrows = sequence.story.arrows.iter().filter(|arrow| [arrow.sent, arrow.received].contains(&Some(index)));
     let is_above = !columns.is_narrow && arrows.clone().all(|arrow| arrow.received != Some(index));
     let ends = arrows.flat_map(|arrow| [columns.x(arrow.from), columns.x(arrow.to)]);
@@ -103,17 +140,22 @@ fn value(sequence: Sequence, index: usize, columns: &Columns, y: f64) -> Option<
 impl Row<'_> {
     pub fn band(&self, width: f64) -> Shape {
         let centre = (width / 2.0, self.top.midpoint(self.bottom));
-        let class = if self.step.is_decisive { "seq-band seq-decisive" } else { "seq-band" };
+        let class = match self.step {
+            StoryStep { is_decisive: true, .. } => "seq-band seq-decisive",
+            StoryStep { is_folded: true, .. } => "seq-band seq-folded",
+            _ => "seq-band",
+        };
         Rect { centre, width: width - 6.0, height: self.bottom - self.top - 2.0 }.shape(class)
     }
 
     pub fn lifelines(&self, columns: &Columns) -> Shape {
-        let (top, end) = (self.top, if columns.is_narrow { self.text_top } else { self.bottom });
+        let top = if columns.is_narrow && self.fold.is_some() { self.top + FOLD } else { self.top };
+        let end = if columns.is_narrow { self.text_top } else { self.bottom };
         let lines: Vec<_> = columns.nodes.iter().map(|node| format!("M{} {top}V{end}", columns.x(*node))).collect();
         path("seq-lifeline", lines.concat())
     }
 
-    /// Moves the value to the position around its mark where it covers least of the arrows.
+    /// Moves the value to the position around its mark where it covers least.
     pub fn move_value(&mut self, columns: &Columns, covered: impl Fn(Rect) -> f64) {
         let (Some((rect, _)), Some(node)) = (&mut self.value, self.step.node) else { return };
         let (usual, x, y) = (*rect, columns.x(node), self.y);
@@ -129,15 +171,24 @@ impl Row<'_> {
 
     /// The boxes that no label may cover.
     pub fn boxes(&self, columns: &Columns) -> impl Iterator<Item = Rect> {
-        let mark = self.step.node.map(|node| Rect { centre: (columns.x(node), self.y), width: 30.0, height: 20.0 });
-        mark.into_iter().chain(self.value.as_ref().map(|(rect, _)| *rect))
+        let mark = match self.step.node {
+            Some(node) => Rect { centre: (columns.x(node), self.y), width: 14.0, height: 10.0 },
+            None => Rect {
+                centre: (columns.left.midpoint(columns.right), self.y),
+                width: columns.right - columns.left,
+                height: 4.0,
+            },
+        };
+        std::iter::once(mark).chain(self.value.as_ref().map(|(rect, _)| *rect))
     }
 
     pub fn shapes(&self, columns: &Columns) -> Vec<Shape> {
         let line_y = |nth: usize| self.text_top + (nth as f64 + 0.5) * LINE;
-        let number_y = if columns.is_narrow { line_y(0) } else { self.y };
-        let number = text("seq-small seq-muted", (16.0, number_y), Anchor::Middle, &(self.index + 1).to_string());
+        let number = text("seq-small seq-strong", (16.0, self.number_y), Anchor::Middle, &self.step.number.to_string());
         let mut shapes = vec![number, self.mark(columns)];
+        for (nth, (class, word)) in self.tags.iter().enumerate() {
+            shapes.push(text(class, (NUMBERS - 2.0, self.number_y + nth as f64 * LINE), Anchor::Start, word));
+        }
         if let Some((rect, words)) = &self.value {
             let (background, class) = match self.step.is_conflict {
                 true => ("seq-conflict", "seq-code seq-on-conflict"),

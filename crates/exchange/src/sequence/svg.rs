@@ -5,14 +5,15 @@ use super::text::Font;
 use super::{Sequence, SequenceDrawing};
 use netsplit_plot::internal::element;
 use netsplit_plot::{Anchor, Shape};
-use netsplit_text::markup;
+use netsplit_text::{markup, told};
 
 const WIDTH: f64 = 1100.0;
 const MARGIN: f64 = 12.0;
 const LINE: f64 = 21.0;
 
 /// The page's light theme. Many programs that show SVG do not know `var()`.
-const TOKENS: [(&str, &str); 12] = [
+const TOKENS: [(&str, &str); 13] = [
+    ("hover", "#eef1f5"),
     ("surface", "#ffffff"),
     ("text", "#171b22"),
     ("text-muted", "#59626f"),
@@ -28,9 +29,15 @@ const TOKENS: [(&str, &str); 12] = [
 ];
 
 impl Sequence<'_> {
-    /// The whole story as an SVG file.
+    /// The steps in view as an SVG file.
     pub fn svg(self) -> String {
-        let (story, drawing) = (self.story, self.draw(WIDTH, &|_| true));
+        let story = self.story;
+        let mut drawing = self.draw(WIDTH, &|_| true);
+        for (fold, y) in drawing.folds.iter().filter(|(fold, _)| !fold.is_open) {
+            let count = story.fold(fold.owner).len();
+            let label = self.say(&told!("{count} folded", "折叠 {count} 步"));
+            drawing.shapes.push(text("seq-small seq-muted", (MARGIN, *y), Anchor::Start, &label));
+        }
         let title = self.say(&story.contradiction);
         let (mut header, height) = paragraphs(&[
             ("seq-title seq-conflict", Font::Title, &title),
@@ -40,7 +47,8 @@ impl Sequence<'_> {
         let banner = Rect { centre: (WIDTH / 2.0, height / 2.0), width: WIDTH - 6.0, height: height - 6.0 };
         header.insert(0, banner.shape("seq-banner"));
         let footer = paragraphs(&[
-            ("seq-strong", Font::Strong, &self.say(&story.trigger)),
+            ("seq-strong", Font::Strong, &self.say(&story.origin)),
+            ("", Font::Sentence, &self.say(&story.trigger)),
             ("seq-small seq-muted", Font::Label, &format!("{} {}", self.small_print(), self.say(&story.left_out))),
         ]);
         let rows = ([drawing.bands, drawing.shapes].concat(), drawing.height);
@@ -50,7 +58,7 @@ impl Sequence<'_> {
             body.push_str(&format!("<g transform=\"translate(0 {top})\">\n{elements}\n</g>\n"));
             top += height;
         }
-        let steps: Vec<String> = (0..story.steps.len()).map(|index| markup(&self.describe(index))).collect();
+        let steps: Vec<String> = self.in_view().into_iter().map(|index| markup(&self.describe(index))).collect();
         let (title, steps, style) = (markup(&title), steps.join("\n"), style());
         let size = format!("width=\"{WIDTH}\" height=\"{top}\"");
         format!(

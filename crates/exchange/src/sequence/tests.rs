@@ -1,29 +1,38 @@
 use super::text::Font;
 use super::*;
 use netsplit_plot::Outline;
-use netsplit_sim::EventId;
-use netsplit_study::internal::StoryStep;
+use netsplit_sim::{EventId, MsgId, Time};
 
 /// n1 and n2 each send to n3, and n2's message is lost. n4 takes no part.
 fn story(words: &str) -> Story {
     let step = |node: u16| StoryStep {
+        number: usize::from(node) + 1,
+        at: Time(0),
+        reads: Vec::new(),
+        changes: Vec::new(),
+        faults: Vec::new(),
         event: EventId(node.into()),
         node: Some(NodeId(node)),
         text: told!("{words}", "{words}"),
         summary: told!("{words}", "{words}"),
-        value: words.to_owned(),
+        value: String::new(),
         handler: Bilingual::default(),
         line: Some((7, words.to_owned())),
         is_crash: false,
         is_conflict: node == 2,
         is_decisive: node == 1,
+        is_trigger: node == 0,
+        is_folded: false,
     };
     let arrow = |from: u16, received: Option<usize>| Arrow {
         from: NodeId(from),
         to: NodeId(2),
         sent: Some(from.into()),
         received,
-        label: words.to_owned(),
+        message: MsgId(from.into()),
+        kind: words.to_owned(),
+        fields: serde_json::Value::Null,
+        label: told!("{words}", "{words}"),
         is_lost: received.is_none(),
     };
     let (steps, arrows) = (vec![step(0), step(1), step(2)], vec![arrow(0, Some(2)), arrow(1, None)]);
@@ -31,35 +40,53 @@ fn story(words: &str) -> Story {
 }
 
 fn drawn<T>(words: &str, draw: impl Fn(Sequence) -> T) -> T {
-    draw(Sequence { story: &story(words), names: &["n1", "n2", "n3", "n4"].map(str::to_owned), is_chinese: false })
+    with_folds(&story(words), &[], draw)
+}
+
+fn with_folds<T>(story: &Story, opened: &[usize], draw: impl Fn(Sequence) -> T) -> T {
+    draw(Sequence { story, opened, names: &["n1", "n2", "n3", "n4"].map(str::to_owned), is_chinese: false })
 }
 
 #[test]
 fn a_node_stands_between_those_that_it_talks_to() {
-    assert_eq!(columns::order(&story("vote")), [0, 2, 1].map(NodeId));
+    assert_eq!(drawn("vote", columns::order), [0, 2, 1].map(NodeId));
 }
 
 #[test]
-fn steps_get_equal_room_and_arrows_join_them() {
-    let drawing = drawn("vote", |it| it.draw(1000.0, &|_| true));
-    assert_eq!(drawing.height, 3.0 * rows::ROW);
+fn rows_are_low_and_arrows_join_them() {
+    let drawing = drawn("vote", |it| it.draw(1000.0, &|_| false));
+    assert_eq!(drawing.height, 24.0 + 2.0 * rows::ROW);
     let arrow = drawing.shapes.into_iter().find(|shape| shape.class == "seq-arrow").map(|shape| shape.outline);
-    assert_eq!(arrow, Some(Outline::Path("M128.0 31.0Q226.5 93.0 325.0 155.0".to_owned())));
+    assert_eq!(arrow, Some(Outline::Path("M157.0 12.0Q229.5 51.0 302.0 90.0".to_owned())));
 }
 
 #[test]
-fn a_long_text_is_cut_unless_its_step_is_marked_or_expanded() {
-    let is_end = |shape: &&Shape| matches!(&shape.outline, Outline::Text(.., text) if text.ends_with("finish"));
-    let long = "vote ".repeat(99) + "finish";
-    let ends = |all: bool| drawn(&long, |it| it.draw(390.0, &|_| all)).shapes.iter().filter(is_end).count();
-    assert_eq!((ends(false), ends(true)), (2, 6), "two marked sentences; three sentences and their code");
+fn no_word_or_number_is_cut() {
+    for width in 0..200 {
+        let text = Font::Code.shortened("job 1234 → 56.78", width.into());
+        assert!(text.split([' ', '…']).all(|word| ["job", "1234", "→", "56.78", ""].contains(&word)), "{text}");
+    }
+}
+
+#[test]
+fn a_folded_step_has_no_row_and_no_column_until_it_is_opened() {
+    let mut story = story("vote");
+    story.steps[1].is_folded = true;
+    for (opened, count) in [(&[][..], 2), (&[2], 3)] {
+        let drawing = with_folds(&story, opened, |it| it.draw(1000.0, &|_| false));
+        assert_eq!((drawing.bands.len(), drawing.heads.len(), drawing.folds.len()), (count, count, 1));
+        for file in with_folds(&story, opened, |it| [it.svg(), it.mermaid()]) {
+            assert_eq!(file.contains("(folded)"), opened.is_empty(), "{file}");
+            assert!(file.contains("3. vote"), "{file}");
+        }
+    }
 }
 
 #[test]
 fn a_label_stands_beside_its_arrow() {
     let shapes = drawn("request_vote", |it| it.draw(680.0, &|_| false)).shapes;
-    let columns = Columns::new(&story("request_vote"), 680.0);
-    let (start, end) = ((columns.x(NodeId(0)), 0.5 * rows::ROW), (columns.x(NodeId(2)), 2.5 * rows::ROW));
+    let columns = drawn("request_vote", |it| Columns::new(it, 680.0));
+    let (start, end) = ((columns.x(NodeId(0)), 12.0), (columns.x(NodeId(2)), 90.0));
     let label = shapes.iter().find(|it| it.class.ends_with("seq-label")).map(|it| &it.outline);
     let Some(Outline::Text(x, y, _, text)) = label else { panic!("no label") };
     let covered = |centre| shapes::Rect { centre, width: Font::Label.width(text), height: 14.0 }.covers(start, end);

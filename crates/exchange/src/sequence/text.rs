@@ -24,6 +24,13 @@ pub fn letter_width(letter: char, is_bold: bool, is_monospace: bool) -> f64 {
     }
 }
 
+/// The text before a position, without the word or the number that a cut there would split.
+pub fn whole_words(text: &str, end: usize) -> &str {
+    let is_in_word = |letter: char| (letter.is_alphanumeric() && letter < '\u{2e80}') || matches!(letter, '_' | '.');
+    let (kept, rest) = text.split_at(end);
+    if rest.starts_with(is_in_word) { kept.trim_end_matches(is_in_word) } else { kept }
+}
+
 impl Font {
     fn letter(self, letter: char) -> f64 {
         let size = match self {
@@ -47,20 +54,10 @@ impl Font {
         })
     }
 
-    /// One line, which ends in an ellipsis if the text is too long.
+    /// One line, which ends in an ellipsis after a whole word if the text is too long.
     pub fn shortened(self, text: &str, most: f64) -> String {
         let end = self.overflow(text, most).and_then(|_| self.overflow(text, most - self.letter('…')));
-        end.map_or_else(|| text.to_owned(), |end| format!("{}…", &text[..end]))
-    }
-
-    /// At most so many lines. The last ends in an ellipsis if there would be more.
-    pub fn clamped(self, text: &str, most: f64, count: usize) -> Vec<String> {
-        let mut lines = self.wrapped(text, most);
-        if lines.len() > count {
-            lines.truncate(count);
-            lines[count - 1] = self.shortened(&format!("{}…", lines[count - 1]), most);
-        }
-        lines
+        end.map_or_else(|| text.to_owned(), |end| format!("{}…", whole_words(text, end)))
     }
 
     /// All of the text. Lines break at spaces and before Chinese characters, and within a word that is too long.
@@ -69,6 +66,8 @@ impl Font {
         while let Some(end) = self.overflow(text, most) {
             let fitting = text.char_indices().skip(1).take_while(|(at, _)| *at <= end);
             let breaks = fitting.filter(|(_, letter)| matches!(letter, ' ' | '\u{4e00}'..='\u{9fff}'));
+            let words = whole_words(text, end);
+            let end = if words.is_empty() { end } else { words.len() };
             let (line, rest) = text.split_at(breaks.last().map_or(end, |(at, _)| at));
             lines.push(line.to_owned());
             text = rest.trim_start();

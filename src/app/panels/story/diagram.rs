@@ -1,10 +1,13 @@
-//! The story's sequence diagram. For the keyboard and for screen readers it is a list box, with an option for each step.
+//! The story's sequence diagram. For the keyboard and for screen readers it is a list box, with an option for each step in view.
+//! An option cannot hold a button, so the buttons of the folds lie on top of the list.
 
 use crate::app::actions::{run, story};
 use crate::app::browser;
 use crate::app::panels::shape::shape;
 use crate::app::panels::use_app;
 use netsplit_exchange::internal::SequenceDrawing;
+use netsplit_scenario::Selection;
+use netsplit_sim::EventId;
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 
@@ -15,21 +18,42 @@ pub(super) fn Diagram() -> Html {
     let app = use_app();
     let state = app.state();
     let events = state.story().map(|why| why.events()).unwrap_or_default();
-    let current = events.iter().position(|event| Some(*event) == state.marked_event());
-    // The story opens at its beginning, although the run stands at its end. Beside code, it shows the step that is marked there.
-    let (has_opened, is_beside_code) = (use_mut_ref(|| false), state.is_workbench() && !browser::is_small());
-    use_effect_with((current, is_beside_code.then_some(state.ui.story_width)), move |(current, _)| {
-        if let (true, Some(index)) = (has_opened.replace(true) || is_beside_code, current) {
-            reveal(*index);
+    let current = state.marked_event().filter(|event| events.contains(event));
+    // The story opens at its beginning, although the run stands at its end. Only a step that the reader chose is told in full.
+    let is_chosen = state.lab.selection == current.map(Selection::Event) || current != events.last().copied();
+    let chosen = if is_chosen { current } else { None };
+    use_effect_with((chosen, state.ui.story_width), |(chosen, _)| {
+        if let Some(event) = chosen {
+            reveal(*event);
         }
     });
     let Some(sequence) = state.sequence() else { return Html::default() };
     let width = state.ui.story_width;
-    let SequenceDrawing { heads, bands, shapes, height } = sequence.draw(width.into(), &|index| current == Some(index));
-    let options = bands.into_iter().zip(&sequence.story.steps).enumerate().map(|(index, (band, step))| {
-        let (app, event) = (app.clone(), step.event);
+    let steps = &sequence.story.steps;
+    let SequenceDrawing { heads, bands, shapes, folds, height } =
+        sequence.draw(width.into(), &|index| chosen == Some(steps[index].event));
+    let folds = folds.into_iter().map(|(fold, y)| {
+        let app = app.clone();
+        let toggle = Callback::from(move |()| app.change(|state| state.why_state.toggle_fold(fold.owner)));
+        let onclick = toggle.reform(|_: MouseEvent| ());
+        let onkeydown = move |event: KeyboardEvent| {
+            if matches!(event.key().as_str(), "Enter" | " ") {
+                event.prevent_default();
+                toggle.emit(());
+            }
+        };
         html! {
-            <g id={id(index)} role="option" aria-selected={(current == Some(index)).to_string()}
+            <g role="button" tabindex="0" transform={format!("translate(4 {y})")} aria-label={fold.name}
+                aria-expanded={fold.is_open.to_string()} {onclick} {onkeydown}>
+                <rect y="-12" width="78" height="24" rx="5" />
+                <text x="5" y="4">{ if fold.is_open { "▾ " } else { "▸ " } }{ fold.label }</text>
+            </g>
+        }
+    });
+    let options = bands.into_iter().zip(sequence.in_view()).map(|(band, index)| {
+        let (app, event) = (app.clone(), steps[index].event);
+        html! {
+            <g id={id(event)} role="option" aria-selected={(current == Some(event)).to_string()}
                 aria-label={sequence.describe(index)} data-event={event.0.to_string()}
                 onclick={move |_: MouseEvent| run::go_to(&app, event)}>{ shape(band) }</g>
         }
@@ -46,7 +70,7 @@ pub(super) fn Diagram() -> Html {
         }
     };
     html! {
-        <div>
+        <div class="story-diagram">
             <svg class="story-heads" height={SequenceDrawing::HEAD_HEIGHT.to_string()} aria-hidden="true">
                 { for heads.into_iter().map(shape) }
             </svg>
@@ -57,17 +81,18 @@ pub(super) fn Diagram() -> Html {
                     <g aria-hidden="true">{ for shapes.into_iter().map(shape) }</g>
                 </svg>
             </div>
+            <svg class="story-folds" height={height.to_string()} role="none">{ for folds }</svg>
         </div>
     }
 }
 
-fn id(index: usize) -> String {
-    format!("story-step-{index}")
+fn id(event: EventId) -> String {
+    format!("story-step-{}", event.0)
 }
 
 /// Scrolls to a step. `scrollIntoView` would also scroll a page that embeds this one.
-fn reveal(index: usize) {
-    let Some(step) = browser::document().get_element_by_id(&id(index)) else { return };
+fn reveal(event: EventId) {
+    let Some(step) = browser::document().get_element_by_id(&id(event)) else { return };
     // On a small screen the whole panel scrolls.
     for scroller in [story::BODY, story::PANEL].into_iter().filter_map(browser::element) {
         let (step, view) = (step.get_bounding_client_rect(), scroller.get_bounding_client_rect());

@@ -1,4 +1,4 @@
-//! The story of a failure: the contradiction, the steps as a sequence diagram, and the change after which the run holds.
+//! The story of a failure: the contradiction, the steps as a sequence diagram, its origin and its triggers.
 
 mod diagram;
 
@@ -19,6 +19,7 @@ use netsplit_text::{Words, words};
 use yew::prelude::*;
 
 pub(super) const STORY: Words = words("Story", "经过");
+const FAILS: Words = words("This run fails.", "这次运行出错了。");
 const CLOSE: Words = words("Close the story", "收起故障经过");
 const PLAY: Words = words("Play the steps", "逐步播放");
 const STOP: Words = words("Stop the steps", "停止播放");
@@ -33,10 +34,11 @@ pub(super) fn story(app: &App) -> Html {
     let state = app.state();
     let Some((why, name)) = state.story().and_then(|why| Some((why, why.failure()?))) else { return Html::default() };
     let (language, sequence) = (state.ui.language, state.sequence());
-    let title = match sequence {
-        Some(sequence) => sequence.say(&sequence.story.contradiction),
+    let title = match why.story().map(|story| &story.contradiction).or(why.contradiction.as_ref()) {
+        Some(contradiction) => Sequence::quoted(language.either(contradiction)),
         None if name == DEADLOCK => language.of(word::DEADLOCK).to_owned(),
         None if state.conclusion().holds().is_none() => language.of(word::NO_VERDICT).to_owned(),
+        None if why.works() => language.of(FAILS).to_owned(),
         None => language.pick(word::one_broken(name)),
     };
     let cause = sequence.map(|it| it.say(&it.story.cause)).filter(|cause| !cause.is_empty());
@@ -107,10 +109,12 @@ fn footer(app: &App, why: &Why, sequence: Sequence) -> Html {
         let (app, run) = (app.clone(), neighbour.link.clone());
         link(COMPARE, Callback::from(move |_| compare::with_neighbour(&app, &run)))
     });
-    let change = sequence.say(&sequence.story.trigger);
+    let origin = sequence.say(&sequence.story.origin);
+    let trigger = sequence.say(&sequence.story.trigger);
     html! {
         <div class="story-notes">
-            if !change.is_empty() { <p data-story-change=""><strong>{ change }</strong>{ " " }{ for compare }</p> }
+            if !origin.is_empty() { <p class="story-origin">{ origin }</p> }
+            if !trigger.is_empty() { <p class="story-trigger" data-story-change="">{ trigger }{ " " }{ for compare }</p> }
             <p class="faint">
                 <span data-story-names="">{ sequence.small_print() }</span>{ " " }{ sequence.say(&sequence.story.left_out) }
             </p>

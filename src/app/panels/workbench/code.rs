@@ -69,8 +69,8 @@ pub(super) fn Code() -> Html {
 fn label(state: &State, event: EventId) -> Option<String> {
     let row = state.lab.session().trace().event(event)?;
     let (node, time) = (state.lab.name(row.somewhere()?), describe::when(&state.lab, row.at));
-    let step = state.story().and_then(|why| why.events().iter().position(|it| *it == event));
-    Some(state.ui.language.pick(match step.map(|index| index + 1) {
+    let step = state.story().and_then(|why| why.story()?.steps.iter().find(|step| step.event == event));
+    Some(state.ui.language.pick(match step.map(|step| step.number) {
         Some(step) => told!("step {step}, at {node}", "第 {step} 步，在 {node}"),
         None => told!("{time}, at {node}", "{time}，在 {node}"),
     }))
