@@ -267,8 +267,8 @@ invariant no_b { for node in nodes { if node.got == \"b\" { fail \"has b\" at no
 ";
     let timeline = format!(r#"{{ at = "1ms", disk = "n1", write = "500ms" }}, {}"#, adds(&["a", "b"]));
     let story = lines(&explained(of_script(script, &timeline), "no_b").1);
-    says(&story, &["the request `add b`: sends tell(name: \"b\") to n2; answers value \"b\"."]);
-    assert_eq!((story.matches("tell(name: \"b\")").count(), story.matches("value \"b\"").count()), (1, 1), "{story}");
+    says(&story, &["the request `add b`: waits for its disk; sends tell(name: \"b\") to n2; answers \"b\"."]);
+    assert_eq!((story.matches("tell(name: \"b\")").count(), story.matches("answers \"b\"").count()), (1, 1), "{story}");
 }
 
 #[test]
@@ -399,7 +399,7 @@ fn a_lost_message_is_named_whatever_lost_it() {
     ];
     for loss in losses {
         let (_, why) = explained(of_script(COPIED, &format!("{PUT_AND_GET}, {loss}")), "linearizable");
-        says(&lines(&why), &["sends copy(key: \"x\", value: \"7\") to n2 (lost)", "the run holds"]);
+        says(&lines(&why), &["sends copy(key: \"x\", value: \"7\") to n2 (lost", "the run holds"]);
         assert!(story_of(&why).steps.iter().any(|step| step.is_trigger && !step.faults.is_empty()), "{loss}");
         assert_eq!(lines(&why).contains("The network heals"), loss.contains("heal"));
     }
@@ -497,7 +497,7 @@ eventually finishes {
 }
 ";
     let (session, why) = explained(of_script(script, ""), "finishes");
-    says(&english(&why.story), &["waits for n1.done, which changes only in line 5 of `on hello(n)`"]);
+    says(&english(&why.story), &["reads done, which changes only in line 5 of `on hello(n)`"]);
     assert!(why.steps.len() < 8 && session.violations()[0].event.0 > 50);
     says(&lines(&why), &["no variable changes", "more of this type follow", "`n > 1` is false"]);
 }
@@ -521,7 +521,7 @@ eventually settled {
 '''";
     let (_, why) = explained(file::parse(text).unwrap(), "settled");
     let all = english(&why.story) + &why.steps.iter().map(told).collect::<String>();
-    says(&all, &["b1: “is not paid”", "waits for b1.paid", "line 4", "p1 receives bill from b1"]);
+    says(&all, &["b1: “is not paid”", "reads paid", "line 4", "p1 receives bill from b1"]);
     assert!(!all.contains("w1"), "{all}");
 }
 
@@ -598,4 +598,28 @@ invariant empty { if nodes[0].term == 3 and nodes[0].log != [] { fail \"has a lo
 ";
     let (_, why) = explained(of_script(script, &adds(&["2", "3"])), "empty");
     assert!(!lines(&why).contains("loses"), "{}", lines(&why));
+}
+
+#[test]
+fn a_wait_names_the_timer_that_was_stopped_and_no_queue_loses_what_it_hands_on() {
+    let script = "\
+memory tray = []
+memory printed = 0
+on request add(name) { send job(name) to peers
+    start timer retry in 500ms
+    reply }
+on job(name) from p { tray += [name]; send ack() to p; start timer work in 50ms }
+on ack() { stop timer retry }
+on timer retry { }
+on timer work { tray = []; printed += 1 }
+eventually twice { if nodes[1].printed < 2 { fail \"waits\" at nodes[0] } }
+";
+    let story = lines(&explained(of_script(script, &adds(&["a"])), "twice").1);
+    assert!(story.contains("stops its timer `retry`") && !story.contains("loses"), "{story}");
+}
+
+#[test]
+fn a_fault_is_told_with_its_values() {
+    let timeline = format!(r#"{PUT_AND_GET}, {{ at = "50ms", network = {{ latency = "1s" }} }}"#);
+    says(&lines(&explained(of_script(COPIED, &timeline), "linearizable").1), &["change to a latency of 1s"]);
 }

@@ -18,7 +18,8 @@ use netsplit_text::line;
 use netsplit_text::words::Misspelt;
 use std::io::Write;
 
-const LEGEND: &str = "! is in the contradiction, > is the decisive step, * is a trigger. `--steps N` opens folds, `--all` tells everything";
+const LEGEND: &str =
+    "! is in the contradiction, > is the decisive step, * is a trigger. `--steps N` opens folds, `--all` adds details";
 const NO_EVENTS: &str = "no set of events is enough: the cause is timing, or a message that never arrived";
 
 /// Says why, in causal order.
@@ -150,7 +151,8 @@ fn print_all(
     let (needed, all) = all_needed(session, failure, explanation);
     let (needed_steps, others): (Vec<_>, Vec<_>) =
         all.iter().partition(|step| needed.as_ref().is_some_and(|it| it.events.contains(&step.event)));
-    let mark = |step: &Step| if Some(step.event) == explanation.marked() { '>' } else { ' ' };
+    let decisive = story_of(explanation).steps.iter().find(|step| step.is_decisive).map(|step| step.event);
+    let mark = |step: &Step| if Some(step.event) == decisive { '>' } else { ' ' };
     writeln!(out, "\n{}", needed.as_ref().map_or(NO_EVENTS.to_owned(), counted))?;
     needed_steps.iter().try_for_each(|step| print_step(step, mark(step), out))?;
     if !others.is_empty() {

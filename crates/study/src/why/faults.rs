@@ -1,11 +1,12 @@
 //! Interventions in words.
 
-use super::text::{name, part};
+use super::text::{listed, name, part};
 use super::value::shortened;
+use netsplit_protocols::any::AnyWorld;
 use netsplit_run::internal::{Capabilities, unusual_crash};
 use netsplit_run::{Session, program};
 use netsplit_sim::trace::FaultRow;
-use netsplit_sim::{Bilingual, InterventionKind, NodeId, told};
+use netsplit_sim::{Bilingual, InterventionKind, Latency, Link, NodeId, Ratio, told};
 use std::collections::BTreeMap;
 
 /// The characters for the names on one side of a partition.
@@ -81,8 +82,57 @@ fn aimed_at(session: &dyn Session, fault: &FaultRow) -> Option<Bilingual> {
     })
 }
 
-/// A partition with the side of each node, which only a replay knows.
-pub(super) fn partition_in_words(session: &dyn Session, sides: &[u16]) -> Bilingual {
+/// An intervention with the values that it has set, which only a replay knows. Nothing if [`fault_in_words`] says as much.
+pub(super) fn effect_in_words(
+    session: &dyn Session,
+    kind: InterventionKind,
+    nodes: &[NodeId],
+    after: &dyn AnyWorld,
+) -> Option<Bilingual> {
+    Some(match (kind, nodes) {
+        (InterventionKind::Partition, [_, ..]) => partition_in_words(session, &after.network().sides),
+        (InterventionKind::Network, _) => {
+            let link = link_in_words(&after.network().link);
+            told!([link], "the links change to {link}", "各链路变为{link}")
+        }
+        (InterventionKind::Relink, &[from, to]) => {
+            let link = link_in_words(after.network().link(from, to));
+            told!(
+                [link],
+                "the link {} → {} changes to {link}",
+                "链路 {} → {} 变为{link}",
+                name(session, from),
+                name(session, to)
+            )
+        }
+        (InterventionKind::Disk, &[node]) => match (name(session, node), after.disk(node)) {
+            (node, (write, false)) => {
+                told!("the disk of {node} begins to take {write} for a write", "{node} 的磁盘此后每次写入需要 {write}")
+            }
+            (node, (write, true)) => told!(
+                "the disk of {node} begins to confirm writes {write} before they are durable",
+                "{node} 的磁盘此后在写入持久之前 {write} 就予以确认"
+            ),
+        },
+        _ => return None,
+    })
+}
+
+fn link_in_words(link: &Link) -> Bilingual {
+    let mut parts = vec![match link.latency {
+        Latency::Constant(usual) | Latency::Normal(usual, _) => told!("a latency of {usual}", "延迟 {usual}"),
+        Latency::Uniform(least, most) => told!("a latency of {least} to {most}", "延迟 {least} 至 {most}"),
+        Latency::Exponential(..) | Latency::HeavyTail(..) => told!("a latency with a long tail", "长尾延迟"),
+    }];
+    let shares =
+        [(link.loss, "loss", "丢失"), (link.duplicate, "duplicates", "重复"), (link.reorder, "reordering", "乱序")];
+    for (share, en, zh) in shares.into_iter().filter(|(share, ..)| *share != Ratio::ZERO) {
+        parts.push(told!("{share} {en}", "{zh} {share}"));
+    }
+    listed(&parts)
+}
+
+fn partition_in_words(session: &dyn Session, sides: &[u16]) -> Bilingual {
     let reaches_only_nodes = Capabilities::of(session.scenario()).is_maelstrom_test;
     let mut groups: BTreeMap<u16, Vec<&str>> = BTreeMap::new();
     for (node, side) in (0..).map(NodeId).zip(sides) {

@@ -1,6 +1,6 @@
 //! Builds the story of a failure from the record of its run, in one way for every kind of node.
 
-use super::code::Code;
+use super::code::{Code, Output};
 use super::failure::Failure;
 use super::mended::{Divergence, blame, blamed_bug};
 use super::neighbour::{Neighbour, Search, Triggers};
@@ -109,11 +109,12 @@ impl<'a> Findings<'a> {
         let values = if is_about_requests { Vec::new() } else { outline.add_spread(&self.held) };
         self.bug = blame(*session, failure, outline);
         if let Some(bug) = &self.bug {
-            outline.add(bug.event, None, REQUIRED);
-            for nth in bug.affected(record) {
-                if outline.code.change_text(record, &record[(bug.event, nth)]).is_some() {
-                    outline.add_change((bug.event, nth), REQUIRED);
-                }
+            let mut affected = bug.affected(record);
+            affected.retain(|nth| outline.code.change_text(record, &record[(bug.event, *nth)]).is_some());
+            let first: Vec<_> = affected.into_iter().map(Output::Change).collect();
+            if let Some(step) = outline.add(bug.event, None, REQUIRED) {
+                step.outputs.retain(|output| !first.contains(output));
+                step.outputs.splice(..0, first);
             }
         }
         self.blamed = self.bug.as_ref().map(|it| it.bug).or_else(|| blamed_bug(*session, failure));

@@ -192,12 +192,15 @@ fn first_difference(session: &dyn Session, with: &Replay, without: &Replay) -> O
 }
 
 impl Divergence {
-    /// The indexes of the event's changes that would be others with the rule in place.
+    /// The indexes of the event's changes that would be others with the rule in place, whole variables first.
     pub fn affected(&self, record: &Record) -> Vec<usize> {
         let differences =
             self.without.as_ref().map(|without| self.with.state.changes(&without.state)).unwrap_or_default();
         let changes = &record[self.event].changes;
-        (0..changes.len()).filter(|nth| differences.iter().any(|it| changes[*nth].overlaps(&it.path))).collect()
+        let mut affected: Vec<usize> = (0..changes.len()).collect();
+        affected.retain(|nth| differences.iter().any(|it| changes[*nth].overlaps(&it.path)));
+        affected.shared_sort_by_key(|nth| changes[*nth].path.len());
+        affected
     }
 
     /// Whether an event runs the same lines as the one in which the bug acts.

@@ -131,11 +131,9 @@ impl Edit {
             }
             Edit::Arrives(id) => (id, told!("arrives", "到达")),
             Edit::Sooner(id, _) => (id, told!("arrives before step {step}", "早于第 {step} 步到达")),
-            Edit::TimerFirst(timer, ..) => {
-                return Some(told!(
-                    "if the timer `{timer}` expires before step {step}",
-                    "如果定时器 `{timer}` 早于第 {step} 步到期"
-                ));
+            Edit::TimerFirst(timer, _, event) => {
+                let Input::Message(id) = record[event].input else { return None };
+                (id, told!("is delayed until the timer `{timer}` has expired", "延迟到定时器 `{timer}` 到期之后"))
             }
         };
         let message = &record[id];

@@ -1,7 +1,7 @@
 //! Replays a simulated run, and makes its [`Record`].
 
 use super::code::{Code, State};
-use super::faults::{fault_in_words, partition_in_words};
+use super::faults::{effect_in_words, fault_in_words};
 use super::record::request::Request;
 use super::record::{Event, Fault, Input, Message, Record};
 use super::text::part;
@@ -32,6 +32,7 @@ struct Recorder<'a> {
     states: BTreeMap<NodeId, (State, bool)>,
     /// For each node, the handler of each message that waits for its disk.
     held_back: BTreeMap<NodeId, VecDeque<EventId>>,
+    timers: BTreeMap<NodeId, Vec<&'static str>>,
     bytes: usize,
 }
 
@@ -50,8 +51,15 @@ pub(super) fn record(
         names,
         ..Record::default()
     };
-    let mut recorder =
-        Recorder { session, code, record, states: BTreeMap::new(), held_back: BTreeMap::new(), bytes: 0 };
+    let mut recorder = Recorder {
+        session,
+        code,
+        record,
+        states: BTreeMap::new(),
+        held_back: BTreeMap::new(),
+        timers: BTreeMap::new(),
+        bytes: 0,
+    };
     for mut op in session.history().into_iter().filter(|op| op.invoked.0 <= last) {
         op.answer.take_if(|(event, ..)| *event > last);
         recorder.record.requests.push(Request::of(session, &op));
@@ -62,10 +70,11 @@ pub(super) fn record(
     }
     if let Recorded::Run(recording) = session.recorded() {
         recording.watch(events, &mut |event, world| {
-            recorder.note_partition(event, world);
+            recorder.note_fault(event, world);
             recorder.note_held_back(event, world);
             if wanted(event) {
                 recorder.note_contents(event, world);
+                recorder.note_timers(event, world);
                 recorder.note_state(event, world);
             } else if let Some(node) = recorder.record[event].node {
                 recorder.states.remove(&node);
@@ -143,12 +152,24 @@ impl Recorder<'_> {
         Some(earlier.rfind(|(_, mail)| mail.name == name)?.0)
     }
 
-    fn note_partition(&mut self, event: EventId, world: &dyn AnyWorld) {
+    fn note_fault(&mut self, event: EventId, world: &dyn AnyWorld) {
         let Input::Fault(index) = self.record[event].input else { return };
         let fault = &mut self.record.faults[index];
         if fault.kind == InterventionKind::Partition && !fault.is_repair() {
             fault.sides.clone_from(&world.network().sides);
-            fault.text = partition_in_words(self.session, &fault.sides);
+        }
+        if let Some(text) = effect_in_words(self.session, fault.kind, &fault.nodes, world) {
+            fault.text = text;
+        }
+    }
+
+    fn note_timers(&mut self, event: EventId, world: &dyn AnyWorld) {
+        let it = &mut self.record.events[event.index()];
+        let Some(node) = it.node else { return };
+        let running: Vec<_> = world.timers(node).into_iter().map(|(name, ..)| name).collect();
+        let before = self.timers.insert(node, running.clone()).unwrap_or_default();
+        if matches!(it.input, Input::Message(_)) && self.states.contains_key(&node) {
+            it.stopped = before.into_iter().find(|name| !running.contains(name));
         }
     }
 
@@ -167,6 +188,8 @@ impl Recorder<'_> {
                 None => after += 1,
             }
         }
+        let holds_answer = self.record.answered_in(event).any(|request| request.ended != Some(event));
+        self.record.events[event.index()].waits_for_disk = after > before || holds_answer;
         let queue = self.held_back.entry(node).or_default();
         queue.extend(std::iter::repeat_n(event, usize::saturating_sub(after, before)));
         let mut released = self.session.trace().sent_by(event).filter(|(_, mail)| mail.name.copy == 0);

@@ -125,15 +125,15 @@ impl Story {
         if self.steps[index].is_folded { index..index } else { index - folded..index }
     }
 
-    /// What a step's fold holds: `after steps 4 to 9`. Nothing if it has none.
+    /// What a step's fold holds: `folded: steps 4 to 9`. Nothing if it has none.
     pub fn fold_text(&self, index: usize) -> Option<Bilingual> {
         let folded = &self.steps[self.fold(index)];
         let first = folded.first()?.number;
         let last = folded.last()?.number;
         let text = if first == last {
-            told!("after step {first}", "此前有第 {first} 步")
+            told!("folded: step {first}", "已折叠第 {first} 步")
         } else {
-            told!("after steps {first} to {last}", "此前有第 {first} 至 {last} 步")
+            told!("folded: steps {first} to {last}", "已折叠第 {first} 至 {last} 步")
         };
         if folded.iter().any(|step| step.is_crash || step.node.is_none()) {
             return Some(told!([text], "{text}, with a fault or repair", "{text}，含故障或修复"));

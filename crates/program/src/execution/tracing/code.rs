@@ -88,18 +88,19 @@ pub struct TimerName {
 
 impl EventCode {
     /// The line of an exception. Or else the handler's line that leads to its last reply, message or write of a file.
-    /// Unless it `has_sent`, a kill has taken its messages back.
-    pub fn main_line(&self, has_sent: bool) -> Option<u32> {
+    /// `sent` is the kind of message that comes first; nothing if a kill has taken all back.
+    pub fn main_line(&self, sent: Option<CallKind>) -> Option<u32> {
         use CallKind::{Reply, Rpc, Send, Show, Throw, Write};
         // A function that shows the state often saves it, too.
         let also_shows =
             |call: &Call| self.calls.iter().any(|it| it.kind == Show && it.lines.last() == call.lines.last());
         let effects = self.calls.iter().filter(|call| match call.kind {
-            Reply | Send | Rpc => has_sent,
+            Reply | Send | Rpc => sent.is_some(),
             Write => !also_shows(call),
             kind => kind == Throw,
         });
-        let call = effects.max_by_key(|it| [it.kind == Throw, it.kind == Reply, it.kind != Write])?;
+        let call =
+            effects.max_by_key(|it| [it.kind == Throw, Some(it.kind) == sent, it.kind == Reply, it.kind != Write])?;
         let within = |handler: &Handler| call.lines.iter().rfind(|line| handler.lines.contains(line));
         self.handlers.iter().find_map(within).filter(|_| call.kind != Throw).or(call.lines.first()).copied()
     }

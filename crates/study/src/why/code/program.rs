@@ -11,7 +11,7 @@ use crate::why::value::{bare, parts, shortened};
 use netsplit_protocols::any::AnyRecording;
 use netsplit_run::internal::held::main_source;
 use netsplit_run::program::internal::{
-    BEGIN_TIMER, EventCode, FIRST, LOG, Loss, ROLE, TERM, WAKE_TIMER, code_of, loss_in, operation,
+    BEGIN_TIMER, CallKind, EventCode, FIRST, LOG, Loss, ROLE, TERM, WAKE_TIMER, code_of, loss_in, operation,
 };
 use netsplit_run::program::maelstrom::internal::as_received;
 use netsplit_run::{Session, program};
@@ -164,7 +164,7 @@ impl Code for Program<'_> {
             *traced = code_of(self.recording, &events.iter().map(|(event, _)| *event).collect::<Vec<_>>());
         }
         let mut all = Vec::new();
-        for (event, _) in events {
+        for (event, outputs) in events {
             let code = traced.get(event).cloned().unwrap_or_default();
             let mut wording = Wording::default();
             if record[*event].input == Input::Timer(WAKE_TIMER) {
@@ -172,7 +172,10 @@ impl Code for Program<'_> {
             }
             if record.fault(*event).is_none() {
                 wording.handler = code.handlers.first().map(Localise::localise).unwrap_or_default();
-                wording.line = code.main_line(!record[*event].sent.is_empty()).and_then(|number| self.line(number));
+                let has_loss = outputs.iter().any(|it| matches!(it, Output::Message(id) if record[*id].is_lost));
+                let preferred = if has_loss { CallKind::Send } else { CallKind::Reply };
+                let sent = (!record[*event].sent.is_empty()).then_some(preferred);
+                wording.line = code.main_line(sent).and_then(|number| self.line(number));
             }
             if self.is_stale(record, *event) == Some(true) {
                 wording.remark = Some(told!("that answer is stale", "该响应已过期"));

@@ -32,14 +32,17 @@ pub(in crate::why) struct Recording {
     pub stop: Option<EventId>,
 }
 
+/// The sender, the receiver and the beginning of the body.
+type Envelope<'a> = (NodeId, NodeId, &'a [u8]);
+
 struct Reader<'a> {
     session: &'a dyn Session,
     read: Recording,
     /// The event that is being read, and its host.
     event: EventId,
     host: NodeId,
-    /// By sender, receiver and body: the latest such message, and those in flight.
-    sent: BTreeMap<(NodeId, NodeId, &'a [u8]), (MsgId, VecDeque<MsgId>)>,
+    /// The latest such message, and those in flight.
+    sent: BTreeMap<Envelope<'a>, (MsgId, VecDeque<MsgId>)>,
     /// By client: the index of its request, and the `msg_id` that it waits for.
     open: BTreeMap<NodeId, (usize, Value)>,
     /// By the number of an operation in the history.

@@ -72,7 +72,9 @@ impl Outline<'_> {
             self.add_fact(event, if nth < MOST_FACTS { REQUIRED } else { FAR });
             let Some(node) = record[event].node else { continue };
             for path in &failure.places {
-                if let Some(change) = record.changes_of(node, path, EventId(0)..EventId(event.0 + 1)).pop() {
+                if let Some(change) = record.changes_of(node, path, EventId(0)..EventId(event.0 + 1)).pop()
+                    && record[change.0].input != Input::Start
+                {
                     self.add_change(change, NEAR);
                 }
             }

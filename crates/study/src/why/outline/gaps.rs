@@ -41,7 +41,9 @@ impl Outline<'_> {
             let is_news = record.received(event).is_some_and(|it| heard.insert((it.to, &it.kind, &it.json)));
             let is_given =
                 record.fault(event).is_some() || record.requests.iter().any(|request| request.asked == event);
-            let is_kept = self.steps[&event].distance == REQUIRED || self.is_needed(event);
+            let is_kept = self.steps[&event].distance == REQUIRED
+                || self.steps[&event].stopped.is_some()
+                || self.is_needed(event);
             if !(record.has_effect(event) || is_news || is_given || is_kept) {
                 self.steps.remove(&event);
             }
@@ -94,9 +96,15 @@ impl Outline<'_> {
         }
     }
 
-    /// Adds the duplicates of the messages that the steps receive, and what has made them late.
+    /// Adds the duplicates of the messages that the steps receive, and what has made them late. Code gets these wrong most often.
     fn add_oddities(&mut self) {
         let record = self.record;
+        let is_odd =
+            |event: &EventId| record.oddity(*event).is_some_and(|(_, earlier)| self.steps.contains_key(&earlier));
+        let mut changing = self.events().into_iter().filter(|event| !record[*event].changes.is_empty());
+        if let Some(last) = changing.rfind(is_odd).filter(|last| self.is_needed(*last) && !self.code.is_narrated()) {
+            self.add(last, None, NEAR);
+        }
         for event in self.events() {
             let distance = self.steps[&event].distance;
             let (Input::Message(id), ..=RELATED) = (record[event].input, distance) else { continue };

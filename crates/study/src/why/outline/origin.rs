@@ -19,6 +19,8 @@ pub(in crate::why) enum Origin<'a> {
     DeadEnd(&'a Request),
     /// A node loses the value of a request.
     Dropped(&'a Request),
+    /// It has a service replace that value.
+    Overwritten(&'a Request),
     /// It crashes before it has done anything with that value.
     Unsaved(&'a Request),
     /// A node gets it, and does not keep it.
@@ -41,6 +43,10 @@ impl<'a> Outline<'a> {
             // If the last step only takes over what a message says, the loss has begun at the sender.
             if let Some(event) = value.dropped.filter(|it| Some(*it) != self.last_conflict() || self.maker(*it) == *it)
             {
+                // Where code has hidden state, only a service says what it reads. It does as it is asked.
+                if self.code.has_hidden_state() && self.code.sources(record, event, None).is_some() {
+                    return Some((record[event].cause?, Origin::Overwritten(value.request)));
+                }
                 return Some((event, Origin::Dropped(value.request)));
             }
         }

@@ -129,6 +129,12 @@ impl Slice<'_, '_> {
     /// Code that does not say what it reads may have read anything at its node.
     fn guess(&mut self, event: EventId, distance: u32) {
         let record = self.outline.record;
+        // An earlier fact that changes nothing only says how a node stood.
+        let is_bystander =
+            self.outline.steps.get(&event).is_some_and(|step| step.is_conflict && step.outputs.is_empty());
+        if is_bystander && record[event].changes.is_empty() && self.outline.last_conflict() != Some(event) {
+            return;
+        }
         self.reach_sender(event, None, distance + DECISION);
         let Some(node) = record[event].node.filter(|_| distance == REQUIRED) else {
             return;

@@ -47,7 +47,7 @@ impl<'a> Outline<'a> {
             let is_told = value.request.answered.is_some_and(|answered| self.steps.contains_key(&answered));
             self.add(value.request.asked, None, if is_told || !value.is_central { FAR } else { NEAR });
             if value.is_central {
-                self.follow_variables(value, &nodes, &values);
+                self.follow_variables(value, &nodes, &values, held);
             }
             self.follow_messages(value, &nodes);
         }
@@ -115,7 +115,7 @@ impl<'a> Outline<'a> {
         })
     }
 
-    fn follow_variables(&mut self, value: &mut Followed, nodes: &BTreeSet<NodeId>, all: &[&Written]) {
+    fn follow_variables(&mut self, value: &mut Followed, nodes: &BTreeSet<NodeId>, all: &[&Written], held: &[Held]) {
         let record = self.record;
         let reader = self.last_conflict().and_then(|event| self.server(event));
         let mut copies: BTreeMap<NodeId, usize> = BTreeMap::new();
@@ -139,7 +139,8 @@ impl<'a> Outline<'a> {
         let is_gone = copies.values().all(|count| *count == 0);
         for (node, loss) in drops.into_iter().filter(|(node, _)| value.is_missing && copies[node] == 0) {
             let is_cleanup = record[loss].is_loss() && record.answered_in(loss.0).next().is_some();
-            if !is_cleanup && (is_gone || Some(node) == reader || record.fault(loss.0).is_some()) {
+            let is_checked = held.is_empty() || held.iter().any(|it| it.path[0] == record[loss].path[0]);
+            if record.fault(loss.0).is_some() || is_checked && !is_cleanup && (is_gone || Some(node) == reader) {
                 self.add_change(loss, NEAR);
                 self.add_change(gained[&node][0], CLOSE);
                 value.dropped = Some(loss.0);

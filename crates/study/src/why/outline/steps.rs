@@ -26,6 +26,8 @@ pub(in crate::why) struct Chosen {
     pub faults: Vec<EventId>,
     /// How often its node does the same again while something waits.
     pub repeats: u32,
+    /// A timer that it stops, if something waits afterwards.
+    pub stopped: Option<&'static str>,
     pub is_conflict: bool,
     pub is_folded: bool,
 }

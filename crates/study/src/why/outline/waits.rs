@@ -56,6 +56,7 @@ impl<'a> Outline<'a> {
             }
         }
         self.add(request.asked, None, REQUIRED);
+        self.add_stopped_timer(request.node);
         self.add_each_kind(effects.iter().copied(), CLOSE);
         // An event that changes what the request had changed may have forgotten the request.
         for change in &record[request.asked].changes {
@@ -110,6 +111,24 @@ impl<'a> Outline<'a> {
                 events.retain(|event| *event > fault.event);
             }
             self.add_each_kind(events.into_iter(), RELATED);
+            self.add_stopped_timer(*node);
+        }
+    }
+
+    /// Adds the last event that stops a timer of a node, if that timer never expires again. A program has one for all its own.
+    fn add_stopped_timer(&mut self, node: NodeId) {
+        let record = self.record;
+        let mut later = Vec::new();
+        for event in (0..=self.end.0).rev().map(EventId).filter(|event| record[*event].node == Some(node)) {
+            if let Some(timer) = record[event].stopped
+                && !later.contains(&Input::Timer(timer))
+                && !self.code.has_hidden_state()
+                && let Some(step) = self.add(event, None, NEAR)
+            {
+                step.stopped = Some(timer);
+                return;
+            }
+            later.push(record[event].input);
         }
     }
 

@@ -41,6 +41,10 @@ pub(super) struct Event {
     pub figure: Option<u64>,
     /// Whether it is known to have changed no variable. The changes of early events are not recorded.
     pub changes_nothing: bool,
+    /// Whether its messages or answers wait for a write.
+    pub waits_for_disk: bool,
+    /// A timer that ran before it, and does not after it.
+    pub stopped: Option<&'static str>,
     pub becomes_leader: bool,
 }
 
@@ -110,7 +114,7 @@ pub(super) enum Oddity {
     Duplicate,
     /// Its receiver has crashed since it was sent.
     AfterCrash,
-    /// A newer one of its type has arrived.
+    /// A newer one from its sender has arrived.
     Overtaken,
 }
 
@@ -204,6 +208,13 @@ impl Record {
         if let Input::Fault(index) = self[event].input { self.faults.get(index) } else { None }
     }
 
+    /// Whether an event is a timer that an intervention has let expire.
+    pub fn is_fired(&self, event: EventId) -> bool {
+        let fault = self.before(event).next().and_then(|before| self.fault(before));
+        matches!(self[event].input, Input::Timer(_))
+            && fault.is_some_and(|fault| fault.kind == InterventionKind::Fire && self[fault.event].at == self[event].at)
+    }
+
     pub fn is_at_client(&self, event: EventId) -> bool {
         self[event].node.is_some_and(|node| self.clients.contains(&node))
     }
@@ -233,7 +244,7 @@ impl Record {
                 Input::Message(other) if self.original(other) == self.original(id) => {
                     return Some((Oddity::Duplicate, earlier));
                 }
-                Input::Message(other) if self[other].from == message.from && self[other].kind == message.kind => {
+                Input::Message(other) if self[other].from == message.from && message.reply_to.is_none() => {
                     found = found.or((self[other].sender > Some(sent)).then_some((Oddity::Overtaken, earlier)));
                 }
                 Input::Fault(index) if self.faults[index].is_crash() => found = Some((Oddity::AfterCrash, earlier)),

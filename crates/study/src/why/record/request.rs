@@ -108,10 +108,11 @@ impl Request {
     }
 }
 
-/// `ok`, or `value "red"`.
+/// `ok`, `"red"`, or `held 2`.
 pub(in crate::why) fn answer_text(printer: Printer, answer: &Value) -> String {
     match variant(answer) {
         Some((name, Value::Null)) => name.to_owned(),
+        Some(("value", content)) => printer.value(content),
         Some((name, content)) => format!("{name} {}", printer.value(content)),
         None => printer.value(answer),
     }

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 /// So many receivers of one message are named, and so many of its fields.
 const MOST_RECEIVERS: usize = 5;
-const MOST_FIELDS: usize = 8;
+const MOST_FIELDS: usize = 12;
 const LONGEST_DESCRIPTION: usize = 60;
 
 /// A message with what it carries: `vote(term: 2)`.
@@ -21,8 +21,13 @@ pub(in crate::why) fn message_text(record: &Record, message: &Message) -> Biling
             Bilingual { en: shortened(en, LONGEST_DESCRIPTION), zh: shortened(zh, LONGEST_DESCRIPTION) }
         }
         (None, Value::Object(fields)) => {
-            let told = fields.iter().map(|(name, value)| same(format!("{name}: {}", printer.value(value))));
-            listed(&at_most(told.collect(), MOST_FIELDS, ("fields", "个字段")))
+            let mut told: Vec<_> = fields
+                .iter()
+                .take(MOST_FIELDS)
+                .map(|(name, value)| format!("{name}: {}", printer.value(value)))
+                .collect();
+            told.extend((fields.len() > MOST_FIELDS).then(|| "…".to_owned()));
+            same(told.join(", "))
         }
         (None, other) if is_empty(&other) => same(""),
         (None, other) => same(printer.value(&other)),
@@ -53,6 +58,11 @@ pub(in crate::why) fn sent_text(
     let mut told = Vec::new();
     for (nth, (what, fate, receivers)) in groups.iter().enumerate() {
         let to = listed(&at_most(receivers.iter().map(|to| same(record.name(*to))).collect(), MOST_RECEIVERS, NODES));
+        let fate = match receivers.len() {
+            _ if fate.en.is_empty() => same(""),
+            1 => told!([fate], " ({fate})", "（{fate}）"),
+            _ => told!([fate], " (each {fate})", "（均{fate}）"),
+        };
         told.push(if nth == 0 {
             told!([what, to, fate], "{what} to {to}{fate}", "{what} 给 {to}{fate}")
         } else if groups[nth - 1].0 == *what {
@@ -70,19 +80,21 @@ pub(in crate::why) fn fate(record: &Record, id: MsgId, end: EventId) -> Bilingua
     let is_hit = |kind| record.faults.iter().any(|fault| fault.message == Some(id) && fault.kind == kind);
     let is_late = message.arrival_by(end).is_none() && message.sender < Some(end) && end.some().is_some();
     if message.is_lost && record.arrivals(id).next().is_some() {
-        told!(" (lost, but a duplicate arrives)", "（丢失，但其副本到达）")
+        told!("lost, but a duplicate arrives", "丢失，但其副本到达")
     } else if message.lost_by.is_some_and(|fault| record.faults[fault].is_crash()) {
-        told!(" (lost: it is down)", "（对方已崩溃，丢失）")
+        told!("lost: it is down", "因对方崩溃而丢失")
+    } else if message.lost_by.is_some_and(|fault| Some(record.faults[fault].event) > message.sender) {
+        told!("lost: the link fails while it is on its way", "因途中链路中断而丢失")
     } else if message.is_lost {
-        told!(" (lost)", "（丢失）")
+        told!("lost", "丢失")
     } else if is_hit(InterventionKind::Delay) {
-        told!(" (delayed)", "（被延迟）")
+        told!("delayed", "被延迟")
     } else if is_hit(InterventionKind::Duplicate) {
-        told!(" (duplicated)", "（被复制）")
+        told!("duplicated", "被复制")
     } else if is_hit(InterventionKind::Damage) {
-        told!(" (damaged on its way)", "（途中被损坏）")
+        told!("damaged on its way", "在途中被损坏")
     } else if is_late && !record.clients.contains(&message.to) {
-        told!(" (still on its way at the end)", "（到最后仍在途中）")
+        told!("still on its way at the end", "到最后仍在途中")
     } else {
         same("")
     }

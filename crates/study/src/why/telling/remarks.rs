@@ -5,7 +5,7 @@ use crate::why::outline::origin::Origin;
 use crate::why::outline::waits::Wait;
 use crate::why::record::Record;
 use crate::why::record::request::Outcome;
-use crate::why::text::{NODES, Sentence, at_most, listed, same};
+use crate::why::text::{NODES, Sentence, at_most, clauses, listed, same};
 use netsplit_protocols::script::internal::{Reads, lines_that_set, running_design};
 use netsplit_run::{Recorded, Session};
 use netsplit_sim::{Bilingual, EventId, NodeId, Span, told};
@@ -22,6 +22,13 @@ pub(in crate::why) fn origin_text(outline: &Outline, event: EventId, origin: Ori
         }
         Origin::Dropped(it) => {
             told!("{node} loses the value of `{}` in step {step}.", "{node} 在第 {step} 步丢掉了 `{}` 的值。", it.text)
+        }
+        Origin::Overwritten(it) => {
+            told!(
+                "In step {step}, {node} sends the write that replaces the value of `{}`.",
+                "{node} 在第 {step} 步发出的写入覆盖了 `{}` 的值。",
+                it.text
+            )
         }
         Origin::Unsaved(it) => told!(
             "{node} crashes in step {step}, before it has stored or sent the value of `{}`.",
@@ -122,29 +129,29 @@ fn deadlock(record: &Record, waits: &[Wait]) -> Option<Bilingual> {
         .then(|| told!([nodes], "{nodes} wait for each other: a deadlock.", "{nodes} 互相等待：这是死锁。"))
 }
 
-/// The variable that a script's `eventually` waits for, and the lines that could change it.
+/// The variables that a script's `eventually` has read last, and the lines that could change them.
 pub(in crate::why) fn awaited_text(session: &dyn Session, reads: &Reads) -> Option<Bilingual> {
     let Recorded::Run(recording) = session.recorded() else { return None };
     let design = running_design(recording)?;
-    let (node, variable, _) = reads.variables.last()?;
-    let mut setters = Vec::new();
-    for line in lines_that_set(&design, session.parts()[node.index()], variable) {
-        let line = &design.program.lines[usize::from(line)];
-        setters.push(told!("line {0} of `{1}`", " `{1}` 中的第 {0} 行", line.row + 1, line.block));
+    let mut all = Vec::new();
+    for (node, variable, _) in reads.variables.iter().rev().take(4) {
+        let mut setters = Vec::new();
+        for line in lines_that_set(&design, session.parts()[node.index()], variable) {
+            let line = &design.program.lines[usize::from(line)];
+            setters.push(told!("line {0} of `{1}`", " `{1}` 中的第 {0} 行", line.row + 1, line.block));
+        }
+        let text = if setters.is_empty() {
+            told!("{variable}, which no line sets", "{variable}，没有哪一行给它赋值")
+        } else {
+            let lines = listed(&at_most(setters, 3, ("lines", "行")));
+            told!([lines], "{variable}, which changes only in {lines}", "{variable}，只有{lines}会改变它")
+        };
+        if !all.contains(&text) {
+            all.push(text);
+        }
     }
-    let place = format!("{}.{variable}", session.names()[node.index()]);
-    if setters.is_empty() {
-        return Some(told!(
-            "The check waits for {place}, which no line sets.",
-            "该检查在等待 {place}，但没有哪一行给它赋值。"
-        ));
-    }
-    let lines = listed(&at_most(setters, 3, ("lines", "行")));
-    Some(told!(
-        [lines],
-        "The check waits for {place}, which changes only in {lines}.",
-        "该检查在等待 {place}，只有{lines}会改变它。"
-    ))
+    let variables = clauses(&all);
+    (!all.is_empty()).then(|| told!([variables], "The check reads {variables}.", "该检查读取 {variables}。"))
 }
 
 /// What each node has acknowledged of a counter's updates, if the steps do not tell them all.

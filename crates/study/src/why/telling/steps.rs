@@ -13,12 +13,14 @@ use crate::why::story::{Arrow, StoryStep};
 use crate::why::text::{at_most, capitalised, clauses, listed, same};
 use crate::why::value::variant;
 use netsplit_sim::InterventionKind::{Crash, Cut, Mend, Partition, Relink};
-use netsplit_sim::{Bilingual, EventId, told};
+use netsplit_sim::{Bilingual, EventId, MsgId, told};
 use serde_json::Value;
 
 /// A step tells so many groups of messages besides those that matter, and so many answers.
 const MOST_MESSAGES: usize = 3;
 const MOST_ANSWERS: usize = 3;
+/// A broadcast to so many nodes can be drawn whole.
+const MOST_ARROWS: usize = 4;
 /// The characters for a value or a label in the picture.
 const LABEL: usize = 28;
 
@@ -103,7 +105,12 @@ impl Teller<'_> {
     /// Unless it is `in_full`, it has only the main change, and no contents of messages.
     fn sentence(&self, in_full: bool) -> Bilingual {
         let Teller { record, event, .. } = *self;
-        let mut done = vec![self.changes_text(in_full), self.sends(in_full), self.answers()];
+        let mut done = vec![self.changes_text(in_full)];
+        done.extend(self.step.stopped.map(|timer| told!("stops its timer `{timer}`", "停止定时器 `{timer}`")));
+        if record[event].waits_for_disk && in_full && self.wording.sentence.is_none() {
+            done.push(told!("waits for its disk", "等待写盘"));
+        }
+        done.extend([self.sends(in_full), self.answers()]);
         let is_reaction = matches!(record[event].input, Input::Message(_) | Input::Timer(_));
         if is_reaction
             && record[event].changes_nothing
@@ -115,6 +122,9 @@ impl Teller<'_> {
         done.extend(self.wording.remark.clone());
         done.retain(|clause| !clause.en.is_empty());
         let mut text = self.head(in_full);
+        if self.wording.sentence.is_none() && record.is_fired(event) {
+            text = told!([text], "{text} early", "{text}（提前）");
+        }
         let read =
             self.reads().into_iter().map(|(name, value)| same(format!("{name} = {}", record.printer().value(&value))));
         let read = listed(&read.collect::<Vec<_>>());
@@ -277,7 +287,8 @@ impl Teller<'_> {
             texts.extend(self.answered().first().map(|request| request.answer_text.clone()));
         }
         if let Some(nth) = self.step.changes().next() {
-            let change = since_crash(self.record, (self.event, nth)).unwrap_or(self.changes[0].clone());
+            texts.extend(since_crash(self.record, (self.event, nth)).map(|it| it.text(self.record.printer()).en));
+            let change = &self.changes[0];
             let new = match variant(&change.new) {
                 Some((role, _)) if change.is_other_case() && self.outline.code.is_narrated() => role.to_owned(),
                 _ => self.record.printer().value(&change.new),
@@ -298,7 +309,16 @@ pub(in crate::why) fn arrows(outline: &Outline) -> Vec<Arrow> {
         if let Input::Message(id) = record[*event].input {
             ids.push(id);
         }
-        ids.extend(step.messages().into_iter().filter(|id| index(record[*id].arrival).is_none()));
+        let told = step.messages();
+        // Where a broadcast is partly lost, it matters who gets it.
+        let is_like_lost =
+            |id: &MsgId| told.iter().any(|it| record[*it].is_lost && record[*it].json == record[*id].json);
+        let is_small = record[*event].sent.len() <= MOST_ARROWS;
+        for id in &record[*event].sent {
+            if (told.contains(id) || is_small && is_like_lost(id)) && index(record[*id].arrival).is_none() {
+                ids.push(*id);
+            }
+        }
         ids.extend(record.answered_in(*event).filter(|it| index(Some(it.asked)).is_some()).filter_map(|it| it.reply));
     }
     let mut arrows = Vec::new();
