@@ -256,7 +256,8 @@ test("the story of a lost broadcast is the request, the lost messages and the re
     if ("message" in body) held.set(body.message);
     if (body.type === "broadcast") for (const other of all) if (other !== me) send(other, { type: "tell", message: body.message });`;
   const story = storyOf(handle, "-w broadcast --node-count 3 --time-limit 4 --rate 10 --nemesis partition --nemesis-interval 1");
-  assert.match(story, /^A final read lacks (\d+),[^]*gets broadcast\(message: \1\).*tell\(message: \1\).*\(lost\)[^]*gets read from/);
+  assert.match(story, /^A final read lacks (\d+),[^]*gets broadcast\(message: \1\).*tell\(message: \1\).*\(each lost\)[^]*gets read from/);
+  assert.equal(story.match(/gets broadcast/g).length, 1, story);
 });
 
 test("a story ends at the operation that shows the failure, however long the test goes on", LONG, () => {

@@ -612,7 +612,7 @@ on job(name) from p { tray += [name]; send ack() to p; start timer work in 50ms 
 on ack() { stop timer retry }
 on timer retry { }
 on timer work { tray = []; printed += 1 }
-eventually twice { if nodes[1].printed < 2 { fail \"waits\" at nodes[0] } }
+eventually twice { if nodes[1].up and nodes[1].printed < 2 { fail \"waits\" at nodes[0] } }
 ";
     let story = lines(&explained(of_script(script, &adds(&["a"])), "twice").1);
     assert!(story.contains("stops its timer `retry`") && !story.contains("loses"), "{story}");

@@ -108,7 +108,9 @@ fn lines<'a>(sequence: &'a Sequence, columns: &Columns, rows: &[Row]) -> Vec<Lin
 impl Line<'_> {
     /// The arrows of a broadcast lie close together if they end in the same row.
     fn shares_label(&self, other: &Line) -> bool {
-        let is_alike = self.arrow.is_lost == other.arrow.is_lost && self.arrow.label == other.arrow.label;
+        let is_alike = self.arrow.is_lost == other.arrow.is_lost
+            && self.arrow.kind == other.arrow.kind
+            && self.arrow.fields == other.arrow.fields;
         is_alike && self.arrow.sent == other.arrow.sent && self.row == other.row
     }
 

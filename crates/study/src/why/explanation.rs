@@ -12,6 +12,7 @@ use super::story::Story;
 use super::text::Sentence;
 use crate::flaws::TEST_PASSES;
 use netsplit_run::Session;
+use netsplit_run::internal::Capabilities;
 use netsplit_sim::trace::What;
 use netsplit_sim::{Bilingual, EventId, MsgId, Time};
 use serde::{Deserialize, Serialize};
@@ -105,7 +106,7 @@ pub fn explain_with_progress(
     most_steps: usize,
     progress: &mut dyn FnMut(u8),
 ) -> Explanation {
-    if session.is_log() {
+    if !Capabilities::of(session.scenario()).can_replay {
         return explain_log(session, failure, most_steps);
     }
     let cursor = session.cursor();

@@ -174,7 +174,7 @@ impl Failure {
             ));
         }
         failure.note_test(session);
-        if session.is_log() && failure.name == TEST_PASSES {
+        if !Capabilities::of(session.scenario()).can_replay && failure.name == TEST_PASSES {
             failure.told = reason(session, failure.event).map(recorded_sentence);
         }
         failure

@@ -18,6 +18,7 @@ use super::text::Sentence;
 use super::value::path_text;
 use netsplit_protocols::Bug;
 use netsplit_run::Session;
+use netsplit_run::internal::Capabilities;
 use netsplit_sim::{Bilingual, EventId, Localise, told};
 use std::collections::BTreeSet;
 
@@ -67,7 +68,7 @@ impl<'a> Findings<'a> {
         };
         let is_wait = !is_served && (is_timing || failure.is_liveness || !findings.requests.is_empty());
         findings.add_contradiction();
-        if session.is_log() {
+        if !Capabilities::of(session.scenario()).can_replay {
             findings.origin = findings.outline.add_recorded(&findings.requests);
         } else {
             findings.add_causes(is_wait);
@@ -134,7 +135,9 @@ impl<'a> Findings<'a> {
             outline.add(*event, None, distance);
         }
         outline.add_makers();
-        outline.add_dependencies();
+        let is_final = is_wait || self.requests.iter().any(|request| request.is_final);
+        let loss = outline.origin(&values, is_final).map(|(_, origin)| origin);
+        outline.add_dependencies(matches!(loss, Some(Origin::Lost(..) | Origin::Unsaved(_) | Origin::Dropped(_))));
         if is_wait && (!is_about_requests || failure.is_liveness) {
             let nodes: BTreeSet<_> = self.held.iter().filter_map(|held| held.node).chain(failure.nodes()).collect();
             outline.add_routines(&Vec::from_iter(nodes));
@@ -147,7 +150,7 @@ impl<'a> Findings<'a> {
                 let at_once = record[request.asked].sent.is_empty().then_some(request.asked);
                 dead_end.or(at_once).map(|event| (event, Origin::DeadEnd(request)))
             }
-            _ => outline.origin(&values, is_wait || self.requests.iter().any(|request| request.is_final)),
+            _ => outline.origin(&values, is_final),
         };
         // Where something fails to happen, the last value that was made is seldom wrong.
         self.origin.take_if(|(_, origin)| matches!(origin, Origin::Made) && is_wait && !is_about_requests);

@@ -264,7 +264,7 @@ impl<'a> Search<'a> {
     fn play(&mut self, edit: Edit) -> Option<Trial> {
         let record = self.outline.record;
         let trace = self.session.trace();
-        if self.session.is_log() || self.spent + work(self.session) > BUDGET {
+        if self.spent + work(self.session) > BUDGET {
             return None;
         }
         let before = |event: EventId, what| vec![planned(just_before(record[event].at), what)];

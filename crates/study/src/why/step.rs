@@ -4,10 +4,11 @@ use super::code::interface::Wording;
 use super::code::{Code, Output, Source, code_of};
 use super::record::Record;
 use super::recorder::record;
-use super::telling::messages::{message_text, oddity, sent_text};
+use super::telling::messages::{fields_text, oddity, sent_text};
 use super::telling::steps::input_text;
 use super::text::{CHANGES, Detail, Sides, at_most, clauses, listed, same};
 use netsplit_run::Session;
+use netsplit_run::internal::Capabilities;
 use netsplit_sim::{Bilingual, EventId, Time, told};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -36,7 +37,9 @@ pub struct Step {
 pub fn steps(session: &dyn Session, events: &[EventId]) -> Vec<Step> {
     let trace = session.trace();
     let events: BTreeSet<EventId> = events.iter().copied().filter(|event| event.0 < trace.len()).collect();
-    let Some(last) = events.last().filter(|_| !session.is_log()) else { return Vec::new() };
+    let Some(last) = events.last().filter(|_| Capabilities::of(session.scenario()).can_replay) else {
+        return Vec::new();
+    };
     let mut wanted = BTreeSet::new();
     for event in &events {
         wanted.extend(std::iter::successors(Some(*event), |it| trace.event(*it)?.before.some()).take(1 + EARLIER));
@@ -86,10 +89,10 @@ fn input(record: &Record, event: EventId, wording: &Wording) -> Bilingual {
     };
     let node = record.name(message.to);
     let from = record.name(message.from);
-    let what = message_text(record, message);
+    let what = fields_text(record, message);
     let odd = oddity(record, event, &|earlier| Some(same(earlier.to_string())));
     told!(
-        [what, odd],
+        [odd],
         "{node} receives {what} from {from}, sent at {cause}{odd}",
         "{node} 收到 {from} 在 {cause} 发出的 {what}{odd}"
     )

@@ -35,7 +35,7 @@ impl Outline<'_> {
         } else if is_reaction
             && !has_loss
             && step.repeats == 0
-            && step.distance > NEAR
+            && (step.distance > NEAR || record.received(event).is_none())
             && (only_sends || record.is_at_client(event))
         {
             step.distance + RELATED

@@ -99,8 +99,7 @@ impl Outline<'_> {
     /// Adds the duplicates of the messages that the steps receive, and what has made them late. Code gets these wrong most often.
     fn add_oddities(&mut self) {
         let record = self.record;
-        let is_odd =
-            |event: &EventId| record.oddity(*event).is_some_and(|(_, earlier)| self.steps.contains_key(&earlier));
+        let is_odd = |event: &EventId| record.oddity(*event, &|earlier| self.steps.contains_key(&earlier)).is_some();
         let mut changing = self.events().into_iter().filter(|event| !record[*event].changes.is_empty());
         if let Some(last) = changing.rfind(is_odd).filter(|last| self.is_needed(*last) && !self.code.is_narrated()) {
             self.add(last, None, NEAR);
@@ -108,7 +107,7 @@ impl Outline<'_> {
         for event in self.events() {
             let distance = self.steps[&event].distance;
             let (Input::Message(id), ..=RELATED) = (record[event].input, distance) else { continue };
-            let earlier = record.oddity(event).filter(|_| distance <= NEAR).map(|(_, earlier)| earlier);
+            let earlier = record.oddity(event, &|_| true).filter(|_| distance <= NEAR).map(|(_, earlier)| earlier);
             for other in record.arrivals(id).chain(earlier) {
                 if self.needed.is_none() && (record.has_effect(other) || self.code.has_hidden_state()) {
                     self.add(other, None, distance + CLOSE);

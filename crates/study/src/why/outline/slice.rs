@@ -30,11 +30,13 @@ struct Slice<'o, 'a> {
     outline: &'o mut Outline<'a>,
     /// What is still to be visited, the nearest first.
     open: BTreeSet<(u32, EventId, Option<Output>)>,
+    is_explained: bool,
 }
 
 impl Outline<'_> {
-    /// Adds the events that the steps depend on, as far as they are not too far.
-    pub fn add_dependencies(&mut self) {
+    /// Adds the events that the steps depend on, as far as they are not too far. If the loss of a value `is_explained`
+    /// already, guesses would only distract.
+    pub fn add_dependencies(&mut self, is_explained: bool) {
         let mut open = BTreeSet::new();
         let last = self.last_conflict();
         for (event, step) in &self.steps {
@@ -46,7 +48,7 @@ impl Outline<'_> {
                 step.outputs.first().copied(),
             ));
         }
-        let mut slice = Slice { outline: self, open };
+        let mut slice = Slice { outline: self, open, is_explained };
         let mut seen = BTreeSet::new();
         while let Some((distance, event, output)) = slice.open.pop_first() {
             if seen.insert((event, output)) && slice.outline.add(event, output, distance).is_some() {
@@ -112,12 +114,23 @@ impl Slice<'_, '_> {
         }
     }
 
-    /// Goes to the last write of a variable that an event has read; in a table, of the key that the message names.
+    /// Goes to the last write of a variable that an event has read, but not of another key than it is asked for.
     fn read(&mut self, event: EventId, variable: &str, distance: u32) {
         let record = self.outline.record;
-        let key = record.received(event).map(|message| bare(&message.fields()[KEY])).unwrap_or_default();
-        let path = [TreeStep::Key(variable.to_owned()), TreeStep::Key(key)];
-        let write = record.last_change(event, &path).or_else(|| record.last_change(event, &path[..1]));
+        let key = match record[event].input {
+            Input::Message(id) => record[id].fields().get(KEY).map(bare),
+            Input::Request(index) => record.requests[index].keys.first().cloned(),
+            _ => None,
+        };
+        let is_of_other_key = |change: &ChangeId| match (&key, record[*change].path.get(1)) {
+            (Some(key), Some(TreeStep::Key(other))) => {
+                other != key && record.requests.iter().any(|it| it.keys.contains(other))
+            }
+            _ => false,
+        };
+        let Some(node) = record[event].node else { return };
+        let writes = record.changes_of(node, &[TreeStep::Key(variable.to_owned())], EventId(0)..event);
+        let write = writes.into_iter().rfind(|change| !is_of_other_key(change));
         let is_forgotten = write.is_some_and(|write| record.fault(write.0).is_some() && record[write].is_loss());
         self.reach_change(write, if is_forgotten { distance.min(NEAR) } else { distance });
         if let Some(step) = self.outline.steps.get_mut(&event).filter(|it| it.reads.iter().all(|read| read != variable))

@@ -233,13 +233,13 @@ impl Record {
         (0..event.0).rev().map(EventId).filter(move |earlier| self[*earlier].node == self[event].node)
     }
 
-    /// What is unusual about the message that an event receives, and the earlier event that makes it so.
-    pub fn oddity(&self, event: EventId) -> Option<(Oddity, EventId)> {
+    /// What is unusual about the message that an event receives, and the earlier event that makes it so, `among` some.
+    pub fn oddity(&self, event: EventId, among: &dyn Fn(EventId) -> bool) -> Option<(Oddity, EventId)> {
         let Input::Message(id) = self[event].input else { return None };
         let message = &self[id];
         let sent = message.sender?;
         let mut found = None;
-        for earlier in self.before(event).take_while(|earlier| *earlier > sent) {
+        for earlier in self.before(event).take_while(|earlier| *earlier > sent).filter(|earlier| among(*earlier)) {
             match self[earlier].input {
                 Input::Message(other) if self.original(other) == self.original(id) => {
                     return Some((Oddity::Duplicate, earlier));

@@ -2,7 +2,7 @@
 
 use crate::why::record::{Message, Oddity, Record};
 use crate::why::text::{NODES, at_most, listed, same};
-use crate::why::value::{is_empty, shortened};
+use crate::why::value::shortened;
 use netsplit_sim::{Bilingual, EventId, InterventionKind, MsgId, NodeId, told};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -12,41 +12,40 @@ const MOST_RECEIVERS: usize = 5;
 const MOST_FIELDS: usize = 12;
 const LONGEST_DESCRIPTION: usize = 60;
 
-/// A message with what it carries: `vote(term: 2)`.
+/// A message with what it carries, in its protocol's words if that has any.
 pub(in crate::why) fn message_text(record: &Record, message: &Message) -> Bilingual {
-    let kind = &message.kind;
-    let printer = record.printer();
-    let content = match (&message.description, message.fields()) {
-        (Some(Bilingual { en, zh }), _) => {
-            Bilingual { en: shortened(en, LONGEST_DESCRIPTION), zh: shortened(zh, LONGEST_DESCRIPTION) }
-        }
-        (None, Value::Object(fields)) => {
-            let mut told: Vec<_> = fields
-                .iter()
-                .take(MOST_FIELDS)
-                .map(|(name, value)| format!("{name}: {}", printer.value(value)))
-                .collect();
+    let Some(Bilingual { en, zh }) = &message.description else { return same(fields_text(record, message)) };
+    let [en, zh] = [en, zh].map(|content| with_content(message, &shortened(content, LONGEST_DESCRIPTION)));
+    Bilingual { en, zh }
+}
+
+/// `vote(term: 2)`.
+pub(in crate::why) fn fields_text(record: &Record, message: &Message) -> String {
+    let mut told = Vec::new();
+    match message.fields() {
+        Value::Object(fields) => {
+            for (name, value) in fields.iter().take(MOST_FIELDS) {
+                told.push(format!("{name}: {}", record.printer().value(value)));
+            }
             told.extend((fields.len() > MOST_FIELDS).then(|| "…".to_owned()));
-            same(told.join(", "))
         }
-        (None, other) if is_empty(&other) => same(""),
-        (None, other) => same(printer.value(&other)),
-    };
-    if content.en.is_empty() { same(kind) } else { told!([content], "{kind}({content})", "{kind}({content})") }
+        Value::Null => {}
+        other => told.push(record.printer().value(&other)),
+    }
+    with_content(message, &told.join(", "))
+}
+
+fn with_content(Message { kind, .. }: &Message, content: &str) -> String {
+    if content.is_empty() { kind.clone() } else { format!("{kind}({content})") }
 }
 
 /// Some messages, the equal ones together: `vote to n1, n2, and to n3 (lost)`. A fate counts up to the event `end`.
-pub(in crate::why) fn sent_text(
-    record: &Record,
-    sent: &[MsgId],
-    with_content: &[MsgId],
-    end: EventId,
-) -> Vec<Bilingual> {
+pub(in crate::why) fn sent_text(record: &Record, sent: &[MsgId], in_full: &[MsgId], end: EventId) -> Vec<Bilingual> {
     let mut groups: Vec<(Bilingual, Bilingual, BTreeSet<NodeId>)> = Vec::new();
     for id in sent {
         let message = &record[*id];
         let is_equal = |other: &MsgId| record[*other].kind == message.kind && record[*other].json == message.json;
-        let what = if with_content.iter().any(is_equal) { message_text(record, message) } else { same(&message.kind) };
+        let what = if in_full.iter().any(is_equal) { message_text(record, message) } else { same(&message.kind) };
         let fate = fate(record, *id, end);
         if let Some((.., receivers)) = groups.iter_mut().find(|group| group.0 == what && group.1 == fate) {
             receivers.insert(message.to);
@@ -109,7 +108,10 @@ pub(in crate::why) fn oddity(
     if record.received(event).is_some_and(|message| message.is_lie) {
         return told!(" (the message is a lie)", "（该消息是谎言）");
     }
-    match record.oddity(event).and_then(|(oddity, earlier)| Some((oddity, name(earlier)?))) {
+    match record
+        .oddity(event, &|earlier| name(earlier).is_some())
+        .and_then(|(oddity, earlier)| Some((oddity, name(earlier)?)))
+    {
         Some((Oddity::Duplicate, it)) => {
             told!([it], " (a duplicate: it came in {it}, too)", "（重复的消息：{it}已收到过）")
         }
