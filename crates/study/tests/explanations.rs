@@ -623,3 +623,17 @@ fn a_fault_is_told_with_its_values() {
     let timeline = format!(r#"{PUT_AND_GET}, {{ at = "50ms", network = {{ latency = "1s" }} }}"#);
     says(&lines(&explained(of_script(COPIED, &timeline), "linearizable").1), &["change to a latency of 1s"]);
 }
+
+#[test]
+fn a_token_is_not_followed_back_for_ever() {
+    let script = "\
+memory laps = 0
+on start { if me == nodes[0] { send token(1) to peers } }
+on token(count) from p { laps = count; send token(count + 1) to p }
+invariant few { if nodes[0].up and nodes[0].laps > 2100 { fail \"is dizzy\" at nodes[0] } }
+";
+    let until = netsplit_sim::Time::ZERO + netsplit_sim::Span::secs(30);
+    let (_, why) = explained(Scenario { until, ..of_script(script, "") }, "few");
+    assert_eq!((why.steps.len(), story_of(&why).steps.len()), (7, 2_000));
+    assert_eq!(story_of(&why).origin.en, "The value of step 2000 is first made in step 1999.");
+}

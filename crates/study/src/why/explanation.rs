@@ -127,7 +127,7 @@ fn explain_log(session: &dyn Session, failure: &Failure, most_steps: usize) -> E
         && let Some(recording) = recording::read(session)
     {
         let failure = failure.in_recording(&recording);
-        let mut findings = Findings::of(session, &failure, (&recording.record, &recording), None, false);
+        let mut findings = Findings::of(session, &failure, &recording.record, &recording, None, false);
         findings.outline.fold(most_steps);
         drawn = findings.story();
         recording.renumber(&mut drawn, session.trace());
@@ -178,7 +178,7 @@ fn explain_played(
         needed(session, failure, Some(&record), progress)
     };
     let minimal = needed.as_ref().filter(|it| it.minimal).map(|it| &it.events[..]);
-    let mut findings = Findings::of(session, failure, (&record, &*code), minimal, needed.is_none());
+    let mut findings = Findings::of(session, failure, &record, &*code, minimal, needed.is_none());
     progress(90);
     findings.outline.fold(most_steps);
     let drawn = findings.story();

@@ -1,4 +1,4 @@
-//! Builds the story of a failure from the record of its run, in one way for every kind of node.
+//! Builds the story of a failure from the record of its run.
 
 use super::code::{Code, Output};
 use super::failure::Failure;
@@ -46,14 +46,16 @@ impl<'a> Findings<'a> {
     pub fn of(
         session: &'a dyn Session,
         failure: &'a Failure,
-        (record, code): (&'a Record, &'a dyn Code),
+        record: &'a Record,
+        code: &'a dyn Code,
         needed: Option<&'a [EventId]>,
         is_timing: bool,
     ) -> Findings<'a> {
         let requests: Vec<_> = record.requests.iter().filter(|it| failure.requests.contains(&it.invoked)).collect();
         let last = EventId(record.events.len() as u32 - 1);
         let is_served = requests.iter().any(|request| request.outcome == Outcome::Served);
-        let end = requests.iter().map(|request| request.event_by(last)).max().filter(|_| is_served).unwrap_or(last);
+        let last_answer = requests.iter().map(|request| request.event_by(last)).max().unwrap_or(last);
+        let end = if is_served { last_answer } else { last };
         let mut findings = Findings {
             session,
             failure,
@@ -99,56 +101,29 @@ impl<'a> Findings<'a> {
     }
 
     fn add_causes(&mut self, is_wait: bool) {
-        let Findings { session, failure, outline, .. } = self;
-        let record = outline.record;
-        let mut unserved = self.requests.clone();
-        unserved.extend(
-            record.requests.iter().filter(|it| it.answered.is_none() && failure.events().contains(&it.invoked)),
-        );
-        unserved.dedup_by_key(|request| request.invoked);
-        let is_about_requests = is_wait && (!unserved.is_empty() || failure.is_deadlock());
-        let values = if is_about_requests { Vec::new() } else { outline.add_spread(&self.held) };
-        self.bug = blame(*session, failure, outline);
-        if let Some(bug) = &self.bug {
-            let mut affected = bug.affected(record);
-            affected.retain(|nth| outline.code.change_text(record, &record[(bug.event, *nth)]).is_some());
-            let first: Vec<_> = affected.into_iter().map(Output::Change).collect();
-            if let Some(step) = outline.add(bug.event, None, REQUIRED) {
-                step.outputs.retain(|output| !first.contains(output));
-                step.outputs.splice(..0, first);
-            }
-        }
-        self.blamed = self.bug.as_ref().map(|it| it.bug).or_else(|| blamed_bug(*session, failure));
+        let unserved = self.unserved();
+        let is_about_requests = is_wait && (!unserved.is_empty() || self.failure.is_deadlock());
+        let is_final = is_wait || self.requests.iter().any(|request| request.is_final);
+        let values = if is_about_requests { Vec::new() } else { self.outline.add_spread(&self.held) };
+        self.add_bug();
+        let outline = &mut self.outline;
         if is_about_requests {
             self.waits = outline.add_waits(unserved);
         }
-        for event in outline.needed.unwrap_or_default() {
-            let distance = match record[*event].input {
-                Input::Fault(index) if record.faults[index].is_scheduling() => continue,
-                Input::Fault(index) => {
-                    outline.add_fault(&record.faults[index], FAR);
-                    continue;
-                }
-                Input::Request(_) => FAR,
-                _ => BACKGROUND,
-            };
-            outline.add(*event, None, distance);
-        }
+        outline.add_needed();
         outline.add_makers();
-        let is_final = is_wait || self.requests.iter().any(|request| request.is_final);
         let loss = outline.origin(&values, is_final).map(|(_, origin)| origin);
         outline.add_dependencies(matches!(loss, Some(Origin::Lost(..) | Origin::Unsaved(_) | Origin::Dropped(_))));
-        if is_wait && (!is_about_requests || failure.is_liveness) {
-            let nodes: BTreeSet<_> = self.held.iter().filter_map(|held| held.node).chain(failure.nodes()).collect();
+        if is_wait && (!is_about_requests || self.failure.is_liveness) {
+            let nodes: BTreeSet<_> =
+                self.held.iter().filter_map(|held| held.node).chain(self.failure.nodes()).collect();
             outline.add_routines(&Vec::from_iter(nodes));
         }
         outline.add_elections();
-        self.origin = match (&self.bug, self.waits.first()) {
-            (Some(bug), _) => Some((bug.event, Origin::Bug)),
-            (None, _) if self.blamed.is_some() => None,
-            (None, Some(Wait { request, dead_end, .. })) if request.answered.is_none() => {
-                let at_once = record[request.asked].sent.is_empty().then_some(request.asked);
-                dead_end.or(at_once).map(|event| (event, Origin::DeadEnd(request)))
+        self.origin = match self.waits.first() {
+            _ if self.blamed.is_some() => self.bug.as_ref().map(|bug| (bug.event, Origin::Bug)),
+            Some(wait) if wait.request.answered.is_none() => {
+                wait.dead_end.map(|event| (event, Origin::DeadEnd(wait.request)))
             }
             _ => outline.origin(&values, is_final),
         };
@@ -160,6 +135,34 @@ impl<'a> Findings<'a> {
         outline.remove_idle();
         if outline.steps.is_empty() {
             outline.add(outline.end, None, REQUIRED);
+        }
+    }
+
+    /// The operations of the contradiction, or else the open requests that its evidence begins.
+    fn unserved(&self) -> Vec<&'a Request> {
+        if !self.requests.is_empty() {
+            return self.requests.clone();
+        }
+        let events = self.failure.events();
+        self.outline.record.requests.iter().filter(|it| it.answered.is_none() && events.contains(&it.invoked)).collect()
+    }
+
+    /// Adds the step in which a bug acts, with the changes that it affects before all others.
+    fn add_bug(&mut self) {
+        let Findings { session, failure, outline, .. } = self;
+        let record = outline.record;
+        self.bug = blame(*session, failure, outline);
+        self.blamed = self.bug.as_ref().map(|it| it.bug).or_else(|| blamed_bug(*session, failure));
+        let Some(bug) = &self.bug else { return };
+        let mut first = Vec::new();
+        for nth in bug.affected(record) {
+            if outline.code.change_text(record, &record[(bug.event, nth)]).is_some() {
+                first.push(Output::Change(nth));
+            }
+        }
+        if let Some(step) = outline.add(bug.event, None, REQUIRED) {
+            step.outputs.retain(|output| !first.contains(output));
+            step.outputs.splice(..0, first);
         }
     }
 

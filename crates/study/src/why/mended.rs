@@ -77,7 +77,10 @@ pub(super) fn blame(session: &dyn Session, failure: &Failure, outline: &Outline)
     // No excerpt shows a failure that is about time. Then the bug counts if the run is well without it. Its first effect
     // may be harmless, so the same lines in a step of the contradiction come first.
     let all: Vec<EventId> = (0..=outline.end.0).map(EventId).collect();
-    let found = divergence(session, &mut *excerpts, &all, &|_| false).filter(|_| is_cured(session, failure))?;
+    let found = divergence(session, &mut *excerpts, &all, &|_| false)?;
+    if !is_cured(session, failure) {
+        return None;
+    }
     let mut conflicts =
         outline.steps.range(found.event..).filter(|(_, step)| step.is_conflict).map(|(event, _)| *event);
     let event =

@@ -108,7 +108,9 @@ impl Edit {
         if let Edit::Arrives(id) | Edit::Sooner(id, _) = self {
             outline.add_sender(id, BACKGROUND);
         }
-        if let Some(event) = self.event(outline).filter(|_| !matches!(self, Edit::Without(_))) {
+        if let Some(event) = self.event(outline)
+            && !matches!(self, Edit::Without(_))
+        {
             outline.add(event, None, REQUIRED);
         }
     }

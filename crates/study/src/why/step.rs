@@ -37,9 +37,10 @@ pub struct Step {
 pub fn steps(session: &dyn Session, events: &[EventId]) -> Vec<Step> {
     let trace = session.trace();
     let events: BTreeSet<EventId> = events.iter().copied().filter(|event| event.0 < trace.len()).collect();
-    let Some(last) = events.last().filter(|_| Capabilities::of(session.scenario()).can_replay) else {
+    let Some(last) = events.last() else { return Vec::new() };
+    if !Capabilities::of(session.scenario()).can_replay {
         return Vec::new();
-    };
+    }
     let mut wanted = BTreeSet::new();
     for event in &events {
         wanted.extend(std::iter::successors(Some(*event), |it| trace.event(*it)?.before.some()).take(1 + EARLIER));

@@ -27,7 +27,9 @@ pub(super) fn pair_replies(record: &mut Record) {
 pub(super) fn hide_clients(record: &mut Record) {
     let mut replies = BTreeMap::new();
     for (id, message) in (0..).map(MsgId).zip(&record.messages) {
-        if let Some(call) = message.reply_to.filter(|_| message.sender.is_some()) {
+        if let Some(call) = message.reply_to
+            && message.sender.is_some()
+        {
             replies.entry(call).or_insert(id);
         }
     }

@@ -99,7 +99,9 @@ impl Code for Program<'_> {
         let mut all = before.changes(after);
         // A program that has not shown its state since its restart may have anything.
         all.retain(|change| !after.volatile.is_empty() || !before.volatile.contains_key(change.variable()));
-        if let Some(first) = after.get(FIRST).as_u64().filter(|_| after.get(LOG).is_object()) {
+        if let Some(first) = after.get(FIRST).as_u64()
+            && after.get(LOG).is_object()
+        {
             all.retain(|change| ![LOG, FIRST].contains(&change.variable()));
             let first = first.max(before.get(FIRST).as_u64().unwrap_or(0));
             all.splice(..0, changed_entries(before.get(LOG), after.get(LOG), first));
@@ -229,7 +231,9 @@ fn parsed(text: &str) -> Value {
 
 /// A node with a term shows the end of its log as a list. That becomes a table by index, so that entries keep their places.
 fn with_indexed_log(mut shown: Map<String, Value>) -> Map<String, Value> {
-    if let Some(Value::Array(entries)) = shown.get(LOG).filter(|_| shown.contains_key(TERM)).cloned() {
+    if let Some(Value::Array(entries)) = shown.get(LOG).cloned()
+        && shown.contains_key(TERM)
+    {
         let has_placeholder = entries.first().is_some_and(|it| it.is_null() || it.get(TERM).unwrap_or(it) == 0);
         let first = shown.get(FIRST).and_then(Value::as_u64).unwrap_or(0).clamp((!has_placeholder).into(), 1 << 53);
         shown.insert(LOG.to_owned(), (first..).map(|index| index.to_string()).zip(entries).collect());

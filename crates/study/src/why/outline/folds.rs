@@ -6,18 +6,14 @@ use netsplit_sim::EventId;
 use netsplit_text::internal::SharedSort;
 use std::cmp::Reverse;
 
-/// The steps next to the failure may take half as many lines again.
-const fn with_extra(lines: usize) -> usize {
-    lines.saturating_add(lines / 2)
-}
-
 impl Outline<'_> {
-    /// Leaves about so many `lines`. The required steps stay in view whatever their number.
+    /// Leaves about so many `lines`. The required steps stay in view whatever their number, and the near ones may take
+    /// half as many lines again.
     pub fn fold(&mut self, lines: usize) {
         let mut ranked: Vec<_> = self.steps.keys().map(|event| (self.rank(*event), Reverse(*event))).collect();
         ranked.shared_sort_by_key(|it| *it);
         for (nth, (rank, Reverse(event))) in ranked.into_iter().enumerate() {
-            let is_shown = rank == 0 || nth < lines || rank <= NEAR && nth < with_extra(lines);
+            let is_shown = rank == 0 || nth < lines || rank <= NEAR && nth < lines.saturating_add(lines / 2);
             self.steps.entry(event).or_default().is_folded = !is_shown;
         }
     }

@@ -8,6 +8,7 @@ mod recorded;
 pub(super) mod slice;
 pub(super) mod spread;
 pub(super) mod steps;
+mod variables;
 pub(super) mod waits;
 
 pub(super) use steps::Outline;

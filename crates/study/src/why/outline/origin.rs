@@ -7,8 +7,9 @@ use crate::why::changes::{Change, changes};
 use crate::why::code::{Output, Source};
 use crate::why::record::request::Request;
 use crate::why::record::{ChangeId, Input, Record};
-use crate::why::value::{at, is_empty, parts, size};
+use crate::why::value::{at, bare, is_empty, parts, size};
 use netsplit_sim::{EventId, MsgId};
+use serde_json::Value;
 
 /// What happens in the step at which a failure begins.
 #[derive(Clone, Copy)]
@@ -70,7 +71,9 @@ impl<'a> Outline<'a> {
                 return Some((crash, Origin::Unsaved(value.request)));
             }
             // Nobody can see whether a sum has a part.
-            if let Some(event) = value.ignored.filter(|_| !value.written.is_delta || reads_nothing) {
+            if let Some(event) = value.ignored
+                && (!value.written.is_delta || reads_nothing)
+            {
                 return Some((event, Origin::Ignored(value.request)));
             }
             if let Some(id) = value.lost {
@@ -138,7 +141,9 @@ impl<'a> Outline<'a> {
                 .iter()
                 .any(|sent| record[*sent].kind == record[id].kind && record[*sent].json == record[id].json);
             output = match self.code.sources(record, event, output).map(|sources| sources.data).as_deref() {
-                Some([Source::Field(name)]) => Some(Output::Field(id, name)),
+                Some([Source::Field(name)]) if is_copy(record, event, output, &record[id].fields()[name]) => {
+                    Some(Output::Field(id, name))
+                }
                 // An answer that was kept until the request was complete.
                 Some([Source::Variable(name)]) if output == Some(Output::Answer) => {
                     let writer =
@@ -156,6 +161,16 @@ impl<'a> Outline<'a> {
         }
         event
     }
+}
+
+/// Whether an output is a field of the received message as it came, or one of its parts, and not computed from it.
+fn is_copy(record: &Record, event: EventId, output: Option<Output>, field: &Value) -> bool {
+    let value = match output {
+        Some(Output::Change(nth)) => record[(event, nth)].new.clone(),
+        Some(Output::Field(id, name)) => record[id].fields()[name].clone(),
+        _ => record.answered_in(event).find_map(|request| parts(&request.answer).next()).cloned().unwrap_or_default(),
+    };
+    bare(&value) == bare(field) || parts(field).any(|part| *part == value)
 }
 
 /// If a change brings back a record that a crash had taken, but with one part different: that difference.

@@ -149,9 +149,10 @@ impl Slice<'_, '_> {
             return;
         }
         self.reach_sender(event, None, distance + DECISION);
-        let Some(node) = record[event].node.filter(|_| distance == REQUIRED) else {
+        let Some(node) = record[event].node else { return };
+        if distance > REQUIRED || self.is_explained {
             return;
-        };
+        }
         let variables = &record.variables[node.index()];
         for name in variables.keys() {
             match record.last_change(event, &[TreeStep::Key(name.clone())]) {

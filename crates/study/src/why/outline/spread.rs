@@ -149,7 +149,10 @@ impl<'a> Outline<'a> {
         for (node, gains) in gained {
             // Without the needed events, nothing else leads to the node that stores the value.
             let is_store = self.needed.is_none() && self.code.sources(record, gains[0].0, None).is_some();
-            for gain in gains.into_iter().take(MOST_GAINS).filter(|_| is_store || nodes.contains(&node)) {
+            if !is_store && !nodes.contains(&node) {
+                continue;
+            }
+            for gain in gains.into_iter().take(MOST_GAINS) {
                 self.add_change(gain, if is_store || Some(node) == reader { CLOSE } else { RELATED });
             }
         }

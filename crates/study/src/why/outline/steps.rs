@@ -14,6 +14,9 @@ pub(in crate::why) const FAR: u32 = 6;
 /// The step only closes a gap between others.
 pub(in crate::why) const BACKGROUND: u32 = 10;
 
+/// A token that goes round for ever has no first sender. So with this many steps, no more gaps are closed.
+const MOST_STEPS: usize = 2_000;
+
 /// An event that is a step.
 #[derive(Default)]
 pub(in crate::why) struct Chosen {
@@ -45,7 +48,8 @@ pub(in crate::why) struct Outline<'a> {
 impl Outline<'_> {
     /// Makes an event a step, or brings it nearer. Nothing for an event that no story tells.
     pub fn add(&mut self, event: EventId, output: Option<Output>, distance: u32) -> Option<&mut Chosen> {
-        if event > self.end || self.record[event].input == Input::Outside {
+        let is_full = distance >= BACKGROUND && self.steps.len() >= MOST_STEPS && !self.steps.contains_key(&event);
+        if is_full || event > self.end || self.record[event].input == Input::Outside {
             return None;
         }
         let step = self.steps.entry(self.record.handler(event)).or_insert(Chosen { distance, ..Chosen::default() });

@@ -91,7 +91,8 @@ impl<'a> Outline<'a> {
         if let Some((id, event)) = dead_ends.last() {
             self.add(*event, record[*id].is_lost.then_some(Output::Message(*id)), NEAR);
         }
-        let dead_end = dead_ends.last().map(|(_, event)| *event);
+        let at_once = record[request.asked].sent.is_empty().then_some(request.asked);
+        let dead_end = dead_ends.last().map(|(_, event)| *event).or(at_once);
         Wait { request, last_sent, unanswered, dead_end }
     }
 
