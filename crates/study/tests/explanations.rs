@@ -612,7 +612,7 @@ on job(name) from p { tray += [name]; send ack() to p; start timer work in 50ms 
 on ack() { stop timer retry }
 on timer retry { }
 on timer work { tray = []; printed += 1 }
-eventually twice { if nodes[1].up and nodes[1].printed < 2 { fail \"waits\" at nodes[0] } }
+eventually twice { if nodes[1].printed != 2 { fail \"waits\" at nodes[0] } }
 ";
     let story = lines(&explained(of_script(script, &adds(&["a"])), "twice").1);
     assert!(story.contains("stops its timer `retry`") && !story.contains("loses"), "{story}");
@@ -635,5 +635,22 @@ invariant few { if nodes[0].up and nodes[0].laps > 2100 { fail \"is dizzy\" at n
     let until = netsplit_sim::Time::ZERO + netsplit_sim::Span::secs(30);
     let (_, why) = explained(Scenario { until, ..of_script(script, "") }, "few");
     assert_eq!((why.steps.len(), story_of(&why).steps.len()), (7, 2_000));
-    assert_eq!(story_of(&why).origin.en, "The value of step 2000 is first made in step 1999.");
+    assert_eq!(story_of(&why).origin.en, "The value of step 2000 comes from step 1999.");
+}
+
+#[test]
+fn a_node_that_is_down_does_not_crash_again() {
+    let faults = r#"{ at = "50ms", crash = "n2" }, { at = "190ms", crash = "n2" }, { at = "200ms", restart = "n2" }"#;
+    let story = lines(&explained(of_script(COPIED, &format!("{PUT_AND_GET}, {faults}")), "linearizable").1);
+    assert_eq!(story.matches("n2 crashes").count(), 1, "{story}");
+}
+
+#[test]
+fn a_loss_that_only_renumbers_messages_is_no_trigger() {
+    let greeting =
+        "on start { if me == nodes[1] { send hello() to peers } }\non hello() from p { send hi() to p }\non hi() { }\n";
+    let losses = r#"{ at = "1ms", drop = { from = "n2", to = "n1", nth = 0 } }, { at = "101ms", drop = { from = "n1", to = "n2", nth = 0 } }"#;
+    let (_, why) =
+        explained(of_script(&format!("{COPIED}{greeting}"), &format!("{PUT_AND_GET}, {losses}")), "linearizable");
+    says(change(&why), &["The trigger: if n1's `copy` to n2"]);
 }

@@ -18,8 +18,7 @@ use netsplit_text::line;
 use netsplit_text::words::Misspelt;
 use std::io::Write;
 
-const LEGEND: &str =
-    "! is in the contradiction, > is the decisive step, * is a trigger. `--steps N` opens folds, `--all` adds details";
+const LEGEND: &str = "! is in the contradiction, > loses or makes its value, * is a trigger. `--steps N` opens folds, `--all` adds details";
 const NO_EVENTS: &str = "no set of events is enough: the cause is timing, or a message that never arrived";
 
 /// Says why, in causal order.

@@ -203,7 +203,7 @@ impl<'a> Search<'a> {
             let edit = Edit::Without(fault.event);
             match self.play(edit) {
                 Some(trial) if trial.fails => {}
-                Some(trial) if !fault.is_scheduling() => {
+                Some(trial) if !fault.is_scheduling() && !self.spares_another(fault, &*trial.session) => {
                     found.faults.push(fault.event);
                     if !flaws(&*trial.session).is_empty() {
                         found.has_other_flaws = true;
@@ -221,6 +221,21 @@ impl<'a> Search<'a> {
             });
         }
         found
+    }
+
+    /// Whether a later fault misses its message in a run without this one, because that message has another number there.
+    fn spares_another(&self, removed: &Fault, other: &dyn Session) -> bool {
+        let later = self.outline.record.faults.iter().filter(|it| it.event > removed.event && !it.is_scheduling());
+        let identity = |mail: &MessageRow| (mail.name.from, mail.name.to, mail.tag.name, mail.sent);
+        for hit in later.filter_map(|fault| self.session.trace().message(fault.message?)) {
+            let all = other.trace().messages_in(0..other.trace().sent());
+            let names: Vec<_> =
+                all.filter(|(_, mail)| identity(mail) == identity(hit)).map(|(_, mail)| mail.name).collect();
+            if !names.is_empty() && !names.contains(&hit.name) {
+                return true;
+            }
+        }
+        false
     }
 
     fn losses_and_races(&self) -> Vec<Edit> {

@@ -134,6 +134,13 @@ impl Recorder<'_> {
                 .binary_search_by_key(&event, |it| it.invoked)
                 .map_or(Input::Outside, Input::Request);
         }
+        // A node that is down cannot crash, and one that runs cannot restart.
+        let mut own = self.record.faults.iter().filter(|it| it.nodes == fault.aim.nodes);
+        let is_down =
+            own.rfind(|it| it.is_crash() || it.kind == InterventionKind::Restart).is_some_and(Fault::is_crash);
+        if fault.kind == if is_down { InterventionKind::Crash } else { InterventionKind::Restart } {
+            return Input::Outside;
+        }
         self.record.faults.push(Fault {
             event,
             kind: fault.kind,

@@ -7,7 +7,7 @@ use crate::why::changes::Change;
 use crate::why::record::request::KEY;
 use crate::why::record::{Input, Record};
 use crate::why::text::{Detail, part, same};
-use crate::why::value::{bare, parts, shortened};
+use crate::why::value::{bare, contains, parts, shortened};
 use netsplit_protocols::any::AnyRecording;
 use netsplit_run::internal::held::main_source;
 use netsplit_run::program::internal::{
@@ -106,9 +106,13 @@ impl Code for Program<'_> {
             let first = first.max(before.get(FIRST).as_u64().unwrap_or(0));
             all.splice(..0, changed_entries(before.get(LOG), after.get(LOG), first));
         }
-        // Files mostly repeat the shown state.
+        // Files mostly repeat the shown state, unless they hold a number of their own.
         if all.iter().any(|change| after.volatile.contains_key(change.variable())) {
-            all.retain(|change| !after.durable.contains_key(change.variable()));
+            let is_news = |change: &Change| {
+                let is_shown = after.volatile.values().any(|shown| contains(shown, &bare(&change.new)));
+                change.new.is_number() && (change.path.len() == 1 || !is_shown)
+            };
+            all.retain(|change| !after.durable.contains_key(change.variable()) || is_news(change));
         }
         all
     }
@@ -178,6 +182,11 @@ impl Code for Program<'_> {
                 let preferred = if has_loss { CallKind::Send } else { CallKind::Reply };
                 let sent = (!record[*event].sent.is_empty()).then_some(preferred);
                 wording.line = code.main_line(sent).and_then(|number| self.line(number));
+            }
+            if record.received(*event).is_some()
+                && record.before(*event).next().is_some_and(|it| record.crash_before(it).is_some())
+            {
+                wording.remark = Some(told!("its program starts only in this step", "其程序到这一步才启动"));
             }
             if self.is_stale(record, *event) == Some(true) {
                 wording.remark = Some(told!("that answer is stale", "该响应已过期"));

@@ -95,11 +95,12 @@ impl Outline<'_> {
         let mut ghosts = Vec::new();
         for (name, value) in &reads.ghosts {
             let value = tree(value, session.names());
-            // A flag only says when the check applies.
-            if !reads.is_liveness && (value.is_number() || !is_empty(&value)) && !value.is_boolean() {
+            if !reads.is_liveness && (value.is_number() || !is_empty(&value)) {
                 ghosts.push((*name, value));
             }
         }
+        // A flag only says since when the check applies.
+        ghosts.shared_sort_by_key(|(_, value)| value.is_boolean());
         let mut all = Vec::new();
         for (node, name, value) in &read {
             let others = read.iter().filter(|other| other.1 == *name).map(|other| &other.2);
@@ -117,10 +118,11 @@ impl Outline<'_> {
             let rivals: Vec<&Value> = read.iter().map(|(.., value)| value).collect();
             let mut held = Held::new(None, name, value, remembered_part(value, &rivals));
             held.since = remembered_at(session, failure, name, &held);
-            if let Some(event) = held.since {
-                self.add_fact(event, REQUIRED);
+            let is_set_at_start = held.since.is_none_or(|event| self.record[event].input == Input::Start);
+            if !(value.is_boolean() && is_set_at_start) {
+                held.since.into_iter().for_each(|event| self.add_fact(event, REQUIRED));
+                all.push(held);
             }
-            all.push(held);
         }
         if !reads.is_liveness && !self.steps.contains_key(&self.record.handler(self.end)) {
             self.add_fact(self.end, REQUIRED);

@@ -1,6 +1,6 @@
 //! Decides which steps stay in view. The others are folded into the next one that does.
 
-use super::steps::{NEAR, Outline, RELATED};
+use super::steps::{FAR, NEAR, Outline, RELATED};
 use crate::why::record::Input;
 use netsplit_sim::EventId;
 use netsplit_text::internal::SharedSort;
@@ -34,7 +34,7 @@ impl Outline<'_> {
             && (step.distance > NEAR || record.received(event).is_none())
             && (only_sends || record.is_at_client(event))
         {
-            step.distance + RELATED
+            step.distance + if record.received(event).is_some() { RELATED } else { FAR }
         } else {
             step.distance
         }

@@ -130,6 +130,7 @@ impl Outline<'_> {
         self.add_senders();
         self.add_causes_of_losses();
         self.add_crashes_and_repairs();
+        self.add_lost_writes();
         self.choose_variables();
         self.add_senders();
         self.add_crashes_and_repairs();
@@ -193,6 +194,21 @@ impl Outline<'_> {
                 && self.steps.contains_key(&fault.event)
             {
                 self.add(repair, None, BACKGROUND);
+            }
+        }
+    }
+
+    /// Adds the writes that the last crash undoes, if that crash is required. Other code says which of them it reads.
+    fn add_lost_writes(&mut self) {
+        let record = self.record;
+        let is_required = |crash: &Fault| self.steps.get(&crash.event).is_some_and(|step| step.distance == REQUIRED);
+        let Some(&restart) = self.steps.keys().rfind(|event| record.crash_before(**event).is_some_and(is_required))
+        else {
+            return;
+        };
+        if self.code.has_hidden_state() {
+            for write in record[restart].changes.iter().filter_map(|change| record.last_change(restart, &change.path)) {
+                self.add_change(write, FAR);
             }
         }
     }

@@ -17,6 +17,8 @@ use std::collections::{BTreeMap, BTreeSet};
 const MOST_VALUES: usize = 3;
 /// So many events in which a node gains a copy of one are told.
 const MOST_GAINS: usize = 4;
+/// So many messages are told after the last one that carries it.
+const MOST_SUCCESSORS: usize = 2;
 
 /// A value that is followed, and where it ends.
 pub(in crate::why) struct Followed<'a> {
@@ -189,13 +191,33 @@ impl<'a> Outline<'a> {
                     self.add_sender(sent[0], if value.is_central || record[sent[0]].is_lost { NEAR } else { FAR });
                     self.add_sender(*last, FAR);
                     self.add_route(reached[&record[*last].from], &reached);
-                    value.lost = Some(*last).filter(|last| record[*last].is_lost);
+                    if record[*last].is_lost {
+                        value.lost = Some(*last);
+                        self.add_successors(*last);
+                    }
                 }
                 // It is never sent there, so the story shows how far it gets.
                 (None, None) if value.is_missing && value.is_central && self.needed.is_none() => {
                     self.add_route(reached.values().copied().max().unwrap_or(self.end), &reached);
                 }
                 _ => {}
+            }
+        }
+    }
+
+    /// Adds the next messages of the same type that get through a lost one's link, and the replies. They show why its value is
+    /// not sent again.
+    fn add_successors(&mut self, lost: MsgId) {
+        let record = self.record;
+        let end = self.end;
+        let Message { from, to, kind, .. } = &record[lost];
+        let later =
+            record.messages[lost.index()..].iter().filter(|it| (&it.from, &it.to, &it.kind) == (from, to, kind));
+        for arrival in later.filter_map(|it| it.arrival_by(end)).take(MOST_SUCCESSORS) {
+            // Where nothing is acknowledged, a later message says nothing about an earlier one.
+            if let Some(reply) = record[arrival].sent.iter().find(|id| record[**id].to == *from) {
+                self.add(arrival, None, RELATED);
+                self.add(record[*reply].arrival.unwrap_or(arrival), None, FAR);
             }
         }
     }

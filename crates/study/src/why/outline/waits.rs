@@ -116,7 +116,7 @@ impl<'a> Outline<'a> {
         }
     }
 
-    /// Adds the last event that stops a timer of a node, if that timer never expires again. A program has one for all its own.
+    /// Adds the last event that stops a timer of a user's script, if that timer never expires again.
     fn add_stopped_timer(&mut self, node: NodeId) {
         let record = self.record;
         let mut later = Vec::new();
@@ -124,6 +124,7 @@ impl<'a> Outline<'a> {
             if let Some(timer) = record[event].stopped
                 && !later.contains(&Input::Timer(timer))
                 && !self.code.has_hidden_state()
+                && !self.code.is_narrated()
                 && let Some(step) = self.add(event, None, NEAR)
             {
                 step.stopped = Some(timer);

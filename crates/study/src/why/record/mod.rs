@@ -62,7 +62,7 @@ pub(super) enum Input {
     Continues(EventId),
     /// A real process acts, and its recording does not say on what.
     Unknown,
-    /// It is no part of any story: a test's own client does something.
+    /// It is no part of any story: a test's own client does something, or an intervention has no effect.
     #[default]
     Outside,
 }

@@ -59,7 +59,7 @@ pub(in crate::why) fn origin_text(outline: &Outline, event: EventId, origin: Ori
         }
         Origin::Made => {
             let last = outline.number(outline.last_conflict()?)?;
-            told!("The value of step {last} is first made in step {step}.", "第 {last} 步的值最早产生于第 {step} 步。")
+            told!("The value of step {last} comes from step {step}.", "第 {last} 步的值来自第 {step} 步。")
         }
     })
 }

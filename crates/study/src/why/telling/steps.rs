@@ -72,7 +72,9 @@ pub(in crate::why) fn input_text(record: &Record, event: EventId, wording: &Word
         (Input::Unknown, _) => same(node),
         (Input::Start, _) => told!("{node} starts", "{node} 启动"),
         (Input::Continues(earlier), _) => told!("{node} finishes {earlier}", "{node} 完成 {earlier}"),
-        (Input::Message(_) | Input::Outside, _) => told!("{node} acts as a client", "{node} 作为客户端行动"),
+        (Input::Message(_) | Input::Outside, _) => {
+            told!("{node} runs none of the code under test", "{node} 没有运行被测代码")
+        }
     }
 }
 
