@@ -278,7 +278,7 @@ test("a stale answer of seq-kv is a step", LONG, () => {
       const cas = { type: "cas", key: "sum", from, to: from + body.delta, create_if_not_exists: true };
       if ((await call("seq-kv", cas)).type === "cas_ok") break;
     }`;
-  assert.match(storyOf(handle, "-w g-counter --node-count 5 --time-limit 2 --rate 20"), /that answer is stale, for sum is \d+/);
+  assert.match(storyOf(handle, "-w g-counter --node-count 5 --time-limit 2 --rate 20"), /key\(sum\) = (\d+): sends read_ok\(value: (?!\1\))\d+\) to n\d; that answer is stale/);
 });
 
 /** Its first request takes it through a sleep, a timeout, a `then` and a timer, which throws. */
