@@ -198,18 +198,20 @@ impl Outline<'_> {
         }
     }
 
-    /// Adds the writes that the last crash undoes, if that crash is required. Other code says which of them it reads.
+    /// Adds the writes that the last crash undoes, if that crash is required. Only for code with hidden state, which
+    /// does not say what it reads.
     fn add_lost_writes(&mut self) {
+        if !self.code.has_hidden_state() {
+            return;
+        }
         let record = self.record;
         let is_required = |crash: &Fault| self.steps.get(&crash.event).is_some_and(|step| step.distance == REQUIRED);
         let Some(&restart) = self.steps.keys().rfind(|event| record.crash_before(**event).is_some_and(is_required))
         else {
             return;
         };
-        if self.code.has_hidden_state() {
-            for write in record[restart].changes.iter().filter_map(|change| record.last_change(restart, &change.path)) {
-                self.add_change(write, FAR);
-            }
+        for write in record[restart].changes.iter().filter_map(|change| record.last_change(restart, &change.path)) {
+            self.add_change(write, FAR);
         }
     }
 

@@ -205,8 +205,8 @@ impl<'a> Outline<'a> {
         }
     }
 
-    /// Adds the next messages of the same type that get through a lost one's link, and the replies. They show why its value is
-    /// not sent again.
+    /// Adds the next messages of the same type that arrive on the same link, and their replies. They show why the lost value
+    /// is not sent again.
     fn add_successors(&mut self, lost: MsgId) {
         let record = self.record;
         let end = self.end;
