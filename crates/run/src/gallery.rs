@@ -10,8 +10,8 @@ use std::sync::OnceLock;
 /// The scenarios that are not part of the program, by their full names.
 static SHELF: OnceLock<Vec<(&'static str, &'static str)>> = OnceLock::new();
 
-/// The name of each protocol's first scenario: a short run with one fault.
-pub(crate) const INTRO: &str = "intro";
+/// The names of the short runs with one fault that introduce a protocol. It opens on its overview, if it has one.
+pub(crate) const INTROS: [&str; 2] = ["overview", "intro"];
 
 /// What stands before each scenario in the text that [`shelve`] takes.
 const MARK: char = '\u{1e}';
@@ -70,7 +70,7 @@ pub fn of(about: &'static About) -> impl Iterator<Item = Entry> {
 
 /// The full name of the scenario that the page opens if its address names none. It has no faults, so that people can add theirs.
 pub fn first() -> String {
-    entries().find(|entry| entry.name != INTRO).map_or_else(String::new, |entry| entry.full_name())
+    entries().find(|entry| !INTROS.contains(&entry.name)).map_or_else(String::new, |entry| entry.full_name())
 }
 
 /// The scenario of that full name.

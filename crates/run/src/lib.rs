@@ -53,9 +53,10 @@ pub mod internal {
     pub use capabilities::{Capabilities, LOG};
     pub use netsplit_protocols::script::internal::{NO_MISTAKES, RunMistake, has_exceeded_event_limit, mistake};
 
-    /// Whether a scenario is the short one that its protocol opens on.
+    /// Whether a scenario is a short one that introduces its protocol.
     pub fn is_intro(scenario: &crate::Scenario) -> bool {
-        scenario.name.split_once('/') == Some((&scenario.protocol, crate::gallery::INTRO))
+        let Some((protocol, name)) = scenario.name.split_once('/') else { return false };
+        protocol == scenario.protocol && crate::gallery::INTROS.contains(&name)
     }
 
     /// Reads the table `name` of a file as a lesson's `[show]` for a scenario.

@@ -59,7 +59,7 @@ fn every_protocol_opens_on_a_short_intro_in_which_it_copes_with_a_fault() {
         if scenario.script().is_some() {
             continue;
         }
-        assert_eq!(first.name, "intro", "{name}");
+        assert!(netsplit_run::internal::is_intro(scenario), "{name}");
         assert!(session.cursor().events <= MOST_EVENTS, "{name} has {} events", session.cursor().events);
         assert!(SECONDS_OF_WATCHING.contains(&(scenario.until.0 / scenario.pace.0)), "{name} needs another pace");
         assert!(has_fault(&*session), "nothing is lost, late or down in {name}");

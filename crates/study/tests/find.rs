@@ -11,7 +11,8 @@ use netsplit_study::find::{Lexicon, Pattern, Pursued, Pursuit, Query, Way, match
 /// The calm scenario of every protocol that has one, played for so many events.
 fn runs(events: u32) -> Vec<Box<dyn Session>> {
     let first = |about: &&netsplit_protocols::About| {
-        let entry = gallery::entries().find(|entry| entry.about.name == about.name && entry.name != "intro")?;
+        let entry = gallery::entries()
+            .find(|entry| entry.about.name == about.name && !matches!(entry.name, "overview" | "intro"))?;
         let mut session = open(entry.scenario().expect("the gallery is right")).expect("it plays");
         let until = session.scenario().until;
         while session.cursor().events < events && session.cursor().time < until {

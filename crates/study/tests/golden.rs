@@ -23,7 +23,7 @@ fn runs_come_to_what_they_did_before() {
         let until = session.scenario().until;
         play(&mut *session, until, u32::MAX);
         runs.push_str(&format!("{name}: {}\n", verdicts(&*session)));
-        if entry.name != "intro" {
+        if !netsplit_run::internal::is_intro(session.scenario()) {
             lengths.entry(entry.about.name).or_default().push((session.cursor().events, name));
         }
     }
