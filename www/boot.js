@@ -141,7 +141,9 @@ async function load() {
     fail("scenarios", error);
     throw error;
   });
-  const [program, module] = await Promise.all([import(at("js").href), compile(), scenarios]);
+  // Drawings measure each text once, so the typeface must be there first. If it fails, the system's font serves.
+  const typeface = document.fonts.load('1em "Inter Latin"').catch(() => {});
+  const [program, module] = await Promise.all([import(at("js").href), compile(), scenarios, typeface]);
   await program.default({ module_or_path: module });
 }
 

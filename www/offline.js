@@ -6,7 +6,7 @@ const FILES = [];
 const VERSION = "netsplit-none";
 
 /** A file with a digest in its name never changes. Trunk leaves out a digest's leading zeros. */
-const NAMED = /^[^/]+-[0-9a-f]{1,16}(_bg)?\.(css|js|txt|wasm)$/;
+const NAMED = /^[^/]+-[0-9a-f]{1,16}(_bg)?\.(css|js|txt|wasm|woff2)$/;
 /** A host that has not sent a file after this long is silent... */
 const PATIENCE_MS = 3000;
 /** ...and is not asked again for this long, so that a page waits once and not for each file. */

@@ -28,10 +28,9 @@ impl Font {
         match self {
             Font::Small => Cow::from(&fonts.small),
             Font::SmallStrong => Cow::from(&fonts.small_strong),
-            Font::Name => Cow::from(&fonts.name),
+            Font::Name | Font::Data => Cow::from(&fonts.name),
             Font::Caption => Cow::from(fonts.name.replacen("13px", "15px", 1)),
             Font::Large => Cow::from(fonts.name.replacen("13px", "20px", 1)),
-            Font::Data => Cow::from(fonts.figures_strong.replacen("12px", "13px", 1)),
         }
     }
 

@@ -12,6 +12,7 @@ mod folds;
 pub mod geometry;
 pub mod lanes;
 mod lesson_step;
+mod marks;
 pub mod measures;
 pub(crate) mod metrics;
 pub mod operations;

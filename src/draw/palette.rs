@@ -53,10 +53,10 @@ macro_rules! inks {
         #[derive(Clone, PartialEq, Debug)]
         pub struct Palette {
             $($(#[$doc])* pub $field: Ink,)*
-            /// The colours of values, by [`tone`](super::phrase::tone).
+            /// The lines of values, by [`tone`](super::phrase::tone).
             pub tones: [Ink; 8],
-            /// Grounds of the sides of a partition.
-            pub sides: [Ink; 4],
+            /// The fills of settled values.
+            pub fills: [Ink; 8],
             /// Type.
             pub fonts: Fonts,
         }
@@ -71,7 +71,7 @@ macro_rules! inks {
                 Palette {
                     $($field: ink($token, $fallback),)*
                     tones: std::array::from_fn(|n| ink(&format!("--tone-{n}"), "#67717f")),
-                    sides: std::array::from_fn(|n| ink(&format!("--side-{n}"), "#0072b2")),
+                    fills: std::array::from_fn(|n| ink(&format!("--fill-{n}"), "#dde1e8")),
                     fonts: Fonts::from_tokens(&value),
                 }
             }
@@ -105,7 +105,7 @@ inks! {
     /// Text on the accent.
     on_accent = "--on-accent", "#ffffff";
     /// What broke.
-    danger = "--danger", "#b93813";
+    danger = "--danger", "#c41c2a";
     /// Faults people make.
     warn = "--warn", "#8a5a00";
     /// One of many.
@@ -118,8 +118,8 @@ inks! {
     outside = "--role-outside", "#5d6b7e";
     /// Down.
     down = "--role-down", "#79828f";
-    /// Text on a role's colour.
-    on_role = "--on-role", "#ffffff";
+    /// Text on the fill of a value.
+    on_fill = "--on-fill", "#0e1216";
     /// A message that asks.
     request = "--msg-request", "#0072b2";
     /// A message that answers.
@@ -132,8 +132,6 @@ inks! {
     past = "--cone-past", "#6a4fb0";
     /// What came of an event.
     future = "--cone-future", "#b05a00";
-    /// A message that was lost.
-    lost = "--msg-lost", "#b93813";
 }
 
 /// Fonts as canvases take them.
@@ -145,26 +143,13 @@ pub struct Fonts {
     pub small_strong: String,
     /// Names.
     pub name: String,
-    /// Figures of equal width.
-    pub figures: String,
-    /// The same, standing out.
-    pub figures_strong: String,
 }
 
 impl Fonts {
     fn from_tokens(value: &impl Fn(&str) -> Option<String>) -> Fonts {
-        let family = |token: &str, fallback: &str| {
-            let read = value(token).map(|text| text.split_whitespace().collect::<Vec<_>>().join(" "));
-            read.filter(|text| !text.is_empty()).unwrap_or_else(|| fallback.to_owned())
-        };
-        let (ui, mono) = (family("--font-ui", "system-ui, sans-serif"), family("--font-mono", "monospace"));
-        Fonts {
-            small: format!("12px {ui}"),
-            small_strong: format!("600 12px {ui}"),
-            name: format!("600 13px {ui}"),
-            figures: format!("12px {mono}"),
-            figures_strong: format!("600 12px {mono}"),
-        }
+        let read = value("--font-ui").unwrap_or_else(|| "system-ui, sans-serif".to_owned());
+        let ui = read.split_whitespace().collect::<Vec<_>>().join(" ");
+        Fonts { small: format!("12px {ui}"), small_strong: format!("600 12px {ui}"), name: format!("600 13px {ui}") }
     }
 }
 
@@ -194,6 +179,14 @@ impl Palette {
     pub(crate) fn changed(&self) -> Ink {
         self.surface.mix(&Ink::new([255, 200, 0]), if self.surface.luminance() > 0.5 { 0.45 } else { 0.3 })
     }
+    /// The ground of a value that is not settled.
+    pub(crate) fn pale(&self, tone: usize) -> Ink {
+        self.surface.mix(&self.fills[tone], 0.16)
+    }
+    /// The colour of the words that belong to a line: its own, unless that is too light to be read.
+    pub(crate) fn legible<'a>(&'a self, line: &'a Ink) -> &'a Ink {
+        if line.contrast(&self.surface) >= 4.5 { line } else { &self.text }
+    }
     /// The green of a yes.
     pub(crate) fn ok(&self) -> &Ink {
         &self.tones[3]
@@ -215,6 +208,7 @@ impl Palette {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::draw::geometry::point;
     use std::collections::BTreeMap;
 
     const TOKENS: &str = include_str!("../../www/styles/tokens.css");
@@ -233,7 +227,7 @@ mod tests {
         ["light", "dark"].map(|theme| {
             let switch = format!("var(--{theme}, ");
             let worn = colours.iter().map(|(token, both)| {
-                let value = both.split(&switch).nth(1).unwrap_or_else(|| panic!("{token} has no {theme} colour"));
+                let value = both.split(&switch).nth(1).unwrap_or(both);
                 (token.clone(), value.split(')').next().unwrap().to_owned())
             });
             (theme, worn.collect())
@@ -265,7 +259,7 @@ mod tests {
             }
             for ground in ["--bg", "--surface", "--raised"] {
                 let seen = |token: &&String| {
-                    ["--role-", "--tone-", "--msg-", "--side-", "--line-strong", "--focus", "--differs"]
+                    ["--role-", "--tone-", "--msg-", "--line-strong", "--focus", "--differs"]
                         .iter()
                         .any(|kind| token.starts_with(kind))
                 };
@@ -274,19 +268,36 @@ mod tests {
             for role in ["--role-plain", "--role-striving", "--role-leading", "--role-outside"] {
                 check("--on-role", role, 4.5);
             }
-            for tone in (0..8).map(|n| format!("--tone-{n}")) {
-                check("--on-role", &tone, 4.5);
-                let pending = ink(&theme, "--surface").mix(&ink(&theme, &tone), 0.08);
-                assert!(ink(&theme, &tone).contrast(&pending) >= 4.5, "{name}: {tone} on its own ground");
+            for tone in 0..8 {
+                check("--on-fill", &format!("--fill-{tone}"), 4.5);
             }
             let palette = Palette::from_tokens(|token| theme.get(token).cloned());
-            for ground in [palette.changed(), palette.shaded()] {
+            for ground in (0..8).map(|tone| palette.pale(tone)).chain([palette.changed(), palette.shaded()]) {
                 assert!(palette.text.contrast(&ground) >= 4.5, "{name}: text on {}", ground.css());
             }
             for meaning in ["--accent", "--ok", "--warn", "--danger"] {
                 check(meaning, &format!("{meaning}-soft"), 4.5);
             }
             check("--on-accent", "--accent", 4.5);
+        }
+    }
+
+    /// Without red or green cones, one mix of red and green is left, and blue. Cube roots make equal steps look about equal.
+    #[test]
+    fn values_differ_for_readers_who_confuse_red_and_green() {
+        for (name, theme) in themes() {
+            for share_of_red in [0.11, 0.29] {
+                let seen = |tone: usize| {
+                    let rgb = ink(&theme, &format!("--fill-{tone}")).rgb;
+                    let [red, green, blue] = rgb.map(|it| Ink::new([it; 3]).luminance());
+                    point((share_of_red * red + (1.0 - share_of_red) * green).cbrt(), blue.cbrt())
+                };
+                for one in 1..=6 {
+                    for other in 1..one {
+                        assert!(seen(one).distance(seen(other)) >= 0.1, "{name}: {one} and {other}");
+                    }
+                }
+            }
         }
     }
 

@@ -187,13 +187,15 @@ impl Ruler<'_> {
         self.surface.upright(|| {
             self.surface.rounded(from.x, from.y, to.x - from.x, to.y - from.y, 4.0);
             self.surface.fill(ground);
-            let font = &self.palette.fonts.figures;
+            let font = &self.palette.fonts.small;
             self.surface.text(text, from.x + 6.0, from.y + 9.0, font, ink, Align::Start);
         });
     }
     /// The corners of such a time, on the screen.
     fn pill_place(&self, x: f64, text: &str) -> (Point, Point) {
-        let width = self.surface.width_of(text, &self.palette.fonts.figures) + 12.0;
+        // Digits differ in width, and the box of a running time must not tremble.
+        let widest = text.replace(|it: char| it.is_ascii_digit(), "0");
+        let width = self.surface.width_of(&widest, &self.palette.fonts.small) + 12.0;
         let from = match self.turned {
             true => point((self.top - width - 2.0).max(1.0), (x - 9.0).min(self.right - 20.0).max(self.left() + 1.0)),
             false => point((x - width / 2.0).min(self.right - width - 2.0).max(self.left() + 2.0), 3.0),

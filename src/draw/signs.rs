@@ -4,7 +4,7 @@
 //! `closePath` gets slower as the path grows.
 
 use super::Surface;
-use super::geometry::{Point, Rect};
+use super::geometry::Point;
 use std::f64::consts::{PI, TAU};
 
 /// A crown: leading. `size` is half its width.
@@ -27,20 +27,6 @@ pub(super) fn person(surface: &Surface, at: Point, size: f64) {
     surface.context().move_to(at.x + size * 0.85, at.y + size);
     surface.context().line_to(at.x - size * 0.85, at.y + size);
     surface.add_arc(at.x, at.y + size, size * 0.85, PI, TAU);
-}
-
-/// A drum that fills a box: a store. To be filled, and then stroked.
-pub(super) fn drum(surface: &Surface, rect: Rect) {
-    let (context, radius) = (surface.context(), (rect.size.y * 0.16).min(8.0));
-    let (top, bottom, half) = (rect.at(0.5, 0.0).y + radius, rect.at(0.5, 1.0).y - radius, rect.size.x / 2.0);
-    // Only a negative radius is an error.
-    let rim = |y: f64, from: f64, to: f64| drop(context.ellipse(rect.middle.x, y, half, radius, 0.0, from, to));
-    context.move_to(rect.middle.x - half, top);
-    rim(top, PI, TAU);
-    rim(bottom, 0.0, PI);
-    context.line_to(rect.middle.x - half, top);
-    context.move_to(rect.middle.x + half, top);
-    rim(top, 0.0, PI);
 }
 
 /// Two chevrons upward: striving to lead. To be stroked.
@@ -153,16 +139,4 @@ pub(super) fn flag(surface: &Surface, at: Point, size: f64) {
     context.move_to(at.x, at.y);
     context.line_to(at.x - size * 0.8, at.y - size * 1.3);
     context.line_to(at.x + size * 0.8, at.y - size * 1.3);
-}
-
-/// The corners of the break between two sides of a partition.
-pub fn zigzag(start: Point, end: Point) -> Vec<Point> {
-    /// How long a tooth is, and how far it stands out.
-    const TOOTH: (f64, f64) = (22.0, 4.5);
-    let (teeth, aside) = ((start.distance(end) / TOOTH.0).round(), end.minus(start).unit().right());
-    let tips = (0..teeth as u32).map(|nth| {
-        let out = if nth % 2 == 0 { TOOTH.1 } else { -TOOTH.1 };
-        start.toward(end, (f64::from(nth) + 0.5) / teeth).plus(aside.times(out))
-    });
-    [start].into_iter().chain(tips).chain([end]).collect()
 }

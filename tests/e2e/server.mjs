@@ -16,6 +16,7 @@ export const TYPES = {
   ".svg": "image/svg+xml",
   ".toml": "text/plain; charset=utf-8",
   ".wasm": "application/wasm", // anything else, and browsers refuse to compile it while it streams in
+  ".woff2": "font/woff2",
   ".webmanifest": "application/manifest+json",
   ".woff2": "font/woff2",
 };

@@ -6,8 +6,9 @@ use netsplit_text::markup;
 
 /// How high a phrase is, in pixels.
 pub const HEIGHT: u64 = 20;
-/// The colours of values, by [`tone`].
-const TONES: [&str; 8] = ["#5c6675", "#965800", "#0067a8", "#00734f", "#a23c78", "#6a4fb0", "#006f7d", "#b8231c"];
+/// The lines and the fills of values, by [`tone`].
+const TONES: [&str; 8] = ["#667085", "#cf7c00", "#1570cd", "#0a7d4b", "#c43d7e", "#7049d6", "#087f91", "#c81e2b"];
+const FILLS: [&str; 8] = ["#dde1e8", "#ffce53", "#84c7ff", "#47b97c", "#f299bb", "#a488f0", "#a5eff6", "#ff8f87"];
 /// A text is shortened to so many letters.
 const LETTERS: usize = 24;
 const DATA: &str = "font-family=\"ui-monospace, monospace\" font-size=\"13\" font-weight=\"600\"";
@@ -25,12 +26,12 @@ impl Phrase {
     pub fn item(&mut self, item: &Item, names: &[String]) {
         match item {
             Item::Value(value) if value.settled => {
-                self.boxed(&value_text(value).en, &format!("rx=\"5\" fill=\"{}\"", TONES[tone(value)]), "#ffffff", 4);
+                self.boxed(&value_text(value).en, &format!("rx=\"5\" fill=\"{}\"", FILLS[tone(value)]), "#171b22", 4);
             }
             Item::Value(value) => {
                 let ink = TONES[tone(value)];
                 let frame = format!("rx=\"5\" fill=\"#ffffff\" stroke=\"{ink}\" stroke-dasharray=\"3 2\"");
-                self.boxed(&value_text(value).en, &frame, ink, 4);
+                self.boxed(&value_text(value).en, &frame, "#171b22", 4);
             }
             Item::Vector(entries) => self.vector(entries, entries),
             Item::Group(items) => items.iter().for_each(|item| self.item(item, names)),

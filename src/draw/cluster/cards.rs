@@ -30,7 +30,7 @@ pub enum Form {
     Card,
     /// A person, with the rows in a bubble.
     Person,
-    /// A drum or a disc above its only row.
+    /// A disc above its only row.
     Figure,
 }
 

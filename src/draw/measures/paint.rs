@@ -105,7 +105,7 @@ impl Painter<'_> {
 
     /// What each was at the time under the pointer.
     fn hovered(&self, time: Time) {
-        let (x, font) = (self.scale.x(time), &self.palette.fonts.figures);
+        let (x, font) = (self.scale.x(time), &self.palette.fonts.small);
         self.upright(x, &self.palette.line_strong, 1.0);
         for (number, curve) in self.view.curves.iter().enumerate() {
             let row = self.view.row(number, curve);

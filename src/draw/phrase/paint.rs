@@ -1,10 +1,10 @@
 //! Paints a phrase.
 
 use super::{BAR, DOT, HEIGHT, Look, Phrase, Piece, SIGN};
-use crate::draw::geometry::{Point, point};
+use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::palette::Ink;
 use crate::draw::surface::Align;
-use crate::draw::{Palette, Surface, signs};
+use crate::draw::{Palette, Surface, marks, signs};
 
 impl Phrase {
     /// Paints it with the middle of its left end at `at`. `mark` is how strongly new pieces are marked, from 0 to 1. The
@@ -27,19 +27,11 @@ impl Piece {
         let write = |inset: f64, ink: &Ink| surface.text(&self.text, at.x + inset, at.y, &font, ink, Align::Start);
         let top = at.y - HEIGHT / 2.0;
         match self.look {
-            Look::Value(tone, true) => {
-                surface.rounded(at.x, top, self.width, HEIGHT, 5.0);
-                surface.fill(&palette.tones[tone]);
-                write(self.look.margin() / 2.0, &palette.on_role);
-            }
-            Look::Value(tone, false) | Look::Struck(tone) => {
-                let ink = &palette.tones[tone];
-                surface.rounded(at.x + 0.5, top + 0.5, self.width - 1.0, HEIGHT - 1.0, 5.0);
-                surface.fill(&palette.surface.mix(ink, 0.08));
-                surface.dashes(&[3.0, 2.0]);
-                surface.stroke(ink, 1.25);
-                surface.dashes(&[]);
-                write(self.look.margin() / 2.0, ink);
+            Look::Value(tone, _) | Look::Struck(tone) => {
+                let is_settled = self.look == Look::Value(tone, true);
+                let rect = Rect::from_corner(point(at.x, top), point(self.width, HEIGHT));
+                marks::value(surface, palette, rect, tone, is_settled);
+                write(self.look.margin() / 2.0, if is_settled { &palette.on_fill } else { &palette.text });
                 if self.look == Look::Struck(tone) {
                     surface.context().begin_path();
                     surface.add_line(at.x - 3.0, at.y + 6.0, at.x + self.width + 3.0, at.y - 6.0);

@@ -3,7 +3,7 @@
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::phrase::{HEIGHT, tone};
-use crate::draw::scene::{Colour, Pen, Setting, Shape};
+use crate::draw::scene::{Colour, Setting, Shape};
 use crate::draw::surface::Align;
 use netsplit_protocols::picture::{Cell, Emphasis};
 use netsplit_sim::card::{Item, text, words};
@@ -18,24 +18,26 @@ pub(super) fn add(cell: &Cell, mut rect: Rect, is_down: bool, setting: &Setting,
     let Some((main, rest)) = cell.items.split_first() else { return };
     let is_value = |item: &Item| matches!(item, Item::Value(_));
     let has_more_values = rest.iter().any(is_value);
-    let (fill, ink, edge) = match (cell.emphasis, main) {
-        (Emphasis::Warning, _) => (Colour::PaleWarning, Colour::Warning, None),
-        (Emphasis::Alarm, _) => (Colour::Danger, Colour::Surface, None),
-        (Emphasis::Leading, _) => (Colour::Text, Colour::Surface, None),
-        (_, Item::Value(_)) if has_more_values => (Colour::Well, Colour::Text, None),
-        (_, Item::Value(value)) if value.settled => (Colour::Tone(tone(value)), Colour::Surface, None),
-        (_, Item::Value(value)) => (Colour::PaleTone(tone(value)), Colour::Text, Some(Colour::Tone(tone(value)))),
-        (_, Item::Bar { .. }) if is_down => (Colour::Surface, Colour::Muted, Some(Colour::Muted)),
-        (_, Item::Bar { .. }) => (Colour::Line, Colour::Text, None),
-        (_, Item::Group(_)) => (Colour::Accent, Colour::Surface, None),
-        (_, Item::Note(_)) => (Colour::Well, Colour::Muted, None),
-        _ => (Colour::Well, Colour::Text, None),
+    let fill = match (cell.emphasis, main) {
+        (Emphasis::Warning, _) => Colour::PaleWarning,
+        (Emphasis::Alarm, _) => Colour::Danger,
+        (Emphasis::Leading, _) => Colour::Text,
+        (_, Item::Value(_)) if has_more_values => Colour::Well,
+        (_, Item::Value(value)) if value.settled => Colour::Tone(tone(value)),
+        (_, Item::Value(value)) => Colour::PaleTone(tone(value)),
+        (_, Item::Bar { .. }) if !is_down => Colour::Line,
+        (_, Item::Group(_)) => Colour::Accent,
+        _ => Colour::Well,
     };
+    let ink = if fill == Colour::Well && matches!(main, Item::Note(_)) { Colour::Muted } else { fill.text() };
     if let Item::Bar { value, of } = main {
         rect = Rect::between(rect.corner(), rect.at(0.1 + 0.9 * (*value as f64 / (*of).max(1) as f64).min(1.0), 1.0));
     }
-    let pen = edge.map(|colour| Pen::dashed(colour, 2.0));
-    shapes.push(Shape::Box { rect, corner: 7.0_f64.min(rect.size.y / 4.0), fill: Some(fill), pen });
+    shapes.push(match fill {
+        Colour::Tone(tone) => Shape::Value { rect, tone, is_settled: true },
+        Colour::PaleTone(tone) => Shape::Value { rect, tone, is_settled: false },
+        _ => Shape::filled(rect, (rect.size.y / 4.0).min(7.0), fill),
+    });
     if rect.size.y < HEIGHT {
         return;
     }

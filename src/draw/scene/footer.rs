@@ -65,7 +65,7 @@ impl Scene {
 
     /// Seats a node from `at` on, and returns where its text begins. That text says what a tag would say.
     fn seat_in_line(&mut self, node: NodeId, at: Point, setting: &Setting) -> Point {
-        let size = point(Font::Name.width(setting.name(node)) + 12.0, NODE);
+        let size = point(Font::Name.width(setting.name(node)) + 18.0, NODE);
         self.seat(node, Rect { middle: at.plus(point(size.x / 2.0, 0.0)), size });
         self.tags.push((node, None));
         at.plus(point(size.x + GAP, 0.0))

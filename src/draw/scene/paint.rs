@@ -5,15 +5,25 @@ use crate::draw::geometry::{Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::palette::Ink;
 use crate::draw::surface::Align;
-use crate::draw::{Palette, Standing, Surface, signs};
+use crate::draw::{Palette, Surface, marks, signs};
 use netsplit_scenario::NodeNow;
 use netsplit_sim::{Condition, Manner};
 use netsplit_study::picture::internal::Symbol;
 
-/// A lower seat has no room for a symbol, and one lower than the second none for a name, in pixels.
+/// In a lower seat a name stands beside its person, and one lower than the second has no name, in pixels.
 const LOWEST: (f64, f64) = (34.0, 14.0);
+/// The tone of a warning.
+const AMBER: usize = 1;
 
 impl Colour {
+    fn fill(self, palette: &Palette) -> Ink {
+        match self {
+            Colour::Tone(tone) => palette.fills[tone % palette.fills.len()].clone(),
+            Colour::Warning => palette.fills[AMBER].clone(),
+            _ => self.ink(palette),
+        }
+    }
+
     fn ink(self, palette: &Palette) -> Ink {
         match self {
             Colour::Text => palette.text.clone(),
@@ -25,9 +35,10 @@ impl Colour {
             Colour::Accent => palette.accent.clone(),
             Colour::Ok => palette.ok().clone(),
             Colour::Tone(tone) => palette.tones[tone % palette.tones.len()].clone(),
-            Colour::PaleTone(tone) => palette.surface.mix(&Colour::Tone(tone).ink(palette), 0.12),
+            Colour::PaleTone(tone) => palette.pale(tone % palette.fills.len()),
+            Colour::OnTone => palette.on_fill.clone(),
             Colour::Danger => palette.danger.clone(),
-            Colour::Warning => palette.warn.clone(),
+            Colour::Warning => palette.tones[AMBER].clone(),
             Colour::PaleWarning => palette.changed().mix(&palette.surface, 0.45),
         }
     }
@@ -48,7 +59,7 @@ impl Scene {
             match shape {
                 Shape::Box { rect, corner, fill, pen } => {
                     surface.round_rect(*rect, *corner);
-                    fill.iter().for_each(|fill| surface.fill(&fill.ink(palette)));
+                    fill.iter().for_each(|fill| surface.fill(&fill.fill(palette)));
                     pen.iter().for_each(|pen| pen.stroke(surface, palette));
                 }
                 Shape::Curve { start, control, end, pen, is_arrow } => {
@@ -67,7 +78,7 @@ impl Scene {
                 Shape::Path { points, fill, pen } => {
                     surface.context().begin_path();
                     points.iter().for_each(|at| surface.context().line_to(at.x, at.y));
-                    fill.iter().for_each(|fill| surface.fill(&fill.ink(palette)));
+                    fill.iter().for_each(|fill| surface.fill(&fill.fill(palette)));
                     pen.iter().for_each(|pen| pen.stroke(surface, palette));
                 }
                 Shape::Arc { middle, radius, from, to, pen } => {
@@ -76,9 +87,15 @@ impl Scene {
                     pen.stroke(surface, palette);
                 }
                 Shape::Text { text, at, font, colour } => {
-                    surface.text(text, at.x, at.y, &font.css(&palette.fonts), &colour.ink(palette), Align::Start);
+                    let ink = colour.ink(palette);
+                    let ink =
+                        if matches!(colour, Colour::Tone(_) | Colour::Warning) { palette.legible(&ink) } else { &ink };
+                    surface.text(text, at.x, at.y, &font.css(&palette.fonts), ink, Align::Start);
                 }
                 Shape::Phrase { phrase, at } => phrase.paint(surface, palette, *at, 0.0),
+                Shape::Value { rect, tone, is_settled } => marks::value(surface, palette, *rect, *tone, *is_settled),
+                Shape::Lost { at } => marks::lost(surface, palette, [*at], 5.0),
+                Shape::Break { start, end } => marks::partition(surface, palette, *start, *end),
                 Shape::Person { at } => {
                     surface.context().begin_path();
                     signs::person(surface, *at, 7.0);
@@ -95,70 +112,54 @@ impl Scene {
 }
 
 impl Seat {
-    /// Paints its node. `is_cut_off` says that it is on a smaller side of a partition.
-    pub fn paint(&self, surface: &Surface, palette: &Palette, node: (&NodeNow, &str, Symbol), is_cut_off: bool) {
-        let ((now, name, symbol), rect) = (node, self.rect);
-        let is_down = now.condition == Condition::Down;
-        let edge = Pen {
-            colour: if is_down { Colour::Muted } else { Colour::Text },
-            width: 1.25,
-            is_dashed: now.condition != Condition::Up,
+    /// Paints its node: a client as a person, and a server as a disc, which only a long name stretches.
+    pub fn paint(&self, surface: &Surface, palette: &Palette, now: &NodeNow, name: &str, symbol: Symbol) {
+        let (name, fill) = self.disc.as_ref().map_or((name, None), |(label, fill)| (label.as_str(), *fill));
+        let name = Font::Name.shortened(if self.rect.size.y >= LOWEST.1 { name } else { "" }, self.rect.size.x - 2.0);
+        let (width, height) = (Font::Name.width(&name), self.rect.size.y);
+        let (fill, edge) = match now.condition {
+            Condition::Down => (Colour::Well, Colour::StrongLine),
+            _ => (fill.unwrap_or(Colour::Surface), fill.unwrap_or(Colour::Text)),
         };
-        let fill = self.disc.as_ref().and_then(|(_, fill)| *fill).filter(|_| !is_down);
-        let (mut text, mut text_at) = (name, rect.middle);
-        surface.context().begin_path();
-        match (&self.disc, symbol) {
-            (Some((label, _)), _) => {
-                surface.round_rect(rect, rect.size.y);
-                text = label;
+        let mut ink = if now.condition == Condition::Down { Colour::Muted } else { Colour::Text };
+        let mut at = self.rect.middle;
+        let mut body = Rect { middle: at, size: point((width + 6.0).max(height).min(self.rect.size.x), height) };
+        body.size.y = height.min(body.size.x);
+        if symbol == Symbol::Person {
+            surface.context().begin_path();
+            if height >= LOWEST.0 {
+                signs::person(surface, at.minus(point(0.0, 7.5)), height / 2.0 - 7.5);
+                at.y += height / 2.0 - 6.0;
+            } else {
+                signs::person(surface, at.minus(point(width / 2.0 + 1.0, 0.0)), (height / 2.0).min(7.0));
+                at.x += 7.0;
             }
-            (None, Symbol::Person) if rect.size.y >= LOWEST.0 => {
-                let height = rect.size.y - 15.0;
-                signs::person(surface, rect.at(0.5, 0.0).plus(point(0.0, height / 2.0)), height / 2.0);
-                text_at = rect.at(0.5, 1.0).minus(point(0.0, 6.0));
-            }
-            (None, Symbol::Store) if rect.size.y >= LOWEST.0 => {
-                signs::drum(surface, rect);
-                text_at.y += rect.size.y * 0.12;
-            }
-            _ => surface.round_rect(Rect { size: point(rect.size.x, rect.size.y.min(LOWEST.0)), ..rect }, 7.0),
-        }
-        if self.disc.is_none() && symbol == Symbol::Person && rect.size.y >= LOWEST.0 && !is_down {
-            surface.fill(&palette.plain);
+            surface.fill(&if edge == Colour::Text { Colour::Muted } else { edge }.ink(palette));
         } else {
-            surface.fill(&fill.unwrap_or(if is_down { Colour::Well } else { Colour::Surface }).ink(palette));
-            Pen { colour: fill.unwrap_or(edge.colour), ..edge }.stroke(surface, palette);
-        }
-        if rect.size.y >= LOWEST.1 {
-            let ink = if fill.is_some() { palette.on_role.clone() } else { edge.colour.ink(palette) };
-            let text = Font::Name.shortened(text, rect.size.x - 4.0);
-            surface.text(&text, text_at.x, text_at.y, &palette.fonts.name, &ink, Align::Middle);
-        }
-        self.paint_faults(surface, palette, now, is_cut_off);
-    }
-
-    /// A sign at the left corner, away from the labels, for a crash, a pause or a liar, and a red line round a node that is cut off.
-    fn paint_faults(&self, surface: &Surface, palette: &Palette, now: &NodeNow, is_cut_off: bool) {
-        if is_cut_off {
-            surface.round_rect(self.rect.grown(3.0), if self.disc.is_some() { self.rect.size.y } else { 9.0 });
-            Pen::dashed(Colour::Danger, 1.5).stroke(surface, palette);
-        }
-        let has_crashed = Standing::of(now) == Standing::Down && now.latest.is_some();
-        if !has_crashed && now.condition != Condition::Paused && now.manner == Manner::Honest {
-            return;
-        }
-        let (at, size) = (self.rect.at(0.04, 0.08), (self.rect.size.y * 0.2).clamp(4.0, 8.0));
-        surface.disc(at.x, at.y, size);
-        surface.fill(&palette.danger);
-        surface.context().begin_path();
-        match now.condition {
-            Condition::Down => {
-                signs::cross(surface, at, size * 0.42);
-                return surface.stroke(&palette.surface, 1.75);
+            surface.round_rect(body, height);
+            surface.fill(&fill.fill(palette));
+            Pen { colour: edge, width: 1.25, is_dashed: now.condition != Condition::Up }.stroke(surface, palette);
+            if now.condition != Condition::Down {
+                ink = fill.text();
             }
-            Condition::Paused => signs::bars(surface, at, size * 0.7),
-            Condition::Up => signs::mask(surface, at, size * 0.75),
         }
-        surface.fill(&palette.surface);
+        surface.text(&name, at.x, at.y, &palette.fonts.name, &ink.ink(palette), Align::Middle);
+        paint_fault(surface, palette, now, body);
     }
+}
+
+/// A sign at the left corner, away from the labels, for a crash, a pause or a liar.
+fn paint_fault(surface: &Surface, palette: &Palette, now: &NodeNow, body: Rect) {
+    let (at, radius) = (body.at(0.1, 0.1), (body.size.y * 0.2).clamp(5.0, 8.0));
+    let sign = match now.condition {
+        Condition::Down if now.latest.is_some() => return marks::down(surface, palette, at, radius),
+        Condition::Paused => signs::bars,
+        _ if now.manner != Manner::Honest => signs::mask,
+        _ => return,
+    };
+    surface.disc(at.x, at.y, radius);
+    surface.fill(&palette.danger);
+    surface.context().begin_path();
+    sign(surface, at, 0.72 * radius);
+    surface.fill(&palette.surface);
 }

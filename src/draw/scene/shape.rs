@@ -21,14 +21,27 @@ pub(crate) enum Colour {
     Accent,
     /// The green of a yes.
     Ok,
-    /// The colour of a value, by its [tone](crate::draw::phrase::tone).
+    /// The colour of a value, by its [tone](crate::draw::phrase::tone). As a fill it is light: see [`Colour::text`].
     Tone(usize),
-    /// The same, pale enough for text to stand on.
+    /// Text on the fill of a tone.
+    OnTone,
+    /// A tone, pale enough for text to stand on.
     PaleTone(usize),
     Danger,
     Warning,
     /// The same as `Warning`, pale enough for text to stand on.
     PaleWarning,
+}
+
+impl Colour {
+    /// The colour of text on this fill.
+    pub fn text(self) -> Colour {
+        match self {
+            Colour::Tone(_) | Colour::Warning => Colour::OnTone,
+            Colour::Surface | Colour::Well | Colour::Line | Colour::PaleTone(_) | Colour::PaleWarning => Colour::Text,
+            _ => Colour::Surface,
+        }
+    }
 }
 
 /// How a line is drawn.
@@ -42,6 +55,9 @@ pub(crate) struct Pen {
 }
 
 impl Pen {
+    /// The line after the last committed entry of logs.
+    pub const COMMITTED: Pen = Pen { colour: Colour::Ok, width: 2.0, is_dashed: false };
+
     pub fn solid(colour: Colour, width: f64) -> Pen {
         Pen { colour, width, is_dashed: false }
     }
@@ -65,6 +81,12 @@ pub(crate) enum Shape {
     Text { text: String, at: Point, font: Font, colour: Colour },
     /// Items, with the middle of their left end at `at`.
     Phrase { phrase: Phrase, at: Point },
+    /// The box of a value.
+    Value { rect: Rect, tone: usize, is_settled: bool },
+    /// The cross where a message is lost.
+    Lost { at: Point },
+    /// The break between two sides of a partition.
+    Break { start: Point, end: Point },
     /// The crown of a leader.
     Crown { at: Point, colour: Colour },
     /// The small symbol of a client.

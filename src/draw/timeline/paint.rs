@@ -158,7 +158,7 @@ impl Painter<'_> {
         self.surface.add_line(line, 2.0, line, self.base());
         self.surface.stroke(&self.palette.line_strong, 1.0);
         let name = self.name_of_hovered().map(|name| format!("{name}  ")).unwrap_or_default();
-        let (text, font) = (name + &self.axis().reading(time), &self.palette.fonts.figures);
+        let (text, font) = (name + &self.axis().reading(time), &self.palette.fonts.small);
         let width = self.surface.width_of(&text, font) + 10.0;
         let left = if x + width + 6.0 < right { x + 4.0 } else { x - width - 4.0 };
         self.surface.rounded(left, 1.0, width, 17.0, 4.0);

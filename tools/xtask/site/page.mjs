@@ -7,7 +7,7 @@ const ENGLISH = { tag: "en", name: "English", folder: "", side: 0, query: "" };
 const CHINESE = { tag: "zh-Hans", name: "简体中文", folder: "zh/", side: 1, query: "?lang=zh" };
 export const LANGUAGES = [ENGLISH, CHINESE];
 
-const POLICY = "default-src 'none'; style-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'";
+const POLICY = "default-src 'none'; style-src 'self'; img-src 'self'; font-src 'self'; base-uri 'none'; form-action 'none'";
 
 const SECTIONS = {
   lessons: ["Lessons", "课程"],

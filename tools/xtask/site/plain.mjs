@@ -77,7 +77,9 @@ const pages = [
 ];
 for (const { path, html } of pages) write(path, html);
 
-write("read.css", read(ROOT, "www/styles/tokens.css") + read(ROOT, "www/read/read.css"));
+const styles = read(site, read(site, "index.html").match(/styles-\w+\.css/)[0]);
+const typeface = styles.match(/@font-face.*\n/)?.[0].replace("url(", "url(../") ?? "";
+write("read.css", typeface + read(ROOT, "www/styles/tokens.css") + read(ROOT, "www/read/read.css"));
 for (const name of ["figures", "pictures", "picture.png"]) cpSync(join(ROOT, "docs", name), join(out, name), { recursive: true });
 linkFromLaboratory();
 console.log(`${pages.length} plain pages are in ${out}`);

@@ -45,6 +45,7 @@ mod system;
 mod test;
 mod tier;
 mod tools;
+mod typeface;
 mod wasm_opt;
 mod wasm_speed;
 mod wasm_tests;

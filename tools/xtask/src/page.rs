@@ -4,7 +4,9 @@ use std::path::Path;
 use std::{env, fs};
 
 use crate::project::Project;
-use crate::{Failure, editor, interpreter, javascript, offline, policy, programs, scenarios, styles, wasm_opt};
+use crate::{
+    Failure, editor, interpreter, javascript, offline, policy, programs, scenarios, styles, typeface, wasm_opt,
+};
 
 pub fn finish() -> Result<(), Failure> {
     let staging =
@@ -14,8 +16,9 @@ pub fn finish() -> Result<(), Failure> {
     let staging = Path::new(staging.strip_prefix(r"\\?\").filter(is_on_drive).unwrap_or(&staging));
     let page = staging.join("index.html");
     let cannot = |error| format!("{}: {error}", page.display());
-    let html = styles::joined(staging, &fs::read_to_string(&page).map_err(cannot)?)?;
     let project = Project::find()?;
+    let html = typeface::add_to_site(&project.root, staging, &fs::read_to_string(&page).map_err(cannot)?)?;
+    let html = styles::joined(staging, &html)?;
     let html = scenarios::write(&project.root, staging, &html)?;
     programs::add_to_site(&project, staging)?;
     javascript::add_to_site(&project, staging)?;

@@ -114,6 +114,7 @@ fn media_type(name: &str) -> &'static str {
         ".wasm" => "application/wasm",
         ".json" => "application/json",
         ".webmanifest" => "application/manifest+json",
+        ".woff2" => "font/woff2",
         ".svg" => "image/svg+xml",
         ".png" => "image/png",
         ".jpg" | ".jpeg" => "image/jpeg",

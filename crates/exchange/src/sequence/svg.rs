@@ -22,7 +22,7 @@ const TOKENS: [(&str, &str); 13] = [
     ("accent-soft", "#e4f0f9"),
     ("warn", "#8a5a00"),
     ("warn-soft", "#fbf0d9"),
-    ("danger", "#b93813"),
+    ("danger", "#c41c2a"),
     ("danger-soft", "#fce9e2"),
     ("font-ui", "system-ui, sans-serif"),
     ("font-mono", "ui-monospace, Menlo, Consolas, monospace"),

@@ -2,12 +2,11 @@
 
 use super::logs::Logs;
 use super::phase_history::PhaseHistory;
+use super::recording;
 use super::ruler_history::{self, RulerHistory};
-use super::{card_of, recording};
 use netsplit_protocols::picture::{Picture, PictureKind};
 use netsplit_run::Session;
 use netsplit_run::open::open_unhashed;
-use netsplit_sim::card::RowKind;
 use netsplit_sim::{NodeId, Time};
 
 /// What a picture has read of a run's past.
@@ -52,33 +51,17 @@ pub fn opening(session: &dyn Session) -> PictureKind {
 /// What a node looks like.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Symbol {
-    /// A box.
+    /// A server: a disc.
     #[default]
     Plain,
     /// A client.
     Person,
-    /// A node that keeps keys or a log.
-    Store,
 }
 
-/// The symbol of each node, by id. It is the same during the whole run, and for all nodes of a part. It starts the run a second
-/// time, so keep the result.
+/// The symbol of each node, by id.
 pub fn symbols(session: &dyn Session) -> Vec<Symbol> {
-    let (parts, start) = (session.parts(), started(session));
-    let keeps_data = |part: usize| {
-        let first = parts.iter().position(|it| *it == part).map(|node| NodeId(node as u16));
-        let card = start.as_deref().zip(first).map(|(start, node)| card_of(start, node));
-        card.is_some_and(|card| card.rows.iter().any(|row| matches!(row.kind, RowKind::Keys | RowKind::Log)))
-    };
-    let by_part = session.about().parts.iter().enumerate().map(|(number, part)| match part.name {
-        "client" => Symbol::Person,
-        // Their lists look like logs, but the data is stored by others.
-        "leader" | "master" | "controller" => Symbol::Plain,
-        _ if keeps_data(number) => Symbol::Store,
-        _ => Symbol::Plain,
-    });
-    let by_part: Vec<Symbol> = by_part.collect();
-    parts.iter().map(|part| by_part.get(*part).copied().unwrap_or_default()).collect()
+    let is_client = |part: usize| session.about().parts.get(part).is_some_and(|it| it.name == "client");
+    session.parts().iter().map(|part| if is_client(*part) { Symbol::Person } else { Symbol::Plain }).collect()
 }
 
 fn at_cursor(session: &dyn Session, history: &mut PictureHistory) -> Option<Picture> {

@@ -1,4 +1,4 @@
-//! Paints nodes as cards or as single lines. A leader's head is dark, so that colour is left to the values.
+//! Paints nodes as cards or as single lines. Both begin with the node's symbol.
 
 use super::Painter;
 use crate::draw::cluster::Detail;
@@ -48,19 +48,7 @@ impl Painter<'_> {
         self.surface.round_rect(rect, CORNER);
         let body = if standing == Standing::Down { &palette.well } else { &palette.raised };
         self.surface.fill(&body.mix(&palette.accent, if self.glance.marked.contains(&now.id) { 0.07 } else { 0.0 }));
-        let shaded = palette.shaded();
-        let ground = match standing {
-            Standing::Leading => Some(&palette.text),
-            Standing::Striving => Some(&shaded),
-            Standing::Plain | Standing::Outside | Standing::Down => None,
-        };
-        if let Some(ground) = ground {
-            self.surface.context().save();
-            self.surface.context().clip();
-            self.surface.round_rect(head, 0.0);
-            self.surface.fill(ground);
-            self.surface.context().restore();
-        } else if rect.size.y > head.size.y {
+        if rect.size.y > head.size.y {
             self.surface.context().begin_path();
             let (left, right) = (head.at(0.0, 1.0), head.at(1.0, 1.0));
             self.surface.add_line(left.x, left.y - 0.5, right.x, right.y - 0.5);
@@ -77,59 +65,30 @@ impl Painter<'_> {
         self.surface.dashes(&[]);
     }
 
-    /// The name, the signs, the role and the headline.
+    /// The node's symbol, the sign of its role, the role and the headline.
     fn head(&self, now: &NodeNow, text: &BoxText, head: Rect) {
-        let (palette, fonts, standing) = (self.palette, &self.palette.fonts, Standing::of(now));
-        let shaded = palette.shaded();
-        let (strong, quiet, ground) = match standing {
-            Standing::Leading => (&palette.raised, &palette.raised, &palette.text),
-            Standing::Striving => (&palette.text, &palette.text, &shaded),
-            Standing::Down => (&palette.muted, &palette.danger, &palette.well),
-            Standing::Plain | Standing::Outside => (&palette.text, &palette.muted, &palette.raised),
-        };
-        let mut at = head.at(0.0, 0.5).plus(point(PADDING, 0.0));
-        if self.symbol(now.id) != Symbol::Plain {
-            self.small_symbol(self.symbol(now.id), at.plus(point(5.0, 0.0)), strong);
-            at.x += SIGN;
-        }
-        self.surface.text(&text.name, at.x, at.y, &fonts.name, strong, Align::Start);
-        at.x += Font::Name.width(&text.name) + GAP;
-        if now.manner != Manner::Honest {
-            let ink = if standing == Standing::Leading { strong } else { &palette.danger };
-            self.mask(at.plus(point(5.0, 0.0)), 7.5, ink, ground);
-            at.x += SIGN;
-        }
+        let (palette, font) = (self.palette, &self.palette.fonts.small);
+        let width = Font::Name.width(&text.name) + if self.symbol(now.id) == Symbol::Person { SIGN } else { 0.0 };
+        let middle = head.at(0.0, 0.5).plus(point(PADDING - 1.0 + width / 2.0, -0.5));
+        self.server(now, text, Rect { middle, size: point(width + 8.0, HEAD - 5.0) });
+        let mut at = head.at(0.0, 0.5).plus(point(PADDING + width + GAP, 0.0));
         if text.has_sign {
-            self.role_sign(now, at.plus(point(5.0, 0.0)), quiet);
+            self.role_sign(now, at.plus(point(6.0, 0.0)), &palette.text);
             at.x += SIGN;
         }
-        self.surface.text(&text.role, at.x, at.y, &fonts.small, quiet, Align::Start);
-        let ink = if standing == Standing::Down { &palette.muted } else { quiet };
-        self.surface.text(&text.headline, head.at(1.0, 0.0).x - PADDING, at.y, &fonts.small, ink, Align::End);
+        let ink = if Standing::of(now) == Standing::Down { &palette.danger } else { &palette.muted };
+        self.surface.text(&text.role, at.x, at.y, font, ink, Align::Start);
+        self.surface.text(&text.headline, head.at(1.0, 0.0).x - PADDING, at.y, font, &palette.muted, Align::End);
     }
 
-    fn small_symbol(&self, symbol: Symbol, at: Point, ink: &Ink) {
-        self.surface.context().begin_path();
-        if symbol == Symbol::Person {
-            signs::person(self.surface, at, 7.0);
-            self.surface.fill(ink);
-        } else {
-            signs::drum(self.surface, Rect { middle: at, size: point(12.0, 15.0) });
-            self.surface.stroke(ink, 1.2);
-        }
-    }
-
+    /// The crown of a leader, or the chevrons of a candidate.
     pub(super) fn role_sign(&self, now: &NodeNow, at: Point, ink: &Ink) {
         self.surface.context().begin_path();
-        match (now.condition, Standing::of(now)) {
-            (Condition::Paused, _) => signs::bars(self.surface, at, 6.0),
-            (_, Standing::Leading) => signs::crown(self.surface, at, 6.0),
-            (_, Standing::Striving) => signs::chevrons(self.surface, at, 5.5),
-            _ => signs::cross(self.surface, at, 3.5),
-        }
-        if now.condition == Condition::Paused || Standing::of(now) == Standing::Leading {
+        if Standing::of(now) == Standing::Leading {
+            signs::crown(self.surface, at, 6.0);
             self.surface.fill(ink);
         } else {
+            signs::chevrons(self.surface, at, 5.5);
             self.surface.stroke(ink, 1.75);
         }
     }

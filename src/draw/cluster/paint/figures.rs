@@ -1,29 +1,22 @@
-//! Paints a node as its symbol: a person beside a bubble, or a drum or a disc above its value.
+//! Paints a node as its symbol: a person beside a bubble, or a disc above its value.
 
 use super::Painter;
 use super::cards::CORNER;
+use crate::draw::Standing;
 use crate::draw::cluster::layout::ROW;
 use crate::draw::cluster::typeset::{BoxText, LEADING, PADDING, SYMBOL, TIP};
-use crate::draw::geometry::{Point, Rect, point};
+use crate::draw::geometry::{Rect, point};
 use crate::draw::phrase::Look;
-use crate::draw::surface::Align;
-use crate::draw::{Standing, signs};
+use crate::draw::scene::{Colour, Seat};
 use netsplit_scenario::NodeNow;
-use netsplit_sim::{Condition, Manner};
 use netsplit_study::picture::internal::Symbol;
 
 impl Painter<'_> {
     pub(super) fn person(&self, now: &NodeNow, text: &BoxText, rect: Rect) {
         let (surface, palette) = (self.surface, self.palette);
-        let at = rect.corner().plus(point(text.symbol_width / 2.0, 17.0));
-        surface.context().begin_path();
-        signs::person(surface, at, 16.0);
-        surface.fill(match now.condition {
-            _ if now.manner != Manner::Honest => &palette.danger,
-            Condition::Up => &palette.muted,
-            _ => &palette.line,
-        });
-        surface.text(&text.name, at.x, at.y + 25.0, &palette.fonts.name, &palette.text, Align::Middle);
+        let seat =
+            Seat { rect: Rect::from_corner(rect.corner(), point(text.symbol_width, SYMBOL)).grown(1.0), disc: None };
+        seat.paint(surface, palette, now, &text.name, Symbol::Person);
         if text.lines.is_empty() {
             return;
         }
@@ -48,28 +41,12 @@ impl Painter<'_> {
     }
 
     pub(super) fn figure(&self, now: &NodeNow, text: &BoxText, rect: Rect) {
-        let (surface, palette, standing) = (self.surface, self.palette, Standing::of(now));
         let top = rect.at(0.5, 0.0);
         let body = Rect { middle: top.plus(point(0.0, SYMBOL / 2.0)), size: point(text.symbol_width, SYMBOL) };
-        let is_store = self.symbol(now.id) == Symbol::Store;
-        if is_store {
-            surface.context().begin_path();
-            signs::drum(surface, body);
-        } else {
-            surface.round_rect(body, SYMBOL / 2.0);
+        self.server(now, text, body);
+        if text.has_sign {
+            self.role_sign(now, body.at(1.0, 0.0).plus(point(8.0, 6.0)), &self.palette.text);
         }
-        let (ground, ink, edge) = match standing {
-            Standing::Leading => (&palette.text, &palette.raised, &palette.line_strong),
-            Standing::Down => (&palette.well, &palette.muted, &palette.line_strong),
-            Standing::Plain | Standing::Striving | Standing::Outside => (&palette.raised, &palette.text, &palette.text),
-        };
-        surface.fill(ground);
-        surface.dashes(if now.condition == Condition::Up { &[] } else { &[5.0, 4.0] });
-        surface.stroke(if now.manner == Manner::Honest { edge } else { &palette.danger }, 1.5);
-        surface.dashes(&[]);
-        let name = body.middle.plus(point(0.0, if is_store { 6.0 } else { 0.0 }));
-        surface.text(&text.name, name.x, name.y, &palette.fonts.name, ink, Align::Middle);
-        self.figure_signs(now, text, body.at(1.0, 0.0).plus(point(10.0, 8.0)));
         if !self.view.cards.nodes[now.id.index()].is_large {
             self.timer(now, Rect { size: body.size.plus(point(0.0, 6.0)), ..body }, false);
         }
@@ -79,17 +56,19 @@ impl Painter<'_> {
         }
     }
 
-    /// The sign of its role and a liar's mask, one below the other.
-    fn figure_signs(&self, now: &NodeNow, text: &BoxText, at: Point) {
-        if text.has_sign {
-            self.role_sign(
-                now,
-                at,
-                if now.condition == Condition::Up { &self.palette.text } else { &self.palette.danger },
-            );
-        }
-        if now.manner != Manner::Honest {
-            self.mask(at.plus(point(0.0, 16.0)), 7.5, &self.palette.danger, &self.palette.surface);
-        }
+    /// The disc of a server. A leader's is dark, so that colour is left to the values.
+    pub(super) fn server(&self, now: &NodeNow, text: &BoxText, rect: Rect) {
+        let seat = Seat {
+            rect,
+            disc: Some((
+                text.name.clone(),
+                match Standing::of(now) {
+                    Standing::Leading => Some(Colour::Text),
+                    Standing::Striving => Some(Colour::Accent),
+                    Standing::Plain | Standing::Outside | Standing::Down => None,
+                },
+            )),
+        };
+        seat.paint(self.surface, self.palette, now, &text.name, self.symbol(now.id));
     }
 }

@@ -5,7 +5,7 @@ use crate::draw::cluster::Lane;
 use crate::draw::cluster::messages::Spot;
 use crate::draw::cluster::pills::{ARROW, PADDING, Pill};
 use crate::draw::geometry::point;
-use crate::draw::{Thing, signs};
+use crate::draw::{Thing, marks, signs};
 use netsplit_scenario::Selection;
 use netsplit_sim::Shape;
 
@@ -93,8 +93,7 @@ impl Painter<'_> {
         self.surface.stroke(ink, 1.25);
         self.surface.context().begin_path();
         if spot.doomed {
-            signs::cross(self.surface, lane.end, 5.0);
-            self.surface.stroke(&self.palette.lost, 2.25);
+            marks::lost(self.surface, self.palette, [lane.end], 5.0);
         } else {
             signs::arrow_head(self.surface, lane.end, lane.along(1.0), 10.0);
             self.surface.fill(ink);
@@ -143,12 +142,9 @@ impl Painter<'_> {
             }
         }
         surface.dashes(&[3.0, 4.0]);
-        surface.stroke(&self.palette.lost, 1.0);
+        surface.stroke(&self.palette.danger, 1.0);
         surface.dashes(&[]);
-        surface.context().begin_path();
-        losses.iter().for_each(|loss| signs::cross(surface, loss.way.end, 1.2 * self.marker_size()));
-        surface.stroke(&self.palette.surface, 6.0);
-        surface.stroke(&self.palette.lost, 2.25);
+        marks::lost(surface, self.palette, losses.iter().map(|loss| loss.way.end), 1.1 * self.marker_size());
         for label in losses.iter().flat_map(|loss| &loss.label) {
             surface.round_rect(label.rect.grown(-3.0), 8.0);
             surface.fill(&self.palette.surface);

@@ -61,12 +61,7 @@ impl ClusterView {
     /// Begins a path round a node, `apart` pixels from its edge.
     pub(crate) fn outline(&self, surface: &Surface, node: NodeId, apart: f64) {
         let Some(rect) = self.rect(node).map(|rect| rect.grown(apart)) else { return surface.context().begin_path() };
-        let is_disc = match &self.scene {
-            Some(scene) => {
-                scene.seats.get(node.index()).is_some_and(|seat| seat.as_ref().is_some_and(|it| it.disc.is_some()))
-            }
-            None => self.detail == Detail::Discs && self.is_shown(node),
-        };
+        let is_disc = self.scene.is_some() || self.detail == Detail::Discs || !self.is_shown(node);
         surface.round_rect(rect, if is_disc { rect.size.x } else { cards::CORNER + apart });
     }
 }

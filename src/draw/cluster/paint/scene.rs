@@ -1,8 +1,8 @@
 //! Paints the protocol's own picture, with the faults of the network and the messages on it.
 
 use super::Painter;
-use crate::draw::Thing;
 use crate::draw::scene::Scene;
+use crate::draw::{Thing, marks};
 use netsplit_scenario::Selection;
 use netsplit_sim::NodeId;
 
@@ -57,7 +57,10 @@ impl Painter<'_> {
     fn seats(&self, scene: &Scene, is_cut_off: &dyn Fn(NodeId) -> bool) {
         for (now, name) in self.glance.now.nodes().iter().zip(self.glance.names()) {
             let Some(Some(seat)) = scene.seats.get(now.id.index()) else { continue };
-            seat.paint(self.surface, self.palette, (now, name, self.symbol(now.id)), is_cut_off(now.id));
+            seat.paint(self.surface, self.palette, now, name, self.symbol(now.id));
+            if is_cut_off(now.id) {
+                marks::partition_round(self.surface, self.palette, seat.rect);
+            }
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Paints a partition: grey grounds, and a red break between them.
 
 use super::Painter;
-use crate::draw::geometry::{Point, Rect};
-use crate::draw::signs;
+use crate::draw::geometry::Rect;
+use crate::draw::marks;
 
 /// The width of the gap between two grounds, in pixels.
 const GAP: f64 = 18.0;
@@ -20,9 +20,7 @@ impl Painter<'_> {
             surface.context().rect(gap.corner().x, gap.corner().y, gap.size.x, gap.size.y);
         }
         surface.fill(&self.palette.surface);
-        surface.context().begin_path();
-        sides.borders.iter().for_each(|[start, end]| self.add_zigzag(*start, *end));
-        surface.stroke(&self.palette.danger, 2.0);
+        sides.borders.iter().for_each(|[start, end]| marks::partition(surface, self.palette, *start, *end));
         surface.opacity(1.0);
     }
 
@@ -30,10 +28,5 @@ impl Painter<'_> {
         self.surface.opacity(self.view.sides.strength);
         self.view.sides.captions.iter().for_each(|caption| self.caption(caption));
         self.surface.opacity(1.0);
-    }
-
-    fn add_zigzag(&self, start: Point, end: Point) {
-        self.surface.context().move_to(start.x, start.y);
-        signs::zigzag(start, end).iter().for_each(|at| self.surface.context().line_to(at.x, at.y));
     }
 }

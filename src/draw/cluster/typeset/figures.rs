@@ -1,4 +1,4 @@
-//! Fits the data of a node that is drawn as its symbol: a person beside a bubble, or a drum or a disc above its value.
+//! Fits the data of a node that is drawn as its symbol: a person beside a bubble, or a disc above its value.
 
 use super::{BoxText, Fitter, GAP, Line, PADDING};
 use crate::draw::cluster::cards::Form;
@@ -6,8 +6,9 @@ use crate::draw::cluster::layout::{Demand, ROW, card_height};
 use crate::draw::geometry::point;
 use crate::draw::metrics::Font;
 use crate::draw::phrase::{Look, Phrase, first_value};
+use netsplit_sim::card::RowKind;
 use netsplit_sim::{Condition, Manner};
-use netsplit_study::picture::{self, internal::Symbol};
+use netsplit_study::picture;
 
 /// The height of a symbol with its name, in pixels.
 pub const SYMBOL: f64 = 48.0;
@@ -92,7 +93,9 @@ impl Fitter<'_> {
         let is_plain = match (self.data.form, row) {
             (Form::Person, 1) => self.data.is_client,
             (Form::Figure, 0) if self.data.is_large => true,
-            (Form::Figure, 0) => self.symbol == Symbol::Store && first_value(&shown.row.items).is_some(),
+            (Form::Figure, 0) => {
+                matches!(shown.row.kind, RowKind::Keys | RowKind::Log) && first_value(&shown.row.items).is_some()
+            }
             _ => false,
         };
         if is_plain { Phrase::default() } else { Phrase::of(self.label(shown), Look::Note, false) }

@@ -202,12 +202,12 @@ impl Fitter<'_> {
         PADDING + labels.fold(0.0, f64::max) + GAP
     }
     fn line_indent(&self) -> f64 {
-        let signs = [self.symbol != Symbol::Plain, self.has_sign(), self.now.manner != Manner::Honest];
+        let signs = [self.symbol != Symbol::Plain, self.has_sign()];
         PADDING + Font::Name.width(&self.name()) + GAP + SIGN * signs.into_iter().filter(|it| *it).count() as f64
     }
     fn has_sign(&self) -> bool {
         match Standing::of(self.now) {
-            _ if self.now.condition != Condition::Up => true,
+            _ if self.now.condition != Condition::Up => false,
             Standing::Striving | Standing::Leading => picture::has_leaders(self.glance.session),
             Standing::Plain | Standing::Outside | Standing::Down => false,
         }
@@ -218,7 +218,9 @@ impl Fitter<'_> {
         let role = |name| self.glance.session.about().roles.iter().find(|role| role.name == name);
         let word = match (self.now.condition, &self.now.face) {
             (Condition::Paused, _) => wording::say(lang, Term::Paused),
-            _ if self.now.manner != Manner::Honest && !self.has_sign() => wording::say(lang, Term::Liar),
+            _ if self.now.manner != Manner::Honest && self.now.condition == Condition::Up && !self.has_sign() => {
+                wording::say(lang, Term::Liar)
+            }
             (_, Some(face)) if self.now.manner != Manner::Honest => {
                 let word = role(face.role).map_or(face.role, |role| lang.of(role.word));
                 return format!("{}: {word}", wording::say(lang, Term::Liar));

@@ -3,7 +3,7 @@
 use super::{GAP, HEAD, LINE, Table};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
-use crate::draw::phrase::{HEIGHT, Look, Phrase, tone};
+use crate::draw::phrase::{HEIGHT, Look, Phrase};
 use crate::draw::scene::{Colour, Pen, Shape};
 use crate::draw::surface::Align;
 use crate::draw::wrong;
@@ -98,12 +98,18 @@ impl Table<'_> {
         let (top, y) = (self.body.corner().y - GAP, self.body.at(0.0, 1.0).y + HEAD / 2.0 + 1.0);
         let word = if logs.has_slots { told!("chosen", "已选定") } else { told!("committed", "已提交") };
         let text = if (self.window.start..=self.window.end).contains(&next) {
-            self.add(Shape::line(point(x, top), point(x, y + LINE / 2.0), Pen::solid(Colour::Text, 2.0)));
-            told!([word], "← {word}", "← {word}")
+            self.add(Shape::line(point(x, top), point(x, y + LINE / 2.0), Pen::COMMITTED));
+            word
         } else {
             told!([word], "{word} up to {index}", "{word}到 {index}")
         };
-        self.write(lang.either(&text), (point(x - GAP, y), Align::End), x - GAP, Font::SmallStrong, Colour::Text);
+        self.write(
+            lang.either(&text),
+            (point(x - GAP, y), Align::End),
+            x - GAP,
+            Font::SmallStrong,
+            Pen::COMMITTED.colour,
+        );
         if next < self.window.end && self.rows.iter().any(|row| row.last > Some(index)) {
             let word = lang.of(words("not yet", "尚未"));
             self.write(word, (point(x + GAP, y), Align::Start), self.end - x + 3.0, Font::Small, Colour::Muted);
@@ -120,7 +126,7 @@ impl Table<'_> {
             let rect = self.rect(first, y).union(self.rect(row.compacted.min(self.window.end - 1), y));
             self.add(Shape::filled(rect, 6.0, Colour::Tone(0)));
             let word = lang.of(words("snapshot", "快照"));
-            self.write(word, (rect.middle, Align::Middle), rect.size.x, Font::Small, Colour::Surface);
+            self.write(word, (rect.middle, Align::Middle), rect.size.x, Font::Small, Colour::OnTone);
         }
         let is_behind = last < first
             && wrong != Some(first)
@@ -188,15 +194,8 @@ impl Table<'_> {
     }
 
     fn entry(&mut self, row: &LogRow, entry: &LogCell, rect: Rect) {
-        let colour = Colour::Tone(entry.tone);
-        let (fill, ink) = match entry.is_committed {
-            // Grey entries are the protocol's bookkeeping.
-            true if self.is_ring && entry.tone == 0 => (Colour::PaleTone(0), Colour::Muted),
-            true => (colour, Colour::Surface),
-            false => (Colour::Surface, colour),
-        };
-        let pen = Some(Pen { colour, width: 1.25, is_dashed: !entry.is_committed });
-        self.add(Shape::Box { rect, corner: 6.0, fill: Some(fill), pen });
+        self.add(Shape::Value { rect, tone: entry.tone, is_settled: entry.is_committed });
+        let ink = if entry.is_committed { Colour::OnTone } else { Colour::Text };
         let (mut at, mut room) = (rect.middle, rect.size.x - 3.0);
         match self.term(row, entry, if self.has_two_lines() { room - 2.0 } else { 0.0 }) {
             Some(term) if self.has_two_lines() => {
@@ -259,7 +258,7 @@ impl Table<'_> {
             let at = left.plus(point(LINE + GAP, LINE * (nth as f64 - (lines - 1) as f64 / 2.0)));
             let more = if nth + 1 == lines && lines < data.items.len() { " …" } else { "" };
             let (text, room) = (self.setting.lang.pick(value_text(value)) + more, right - at.x);
-            self.write(&text, (at, Align::Start), room, Font::Data, Colour::Tone(tone(value)));
+            self.write(&text, (at, Align::Start), room, Font::Data, Colour::Text);
         }
     }
 }

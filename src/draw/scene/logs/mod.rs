@@ -12,7 +12,7 @@ use super::{Colour, Pen, Scene, Setting, Shape};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::surface::Align;
-use crate::draw::{signs, wrong};
+use crate::draw::wrong;
 use netsplit_sim::card::Row;
 use netsplit_sim::{NodeId, Prominence, told};
 use netsplit_study::lesson::internal::Direction;
@@ -219,10 +219,7 @@ impl<'a> Table<'a> {
             // Otherwise messages pass between the rows of one side, so the break begins after the nodes.
             let left = if self.scene.grouped.is_empty() { self.role } else { self.nodes };
             let y = self.y(nth) - self.cell.y / 2.0;
-            let flat = |at: Point| point(at.x, y + (at.y - y) * 0.6);
-            let points =
-                signs::zigzag(point(left, y), point(self.body.at(1.0, 0.0).x, y)).into_iter().map(flat).collect();
-            self.add(Shape::Path { points, fill: None, pen: Some(Pen::solid(Colour::Danger, 1.5)) });
+            self.add(Shape::Break { start: point(left, y), end: point(self.body.at(1.0, 0.0).x, y) });
         }
         let lines: Vec<String> =
             partition.text(self.setting.names).into_iter().map(|it| self.setting.lang.pick(it)).collect();

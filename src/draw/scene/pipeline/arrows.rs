@@ -47,7 +47,7 @@ pub(super) fn lay_out(arrows: &[PipelineArrow], setting: &Setting, scene: &mut S
         pen,
         is_arrow: true,
     });
-    let crosses = paths.iter().filter(|path| path.is_severed).flat_map(|path| cross(path.at(0.5)));
+    let crosses = paths.iter().filter(|path| path.is_severed).map(|path| Shape::Lost { at: path.at(0.5) });
     let mut shapes: Vec<Shape> = curves.chain(crosses).collect();
     shapes.append(&mut scene.shapes);
     scene.shapes = shapes;
@@ -120,9 +120,4 @@ impl<'a> Path<'a> {
             (scene.is_free(ground) && !(is_plain && is_crossed(ground))).then_some((ground, label))
         })
     }
-}
-
-fn cross(at: Point) -> [Shape; 2] {
-    [point(5.0, 5.0), point(5.0, -5.0)]
-        .map(|arm| Shape::line(at.minus(arm), at.plus(arm), Pen::solid(Colour::Danger, 2.25)))
 }

@@ -147,7 +147,7 @@ impl Layout<'_> {
             match item {
                 _ if columns.is_large => cell::add(&Cell::new([item.clone()]), rect, false, self.setting, shapes),
                 _ if has_text => shapes.push(Shape::phrase(phrase, rect.middle, Align::Middle)),
-                Item::Value(value) if value.settled => shapes.push(Shape::filled(rect, 2.0, Colour::Tone(tone(value)))),
+                Item::Value(value) => shapes.push(Shape::Value { rect, tone: tone(value), is_settled: value.settled }),
                 _ => shapes.push(Shape::filled(rect, 2.0, Colour::StrongLine)),
             }
             if entries.is_wrong(columns.first + nth) {
@@ -170,7 +170,7 @@ impl Layout<'_> {
         let gaps = crossed.iter().map(|label| (label.corner().y - 1.0, label.at(0.0, 1.0).y + 1.0));
         for (stop, next) in gaps.chain([(bottom, bottom)]) {
             if stop > from {
-                self.scene.shapes.push(Shape::line(point(x, from), point(x, stop), Pen::solid(Colour::Ok, 2.0)));
+                self.scene.shapes.push(Shape::line(point(x, from), point(x, stop), Pen::COMMITTED));
             }
             from = from.max(next);
         }
@@ -179,7 +179,7 @@ impl Layout<'_> {
         let width = Font::SmallStrong.width(&name);
         let fits_left = x - 6.0 - width >= GAP;
         let at = point(if fits_left { x - 6.0 - width } else { (x + 6.0).min(first.at(1.0, 0.0).x - width) }, foot);
-        let label = Shape::text(name, at, Align::Start, Font::SmallStrong, Colour::Ok);
+        let label = Shape::text(name, at, Align::Start, Font::SmallStrong, Pen::COMMITTED.colour);
         if label.label_rect().is_some_and(|rect| self.scene.is_free(rect)) {
             self.scene.shapes.push(label);
         }

@@ -72,7 +72,7 @@ impl Layout<'_> {
             let Some(middle) = places.find(|middle| self.is_free(Rect { middle: *middle, size })) else { continue };
             let (ground, label) = match phrase {
                 Some(phrase) => (Colour::Surface, Shape::phrase(phrase, middle, Align::Middle)),
-                None => (pen.colour, Shape::text(name, middle, Align::Middle, Font::Name, Colour::Surface)),
+                None => (pen.colour, Shape::text(name, middle, Align::Middle, Font::Name, pen.colour.text())),
             };
             self.scene.shapes.extend([Shape::filled(Rect { middle, size }, 6.0, ground), label]);
             self.taken.push(Rect { middle, size });
@@ -179,7 +179,7 @@ impl Layout<'_> {
         // The line goes behind all other shapes, so that it crosses no label.
         self.scene.shapes.insert(0, Shape::line(dot, head.middle, Pen::solid(fill.unwrap_or(Colour::StrongLine), 1.0)));
         self.scene.shapes.push(Shape::filled(head, 6.0, fill.unwrap_or(Colour::Well)));
-        let ink = if fill.is_some() { Colour::Surface } else { Colour::Text };
+        let ink = fill.map_or(Colour::Text, Colour::text);
         self.scene.shapes.push(Shape::text(name, head.middle, Align::Middle, Font::Name, ink));
         let below = rect.at(0.5, 1.0).minus(point(0.0, HEIGHT / 2.0));
         self.scene.shapes.extend(detail.map(|phrase| Shape::phrase(phrase, below, Align::Middle)));

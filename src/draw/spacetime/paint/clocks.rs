@@ -13,7 +13,7 @@ use netsplit_sim::{NodeId, told};
 use netsplit_text::words;
 
 /// The tones of the lanes. Neighbours differ clearly, and red is not among them.
-const TONES: [usize; 6] = [2, 3, 4, 1, 6, 5];
+const TONES: [usize; 6] = [2, 3, 4, 5, 6, 1];
 /// Where the headings and the two stacked clocks are, from the middle of the caption, in pixels.
 const HEADING: f64 = -24.0;
 const ROWS: [f64; 2] = [-5.0, 18.0];
@@ -29,7 +29,7 @@ impl Painter<'_> {
     /// Where clocks are the topic, a lane and its entry of each vector have one colour.
     pub(super) fn node_ink(&self, node: usize) -> &Ink {
         if self.view.topic == Some(Topic::Clocks) {
-            &self.palette.tones[TONES[node % TONES.len()]]
+            self.palette.legible(&self.palette.tones[TONES[node % TONES.len()]])
         } else {
             &self.palette.text
         }

@@ -2,10 +2,10 @@
 
 use super::Painter;
 use crate::draw::geometry::point;
-use crate::draw::signs;
 use crate::draw::spacetime::contrast::{Contrast, Odd};
 use crate::draw::spacetime::flight::{End, Flight};
 use crate::draw::spacetime::rows::{COLUMN, Sort};
+use crate::draw::{marks, signs};
 use netsplit_sim::Shape;
 
 /// How strongly what is the same is veiled.
@@ -42,10 +42,8 @@ impl Painter<'_> {
             self.surface.dashes(&[]);
             self.heads(these(), ink);
         }
-        self.flight_lines(odd.iter().copied().filter(fallen), &self.palette.lost, 1.5);
-        self.surface.context().begin_path();
-        odd.iter().copied().filter(fallen).for_each(|flight| signs::cross(self.surface, flight.to, 3.5));
-        self.surface.stroke(&self.palette.lost, 1.75);
+        self.flight_lines(odd.iter().copied().filter(fallen), &self.palette.danger, 1.5);
+        marks::lost(self.surface, self.palette, odd.iter().copied().filter(fallen).map(|it| it.to), 3.5);
     }
 
     /// What is in this run alone is a disc, what is otherwise in the other one a ring.

@@ -2,7 +2,7 @@
 
 use super::Painter;
 use crate::draw::geometry::Point;
-use crate::draw::signs;
+use crate::draw::marks;
 use crate::draw::spacetime::Lit;
 use crate::draw::spacetime::flight::{End, Flight};
 use crate::draw::spacetime::rows::Sort;
@@ -30,9 +30,7 @@ impl Painter<'_> {
         let flights = || flights().filter(|_| !self.field.has_steps);
         self.flight_lines(flights(), &self.palette.accent, 2.0);
         self.heads(flights().filter(|flight| flight.end != End::Cross), &self.palette.accent);
-        self.surface.context().begin_path();
-        flights().filter(|flight| flight.end == End::Cross).for_each(|lost| signs::cross(self.surface, lost.to, 4.0));
-        self.surface.stroke(&self.palette.lost, 2.0);
+        marks::lost(self.surface, self.palette, flights().filter(|it| it.end == End::Cross).map(|it| it.to), 4.0);
         let mut lanes: BTreeMap<NodeId, Vec<Point>> = BTreeMap::new();
         for event in lit.events() {
             let node = trace.event(*event).and_then(|row| row.somewhere());

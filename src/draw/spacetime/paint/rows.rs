@@ -3,10 +3,10 @@
 use super::Painter;
 use crate::draw::geometry::Point;
 use crate::draw::palette::Ink;
-use crate::draw::signs;
 use crate::draw::spacetime::flight::{End, Flight};
 use crate::draw::spacetime::rows::{Dot, HEADS, Sort};
 use crate::draw::surface::Align;
+use crate::draw::{marks, signs};
 use netsplit_scenario::internal::faults::{self, FaultIcon};
 use netsplit_sim::Shape;
 
@@ -62,7 +62,7 @@ impl Painter<'_> {
             }
         }
         self.surface.opacity(strength.max(0.5));
-        self.flight_lines(flights.iter().filter(|flight| flight.end == End::Cross), &self.palette.lost, width);
+        self.flight_lines(flights.iter().filter(|flight| flight.end == End::Cross), &self.palette.danger, width);
         self.surface.opacity(1.0);
         self.crosses(headed);
     }
@@ -104,11 +104,8 @@ impl Painter<'_> {
     }
 
     fn crosses(&self, headed: bool) {
-        self.surface.context().begin_path();
-        for flight in self.view.rows.flights.iter().filter(|flight| flight.end == End::Cross) {
-            signs::cross(self.surface, flight.to, if headed { 3.5 } else { 2.0 });
-        }
-        self.surface.stroke(&self.palette.lost, if headed { 1.5 } else { 1.0 });
+        let lost = self.view.rows.flights.iter().filter(|flight| flight.end == End::Cross);
+        marks::lost(self.surface, self.palette, lost.map(|flight| flight.to), if headed { 3.5 } else { 2.0 });
     }
 
     pub(super) fn dots(&self) {
@@ -179,19 +176,20 @@ impl Painter<'_> {
     /// The sign of what somebody did to a node.
     pub(super) fn fault(&self, dot: &Dot, index: u32) {
         let icon = self.glance.session.trace().faults().get(index as usize).map(|it| faults::of_kind(it.kind).icon);
-        let (at, palette, stops) = (dot.at, self.palette, matches!(icon, Some(FaultIcon::Crash | FaultIcon::LoseDisk)));
-        let ink = if stops { &palette.danger } else { &palette.warn };
+        let (at, palette, ink) = (dot.at, self.palette, &self.palette.warn);
+        if matches!(icon, Some(FaultIcon::Crash | FaultIcon::LoseDisk)) {
+            return marks::down(self.surface, palette, at, 7.0);
+        }
         self.surface.disc(at.x, at.y, 6.5);
         self.surface.fill(&palette.surface);
         self.surface.stroke(ink, 1.5);
         self.surface.context().begin_path();
         match icon {
-            _ if stops => signs::cross(self.surface, at, 2.5),
             Some(FaultIcon::Restart | FaultIcon::Play | FaultIcon::Check) => signs::onward(self.surface, at, 3.2),
             Some(FaultIcon::Pause) => signs::bars(self.surface, at, 4.5),
             Some(FaultIcon::Mask) => signs::mask(self.surface, at, 5.0),
             _ => signs::bolt(self.surface, at, 4.0),
         }
-        if stops { self.surface.stroke(ink, 1.75) } else { self.surface.fill(ink) }
+        self.surface.fill(ink);
     }
 }

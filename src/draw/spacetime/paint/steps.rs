@@ -3,10 +3,10 @@
 use super::Painter;
 use crate::draw::axis::TICK;
 use crate::draw::geometry::{Point, point};
+use crate::draw::marks;
 use crate::draw::metrics::Font;
 use crate::draw::palette::Ink;
 use crate::draw::ruler::AXIS;
-use crate::draw::signs;
 use crate::draw::spacetime::cone::Side;
 use crate::draw::spacetime::flight::End;
 use crate::draw::spacetime::step_labels::Emphasis;
@@ -53,9 +53,7 @@ impl Painter<'_> {
             self.flight_lines(these(), ink, width);
             surface.dashes(&[]);
             if emphasis == Emphasis::Lost {
-                surface.context().begin_path();
-                these().for_each(|flight| signs::cross(surface, flight.to, 5.0));
-                surface.stroke(&palette.danger, 2.0);
+                marks::lost(surface, palette, these().map(|flight| flight.to), 5.0);
             } else {
                 self.heads(these(), ink);
             }
@@ -80,11 +78,7 @@ impl Painter<'_> {
         let (surface, palette, at) = (self.surface, self.palette, self.ruler().screen(at));
         surface.upright(|| {
             if self.glance.now.node(node).is_some_and(|it| it.condition == Condition::Down) {
-                surface.disc(at.x, at.y, 7.0);
-                surface.fill(&palette.danger);
-                surface.context().begin_path();
-                signs::cross(surface, at, 3.0);
-                surface.stroke(&palette.surface, 1.5);
+                marks::down(surface, palette, at, 7.0);
             }
             let word = self.glance.lang.of(word);
             surface.haloed(word, at.x - 7.0, at.y + 15.0, &palette.fonts.small, &palette.danger, &palette.surface);
@@ -95,16 +89,12 @@ impl Painter<'_> {
     pub(super) fn mark_sides(&self) {
         let (view, sides) = (self.view, &self.glance.session.network().sides);
         let side = |lane: usize| sides.get(view.tracks.alone(lane)?.index());
-        self.surface.context().begin_path();
         for lane in
             view.lanes.visible().skip(1).filter(|lane| side(*lane).zip(side(*lane - 1)).is_some_and(|(a, b)| a != b))
         {
             let y = view.lanes.y(lane) - view.lanes.height / 2.0;
-            for pair in signs::zigzag(point(4.0, y), point(self.left(), y)).windows(2) {
-                self.surface.add_line(pair[0].x, pair[0].y, pair[1].x, pair[1].y);
-            }
+            marks::partition(self.surface, self.palette, point(4.0, y), point(self.left(), y));
         }
-        self.surface.stroke(&self.palette.danger, 1.5);
     }
 
     /// The cursor is a ring around the latest event.
