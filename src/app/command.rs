@@ -144,7 +144,7 @@ impl Command {
         (!keys.is_empty()).then(|| keys.join(" "))
     }
 
-    /// Whether it needs none of the panels that somebody new does not see yet.
+    /// Whether it needs none of the panels that the front page lacks.
     pub fn is_for_everybody(self) -> bool {
         use Command::*;
         matches!(self, PlayPause | StepBack | StepOn | Start | End | Slower | Faster | Undo | CopyLink | Heal | Clear)

@@ -144,7 +144,7 @@ impl ConsistencyState {
                 WorkerMessage::Part(text) => self.judging.1.extend(serde_json::from_str::<Judged>(&text)),
                 WorkerMessage::Done => {
                     self.unanswered = false;
-                    news |= self.judging.1 != self.judged.1;
+                    news = true;
                     self.judged = std::mem::take(&mut self.judging);
                 }
                 // It will not do better the next time with the same history: wait until there is more.

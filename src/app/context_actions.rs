@@ -256,7 +256,7 @@ fn of_message(actions: &mut ContextActions, name: MsgName) {
 }
 
 /// Things to try, made from what the protocol is and how the run stands.
-pub(crate) fn to_try(lab: &Lab, language: Language) -> Vec<ContextAction> {
+pub(crate) fn to_try(lab: &Lab, is_figure_only: bool, language: Language) -> Vec<ContextAction> {
     if !lab.capabilities().can_branch {
         return Vec::new();
     }
@@ -282,7 +282,10 @@ pub(crate) fn to_try(lab: &Lab, language: Language) -> Vec<ContextAction> {
     }
     list.push(cut_in_two(lab, language));
     list.extend(lab.about().ops.first().map(|op| send(lab, op, language)));
-    if let Some(leader) = lab.leader().filter(|leader| has_role(lab, *leader)) {
+    if is_figure_only && lab.capabilities().can_search {
+        list.truncate(3);
+        list.push(command(Command::Break, Icon::Search, language));
+    } else if let Some(leader) = lab.leader().filter(|leader| has_role(lab, *leader)) {
         let role = nodes.get(leader.index()).and_then(|now| lab.role(now.face.as_ref()?.role));
         let role = role.map_or("", |role| language.of(role.word));
         let label = language.pick(word::why_leads(lab.name(leader), role));
@@ -327,14 +330,14 @@ pub(crate) fn asked(lab: &Lab, what: &Intervention<Tree>, language: Language) ->
     }
 }
 
+fn command(command: Command, icon: Icon, language: Language) -> ContextAction {
+    ContextAction { label: language.of(command.word()).to_owned(), icon, act: Act::Give(command) }
+}
+
 /// Where the run is over: the same with other luck, a search for trouble, and the scenario that comes next.
 fn what_next(lab: &Lab, language: Language) -> Vec<ContextAction> {
-    let command = |command: Command, icon: Icon| ContextAction {
-        label: language.of(command.word()).to_owned(),
-        icon,
-        act: Act::Give(command),
-    };
-    let mut list = vec![command(Command::NewSeed, Icon::Die), command(Command::Break, Icon::Search)];
+    let mut list =
+        vec![command(Command::NewSeed, Icon::Die, language), command(Command::Break, Icon::Search, language)];
     let here = &lab.session().scenario().name;
     let next = gallery::entries().skip_while(|entry| entry.full_name() != *here).nth(1);
     if let Some((name, scenario)) = next.and_then(|entry| Some((entry.full_name(), entry.scenario().ok()?))) {

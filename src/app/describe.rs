@@ -10,8 +10,8 @@ use netsplit_scenario::{Scenario, form};
 use netsplit_sim::trace::{EventRow, What};
 use netsplit_sim::{EventId, InterventionKind, Manner, MsgName, NodeId, Span, Time};
 use netsplit_study::lesson::internal::Direction;
+use netsplit_study::picture;
 use netsplit_study::why::{Passage, fault_in_words};
-use netsplit_study::{picture, plain_narration};
 use netsplit_text::told;
 
 /// While the run plays, the weightiest event of this many wall milliseconds is told: faster, and nobody could read it.
@@ -23,12 +23,12 @@ const REQUEST_WEIGHT: u8 = 5;
 const FAR: u32 = 4000;
 
 /// The line of narration: the heaviest of what happened lately, or of what has just happened if the run stands still.
-/// It follows the cursor as the picture does, whatever is selected. `plainly` is for the first screen.
-pub(crate) fn narration(lab: &Lab, plainly: bool, language: Language) -> Option<String> {
+/// It follows the cursor as the picture does, whatever is selected.
+pub(crate) fn narration(lab: &Lab, language: Language) -> Option<String> {
     let shown = lab.cursor().latest()?;
     // A picture that hides nothing shows this event, however little happens in it.
     if !lab.moving() && *lab.direction() == Direction::default() {
-        return Some(tell(lab, shown, plainly, language).map_or_else(|| event(lab, shown, language), |(_, said)| said));
+        return Some(tell(lab, shown, language).map_or_else(|| event(lab, shown, language), |(_, said)| said));
     }
     let trace = lab.session().trace();
     let now = trace.event(shown)?.at.max(lab.cursor().time);
@@ -39,30 +39,30 @@ pub(crate) fn narration(lab: &Lab, plainly: bool, language: Language) -> Option<
         if best.is_some() && (row.at.0 < since || !lab.moving()) {
             break;
         }
-        if weight(lab, id, row, plainly).is_some_and(|weight| best.as_ref().is_none_or(|(most, _)| weight > *most)) {
+        if weight(lab, id, row).is_some_and(|weight| best.as_ref().is_none_or(|(most, _)| weight > *most)) {
             // What came before an outdated sentence has led up to it, and is outdated too.
             if row.somewhere().is_some_and(|node| lab.direction().shows_node(node) && lab.has_changed_role(node, id)) {
                 break;
             }
-            best = tell(lab, id, plainly, language).or(best);
+            best = tell(lab, id, language).or(best);
         }
     }
     // If no rule has spoken yet, what happened is still to be said.
     best.map(|(_, said)| said).or_else(|| Some(event(lab, shown, language)))
 }
 
-fn weight(lab: &Lab, id: EventId, row: &EventRow, plainly: bool) -> Option<u8> {
+fn weight(lab: &Lab, id: EventId, row: &EventRow) -> Option<u8> {
     if !lab.capabilities().has_full_state {
         return Some(0);
     }
     if let What::Fault(index) = row.what {
         return fault_weight(lab, index);
     }
-    spoken(lab, id, plainly).map(|(line, _)| line.weight)
+    spoken(lab, id).map(|line| line.weight)
 }
 
 /// An event as its heaviest line tells it, with the line's weight.
-fn tell(lab: &Lab, id: EventId, plainly: bool, language: Language) -> Option<(u8, String)> {
+fn tell(lab: &Lab, id: EventId, language: Language) -> Option<(u8, String)> {
     let row = lab.session().trace().event(id)?;
     if row.somewhere().is_some_and(|node| !lab.direction().shows_node(node)) {
         return None;
@@ -73,17 +73,17 @@ fn tell(lab: &Lab, id: EventId, plainly: bool, language: Language) -> Option<(u8
     if let What::Fault(index) = row.what {
         let weight = fault_weight(lab, index)?;
         // In a diagram of clocks, a request only stands for what the node does.
-        let rule = spoken(lab, id, plainly)
-            .filter(|_| weight == REQUEST_WEIGHT && Topic::of(lab.session()) == Some(Topic::Clocks));
-        let done = rule.and_then(|(_, say)| in_words(lab, row, say, &figure(lab, row.somewhere()?), language));
+        let rule =
+            spoken(lab, id).filter(|_| weight == REQUEST_WEIGHT && Topic::of(lab.session()) == Some(Topic::Clocks));
+        let done = rule.and_then(|line| in_words(lab, row, line.say, &figure(lab, row.somewhere()?), language));
         let said = done.or_else(|| request(lab, id, language)).unwrap_or_else(|| event(lab, id, language));
         if weight == REQUEST_WEIGHT && is_queued(lab, row) {
-            return (!plainly).then(|| (weight, language.pick(told!("Queued: {said}", "排队中：{said}"))));
+            return Some((weight, language.pick(told!("Queued: {said}", "排队中：{said}"))));
         }
         return Some((weight, said));
     }
-    let (line, say) = spoken(lab, id, plainly)?;
-    Some((line.weight, in_words(lab, row, say, &figure(lab, row.somewhere()?), language)?))
+    let line = spoken(lab, id)?;
+    Some((line.weight, in_words(lab, row, line.say, &figure(lab, row.somewhere()?), language)?))
 }
 
 /// Whether the picture still shows an earlier request at the node that was asked in this event.
@@ -92,20 +92,16 @@ fn is_queued(lab: &Lab, asked: &EventRow) -> bool {
     shown.iter().any(|it| it.node == asked.node && it.invoked < asked.at && it.answer.is_none())
 }
 
-/// Of the lines that ran in an event and have something to say, the heaviest, with its sentence.
-fn spoken(lab: &Lab, id: EventId, plainly: bool) -> Option<(&'static Line, Words)> {
-    let with_sentence = |number: u16| {
-        let line = lab.about().lines.get(usize::from(number))?;
-        Some((line, if plainly { plain_narration::sentence(lab.about(), number)? } else { line.say }))
-    };
-    let lines = lab.session().trace().lines_of(id).filter_map(with_sentence);
-    lines.filter(|(_, say)| !say.en.is_empty()).max_by_key(|(line, _)| line.weight)
+/// Of the lines that ran in an event and have something to say, the heaviest.
+fn spoken(lab: &Lab, id: EventId) -> Option<&'static Line> {
+    let lines = lab.session().trace().lines_of(id).filter_map(|line| lab.about().lines.get(usize::from(line)));
+    lines.filter(|line| !line.say.en.is_empty()).max_by_key(|line| line.weight)
 }
 
 /// The rule that an event is told by: the heaviest that has something to say, or else the heaviest that ran.
 pub(crate) fn rule(lab: &Lab, id: EventId) -> Option<&'static Line> {
     let lines = || lab.session().trace().lines_of(id).filter_map(|line| lab.about().lines.get(usize::from(line)));
-    spoken(lab, id, false).map(|(line, _)| line).or_else(|| lines().max_by_key(|line| line.weight))
+    spoken(lab, id).or_else(|| lines().max_by_key(|line| line.weight))
 }
 
 /// An event in a sentence, given what it left at its node.
@@ -115,7 +111,7 @@ pub(crate) fn sentence(lab: &Lab, id: EventId, passage: Option<&Passage>, langua
         let row = lab.session().trace().event(id)?;
         match row.what {
             What::Fault(_) => request(lab, id, language),
-            _ => in_words(lab, row, spoken(lab, id, false)?.1, &figure?.to_string(), language),
+            _ => in_words(lab, row, spoken(lab, id)?.say, &figure?.to_string(), language),
         }
     };
     told().unwrap_or_else(|| event(lab, id, language))

@@ -9,9 +9,9 @@ use super::command::Command;
 use super::handle::App;
 use super::lab::SPEEDS;
 use super::state::State;
-use super::ui::{Detail, Diagram, Dialog, Middle, Place, Shelf, Theme, Ui};
+use super::ui::{Detail, Diagram, Dialog, Middle, Shelf, Theme, Ui};
 use crate::draw::Axis;
-use crate::locale::{ErrorMessage, Language, word};
+use crate::locale::{Language, word};
 use netsplit_protocols::picture::PictureKind;
 use netsplit_scenario::Selection;
 use netsplit_sim::{EventId, Intervention};
@@ -25,7 +25,7 @@ impl Command {
             return;
         }
         if !self.is_for_everybody() {
-            app.change_ui(Ui::end_welcome);
+            app.change_ui(|ui| ui.welcome = false);
             // What the command shows would be hidden behind the editor.
             app.change_ui(|ui| ui.editor_fills &= matches!(self, Command::FillEditor | Command::Write));
         }
@@ -46,7 +46,7 @@ impl Command {
             Command::Onward | Command::Backward => show::click(app, self == Command::Onward),
             Command::NewSeed => match getrandom::u32() {
                 Ok(seed) => interventions::restart_with(app, |scenario| scenario.seed = u64::from(seed)),
-                Err(_) => app.show_error(Place::Seed, ErrorMessage::from(word::NO_RANDOMNESS)),
+                Err(_) => app.remark(word::NO_RANDOMNESS),
             },
             Command::Again if app.state().lesson.is_some() => lesson::again(app),
             Command::Again => interventions::restart_with(app, |_| ()),
@@ -131,14 +131,15 @@ impl Command {
                 app.change(|state| state.lab.choose_picture(PictureKind::Cards));
                 arrange(app, |ui| ui.middle = Middle::Cluster);
             }
-            Command::FillCluster => arrange(app, |ui| ui.fill(Middle::Cluster)),
+            Command::FillCluster if app.state().story().is_some() => arrange(app, Ui::bring_diagram),
+            Command::FillCluster => arrange(app, Ui::fold_diagram),
             Command::FillSpaceTime => arrange(app, |ui| ui.fill(Middle::SpaceTime)),
             Command::Operations => arrange(app, |ui| ui.turn_diagram(Diagram::Operations)),
             Command::Replicas if !has_replicas(app.state().lab.session()) => app.remark(word::NO_REPLICAS),
             Command::Replicas => arrange(app, |ui| ui.turn_diagram(Diagram::Replicas)),
             Command::Cut => {
                 app.change(|state| state.lab.turn_cut());
-                link::save(app);
+                arrange(app, Ui::bring_diagram);
             }
         }
     }

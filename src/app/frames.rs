@@ -5,9 +5,8 @@ use super::comparison_state::name_of_number;
 use super::handle::App;
 use super::lesson_state::StepEnd;
 use super::state::State;
-use super::ui::{Detail, Dialog, Text};
+use super::ui::{Detail, Dialog};
 use super::{browser, describe};
-use crate::locale::word;
 
 /// A frame that comes after so many milliseconds is late.
 const LATE: f64 = 25.0;
@@ -62,11 +61,6 @@ impl Frames {
             state.lab.selection = None;
         }
         let faded = state.ui.fade(begun);
-        // The remark would cover the verdict on a replay.
-        if stopped && state.lab.at_end() && state.lesson.is_none() && state.ui.text != Some(Text::Break) {
-            let text = state.ui.language.of(word::END_REACHED).to_owned();
-            state.ui.remark(text, begun);
-        }
         if stopped && let Some(text) = state.lab.limit_here(state.ui.language) {
             state.ui.remark(text, begun);
         }
@@ -81,7 +75,8 @@ impl Frames {
         if let Some(lit) = why_state.found().filter(|_| learned) {
             stage.bring(lit, lab.session());
         }
-        let judged = consistency.frame(lab, begun) | verdict.frame(lab, consistency);
+        let has_history_news = consistency.frame(lab, begun);
+        let judged = has_history_news | verdict.frame(lab, consistency, has_history_news);
         let news = state.notice_failure(judged) | judged | learned | executed;
         if news || moved {
             stage.stale();

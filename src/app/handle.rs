@@ -135,7 +135,11 @@ impl App {
 
     /// Shows an error at the place that caused it.
     pub fn show_error(&self, place: Place, error: impl Into<ErrorMessage>) {
-        self.change_ui(|ui| ui.trouble = Some((place, error.into())));
+        self.change_ui(|ui| {
+            ui.trouble = Some((place, error.into()));
+            // The inspector tells it, and the front page has none.
+            ui.welcome &= place != Place::Intervention;
+        });
     }
     /// Shows a short notice.
     pub fn remark(&self, word: Words) {

@@ -56,6 +56,7 @@ icons! {
     Edit = "M2.8 13.2l.7-3 7.4-7.4 2.3 2.3-7.4 7.4zM9.4 4.3l2.3 2.3";
     Folder = "M2 12.8V3.5h4l1.5 1.7H14v7.6z";
     PanelLeft = "M2.5 3h11v10h-11zM6 3v10";
+    PanelBottom = "M2.5 3h11v10h-11zM2.5 9.5h11";
     PanelRight = "M2.5 3h11v10h-11zM10 3v10";
     Grow = "M9.5 2.8h3.7v3.7M13.2 2.8L9 7M6.5 13.2H2.8V9.5M2.8 13.2L7 9";
     Shrink = "M13 3L9.2 6.8M9 3.4V7h3.6M3 13l3.8-3.8M7 12.6V9H3.4";

@@ -22,8 +22,8 @@ mod exercise_runner;
 mod failure;
 mod file_errors;
 mod finder;
-mod first_visit;
 mod frames;
+mod front_page;
 mod handle;
 mod hunt_state;
 mod icons;
@@ -79,11 +79,10 @@ fn open() {
     settings::apply_theme(ui.theme);
     settings::restore_split();
     failure::speak(ui.language);
-    let new = visit::is_first();
     let lab = visit::first_run().expect("the gallery holds a scenario that plays");
     let app = App::new(lab, ui);
     app.change(|state| state.lab.set_playing(!browser::wants_calm()));
-    if new {
+    if visit::is_front_page() {
         visit::welcome(&app);
     }
     view::title(&app);

@@ -8,7 +8,6 @@ use super::drafts::Drafts;
 use super::editor_state::EditorState;
 use super::exercise_runner::ExerciseRunner;
 use super::finder::Finder;
-use super::first_visit;
 use super::hunt_state::HuntState;
 use super::lab::Lab;
 use super::lesson_end::LessonEnd;
@@ -17,7 +16,7 @@ use super::open_lab::OpenLab;
 use super::programs::ProgramState;
 use super::rule_trial::RuleTrial;
 use super::theory::Theory;
-use super::ui::{Detail, Diagram, Inspector, Middle, Place, Text, Ui};
+use super::ui::{Detail, Diagram, Inspector, Middle, Place, Small, Text, Ui};
 use super::verdict_state::VerdictState;
 use super::why::{Why, WhyState};
 use crate::draw::spacetime::Topic;
@@ -134,8 +133,6 @@ impl State {
             self.ui.story_open = false;
         } else if is_new {
             self.ui.show_story();
-            // The notice that the scenario has ended would cover it.
-            self.ui.remark.take_if(|_| is_judged);
         }
         is_new
     }
@@ -164,6 +161,35 @@ impl State {
             _ => Middle::Cluster,
         }
     }
+    fn has_diagram_below(&self) -> bool {
+        self.ui.middle != Middle::Cluster && self.picture() != PictureKind::Diagram && !self.is_comparing()
+    }
+    fn has_measures(&self) -> bool {
+        self.ui.measures_open && !self.lab.about().measures.is_empty()
+    }
+    /// Whether every panel around the figure is folded. The page then leaves out its minor controls, too.
+    pub fn is_figure_only(&self) -> bool {
+        let ui = &self.ui;
+        let has_inspector = (ui.right_open && ui.right_pinned) || (ui.small == Small::Inspector && browser::is_small());
+        !(ui.left_open
+            || self.has_diagram_below()
+            || self.has_measures()
+            || has_inspector
+            || self.is_comparing()
+            || self.story().is_some())
+    }
+    /// The panel below the figure on a small screen: the chosen one, or else another that is open.
+    pub fn small_panel(&self) -> Option<Small> {
+        let ui = &self.ui;
+        let is_open = |panel: &Small| match panel {
+            Small::SpaceTime => self.story().is_some() || self.has_diagram_below(),
+            Small::Measures => self.has_measures(),
+            Small::Text => ui.left_open,
+            Small::Inspector => !self.is_figure_only(),
+        };
+        let instead = if self.is_comparing() { Small::Inspector } else { Small::SpaceTime };
+        [ui.small, instead, Small::Text, Small::Measures, Small::Inspector].into_iter().find(is_open)
+    }
     /// Whether the large picture is a diagram of clocks or snapshots, in which two clicks compare two events.
     pub fn picks_events(&self) -> bool {
         self.middle() == Middle::SpaceTime && !self.is_comparing() && Topic::of(self.lab.session()).is_some()
@@ -171,8 +197,9 @@ impl State {
     /// How the inspector stands. Only in the laboratory on a large screen does it open and fold by itself.
     pub fn inspector(&self) -> Inspector {
         let ui = &self.ui;
-        let is_laboratory = self.lesson.is_none() && !ui.welcome && !ui.embedded && !ui.presenting;
+        let is_laboratory = self.lesson.is_none() && !ui.embedded && !ui.presenting;
         match ui.right_open {
+            _ if ui.welcome => Inspector::Waiting,
             false => Inspector::Folded,
             true if ui.right_pinned || !is_laboratory || browser::is_small() => Inspector::Open,
             true if self.has_something_to_inspect() => Inspector::Inspecting,
@@ -261,7 +288,7 @@ impl State {
     pub fn end_lesson(&mut self) {
         if self.lesson.take().is_some() {
             self.lab.breakpoints.wait_no_more();
-            self.ui.restore();
+            self.ui.restore(false);
         }
     }
     /// Keeps the compared branch at the same moment as the current run, and the run under the direction of its lesson.
@@ -277,7 +304,6 @@ impl State {
         self.lesson_end.follow(self.lesson.as_ref().map(|open| (&**open.lesson(), open.file.aids())));
         let direction = match &self.lesson {
             Some(lesson) => lesson.direction().clone(),
-            None if self.ui.welcome => first_visit::direction(self.lab.session()),
             None => Direction::default(),
         };
         self.lab.direct(direction, self.ui.language);

@@ -105,6 +105,30 @@ pub(crate) enum Small {
     Text,
 }
 
+impl Small {
+    fn storage_key(self) -> &'static str {
+        match self {
+            Small::SpaceTime => "diagram",
+            Small::Inspector => "right",
+            Small::Measures => "measures",
+            Small::Text => "left",
+        }
+    }
+}
+
+/// Whether the person has left a panel open. `usual` counts if they have not chosen.
+pub(crate) fn was_open(panel: &str, usual: bool) -> bool {
+    match browser::recall(panel).as_deref() {
+        Some("open") => true,
+        Some("folded") => false,
+        _ => usual,
+    }
+}
+
+fn remember_panel(panel: &str, is_open: bool) {
+    browser::remember(panel, if is_open { "open" } else { "folded" });
+}
+
 /// What the gallery shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Shelf {
@@ -163,7 +187,7 @@ pub(crate) struct Ui {
     pub embedded: bool,
     /// It is shown to a room.
     pub presenting: bool,
-    /// Somebody is here for the first time, and sees little at once.
+    /// The front page is shown.
     pub welcome: bool,
     pub left_open: bool,
     pub right_open: bool,
@@ -254,30 +278,61 @@ impl Ui {
             sifting: false,
             import: Import::default(),
         };
-        ui.restore();
+        ui.restore(false);
         ui
     }
 
-    /// Unfolds the panels that the person has left open. Measures and the inspector begin folded.
-    pub fn restore(&mut self) {
-        let open = |panel: &str| browser::recall(panel).as_deref() != Some("folded");
-        (self.left_open, self.right_open) = (open("left"), open("right"));
-        self.right_pinned = browser::recall("right").as_deref() == Some("open");
-        self.measures_open = browser::recall("measures").as_deref() == Some("open");
-        (self.middle, self.small) = (Middle::Both, Small::SpaceTime);
+    /// Sets the panels up as the person has left them. Unless they have chosen otherwise, a run that `opens_on_figure`
+    /// has none, and any other has its text and its diagram.
+    pub fn restore(&mut self, opens_on_figure: bool) {
+        self.left_open = was_open("left", !opens_on_figure);
+        self.middle = if was_open("diagram", !opens_on_figure) { Middle::Both } else { Middle::Cluster };
+        self.right_open = was_open("right", true);
+        self.right_pinned = was_open("right", false);
+        self.measures_open = was_open("measures", false);
+        self.small = Small::SpaceTime;
     }
 
-    /// Shows all panels to somebody who was new.
-    pub fn end_welcome(&mut self) {
-        if std::mem::take(&mut self.welcome) {
-            self.restore();
+    /// Shows the front page, which has no panels.
+    pub fn begin_welcome(&mut self) {
+        self.welcome = true;
+        self.show_figure_only();
+    }
+    fn show_figure_only(&mut self) {
+        (self.left_open, self.right_pinned, self.measures_open, self.small_fills) = (false, false, false, false);
+        (self.middle, self.small) = (Middle::Cluster, Small::SpaceTime);
+    }
+    /// Folds all panels, and forgets which were open.
+    pub fn fold_all(&mut self) {
+        self.show_figure_only();
+        for panel in ["left", "diagram", "right", "measures"] {
+            browser::remember(panel, "");
+        }
+    }
+    /// Shows a panel below the figure of a small screen; if it `is_kept`, also at the next visit.
+    pub fn show_small(&mut self, panel: Small, is_kept: bool) {
+        self.small = panel;
+        match panel {
+            Small::SpaceTime if self.middle == Middle::Cluster => self.middle = Middle::Both,
+            Small::SpaceTime => {}
+            Small::Inspector => self.right_open = true,
+            Small::Measures => self.measures_open = true,
+            Small::Text => self.left_open = true,
+        }
+        if is_kept {
+            remember_panel(panel.storage_key(), true);
         }
     }
 
     /// Folds the left panel, or unfolds it.
     pub fn fold_left(&mut self) {
         self.left_open ^= true;
-        browser::remember("left", if self.left_open { "open" } else { "folded" });
+        remember_panel("left", self.left_open);
+    }
+    /// Folds the diagram below the cluster, or unfolds it.
+    pub fn fold_diagram(&mut self) {
+        self.fill(Middle::Cluster);
+        remember_panel("diagram", self.middle == Middle::Both);
     }
     /// Sets the inspector up, also for the next visit.
     pub fn set_inspector(&mut self, to: Inspector) {
@@ -287,7 +342,7 @@ impl Ui {
     /// Folds the measures, or unfolds them.
     pub fn fold_measures(&mut self) {
         self.measures_open ^= true;
-        browser::remember("measures", if self.measures_open { "open" } else { "folded" });
+        remember_panel("measures", self.measures_open);
     }
     /// What links say of the panels: bit 0 for a folded left one, bit 1 for a folded right one, bits 2 and 3 for what
     /// fills the middle, bit 4 for folded measures, bit 5 for the operations of clients in place of space-time,
@@ -329,6 +384,7 @@ impl Ui {
         (self.detail, self.clicked) = (detail, None);
         self.small = Small::Inspector;
         self.right_open = true;
+        self.welcome = false;
         self.uncover_run();
     }
     /// Gives the run its room back, if the editor or a lab's task has taken it.
@@ -354,6 +410,7 @@ impl Ui {
     /// Brings the diagram below the cluster into view.
     pub fn bring_diagram(&mut self) {
         self.story_open = false;
+        self.welcome = false;
         self.small = Small::SpaceTime;
         if self.middle == Middle::Cluster {
             self.middle = Middle::Both;

@@ -1,15 +1,23 @@
 //! The verdict that the page shows. It is the command's [`Conclusion`], found whenever the run rests at the end of what is
-//! recorded. In between, only what costs nothing is looked at, so that no frame waits.
+//! recorded. In between, only what costs little is looked at, so that no frame waits.
 
 use super::consistency_state::ConsistencyState;
 use super::lab::Lab;
+use netsplit_check::verdict::Budget;
 use netsplit_scenario::Cursor;
 use netsplit_study::internal::Conclusion;
+
+/// A history of up to so many requests is judged in the frame in which it grows. A worker may take a second to start.
+const SHORT_HISTORY: usize = 200;
+/// A few milliseconds.
+const WITHIN_A_FRAME: Budget = Budget { steps: 20_000, bytes: 16 << 20 };
 
 /// The latest complete verdict.
 #[derive(Default)]
 pub(crate) struct VerdictState {
     judged: Option<(Recorded, Conclusion)>,
+    /// What a quick look at the answers has found wrong.
+    refuted: Option<(Recorded, Conclusion)>,
 }
 
 /// What a verdict is about.
@@ -32,8 +40,8 @@ impl VerdictState {
     /// The verdict on all that is recorded, wherever the cursor is.
     pub fn conclusion(&self, lab: &Lab, consistency: &ConsistencyState) -> Conclusion {
         let (now, provisional) = (Recorded::of(lab), Conclusion::provisional(lab.session(), consistency.promised()));
-        match &self.judged {
-            Some((then, judged)) if *then == now => judged.clone(),
+        match self.refuted.as_ref().or(self.judged.as_ref()) {
+            Some((then, judged)) if *then == now && self.refuted.is_none() => judged.clone(),
             // Playing on does not turn the badge green until the run has been judged again.
             Some((then, judged))
                 if then.version == now.version && judged.holds() != Some(true) && provisional.holds() == Some(true) =>
@@ -44,20 +52,32 @@ impl VerdictState {
         }
     }
 
+    /// Whether there are too many answers for a quick look, and the worker has not judged them yet.
+    pub fn awaits_worker(&self, lab: &Lab, consistency: &ConsistencyState) -> bool {
+        consistency.asked().history.len() > SHORT_HISTORY && consistency.is_checking() && !self.is_complete(lab)
+    }
+
     /// Whether all that is recorded has been judged.
     pub fn is_complete(&self, lab: &Lab) -> bool {
         self.judged.as_ref().is_some_and(|(then, _)| *then == Recorded::of(lab))
     }
 
     /// Judges the run if that is due. True if it did.
-    pub fn frame(&mut self, lab: &Lab, consistency: &ConsistencyState) -> bool {
+    pub fn frame(&mut self, lab: &Lab, consistency: &ConsistencyState, has_history_news: bool) -> bool {
         let (now, session) = (Recorded::of(lab), lab.session());
-        self.judged.take_if(|(then, _)| then.version != now.version || then.end > now.end);
+        for verdict in [&mut self.judged, &mut self.refuted] {
+            verdict.take_if(|(then, _)| then.version != now.version || then.end > now.end);
+        }
+        let is_open = self.refuted.is_none() && !self.is_complete(lab);
+        if has_history_news && is_open && consistency.asked().history.len() <= SHORT_HISTORY {
+            self.refuted = Conclusion::of_wrong_answers(session, WITHIN_A_FRAME).map(|wrong| (now, wrong));
+        }
         let rests = !lab.moving() && lab.breakpoints.underway().is_none() && session.awaited().is_none();
         let is_due = rests && lab.cursor().events == now.end.events && !consistency.is_checking();
         if !is_due || self.judged.as_ref().is_some_and(|(then, _)| *then == now) {
             return false;
         }
+        self.refuted = None;
         let promise = consistency.promised().filter(|_| consistency.is_up_to_date());
         self.judged = Some((now, Conclusion::with_promise(session, promise)));
         true

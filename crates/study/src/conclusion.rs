@@ -3,9 +3,9 @@
 
 use crate::flaws::{self, Flaw, FlawKind};
 use crate::{dropped, why};
-use netsplit_check::verdict::Level;
+use netsplit_check::verdict::{Budget, Level};
 use netsplit_run::transactions::PROMISED;
-use netsplit_run::verdicts::Judged;
+use netsplit_run::verdicts::{Judged, judge_by};
 use netsplit_run::{Expectation, Session};
 use netsplit_sim::{EventId, Time};
 use netsplit_text::{Bilingual, Localise, line};
@@ -56,6 +56,16 @@ impl Conclusion {
         let broken = promise.and_then(|judged| flaws::broken_promise(session, judged));
         let undecided = flaws::no_logged_verdict(session);
         Conclusion::new(session, flaws::violations(session).chain(broken).chain(undecided).collect())
+    }
+
+    /// The verdict, if a search within the budget shows that the answers up to the cursor break a promise.
+    pub fn of_wrong_answers(session: &dyn Session, budget: Budget) -> Option<Conclusion> {
+        let promise = flaws::binding_promise(session);
+        let judged = promise.and_then(|level| judge_by(session.about(), &session.history(), level, budget));
+        let mut flaws = Vec::from_iter(judged.and_then(|judged| flaws::broken_promise(session, &judged)));
+        flaws.extend(flaws::broken_isolation(session, budget));
+        flaws.retain(|(_, flaw)| flaw.is_refutation());
+        (!flaws.is_empty()).then(|| Conclusion::new(session, flaws))
     }
 
     fn new(session: &dyn Session, flaws: Vec<(EventId, FlawKind)>) -> Conclusion {

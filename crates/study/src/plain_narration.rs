@@ -1,4 +1,4 @@
-//! The narration of the first screen. It tells only the main steps of Raft, in words that need no introduction.
+//! The main steps of Raft, in words that need no introduction.
 
 use netsplit_protocols::raft::Line;
 use netsplit_protocols::{About, Words, words};
@@ -31,7 +31,7 @@ const SENTENCES: [(Line, Words); 10] = [
     (Line::Restart, words("{node} starts with what its disk has kept", "{node} 带着磁盘上保留的内容启动")),
 ];
 
-/// The sentence for a line of the pseudo-code, by its number, if the first screen tells it.
+/// The sentence for a line of the pseudo-code, by its number, if it is a main step.
 pub fn sentence(about: &About, line: u16) -> Option<Words> {
     let known = SENTENCES.iter().filter(|_| about.name == "raft").find(|(known, _)| u16::from(*known) == line);
     known.map(|(_, sentence)| *sentence)

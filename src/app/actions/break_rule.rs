@@ -6,8 +6,9 @@ use crate::app::handle::App;
 use crate::app::lab::Lab;
 use crate::app::rule_trial::{Phase, RuleTrial, Source};
 use crate::app::state::State;
-use crate::app::ui::{Detail, Place, Small, Text};
+use crate::app::ui::{Detail, Place, Small, Text, was_open};
 use netsplit_explore::internal::{scenario_of_bug, without_bug};
+use netsplit_scenario::internal::is_intro;
 use netsplit_scenario::{Prose, Scenario};
 use netsplit_sim::{EventId, Span, Time};
 use netsplit_study::internal::{BugRule, Conclusion, bug_rules};
@@ -36,12 +37,16 @@ pub(crate) fn open(app: &App) {
     }
     app.change_ui(|ui| {
         (ui.text, ui.left_open, ui.small) = (Some(Text::Break), true, Small::Text);
+        ui.welcome = false;
     });
 }
 
 /// Closes the panel. The run stays.
 pub(crate) fn close(app: &App) {
-    app.change_ui(|ui| ui.text = None);
+    app.change(|State { lab, ui, .. }| {
+        ui.text = None;
+        ui.left_open = was_open("left", !is_intro(lab.session().scenario()));
+    });
     // The menu Tools opens it again, on every screen.
     browser::focus("more");
 }
@@ -63,7 +68,7 @@ pub(crate) fn switch_off(app: &App, rule: &'static BugRule) {
 /// Follows the search for a frame, and opens the failing run at its end.
 pub(crate) fn go_on(app: &App) {
     let Some(mut state) = app.borrow_mut() else { return };
-    let is_left = state.ui.text != Some(Text::Break) || state.has_theory();
+    let is_left = (state.ui.text != Some(Text::Break) && !state.ui.welcome) || state.has_theory();
     let Some(trial) = state.rule_trial.as_mut().filter(|trial| trial.is_searching()) else { return };
     if is_left {
         return trial.stop();
@@ -98,6 +103,11 @@ pub(crate) fn show_failure(app: &App) {
     let Some(failure) = failure else { return };
     app.change(|State { lab, why_state, ui, .. }| {
         why_state.ask_of(lab, failure);
+        // On the front page, the story is a step of its own.
+        if ui.welcome {
+            ui.story_open = false;
+            return;
+        }
         ui.detail = Detail::Thing;
         ui.show_story();
         // A phone has room for one of the two, and the panel says where the run comes from.

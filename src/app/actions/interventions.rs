@@ -8,7 +8,7 @@ use crate::app::handle::App;
 use crate::app::lab::Lab;
 use crate::app::lesson_state::Task;
 use crate::app::state::State;
-use crate::app::ui::{Detail, Middle, Place};
+use crate::app::ui::{Detail, Place};
 use crate::locale::word;
 use netsplit_scenario::state::TreeStep;
 use netsplit_scenario::{Scenario, Selection, Tree, Unplayable, gallery};
@@ -60,7 +60,6 @@ pub(crate) fn act(app: &App, act: &Act) {
             lab.select(Some(Selection::Node(*node)));
             let path = vec![TreeStep::Key("role".to_owned())];
             why_state.ask(lab, *node, StateField { durable: false, path });
-            ui.end_welcome();
             ui.show(Detail::Thing);
         }),
         Act::Inspect => app.change(|state| {
@@ -104,9 +103,7 @@ pub(crate) fn intervene(app: &App, what: Intervention<Tree>) {
         None => {
             app.change(|state| {
                 state.ui.form = None;
-                if state.ui.welcome {
-                    state.ui.middle = Middle::Both;
-                }
+
                 // In a lesson, time stands still until somebody has done something, and predicted what comes of it.
                 if let Some(lesson) = &state.lesson {
                     let waits = matches!(lesson.task(&state.lab), Task::Predict | Task::Act);

@@ -42,10 +42,15 @@ fn is_missing(app: &App) -> bool {
     state.has_theory() || state.lesson.is_some() || !state.lab.capabilities().can_replay
 }
 
+fn is_at_front_page(app: &App) -> bool {
+    app.state().ui.welcome && address::fragment().is_empty()
+}
+
 /// Writes the run as it stands into the address; what no link holds stays at its own, and so does a request that
 /// has failed.
 pub(crate) fn save(app: &App) {
-    if is_missing(app) || app.address().borrow().is_unanswered() {
+    // The front page keeps its address, so that a bookmark and Back lead to it.
+    if is_missing(app) || is_at_front_page(app) || app.address().borrow().is_unanswered() {
         return;
     }
     let link = compose(app);
@@ -79,7 +84,7 @@ fn copy_with(app: &App, copied: Words, text: impl FnOnce(&str) -> String) {
         return app.remark(word::LOG_HAS_NO_LINK);
     }
     let unanswered = app.address().borrow().is_unanswered();
-    if unanswered {
+    if unanswered || is_at_front_page(app) {
         push(app)
     } else {
         save(app)

@@ -20,7 +20,17 @@ pub(crate) fn put(app: &App, lab: Lab, playing: bool) {
     app.change_ui(|ui| ui.editor_fills &= lab.capabilities().can_edit_source);
     // Whoever has read one protocol's code does not get the next one's script in place of its story.
     app.change_ui(|ui| ui.text = ui.text.filter(|text| matches!(text, Text::Rules | Text::Page)));
+    let opens_on_figure = is_intro(lab.session().scenario());
+    let was_on_figure = app.state().ui.welcome || is_intro(app.state().lab.session().scenario());
     replace(app, lab, playing);
+    app.change(|state| {
+        state.ui.welcome = false;
+        if opens_on_figure || was_on_figure {
+            state.ui.restore(opens_on_figure);
+        }
+        // The code is the subject of such a run.
+        state.ui.left_open |= state.lab.capabilities().can_edit_source;
+    });
     app.stage().borrow_mut().forget();
 }
 
@@ -29,7 +39,6 @@ pub(crate) fn replace(app: &App, lab: Lab, playing: bool) {
     app.change(|state| {
         let speed = state.lab.speed;
         state.end_lesson();
-        state.ui.end_welcome();
         state.theory = None;
         state.compared = None;
         state.ui.leave_comparison();

@@ -41,7 +41,6 @@ pub(crate) fn open(app: &App, name: &'static str) {
         (state.compared, state.lab.editing) = (None, false);
         state.ui.uncover_run();
         state.ui.leave_comparison();
-        state.ui.end_welcome();
         state.ui.show_story();
     });
     focus_later(PANEL);

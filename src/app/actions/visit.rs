@@ -4,27 +4,21 @@ use super::{dialog, lesson, open_lab, program, run, site_file, theory};
 use crate::app::handle::App;
 use crate::app::lab::Lab;
 use crate::app::programs::WantedRun;
-use crate::app::ui::{Dialog, Middle, Place, Shelf, Ui};
-use crate::app::{address, browser, first_visit};
+use crate::app::ui::{Dialog, Place, Shelf, Ui};
+use crate::app::{address, browser, front_page};
 use crate::locale::{ErrorMessage, word};
 use netsplit_protocols::About;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::{catalogue, file, gallery};
 
-/// Whether somebody comes for the first time, and with no link.
-pub(crate) fn is_first() -> bool {
-    address::fragment().is_empty() && !address::is_embedded() && browser::recall("visited").is_none()
+/// Whether the address asks for the front page.
+pub(crate) fn is_front_page() -> bool {
+    address::fragment().is_empty() && !address::is_embedded()
 }
 
-/// Shows somebody who is new only the picture, and what to do first.
+/// Shows the front page around the run that is open.
 pub(crate) fn welcome(app: &App) {
-    browser::remember("visited", "yes");
-    app.change_ui(|ui| (ui.welcome, ui.middle) = (true, Middle::Cluster));
-}
-
-/// Shows all panels to somebody who was new.
-pub(crate) fn show_everything(app: &App) {
-    app.change_ui(Ui::end_welcome);
+    app.change_ui(Ui::begin_welcome);
 }
 
 /// Fills the gallery with the scenarios that `www/boot.js` has downloaded and put into the page.
@@ -35,9 +29,9 @@ pub(crate) fn load_scenarios() {
     }
 }
 
-/// What the page begins with: a newcomer's run, a calm run of the gallery, or whatever else there is to play.
+/// What the page begins with: the front page's run, a calm run of the gallery, or whatever else there is to play.
 pub(crate) fn first_run() -> Option<Lab> {
-    let welcome = is_first().then(first_visit::run).flatten();
+    let welcome = is_front_page().then(front_page::run).flatten();
     let first = welcome.or_else(|| run::begin(gallery::find(&gallery::first())?).ok());
     let bare = |about: &&About| Some(Lab::around(file::open(&format!("protocol = {:?}", about.name)).ok()?));
     first.or_else(|| catalogue::protocols().iter().find_map(bare))
@@ -52,6 +46,11 @@ pub(crate) fn open_address(app: &App) {
     // The browser's Forward leads on from a course as a click on one of its items does.
     if matches!(app.state().ui.shelf, Shelf::Course | Shelf::Labs) {
         dialog::close(app, Dialog::Gallery);
+    }
+    if let Some(lab) = is_front_page().then(front_page::run).flatten() {
+        run::put(app, lab, true);
+        app.address().borrow_mut().adopt(&fragment, true);
+        return welcome(app);
     }
     let route = address::read(&fragment);
     let needs_runtime =

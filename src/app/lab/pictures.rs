@@ -3,7 +3,8 @@
 use super::Lab;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_scenario::Session;
-use netsplit_study::picture::internal::{Logs, has_logs, own_kind};
+use netsplit_scenario::internal::Capabilities;
+use netsplit_study::picture::internal::{Logs, has_logs, own as own_picture, own_kind};
 use std::cell::Cell;
 
 /// From this bit on, three bits of a link's panels say which picture somebody chose: its place among all, from 1.
@@ -18,13 +19,21 @@ pub(super) struct Pictures {
     own: Option<PictureKind>,
     /// Whether the nodes have shown logs at any moment that was looked at.
     has_logs: Cell<bool>,
+    /// Whether its own picture, or that of its logs, has a headline.
+    has_headline: bool,
 }
 
 impl Pictures {
     pub fn of(session: &dyn Session) -> Pictures {
         let named = session.scenario().picture().filter(|it| matches!(it, PictureKind::Cards | PictureKind::Diagram));
         let own = own_kind(session);
-        Pictures { chosen: None, named, own, has_logs: Cell::new(has_logs(session)) }
+        // People's own pictures may have none.
+        let is_built_in = !Capabilities::of(session.scenario()).can_edit_source;
+        let has_headline = match own {
+            Some(_) => is_built_in || own_picture(session).is_some_and(|it| !it.caption.en.is_empty()),
+            None => Logs::are_built_in(session),
+        };
+        Pictures { chosen: None, named, own, has_headline, has_logs: Cell::new(has_logs(session)) }
     }
 
     /// Takes the choice from the bits of a link's panels.
@@ -40,6 +49,11 @@ impl Lab {
         let has_logs = &self.pictures.has_logs;
         has_logs.set(has_logs.get() || Logs::are_shown(self.session()));
         kind == Logs::KIND && has_logs.get()
+    }
+
+    /// Whether this picture of the run says in a headline what is going on.
+    pub fn has_headline(&self, kind: PictureKind) -> bool {
+        self.pictures.has_headline && !matches!(kind, PictureKind::Cards | PictureKind::Diagram)
     }
 
     /// The pictures to choose from: the one that the run opens on first.

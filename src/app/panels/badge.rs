@@ -13,7 +13,10 @@ use crate::app::ui::{Small, Text};
 use crate::locale::{Language, word};
 use netsplit_study::internal::{Conclusion, TEST_PASSES};
 use netsplit_study::why::DEADLOCK;
+use netsplit_text::{Words, words};
 use yew::prelude::*;
+
+const CHECKING: Words = words("Checking the answers…", "正在检查响应…");
 
 /// The badge, and the link beside it.
 pub(super) fn badge(app: &App) -> Html {
@@ -21,6 +24,10 @@ pub(super) fn badge(app: &App) -> Html {
     let (lab, language, conclusion) = (&state.lab, state.ui.language, state.conclusion());
     let (class, sign, text) = match conclusion.holds() {
         Some(true) if lab.about().invariants.is_empty() => return Html::default(),
+        // The answers may break a promise, so green would be a guess.
+        Some(true) if !lab.moving() && state.verdict.awaits_worker(lab, &state.consistency) => {
+            ("chip plain", Icon::Clock, language.of(CHECKING).to_owned())
+        }
         Some(true) => ("chip ok", Icon::Check, holding(lab, language)),
         Some(false) => ("chip bad", Icon::Alert, failing(lab, &conclusion, language)),
         None => ("chip warn", Icon::Help, language.of(word::NO_VERDICT).to_owned()),
@@ -48,7 +55,7 @@ pub(super) fn badge(app: &App) -> Html {
                 if state.story().is_none() {
                     <button type="button" class="link large-only" id={SHOW_WHY} {onclick}>{ language.of(word::WHY_SHOW) }</button>
                 }
-            } else if !has_violation && lab.capabilities().can_search {
+            } else if !has_violation && lab.capabilities().can_search && !state.is_figure_only() {
                 <button type="button" class="link large-only" onclick={run(app, Command::Break)} data-action="hunt">
                     { language.of(word::TRY_TO_BREAK) }
                 </button>

@@ -52,6 +52,7 @@ pub(crate) fn tabs<T: Copy + PartialEq + 'static>(
     let ids: Vec<T> = choices.iter().map(|tab| tab.id).collect();
     let one = |tab: &Tab<T>| {
         let (id, on) = (tab.id, tab.id == current);
+        let takes_focus = on || (!ids.contains(&current) && id == ids[0]);
         let onclick = choose.reform(move |_: MouseEvent| id);
         let onkeydown = {
             let (ids, choose) = (ids.clone(), choose.clone());
@@ -65,7 +66,7 @@ pub(crate) fn tabs<T: Copy + PartialEq + 'static>(
         };
         html! {
             <button type="button" role="tab" class="tab" aria-selected={on.to_string()} aria-controls={tab.panel}
-                tabindex={if on { "0" } else { "-1" }} {onclick} {onkeydown}>{ &tab.label }</button>
+                tabindex={if takes_focus { "0" } else { "-1" }} {onclick} {onkeydown}>{ &tab.label }</button>
         }
     };
     html! { <div class="tabs" role="tablist" aria-label={name}>{ for choices.iter().map(one) }</div> }

@@ -41,16 +41,17 @@ pub(crate) fn offered(lab: &Lab) -> Vec<Diagram> {
 pub(crate) fn bar(app: &App, offered: &[Diagram], diagram: Diagram) -> Html {
     let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
+    let has_all = !state.is_figure_only() || diagram != Diagram::SpaceTime;
     html! {
         <div class="diagram-bar" role="toolbar" aria-label={language.of(word::DIAGRAM_TOOLS)}>
-            if offered.len() > 1 { { for offered.iter().map(|it| tab(app, *it, *it == diagram)) } }
+            if has_all && offered.len() > 1 { { for offered.iter().map(|it| tab(app, *it, *it == diagram)) } }
             <span class="diagram-bar-rest"></span>
             if diagram == Diagram::SpaceTime {
                 { for OPTIONS.into_iter().filter_map(|tool| option(app, tool)) }
                 { left_out(app, &lab.showing, language) }
                 if state.picks_events() { { compare_button(app) } }
             }
-            if diagram != Diagram::Replicas {
+            if has_all && diagram != Diagram::Replicas {
                 { worded(app, Command::Follow, Icon::Target, NOW) }
                 { worded(app, Command::ShowAll, Icon::Fit, WHOLE_RUN) }
             }

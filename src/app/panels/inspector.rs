@@ -2,7 +2,7 @@
 
 use super::clients::clients;
 use super::comparison::differences;
-use super::controls::{Tab, run, tabs};
+use super::controls::{Tab, tabs};
 use super::events::events;
 use super::find::Find;
 use super::lists::nodes;
@@ -10,18 +10,14 @@ use super::performance::performance;
 use super::selection::selected;
 use super::trouble;
 use super::why::why;
-use crate::app::command::Command;
 use crate::app::handle::App;
-use crate::app::icons::{Icon, icon};
 use crate::app::ui::{Detail, Inspector, Place};
 use crate::locale::{Words, word};
 use yew::prelude::*;
 
-/// Folded or not, it has the same button in the same place, which so keeps the focus.
 pub(crate) fn inspector(app: &App) -> Html {
     let state = app.state();
-    let (language, current, is_shown) = (state.ui.language, state.ui.detail, state.inspector().is_shown());
-    let title = Command::FoldRight.title(language);
+    let (language, current) = (state.ui.language, state.ui.detail);
     let tab = |id: Detail, word: Words| Tab { id, label: language.of(word).into(), panel: "inspector-page" };
     let mut choices =
         vec![tab(Detail::Thing, word::SELECTION), tab(Detail::Nodes, word::NODES), tab(Detail::Events, word::EVENTS)];
@@ -49,16 +45,10 @@ pub(crate) fn inspector(app: &App) -> Html {
     };
     let name = language.of(word::INSPECTOR);
     html! {
-        <aside class={classes!("inspector", (!is_shown).then_some("folded"))} id="panel-inspector" aria-label={name}>
-            <div class="panel-head">
-                if is_shown { { tabs(name, &choices, current, choose) } }
-                <button type="button" class="button bare" onclick={run(app, Command::FoldRight)} data-action="inspector"
-                    aria-expanded={is_shown.to_string()} title={title.clone()} aria-label={title}>{ icon(Icon::PanelRight) }</button>
-            </div>
-            if is_shown {
-                { trouble(app, Place::Intervention) }
-                <div class="panel-body" id="inspector-page" role="tabpanel" tabindex="0" aria-label={name}>{ page(app, current) }</div>
-            }
+        <aside class="inspector" id="panel-inspector" aria-label={name}>
+            <div class="panel-head">{ tabs(name, &choices, current, choose) }</div>
+            { trouble(app, Place::Intervention) }
+            <div class="panel-body" id="inspector-page" role="tabpanel" tabindex="0" aria-label={name}>{ page(app, current) }</div>
         </aside>
     }
 }

@@ -7,10 +7,9 @@ use super::network::network;
 use super::picture_switch;
 use super::replicas::replicas;
 use super::transport::pointer;
-use super::welcome::welcome;
 use super::why::{evidence, open_why};
 use super::{trouble, use_app};
-use crate::app::actions::{edit, interventions, lesson, pointer, story};
+use crate::app::actions::{interventions, lesson, pointer, story};
 use crate::app::command::Command;
 use crate::app::comparison_state::name_of_number;
 use crate::app::context_actions;
@@ -33,8 +32,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{AddEventListenerOptions, HtmlElement, WheelEvent};
 use yew::prelude::*;
 
-const UNDO: Words = words("Undo", "撤销");
-const CLICK_TO_INSPECT: Words = words("or click a node or a message", "或点击节点、消息");
+const CLICK_TO_INSPECT: Words = words("or click a node", "或点击节点");
 
 /// So many nodes can be moved by buttons; all by dragging.
 const MOST_CUT: usize = 12;
@@ -53,16 +51,15 @@ pub(crate) fn middle(app: &App) -> Html {
             { super::program::notice(app) }
             if filled != Middle::SpaceTime || is_diagram {
                 <section class="board cluster" aria-label={language.of(word::CLUSTER)}>
-                    if state.ui.welcome { { welcome(app, lab, language) } }
                     { narration(app) }
                     if is_diagram { { below(app, lab, language) } } else { <Drawing board={Board::Cluster} /> }
                     { picture_switch::twin(app) }
-                    if !state.ui.welcome && !bare { { cluster_tools(app, lab, language) } }
+                    if picture_switch::is_shown(&state) { { picture_switch::switch(app) } }
                     if lab.editing {
                         { network(app) }
                     } else {
                         { gathered(app, lab, language) }
-                        if !state.ui.welcome || !lab.session().interventions().is_empty() { { to_try(app, lab, language) } }
+                        if !state.ui.welcome { { to_try(app, lab, language) } }
                     }
                 </section>
             }
@@ -73,7 +70,7 @@ pub(crate) fn middle(app: &App) -> Html {
     }
 }
 
-/// The line above the picture: a lesson's caption, or else what has just happened.
+/// The line above the picture: a lesson's caption, or what has just happened if no headline or story says more.
 fn narration(app: &App) -> Html {
     let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
@@ -81,11 +78,11 @@ fn narration(app: &App) -> Html {
         let caption = super::lesson::with_values(language.either(caption), language);
         return html! { <p class="narration caption" data-narration="" data-caption=""><span>{ caption }</span></p> };
     }
-    // The story has the sentences. The empty line keeps the room for the tools.
-    if state.story().is_some() {
-        return html! { <p class="narration" /> };
+    if state.story().is_some() || lab.has_headline(state.picture()) {
+        // The empty line keeps the room for the switch.
+        return html! { if picture_switch::is_shown(&state) { <p class="narration" /> } };
     }
-    let told = describe::narration(lab, state.ui.welcome, language);
+    let told = describe::narration(lab, language);
     html! { <p class="narration" data-narration="">{ told.unwrap_or_else(|| language.of(word::NOTHING_YET).to_owned()) }</p> }
 }
 
@@ -122,24 +119,6 @@ fn chosen(lab: &Lab, language: Language) -> Html {
         Some(Selection::Node(_) | Selection::Link(..)) | None => return Html::default(),
     };
     html! { <p class="small-only chosen" role="status" data-chosen="">{ said }</p> }
-}
-
-/// The switch between pictures, and the ways back: from a change, and from a cluster that fills the middle.
-fn cluster_tools(app: &App, lab: &Lab, language: Language) -> Html {
-    html! {
-        <div class="tools">
-            if lab.capabilities().can_branch && edit::can_undo(app) {
-                <button type="button" class="button bare turn" onclick={run(app, Command::Undo)} data-action="undo"
-                    title={Command::Undo.title(language)}>{ icon(Icon::Undo) }{ language.of(UNDO) }</button>
-            }
-            if app.state().ui.middle == Middle::Cluster {
-                <span class="large-only">
-                    { icon_button(Icon::Shrink, language.of(word::SHOW_BOTH), run(app, Command::FillCluster)) }
-                </span>
-            }
-            { picture_switch::switch(app) }
-        </div>
-    }
 }
 
 /// Whether the cut is consistent: if not, the message that goes back over it; if so, how many messages it finds in the
@@ -240,13 +219,12 @@ fn to_try(app: &App, lab: &Lab, language: Language) -> Html {
             </button>
         }
     };
-    let actions = context_actions::to_try(lab, language);
+    let actions = context_actions::to_try(lab, app.state().is_figure_only(), language);
     if actions.is_empty() || app.state().story().is_some() {
         return Html::default();
     }
     html! {
         <div class="to-try" role="group" aria-label={language.of(word::TRY)}>
-            <span class="to-try-label" aria-hidden="true">{ language.of(word::TRY) }</span>
             { for actions.into_iter().map(one) }
             <p class="to-try-hint">{ language.of(CLICK_TO_INSPECT) }</p>
         </div>

@@ -41,6 +41,7 @@ mod middle;
 mod network;
 mod other_release;
 mod palette;
+mod panel_switches;
 mod performance;
 mod picture;
 mod picture_switch;
@@ -76,10 +77,7 @@ use super::icons::{Icon, icon};
 use super::lab::Standing;
 use super::ui::{Middle, Place, Small};
 use crate::locale::word;
-use controls::{Tab, tabs};
 pub(crate) use logs::listen_for_drops;
-use netsplit_protocols::picture::PictureKind;
-use netsplit_text::words;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -141,15 +139,12 @@ fn frame(app: &App, onpointerdown: Callback<PointerEvent>) -> Html {
     let state = app.state();
     let (lab, ui) = (&state.lab, &state.ui);
     let cursor = lab.cursor();
-    let small = match ui.small {
-        // Two diagrams take the place of the cluster, and there is none below.
-        Small::SpaceTime if state.compared.is_some() => "inspector",
-        Small::SpaceTime if state.picture() == PictureKind::Diagram && state.story().is_none() => "text",
-        Small::SpaceTime => "space-time",
-        Small::Inspector => "inspector",
-        Small::Measures if lab.about().measures.is_empty() || !ui.measures_open => "space-time",
-        Small::Measures => "measures",
-        Small::Text => "text",
+    let small = match state.small_panel() {
+        Some(Small::SpaceTime) => "space-time",
+        Some(Small::Inspector) => "inspector",
+        Some(Small::Measures) => "measures",
+        Some(Small::Text) => "text",
+        None => "none",
     };
     let middle = match state.middle() {
         _ if state.compared.is_some() => "comparison",
@@ -168,11 +163,12 @@ fn frame(app: &App, onpointerdown: Callback<PointerEvent>) -> Html {
     let bare = ui.presenting || ui.embedded;
     let quiet = bare || ui.welcome;
     html! {
-        <div class="lab" {onpointerdown} data-small-fills={(ui.small_fills && !quiet).then_some("")}
+        <div class="lab" {onpointerdown} data-small-fills={(ui.small_fills && !quiet && !state.is_figure_only()).then_some("")}
             data-editor-fills={state.editor_fills().then_some("")} data-workbench={state.is_workbench().then_some("")}
             data-left={if ui.left_open { "open" } else { "folded" }}
             data-right={state.inspector().name()}
-            data-welcome={ui.welcome.then_some("")} data-bare={bare.then_some("")} data-small={small} data-middle={middle} data-standing={standing} data-verdict={verdict}
+            data-figure-only={(!bare && state.is_figure_only()).then_some("")}
+            data-welcome={(ui.welcome && !bare).then_some("")} data-bare={bare.then_some("")} data-small={small} data-middle={middle} data-standing={standing} data-verdict={verdict}
             data-hash={format!("{:016x}", lab.session().hash())} data-events={cursor.events.to_string()}
             data-time={cursor.time.0.to_string()} data-playing={lab.playing().to_string()}
             data-editing={lab.editing.to_string()} data-topology={network::shape_name(&lab.session().scenario().topology)}
@@ -183,16 +179,17 @@ fn frame(app: &App, onpointerdown: Callback<PointerEvent>) -> Html {
                 { workbench::workbench(app) }
             } else if state.lesson.is_some() {
                 <lesson::LessonPanel />
-            } else if !quiet {
+            } else if ui.welcome && !bare {
+                { welcome::welcome(app) }
+            } else if !quiet && ui.left_open {
                 { text::text_panel(app) }
             }
             // A lesson marks a violation in the picture, and explains it in its own words.
-            if state.lesson.is_none() && state.story().is_none() { { middle::alarm(app, lab, ui.language) } }
+            if state.lesson.is_none() && state.story().is_none() && !ui.welcome { { middle::alarm(app, lab, ui.language) } }
             if state.compared.is_some() { { comparison::comparison(app) } } else { { middle::middle(app) } }
-            if !bare { { small_tabs(app) } }
-            // A first visit keeps no room free for it, so it would push the node from under its menu.
-            if !quiet || (ui.welcome && lab.selection.is_some() && ui.menu.is_none()) { { inspector::inspector(app) } }
             if !quiet {
+                { panel_switches::small_tabs(app) }
+                if state.inspector().is_shown() && !(state.is_figure_only() && browser::is_small()) { { inspector::inspector(app) } }
                 { measures::measures(app) }
                 { branches::branches(app) }
             }
@@ -223,55 +220,6 @@ fn over(app: &App) -> Html {
     }
 }
 
-/// On a small screen: what stands between cluster and transport.
-fn small_tabs(app: &App) -> Html {
-    let language = app.language();
-    let current = app.state().ui.small;
-    let comparing = app.state().is_comparing();
-    let measured = !app.state().lab.about().measures.is_empty();
-    let text = match app.state().lesson {
-        Some(_) => word::LESSON,
-        None if app.state().is_workbench() => words("Editor", "编辑器"),
-        None => word::TEXT,
-    };
-    let has_story = app.state().story().is_some();
-    let (diagram, panel) =
-        if has_story { (story::STORY, super::actions::story::PANEL) } else { (word::SPACE_TIME, "panel-space-time") };
-    let mut choices = vec![
-        Tab { id: Small::SpaceTime, label: language.of(diagram).into(), panel },
-        Tab { id: Small::Inspector, label: language.of(word::INSPECTOR).into(), panel: "panel-inspector" },
-        Tab { id: Small::Text, label: language.of(text).into(), panel: "panel-text" },
-    ];
-    if measured {
-        choices
-            .insert(1, Tab { id: Small::Measures, label: language.of(word::MEASURES).into(), panel: "panel-measures" });
-    }
-    let is_above = comparing || (app.state().picture() == PictureKind::Diagram && !has_story);
-    choices.retain(|tab| !(is_above && tab.id == Small::SpaceTime));
-    let instead = if comparing { Small::Inspector } else { Small::Text };
-    let current = if is_above && current == Small::SpaceTime { instead } else { current };
-    let choose = {
-        let app = app.clone();
-        Callback::from(move |small| {
-            app.change_ui(|ui| {
-                ui.measures_open |= small == Small::Measures;
-                ui.small = small;
-            });
-        })
-    };
-    let name = language.of(word::SMALL_TABS);
-    let fills = app.state().ui.small_fills;
-    let (fill, word) = (app.clone(), language.of(word::GROW_PANEL));
-    let onclick = Callback::from(move |_: MouseEvent| fill.change_ui(|ui| ui.small_fills = !fills));
-    html! {
-        <nav class="small-tabs" aria-label={name}>
-            { tabs(name, &choices, current, choose) }
-            <button type="button" class="button bare" data-action="grow-panel" aria-pressed={fills.to_string()} {onclick}
-                title={word} aria-label={word}>{ icon(if fills { Icon::Shrink } else { Icon::Grow }) }</button>
-        </nav>
-    }
-}
-
 /// How often narration is read out while a run plays, in milliseconds.
 const READ_OUT: f64 = 4000.0;
 
@@ -286,10 +234,10 @@ fn Herald() -> Html {
     if now - last.1 > READ_OUT || !state.lab.moving() {
         let caption = state.lesson.as_ref().and_then(|lesson| lesson.caption(&state.lab));
         let caption = caption.map(|caption| lesson::in_words(caption, state.ui.language));
-        let told = caption.or_else(|| describe::narration(&state.lab, state.ui.welcome, state.ui.language));
+        let told = caption.or_else(|| describe::narration(&state.lab, state.ui.language));
         *last = (told.unwrap_or_default(), now);
     }
-    html! { <p class="hidden" aria-live="polite">{ last.0.clone() }</p> }
+    html! { <p class="hidden" aria-live="polite" data-spoken="">{ last.0.clone() }</p> }
 }
 
 /// What went wrong, told where it went wrong.

@@ -196,7 +196,7 @@ fn entries(app: &App, language: Language) -> Vec<Entry> {
             effect: Effect::Act(action.act),
         });
     }
-    for action in context_actions::to_try(lab, language) {
+    for action in context_actions::to_try(lab, false, language) {
         list.push(Entry {
             label: action.label,
             hint: String::new(),

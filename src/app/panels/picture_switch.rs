@@ -2,6 +2,7 @@
 
 use crate::app::actions::link;
 use crate::app::handle::App;
+use crate::app::state::State;
 use netsplit_protocols::picture::{Body, PictureKind};
 use netsplit_sim::card::{Words, words};
 use netsplit_study::picture::internal::{BeforeCrashes, Clients, Logs, Partition, diagram, own, throughput};
@@ -15,12 +16,16 @@ fn word(app: &App, kind: PictureKind) -> Words {
     if app.state().lab.is_logs(kind) { words("Logs", "日志") } else { kind.word() }
 }
 
-/// A button for each picture, if there is more than one.
+/// Whether the switch stands beside the picture. A lesson chooses its picture itself.
+pub(super) fn is_shown(state: &State) -> bool {
+    let is_arranged = state.ui.embedded || state.ui.presenting || state.ui.welcome || state.lesson.is_some();
+    !is_arranged && !state.is_figure_only() && state.lab.pictures().len() > 1
+}
+
+/// A button for each picture.
 pub(super) fn switch(app: &App) -> Html {
     let (offered, shown, language) = (app.state().lab.pictures(), app.state().picture(), app.state().ui.language);
-    if offered.len() < 2 {
-        return Html::default();
-    }
+
     let button = |kind: PictureKind| {
         let (word, app) = (word(app, kind), app.clone());
         let onclick = Callback::from(move |_: MouseEvent| {

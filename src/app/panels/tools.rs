@@ -1,17 +1,19 @@
-//! The menu of the top bar. It holds the tools that are rarely needed, and on a small screen the speed.
+//! The menu of the top bar. It holds the tools that are rarely needed, the seed, and the speed where the time bar lacks it.
 
 use super::controls::through;
 use super::transport::speed;
-use super::use_app;
+use super::{trouble, use_app};
+use crate::app::actions::interventions;
 use crate::app::browser;
 use crate::app::command::{Command, key_name};
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::state::State;
-use crate::app::ui::{Middle, Theme};
+use crate::app::ui::{Middle, Place, Theme};
 use crate::draw::Axis;
-use crate::locale::word;
+use crate::locale::{ErrorMessage, word};
 use netsplit_text::{Words, words};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The id of the button that opens it.
@@ -64,7 +66,7 @@ const GROUPS: [(Words, &[Tool]); 5] = [
         &[
             (Command::Nodes, Icon::PanelRight, "list-nodes"),
             (Command::FoldMeasures, Icon::Curve, "measures"),
-            (Command::FillCluster, Icon::Grow, "fill-cluster"),
+            (Command::NextPicture, Icon::Network, "next-picture"),
             (Command::FillSpaceTime, Icon::Grow, "fill-space-time"),
             (Command::Present, Icon::Play, "present"),
         ],
@@ -82,7 +84,6 @@ pub(super) fn is_on(State { lab, ui, .. }: &State, command: Command) -> Option<b
         Command::Sift => ui.sifting,
         Command::Cut => lab.cut.is_some(),
         Command::FoldMeasures => ui.measures_open,
-        Command::FillCluster => ui.middle == Middle::Cluster,
         Command::FillSpaceTime => ui.middle == Middle::SpaceTime,
         _ => return None,
     })
@@ -96,7 +97,8 @@ fn is_offered(State { lab, lesson, .. }: &State, command: Command) -> bool {
         Command::Again => lab.capabilities().can_replay,
         Command::EditNetwork | Command::Gather => lab.capabilities().can_branch,
         Command::FoldMeasures => !lab.about().measures.is_empty() && !browser::is_small(),
-        Command::FillCluster | Command::FillSpaceTime => !browser::is_small(),
+        Command::NextPicture => lab.pictures().len() > 1,
+        Command::FillSpaceTime => !browser::is_small(),
         _ => true,
     }
 }
@@ -131,6 +133,7 @@ pub(super) fn Tools() -> Html {
             if !items.is_empty() {
                 <div class="menu-group" role="group" aria-label={language.of(title)}>
                     <p class="menu-title" aria-hidden="true">{ language.of(title) }</p>{ for items }
+                    if title == THIS_RUN && is_offered(&state, Command::NewSeed) { { seed(&app) } }
                 </div>
             }
         }
@@ -143,10 +146,34 @@ pub(super) fn Tools() -> Html {
             if *is_open {
                 <div class="more-backdrop" onclick={set.reform(|_| false)} />
                 <div class="menu" role="group" aria-label={name}>
-                    if browser::is_small() { { speed(&app, &state.lab, language) } }
+                    if browser::is_small() || state.is_figure_only() { { speed(&app, &state.lab, language) } }
                     <div class="menu-groups">{ for GROUPS.into_iter().map(group) }</div>
                 </div>
             }
+        </div>
+    }
+}
+
+fn seed(app: &App) -> Html {
+    let language = app.language();
+    let seed = app.state().lab.session().scenario().seed;
+    let onchange = {
+        let app = app.clone();
+        Callback::from(move |event: Event| {
+            let field: HtmlInputElement = event.target_unchecked_into();
+            match field.value().trim().parse::<u64>() {
+                Ok(new) if new == seed => {}
+                Ok(new) => interventions::restart_with(&app, |scenario| scenario.seed = new),
+                Err(_) => app.show_error(Place::Seed, ErrorMessage::from(word::bad_seed(field.value()))),
+            }
+        })
+    };
+    html! {
+        <div class="seed">
+            <label for="seed">{ language.of(word::SEED) }</label>
+            <input id="seed" class="field" inputmode="numeric" autocomplete="off" maxlength="20" size="10"
+                value={seed.to_string()} {onchange} />
+            { trouble(app, Place::Seed) }
         </div>
     }
 }

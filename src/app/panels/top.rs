@@ -3,18 +3,20 @@
 use super::badge::badge;
 use super::controls::{icon_button, run};
 use super::tools::Tools;
-use super::trouble;
-use crate::app::actions::{interventions, view};
+use super::{panel_switches, welcome};
+use crate::app::actions::{edit, view};
 use crate::app::command::Command;
 use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Standing;
 use crate::app::state::State;
-use crate::app::ui::{Place, Theme};
-use crate::locale::{ErrorMessage, Language, word};
-use web_sys::HtmlInputElement;
+use crate::app::ui::Theme;
+use crate::locale::{Language, word};
+use netsplit_text::{Words, words};
 use yew::prelude::*;
+
+const UNDO: Words = words("Undo", "撤销");
 
 pub(crate) fn top_bar(app: &App) -> Html {
     let state = app.state();
@@ -26,20 +28,31 @@ pub(crate) fn top_bar(app: &App) -> Html {
     html! {
         <header class="top">
             <h1 class="brand" aria-label="Netsplit">{ brand() }<span>{ "Netsplit" }</span></h1>
-            <button type="button" class="button title" onclick={run(app, shelf)} data-action="gallery"
-                title={shelf.title(language)} aria-haspopup="dialog">
-                <span>{ title }</span>{ icon(Icon::Down) }
-            </button>
-            if !state.ui.welcome && state.lesson.is_none() {
-                { seed(app) }
-                { badge(app) }
-                { standing(&state, language) }
+            if state.ui.welcome {
+                { welcome::contents(app) }
+                <span class="spacer" />
+            } else {
+                <button type="button" class="button title" onclick={run(app, shelf)} data-action="gallery"
+                    title={shelf.title(language)} aria-haspopup="dialog">
+                    <span>{ title }</span>{ icon(Icon::Down) }
+                </button>
+                if state.lesson.is_none() {
+                    { badge(app) }
+                    { standing(&state, language) }
+                }
+                <span class="spacer" />
+                if state.lab.capabilities().can_branch && edit::can_undo(app) {
+                    <button type="button" class="button bare turn" onclick={run(app, Command::Undo)} data-action="undo"
+                        title={Command::Undo.title(language)} aria-label={language.of(UNDO)}>
+                        { icon(Icon::Undo) }<span class="wide">{ language.of(UNDO) }</span>
+                    </button>
+                }
+                { panel_switches::switches(app) }
+                <button type="button" class="button" onclick={run(app, Command::CopyLink)} data-action="copy-link"
+                    title={Command::CopyLink.title(language)} aria-label={language.of(word::COPY_LINK)}>
+                    { icon(Icon::Link) }<span class="wide">{ language.of(word::COPY_LINK) }</span>
+                </button>
             }
-            <span class="spacer" />
-            <button type="button" class="button" onclick={run(app, Command::CopyLink)} data-action="copy-link"
-                title={Command::CopyLink.title(language)} aria-label={language.of(word::COPY_LINK)}>
-                { icon(Icon::Link) }<span class="wide">{ language.of(word::COPY_LINK) }</span>
-            </button>
             <Tools />
         </header>
     }
@@ -72,33 +85,6 @@ pub(crate) fn brand() -> Html {
             <circle class="mark-node" cx="16" cy="6.5" r="4.5" /><circle class="mark-node" cx="6.5" cy="25" r="4.5" />
             <circle class="mark-lost" cx="25.5" cy="25" r="4.5" />
         </svg>
-    }
-}
-
-fn seed(app: &App) -> Html {
-    let language = app.language();
-    if !app.state().lab.capabilities().can_replay {
-        return Html::default();
-    }
-    let seed = app.state().lab.session().scenario().seed;
-    let onchange = {
-        let app = app.clone();
-        Callback::from(move |event: Event| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            match field.value().trim().parse::<u64>() {
-                Ok(new) if new == seed => {}
-                Ok(new) => interventions::restart_with(&app, |scenario| scenario.seed = new),
-                Err(_) => app.show_error(Place::Seed, ErrorMessage::from(word::bad_seed(field.value()))),
-            }
-        })
-    };
-    html! {
-        <div class="seed">
-            <label for="seed">{ language.of(word::SEED) }</label>
-            <input id="seed" class="field" inputmode="numeric" autocomplete="off" maxlength="20" size="10"
-                value={seed.to_string()} {onchange} />
-            { trouble(app, Place::Seed) }
-        </div>
     }
 }
 

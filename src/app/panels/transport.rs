@@ -31,7 +31,7 @@ pub(crate) fn transport(app: &App) -> Html {
         <footer class="transport" aria-label={language.of(word::TRANSPORT)}>
             <div class="controls">
             { buttons(app, lab.playing(), state.ui.presenting) }
-            { speed(app, lab, language) }
+            if !state.is_figure_only() { { speed(app, lab, language) } }
             { position(app, lab, language) }
             </div>
             { timeline(app) }
@@ -111,7 +111,7 @@ fn position(app: &App, lab: &Lab, language: Language) -> Html {
     html! {
         <div class="position">
             <span class="clock">{ describe::when(lab, cursor.time) }</span>
-            <span class="count">{ breaks_on(app) }{ events }</span>
+            <span class="count">{ breaks_on(app) }if !app.state().is_figure_only() { { events } }</span>
         </div>
     }
 }

@@ -1,60 +1,122 @@
-//! The first-visit view: what Netsplit is, a running cluster, and one suggested action. Panels appear when they become
-//! useful, or on request.
-//!
-//! It is shown to somebody who comes for the first time and without a link. Its run is `src/app/first_visit.toml`, and
-//! `netsplit_study::plain_narration` tells only the main steps of it.
+//! The front page: above the picture, one sentence and three steps, of which only the next is a button.
 
-use super::controls::{button, run};
-use crate::app::actions::{interventions, lesson, visit};
+use super::controls::{act, run};
+use crate::app::actions::{break_rule, interventions, lesson, story};
+use crate::app::browser;
 use crate::app::command::Command;
-use crate::app::context_actions;
+use crate::app::front_page::{self, Progress};
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
-use crate::app::lab::Lab;
-use crate::locale::{Language, word};
-use netsplit_study::lesson::NAMES;
+use netsplit_scenario::catalogue;
+use netsplit_scenario::internal::{Capabilities, lab};
+use netsplit_sim::Intervention;
+use netsplit_study::lesson::NAMES as LESSONS;
+use netsplit_text::{Bilingual, Words, told, words};
 use yew::prelude::*;
 
-pub(super) fn welcome(app: &App, lab: &Lab, language: Language) -> Html {
-    let acted = !lab.session().interventions().is_empty();
-    let first = context_actions::to_try(lab, language).into_iter().next().filter(|_| !acted);
-    let first = first.map(|action| {
-        let app = app.clone();
-        let onclick = Callback::from(move |_: MouseEvent| interventions::act(&app, &action.act));
+const STEPS: [Words; 3] = [
+    words("Crash the leader", "让领导者崩溃"),
+    words("Switch a rule off", "关闭一条规则"),
+    words("See the story", "查看故障经过"),
+];
+const FIRST_LESSON: Words = words("Start the first lesson", "开始第一课");
+
+pub(super) fn welcome(app: &App) -> Html {
+    let state = app.state();
+    let Some(rule) = front_page::rule(&state.lab).map(|it| it.text) else { return Html::default() };
+    let (next, sentence) = match Progress::of(&state) {
+        Progress::Arrived => (
+            0,
+            told!(
+                "Netsplit lets you break distributed systems. These five Raft servers keep the same data.",
+                "Netsplit 让你亲手破坏分布式系统。这五台 Raft 服务器保存着同样的数据。"
+            ),
+        ),
+        Progress::Intervened => (
+            1,
+            told!(
+                [rule],
+                "Raft's rules keep the data safe. What happens without the rule “{rule}”?",
+                "Raft 的规则保证数据安全。如果没有“{rule}”这条规则，会怎样？"
+            ),
+        ),
+        Progress::Searching => (
+            1,
+            told!("Netsplit tries random faults until a run fails…", "Netsplit 正在尝试随机故障，直到有一次运行失败…"),
+        ),
+        Progress::Failed(_) if !state.lab.session().scenario().bugs.is_empty() => (
+            2,
+            told!(
+                "Without that rule, this run fails. How did it happen?",
+                "没有这条规则，这次运行出错了。这是怎么发生的？"
+            ),
+        ),
+        Progress::Failed(_) => {
+            (2, told!("Your faults broke Raft. How did it happen?", "你制造的故障破坏了 Raft。这是怎么发生的？"))
+        }
+        Progress::ReadingStory => {
+            (3, told!("You can break every protocol here in this way.", "这里的每个协议都可以这样破坏。"))
+        }
+    };
+    let done =
+        STEPS.iter().take(next).map(|step| html! { <span class="done">{ icon(Icon::Check) }{ app.say(*step) }</span> });
+    let later = STEPS.iter().skip(next + 1).map(|step| html! { <span>{ app.say(*step) }</span> });
+    html! {
+        <aside class="welcome" data-step={(next + 1).to_string()} aria-label="Netsplit">
+            <p role="status">{ app.language().pick(sentence) }</p>
+            <div class="welcome-steps">
+                { for done }
+                // It is the same button at every step, so it keeps the focus.
+                <button type="button" class="button primary" onclick={act(app, go_on)} data-action="welcome-next">
+                    { app.say(STEPS.get(next).copied().unwrap_or(FIRST_LESSON)) }
+                </button>
+                { for later }
+            </div>
+        </aside>
+    }
+}
+
+fn go_on(app: &App) {
+    let progress = Progress::of(&app.state());
+    match progress {
+        Progress::Arrived => crash_leader(app),
+        Progress::Intervened => {
+            let rule = front_page::rule(&app.state().lab);
+            rule.into_iter().for_each(|rule| break_rule::switch_off(app, rule));
+        }
+        Progress::Searching => {}
+        Progress::Failed(invariant) => story::open(app, invariant),
+        Progress::ReadingStory => lesson::open(app, LESSONS[0], 0),
+    }
+}
+
+fn crash_leader(app: &App) {
+    // The visitor may have gone back to before the election.
+    if app.state().lab.leader().is_none() {
+        Command::End.run(app);
+    }
+    let Some(leader) = app.state().lab.leader() else { return };
+    interventions::intervene(app, Intervention::Crash(leader.into()));
+    app.change(|state| state.lab.set_playing(!browser::wants_calm()));
+}
+
+/// The ways to all protocols, lessons and labs, for the top bar.
+pub(super) fn contents(app: &App) -> Html {
+    let protocols = catalogue::protocols().iter().map(|about| Capabilities::of_protocol(about.name));
+    let protocols = protocols.filter(|it| !it.can_edit_source && !it.needs_runtime).count();
+    let (lessons, labs) = (LESSONS.len(), lab::NAMES.len());
+    let way = |command: Command, action: &'static str, label: Bilingual| {
         html! {
-            <button type="button" class="button primary" {onclick} data-action="welcome-try">
-                { icon(action.icon) }<span>{ action.label }</span>
+            <button type="button" class="button" onclick={run(app, command)} data-action={action} aria-haspopup="dialog">
+                { app.language().pick(label) }
             </button>
         }
-    });
-    let learn = NAMES.first().map(|name| {
-        let app = app.clone();
-        let onclick = Callback::from(move |_: MouseEvent| lesson::open(&app, name, 0));
-        html! {
-            <button type="button" class={classes!("button", acted.then_some("primary"))} {onclick} data-action="first-lesson">
-                { language.of(word::FIRST_LESSON) }
-            </button>
-        }
-    });
-    let everything = {
-        let app = app.clone();
-        Callback::from(move |_: MouseEvent| visit::show_everything(&app))
     };
     html! {
-        <section class="welcome" data-welcome={if acted { "acted" } else { "first" }}>
-            <p>
-                if acted {
-                    { language.of(word::WELCOME_ACTED) }
-                } else {
-                    <strong>{ language.of(word::WELCOME_WHAT) }</strong>{ " " }{ language.of(word::WELCOME_RAFT) }
-                }
-            </p>
-            <div class="welcome-do">
-                { for first }
-                { for learn }
-                { button(None, language.of(word::OPEN_LABS), run(app, Command::Labs)) }
-                { button(Some(Icon::Grow), language.of(word::WHOLE_LABORATORY), everything) }
-            </div>
-        </section>
+        <>
+            { way(Command::Gallery, "gallery", told!("{protocols} protocols", "{protocols} 个协议")) }
+            { way(Command::Lessons, "lessons", told!("{lessons} lessons", "{lessons} 节课")) }
+            { way(Command::Labs, "labs", told!("{labs} labs", "{labs} 个实验")) }
+        </>
     }
 }

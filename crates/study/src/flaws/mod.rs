@@ -3,7 +3,7 @@
 mod kind;
 
 pub(crate) use kind::FlawKind;
-use netsplit_check::verdict::Level;
+use netsplit_check::verdict::{Budget, Level};
 use netsplit_run::JUDGED_WITHIN;
 use netsplit_run::model::Expectation;
 use netsplit_run::program;
@@ -86,7 +86,7 @@ pub(crate) fn kinds(session: &dyn Session, promise: Option<&Judged>) -> Vec<(Eve
         Some(judged) => broken_promise(session, judged),
         None => binding_promise(session).and_then(|level| broken_promise(session, &session.judged(level)?)),
     });
-    flaws.extend(broken_isolation(session));
+    flaws.extend(broken_isolation(session, JUDGED_WITHIN));
     flaws.extend(deadlock(session));
     flaws.extend(no_verdict(session));
     let outcomes = session.expectations();
@@ -139,8 +139,8 @@ pub(crate) fn broken_promise(session: &dyn Session, judged: &Judged) -> Option<(
 }
 
 /// Whether transactions saw each other as they must not.
-fn broken_isolation(session: &dyn Session) -> Option<(EventId, FlawKind)> {
-    let judged = judge_transactions(&session.history(), JUDGED_WITHIN)?;
+pub(crate) fn broken_isolation(session: &dyn Session, budget: Budget) -> Option<(EventId, FlawKind)> {
+    let judged = judge_transactions(&session.history(), budget)?;
     let promised = script::isolation(session.scenario()).unwrap_or(PROMISED);
     match (judged.holds(), judged.has(promised)) {
         (Some(false), _) => Some((judged.moment().unwrap_or(latest(session)), FlawKind::Isolation)),

@@ -6,14 +6,12 @@ pub(super) mod rules;
 mod scrolling;
 
 use super::break_rule::BreakPanel;
-use super::controls::{Tab, icon_button, run, tabs};
+use super::controls::{Tab, tabs};
 use super::divider::{Divider, Split};
 use super::program::ProgramResult;
 use crate::app::browser;
-use crate::app::command::Command;
 use crate::app::describe;
 use crate::app::handle::App;
-use crate::app::icons::Icon;
 use crate::app::ui::Text;
 use crate::locale::{Language, word};
 use code::code;
@@ -27,10 +25,6 @@ use yew::prelude::*;
 pub(crate) fn text_panel(app: &App) -> Html {
     let state = app.state();
     let (lab, language) = (&state.lab, state.ui.language);
-    let fold = icon_button(Icon::PanelLeft, &Command::FoldLeft.title(language), run(app, Command::FoldLeft));
-    if !state.ui.left_open {
-        return html! { <aside class="text-panel folded" aria-label={language.of(word::TEXT)}>{ fold }</aside> };
-    }
     if state.ui.text == Some(Text::Break) && !bug_rules(lab.about().name).is_empty() {
         return html! { <BreakPanel /> };
     }
@@ -59,10 +53,7 @@ pub(crate) fn text_panel(app: &App) -> Html {
         <section class={classes!("text-panel", is_wide.then_some("wide"))} id="panel-text"
             role="complementary" aria-label={language.of(word::TEXT)}>
             <div class="story">
-                <div class="story-head">
-                    <h2>{ describe::title(scenario, language) }</h2>
-                    { fold }
-                </div>
+                <h2>{ describe::title(scenario, language) }</h2>
                 <p>{ describe::watch(scenario, language) }</p>
             </div>
             <div class="panel-head">{ tabs(language.of(word::TEXT), &choices, current, choose(app, current)) }</div>

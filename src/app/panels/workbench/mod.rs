@@ -12,15 +12,13 @@ mod step;
 mod task;
 mod toolbar;
 
-use super::controls::{Tab, icon_button, run, tabs};
+use super::controls::{Tab, tabs};
 use super::divider::{Divider, Split};
 use super::drafts;
 use super::program::ProgramResult;
 use super::text::{choose, protocol_page::ProtocolPage, rules::rules};
 use crate::app::actions::editor;
-use crate::app::command::Command;
 use crate::app::handle::App;
-use crate::app::icons::Icon;
 use crate::app::state::State;
 use crate::app::ui::Text;
 use crate::app::{browser, describe};
@@ -88,7 +86,6 @@ fn panel(app: &App, state: &State) -> Html {
                     { drafts::versions(app, &state.editor.text, &state.editor.drafts, original, &restore) }
                     { toolbar::toolbar(app, language) }
                 }
-                { icon_button(Icon::PanelLeft, &Command::FoldLeft.title(language), run(app, Command::FoldLeft)) }
             </div>
             <div class="panel-body" id="text-page" role="tabpanel" tabindex="0" aria-label={name}>
                 { match current {

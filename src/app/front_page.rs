@@ -1,0 +1,64 @@
+//! The front page's run, and its three steps: crash the leader, switch a rule off, see the story.
+
+use super::lab::Lab;
+use super::state::State;
+use netsplit_scenario::file;
+use netsplit_sim::{Span, Time};
+use netsplit_study::internal::{BugRule, bug_rules};
+
+/// By then the servers have a leader and three writes, and the fourth is on its way.
+const OPENS_AFTER: Span = Span::millis(648);
+
+/// The run, at the moment at which the page opens.
+pub(crate) fn run() -> Option<Lab> {
+    let mut lab = Lab::start(file::parse(include_str!("front_page.toml")).ok()?).ok()?;
+    lab.reach(Time::ZERO + OPENS_AFTER, u32::MAX);
+    Some(lab)
+}
+
+/// The rule that the second step switches off.
+pub(crate) fn rule(lab: &Lab) -> Option<&'static BugRule> {
+    bug_rules(lab.about().name).first()
+}
+
+/// How far the visitor has come. It follows from the run, so an undo goes back a step.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Progress {
+    Arrived,
+    Intervened,
+    Searching,
+    Failed(&'static str),
+    ReadingStory,
+}
+
+impl Progress {
+    pub fn of(state: &State) -> Progress {
+        let session = state.lab.session();
+        if state.story().is_some() {
+            Progress::ReadingStory
+        } else if state.rule_trial.as_ref().is_some_and(|trial| trial.is_searching()) {
+            Progress::Searching
+        } else if let Some(violation) = session.violations().first() {
+            Progress::Failed(violation.invariant)
+        } else if session.interventions().is_empty() {
+            Progress::Arrived
+        } else {
+            Progress::Intervened
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::draw::phrase::first_value;
+    use netsplit_study::picture;
+
+    #[test]
+    fn it_begins_with_a_leader_and_a_value_on_its_way() {
+        let lab = run().expect("the file can be played");
+        let contents = picture::in_flight(lab.session(), &|_| true);
+        assert!(contents.iter().any(|(_, content)| first_value(&content.items).is_some()));
+        assert!(lab.leader().is_some());
+    }
+}

@@ -1,0 +1,89 @@
+//! The buttons that open the panels around the figure: switches on a large screen, and tabs on a small one.
+
+use super::controls::{Tab, act, icon_button, run, tabs};
+use crate::app::actions::{link, story};
+use crate::app::command::Command;
+use crate::app::handle::App;
+use crate::app::icons::{Icon, icon};
+use crate::app::state::State;
+use crate::app::ui::{Middle, Small, Ui};
+use crate::locale::word;
+use netsplit_protocols::picture::PictureKind;
+use netsplit_text::{Words, words};
+use yew::prelude::*;
+
+fn text_label(state: &State) -> Words {
+    match state.lesson {
+        Some(_) => word::LESSON,
+        None if state.lab.capabilities().can_edit_source => words("Editor", "编辑器"),
+        None => word::TEXT,
+    }
+}
+
+/// A switch for each panel. A lesson chooses its text and its diagram itself.
+pub(super) fn switches(app: &App) -> Html {
+    let state = app.state();
+    let switch = |command: Command, action: &'static str, sign: Icon, label: Words, is_open: bool| {
+        html! {
+            <button type="button" class="button bare turn" onclick={run(app, command)} data-action={action}
+                aria-pressed={is_open.to_string()} aria-label={app.say(label)} title={command.title(app.language())}>
+                { icon(sign) }<span class="wide">{ app.say(label) }</span>
+            </button>
+        }
+    };
+    html! {
+        <div class="panel-switches large-only">
+            if state.lesson.is_none() {
+                { switch(Command::FoldLeft, "text", Icon::PanelLeft, text_label(&state), state.ui.left_open) }
+                if state.picture() != PictureKind::Diagram && !state.is_comparing() {
+                    { switch(Command::FillCluster, "diagram", Icon::PanelBottom, word::SPACE_TIME, state.middle() != Middle::Cluster) }
+                }
+            }
+            { switch(Command::FoldRight, "inspector", Icon::PanelRight, word::INSPECTOR, state.inspector().is_shown()) }
+        </div>
+    }
+}
+
+/// On a small screen: which panel stands between the figure and the time bar.
+pub(super) fn small_tabs(app: &App) -> Html {
+    let state = app.state();
+    let tab = |id: Small, label: Words, panel| Tab { id: Some(id), label: app.say(label).into(), panel };
+    let mut choices = Vec::new();
+    if state.story().is_some() {
+        choices.push(tab(Small::SpaceTime, super::story::STORY, story::PANEL));
+    } else if !state.is_comparing() && state.picture() != PictureKind::Diagram {
+        choices.push(tab(Small::SpaceTime, word::SPACE_TIME, "panel-space-time"));
+    }
+    let current = state.small_panel();
+    if !state.lab.about().measures.is_empty() && current.is_some() {
+        choices.push(tab(Small::Measures, word::MEASURES, "panel-measures"));
+    }
+    choices.push(tab(Small::Inspector, word::INSPECTOR, "panel-inspector"));
+    choices.push(tab(Small::Text, text_label(&state), "panel-text"));
+    let choose = {
+        let app = app.clone();
+        Callback::from(move |panel: Option<Small>| {
+            app.change_ui(|ui| panel.into_iter().for_each(|panel| ui.show_small(panel, current.is_none())));
+            link::save(&app);
+        })
+    };
+    let (name, grow) = (app.say(word::SMALL_TABS), app.say(word::GROW_PANEL));
+    let fills = state.ui.small_fills;
+    let can_fold = state.lesson.is_none() && state.story().is_none() && !state.is_workbench() && !state.is_comparing();
+    let fold = |app: &App| {
+        app.change_ui(Ui::fold_all);
+        link::save(app);
+    };
+    html! {
+        <nav class="small-tabs" aria-label={name}>
+            { tabs(name, &choices, current, choose) }
+            if current.is_some() {
+                <button type="button" class="button bare" data-action="grow-panel" aria-pressed={fills.to_string()}
+                    onclick={act(app, |app| app.change_ui(|ui| ui.small_fills ^= true))} title={grow} aria-label={grow}>
+                    { icon(if fills { Icon::Shrink } else { Icon::Grow }) }
+                </button>
+                if can_fold { { icon_button(Icon::Down, app.say(word::FILL_CLUSTER), act(app, fold)) } }
+            }
+        </nav>
+    }
+}
