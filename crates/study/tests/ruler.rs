@@ -25,14 +25,13 @@ fn ruler(session: &dyn Session) -> Ruler {
 }
 
 #[test]
-fn spanner_shows_the_ranges_the_stamp_and_the_wait() {
+fn spanner_shows_the_wait_and_only_the_ranges_that_explain_it() {
     assert_eq!(
         lines(&*played("spanner/calm", 110)),
         [
-            "s1 waits until 150 is certainly in the past",
-            "s1: earliest 100, latest 180; 51 ms left to wait; x=90 (pending) stamped 150; not surely 150 yet: commit waits (80 to 161 ms)",
-            "s2: earliest 70, latest 150",
-            "c1: earliest 70, latest 150; transfer x y 10 (from 40 ms)",
+            "s1 waits: a slow clock would still read before 150, and miss the commit",
+            "s1: earliest 100, latest 180; commit at 150; commit waits (80 to 161 ms)",
+            "c1: transfer x y 10 (from 40 ms)",
             "c2: earliest 40, latest 120",
         ]
     );
@@ -41,7 +40,13 @@ fn spanner_shows_the_ranges_the_stamp_and_the_wait() {
 #[test]
 fn a_commit_wait_stays_in_the_picture() {
     let lines = lines(&*played("spanner/intro", 195));
-    assert!(lines[1].ends_with("commit waits (70 to 151 ms)"), "{lines:?}");
+    assert_eq!(
+        lines[..2],
+        [
+            "The commit waited, so even a slow clock reads after 140 and sees it",
+            "s1: commit at 140; commit waits (70 to 151 ms); x=90 (from 151 ms)"
+        ]
+    );
 }
 
 #[test]
@@ -49,15 +54,15 @@ fn a_stale_answer_is_marked_but_not_before_it_is_given() {
     let mut session = played("spanner/no-commit-wait", 130);
     let after = lines(&*session);
     assert_eq!(after[0], "c2 got timestamp 110 after a commit at 150");
-    assert_eq!(after[4], "c2: earliest 60, latest 140; c2 reads at 110; audit x=100 y=100 wrong (100 to 120 ms)");
+    assert_eq!(after[4], "c2: read at 110; audit x=100 y=100 wrong (100 to 120 ms)");
     session.seek_time(ms(115));
-    assert_eq!(lines(&*session)[4], "c2: earliest 45, latest 125; c2 reads at 110; audit (from 100 ms)");
+    assert_eq!(lines(&*session)[4], "c2: earliest 45, latest 125; read at 110; audit (from 100 ms)");
 }
 
 #[test]
 fn leases_that_have_ended_stay_in_the_picture() {
     let lines = lines(&*played("lock/paused-holder", 600));
-    assert_eq!(lines[1], "s1: lock leased to c1 token 1 (110 to 410 ms); lock leased to c2 token 2 (510 to 810 ms)");
+    assert_eq!(lines[1], "s1: lock for c1 token 1 (110 to 410 ms); lock for c2 token 2 (510 to 810 ms)");
     assert!(
         lines[4].starts_with("c1: holds token 1 (120 to 300 ms); has not noticed expired (from 300 ms)"),
         "{lines:?}"
@@ -69,11 +74,25 @@ fn leases_that_have_ended_stay_in_the_picture() {
 fn a_refused_token_stays_in_the_picture() {
     assert!(!lines(&*played("lock/intro", 385)).concat().contains("refuse"));
     let lines = lines(&*played("lock/intro", 470));
-    assert_eq!(lines[0], "r1 has refused 1 late write: it takes no token below 2");
-    assert_eq!(
-        lines[3],
-        "r1: storage is empty (0 to 280 ms); stores new token 2 (from 280 ms); refuses: 1 < 2 (390 to 400 ms)"
-    );
+    assert_eq!(lines[0], "The resource r1 has refused a late write: it has already seen token 2");
+    assert_eq!(lines[3], "r1: written with token 2 (from 280 ms); refuses token 1 (390 to 400 ms)");
+}
+
+#[test]
+fn a_headline_makes_the_point_of_its_scenario() {
+    let moments = [
+        ("lock/intro", 235, "c1 no longer holds the lock, but its write with token 1 is still pending"),
+        ("clock-sync/overview", 430, "c2 is 40 ms behind: the server's time has not reached it yet"),
+        ("clock-sync/overview", 860, "Each client has set its clock by the server, and all clocks agree"),
+        ("sharded-kv/intro", 72, "apple belongs on the next 2 nodes clockwise from its hash"),
+        ("region-kv/intro", 280, "apple lies in region 1, so it goes to that region's leader, n2"),
+        ("region-kv/intro", 560, "n2 is down, but region 1 has elected n3, which serves apple"),
+        ("device-coordinator/overview", 300, "d2 is off, and the coordinators keep the commands that it misses"),
+        ("device-coordinator/overview", 600, "d2 has fetched the commands that it missed, and executed them in order"),
+    ];
+    for (name, millis, headline) in moments {
+        assert_eq!(lines(&*played(name, millis))[0], headline);
+    }
 }
 
 #[test]

@@ -53,8 +53,8 @@ impl Past {
     }
 }
 
-/// Arrows would hide curves that rise to a limit, or those of many lanes. Such a ruler has only ticks.
-pub(super) fn has_arrows(ruler: &Ruler) -> bool {
+/// Arrows would hide curves that rise to a limit, or those of many lanes.
+fn has_arrows(ruler: &Ruler) -> bool {
     ruler.gauge.is_none_or(|gauge| gauge == Gauge::Offset && ruler.lanes.len() <= 3)
 }
 
@@ -67,7 +67,9 @@ fn arrivals(ruler: &Ruler, glance: &Glance) -> Vec<MessageRow> {
     let (trace, events) = (glance.session.trace(), glance.session.cursor().events);
     let sent = trace.events_in(events.saturating_sub(MOST_SCANNED)..events).flat_map(|(event, _)| trace.sent_by(event));
     let is_meant = |row: &MessageRow| {
-        links.iter().any(|(from, to)| *to == row.name.to && from.is_none_or(|it| it == row.name.from))
+        // A clock is corrected by a question and its answer.
+        ruler.gauge == Some(Gauge::Offset)
+            || links.iter().any(|(from, to)| *to == row.name.to && from.is_none_or(|it| it == row.name.from))
     };
     sent.map(|(_, row)| *row).filter(|row| row.ends >= ruler.start() && is_meant(row)).collect()
 }

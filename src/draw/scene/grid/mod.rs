@@ -1,11 +1,13 @@
 //! Lays out a grid: the nodes in a column at the left, and their cells beside them. Some items decide more than their own look:
 //!
+//! - Heads such as `a` `to` `m` are ranges of keys (`ranges.rs`).
 //! - Two heads that end in votes are two sets of nodes (`sets.rs`).
 //! - Neighbouring heads that end in the same note share a frame, with the note as its name.
 //! - A group in a cell, such as `waits for` `post`, is an arrow to the cell of its row that has the last item, or has it as its head.
 //! - Where the last heads are nodes, the title is theirs, and a line parts them from the columns before.
 //! - A value fills its cell, and a bar gives its cell's length (`../cell.rs`).
 
+mod ranges;
 mod sets;
 
 use super::{Colour, Pen, Scene, Setting, Shape, cell};
@@ -34,6 +36,9 @@ pub(super) fn lay_out(grid: &Grid, room: Rect, setting: &Setting, scene: &mut Sc
     let room = scene.seat_below(&setting.shown(|node| rows.iter().all(|row| row.0 != node)), room, setting);
     let Some(seat) = rows.iter().map(|(node, _)| setting.seat_size(*node).x).reduce(f64::max) else { return };
     (scene.has_pills, scene.has_short_pills) = (room.size.x >= WIDE, true);
+    if let Some(ranges) = ranges::of(grid) {
+        return ranges::lay_out(&ranges, &rows, room, setting, scene);
+    }
     if let Some(sets) = sets::of(grid) {
         return sets::lay_out(&sets, &rows, room, setting, scene);
     }

@@ -55,6 +55,8 @@ pub(super) fn lay_out(pipeline: &Pipeline, room: Rect, setting: &Setting, scene:
         layout.aside(&aside, strip, last);
     }
     if let Some(label) = arrows::common_label(&pipeline.arrows, &stages) {
+        // The frames have no room for pills between their nodes.
+        layout.scene.has_pills = false;
         let frames = [layout.first_of_two(room), between(room, last, room.at(1.0, 0.0).x)];
         arrows::between_frames(frames.map(|it| it.grown(6.0)), setting.lang.either(label), scene);
     } else {

@@ -8,7 +8,6 @@ use crate::draw::scene::{Colour, Pen, Shape};
 use crate::draw::surface::Align;
 use netsplit_protocols::picture::{ArcStyle, RingKey, RingMember, Tint};
 use netsplit_sim::card::{Item, text};
-use netsplit_sim::{NodeId, told};
 use netsplit_text::internal::SharedSort;
 use std::f64::consts::TAU;
 
@@ -121,41 +120,36 @@ impl Layout<'_> {
         self.scene.shapes.push(Shape::phrase(phrase, rect.at(1.0, 0.5), Align::End));
     }
 
-    /// An arrow from a key at the angle `start`: clockwise inside the circle, or straight to an owner that has no position.
-    fn add_way_to_owner(&mut self, start: f64, owner: NodeId, nth: usize) {
-        let Some(Some(seat)) = self.scene.seats.get(owner.index()) else { return };
-        let (disc, ink) = (seat.rect, seat.disc.as_ref().and_then(|(_, fill)| *fill).unwrap_or(Colour::Muted));
-        let pen = Pen { colour: ink, width: 2.0, is_dashed: self.setting.is_down(owner) };
-        let mut last = self.at(start, self.radius);
-        if let Some(end) = self.angle_of(owner) {
-            let (radius, sweep) = (0.95 * self.lane(0), (end - start).rem_euclid(TAU));
-            self.scene.shapes.push(Shape::line(last, self.at(start, radius), pen));
-            self.arc(radius, start, start + sweep, pen);
-            last = self.at(end, radius);
-            let name = self.setting.name(owner);
-            let text = self.setting.lang.pick(match nth {
-                0 => told!("stored on {name}", "存于 {name}"),
-                _ => told!("copy on {name}", "副本在 {name}"),
-            });
-            let size = point(Font::SmallStrong.width(&text), HEIGHT);
-            let inside = |angle: f64| Self::beyond(self.at(angle, radius - 6.0), angle + TAU / 2.0, size).middle;
-            let shares = if nth == 0 { [0.2, 0.5, 0.8] } else { [0.8, 0.9, 0.7] };
-            let places = shares.map(|share| inside(start + share * sweep));
-            if sweep * radius > size.x {
-                self.add_remark(&text, places, ink);
+    /// Arrows lead from a key to its owners. They follow the circle from one to the next, unless they would hide its colours.
+    fn add_ways_to_owners(&mut self, key: &RingKey) {
+        let is_plain = self.ring.arcs.iter().all(|arc| arc.tint == Tint::Plain);
+        let mut start = self.angle(key.position);
+        let dot = self.at(start, self.radius);
+        for owner in &key.owners {
+            let Some(Some(seat)) = self.scene.seats.get(owner.index()) else { continue };
+            let (disc, ink) = (seat.rect, seat.disc.as_ref().and_then(|(_, fill)| *fill).unwrap_or(Colour::Muted));
+            let clear = disc.size.x / 2.0 + 2.0;
+            if is_plain && let Some(end) = self.angle_of(*owner) {
+                let pen = Pen::solid(ink, 7.0);
+                let tip = start + (end - start).rem_euclid(TAU) - clear / self.radius;
+                let neck = tip - 17.0 / self.radius;
+                self.arc(self.radius, start.min(neck), neck, pen);
+                self.scene.shapes.push(Shape::arrow(self.at(neck, self.radius), self.at(tip, self.radius), pen));
+                start = end;
+            } else {
+                let tip = disc.middle.plus(dot.minus(disc.middle).unit().times(clear));
+                let control = dot.toward(tip, 0.5).toward(self.room.middle, 0.3);
+                let pen = Pen { colour: ink, width: 2.0, is_dashed: self.setting.is_down(*owner) };
+                self.scene.shapes.push(Shape::Curve { start: dot, control, end: tip, pen, is_arrow: true });
             }
         }
-        let tip = disc.middle.plus(last.minus(disc.middle).unit().times(disc.size.x / 2.0 + 1.0));
-        self.scene.shapes.push(Shape::arrow(last, tip, pen));
     }
 
     fn add_key_dot(&mut self, key: &RingKey) {
         let at = self.at(self.angle(key.position), self.radius);
-        // The ways begin together, and that to the first owner lies on top.
-        for (nth, owner) in key.owners.iter().enumerate().rev() {
-            self.add_way_to_owner(self.angle(key.position), *owner, nth);
-        }
-        let (rect, pen) = (Rect { middle: at, size: point(10.0, 10.0) }, Some(Pen::solid(Colour::Surface, 1.5)));
+        self.add_ways_to_owners(key);
+        let size = if key.owners.is_empty() { 10.0 } else { 18.0 };
+        let (rect, pen) = (Rect { middle: at, size: point(size, size) }, Some(Pen::solid(Colour::Surface, 1.5)));
         self.scene.shapes.push(Shape::Box { rect, corner: 10.0, fill: Some(Colour::Text), pen });
     }
 

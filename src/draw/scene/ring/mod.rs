@@ -126,6 +126,7 @@ impl Layout<'_> {
             let (from, ink) = (self.angle(arc.from), colour(&arc.tint).unwrap_or(Colour::StrongLine));
             let to = from + self.sweep(arc.length.min(ring.size));
             match &arc.style {
+                ArcStyle::Share if arc.tint == Tint::Plain => self.arc(self.radius, from, to, Pen::solid(ink, 2.0)),
                 ArcStyle::Share => self.arc(self.radius, from, to, Pen::solid(ink, 0.35 * thick)),
                 ArcStyle::Trail(lane, _) => self.arc(self.lane(*lane), from, to, Pen::solid(ink, 3.0)),
                 // Arrows along the circle stay visible on it.

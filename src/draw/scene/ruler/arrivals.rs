@@ -1,49 +1,66 @@
 //! Draws messages as arrows from lane to lane, so that one sees which has overtaken another.
 
 use super::labels::Labels;
-use super::lane::{LaneLayout, between};
-use crate::draw::geometry::point;
+use super::lane::{LaneLayout, between, hue};
+use crate::draw::geometry::{Point, point};
 use crate::draw::metrics::Font;
 use crate::draw::scene::{Colour, Pen, Shape};
 use crate::draw::surface::Align;
 use netsplit_protocols::picture::Emphasis;
+use netsplit_sim::NodeId;
+use netsplit_sim::card::{Words, words};
 use netsplit_sim::trace::{Fate, MessageRow};
-use netsplit_sim::{NodeId, Time, told};
 
-/// An arrow that spans more pixels of the scale says how long it takes.
-const LONG: f64 = 120.0;
+/// An arrow that spans more of the scale is called delayed.
+const LONG: f64 = 0.2;
 
-/// A message that is on its way or was lost is dashed, and has no head. One that causes a warning ends at that.
-pub(super) fn arrow(message: &MessageRow, lanes: &[LaneLayout], labels: &mut Labels) -> Option<Shape> {
+/// A message has the colour of its sender's latest bar. One that causes a warning or an alarm ends at that.
+pub(super) fn add(message: &MessageRow, lanes: &[LaneLayout], labels: &mut Labels, shapes: &mut Vec<Shape>) {
     let lane = |node: NodeId| lanes.iter().find(|it| it.lane.node == node);
-    let (from, to) = lane(message.name.from).zip(lane(message.name.to))?;
-    let (scale, now) = (to.scale, to.ruler.now);
-    let at = |time: Time, y: f64| point(scale.plot.at(scale.share(time.0 as f64), 0.0).x, y);
+    let Some((from, to)) = lane(message.name.from).zip(lane(message.name.to)) else { return };
     let is_stopped = to.lane.bars.iter().any(|bar| bar.from == message.ends && bar.emphasis != Emphasis::Plain);
-    let target = to.track(usize::from(!is_stopped));
-    let (start, end) = match to.ruler.gauge {
-        Some(_) => (from.rect.middle, to.rect.middle),
-        None if from.rect.middle.y < to.rect.middle.y => (from.track(1).at(0.0, 1.0), target.corner()),
-        None => (from.track(0).corner(), target.at(0.0, 1.0)),
-    };
-    let (start, end) = (at(message.sent, start.y), at(message.ends, end.y));
-    let [start, end] = between(&[start, end], scale.plot.corner().x, scale.x(now))[..] else { return None };
-    let millis = message.ends.min(now).since(message.sent).0 / 1_000_000;
-    let remark = if message.ends <= now && !matches!(message.fate, Fate::Delivered(_)) {
-        Some(told!("lost", "丢失"))
-    } else {
-        (end.x - start.x > LONG).then(|| told!("{millis} ms on its way", "在途 {millis} ms"))
-    };
-    if let Some(remark) = remark {
-        let text = to.setting.lang.pick(remark);
-        labels.place(
-            Shape::text(text, start.toward(end, 0.6), Align::Middle, Font::SmallStrong, Colour::Text),
-            Some(Colour::Surface),
-        );
+    let edge = if from.rect.middle.y < to.rect.middle.y { 1.0 } else { 0.0 };
+    let start = point(to.scale.x_unclamped(message.sent), from.track(0).at(0.0, edge).y);
+    let target = if is_stopped { to.verdict_track() } else { to.track(1) };
+    let end = point(to.scale.x_unclamped(message.ends), target.at(0.0, 1.0 - edge).y);
+    let tone = from.lane.bars.iter().rev().filter(|bar| bar.from <= message.sent).find_map(hue);
+    let is_long = end.x.min(to.scale.x(to.ruler.now)) - start.x > LONG * to.scale.plot.size.x;
+    let remark = is_long.then_some(words("delayed", "被延迟"));
+    add_message(
+        message,
+        [start, end],
+        Pen::solid(tone.map_or(Colour::Text, Colour::Tone), 3.0),
+        remark,
+        to,
+        labels,
+        shapes,
+    );
+}
+
+/// Draws as much of its way as a message has come, with a remark below it. A lost one ends in a cross.
+pub(super) fn add_message(
+    message: &MessageRow,
+    way: [Point; 2],
+    pen: Pen,
+    remark: Option<Words>,
+    &LaneLayout { ruler, scale, setting, .. }: &LaneLayout,
+    labels: &mut Labels,
+    shapes: &mut Vec<Shape>,
+) {
+    let [start, end] = between(&way, scale.plot.corner().x, scale.x(ruler.now))[..] else { return };
+    let word = |word: Words, at, align, ink| Shape::text(setting.lang.of(word).to_owned(), at, align, Font::Name, ink);
+    if message.ends <= ruler.now && !matches!(message.fate, Fate::Delivered(_)) {
+        let end = start.toward(end, 0.6);
+        shapes.push(Shape::line(start, end, pen));
+        for arm in [point(5.0, 5.0), point(5.0, -5.0)] {
+            shapes.push(Shape::line(end.minus(arm), end.plus(arm), Pen::solid(Colour::Danger, 2.25)));
+        }
+        labels.place(word(words("lost", "丢失"), end.plus(point(10.0, 0.0)), Align::Start, Colour::Danger), None);
+        return;
     }
-    Some(match message.fate {
-        _ if message.ends > now => Shape::line(start, end, Pen::dashed(Colour::Text, 1.75)),
-        Fate::Delivered(_) => Shape::arrow(start, end, Pen::solid(Colour::Text, 1.75)),
-        _ => Shape::line(start, start.toward(end, 0.5), Pen::dashed(Colour::Muted, 1.75)),
-    })
+    shapes.push(Shape::arrow(start, end, pen));
+    if let Some(remark) = remark.filter(|_| start.distance(end) > 60.0) {
+        let beside = point(-4.0, 12.0_f64.copysign(end.y - start.y));
+        labels.place(word(remark, start.toward(end, 0.55).plus(beside), Align::End, pen.colour), None);
+    }
 }

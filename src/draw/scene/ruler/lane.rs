@@ -6,36 +6,30 @@ use super::scale::TimeScale;
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::phrase::{HEIGHT, Phrase};
-use crate::draw::scene::past::has_arrows;
 use crate::draw::scene::{Colour, Pen, Setting, Shape};
 use crate::draw::surface::Align;
 use netsplit_protocols::picture::{Emphasis, Gauge, Interval, Lane, Ruler};
-use netsplit_sim::card::{Item, words};
+use netsplit_sim::card::{Item, text, words};
 use netsplit_sim::{Time, told};
 use netsplit_study::picture::tone;
 
 /// The height of a bar where there is room, in pixels.
-const BAR: f64 = 26.0;
+const BAR: f64 = 34.0;
 /// The distance between a label and the edge of its box.
-const INSET: f64 = PADDING + 2.0;
+const INSET: f64 = PADDING + 3.0;
 /// A note keeps so much room for a figure, so that it does not wrap anew whenever the figure grows.
 const FIGURE: f64 = 52.0;
 /// The height of a tick.
 const TICK: f64 = 9.0;
-/// The offset that is drawn half way to a lane's edge, in nanoseconds. No offset reaches the edge.
-const HALF_OFFSET: f64 = 20e6;
+/// The height of a verdict where there is room.
+const VERDICT: f64 = 72.0;
 /// The tones of clocks and curves, and of what is wrong.
 const BLUE: usize = 2;
 const RED: usize = 7;
 
 /// How many tracks a lane has. That must not change during a run.
 pub(super) fn tracks(ruler: &Ruler, lane: &Lane) -> f64 {
-    if ruler.gauge.is_some() && has_arrows(ruler) && lane.arrivals.is_some() {
-        4.0
-    } else if ruler.gauge == Some(Gauge::Offset)
-        || lane.arrivals.is_some()
-        || lane.doubt.is_some()
-        || lane.requests.is_some()
+    if ruler.gauge == Some(Gauge::Offset) || lane.arrivals.is_some() || lane.doubt.is_some() || lane.requests.is_some()
     {
         2.0
     } else {
@@ -57,23 +51,23 @@ impl LaneLayout<'_> {
         let outages: Vec<_> = self.spans(&lane.outages, self.rect.grown(-1.0)).collect();
         shapes.extend(outages.iter().map(|(_, rect)| Shape::filled(*rect, 0.0, Colour::Well)));
         let y = self.baseline();
-        // A line through a clock would hide its range.
-        shapes.push(match lane.doubt {
-            Some(_) => self.level_line(self.rect.at(0.0, 1.0).y, Pen::solid(Colour::Line, 1.0)),
-            None => self.level_line(y, Pen::solid(Colour::StrongLine, 1.0)),
-        });
+        shapes.push(self.level_line(y, Pen::solid(Colour::Line, 1.0)));
         self.add_curves(shapes);
         self.add_clock(labels, shapes);
         self.add_wait(labels, shapes);
         self.add_note(labels);
-        let is_tall = self.ruler.gauge == Some(Gauge::Limit) && lane.arrivals.is_some();
+        let is_tall = self.ruler.gauge.is_some() && lane.arrivals.is_some();
         let is_second_free = self.ruler.gauge.is_none() && lane.requests.is_none() && tracks(self.ruler, lane) > 1.0;
         let (lower, upper): (Vec<_>, Vec<_>) = lane
             .bars
             .iter()
             .cloned()
             .partition(|bar| is_second_free && (bar.emphasis == Emphasis::Plain || lane.doubt.is_some()));
-        self.add_bars(&upper, if is_tall { self.gauge_rect() } else { first }, labels, shapes);
+        if is_second_free && lane.arrivals.is_some() {
+            self.add_verdicts(&upper, labels, shapes);
+        } else {
+            self.add_bars(&upper, if is_tall { self.gauge_rect() } else { first }, labels, shapes);
+        }
         self.add_bars(&lower, self.track(1), labels, shapes);
         self.add_bars(lane.requests.as_deref().unwrap_or_default(), self.track(1), labels, shapes);
         for x in lane.ticks.iter().filter(|_| self.ruler.gauge.is_some()).map(|time| self.scale.x(*time)) {
@@ -127,14 +121,18 @@ impl LaneLayout<'_> {
         Rect { middle: self.rect.middle.plus(point(0.0, shift)), size: point(self.rect.size.x, height) }
     }
 
+    /// All the room above the second track.
+    pub fn verdict_track(&self) -> Rect {
+        let bottom = self.track(1).at(1.0, 0.0).minus(point(0.0, 4.0));
+        Rect::between(self.rect.corner().max(point(0.0, bottom.y - VERDICT)), bottom)
+    }
     fn gauge_rect(&self) -> Rect {
         Rect { size: point(self.rect.size.x, self.rect.size.y * 0.7), ..self.rect }
     }
     fn baseline(&self) -> f64 {
         match self.ruler.gauge {
-            Some(Gauge::Offset) => self.rect.middle.y,
             Some(_) if self.lane.arrivals.is_some() => self.gauge_rect().at(0.0, 1.0).y,
-            None if self.lane.arrivals.is_some() => self.track(1).middle.y,
+            None if tracks(self.ruler, self.lane) > 1.0 => self.track(1).middle.y,
             _ => self.track(0).middle.y,
         }
     }
@@ -146,22 +144,17 @@ impl LaneLayout<'_> {
         self.rect.size.y >= HEIGHT - 4.0
     }
 
-    /// The past of a curve is filled. Where it rises to a limit, its future is dashed.
+    /// The past of a curve is filled, and its future is dashed.
     fn add_curves(&self, shapes: &mut Vec<Shape>) {
-        let Some(gauge) = self.ruler.gauge.filter(|_| tracks(self.ruler, self.lane) > 1.0) else { return };
+        if self.ruler.gauge.is_none() || self.lane.arrivals.is_none() {
+            return;
+        }
         let (base, limit) = (self.baseline(), self.gauge_rect().corner().y);
-        let place = |(time, value): &(Time, i64)| {
-            let value = *value as f64;
-            let y = match gauge {
-                Gauge::Offset => base - 0.48 * self.rect.size.y * value / (value.abs() + HALF_OFFSET),
-                _ => base + (limit - base) * (value / 1_000.0).clamp(0.0, 1.0),
-            };
-            point(self.rect.at(self.scale.share(time.0 as f64), 0.0).x, y)
+        let place = |&(time, value): &(Time, i64)| {
+            point(self.scale.x_unclamped(time), base + (limit - base) * (value as f64 / 1_000.0).clamp(0.0, 1.0))
         };
         let (left, now, right) = (self.rect.corner().x, self.scale.x(self.ruler.now), self.rect.at(1.0, 0.0).x);
-        if gauge == Gauge::Limit {
-            shapes.push(self.level_line(limit, Pen::dashed(Colour::Muted, 1.0)));
-        }
+        shapes.push(self.level_line(limit, Pen::dashed(Colour::Muted, 1.0)));
         for curve in &self.lane.curves {
             let points: Vec<Point> = curve.iter().map(place).collect();
             let (past, future) = (between(&points, left, now), between(&points, now, right));
@@ -169,13 +162,32 @@ impl LaneLayout<'_> {
             let area = [&[point(first.x, base)][..], &past[..], &[point(last.x, base)][..]].concat();
             shapes.push(Shape::Path { points: area, fill: Some(Colour::PaleTone(BLUE)), pen: None });
             shapes.push(Shape::Path { points: past, fill: None, pen: Some(Pen::solid(Colour::Tone(BLUE), 2.0)) });
-            if gauge == Gauge::Limit {
-                shapes.push(Shape::Path {
-                    points: future,
-                    fill: None,
-                    pen: Some(Pen::dashed(Colour::Tone(BLUE), 1.25)),
-                });
-            }
+            shapes.push(Shape::Path { points: future, fill: None, pen: Some(Pen::dashed(Colour::Tone(BLUE), 1.25)) });
+        }
+    }
+
+    /// What a node has made of a message that it should not have got. The latest is large, however short it lasts.
+    fn add_verdicts(&self, bars: &[Interval], labels: &mut Labels, shapes: &mut Vec<Shape>) {
+        let track = self.verdict_track();
+        let spans: Vec<_> = self.spans(bars, track).collect();
+        for (bar, rect) in &spans {
+            shapes.push(Shape::filled(
+                Rect::from_corner(rect.corner(), point(3.0, track.size.y)),
+                0.0,
+                self.colours(bar).0,
+            ));
+        }
+        let Some((bar, start)) = spans.last() else { return };
+        let words = self.setting.lang.pick(text(&bar.label, self.setting.names));
+        let is_roomy = Font::Large.width(&words) < track.size.x / 2.0 && track.size.y >= BAR;
+        let font = if is_roomy { Font::Large } else { Font::Name };
+        let size = point(1.3 * font.width(&words), track.size.y);
+        let left = (start.corner().x - INSET).min(track.at(1.0, 0.0).x - size.x).max(track.corner().x);
+        let rect = Rect::from_corner(point(left, track.corner().y), size);
+        if self.holds_labels()
+            && labels.place(Shape::text(words, rect.middle, Align::Middle, font, Colour::Surface), None)
+        {
+            shapes.push(Shape::filled(rect, 6.0, self.colours(bar).0));
         }
     }
 
@@ -186,20 +198,24 @@ impl LaneLayout<'_> {
         let ink = Colour::Tone(if is_wrong { RED } else { BLUE });
         let rect = stretch(self.track(0), self.scale.x_of_nanos(earliest as f64), self.scale.x_of_nanos(latest as f64));
         let whisker = [((0.0, 0.5), (1.0, 0.5)), ((0.0, 0.3), (0.0, 0.7)), ((1.0, 0.3), (1.0, 0.7))];
-        shapes.extend(whisker.map(|(a, b)| Shape::line(rect.at(a.0, a.1), rect.at(b.0, b.1), Pen::solid(ink, 1.5))));
+        shapes.extend(whisker.map(|(a, b)| Shape::line(rect.at(a.0, a.1), rect.at(b.0, b.1), Pen::solid(ink, 3.0))));
         if !self.holds_labels() {
             return;
         }
         let (first, last) = (earliest.div_euclid(1_000_000), latest / 1_000_000);
         let range =
             if first == last { told!("{last}", "{last}") } else { told!("{first} to {last}", "{first} 至 {last}") };
-        let named = told!([range], "clock: {range}", "时钟：{range}");
-        let above = (self.rect.size.y >= 3.0 * BAR).then_some((rect.at(1.0, -0.05), Align::End));
+        let named = match (earliest.midpoint(latest) - self.ruler.now.0 as i64) / 1_000_000 {
+            2.. => told!([range], "fast clock: {range}", "偏快的时钟：{range}"),
+            ..-1 => told!([range], "slow clock: {range}", "偏慢的时钟：{range}"),
+            _ => told!([range], "clock: {range}", "时钟：{range}"),
+        };
+        let above = (self.rect.size.y >= 2.5 * BAR).then_some((rect.at(0.5, 0.0), Align::Middle));
         [named, range].into_iter().any(|text| {
             let text = self.setting.lang.pick(text);
-            let label = |(at, align)| (Shape::text(text.clone(), at, align, Font::Small, ink), Colour::Surface);
+            let label = |(at, align)| (Shape::text(text.clone(), at, align, Font::Name, ink), Colour::Surface);
             let [right, left] = sides(rect);
-            labels.place_any(&[right, above.unwrap_or(left), left].map(label))
+            labels.place_any(&[above.unwrap_or(right), right, left].map(label))
         });
     }
 
@@ -208,7 +224,7 @@ impl LaneLayout<'_> {
         let Some((until, left)) = self.lane.waits_for.zip(self.lane.left_to_wait(self.ruler.now)) else { return };
         let rect = stretch(self.track(0), self.scale.x_of_nanos(until.0 as f64 - left.0 as f64), self.scale.x(until));
         if rect.size.x > 10.0 {
-            shapes.push(Shape::arrow(rect.at(0.0, 0.5), rect.at(1.0, 0.5), Pen::solid(Colour::Warning, 2.5)));
+            shapes.push(Shape::arrow(rect.at(0.0, 1.0), rect.at(1.0, 1.0), Pen::solid(Colour::Warning, 2.5)));
         }
         let left = left.0.div_ceil(1_000_000);
         let text = self.setting.lang.pick(told!("{left} ms left to wait", "还要等 {left} ms"));
@@ -246,12 +262,46 @@ impl LaneLayout<'_> {
             }
             if bar.from <= self.ruler.now {
                 let rect = stretch(*rect, left, right.min(now));
-                shapes.push(Shape::Box { rect, corner: 5.0, fill: Some(fill), pen: Some(Pen::solid(ink, 1.25)) });
+                let pen = (!self.is_faded(bar)).then_some(Pen::solid(ink, 1.5));
+                shapes.push(Shape::Box { rect, corner: 5.0, fill: Some(fill), pen });
             }
         }
         // The latest come first, and so get the room.
         for (bar, rect) in spans.iter().rev() {
-            self.add_label(bar, *rect, &rects, labels);
+            if self.is_faded(bar) {
+                self.add_faded_label(bar, *rect, labels);
+            } else {
+                self.add_label(bar, *rect, &rects, labels);
+            }
+        }
+    }
+
+    fn is_request(&self, bar: &Interval) -> bool {
+        self.lane.requests.as_ref().is_some_and(|all| all.contains(bar))
+    }
+
+    /// A plain bar fades once it is over and another has begun. So does a request.
+    fn is_faded(&self, bar: &Interval) -> bool {
+        let is_request = self.is_request(bar);
+        let is_later = |other: &Interval| {
+            (is_request || other.emphasis == Emphasis::Plain)
+                && other != bar
+                && (bar.until..=self.ruler.now).contains(&other.from)
+        };
+        let has_later = |lane: &Lane| {
+            if is_request { lane.requests.iter().flatten().any(is_later) } else { lane.bars.iter().any(is_later) }
+        };
+        bar.emphasis == Emphasis::Plain && self.ruler.lanes.iter().any(has_later)
+    }
+
+    /// In grey words, and only inside. A request keeps only its name.
+    fn add_faded_label(&self, bar: &Interval, rect: Rect, labels: &mut Labels) {
+        let items = if self.is_request(bar) { bar.label.get(..1).unwrap_or_default() } else { &bar.label[..] };
+        for skipped in 0..items.len() {
+            let phrase = self.setting.phrase(&[Item::Note(text(&items[skipped..], self.setting.names))], f64::INFINITY);
+            if self.inside(&phrase, rect, self.colours(bar).1, labels) {
+                return;
+            }
         }
     }
 
@@ -306,15 +356,19 @@ impl LaneLayout<'_> {
 
     /// The edge and the fill of a bar. A request has no colour of its own.
     fn colours(&self, bar: &Interval) -> (Colour, Colour) {
-        let values = bar.label.iter().filter_map(|item| if let Item::Value(value) = item { Some(value) } else { None });
         let hue = match bar.emphasis {
             Emphasis::Alarm => RED,
             Emphasis::Warning => return (Colour::Warning, Colour::PaleWarning),
-            _ if self.lane.requests.as_ref().is_some_and(|all| all.contains(bar)) => 0,
-            _ => values.map(tone).next_back().unwrap_or(0),
+            _ if self.is_request(bar) => 0,
+            _ => hue(bar).unwrap_or(0),
         };
         (Colour::Tone(hue), Colour::PaleTone(hue))
     }
+}
+
+/// The tone of a bar's last value.
+pub(super) fn hue(bar: &Interval) -> Option<usize> {
+    bar.label.iter().rev().find_map(|item| if let Item::Value(value) = item { Some(tone(value)) } else { None })
 }
 
 /// The part of a track from one place to another. It is always wide enough to be seen.

@@ -3,6 +3,7 @@
 mod arrivals;
 mod labels;
 mod lane;
+mod offsets;
 mod scale;
 
 use super::{Colour, Pen, Scene, Setting, Shape};
@@ -12,7 +13,7 @@ use crate::draw::phrase::{HEIGHT, first_value};
 use crate::draw::surface::Align;
 use labels::Labels;
 use lane::LaneLayout;
-use netsplit_protocols::picture::{Lane, Ruler, Stamp};
+use netsplit_protocols::picture::{Gauge, Lane, Ruler, Stamp};
 use netsplit_sim::told;
 use netsplit_study::picture::tone;
 use scale::TimeScale;
@@ -22,7 +23,7 @@ const LINE: f64 = HEIGHT + 2.0;
 /// The height of a line of the legend.
 const LEGEND_LINE: f64 = 16.0;
 /// The height of a track where there is room. A lane has one or two.
-const TRACK: f64 = 64.0;
+const TRACK: f64 = 72.0;
 /// The distance between the nodes and the scale.
 const GAP: f64 = 10.0;
 
@@ -55,19 +56,28 @@ pub(super) fn lay_out(ruler: &Ruler, room: Rect, setting: &Setting, scene: &mut 
         let size = point(seat, setting.seat_size(lane.node).y.min(rect.size.y * 0.92));
         scene.seat(lane.node, Rect { middle: rect.at(0.0, 0.5).minus(point(GAP + seat / 2.0, 0.0)), size });
         let layout = LaneLayout { ruler, lane, rect, scale: &scale, setting };
-        layout.add(&mut labels, &mut scene.shapes);
         dots.extend(stamps.clone().filter(|it| it.node == lane.node).map(|it| (it, layout.track(0).middle.y)));
         top += rect.size.y;
         layouts.push(layout);
     }
-    scene
-        .shapes
-        .extend(setting.past.arrivals.iter().filter_map(|message| arrivals::arrow(message, &layouts, &mut labels)));
+    if ruler.gauge == Some(Gauge::Offset) {
+        offsets::add(&layouts, &mut labels, &mut scene.shapes);
+    } else {
+        for layout in &layouts {
+            layout.add(&mut labels, &mut scene.shapes);
+        }
+        for message in &setting.past.arrivals {
+            arrivals::add(message, &layouts, &mut labels, &mut scene.shapes);
+        }
+    }
     dots.sort_by_key(|(stamp, _)| std::cmp::Reverse(stamp.at));
     for (stamp, y) in dots {
         add_stamp(stamp, (y, head), &scale, setting, &mut labels, &mut scene.shapes);
     }
-    scene.shapes.extend(labels.line_from(point(now, plot.corner().y), Pen::dashed(Colour::Text, 1.25)));
+    // Bars and curves show where the present is. Only a clock's range is read against it.
+    if ruler.lanes.iter().any(|lane| lane.clock.is_some()) {
+        scene.shapes.extend(labels.line_from(point(now, plot.corner().y), Pen::dashed(Colour::Muted, 1.25)));
+    }
     scene.shapes.extend(labels.into_shapes());
 }
 
@@ -93,14 +103,14 @@ fn add_axis(ruler: &Ruler, scale: &TimeScale, setting: &Setting, labels: &mut La
         true => told!("true time {millis}", "真实时间 {millis}"),
         false => told!("now", "现在"),
     };
-    let now = Shape::text(setting.lang.pick(now), point(0.0, y), Align::Start, Font::SmallStrong, Colour::Surface);
-    labels.place_near(&now, scale.x(ruler.now), Some(Colour::Text));
+    let now = Shape::text(setting.lang.pick(now), point(0.0, y), Align::Start, Font::SmallStrong, Colour::Text);
+    labels.place_near(&now, scale.x(ruler.now), None);
+    let foot = plot.at(0.0, 1.0);
+    let tick = |x: f64, pen: Pen| Shape::line(point(x, foot.y - 4.0), point(x, foot.y + 3.0), pen);
+    shapes.push(Shape::arrow(foot, plot.at(1.0, 1.0), Pen::solid(Colour::StrongLine, 1.0)));
+    shapes.push(tick(scale.x(ruler.now), Pen::solid(Colour::Text, 2.0)));
     for (x, text) in scale.marks() {
-        shapes.push(Shape::line(
-            point(x, plot.corner().y),
-            point(x, plot.at(0.0, 1.0).y),
-            Pen::solid(Colour::Line, 1.0),
-        ));
+        shapes.push(tick(x, Pen::solid(Colour::StrongLine, 1.0)));
         labels.place(Shape::text(text, point(x, y), Align::Middle, Font::Small, Colour::Muted), None);
     }
 }
@@ -115,7 +125,7 @@ fn add_stamp(
     shapes: &mut Vec<Shape>,
 ) {
     let (plot, x, value) = (scale.plot, scale.x(stamp.at), first_value(&stamp.label));
-    let colour = value.map_or(Colour::Muted, |value| Colour::Tone(tone(value)));
+    let colour = value.map_or(Colour::Text, |value| Colour::Tone(tone(value)));
     let phrase = setting.phrase(&stamp.label, plot.size.x);
     let mut lines = (0..(head / LINE).round() as usize).map(|line| plot.corner().y - LINE * (line as f64 + 0.5));
     let placed = lines.find(|y| {

@@ -5,8 +5,8 @@ use crate::draw::scale::round_step;
 use netsplit_protocols::picture::Ruler;
 use netsplit_sim::Time;
 
-/// Marks are at least so many pixels apart.
-const APART: f64 = 60.0;
+/// Marks are at least so many pixels apart, unless the scale is short.
+const APART: f64 = 180.0;
 const MILLISECOND: f64 = 1e6;
 
 pub(super) struct TimeScale {
@@ -29,6 +29,9 @@ impl TimeScale {
     pub fn x(&self, time: Time) -> f64 {
         self.x_of_nanos(time.0 as f64)
     }
+    pub fn x_unclamped(&self, time: Time) -> f64 {
+        self.plot.at(self.share(time.0 as f64), 0.0).x
+    }
     pub fn x_of_nanos(&self, nanos: f64) -> f64 {
         self.plot.at(self.share(nanos).clamp(0.0, 1.0), 0.0).x
     }
@@ -42,7 +45,7 @@ impl TimeScale {
 
     /// The places and labels of round times. They are in milliseconds, as stamps and clocks are.
     pub fn marks(&self) -> impl Iterator<Item = (f64, String)> {
-        let step = round_step((APART * self.length / self.plot.size.x.max(APART)).max(MILLISECOND));
+        let step = round_step((self.length * (APART / self.plot.size.x.max(APART)).min(0.3)).max(MILLISECOND));
         let first = (self.start.max(0.0) / step as f64).ceil() as u64;
         let times = (first..).map_while(move |nth| nth.checked_mul(step));
         let times = times.take_while(|time| self.share(*time as f64) <= 1.0);

@@ -82,8 +82,9 @@ pub const ABOUT: About = About {
     liars: None,
     page: "",
     scenarios: &[
-        scenario!("intro"),
+        scenario!("overview"),
         scenario!("calm"),
+        scenario!("intro"),
         scenario!("server-gone"),
         scenario!("lopsided"),
         scenario!("never-back"),

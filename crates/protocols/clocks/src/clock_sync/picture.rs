@@ -1,15 +1,17 @@
 //! The picture of clock synchronisation: how far each clock is ahead or behind, over time.
 
 use super::soft::difference;
-use super::{Algorithm, ClockSync, Nanos, Settings, View};
+use super::{Algorithm, ClockSync, Msg, Nanos, Settings, View};
 use netsplit_common::picture::{Gauge, Picture, Ruler, mention};
-use netsplit_sim::card::{Item, words};
+use netsplit_sim::card::Item;
 use netsplit_sim::{Bilingual, NodeId, Time, World, told};
 
 /// More nodes have no room for a lane each.
 const MOST: usize = 24;
 /// A smaller offset is written as none, in nanoseconds.
 const LEAST: u64 = 100_000;
+/// A clock that works off a smaller lead is done before anybody has read that.
+const LONG_LEAD: u64 = 5_000_000;
 
 pub(super) fn picture(world: &World<ClockSync>) -> Option<Picture> {
     let settings: &Settings = match world.ids().find_map(|node| world.view(node)).filter(|_| world.size() <= MOST)? {
@@ -17,8 +19,9 @@ pub(super) fn picture(world: &World<ClockSync>) -> Option<Picture> {
         View::Client(client) => client.settings(),
     };
     let (now, period) = (world.now(), settings.config.period);
-    let mut ruler = Ruler::new(now, period.scale(4, 1), period.scale(7, 4));
-    (ruler.gauge, ruler.keeps_history, ruler.legend) = (Some(Gauge::Offset), true, legend(settings));
+    let mut ruler = Ruler::new(now, period.scale(4, 1), period.scale(5, 6));
+    ruler.gauge = Some(Gauge::Offset);
+    ruler.keeps_history = true;
     // The curve bends where a slowed clock has caught up, so its next points are close together.
     let times = [0, 1, 2, 4, 8, 16, 64].map(|eighths| now + period.scale(eighths, 8));
     let references = times.map(|time| reference(world, settings, time));
@@ -32,11 +35,13 @@ pub(super) fn picture(world: &World<ClockSync>) -> Option<Picture> {
         let Some(view) = world.view(node) else { continue };
         let offsets = times.iter().zip(references).map(|(time, it)| (*time, difference(it, shown(world, node, *time))));
         let curve: Vec<(Time, i64)> = offsets.collect();
-        lane.note = offset(curve[0].1).into_iter().chain(remark(view, world.clock(node).read(now))).collect();
+        let is_reference = matches!(view, View::Server(_)) && curve[0].1.unsigned_abs() < LEAST;
+        lane.note =
+            vec![Item::word(if is_reference { told!("time server", "时间服务器") } else { offset(curve[0].1) })];
         clocks.push((curve[0].1, node));
         lane.curves = vec![curve];
     }
-    Some(Picture::new(ruler).captioned(caption(&clocks)))
+    Some(Picture::new(ruler).captioned(caption(world, &clocks)))
 }
 
 /// What a node's clock will show if nothing happens. The machine's clock goes on while the node is down.
@@ -53,36 +58,13 @@ fn reference(world: &World<ClockSync>, settings: &Settings, time: Time) -> Nanos
     clocks.get(clocks.len().saturating_sub(1) / 2).copied().unwrap_or(time.0)
 }
 
-/// That a clock runs at half speed, or else that it is a server's.
-fn remark(view: View, machine: Time) -> Option<Item> {
-    let mut clock = *view.clock();
-    clock.look(machine);
-    if clock.ahead().0 >= LEAST {
-        return Some(Item::note(words("(at half speed)", "（半速运行）")));
+fn offset(nanos: i64) -> Bilingual {
+    let amount = amount(nanos.unsigned_abs());
+    match nanos {
+        _ if nanos.unsigned_abs() < LEAST => told!("on time", "准确"),
+        0.. => told!("{amount} ahead", "偏快 {amount}"),
+        _ => told!("{amount} behind", "偏慢 {amount}"),
     }
-    matches!(view, View::Server(_)).then(|| Item::note(words("(time server)", "（时间服务器）")))
-}
-
-fn legend(settings: &Settings) -> Bilingual {
-    match settings.config.algorithm {
-        Algorithm::Berkeley => told!(
-            "Above its line, a clock is ahead of true time. Each tick is a message from the server.",
-            "曲线高于横线，表示时钟比真实时间快。每个刻度是服务器的一条消息。"
-        ),
-        Algorithm::Cristian | Algorithm::Ntp => told!(
-            "A clock drifts ahead (above its line) or behind, until a server's answer corrects it.",
-            "时钟会漂移，偏快（高于横线）或偏慢，直到服务器的响应校正它。"
-        ),
-    }
-}
-
-fn offset(nanos: i64) -> Vec<Item> {
-    let side = match nanos {
-        _ if nanos.unsigned_abs() < LEAST => return vec![Item::word(words("on time", "准确"))],
-        0.. => words("ahead", "偏快"),
-        _ => words("behind", "偏慢"),
-    };
-    vec![Item::number(amount(nanos.unsigned_abs())), Item::note(side)]
 }
 
 /// With one decimal below 10 ms.
@@ -93,16 +75,52 @@ fn amount(nanos: Nanos) -> String {
     }
 }
 
-/// Names the two running clocks that are furthest apart.
-fn caption(clocks: &[(i64, NodeId)]) -> Bilingual {
-    match clocks.iter().max().zip(clocks.iter().min()) {
-        Some(((most, first), (least, last))) if most.abs_diff(*least) >= LEAST => {
-            let (first, last, apart) = (mention(*first), mention(*last), amount(most.abs_diff(*least)));
-            told!(
-                "The clock of {first} is {apart} ahead of the clock of {last}",
-                "{first} 的时钟比 {last} 的快 {apart}"
-            )
+/// Follows the first client whose clock is yet to be corrected. Without one, it says how well the clocks agree.
+fn caption(world: &World<ClockSync>, clocks: &[(i64, NodeId)]) -> Bilingual {
+    for &(nanos, node) in clocks {
+        let Some(View::Client(client)) = world.view(node) else { continue };
+        let (who, offset) = (mention(node), offset(nanos));
+        let mut clock = *client.clock();
+        clock.look(world.clock(node).read(world.now()));
+        if clock.ahead().0 >= LONG_LEAD {
+            return told!(
+                "{who} must not turn its clock back, so it runs at half speed",
+                "{who} 不能回拨时钟，所以让它半速运行"
+            );
         }
-        _ => told!("All running clocks show the same time", "所有运行中的时钟都显示相同的时间"),
+        if clock.is_set() {
+            continue;
+        }
+        for (_, mail) in world.in_flight() {
+            match mail.body {
+                Msg::Ask { .. } if mail.name.from == node => {
+                    return told!(
+                        [offset],
+                        "{who} is {offset}, and asks the server for the time",
+                        "{who} {offset}，向服务器询问时间"
+                    );
+                }
+                Msg::Tell { .. } if mail.name.to == node => {
+                    return told!(
+                        "The server sends {who} the time to set its clock by",
+                        "服务器把时间发给 {who}，供它校准时钟"
+                    );
+                }
+                _ => {}
+            }
+        }
+        return told!(
+            [offset],
+            "{who} is {offset}: the server's time has not reached it yet",
+            "{who} {offset}：它还没有收到服务器的时间"
+        );
     }
+    let apart = clocks.iter().max().zip(clocks.iter().min()).map_or(0, |(most, least)| most.0.abs_diff(least.0));
+    if apart < LEAST {
+        return told!(
+            "Each client has set its clock by the server, and all clocks agree",
+            "各客户端都已按服务器校准，所有时钟一致"
+        );
+    }
+    told!("The clocks have been set, and are up to {} apart", "时钟都已校准过，最多相差 {}", amount(apart))
 }

@@ -269,8 +269,8 @@ impl netsplit_common::Entry for Lock {
         card::quorums(world)
     }
 
-    fn picture(world: &World<Self>, _latest: Option<&LatestRequest<Self>>) -> Option<Picture> {
-        picture::picture(world)
+    fn picture(world: &World<Self>, latest: Option<&LatestRequest<Self>>) -> Option<Picture> {
+        picture::picture(world, latest)
     }
 
     fn measure(world: &World<Self>, monitor: &Invariants) -> Vec<u64> {

@@ -1,42 +1,35 @@
 //! The picture of the lock: each lease as its holder and the servers see it, and the token of each write.
 
-use super::{Bug, Client, Lock, Msg, Resource, Settings, State, Timer, Token, View};
-use netsplit_common::picture::{Emphasis, Interval, Picture, Ruler, mention};
+use super::{Bug, Client, Lock, Msg, Resource, Ret, Settings, State, Timer, Token, View};
+use netsplit_common::picture::{Emphasis, Interval, LatestRequest, Picture, Ruler, mention};
 use netsplit_sim::card::{Item, Value, words};
 use netsplit_sim::{Bilingual, NodeId, Time, World, told};
 
 /// More nodes have no room for a lane each.
 const MOST: usize = 24;
 
-pub(super) fn picture(world: &World<Lock>) -> Option<Picture> {
+pub(super) fn picture(world: &World<Lock>, latest: Option<&LatestRequest<Lock>>) -> Option<Picture> {
     let settings: &Settings = match world.ids().find_map(|node| world.view(node)).filter(|_| world.size() <= MOST)? {
         View::Server(server) => server.settings(),
         View::Client(client) => &client.settings,
         View::Resource(resource) => &resource.settings,
     };
     let (now, lease) = (world.now(), settings.config.lease);
-    let mut ruler = Ruler::new(now, lease.scale(5, 2), lease.scale(11, 10));
+    let mut ruler = Ruler::new(now, lease.scale(5, 2), lease.scale(1, 2));
     ruler.keeps_history = true;
-    ruler.legend = told!(
-        "Each lease of the lock has a higher token. An arrow is a write, which carries its token.",
-        "锁的每个租约都有更大的令牌。箭头是一次写入，带着它的令牌。"
-    );
     let clients = world.ids().filter(|node| !settings.servers.contains(node) && settings.resource != Some(*node));
     let clients: Vec<NodeId> = clients.collect();
     // With the resource among the clients, their arrows cross fewer lanes.
     let (above, below) = clients.split_at(clients.len().div_ceil(2));
     for node in settings.servers.iter().chain(above).chain(&settings.resource).chain(below) {
-        ruler.lane(*node).requests = clients.contains(node).then(Vec::new);
-    }
-    for node in world.ids() {
-        ruler.lane(node).bars = bars(world, node);
+        ruler.lane(*node).bars = bars(world, *node);
     }
     if let Some(resource) = settings.resource {
         let lane = ruler.lane(resource);
         lane.arrivals = Some((None, resource));
         lane.bars.extend(refusals(world));
     }
-    Some(Picture::new(ruler).captioned(caption(world, settings)))
+    Some(Picture::new(ruler).captioned(caption(world, settings, latest)))
 }
 
 /// Each token has its colour.
@@ -53,7 +46,7 @@ fn bars(world: &World<Lock>, node: NodeId) -> Vec<Interval> {
     let (first, held, until) = match world.view(node) {
         Some(View::Server(server)) => {
             let Some(held) = server.leased() else { return Vec::new() };
-            let to = Item::group([Item::note(words("lock leased to", "锁出租给")), Item::Node(held.client)]);
+            let to = Item::group([Item::note(words("lock for", "锁租给")), Item::Node(held.client)]);
             (to, held, due(world, node, Timer::Expire))
         }
         Some(View::Client(client)) => {
@@ -61,12 +54,14 @@ fn bars(world: &World<Lock>, node: NodeId) -> Vec<Interval> {
             (Item::note(words("holds", "持有")), held, due(world, node, timer))
         }
         Some(View::Resource(resource)) => {
-            let Some(write) = resource.writes().last() else {
-                return vec![Interval::new(now, Time::NEVER, [Item::note(words("storage is empty", "存储为空"))])];
-            };
-            let [word, number] = token(write.token);
-            let written = Item::group([Value::new(&write.value).neutral().into(), word]);
-            return vec![Interval::new(now, Time::NEVER, [Item::note(words("stores", "存有")), written, number])];
+            let Some(write) = resource.writes().last() else { return Vec::new() };
+            let label = [Item::note(words("written with", "写入时带"))].into_iter().chain(token(write.token));
+            let mut bars = vec![Interval::new(now, Time::NEVER, label)];
+            if matches!(resource.writes(), [.., before, _] if write.token < before.token) {
+                let label = Item::word(told!("accepts token {}", "接受令牌 {}", write.token));
+                bars.push(Interval::new(now, Time::NEVER, [label]).with(Emphasis::Alarm));
+            }
+            return bars;
         }
         None => return Vec::new(),
     };
@@ -84,18 +79,12 @@ fn refusals(world: &World<Lock>) -> impl Iterator<Item = Interval> {
         let (Msg::Rejected { id }, Some(View::Client(client))) = (&mail.body, world.view(mail.name.to)) else {
             return None;
         };
-        let refused = client.sent.get(id)?.0;
-        let mut label = vec![Item::word(words("refuses:", "拒绝：")), Value::new(refused.number).into()];
-        if let Some(View::Resource(resource)) = world.view(mail.name.from)
-            && let Some(last) = resource.writes().last().filter(|last| refused.number < last.token.number)
-        {
-            label.extend([Item::number("<"), Value::new(last.token.number).into()]);
-        }
-        Some(Interval::new(world.now(), Time::NEVER, [Item::group(label)]).with(Emphasis::Warning))
+        let label = Item::word(told!("refuses token {}", "拒绝令牌 {}", client.sent.get(id)?.0));
+        Some(Interval::new(world.now(), Time::NEVER, [label]).with(Emphasis::Warning))
     })
 }
 
-fn caption(world: &World<Lock>, settings: &Settings) -> Bilingual {
+fn caption(world: &World<Lock>, settings: &Settings, latest: Option<&LatestRequest<Lock>>) -> Bilingual {
     let client = |node| if let Some(View::Client(client)) = world.view(node) { Some((node, client)) } else { None };
     let clients: Vec<(NodeId, &Client)> = world.ids().filter_map(client).collect();
     let resource = settings.resource.and_then(|node| match world.view(node)? {
@@ -109,6 +98,22 @@ fn caption(world: &World<Lock>, settings: &Settings) -> Bilingual {
     let holders: Vec<Token> = clients.iter().filter_map(|(_, client)| client.holds()).collect();
     let asking = clients.iter().find(|(_, client)| matches!(client.state(), State::Asking { .. }));
     let leased = |node| if let Some(View::Server(server)) = world.view(node) { server.leased() } else { None };
+    let mut unanswered = clients.iter().flat_map(|(_, client)| client.sent.values());
+    if holders.is_empty()
+        && let Some((token, _)) = unanswered.next()
+    {
+        let who = mention(token.client);
+        return told!(
+            "{who} no longer holds the lock, but its write with token {token} is still pending",
+            "{who} 已不再持有锁，但它带着令牌 {token} 的写入还没有完成"
+        );
+    }
+    if let [held] = holders[..]
+        && let Some(asked) = latest.filter(|it| it.answer == Some(&Ret::Busy) && it.node != held.client)
+    {
+        let (holder, other) = (mention(held.client), mention(asked.node));
+        return told!("{holder} holds the lock, and {other} did not get it", "{holder} 持有锁，{other} 没有得到");
+    }
     match (&holders[..], asking, refused, world.ids().find_map(leased)) {
         ([one, other, ..], ..) => {
             let (one, other) = (mention(one.client), mention(other.client));
@@ -136,13 +141,13 @@ fn caption(world: &World<Lock>, settings: &Settings) -> Bilingual {
 
 fn refused_writes(name: &str, resource: &Resource) -> Bilingual {
     let count = resource.rejected();
-    let writes = if count == 1 { "write" } else { "writes" };
-    let refused = told!("{name} has refused {count} late {writes}", "{name} 已拒绝 {count} 次迟到的写入");
+    let writes = if count == 1 { "a late write".to_owned() } else { format!("{count} late writes") };
+    let refused = told!("The resource {name} has refused {writes}", "资源 {name} 已拒绝 {count} 次迟到的写入");
     let Some(last) = resource.writes().last().filter(|_| !resource.settings.broken(Bug::NoFencing)) else {
         return refused;
     };
     let least = last.token;
-    told!([refused], "{refused}: it takes no token below {least}", "{refused}：它不接受小于 {least} 的令牌")
+    told!([refused], "{refused}: it has already seen token {least}", "{refused}：它已见过令牌 {least}")
 }
 
 /// A write with a lower token than the one before it: accepted, or on its way.

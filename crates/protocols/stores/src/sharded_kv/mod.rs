@@ -336,7 +336,7 @@ impl netsplit_common::Entry for ShardedKv {
     }
 
     fn picture(world: &World<ShardedKv>, latest: Option<&LatestRequest<ShardedKv>>) -> Option<Picture> {
-        picture::picture(world, latest.map(|latest| latest.op))
+        picture::picture(world, latest)
     }
 
     fn ring(world: &World<ShardedKv>) -> Option<HashRing> {

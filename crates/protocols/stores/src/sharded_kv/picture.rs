@@ -4,8 +4,8 @@
 use super::invariants::nodes;
 use super::{Bug, Members, Op, Ring, Settings, ShardedKv, Stored, Text, View};
 use crate::card::value;
-use netsplit_common::picture::{self, ArcStyle, Picture, Tint, mention};
-use netsplit_sim::card::{Item, Value};
+use netsplit_common::picture::{self, ArcStyle, LatestRequest, Picture, Tint, mention};
+use netsplit_sim::card::{Item, Value, words};
 use netsplit_sim::digest::digest;
 use netsplit_sim::ordered::{Map, Set};
 use netsplit_sim::{Bilingual, NodeId, World, told};
@@ -18,11 +18,8 @@ const NODE: u64 = SIZE / 10;
 const MOST_KEYS: usize = 200;
 /// The colours of more arcs cannot be told apart.
 const MOST_COLOURED: usize = 24;
-/// The labels of more messages would hide the keys.
-const MOST_LABELLED: usize = 1;
 
-/// `asked` is the latest request.
-pub(super) fn picture(world: &World<ShardedKv>, asked: Option<&Op>) -> Option<Picture> {
+pub(super) fn picture(world: &World<ShardedKv>, latest: Option<&LatestRequest<ShardedKv>>) -> Option<Picture> {
     let (_, best) = nodes(world).max_by_key(|(_, node)| node.disk().members.changes())?;
     let (settings, members) = (best.settings(), &best.disk().members);
     let founders = Members::founded_by(settings.founders());
@@ -33,7 +30,7 @@ pub(super) fn picture(world: &World<ShardedKv>, asked: Option<&Op>) -> Option<Pi
             *known = stored;
         }
     }
-    let asked = if let Some(Op::Key(op)) = asked { Some(op.key()) } else { None };
+    let asked = if let Some(Op::Key(op)) = latest.map(|it| it.op) { Some(op.key()) } else { None };
     let (now, before) = (best.ring(), Ring::of(&founders, settings));
     let store = Store { world, settings, members, founders, now, before, newest, asked };
     Some(Picture::new(store.ring()).captioned(store.caption()))
@@ -89,11 +86,14 @@ impl Store<'_> {
     fn ring(&self) -> picture::Ring {
         let places = Places::of(self.settings);
         let mut ring = picture::Ring::new(places.drawn(SIZE));
-        ring.labels_messages = self.world.in_flight().count() <= MOST_LABELLED;
         let has_changed = self.change().is_some();
         for node in &self.settings.nodes {
             let member = ring.add_member(*node, places.by_node.get(node).map(|point| places.drawn(*point)));
             member.tint = if self.members.has(*node) { self.tint(*node) } else { Tint::Plain };
+        }
+        if self.is_in_ring_order() && !has_changed {
+            self.follow_key(&mut ring, &places);
+            return ring;
         }
         self.add_arcs(&mut ring, &places);
         for (key, stored) in self.newest.iter().take(MOST_KEYS) {
@@ -111,6 +111,38 @@ impl Store<'_> {
             }
         }
         ring
+    }
+
+    /// Whether a key's owners are the nodes that are drawn next.
+    fn is_in_ring_order(&self) -> bool {
+        self.settings.config.points == 1 && !self.settings.broken(Bug::ModuloPlacement)
+    }
+
+    /// Only the latest request's key and its owners have a colour. Each owner shows its copy.
+    fn follow_key(&self, ring: &mut picture::Ring, places: &Places) {
+        ring.add_arc(0, 0, Tint::Plain, ArcStyle::Share);
+        for member in &mut ring.members {
+            member.tint = Tint::Plain;
+        }
+        for key in self.newest.keys().filter(|key| self.asked != Some(**key)).take(MOST_KEYS) {
+            ring.add_key(places.drawn(self.position(key)), told!("{key}", "{key}"));
+        }
+        let Some(key) = self.asked else { return };
+        let owners = self.now.owners(key);
+        for member in &mut ring.members {
+            let Some(nth) = owners.iter().position(|owner| *owner == member.node) else { continue };
+            member.tint = Tint::Active;
+            member.label = vec![Item::word(told!("copy {}", "副本 {}", nth + 1))];
+            member.label.extend(match self.world.view(member.node) {
+                Some(View::Node(node)) => {
+                    node.disk().store.get(key).map(|it| value(Some(key), it.value.as_ref()).into())
+                }
+                _ => Some(Item::note(words("down", "已停机"))),
+            });
+        }
+        let drawn = ring.add_key(places.drawn(self.position(key)), told!("hash({key})", "hash({key})"));
+        drawn.tint = Tint::Active;
+        drawn.owners = owners;
     }
 
     /// An arc is thick if it had another primary at the start. Among many arcs, the others are grey, unless all is as at the
@@ -198,8 +230,8 @@ impl Store<'_> {
             {
                 let other = mention(other);
                 return told!(
-                    "{name} is down, but the ring also puts {key} on {other}",
-                    "{name} 已停机，但环也把 {key} 放在 {other} 上"
+                    "{name} is down, but {key} can still be read from its copy on {other}",
+                    "{name} 已停机，但仍能从 {other} 上的副本读到 {key}"
                 );
             }
             return told!(
@@ -207,8 +239,25 @@ impl Store<'_> {
                 "{name} 已停机，它拥有 {all} 个键中的 {owned} 个"
             );
         }
+        if let Some(key) = self.asked
+            && self.is_in_ring_order()
+        {
+            return match self.now.owners(key).len() {
+                1 => told!(
+                    "{key} belongs on the next node clockwise from its hash",
+                    "{key} 属于从其哈希值起顺时针的下一个节点"
+                ),
+                count => told!(
+                    "{key} belongs on the next {count} nodes clockwise from its hash",
+                    "{key} 属于从其哈希值起顺时针的 {count} 个节点"
+                ),
+            };
+        }
         let Some(key) = self.asked.filter(|key| self.newest.contains_key(key)) else {
-            return told!("A key belongs to the nodes whose arcs come next", "键属于其后各段弧所对应的节点");
+            return told!(
+                "A hash gives each node and each key its place on the ring",
+                "哈希值决定每个节点和每个键在环上的位置"
+            );
         };
         let owners = self.now.owners(key);
         let names = |nodes: &[NodeId]| Bilingual::list(&nodes.iter().map(|node| mention(*node)).collect::<Vec<_>>());
@@ -218,7 +267,7 @@ impl Store<'_> {
         let points = self.settings.config.points;
         match having == count {
             // The owners need not be the nodes that are drawn next.
-            true if points > 1 && !self.settings.broken(Bug::ModuloPlacement) => told!(
+            true if !self.settings.broken(Bug::ModuloPlacement) => told!(
                 [owners],
                 "Each node has {points} points. After {key} come {owners}",
                 "每个节点有 {points} 个点，{key} 之后依次是 {owners}"

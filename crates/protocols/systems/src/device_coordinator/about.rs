@@ -40,8 +40,9 @@ pub const ABOUT: About = About {
     liars: None,                  // with PBFT some may lie, but that is not the usual core
     page: "",
     scenarios: &[
-        scenario!("intro"),
+        scenario!("overview"),
         scenario!("calm"),
+        scenario!("intro"),
         scenario!("device-off"),
         scenario!("leader-crash"),
         scenario!("policy-on-the-way"),

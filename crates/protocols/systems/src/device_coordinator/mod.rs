@@ -176,6 +176,14 @@ impl netsplit_common::Entry for DeviceCoordinator {
     }
 
     fn picture(world: &World<Self>, _latest: Option<&LatestRequest<Self>>) -> Option<Picture> {
-        picture::picture(world)
+        picture::picture(world, &|_| None)
+    }
+
+    fn recorded_picture(
+        world: &World<Self>,
+        _latest: Option<&LatestRequest<Self>>,
+        message: &dyn Fn(netsplit_sim::EventId) -> Option<Msg>,
+    ) -> Option<Picture> {
+        picture::picture(world, message)
     }
 }

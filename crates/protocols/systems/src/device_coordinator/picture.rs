@@ -1,11 +1,12 @@
 //! The picture of the devices: the commands that the coordinators agree on, and those that each device has executed.
 
-use super::{DeviceCoordinator, Settings};
+use super::{DeviceCoordinator, Msg};
 use netsplit_common::picture::{Emphasis, Entries, Picture, Pipeline, mention};
 use netsplit_sim::card::{Item, RowKind, words};
-use netsplit_sim::{Bilingual, NodeId, Prominence, Span, Time, World, told};
+use netsplit_sim::{Bilingual, EventId, NodeId, Prominence, Span, Time, World, told};
 
-pub(super) fn picture(world: &World<DeviceCoordinator>) -> Option<Picture> {
+/// `message` is the one that an event has delivered.
+pub(super) fn picture(world: &World<DeviceCoordinator>, message: &dyn Fn(EventId) -> Option<Msg>) -> Option<Picture> {
     let running = world.ids().find_map(|node| world.view(node))?;
     let settings = running.settings();
     let mut pipeline = Pipeline::new([settings.coordinators.clone(), settings.devices.clone()]);
@@ -16,24 +17,40 @@ pub(super) fn picture(world: &World<DeviceCoordinator>) -> Option<Picture> {
     }
     let honest = settings.coordinators.iter().filter(|node| !world.has_lied(**node));
     let agreed = honest.map(|node| list(world, *node)).max_by_key(Entries::end).unwrap_or_default();
+    let wanted = commands(agreed.clone());
+    let mut standings = Vec::new();
     for node in world.ids() {
         let (station, mut entries) = (pipeline.station_mut(node), list(world, node));
         let differs =
             |index: &usize| text(&entries, *index).zip(text(&agreed, *index)).is_some_and(|(own, it)| own != it);
         entries.wrong = (entries.first..entries.end()).filter(differs).map(|index| index as u32).collect();
-        station.entries = Some(commands(entries));
+        let mut entries = commands(entries);
         station.leads = world.face(node).is_some_and(|face| face.prominence == Prominence::Leading);
-        station.role = match (settings.devices.contains(&node), world.view(node)) {
-            (false, _) => told!("coordinator", "协调者"),
-            (true, Some(_)) => told!("device", "设备"),
-            (true, None) => told!("device, switched off", "设备，已关闭"),
-        };
-        if let Some(super::View::Device(device)) = world.view(node) {
-            let level = device.level().map(|level| [Item::note(words("at level", "档位")), Item::number(level)]);
-            station.note = level.into_iter().flatten().collect();
+        station.role = told!("coordinator", "协调者");
+        if settings.devices.contains(&node) {
+            let standing = Standing::of(&entries, &wanted, world.view(node).is_some(), message(world.latest(node)));
+            station.role = told!("device", "设备");
+            station.note.extend(match standing {
+                Standing::Off(0) => Some(Item::no(words("off", "已关闭"))),
+                Standing::Off(count) => Some(Item::no(told!("off, missed {count}", "已关闭，错过 {count} 条"))),
+                Standing::CaughtUp(count) => Some(Item::yes(told!("fetched {count} missed", "已补上 {count} 条"))),
+                _ => None,
+            });
+            // What it has yet to execute is dashed.
+            for index in entries.end()..wanted.end() {
+                entries.items.push(match wanted.get(index) {
+                    Some(Item::Value(value)) => Some(value.clone().settled(false).into()),
+                    _ => None,
+                });
+            }
+            standings.push((standing, node));
         }
+        station.entries = Some(entries);
     }
-    let caption = caption(&pipeline, settings, agreed.end());
+    let caption = match standings.into_iter().max() {
+        Some((standing, node)) if standing != Standing::InStep || agreed.end() > 0 => standing.caption(&mention(node)),
+        _ => told!("The coordinators must first agree on one order of commands", "协调者须先商定命令的统一顺序"),
+    };
     Some(Picture::new(pipeline).captioned(caption))
 }
 
@@ -60,13 +77,49 @@ fn text(entries: &Entries, index: usize) -> Option<&str> {
     if let Item::Value(value) = entries.get(index)? { Some(&value.text) } else { None }
 }
 
-fn caption(pipeline: &Pipeline, settings: &Settings, agreed: usize) -> Bilingual {
-    let lists = || settings.devices.iter().filter_map(|node| Some((*node, pipeline.station(*node)?.entries.as_ref()?)));
-    if let Some((node, _)) = lists().find(|(_, list)| !list.wrong.is_empty() || list.end() > agreed) {
-        return told!("{} has not followed the agreed list", "{} 没有按商定的列表执行", mention(node));
+/// How a device stands to the agreed list, with a count of commands. The caption tells the greatest.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Standing {
+    InStep,
+    CaughtUp(usize),
+    Behind(usize),
+    Off(usize),
+    Wrong,
+}
+
+impl Standing {
+    /// `received` is the message of the device's latest event. Only the answer to a fetch has several places.
+    fn of(own: &Entries, agreed: &Entries, is_up: bool, received: Option<Msg>) -> Standing {
+        let commands_from = |first: usize| (first..agreed.end()).filter_map(|index| agreed.get(index)).count();
+        let missing = commands_from(own.end());
+        match received {
+            _ if !own.wrong.is_empty() || own.end() > agreed.end() => Standing::Wrong,
+            _ if !is_up => Standing::Off(missing),
+            _ if missing > 0 || own.end() < agreed.first => Standing::Behind(missing),
+            Some(Msg::Places { after, slots }) if slots.len() > 1 && commands_from(after as usize) > 0 => {
+                Standing::CaughtUp(commands_from(after as usize))
+            }
+            _ => Standing::InStep,
+        }
     }
-    match lists().min_by_key(|(_, list)| list.end()).filter(|(_, list)| list.end() < agreed) {
-        Some((node, _)) => told!("{} is behind the agreed list", "{} 落后于商定的列表", mention(node)),
-        None => told!("All devices execute the same list, in the same order", "所有设备按相同顺序执行同一个列表"),
+
+    fn caption(self, who: &str) -> Bilingual {
+        match self {
+            Standing::InStep => {
+                told!("All devices execute the same commands, in the same order", "所有设备按相同顺序执行相同的命令")
+            }
+            Standing::CaughtUp(_) => told!(
+                "{who} has fetched the commands that it missed, and executed them in order",
+                "{who} 取回了错过的命令，并按顺序执行"
+            ),
+            Standing::Behind(_) => {
+                told!("{who} has yet to get the rest of the agreed commands", "{who} 还需要取得其余已商定的命令")
+            }
+            Standing::Off(_) => told!(
+                "{who} is off, and the coordinators keep the commands that it misses",
+                "{who} 已关闭，协调者保留着它错过的命令"
+            ),
+            Standing::Wrong => told!("{who} has not followed the agreed list", "{who} 没有按商定的列表执行"),
+        }
     }
 }

@@ -343,7 +343,7 @@ impl netsplit_common::Entry for RegionKv {
         vec![monitor.count(), busiest, average]
     }
 
-    fn picture(world: &World<RegionKv>, _latest: Option<&LatestRequest<RegionKv>>) -> Option<Picture> {
-        picture::picture(world)
+    fn picture(world: &World<RegionKv>, latest: Option<&LatestRequest<RegionKv>>) -> Option<Picture> {
+        picture::picture(world, latest)
     }
 }

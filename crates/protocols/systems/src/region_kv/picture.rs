@@ -1,14 +1,15 @@
 //! The picture of the regions: all keys from left to right, and for each store the regions that it has and leads.
 
 use super::card::pairs_of;
-use super::{RegionKv, State, Text, View};
-use netsplit_common::picture::{Cell, Emphasis, Grid, Picture};
-use netsplit_sim::card::{Item, words};
-use netsplit_sim::{NodeId, World, told};
+use super::{Op, RegionKv, State, Text, View};
+use netsplit_common::picture::{Cell, Emphasis, Grid, LatestRequest, Picture, mention};
+use netsplit_sim::card::{Item, Value, words};
+use netsplit_sim::{Bilingual, NodeId, World, told};
 
-pub(super) fn picture(world: &World<RegionKv>) -> Option<Picture> {
+pub(super) fn picture(world: &World<RegionKv>, latest: Option<&LatestRequest<RegionKv>>) -> Option<Picture> {
     let store = |node| if let View::Store(store) = world.view(node)? { Some(store) } else { None };
-    let stores = &world.ids().find_map(store)?.settings().stores;
+    let settings = world.ids().find_map(store)?.settings();
+    let stores = &settings.stores;
     let replicas =
         |node: NodeId| store(node).into_iter().flat_map(|it| it.regions()).map(|(kept, it)| (&*kept.state, it.leads()));
     // Stores learn of a split one by one, so a column begins wherever any of them has a border.
@@ -20,7 +21,15 @@ pub(super) fn picture(world: &World<RegionKv>) -> Option<Picture> {
             }
         }
     }
-    let heads = starts.iter().enumerate().map(|(nth, start)| vec![head(start, starts.get(nth + 1).copied())]);
+    let asked = if let Some(Op::Key(op)) = latest.map(|it| it.op) { Some(&**op.key()) } else { None };
+    // The stores of a key's region that are down, by the newest list of its members.
+    let down = |key: &str| -> Vec<NodeId> {
+        let regions = stores.iter().flat_map(|node| replicas(*node)).map(|(state, _)| &state.region);
+        let newest = regions.filter(|it| it.covers(key)).max_by_key(|it| (it.version, it.configuration));
+        let members = newest.into_iter().flat_map(|it| &it.peers).map(|peer| settings.store_of(*peer));
+        members.filter(|node| store(*node).is_none()).collect()
+    };
+    let heads = starts.iter().enumerate().map(|(nth, start)| head(start, starts.get(nth + 1).copied(), asked));
     let mut grid = Grid::new(words("holds", "保存"), heads);
     for node in stores {
         let (mut cells, mut column) = (Vec::new(), 0);
@@ -30,32 +39,69 @@ pub(super) fn picture(world: &World<RegionKv>) -> Option<Picture> {
                 .max_by_key(|(state, _)| state.region.version);
             let width = newest
                 .map_or(1, |(state, _)| starts[column..].iter().take_while(|key| state.region.covers(key)).count());
-            cells.push(newest.map_or_else(|| Cell::new([]), cell).spanning(width));
+            cells.push(match newest {
+                Some(replica) => cell(replica).spanning(width),
+                None if store(*node).is_none() && down(start).contains(node) => {
+                    Cell::new([Item::no(words("down", "已停机"))])
+                }
+                None => Cell::new([]),
+            });
             column += width;
         }
         grid.add_row(*node, cells);
     }
-    Some(Picture::new(grid).captioned(match starts.len() {
-        1 => told!("One region holds all keys, and one store leads it", "一个 Region 保存所有键，由一个存储节点领导"),
-        count => told!(
+    let caption = match (asked, starts.len()) {
+        (Some(key), _) => {
+            let leads = |node: &NodeId| replicas(*node).any(|(state, leads)| leads && state.region.covers(key));
+            let region = starts.partition_point(|start| *start <= key);
+            route(key, region, stores.iter().copied().find(leads), down(key).first().copied())
+        }
+        (None, 1) => {
+            told!("One region holds all keys, and one store leads it", "一个 Region 保存所有键，由一个存储节点领导")
+        }
+        (None, count) => told!(
             "The keys are cut into {count} regions, and each elects its own leader",
             "键被切分成 {count} 个 Region，各自选举领导者"
         ),
-    }))
+    };
+    Some(Picture::new(grid).captioned(caption))
 }
 
-fn head(start: &str, end: Option<&str>) -> Item {
-    Item::word(match (start, end) {
-        ("", None) => told!("all keys", "所有键"),
-        ("", Some(end)) => told!("keys before {end}", "{end} 之前"),
-        (_, None) => told!("keys from {start}", "从 {start} 起"),
-        (_, Some(end)) => told!("keys {start} to {end}", "{start} 到 {end}"),
-    })
+/// Says who serves a key. Regions are numbered from the left.
+fn route(key: &str, region: usize, leader: Option<NodeId>, down: Option<NodeId>) -> Bilingual {
+    match (leader.map(mention), down.map(mention)) {
+        (Some(leader), None) => told!(
+            "{key} lies in region {region}, so it goes to that region's leader, {leader}",
+            "{key} 属于 Region {region}，所以交给它的领导者 {leader}"
+        ),
+        (Some(leader), Some(down)) => told!(
+            "{down} is down, but region {region} has elected {leader}, which serves {key}",
+            "{down} 已停机，但 Region {region} 选出了 {leader}，由它负责 {key}"
+        ),
+        (None, Some(down)) => told!(
+            "{down} is down, and region {region} must elect a leader to serve {key}",
+            "{down} 已停机，Region {region} 须选出领导者来负责 {key}"
+        ),
+        (None, None) => told!(
+            "{key} lies in region {region}, which has no leader yet",
+            "{key} 属于 Region {region}，它还没有领导者"
+        ),
+    }
+}
+
+/// A range's borders, and the key that is asked for if it lies between them.
+fn head(start: &str, end: Option<&str>, asked: Option<&str>) -> Vec<Item> {
+    let from = if start.is_empty() { Item::word(words("first key", "最小的键")) } else { Item::number(start) };
+    let to = end.map_or(Item::word(words("last key", "最大的键")), Item::number);
+    let mut head = vec![Item::group([from, Item::note(words("to", "至")), to])];
+    head.extend(
+        asked.filter(|key| start <= *key && end.is_none_or(|end| *key < end)).map(|key| Item::from(Value::new(key))),
+    );
+    head
 }
 
 fn cell((state, leads): (&State, bool)) -> Cell {
-    let role =
-        if leads { Item::word(words("leader", "领导者")) } else { Item::note(words("follower", "跟随者")) };
+    let role = if leads { Item::word(words("leader", "领导者")) } else { Item::note(words("copy", "副本")) };
     let cell = Cell::new(std::iter::once(role).chain(pairs_of(state).map(Item::Value).take(4)));
     if leads { cell.with(Emphasis::Leading) } else { cell }
 }

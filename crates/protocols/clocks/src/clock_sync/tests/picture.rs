@@ -11,12 +11,15 @@ fn an_offset_is_gone_with_the_answer_and_a_later_one_is_worked_off() {
     lab.apply(Intervention::Clock(n(2).into(), 700_000_000, 0)).ask(n(2), Op::Sync {}).run(15);
     assert_eq!(
         lab.picture(),
-        ["The clock of n2 is 700 ms ahead of the clock of n1", "n1: on time (time server)", "n2: 700 ms ahead"]
+        ["The server sends n2 the time to set its clock by", "n1: time server", "n2: 700 ms ahead"]
     );
     assert_eq!(
         lab.run(15).picture(),
-        ["All running clocks show the same time", "n1: on time (time server)", "n2: on time"]
+        ["Each client has set its clock by the server, and all clocks agree", "n1: time server", "n2: on time"]
     );
     lab.apply(Intervention::Clock(n(2).into(), 100_000_000, 0)).ask(n(2), Op::Sync {}).run(60);
-    assert_eq!(lab.picture()[2], "n2: 80 ms ahead (at half speed)");
+    assert_eq!(
+        lab.picture(),
+        ["n2 must not turn its clock back, so it runs at half speed", "n1: time server", "n2: 80 ms ahead"]
+    );
 }

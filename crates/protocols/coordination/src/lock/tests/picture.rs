@@ -10,7 +10,7 @@ fn a_lease_ends_at_its_holder_first_unless_that_is_paused() {
         lab.ask(n(2), Op::TryLock {}).run(50).picture()[..3],
         [
             "n2 holds the lock with token 1",
-            "n1: lock leased to n2 token 1 (50 to 310 ms)",
+            "n1: lock for n2 token 1 (50 to 310 ms)",
             "n2: holds token 1 (50 to 200 ms)"
         ]
     );
@@ -18,9 +18,8 @@ fn a_lease_ends_at_its_holder_first_unless_that_is_paused() {
         lab.pause(n(2)).run(350).ask(n(3), Op::TryLock {}).run(50).picture(),
         [
             "n2 and n3 both believe that they hold the lock",
-            "n1: lock leased to n3 token 2 (450 to 710 ms)",
+            "n1: lock for n3 token 2 (450 to 710 ms)",
             "n2: has not noticed expired (from 200 ms)",
-            "n4: storage is empty (from 450 ms)",
             "n3: holds token 2 (450 to 600 ms)"
         ]
     );

@@ -10,5 +10,5 @@ fn one_store_leads_the_region_of_a_key_and_all_have_its_value() {
     lab.run(1_000).ask(n(7), Op::Key(kv::Op::Put { key: "x".into(), value: "1".into() }));
     let rows = lab.run(1_000).picture();
     let count = |end: &str| rows.iter().filter(|row| row.ends_with(end)).count();
-    assert_eq!((count("keys from k6: leader x=1"), count("keys from k6: follower x=1")), (1, 2), "{rows:?}");
+    assert_eq!((count("k6 to last key: leader x=1"), count("k6 to last key: copy x=1")), (1, 2), "{rows:?}");
 }
