@@ -4,7 +4,7 @@ use super::Lab;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_scenario::Session;
 use netsplit_scenario::internal::Capabilities;
-use netsplit_study::picture::internal::{Logs, has_logs, own as own_picture, own_kind};
+use netsplit_study::picture::internal::{Logs, has_logs, named_kind, own as own_picture, own_kind};
 use std::cell::Cell;
 
 /// From this bit on, three bits of a link's panels say which picture somebody chose: its place among all, from 1.
@@ -25,13 +25,13 @@ pub(super) struct Pictures {
 
 impl Pictures {
     pub fn of(session: &dyn Session) -> Pictures {
-        let named = session.scenario().picture().filter(|it| matches!(it, PictureKind::Cards | PictureKind::Diagram));
+        let named = named_kind(session);
         let own = own_kind(session);
         // People's own pictures may have none.
         let is_built_in = !Capabilities::of(session.scenario()).can_edit_source;
         let has_headline = match own {
             Some(_) => is_built_in || own_picture(session).is_some_and(|it| !it.caption.en.is_empty()),
-            None => Logs::are_built_in(session),
+            None => named == Some(PictureKind::Phases),
         };
         Pictures { chosen: None, named, own, has_headline, has_logs: Cell::new(has_logs(session)) }
     }

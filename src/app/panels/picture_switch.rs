@@ -5,7 +5,9 @@ use crate::app::handle::App;
 use crate::app::state::State;
 use netsplit_protocols::picture::{Body, PictureKind};
 use netsplit_sim::card::{Words, words};
-use netsplit_study::picture::internal::{BeforeCrashes, Clients, Logs, Partition, diagram, own, throughput};
+use netsplit_study::picture::internal::{
+    BeforeCrashes, Clients, Logs, Partition, PictureHistory, diagram, of_kind, throughput,
+};
 use yew::prelude::*;
 
 const PICTURE: Words = words("Picture", "图");
@@ -61,7 +63,7 @@ pub(super) fn twin(app: &App) -> Html {
             logs.caption = logs.caption.map(|own| state.failure_caption().unwrap_or(own));
             [logs.text(state.lab.names()), network_and_clients()].concat()
         }
-        _ => own(session).map_or_else(Vec::new, |mut picture| {
+        _ => of_kind(session, shown, &mut PictureHistory::default()).map_or_else(Vec::new, |mut picture| {
             picture.caption = state.failure_caption().unwrap_or(picture.caption);
             let has_chart = matches!(&picture.body, Body::Pipeline(pipeline) if pipeline.has_curve);
             let chart = if has_chart { throughput(session).text() } else { Vec::new() };

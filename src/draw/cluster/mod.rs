@@ -84,6 +84,7 @@ pub struct ClusterView {
     symbols: Vec<Symbol>,
     /// The protocol's own picture, while it is shown in place of the cards.
     scene: Option<Scene>,
+    kind: netsplit_protocols::picture::PictureKind,
     history: PictureHistory,
     /// For each node, the site that it is at.
     sites: Vec<u16>,

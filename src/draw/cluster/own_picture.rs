@@ -5,13 +5,14 @@ use super::cards::NodeData;
 use crate::draw::Glance;
 use crate::draw::scene::{LogsView, Past, Scene, Setting};
 use netsplit_protocols::picture::PictureKind;
-use netsplit_study::picture::internal::{Logs, Partition, own_with};
+use netsplit_study::picture::internal::{Logs, Partition, of_kind};
 
 impl ClusterView {
     /// Chooses between the cards and the protocol's own picture. Lay it out again if this returns true.
     pub(crate) fn show(&mut self, kind: PictureKind) -> bool {
         let is_own = !matches!(kind, PictureKind::Cards | PictureKind::Diagram);
-        let changes = is_own != self.scene.is_some();
+        let changes = is_own != self.scene.is_some() || (is_own && kind != self.kind);
+        self.kind = kind;
         if changes {
             (self.scene, self.read) = (is_own.then(Scene::default), None);
         }
@@ -20,7 +21,7 @@ impl ClusterView {
 
     /// Lays the picture out at the cursor. The cards must have been read.
     pub(super) fn read_scene(&mut self, glance: &Glance) {
-        let mut picture = own_with(glance.session, &mut self.history);
+        let mut picture = of_kind(glance.session, self.kind, &mut self.history);
         let mut logs = picture
             .is_none()
             .then(|| Logs::of(glance.session, glance.names(), &mut self.cards.before_crashes))

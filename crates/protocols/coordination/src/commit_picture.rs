@@ -13,7 +13,7 @@ pub const PRE_COMMIT: Words = words("pre-commit", "预提交");
 pub const DECISION: Words = words("decision", "决定");
 pub const ACK: Words = words("ack", "确认");
 pub const ASK: Words = words("ask", "询问");
-pub const TELL: Words = words("tell", "告知");
+pub const TELL: Words = words("compare", "比较状态");
 
 const COMMIT: Words = words("commit", "提交");
 const ABORT: Words = words("abort", "中止");
@@ -152,14 +152,10 @@ pub fn add_state(
             }
             State::Blocked => mark(round, DECISION, node, vec![Item::no(BLOCKED)]),
             State::PreCommitted if arrival == Some((current, PRE_COMMIT)) => {
-                phases.round(current).into_iter().for_each(|it| {
-                    mark(
-                        it,
-                        PRE_COMMIT,
-                        node,
-                        vec![Item::word(words("ready", "就绪")), Item::note(words("all said yes", "全体赞成"))],
-                    )
-                });
+                phases
+                    .round(current)
+                    .into_iter()
+                    .for_each(|it| mark(it, PRE_COMMIT, node, vec![Item::word(words("ready", "就绪"))]));
             }
             State::Decided(outcome) if !has_decided => {
                 if let Some(blocked) = column(round, DECISION).and_then(|it| it.marks.get_mut(&node)) {
@@ -173,6 +169,37 @@ pub fn add_state(
             _ => {}
         }
         conclude(phases, txn, all);
+    }
+}
+
+/// Says that the latest transaction has lost its coordinator, while no participant has noticed.
+pub fn add_crash(phases: &mut Phases, is_down: &dyn Fn(NodeId) -> bool) {
+    let Some(round) = phases.rounds.last_mut().filter(|it| it.keys[0].0 == TRANSACTION) else { return };
+    let has_crashed = round.columns[0].arrows.first().is_some_and(|it| is_down(it.name.from));
+    if has_crashed && column(round, DECISION).is_some_and(|it| it.marks.is_empty()) {
+        round.caption = if column(round, PRE_COMMIT).is_some_and(|it| !it.marks.is_empty()) {
+            told!(
+                "The coordinator is down, but its pre-commit says that all voted yes",
+                "协调者已崩溃，但它的预提交表明全体赞成"
+            )
+        } else {
+            told!("The coordinator has crashed before it sent a decision", "协调者还没发出决定就崩溃了")
+        };
+    }
+}
+
+/// Leaves out the columns of three-phase commit that no longer explain its recovery.
+fn fold(phases: &mut Phases, txn: Txn, all: &[NodeId], has_committed: bool) {
+    let Some(first) = phases.round(key(TRANSACTION, txn)) else { return };
+    let Some(ready) = column(first, PRE_COMMIT).map(|it| it.marks.len()) else { return };
+    for it in &mut first.columns {
+        it.is_folded = if it.name == PREPARE { ready > 0 } else { it.name != PRE_COMMIT && it.marks.is_empty() };
+    }
+    let Some(second) = phases.round(key(TERMINATION, txn)) else { return };
+    let has_answers = column(second, TELL).is_some_and(|it| !it.arrows.is_empty());
+    for it in &mut second.columns {
+        let is_repetition = [PRE_COMMIT, ACK].contains(&it.name) && ready == all.len();
+        it.is_folded = (it.name == ASK && has_answers) || (is_repetition && has_committed);
     }
 }
 
@@ -243,17 +270,12 @@ fn conclude(phases: &mut Phases, txn: Txn, all: &[NodeId]) {
     };
     let mut outcome = match (committed.is_empty(), aborted.is_empty()) {
         (false, false) => vec![Item::no(words("nodes disagree", "结果不一致"))],
-        (false, _) if is_over && is_alone => {
-            vec![Item::yes(words("all commit", "全体提交")), Item::word(words("without the coordinator", "无需协调者"))]
-        }
         (false, _) if is_over => vec![Item::yes(words("all commit", "全体提交"))],
         (_, false) if is_over => vec![Item::word(words("all abort", "全体中止"))],
         _ => Vec::new(),
     };
-    // What the coordinator never got to after its pre-commit leaves its room to the participants.
-    if let Some(round) = phases.round(key(TRANSACTION, txn)) {
-        let rest = round.columns.iter_mut().skip_while(|it| it.name != PRE_COMMIT).skip(1);
-        rest.for_each(|it| it.is_optional = has_asked && it.marks.is_empty());
+    if has_asked {
+        fold(phases, txn, all, !committed.is_empty());
     }
     for round in phases.rounds.iter_mut().rev().filter(|it| it.keys[0].1 == u64::from(txn.0)) {
         (round.caption, round.outcome, round.is_over) = (caption.clone(), std::mem::take(&mut outcome), is_over);

@@ -46,7 +46,9 @@ pub mod internal {
     pub use super::crashed::BeforeCrashes;
     pub use super::history::{Throughput, previous_requests, throughput};
     pub use super::logs::{LogCell, LogRow, Logs};
-    pub use super::own::{PictureHistory, Symbol, has_logs, opening, own, own_kind, own_with, symbols};
+    pub use super::own::{
+        PictureHistory, Symbol, has_logs, named_kind, of_kind, opening, own, own_kind, own_with, symbols,
+    };
     pub use super::partition::Partition;
     pub use super::telling::{go_to_telling_moment, has_siblings};
 }

@@ -4,7 +4,8 @@ use super::logs::Logs;
 use super::phase_history::PhaseHistory;
 use super::recording;
 use super::ruler_history::{self, RulerHistory};
-use netsplit_protocols::picture::{Picture, PictureKind};
+use netsplit_protocols::picture::internal::Phases;
+use netsplit_protocols::picture::{Body, Picture, PictureKind};
 use netsplit_run::Session;
 use netsplit_run::open::open_unhashed;
 use netsplit_sim::{NodeId, Time};
@@ -27,6 +28,33 @@ pub fn own_with(session: &dyn Session, history: &mut PictureHistory) -> Option<P
     at_cursor(session, history).or_else(|| is_starting.then(|| when_started(session))?)
 }
 
+/// The same, but a protocol that has phases beside another picture gives them if `kind` asks for them.
+pub fn of_kind(session: &dyn Session, kind: PictureKind, history: &mut PictureHistory) -> Option<Picture> {
+    if kind == PictureKind::Phases
+        && let Some(picture) = phases(session, history)
+    {
+        return Some(picture);
+    }
+    own_with(session, history)
+}
+
+fn phases(session: &dyn Session, history: &mut PictureHistory) -> Option<Picture> {
+    let start = if session.cursor().events == 0 { started(session) } else { None };
+    let session = start.as_deref().unwrap_or(session);
+    let mut picture = Picture::new(Phases::default());
+    history.phases.complete(&mut picture, recording(session)?, session);
+    matches!(&picture.body, Body::Phases(it) if !it.rounds.is_empty()).then_some(picture)
+}
+
+/// The picture that the scenario names, if the run has it beside its protocol's own.
+pub fn named_kind(session: &dyn Session) -> Option<PictureKind> {
+    session.scenario().picture().filter(|kind| match kind {
+        PictureKind::Cards | PictureKind::Diagram => true,
+        PictureKind::Phases => phases(session, &mut PictureHistory::default()).is_some(),
+        _ => false,
+    })
+}
+
 /// The kind of the protocol's own picture. It may start the run a second time, so keep the result.
 pub fn own_kind(session: &dyn Session) -> Option<PictureKind> {
     if Logs::are_built_in(session) {
@@ -42,10 +70,7 @@ pub fn has_logs(session: &dyn Session) -> bool {
 
 /// The picture that a run opens on: the one that its scenario names, if the run has it; else its protocol's own, or the cards.
 pub fn opening(session: &dyn Session) -> PictureKind {
-    match session.scenario().picture() {
-        Some(kind @ (PictureKind::Cards | PictureKind::Diagram)) => kind,
-        _ => own_kind(session).unwrap_or_default(),
-    }
+    named_kind(session).or_else(|| own_kind(session)).unwrap_or_default()
 }
 
 /// What a node looks like.

@@ -6,16 +6,14 @@ use netsplit_protocols::picture::internal::{Column, PhaseArrow, Phases, Progress
 use netsplit_protocols::picture::{Body, Picture};
 use netsplit_run::{MailNow, Session};
 use netsplit_sim::trace::{EventRow, Fate};
-use netsplit_sim::{EventId, InterventionKind, NodeId, Time};
+use netsplit_sim::{EventId, InterventionKind, NodeId, Time, told};
 use netsplit_text::internal::{CollectMap, SharedSort};
 use std::collections::BTreeSet;
 
 /// After a jump so many events are replayed, and more only if no round begins among them.
 const REPLAYED: u32 = 2_000;
-/// The whole way of a message, and the parts after which the network loses it or it finds its receiver down.
+/// The whole way of a message.
 const WAY: u64 = 1_000;
-const LOST: u64 = 700;
-const NOBODY_THERE: u64 = 880;
 
 /// The rounds so far. It is kept from frame to frame, so that only new events are read.
 #[derive(Default)]
@@ -31,26 +29,27 @@ impl PhaseHistory {
         let Body::Phases(shown) = &mut picture.body else { return };
         let now = session.cursor().time;
         self.catch_up(recording);
-        if let Some(latest) = self.phases.rounds.last() {
+        if let Some(latest) = self.phases.current() {
             picture.caption = latest.caption.clone();
-            let wanted: Vec<u32> = latest.related.iter().copied().take(2).chain([latest.number]).collect();
+            let wanted: Vec<u32> = latest.related.iter().copied().chain([latest.number]).collect();
             let rounds = self.phases.rounds.iter().filter(|it| wanted.contains(&it.number));
             shown.rounds = rounds.cloned().collect();
+        } else if let Some(blank) = &self.phases.blank {
+            picture.caption = blank.caption.clone();
+            shown.rounds = vec![blank.clone()];
         }
         add_progress(&mut shown.rounds, recording, now);
         for round in &mut shown.rounds {
             round.columns.retain(|it| !(it.is_optional && it.arrows.is_empty() && it.marks.is_empty()));
         }
         add_outages(&mut shown.rounds, recording, now);
-        // An earlier round only explains the latest, so its optional end goes when nothing travels there.
-        let is_needed =
-            |it: &Column| !it.is_optional || it.arrows.iter().any(|it| matches!(it.progress, Progress::InFlight(_)));
-        for round in shown.rounds.iter_mut().rev().skip(1) {
-            round.columns.truncate(round.columns.iter().rposition(is_needed).unwrap_or(0) + 1);
-        }
+        shown.rounds.iter_mut().for_each(simplify);
         shown.roles = self.phases.roles.clone();
         shown.lanes = (0..session.names().len() as u16).map(NodeId).collect();
         shown.lanes.shared_sort_by_key(|node| !is_client(session, *node));
+        for node in shown.lanes.iter().filter(|node| is_client(session, **node)) {
+            shown.roles.insert(*node, told!("client", "客户端"));
+        }
     }
 
     fn catch_up(&mut self, recording: &dyn AnyRecording) {
@@ -85,12 +84,28 @@ impl PhaseHistory {
     }
 }
 
+/// Leaves out folded columns, what a liar has counted, and all but the first message from a sender to a node that is down.
+fn simplify(round: &mut Round) {
+    let liars: Vec<NodeId> = round
+        .columns
+        .iter()
+        .flat_map(|it| &it.arrows)
+        .filter(|it| it.is_lie && !it.items.is_empty())
+        .map(|it| it.name.from)
+        .collect();
+    let mut in_vain = BTreeSet::new();
+    for Column { arrows, marks, down, .. } in &mut round.columns {
+        arrows.retain(|it| !down.contains(&it.name.to) || in_vain.insert((it.name.from, it.name.to)));
+        marks.retain(|node, mark| mark.count.is_none() || !liars.contains(node));
+    }
+    round.columns.retain(|it| !it.is_folded || it.arrows.iter().any(|it| matches!(it.progress, Progress::InFlight(_))));
+}
+
 /// How a message ends, unless it arrives after so many events.
 fn ending(fate: Fate, events: u32) -> Option<Progress> {
     match fate {
         Fate::Delivered(event) => (event.0 < events).then_some(Progress::Arrived),
-        Fate::Lost | Fate::Doomed => Some(Progress::Lost(LOST)),
-        Fate::NobodyThere => Some(Progress::Lost(NOBODY_THERE)),
+        Fate::Lost | Fate::Doomed | Fate::NobodyThere => Some(Progress::Lost),
         Fate::InFlight => None,
     }
 }
@@ -101,8 +116,7 @@ fn add_progress(rounds: &mut [Round], recording: &dyn AnyRecording, now: Time) {
     let damages = trace.faults().iter().filter(|it| it.kind == InterventionKind::Damage && it.event.0 < events);
     let damaged: Vec<_> = damages.filter_map(|it| it.aim.message).collect();
     let flown = |mail: &MailNow| {
-        let way = if mail.doomed { LOST } else { WAY };
-        now.since(mail.sent).0.saturating_mul(way).checked_div(mail.due.since(mail.sent).0).unwrap_or(way).min(way)
+        now.since(mail.sent).0.saturating_mul(WAY).checked_div(mail.due.since(mail.sent).0).unwrap_or(WAY).min(WAY)
     };
     for arrow in rounds.iter_mut().flat_map(|it| &mut it.columns).flat_map(|it| &mut it.arrows) {
         arrow.progress = match in_flight.get(&arrow.id) {

@@ -1,10 +1,11 @@
 //! The nodes at the left, and the line of each through the columns.
 
+use super::{Panel, write};
 use crate::draw::geometry::{Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::scene::{Colour, Pen, SEAT, Scene, Setting, Shape};
 use crate::draw::surface::Align;
-use netsplit_protocols::picture::internal::{Column, Phases};
+use netsplit_protocols::picture::internal::Phases;
 use netsplit_sim::card::words;
 use netsplit_sim::{Manner, NodeId};
 
@@ -66,10 +67,11 @@ impl Lanes {
     }
 
     /// Draws the lines through a round. A line is red and dashed where its node was down.
-    pub fn draw(&self, columns: &[Column], area: Rect, width: f64, scene: &mut Scene) {
+    pub fn draw(&self, panel: &Panel, scene: &mut Scene) {
+        let (columns, area) = (&panel.round.columns, panel.area);
         for (nth, column) in columns.iter().enumerate() {
-            let left = area.corner().x + width * nth as f64;
-            let right = if nth + 1 == columns.len() { area.at(1.0, 0.0).x } else { left + width };
+            let left = if nth == 0 { area.corner().x } else { panel.edge(nth) };
+            let right = if nth + 1 == columns.len() { area.at(1.0, 0.0).x } else { panel.edge(nth + 1) };
             for (node, y) in &self.rows {
                 let pen = if column.down.contains(node) {
                     Pen::dashed(Colour::Danger, 1.25)
@@ -81,49 +83,25 @@ impl Lanes {
         }
     }
 
-    /// Says once in a round that a node was down.
-    pub fn name_outages(&self, columns: &[Column], area: Rect, width: f64, setting: &Setting, scene: &mut Scene) {
-        let word = setting.lang.of(words("down", "已崩溃"));
+    /// Says once that a node was down, and where it is back.
+    pub fn name_outages(&self, panels: &[Panel], room: Rect, setting: &Setting, scene: &mut Scene) {
+        let mut columns = Vec::new();
+        for panel in panels {
+            columns.extend(
+                panel.round.columns.iter().enumerate().map(|(nth, it)| (&it.down, panel.edge(nth), panel.width)),
+            );
+        }
         for (node, y) in self.rows.iter().filter(|_| self.height >= ROLE.1) {
-            let missed = columns.iter().enumerate().rev().filter(|(_, it)| it.down.contains(node));
-            let places =
-                missed.flat_map(|(nth, _)| [0.6, 1.0].map(|share| area.corner().x + width * (nth as f64 + share)));
-            let labels = places
-                .flat_map(|x| [y - 11.0, y + 11.0].map(|y| point(x, y)))
-                .map(|at| Shape::text(word.to_owned(), at, Align::Middle, Font::SmallStrong, Colour::Danger));
-            label_between_lines(labels, area, scene);
+            let beside = |x: f64| [point(x, y - 13.0), point(x, y + 13.0)];
+            let missed = columns.iter().filter(|(down, ..)| down.contains(node));
+            let places = missed.flat_map(|(_, left, width)| beside(left + 0.4 * width));
+            write(setting.lang.of(words("down", "已崩溃")), Colour::Danger, places, room, scene);
+            if let Some(last) = columns.iter().rposition(|(down, ..)| down.contains(node))
+                && let Some((_, left, _)) = columns.get(last + 1)
+                && !setting.is_down(*node)
+            {
+                write(setting.lang.of(words("restarts", "重启")), Colour::Ok, beside(*left), room, scene);
+            }
         }
     }
-
-    /// Says where a node is back from its last outage. `columns` are those of all rounds, each with its left edge.
-    pub fn name_restarts(&self, columns: &[(&Column, f64)], room: Rect, setting: &Setting, scene: &mut Scene) {
-        let word = setting.lang.of(words("restarts", "重启"));
-        for (node, y) in self.rows.iter().filter(|(node, _)| self.height >= ROLE.1 && !setting.is_down(*node)) {
-            let last = columns.iter().rposition(|(it, _)| it.down.contains(node));
-            let Some((_, x)) = last.and_then(|nth| columns.get(nth + 1)) else { continue };
-            let dot = Rect { middle: point(*x, *y), size: point(9.0, 9.0) };
-            if scene.is_free(dot) {
-                scene.shapes.push(Shape::filled(dot, dot.size.x, Colour::Ok));
-            }
-            let labels = [y + 14.0, y - 14.0]
-                .map(|y| Shape::text(word.to_owned(), point(*x, y), Align::Middle, Font::SmallStrong, Colour::Ok));
-            label_between_lines(labels.into_iter(), room, scene);
-        }
-    }
-}
-
-/// Adds one of some labels within `area`, if possible one that no line crosses.
-fn label_between_lines(labels: impl Iterator<Item = Shape>, area: Rect, scene: &mut Scene) {
-    let is_crossed = |rect: Rect| {
-        scene.shapes.iter().any(|shape| match shape {
-            Shape::Curve { start, end, .. } if start.y != end.y => {
-                let share = ((rect.middle.y - start.y) / (end.y - start.y)).clamp(0.0, 1.0);
-                rect.grown(4.0).contains(start.toward(*end, share))
-            }
-            _ => false,
-        })
-    };
-    let inside = labels.filter(|it| it.label_rect().is_some_and(|rect| area.contains(rect.at(1.0, 1.0))));
-    let (crossed, clear): (Vec<_>, Vec<_>) = inside.partition(|it| it.label_rect().is_some_and(is_crossed));
-    scene.label_first_free(clear.into_iter().chain(crossed));
 }

@@ -1,23 +1,23 @@
 //! What each node has at the end of a phase: a count of answers, a value, a word.
 
 use super::lanes::Lanes;
+use super::{GAP, Panel, write};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
-use crate::draw::phrase::{HEIGHT, Look, Phrase, first_value};
+use crate::draw::phrase::{HEIGHT, Look, Phrase, Piece, first_value, tone};
 use crate::draw::scene::{Colour, Pen, Scene, Setting, Shape};
 use crate::draw::surface::Align;
-use netsplit_protocols::picture::internal::{Count, Mark, Round};
+use netsplit_protocols::picture::internal::Mark;
 use netsplit_sim::NodeId;
-use netsplit_sim::card::Item;
+use netsplit_sim::card::{Item, words};
 use std::collections::BTreeMap;
 
-/// The distance from one dot of a count to the next. All lengths are in pixels.
-const DOT: f64 = 11.0;
-const MOST_DOTS: usize = 7;
-/// The room round the content of a count.
-const PADDING: Point = point(5.0, 2.0);
-/// The height of a count's figures.
-const FIGURES: f64 = 16.0;
+/// The room round the content of a mark. All lengths are in pixels.
+const PADDING: Point = point(5.0, 3.0);
+/// The size of the dot at which arrows meet where there is no mark.
+pub(super) const DOT: Point = point(7.0, 7.0);
+/// The largest diameter of a coin.
+const COIN: f64 = 52.0;
 
 /// Where arrows begin and end, by node and by the number of columns to the left.
 pub(super) type Boxes = BTreeMap<(NodeId, usize), Rect>;
@@ -36,67 +36,51 @@ pub(super) fn phrase(items: &[Item], setting: &Setting) -> Phrase {
     phrase
 }
 
-/// One line of a mark.
-#[derive(Clone)]
-enum Line {
-    /// So many dots, and then figures.
-    Count(usize, String),
-    Items(Phrase),
-}
-
-impl Line {
-    fn size(&self) -> Point {
-        match self {
-            Line::Count(dots, text) if text.is_empty() => point(DOT * *dots as f64, DOT + 2.0),
-            Line::Count(0, text) => point(Font::SmallStrong.width(text), FIGURES),
-            Line::Count(dots, text) => point(DOT * *dots as f64 + 4.0 + Font::SmallStrong.width(text), FIGURES),
-            Line::Items(phrase) => point(phrase.width, HEIGHT),
-        }
-    }
-}
-
-/// Draws the marks of a round whose columns begin at `left`.
-pub(super) fn lay_out(
-    round: &Round,
-    lanes: &Lanes,
-    (left, width): (f64, f64),
-    setting: &Setting,
-    scene: &mut Scene,
-) -> Boxes {
+/// Draws the marks of a round.
+pub(super) fn lay_out(panel: &Panel, lanes: &Lanes, setting: &Setting, scene: &mut Scene) -> Boxes {
+    let Panel { round, area, width, .. } = *panel;
     let mut boxes = Boxes::new();
-    let right = left + width * (round.columns.len() as f64 + 0.5) + 6.0;
+    // Wide marks would leave no room for the arrows between them.
+    let widest = (0.62 * width).max((width - 6.0).clamp(44.0, 72.0));
+    let highest = (0.85 * lanes.height).max(HEIGHT).min(lanes.height);
     for (node, y) in &lanes.rows {
-        let at = |edge: usize| point(left + width * edge as f64, *y);
-        boxes.extend(
-            (0..=round.columns.len()).map(|edge| ((*node, edge), Rect { middle: at(edge), size: point(2.0, 2.0) })),
-        );
-        let mark = |edge: usize| round.columns.get(edge.checked_sub(1)?)?.marks.get(node);
-        let mut taken: Vec<Rect> = Vec::new();
-        // Counts choose their room first.
-        let edges = |counts: bool| {
-            (1..=round.columns.len())
-                .filter_map(move |edge| Some((edge, mark(edge).filter(|it| it.count.is_some() == counts)?)))
-        };
-        for (edge, own) in edges(true).chain(edges(false)) {
-            // Large marks would hide the arrows that pass between them.
-            let is_crowded = own.count.is_some() && round.columns[edge - 1].marks.len() > 2;
-            let most =
-                if is_crowded { (0.8 * width).clamp(38.0, 84.0) } else { (1.15 * width).max(56.0).min(2.0 * width) };
-            let highest = (0.82 * lanes.height).max(HEIGHT).min(lanes.height);
-            let placed = |lines: Vec<Line>| {
-                let size =
-                    lines.iter().map(Line::size).fold(Point::default(), |all, it| point(all.x.max(it.x), all.y + it.y));
-                let size = if matches!(lines[0], Line::Count(..)) { size.plus(PADDING.times(2.0)) } else { size };
-                let rect = Rect { middle: point(at(edge).x.min(right - size.x / 2.0), *y), size };
-                // A single word has no shorter form.
-                let is_word = own.count.is_none() && own.items.len() == 1 && first_value(&own.items).is_none();
-                let fits = (size.x <= most || (is_word && rect.corner().x >= left)) && size.y <= highest;
-                (fits && !taken.iter().any(|it| it.overlaps(rect))).then_some((lines, rect))
-            };
-            if let Some((lines, rect)) = forms(own, most, setting).into_iter().find_map(placed) {
-                draw(lines, rect, own.count.as_ref(), scene);
-                taken.push(rect);
-                boxes.insert((*node, edge), rect);
+        let mut free = area.corner().x;
+        for (edge, marks) in [&round.start].into_iter().chain(round.columns.iter().map(|it| &it.marks)).enumerate() {
+            let at = point(panel.edge(edge), *y);
+            let place = boxes.entry((*node, edge)).or_insert(Rect { middle: at, size: DOT });
+            let Some(mark) = marks.get(node) else { continue };
+            let diameter = COIN.min(0.7 * width).min(0.6 * lanes.height);
+            if mark.is_coin && diameter >= HEIGHT {
+                place.size = point(diameter, diameter);
+                draw_coin(mark, *place, area, setting, scene);
+                free = place.at(1.0, 0.0).x;
+                continue;
+            }
+            let forms = forms(mark, widest, setting);
+            for (nth, lines) in forms.iter().enumerate() {
+                let text = point(lines.iter().map(|it| it.width).fold(0.0, f64::max), HEIGHT * lines.len() as f64);
+                let is_bare =
+                    matches!(&lines[..], [line] if matches!(line.pieces[..], [Piece { look: Look::Value(..), .. }]));
+                let size = if is_bare { text } else { text.plus(PADDING.times(2.0)) };
+                let rect = Rect { middle: point(at.x.min(area.at(1.0, 0.0).x + GAP - size.x / 2.0), *y), size };
+                let is_shortest = nth + 1 == forms.len();
+                if (text.x <= widest || is_shortest) && text.y <= highest && rect.corner().x >= free {
+                    if !is_bare {
+                        scene.shapes.push(Shape::Box {
+                            rect,
+                            corner: 7.0,
+                            fill: Some(Colour::Surface),
+                            pen: Some(outline(mark, panel)),
+                        });
+                    }
+                    for (row, line) in lines.iter().enumerate() {
+                        let middle = rect.middle.plus(point(0.0, HEIGHT * (row as f64 + 0.5) - text.y / 2.0));
+                        scene.shapes.push(Shape::phrase(line.clone(), middle, Align::Middle));
+                    }
+                    *place = rect;
+                    free = rect.at(1.0, 0.0).x;
+                    break;
+                }
             }
         }
     }
@@ -104,8 +88,8 @@ pub(super) fn lay_out(
 }
 
 /// The ways to write a mark, the fullest first.
-fn forms(mark: &Mark, room: f64, setting: &Setting) -> Vec<Vec<Line>> {
-    let line = |items: &[Item]| Line::Items(phrase(items, setting));
+fn forms(mark: &Mark, room: f64, setting: &Setting) -> Vec<Vec<Phrase>> {
+    let line = |items: &[Item]| phrase(items, setting);
     let value = first_value(&mark.items).map(|it| [Item::from(it.clone())]);
     let mut texts = Vec::new();
     if !mark.items.is_empty() {
@@ -123,20 +107,15 @@ fn forms(mark: &Mark, room: f64, setting: &Setting) -> Vec<Vec<Line>> {
     texts.iter_mut().for_each(|lines| strike_later_values(lines));
     texts.extend(value.iter().map(|it| vec![line(it)]));
     let Some(count) = &mark.count else {
-        texts.extend(value.map(|it| vec![Line::Items(setting.phrase(&it, room.min(90.0)))]));
+        texts.extend(value.map(|it| vec![setting.phrase(&it, room.min(90.0))]));
         return texts;
     };
-    let (long, short) = (setting.lang.pick(count.text()), format!("{}/{}", count.from.len(), count.of));
-    let mut counts = Vec::new();
-    if count.of <= MOST_DOTS {
-        counts.push(vec![Line::Count(count.of, String::new()), Line::Count(0, long.clone())]);
-        counts.push(vec![Line::Count(count.of, long.clone())]);
-        counts.push(vec![Line::Count(count.of, String::new()), Line::Count(0, short.clone())]);
-    }
-    counts.extend([long, short].map(|text| vec![Line::Count(0, text)]));
+    let short = Item::number(format!("{}/{}", count.from.len(), count.of));
+    let long = if count.is_complete() { Item::yes(count.text()) } else { Item::note(count.text()) };
+    let counts = [vec![line(&[long])], vec![line(&[short])]];
     texts.push(Vec::new());
     let both = texts.iter().flat_map(|text| counts.iter().map(move |count| [&count[..], &text[..]].concat()));
-    let mut forms: Vec<Vec<Line>> = both.collect();
+    let mut forms: Vec<Vec<Phrase>> = both.collect();
     // A settled value says more than the count that led to it.
     if let Some(value) = value.filter(|_| first_value(&mark.items).is_some_and(|it| it.settled)) {
         forms.insert(forms.len() - counts.len(), vec![line(&value)]);
@@ -145,50 +124,36 @@ fn forms(mark: &Mark, room: f64, setting: &Setting) -> Vec<Vec<Line>> {
 }
 
 /// A node has the first value of its mark. Any other is one that it has given up.
-fn strike_later_values(lines: &mut [Line]) {
-    let phrases = lines.iter_mut().filter_map(|it| if let Line::Items(phrase) = it { Some(phrase) } else { None });
-    for piece in phrases.flat_map(|it| &mut it.pieces).filter(|it| matches!(it.look, Look::Value(..))).skip(1) {
+fn strike_later_values(lines: &mut [Phrase]) {
+    for piece in lines.iter_mut().flat_map(|it| &mut it.pieces).filter(|it| matches!(it.look, Look::Value(..))).skip(1)
+    {
         if let Look::Value(tone, _) = piece.look {
             piece.look = Look::Struck(tone);
         }
     }
 }
 
-fn draw(lines: Vec<Line>, rect: Rect, count: Option<&Count>, scene: &mut Scene) {
-    let count = count.filter(|_| matches!(lines[0], Line::Count(..)));
-    let pen = if count.is_some_and(Count::is_complete) {
-        Pen::solid(Colour::Ok, 1.5)
-    } else {
-        Pen::dashed(Colour::Muted, 1.0)
-    };
-    let mut top = rect.at(0.5, 0.0).plus(point(0.0, if count.is_some() { PADDING.y } else { 0.0 }));
-    let background = if count.is_some() { rect } else { rect.grown(1.5) };
-    scene.shapes.push(Shape::Box {
-        rect: background,
-        corner: 6.0,
-        fill: Some(Colour::Surface),
-        pen: count.map(|_| pen),
-    });
-    for line in lines {
-        let size = line.size();
-        let start = top.plus(point(-size.x / 2.0, size.y / 2.0));
-        top.y += size.y;
-        match line {
-            Line::Items(phrase) => scene.shapes.push(Shape::phrase(phrase, start, Align::Start)),
-            Line::Count(dots, text) => {
-                for nth in 0..dots {
-                    let rect = Rect { middle: start.plus(point(DOT * (nth as f64 + 0.5), 0.5)), size: point(7.5, 7.5) };
-                    let fill = count.filter(|it| nth < it.from.len()).map(|_| pen.colour);
-                    scene.shapes.push(Shape::Box { rect, corner: DOT, fill, pen: Some(Pen::solid(pen.colour, 1.0)) });
-                }
-                scene.shapes.push(Shape::text(
-                    text,
-                    start.plus(point(size.x, 0.0)),
-                    Align::End,
-                    Font::SmallStrong,
-                    pen.colour,
-                ));
-            }
-        }
+fn outline(mark: &Mark, panel: &Panel) -> Pen {
+    match &mark.count {
+        _ if panel.is_faded => Pen::solid(Colour::Line, 1.0),
+        Some(count) if count.is_complete() => Pen::solid(Colour::Ok, 1.5),
+        Some(_) => Pen::dashed(Colour::Muted, 1.0),
+        None => Pen::solid(Colour::StrongLine, 1.0),
     }
+}
+
+fn draw_coin(mark: &Mark, rect: Rect, area: Rect, setting: &Setting, scene: &mut Scene) {
+    let Some(value) = first_value(&mark.items) else { return };
+    let colour = Colour::Tone(tone(value));
+    for (rect, pen) in [(rect, Pen::solid(colour, 2.0)), (rect.grown(-4.0), Pen::solid(colour, 0.75))] {
+        scene.shapes.push(Shape::Box { rect, corner: COIN, fill: Some(Colour::PaleWarning), pen: Some(pen) });
+    }
+    scene.shapes.push(Shape::text(value.text.clone(), rect.middle, Align::Middle, Font::Large, Colour::Text));
+    write(
+        setting.lang.of(words("coin", "硬币")),
+        Colour::Muted,
+        [rect.at(0.5, 0.0).minus(point(0.0, 10.0))],
+        area,
+        scene,
+    );
 }

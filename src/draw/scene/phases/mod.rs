@@ -5,15 +5,16 @@ mod arrows;
 mod groups;
 mod lanes;
 mod marks;
+mod quorums;
 
-use super::{Colour, Scene, Setting, Shape};
-use crate::draw::geometry::{Rect, point};
+use super::{Colour, Pen, Scene, Setting, Shape};
+use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::phrase::{first_value, tone};
 use crate::draw::surface::Align;
 use lanes::Lanes;
 use marks::phrase;
-use netsplit_protocols::picture::internal::{Phases, Round};
+use netsplit_protocols::picture::internal::{ANSWER, Phases, Round};
 
 /// The height of a round's title, and of its outcome. All lengths are in pixels.
 const BAND: f64 = 28.0;
@@ -21,14 +22,36 @@ const BAND: f64 = 28.0;
 const LOWEST: f64 = 170.0;
 /// The height of a line of headings.
 const HEADING: f64 = 15.0;
+/// The tone of a round without a value.
+const PLAIN: usize = 2;
 /// The distance between two rounds.
 const GAP: f64 = 8.0;
 /// The width of the quorums that a reader picks. In a narrow picture they replace the rounds.
 const GROUPS: f64 = 320.0;
-/// The room for the marks after a round's last column, in columns.
+/// The room for the marks before a round's first column, and after its last, in columns.
 const TAIL: f64 = 0.5;
-/// The least width of a column with which a second and a third round are shown.
-const NARROWEST: [f64; 2] = [26.0, 42.0];
+/// The least width of a column with which a second round, a third and so on are shown.
+const NARROWEST: [f64; 4] = [26.0, 42.0, 70.0, 70.0];
+
+/// A round with its place.
+struct Panel<'a> {
+    round: &'a Round,
+    area: Rect,
+    /// The width of a column.
+    width: f64,
+    /// Whether it only explains a later round.
+    is_faded: bool,
+}
+
+impl Panel<'_> {
+    /// Where a column begins.
+    fn edge(&self, column: usize) -> f64 {
+        self.area.corner().x + self.width * (lead(self.round) + column as f64)
+    }
+    fn tone(&self) -> Option<usize> {
+        first_value(&self.round.title).map(tone)
+    }
+}
 
 pub(super) fn lay_out(phases: &Phases, room: Rect, setting: &Setting, scene: &mut Scene) {
     scene.messages = Some(Vec::new());
@@ -50,28 +73,70 @@ pub(super) fn lay_out(phases: &Phases, room: Rect, setting: &Setting, scene: &mu
         rounds = phases.rounds.iter().max_by_key(|it| !it.outcome.is_empty()).into_iter().collect();
     }
     let (width, mut corner) = (column_width(&rounds, room.size.x), room.corner());
-    let mut places = Vec::new();
-    for round in rounds {
-        let area = Rect::from_corner(corner, point(width * (round.columns.len() as f64 + TAIL), room.size.y));
-        let own_tone = first_value(&round.title).map_or(0, tone);
-        if has_bands {
-            title_and_outcome(round, area, own_tone, setting, scene);
-        }
-        columns(round, Rect { size: area.size.minus(point(0.0, 2.0 * band)), ..area }, width, setting, scene);
-        lanes.draw(&round.columns, area, width, scene);
-        let behind_marks = scene.shapes.len();
-        let boxes = marks::lay_out(round, &lanes, (corner.x, width), setting, scene);
-        let arrows = arrows::lay_out(round, &boxes, own_tone, area, setting, scene);
-        scene.shapes.splice(behind_marks..behind_marks, arrows);
-        lanes.name_outages(&round.columns, area, width, setting, scene);
-        places.extend(round.columns.iter().enumerate().map(|(nth, it)| (it, corner.x + width * nth as f64)));
+    let mut panels = Vec::new();
+    for (nth, round) in rounds.iter().enumerate() {
+        let area = Rect::from_corner(corner, point(width * span(round), room.size.y));
+        panels.push(Panel { round, area, width, is_faded: nth + 1 < rounds.len() && !round.never_fades });
         corner.x += area.size.x + GAP;
     }
-    lanes.name_restarts(&places, room, setting, scene);
+    panels.iter().for_each(|panel| lanes.draw(panel, scene));
+    let behind_arrows = scene.shapes.len();
+    let mut all_boxes = Vec::new();
+    for panel in &panels {
+        if has_bands {
+            title_and_outcome(panel, setting, scene);
+        }
+        headings(panel, corner.y + band, setting, scene);
+        let behind_marks = scene.shapes.len();
+        let boxes = marks::lay_out(panel, &lanes, setting, scene);
+        arrows::lay_out(panel, &boxes, behind_marks, setting, scene);
+        all_boxes.push(boxes);
+    }
+    let outlines = quorums::lay_out(&panels, &all_boxes, &lanes, room, setting, scene);
+    scene.shapes.splice(behind_arrows..behind_arrows, outlines);
+    lanes.name_outages(&panels, room, setting, scene);
+}
+
+/// Whether a box is within `area`, and covers no label, mark or arrow.
+fn is_clear(rect: Rect, area: Rect, scene: &Scene) -> bool {
+    let is_covered = |shape: &Shape| match shape {
+        Shape::Curve { start, end, .. } => start.y != end.y && crosses(*start, *end, rect.grown(2.0)),
+        Shape::Box { rect: other, .. } => other.overlaps(rect),
+        _ => false,
+    };
+    area.contains(rect.corner())
+        && area.contains(rect.at(1.0, 1.0))
+        && scene.is_free(rect)
+        && !scene.shapes.iter().any(is_covered)
+}
+
+/// Whether a straight line passes through a box.
+fn crosses(start: Point, end: Point, rect: Rect) -> bool {
+    let way = end.minus(start);
+    let reach = (way.x.abs() * rect.size.y + way.y.abs() * rect.size.x) / 2.0;
+    Rect::between(start.min(end), start.max(end)).overlaps(rect) && way.cross(rect.middle.minus(start)).abs() < reach
+}
+
+/// Writes a text at the first of some places that is clear.
+fn write(text: &str, colour: Colour, places: impl IntoIterator<Item = Point>, area: Rect, scene: &mut Scene) {
+    let mut labels =
+        places.into_iter().map(|at| Shape::text(text.to_owned(), at, Align::Middle, Font::SmallStrong, colour));
+    let label = labels.find(|it| it.label_rect().is_some_and(|rect| is_clear(rect, area, scene)));
+    scene.shapes.extend(label);
+}
+
+/// The room before a round's first column, in columns.
+fn lead(round: &Round) -> f64 {
+    if round.start.is_empty() { 0.1 } else { TAIL }
+}
+
+/// The width of a round, in columns.
+fn span(round: &Round) -> f64 {
+    lead(round) + round.columns.len() as f64 + TAIL
 }
 
 fn column_width(rounds: &[&Round], room: f64) -> f64 {
-    let columns: f64 = rounds.iter().map(|it| it.columns.len() as f64 + TAIL).sum();
+    let columns: f64 = rounds.iter().map(|it| span(it)).sum();
     ((room - GAP * (rounds.len() as f64 - 1.0)) / columns).max(1.0)
 }
 
@@ -86,45 +151,40 @@ fn fitting(phases: &Phases, room: f64) -> Vec<&Round> {
     with((1..=NARROWEST.len()).rfind(|others| column_width(&with(*others), room) >= NARROWEST[others - 1]).unwrap_or(0))
 }
 
-fn title_and_outcome(round: &Round, area: Rect, own_tone: usize, setting: &Setting, scene: &mut Scene) {
+fn title_and_outcome(panel: &Panel, setting: &Setting, scene: &mut Scene) {
+    let Panel { round, area, .. } = *panel;
+    let fill = if panel.is_faded { Colour::Well } else { Colour::PaleTone(panel.tone().unwrap_or(PLAIN)) };
     let band = Rect::from_corner(area.corner(), point(area.size.x, BAND));
     let mut titles = (0..round.title.len()).map(|first| phrase(&round.title[first..], setting));
     if let Some(title) = titles.find(|it| it.width <= area.size.x) {
-        scene.shapes.push(Shape::filled(band, 6.0, Colour::PaleTone(own_tone)));
+        scene.shapes.push(Shape::filled(band, 6.0, fill));
         scene.shapes.push(Shape::phrase(title, band.middle, Align::Middle));
     }
     let mut outcomes = (1..=round.outcome.len()).rev().map(|count| phrase(&round.outcome[..count], setting));
     if let Some(outcome) = outcomes.find(|it| it.width <= area.size.x) {
         let band = Rect { middle: area.at(0.5, 1.0).minus(point(0.0, BAND / 2.0)), ..band };
-        scene.shapes.push(Shape::filled(band, 6.0, Colour::PaleTone(first_value(&round.outcome).map_or(0, tone))));
         scene.shapes.push(Shape::phrase(outcome, band.middle, Align::Middle));
     }
 }
 
-/// Every second column is shaded. Headings that would touch take turns on two lines.
-fn columns(round: &Round, area: Rect, width: f64, setting: &Setting, scene: &mut Scene) {
-    let names: Vec<&str> = round.columns.iter().map(|it| setting.lang.of(it.name)).collect();
-    let fits = |font: &Font| {
-        let apart = names.windows(2).all(|pair| font.width(pair[0]) + font.width(pair[1]) + 10.0 <= 2.0 * width);
-        apart && names.first().is_none_or(|first| font.width(first) <= width)
-    };
-    let one_line = [Font::Name, Font::SmallStrong]
-        .into_iter()
-        .find(|font| names.iter().all(|it| font.width(it) + 6.0 <= width))
-        .or(Some(Font::Small).filter(fits));
-    let font = one_line.unwrap_or(Font::Small);
-    for (nth, (name, column)) in names.iter().zip(&round.columns).enumerate() {
-        let corner = area.corner().plus(point(width * nth as f64, 2.0));
-        if nth % 2 == 1 {
-            let size = point(width, (area.size.y - 4.0).max(0.0));
-            scene.shapes.push(Shape::filled(Rect::from_corner(corner, size), 6.0, Colour::Well));
-        }
-        let lines = if one_line.is_some() { [1.0; 2] } else { [nth % 2, 1 - nth % 2].map(|line| line as f64 + 0.4) };
-        let x = (corner.x + width / 2.0).min(area.at(1.0, 0.0).x - font.width(name) / 2.0);
-        let colour = if column.arrows.is_empty() { Colour::Muted } else { Colour::Text };
-        let places = lines
-            .into_iter()
-            .flat_map(|line| [0.0, 5.0, 10.0].map(|shift| point(x + shift, corner.y + HEADING * line)));
-        scene.label_first_free(places.map(|at| Shape::text((*name).to_owned(), at, Align::Middle, font, colour)));
+/// Names each phase above a line that spans it. Headings that would touch take turns on two lines.
+fn headings(panel: &Panel, top: f64, setting: &Setting, scene: &mut Scene) {
+    let phases: Vec<_> = panel.round.columns.chunk_by(|_, next| next.name == ANSWER).collect();
+    let fits =
+        phases.iter().all(|it| Font::Name.width(setting.lang.of(it[0].name)) + 6.0 <= panel.width * it.len() as f64);
+    let font = if fits { Font::Name } else { Font::Small };
+    let (mut left, y) = (panel.edge(0), top + 2.0 * HEADING);
+    for columns in phases {
+        let (name, right) = (setting.lang.of(columns[0].name), left + panel.width * columns.len() as f64);
+        let is_quiet = panel.is_faded || columns[0].arrows.is_empty();
+        let (colour, line) = if is_quiet { (Colour::Muted, Colour::Line) } else { (Colour::Text, Colour::StrongLine) };
+        scene.shapes.push(Shape::line(point(left + 3.0, y + 2.0), point(right - 3.0, y + 2.0), Pen::solid(line, 1.5)));
+        let x = left.midpoint(right).min(panel.area.at(1.0, 0.0).x - font.width(name) / 2.0);
+        let labels =
+            [0.55, 1.5].map(|up| Shape::text(name.to_owned(), point(x, y - HEADING * up), Align::Middle, font, colour));
+        let has_room = |it: Rect| scene.is_free(Rect { size: it.size.plus(point(6.0, 0.0)), ..it });
+        let label = labels.into_iter().find(|it| it.label_rect().is_some_and(has_room));
+        scene.shapes.extend(label);
+        left = right;
     }
 }

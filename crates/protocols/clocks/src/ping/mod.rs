@@ -13,6 +13,7 @@ mod card;
 mod invariants;
 mod lines;
 mod node;
+mod picture;
 
 pub use about::ABOUT;
 pub use invariants::AnsweredWasAsked;
@@ -21,6 +22,7 @@ pub use node::PingNode;
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::long_enough;
+use netsplit_common::picture::internal::AddEvent;
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Row};
 use netsplit_sim::{Forger, Node, OpId, Protocol, Seat, Shape, Span, Tag, World};
@@ -173,6 +175,7 @@ netsplit_common::register!(Ping);
 impl netsplit_common::Entry for Ping {
     const ABOUT: &'static About = &ABOUT;
     const LABELS: &'static [netsplit_common::Words] = about::LABELS;
+    const PHASES: Option<AddEvent<Self>> = Some(picture::add);
     type Config = Config;
     type Monitor = AnsweredWasAsked;
 

@@ -36,7 +36,8 @@ pub use snapshot::Snapshot;
 #[doc(hidden)]
 pub mod internal {
     pub use super::phases::{
-        AddEvent, Column, Count, Mark, Outgoing, PhaseArrow, Phases, Progress, Replayed, Round, RoundKey, first_value,
+        ANSWER, AddEvent, Column, Count, Mark, Outgoing, PhaseArrow, Phases, Progress, Replayed, Round, RoundKey,
+        first_value,
     };
 }
 

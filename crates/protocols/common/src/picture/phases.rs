@@ -4,12 +4,15 @@
 //! fills them while the run is replayed.
 
 use super::Body;
-use netsplit_sim::card::{Item, Value, Words, text};
-use netsplit_sim::{Bilingual, MsgId, MsgName, NodeId, Protocol, Sent, World, told};
+use netsplit_sim::card::{Item, Value, Words, text, words};
+use netsplit_sim::{Bilingual, Localise, MsgId, MsgName, NodeId, Protocol, Sent, World, told};
 use std::collections::BTreeMap;
 
 /// Older rounds are forgotten, unless the latest one refers to them.
 const MOST_ROUNDS: usize = 16;
+
+/// The second half of a round trip. It shares the heading of the column before it.
+pub const ANSWER: Words = words("answer", "响应");
 
 /// Adds one event to the picture.
 pub type AddEvent<P> = fn(&mut Phases, &Replayed<P>);
@@ -58,6 +61,10 @@ pub struct Phases {
     pub roles: BTreeMap<NodeId, Bilingual>,
     /// In the order in which they began.
     pub rounds: Vec<Round>,
+    /// The number of the round to show, if that is not always the latest.
+    pub current: Option<u32>,
+    /// What is shown before the first round, if `Entry::picture` is of another kind.
+    pub blank: Option<Round>,
 }
 
 /// One pass through the phases: a ballot, a transaction, a read.
@@ -69,6 +76,8 @@ pub struct Round {
     pub keys: Vec<RoundKey>,
     /// Its heading. The first value gives it its colour. With little room, the first items are left out.
     pub title: Vec<Item>,
+    /// What nodes have before its first phase.
+    pub start: BTreeMap<NodeId, Mark>,
     /// Its phases.
     pub columns: Vec<Column>,
     /// What came of it.
@@ -79,6 +88,10 @@ pub struct Round {
     pub caption: Bilingual,
     /// The numbers of the earlier rounds that are shown beside it, the most important first.
     pub related: Vec<u32>,
+    /// Whether it keeps its colours beside a later round.
+    pub never_fades: bool,
+    /// The nodes through which its quorum has learned from that of an earlier round, and that round's number.
+    pub overlap: Option<(Vec<NodeId>, u32)>,
 }
 
 /// One phase of a round.
@@ -88,6 +101,10 @@ pub struct Column {
     pub name: Words,
     /// Whether it is left out while it is empty.
     pub is_optional: bool,
+    /// Whether it explains nothing any more, and is left out unless a message travels in it.
+    pub is_folded: bool,
+    /// The name and the members of a quorum that is outlined at its end.
+    pub quorum: Option<(Words, Vec<NodeId>)>,
     /// Its messages, in the order of sending.
     pub arrows: Vec<PhaseArrow>,
     /// What nodes have at its end.
@@ -120,8 +137,8 @@ pub enum Progress {
     InFlight(u64),
     /// It has arrived.
     Arrived,
-    /// It was lost after so many thousandths of its way.
-    Lost(u64),
+    /// It was lost, or its receiver was down.
+    Lost,
 }
 
 /// What a node has at the end of a phase.
@@ -129,6 +146,8 @@ pub enum Progress {
 pub struct Mark {
     /// The answers that it collects.
     pub count: Option<Count>,
+    /// Whether its value was drawn at random.
+    pub is_coin: bool,
     /// With little room, only the first value or else the first item is shown.
     pub items: Vec<Item>,
 }
@@ -152,11 +171,23 @@ impl Phases {
         phases
     }
 
+    /// Says what is shown before the first round.
+    pub fn introduce(&mut self, columns: &[Words], caption: Words) {
+        if self.blank.is_none() {
+            self.blank = Phases::empty(columns).rounds.pop().map(|it| Round { caption: caption.localise(), ..it });
+        }
+    }
+    /// The round to show.
+    pub fn current(&self) -> Option<&Round> {
+        self.rounds.iter().rfind(|it| self.current.is_none_or(|number| number == it.number))
+    }
+
     /// Adds a round. Those that are not over are shown beside it.
     pub fn begin(&mut self, keys: Vec<RoundKey>, title: Vec<Item>, columns: &[Words]) -> &mut Round {
         let (number, kept) = self.rounds.last().map_or((0, Vec::new()), |it| (it.number + 1, it.related.clone()));
         if self.rounds.len() >= MOST_ROUNDS {
-            let oldest = self.rounds.iter().position(|it| !kept.contains(&it.number));
+            let oldest =
+                self.rounds.iter().position(|it| !kept.contains(&it.number) && self.current != Some(it.number));
             self.rounds.remove(oldest.unwrap_or(0));
         }
         let related = self.latest(&|it| !it.is_over);
@@ -187,6 +218,10 @@ impl Phases {
         let mut lines = Vec::new();
         for round in &self.rounds {
             lines.push(text(&round.title, names));
+            for (node, mark) in &round.start {
+                let verb = if mark.is_coin { words("tosses", "抛出") } else { words("has", "持有") };
+                lines.push(text(&[&[Item::Node(*node), Item::word(verb)], &mark.items[..]].concat(), names));
+            }
             lines.extend(round.columns.iter().map(|column| column.text(names)));
             lines.push(text(&round.outcome, names));
         }
@@ -197,7 +232,15 @@ impl Phases {
 
 impl Column {
     fn new(name: Words) -> Column {
-        Column { name, is_optional: false, arrows: Vec::new(), marks: BTreeMap::new(), down: Vec::new() }
+        Column {
+            name,
+            is_optional: false,
+            is_folded: false,
+            quorum: None,
+            arrows: Vec::new(),
+            marks: BTreeMap::new(),
+            down: Vec::new(),
+        }
     }
     /// Adds a message.
     pub fn send(&mut self, sent: Sent, items: Vec<Item>, is_refusal: bool) {
@@ -219,7 +262,7 @@ impl Column {
         let mut parts = vec![told!("{arrived} of {} arrived", "{} 条消息中 {arrived} 条已到达", self.arrows.len())];
         for arrow in &self.arrows {
             let (from, to) = (name(arrow.name.from), name(arrow.name.to));
-            let is_lost = matches!(arrow.progress, Progress::Lost(_));
+            let is_lost = arrow.progress == Progress::Lost;
             parts.extend(is_lost.then(|| told!("lost from {from} to {to}", "{from} 发往 {to} 的消息丢失")));
             parts.extend(arrow.is_lie.then(|| told!("{from} lies to {to}", "{from} 对 {to} 说谎")));
         }
@@ -238,6 +281,10 @@ impl Column {
 }
 
 impl Mark {
+    /// The nodes whose answers it has counted.
+    pub fn counted(&self) -> &[NodeId] {
+        self.count.as_ref().map_or(&[], |it| &it.from)
+    }
     /// Counts answers, each node's once, until there are enough.
     pub fn add(&mut self, from: &[NodeId], needed: usize, of: usize) {
         let count = self.count.get_or_insert(Count { from: Vec::new(), needed, of });

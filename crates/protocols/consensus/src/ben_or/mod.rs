@@ -33,6 +33,7 @@ pub use lines::{LINES, Line};
 pub use process::{Record, Said, Voter};
 
 use netsplit_common::about::{About, Bugs};
+use netsplit_common::picture::internal::AddEvent;
 use netsplit_common::picture::{LatestRequest, Picture};
 use netsplit_common::{Cast, Impossible};
 use netsplit_sim::card::{Content, Item, Row};
@@ -155,6 +156,7 @@ impl netsplit_common::Entry for BenOr {
     const ABOUT: &'static About = &ABOUT;
     const HAS_LEADERS: bool = false;
     const LABELS: &'static [netsplit_common::Words] = about::LABELS;
+    const PHASES: Option<AddEvent<Self>> = Some(picture::add);
     type Config = Config;
     type Monitor = Invariants;
     const TIMELESS: &'static [&'static str] = &["agreement", "one-proposal", "validity"];
@@ -170,7 +172,7 @@ impl netsplit_common::Entry for BenOr {
         vec![round, voters().filter(|voter| voter.decided().is_some()).count() as u64]
     }
 
-    fn picture(world: &World<BenOr>, _latest: Option<&LatestRequest<BenOr>>) -> Option<Picture> {
-        Some(picture::picture(world))
+    fn picture(_world: &World<BenOr>, _latest: Option<&LatestRequest<BenOr>>) -> Option<Picture> {
+        Some(picture::empty())
     }
 }

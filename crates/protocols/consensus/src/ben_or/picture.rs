@@ -1,58 +1,110 @@
-//! The picture of Ben-Or's protocol: each process's bit, round by round.
+//! The phases of Ben-Or's protocol: the latest round in which somebody is undecided, beside the one before it.
 
-use super::{BenOr, Bit, Record};
-use netsplit_common::picture::{Cell, Grid, Picture};
-use netsplit_sim::card::{Item, Value, words};
-use netsplit_sim::{World, told};
+use super::{BenOr, Bit, Line, Msg, Voter};
+use netsplit_common::picture::Picture;
+use netsplit_common::picture::internal::{Mark, Phases, Replayed, Round, RoundKey, first_value};
+use netsplit_sim::card::{Item, Value, Words, words};
+use netsplit_sim::{Bilingual, NodeId, told};
 
-/// So many of the latest rounds are shown.
-const MOST_ROUNDS: usize = 12;
+const COLUMNS: [Words; 2] = [words("report", "报告"), words("propose", "提议")];
+const REPORT: usize = 0;
+const PROPOSE: usize = 1;
 
-pub(super) fn picture(world: &World<BenOr>) -> Picture {
-    let records: Vec<Option<&Record>> = world.ids().map(|node| world.view(node).map(|voter| voter.record())).collect();
-    let running = || records.iter().flatten();
-    let last = running().map(|record| record.decided.map_or(record.said.len(), |(_, round)| round as usize)).max();
-    let last = last.unwrap_or(0).max(1);
-    let rounds = last.saturating_sub(MOST_ROUNDS) + 1..=last;
-    let proposal = |record: &Record, round: usize| record.said.get(round.checked_sub(1)?)?.proposal;
-    // What a process has proposed before a crash is on its disk.
-    let down = world.ids().filter(|node| world.view(*node).is_none());
-    let disks: Vec<_> = down.map(|node| serde_json::to_value(world.node(node).disk()).unwrap_or_default()).collect();
-    // A process takes its bit from a proposal of the round before, or else from a coin. It does not record which.
-    let was_tossed = |round: usize, bit: Bit| {
-        round > 1
-            && running().all(|record| proposal(record, round - 1) != Some(Some(bit)))
-            && disks.iter().all(|disk| disk["said"][round - 2]["proposal"].as_u64() != Some(u64::from(bit)))
-    };
-    let cell = |record: &Record, round: usize| match (record.decided, record.said.get(round - 1)) {
-        (Some((bit, at)), said) if at as usize == round => {
-            let is_own_coin = said.is_some_and(|it| it.report == bit) && was_tossed(round, bit);
-            let coin = is_own_coin.then(|| Item::note(words("coin toss →", "掷硬币 →")));
-            Cell::new(
-                [Item::from(Value::new(bit))].into_iter().chain(coin).chain([Item::yes(words("decided", "已决定"))]),
-            )
+pub(super) fn empty() -> Picture {
+    Picture::new(Phases::empty(&COLUMNS))
+        .captioned(words("The processes must agree on one bit", "各进程须就一个比特达成共识"))
+}
+
+pub(super) fn add(phases: &mut Phases, event: &Replayed<BenOr>) {
+    if let Some(node) = event.node
+        && let Some(voter) = event.world.view(node)
+    {
+        // One event can take a process through several rounds.
+        let begun = event.lines.iter().filter(|line| **line == u16::from(Line::Report)).count();
+        let mut number = voter.round() - begun as u64;
+        let mut is_coin = false;
+        for line in event.lines.iter().copied() {
+            if line == u16::from(Line::Report) {
+                add_state(phases, node, voter, number, is_coin);
+                number += 1;
+                enter(phases, node, voter, number, is_coin);
+            }
+            is_coin = line == u16::from(Line::Toss);
         }
-        (Some((_, at)), _) if (at as usize) < round => Cell::new([]),
-        (_, None) => Cell::new([]),
-        (_, Some(said)) => {
-            let coin = was_tossed(round, said.report).then(|| Item::note(words("coin toss", "掷硬币")));
-            Cell::new(std::iter::once(Value::new(said.report).settled(false).into()).chain(coin))
-        }
-    };
-    let heads = rounds.clone().map(|round| vec![Item::word(told!("round {round}", "第 {round} 轮"))]);
-    let mut grid = Grid::new(words("votes in", "的投票"), heads);
-    for (node, record) in world.ids().zip(&records) {
-        grid.add_row(node, record.iter().flat_map(|record| rounds.clone().map(|round| cell(record, round))));
+        add_state(phases, node, voter, number, false);
     }
-    let votes = |bit| running().filter(|record| record.said.get(last - 1).is_some_and(|it| it.report == bit)).count();
-    let (zeros, ones) = (votes(0), votes(1));
-    let first = running().filter_map(|record| record.decided).min_by_key(|(_, round)| *round);
-    Picture::new(grid).captioned(match first {
-        Some((bit, round)) => told!("Round {round} has decided {bit}", "第 {round} 轮决定了 {bit}"),
-        None if zeros + ones == 0 => told!("The processes must agree on one bit", "各进程须就一个比特达成共识"),
-        None => told!(
-            "No agreement yet: round {last} has {zeros} for 0 and {ones} for 1",
-            "尚无共识：第 {last} 轮 {zeros} 票投 0，{ones} 票投 1"
+    for message in &event.sent {
+        let (number, column, bit) = match message.body {
+            Msg::Report { round, bit, .. } => (round, REPORT, Some(bit)),
+            Msg::Propose { round, bit, .. } => (round, PROPOSE, bit),
+        };
+        if let Some(round) = phases.round(key(number)) {
+            round.columns[column].send(message.sent, bit.into_iter().map(pending).collect(), false);
+        }
+    }
+}
+
+fn key(round: u64) -> RoundKey {
+    ("round", round, 0)
+}
+
+fn pending(bit: Bit) -> Item {
+    Value::new(bit).settled(false).into()
+}
+
+fn enter(phases: &mut Phases, node: NodeId, voter: &Voter, number: u64, is_coin: bool) {
+    if phases.rounds.last().is_none_or(|it| it.keys[0] < key(number)) {
+        let title = vec![Item::word(told!("Round {number}", "第 {number} 轮"))];
+        phases.begin(vec![key(number)], title, &COLUMNS).related.truncate(1);
+    }
+    let Some(round) = phases.round(key(number)) else { return };
+    let items = vec![pending(voter.record().said[number as usize - 1].report)];
+    round.start.insert(node, Mark { items, is_coin, ..Mark::default() });
+    let entered = Some(round.number);
+    if voter.record().decided.is_none_or(|(_, at)| at >= number) {
+        phases.current = phases.current.max(entered);
+    }
+}
+
+fn add_state(phases: &mut Phases, node: NodeId, voter: &Voter, number: u64, tosses: bool) {
+    let Some(round) = phases.round(key(number)) else { return };
+    let record = voter.record();
+    if let Some(proposal) = record.said[number as usize - 1].proposal {
+        round.columns[REPORT].mark(node).items = match proposal {
+            Some(bit) => vec![Item::note(words("majority", "多数")), pending(bit)],
+            None => vec![Item::word(words("split", "分歧"))],
+        };
+    }
+    if let Some(next) = record.said.get(number as usize) {
+        round.columns[PROPOSE].mark(node).items = match record.decided {
+            Some((bit, at)) if at <= number => vec![Value::new(bit).into(), Item::yes(words("decided", "已决定"))],
+            _ if tosses => vec![Item::word(words("toss", "抛硬币"))],
+            _ => vec![Item::note(words("takes", "采用")), pending(next.report)],
+        };
+    }
+    round.caption = caption(round);
+}
+
+fn caption(round: &Round) -> Bilingual {
+    let bits = |column: usize| round.columns[column].marks.values().filter_map(|it| first_value(&it.items));
+    let has_coins = round.start.values().all(|it| it.is_coin);
+    match (bits(PROPOSE).find(|it| it.settled), bits(REPORT).next()) {
+        (Some(bit), _) if has_coins => told!(
+            "Coins have broken the tie: enough show {bit}, so {bit} is decided",
+            "硬币打破了平局：足够多的硬币是 {bit}，于是决定 {bit}"
         ),
-    })
+        (Some(bit), _) => {
+            told!("Enough processes propose {bit}, so {bit} is decided", "足够多的进程提议 {bit}，于是决定 {bit}")
+        }
+        (_, Some(bit)) => {
+            told!("A process that sees a majority for {bit} proposes it", "看到 {bit} 占多数的进程就提议它")
+        }
+        _ if !round.columns[REPORT].marks.is_empty() => {
+            told!("A process that finds no majority must toss a coin", "找不到多数的进程只能抛硬币")
+        }
+        _ if has_coins => {
+            told!("They found no majority, so each tosses a coin and tries again", "没有找到多数，于是各抛一枚硬币再试")
+        }
+        _ => told!("Each process reports its bit, and looks for a majority", "每个进程报告自己的比特，看哪个占多数"),
+    }
 }

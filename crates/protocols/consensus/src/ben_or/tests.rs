@@ -1,7 +1,6 @@
 //! Ben-Or's protocol: every rule, every invariant with its bug, and how many rounds it takes.
 
 mod card;
-mod picture;
 
 use netsplit_consensus::ben_or::{BenOr, Bug, Config, Line, Msg, Op, Ret, Timer};
 use netsplit_lab::{Lab, Plan, bad_link, refused, rules, violations};

@@ -23,7 +23,7 @@ fn slots(label: Words, last: Option<&Slot>, value: impl Fn(Slot) -> Option<Value
     Row::log(label, 1, last.copied().unwrap_or(0), |slot| value(slot).map_or_else(|| Item::number("–"), Item::Value))
 }
 
-fn command(command: &Command, decided: bool) -> Value {
+pub(super) fn command(command: &Command, decided: bool) -> Value {
     kv_card::entry(&command.op).settled(decided)
 }
 

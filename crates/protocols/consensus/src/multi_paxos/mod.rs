@@ -23,6 +23,7 @@ mod config;
 mod invariants;
 mod leader;
 mod lines;
+mod picture;
 mod replica;
 mod slots;
 
@@ -36,6 +37,7 @@ pub use replica::Replica;
 pub use slots::Slots;
 
 use netsplit_common::about::{About, Bugs};
+use netsplit_common::picture::internal::AddEvent;
 pub use netsplit_common::shared::kv::{Op, Ret, Store};
 use netsplit_common::{Cast, Impossible};
 use netsplit_consistency::Level;
@@ -258,6 +260,7 @@ netsplit_common::register!(MultiPaxos);
 impl netsplit_common::Entry for MultiPaxos {
     const ABOUT: &'static About = &ABOUT;
     const LABELS: &'static [netsplit_common::Words] = about::LABELS;
+    const PHASES: Option<AddEvent<Self>> = Some(picture::add);
     type Config = Config;
     type Monitor = Invariants;
     const TIMELESS: &'static [&'static str] = &["slot-agreement", "one-history", "performed-is-chosen"];

@@ -86,11 +86,16 @@ fn begin(phases: &mut Phases, server: &Server) {
     // A server that is a quorum by itself has already answered its client.
     let wish = server.learned().map_or_else(|| server.wish(), |it| it.value.clone());
     let mut title = vec![Item::word(words("Ballot", "轮次")), Item::word(told!("{ballot}:", "{ballot}："))];
-    title.extend([Item::Node(server.me), Item::word(words("wants", "想要")), pending(&wish)]);
+    let wants = if wish == server.own() {
+        words("wants its own name", "想要自己的名字")
+    } else {
+        words("wants", "想要")
+    };
+    title.extend([Item::Node(server.me), Item::word(wants), pending(&wish)]);
     // To a later ballot it only matters who has accepted.
     for earlier in &mut phases.rounds {
-        earlier.columns[ACCEPTED].is_optional = chosen(earlier).is_some();
-        earlier.columns[LEARN].is_optional = true;
+        earlier.columns[ACCEPTED].is_folded = chosen(earlier).is_some();
+        earlier.columns[LEARN].is_folded = true;
     }
     let round = phases.begin(vec![key(ballot)], title, &COLUMNS);
     count(round, PROMISE, server, server.me);
@@ -173,17 +178,9 @@ fn conclude(round: &mut Round, world: &World<Paxos>, needed: usize) {
     let (voters, others): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(has_accepted);
     let higher = || others.iter().filter_map(|node| world.view(*node)?.promised).filter(|it| *it > ballot);
     if let Some(value) = value.filter(|_| voters.len() >= needed) {
-        let wish = first_value(&round.title).filter(|wish| wish.text != value.text);
-        let reason = match wish {
-            Some(wish) => Some(Item::word(told!(
-                "· the ballot had to keep {value}, and drop {wish}",
-                "· 本轮只能沿用 {value}，放弃 {wish}"
-            ))),
-            None => (2 * voters.len() > world.size()).then(|| Item::note(words("by a majority", "多数派已接受"))),
-        };
         let value = Item::from(value.settled(true));
         voters.iter().for_each(|node| marks.entry(*node).or_default().items = vec![value.clone()]);
-        round.outcome = [value, Item::yes(words("chosen", "已选定"))].into_iter().chain(reason).collect();
+        round.outcome = vec![value, Item::yes(words("chosen", "已选定"))];
     } else if round.outcome.is_empty()
         && world.size() - higher().count() < needed
         && let Some(rival) = higher().min()

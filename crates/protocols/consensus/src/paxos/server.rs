@@ -157,7 +157,7 @@ impl Server {
     pub fn wishes(&self) -> impl Iterator<Item = Value> {
         self.open.iter().map(|(_, value)| value.clone()).chain([self.own()])
     }
-    fn own(&self) -> Value {
+    pub(super) fn own(&self) -> Value {
         format!("n{}", self.me.0 + 1).into()
     }
 

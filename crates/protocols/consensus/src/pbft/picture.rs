@@ -142,7 +142,8 @@ fn add_votes(round: &mut Round, replica: &Replica) {
     let Some(slot) = replica.disk.log.get(&seq) else {
         // A checkpoint has discarded the votes.
         if let Some(done) = replica.just_executed.iter().find(|it| it.seq == seq && replica.disk.view == view) {
-            *round.columns[COMMIT].mark(me) = Mark { count: None, items: vec![entry(done.request.as_ref()).into()] };
+            *round.columns[COMMIT].mark(me) =
+                Mark { items: vec![entry(done.request.as_ref()).into()], ..Mark::default() };
         }
         return;
     };
@@ -168,7 +169,7 @@ fn add_votes(round: &mut Round, replica: &Replica) {
     }
     if let Some(proof) = slot.committed.as_ref().filter(|it| it.commits.iter().any(|vote| vote.view == view)) {
         let items = vec![entry(proof.request.as_ref()).into(), Item::note(words("caught up", "已补上"))];
-        *round.columns[COMMIT].mark(me) = Mark { count: None, items };
+        *round.columns[COMMIT].mark(me) = Mark { items, ..Mark::default() };
     }
 }
 
@@ -221,15 +222,7 @@ fn add_reply(phases: &mut Phases, client: &Client, event: &Replayed<Pbft>) {
         // A lie about the view still has the true result.
         let from: Vec<NodeId> = alike.chain(arrived().filter(|it| it.is_lie)).map(|it| it.name.from).collect();
         mark.add(&from, needed, all);
-        let believes = [Item::Node(arrow.name.to), Item::word(words("believes", "采信"))];
-        let reason = Item::note(told!(
-            "{needed} of {all} is enough if at most {} can lie",
-            "至多 {} 个说谎时，{needed}/{all} 就够了",
-            needed.saturating_sub(1)
-        ));
-        round.outcome = believes.into_iter().chain(mark.items.iter().cloned()).chain([reason]).collect();
         round.is_over = true;
-        mark.items.insert(0, Item::word(words("reply", "回复")));
     } else {
         let groups = client.replies.values().map(|ret| {
             (ret, client.replies.iter().filter(|(_, other)| *other == ret).map(|(by, _)| *by).collect::<Vec<_>>())
@@ -273,6 +266,13 @@ fn caption(round: &Round, settings: &Settings) -> Bilingual {
                 "{all} 个副本中有 {needed} 个两次一致，{one} 已提交"
             ),
         },
+        None if liar().is_some() && !round.columns[PREPARE].arrows.is_empty() => {
+            let liar = liar().unwrap_or_default();
+            told!(
+                "{liar} lies, but a replica goes on only when {needed} of {all} agree",
+                "{liar} 说谎，但要有 {needed} 个副本一致才能继续"
+            )
+        }
         None if round.columns[PREPARE].is_complete() => told!(
             "Second vote: {needed} of {all} must know that they agree",
             "第二轮投票：须有 {needed} 个副本知道大家已一致"

@@ -1,7 +1,7 @@
 //! The messages and states of two-phase commit, for the picture of phases.
 
 use super::{Msg, Outcome, Phase, TwoPhaseCommit, Txn, View};
-use crate::commit_picture::{ACK, ASK, Columns, DECISION, Message, PREPARE, State, VOTE, add_state};
+use crate::commit_picture::{ACK, ASK, Columns, DECISION, Message, PREPARE, State, VOTE, add_crash, add_state};
 use netsplit_common::picture::internal::{Phases, Replayed};
 use netsplit_common::shared::commit::log;
 use netsplit_sim::Process;
@@ -20,12 +20,16 @@ pub(super) fn add(phases: &mut Phases, event: &Replayed<TwoPhaseCommit>) {
         };
         COLUMNS.send(phases, *txn, message, outgoing.sent, outgoing.cause);
     }
-    let Some((node, view)) = event.node.and_then(|node| Some((node, event.world.view(node)?))) else { return };
-    let settings = match view {
-        View::Coordinator(it) => it.settings(),
-        View::Participant(it) => it.settings(),
-    };
-    add_state(phases, node, event.delivered, &settings.participants, &|txn| state(view, txn));
+    if let Some(node) = event.node
+        && let Some(view) = event.world.view(node)
+    {
+        let settings = match view {
+            View::Coordinator(it) => it.settings(),
+            View::Participant(it) => it.settings(),
+        };
+        add_state(phases, node, event.delivered, &settings.participants, &|txn| state(view, txn));
+    }
+    add_crash(phases, &|node| event.world.view(node).is_none());
 }
 
 fn state(view: View, txn: Txn) -> State {

@@ -25,7 +25,7 @@ pub struct Member {
     table: Table,
     phase: Phase,
     /// How many periods it has been up.
-    periods: u64,
+    pub(super) periods: u64,
     /// The members yet to be asked in this round.
     round: Shared<Vec<NodeId>>,
     /// Whether these are all members still: nobody has gone since that was looked at.

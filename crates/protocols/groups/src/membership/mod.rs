@@ -24,6 +24,7 @@ mod card;
 mod invariants;
 mod lines;
 mod member;
+mod phases;
 mod picture;
 mod record;
 
@@ -35,6 +36,7 @@ pub use record::{Incarnation, Record, Records, Status, Table};
 
 use netsplit_common::about::{About, Bugs};
 use netsplit_common::impossible::long_enough;
+use netsplit_common::picture::internal::AddEvent;
 use netsplit_common::picture::{LatestRequest, Picture};
 use netsplit_common::{Cast, Impossible, words};
 use netsplit_sim::card::{Content, Item, Row};
@@ -331,6 +333,7 @@ impl netsplit_common::Entry for Membership {
     const ABOUT: &'static About = &ABOUT;
     const HAS_LEADERS: bool = false;
     const LABELS: &'static [netsplit_common::Words] = about::LABELS;
+    const PHASES: Option<AddEvent<Self>> = Some(phases::add);
     type Config = Config;
     type Monitor = Invariants;
 

@@ -1,22 +1,20 @@
-//! The picture of membership: who thinks what of whom, and who pings whom.
+//! The picture of membership: who thinks what of whom.
 
-use super::{Membership, Msg, Phase, Status, Timer};
+use super::{Membership, Phase, Status};
 use netsplit_common::picture::{Cell, Emphasis, Grid, Picture, mention};
-use netsplit_sim::card::{Item, words};
-use netsplit_sim::{Bilingual, NodeId, World, told};
+use netsplit_sim::card::{Item, Words, words};
+use netsplit_sim::{Bilingual, Localise, NodeId, World, told};
 
 /// A larger group has no room for a cell for each pair.
 const MOST: usize = 40;
-/// A larger group has no room for the column of pings.
-const MOST_WITH_PINGS: usize = 8;
+pub(super) const PURPOSE: Words =
+    words("Members ping each other to learn who is alive", "成员互相探测，以得知谁还存活");
 
 pub(super) fn picture(world: &World<Membership>) -> Option<Picture> {
     if world.size() > MOST {
         return None;
     }
-    let has_pings = world.size() <= MOST_WITH_PINGS;
-    let pings = has_pings.then(|| vec![Item::word(words("ping", "探测"))]);
-    let heads = pings.into_iter().chain(world.ids().map(|node| vec![Item::Node(node)]));
+    let heads = world.ids().map(|node| vec![Item::Node(node)]);
     let mut grid = Grid::new(words("thinks of", "如何看待"), heads);
     let columns = grid.columns.len();
     for node in world.ids() {
@@ -24,35 +22,10 @@ pub(super) fn picture(world: &World<Membership>) -> Option<Picture> {
             grid.add_row(node, [Cell::new([Item::note(words("is no member", "不是成员"))]).spanning(columns)]);
         } else {
             let opinions = world.ids().map(|other| cell(opinion(world, node, other)));
-            grid.add_row(node, has_pings.then(|| probe(world, node)).into_iter().chain(opinions));
+            grid.add_row(node, opinions);
         }
     }
     Some(Picture::new(grid).captioned(caption(world)))
-}
-
-/// Whom a member pings: for another member, or else for itself.
-fn probe(world: &World<Membership>, node: NodeId) -> Cell {
-    let Some(member) = world.view(node) else { return Cell::new([]) };
-    let pings = |target| Item::group([Item::note(words("pings", "探测")), Item::Node(target)]);
-    let indirect = world.in_flight().find_map(|(_, mail)| match mail.body {
-        Msg::Ping { asker, .. } if mail.name.from == node && asker != node => Some((mail.name.to, asker)),
-        _ => None,
-    });
-    let helper = world.in_flight().find_map(|(_, mail)| match mail.body {
-        Msg::PingReq { .. } if mail.name.from == node => Some(mail.name.to),
-        Msg::Ping { asker, .. } if asker == node && mail.name.from != node => Some(mail.name.from),
-        _ => None,
-    });
-    match (indirect, member.probe) {
-        (Some((target, asker)), _) => Cell::new([pings(target), Item::note(words("for", "代替")), Item::Node(asker)]),
-        (_, Some(target)) if world.timers(node).any(|(timer, ..)| timer == Timer::Ack) => Cell::new([pings(target)]),
-        (_, Some(target)) => {
-            let silent = Item::group([Item::Node(target), Item::note(words("is silent", "没有响应"))]);
-            let asks = helper.map(|it| [Item::note(words("so it asks", "于是求助")), Item::Node(it)]);
-            Cell::new([silent].into_iter().chain(asks.into_iter().flatten()))
-        }
-        _ => Cell::new([]),
-    }
 }
 
 /// A node that is down or no member has no opinion.
@@ -102,8 +75,5 @@ fn caption(world: &World<Membership>) -> Bilingual {
         })
     };
     let first = world.ids().filter_map(sentence).min_by_key(|(rank, _)| *rank);
-    first.map_or_else(
-        || told!("Members ping each other to learn who is alive", "成员互相探测，以得知谁还存活"),
-        |(_, text)| text,
-    )
+    first.map_or_else(|| PURPOSE.localise(), |(_, text)| text)
 }

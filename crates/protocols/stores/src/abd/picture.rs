@@ -2,14 +2,13 @@
 
 use super::{Abd, Bug, Client, Kind, Line, Msg, Phase, Register, Text, View, Work};
 use crate::card::value;
-use netsplit_common::picture::internal::{Phases, Replayed, Round, RoundKey, first_value};
+use netsplit_common::picture::internal::{self, Column, Phases, Replayed, Round, RoundKey, first_value};
 use netsplit_common::picture::{Picture, mention};
 use netsplit_sim::card::{Item, Words, words};
 use netsplit_sim::digest::digest;
 use netsplit_sim::{NodeId, OpId, told};
 
-const COLUMNS: [Words; 4] =
-    [words("query", "查询"), words("answer", "响应"), words("store", "存入"), words("ack", "确认")];
+const COLUMNS: [Words; 4] = [words("query", "查询"), internal::ANSWER, words("store", "存入"), internal::ANSWER];
 const QUERY: usize = 0;
 const ANSWER: usize = 1;
 const UPDATE: usize = 2;
@@ -34,9 +33,9 @@ pub(super) fn add(phases: &mut Phases, event: &Replayed<Abd>) {
             {
                 let mut items = tagged(Some(&key), &server.register(&key));
                 let was_stale = round.columns[QUERY].marks.get(&node).is_some_and(|it| it.items != items);
-                if round.columns[UPDATE].name == WRITE_BACK && was_stale && items.first() == arrow.items.first() {
+                if round.columns[UPDATE].name == WRITE_BACK && items.first() == arrow.items.first() {
                     items.truncate(1);
-                    items.push(Item::yes(REPAIRED));
+                    items.extend(was_stale.then(|| Item::yes(REPAIRED)));
                 }
                 round.columns[UPDATE].mark(node).items = items;
             }
@@ -58,6 +57,7 @@ pub(super) fn add(phases: &mut Phases, event: &Replayed<Abd>) {
             round.columns[QUERY].mark(message.sent.name.from).items = tagged(used.as_ref(), register);
         }
     }
+    add_overlap(phases);
 }
 
 fn key(id: OpId) -> RoundKey {
@@ -83,6 +83,12 @@ fn tagged(key: Option<&Text>, register: &Register) -> Vec<Item> {
 fn begin(phases: &mut Phases, node: NodeId, work: &Work) {
     let (used, written) = (("uses", digest(&work.key), 0), ("writes", digest(&work.key), 0));
     let related = [used, written].into_iter().filter_map(|key| phases.round(key).map(|it| it.number)).collect();
+    // Of a finished write it only matters who has stored it.
+    if let Some(write) = phases.round(written).filter(|it| it.columns[ACK].is_complete()) {
+        for column in [QUERY, ANSWER, ACK] {
+            write.columns[column].is_folded = true;
+        }
+    }
     let (verb, what) = match &work.kind {
         Kind::Read => (words("reads", "读取"), Item::number(&work.key)),
         Kind::Write(new) => (words("writes", "写入"), value(Some(&work.key), new.as_ref()).into()),
@@ -95,6 +101,27 @@ fn begin(phases: &mut Phases, node: NodeId, work: &Work) {
     }
 }
 
+/// Finds the servers through which the latest read has learned of the write beside it.
+fn add_overlap(phases: &mut Phases) {
+    let Some((read, earlier)) = phases.rounds.split_last_mut() else { return };
+    let Column { quorum: Some((_, asked)), marks, .. } = &read.columns[QUERY] else { return };
+    for write in earlier.iter().filter(|it| read.related.contains(&it.number)) {
+        let Some(((_, stored), value)) = write.columns[UPDATE].quorum.as_ref().zip(first_value(&write.title)) else {
+            continue;
+        };
+        let has_told = |node: &NodeId| marks.get(node).and_then(|it| first_value(&it.items)) == Some(value);
+        let shared: Vec<NodeId> = asked.iter().copied().filter(|it| stored.contains(it) && has_told(it)).collect();
+        let Some(who) = shared.first().copied().map(mention) else { continue };
+        if read.columns[UPDATE].arrows.iter().any(|it| first_value(&it.items) == Some(value)) {
+            read.caption = told!(
+                "The two quorums overlap in {who}, so the read finds {value}",
+                "两个法定人数在 {who} 相交，所以读找到了 {value}"
+            );
+        }
+        read.overlap = Some((shared, write.number));
+    }
+}
+
 fn add_client(phases: &mut Phases, node: NodeId, client: &Client, event: &Replayed<Abd>) {
     let (settings, who) = (client.settings(), mention(node));
     let (needed, all) = (settings.enough(), settings.servers.len());
@@ -104,6 +131,15 @@ fn add_client(phases: &mut Phases, node: NodeId, client: &Client, event: &Replay
         && current.any(|id| round.keys.contains(&key(id)))
     {
         round.columns[column].mark(node).add(&[arrow.name.from], needed, all);
+        let is_read = round.columns[UPDATE].name == WRITE_BACK;
+        let (decisive, name) = if is_read {
+            (ANSWER, words("read quorum", "读法定人数"))
+        } else {
+            (ACK, words("write quorum", "写法定人数"))
+        };
+        if column == decisive && round.columns[column].is_complete() {
+            round.columns[column - 1].quorum = Some((name, round.columns[column].mark(node).counted().to_vec()));
+        }
     }
     if let Some(ended) = ended
         && let Some(round) = phases.round(key(ended.id))
@@ -111,8 +147,8 @@ fn add_client(phases: &mut Phases, node: NodeId, client: &Client, event: &Replay
         let result = value(Some(&ended.key), ended.register.value.as_ref());
         round.caption = match (ended.read, round.columns[ACK].is_complete()) {
             (false, _) => told!(
-                "{needed} of {all} servers have answered twice, so {result} is written",
-                "{all} 台服务器中有 {needed} 台两次响应，{result} 已写入"
+                "{needed} of {all} servers have stored {result}, so it is written",
+                "{all} 台服务器中有 {needed} 台存入了 {result}，写入完成"
             ),
             (true, true) => told!(
                 "{who} asks {needed} of {all} servers, takes the newest value, and writes it back",
@@ -124,9 +160,6 @@ fn add_client(phases: &mut Phases, node: NodeId, client: &Client, event: &Replay
             result.into(),
             Item::word(if ended.read { words("is read", "已读到") } else { words("is written", "已写入") }),
         ];
-        if round.columns[UPDATE].marks.values().any(|it| it.items.contains(&Item::yes(REPAIRED))) {
-            round.outcome.push(Item::word(words("and copied to a stale server", "并补给了落后的服务器")));
-        }
     }
     let Some(work) = client.work() else { return };
     if event.ran(Line::Query) || (event.ran(Line::ChooseTag) && settings.broken(Bug::NoQueryBeforeWrite)) {
