@@ -28,7 +28,6 @@ fn a_grid_shows_the_point_of_its_scenario() {
         ("crdt/intro", 220, "max(0, 3)"),
         ("reliable-link/intro", 100, "r1 has #0: A delivered; #1 window of 2: gap; #2 window of 2: C (pending) early"),
         ("bully/intro", 110, "rank: 2 of 3; role: leader"),
-        ("membership/intro", 325, "pings n3 for n1"),
     ] {
         let said = text(&*at(scenario, millis));
         assert!(said.contains(wanted), "{scenario} at {millis} ms:\n{said}");

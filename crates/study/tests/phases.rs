@@ -3,7 +3,7 @@
 use netsplit_run::{Session, gallery, open_unhashed};
 use netsplit_sim::Time;
 use netsplit_study::picture::cards;
-use netsplit_study::picture::internal::{PictureHistory, has_siblings, own, own_with};
+use netsplit_study::picture::internal::{PictureHistory, has_siblings, of_kind, opening};
 
 fn at(name: &str, millis: u64) -> Box<dyn Session> {
     let mut session = open_unhashed(gallery::find(name).expect("it is in the gallery")).expect("it opens");
@@ -11,10 +11,14 @@ fn at(name: &str, millis: u64) -> Box<dyn Session> {
     session
 }
 
-fn says(name: &str, millis: u64, parts: &[&str]) {
+fn lines(name: &str, millis: u64) -> Vec<String> {
     let session = at(name, millis);
-    let lines: Vec<String> =
-        own(&*session).expect("a picture").text(session.names()).into_iter().map(|it| it.en).collect();
+    let picture = of_kind(&*session, opening(&*session), &mut PictureHistory::default()).expect("a picture");
+    picture.text(session.names()).into_iter().map(|it| it.en).collect()
+}
+
+fn says(name: &str, millis: u64, parts: &[&str]) {
+    let lines = lines(name, millis);
     for part in parts {
         assert!(lines.iter().any(|line| line.contains(part)), "{name}: {part:?} is not in {lines:#?}");
     }
@@ -29,18 +33,43 @@ fn each_intro_ends_on_its_point() {
             "n3 must propose A, not B",
             "lost from n1 to n3",
             "n3 2 of 3 takes A (pending) not B",
-            "had to keep A",
+            "A chosen",
             "n1 is down",
         ],
     );
-    says("pbft/intro", 60, &["n4 lies to n1", "n1 3 of 4 x=2", "c1 believes ok"]);
+    says("pbft/intro", 60, &["n4 lies to n1", "n1 3 of 4 x=2", "c1 2 of 4 ok"]);
     says("two-phase-commit/intro", 90, &["c1 3 of 3 say yes", "lost from c1 to p3", "p3 x=2 commit"]);
     says(
         "three-phase-commit/intro",
         230,
         &["commit without the coordinator", "c1 is down", "p1 takes over", "p2 x=2 commit"],
     );
-    says("abd/intro", 100, &["x=2 is written", "n3 empty", "n3 x=2 repaired", "x=2 is read"]);
+    says("abd/intro", 100, &["overlap in n2", "x=2 is written", "n3 empty", "n3 x=2 repaired", "x=2 is read"]);
+    says("ping/intro", 52, &["n1 still waits for n3", "pong: 1 of 2 arrived"]);
+    says(
+        "membership/intro",
+        330,
+        &["n2 suspects n3 and", "indirect ping: 0 of 1 arrived; lost from n1 to n3", "n1 suspects n3"],
+    );
+    says("ben-or/intro", 75, &["Coins have broken the tie", "p2 tosses 1", "p2 tosses 0", "p1 0 decided"]);
+    says("multi-paxos/intro", 420, &["prepare: 3 of 3 arrived", "Slot 1", "Slot 4", "r1 x=4"]);
+}
+
+#[test]
+fn a_crashed_coordinator_is_told_before_anybody_notices() {
+    says("three-phase-commit/intro", 115, &["The coordinator is down"]);
+}
+
+#[test]
+fn a_first_bit_is_no_coin() {
+    says("ben-or/intro", 35, &["p2 has 1", "p2 tosses 1"]);
+}
+
+#[test]
+fn a_liar_has_no_count_and_a_finished_write_keeps_one_column() {
+    assert!(!lines("pbft/intro", 60).concat().contains("n4 3 of 4"));
+    assert!(lines("abd/intro", 47)[2].starts_with("query"));
+    assert!(lines("abd/intro", 100)[2].starts_with("store"));
 }
 
 #[test]
@@ -52,16 +81,25 @@ fn a_duel_a_blocked_commit_and_a_violation_are_told() {
 
 #[test]
 fn stepping_back_shows_what_playing_showed() {
-    for name in ["paxos/intro", "pbft/intro", "two-phase-commit/intro", "three-phase-commit/intro", "abd/intro"] {
+    for name in [
+        "paxos/intro",
+        "pbft/intro",
+        "two-phase-commit/intro",
+        "three-phase-commit/intro",
+        "abd/intro",
+        "ping/intro",
+        "ben-or/intro",
+        "multi-paxos/intro",
+    ] {
         let (mut session, mut history) = (at(name, 0), PictureHistory::default());
         let mut played = Vec::new();
         for time in (1..20).map(|step| Time(step * 3_100_000)) {
             session.advance(time, u32::MAX);
-            played.push((time, own_with(&*session, &mut history)));
+            played.push((time, of_kind(&*session, opening(&*session), &mut history)));
         }
         for (time, picture) in played.into_iter().rev() {
             session.seek_time(time);
-            assert_eq!(own_with(&*session, &mut history), picture, "{name} at {time:?}");
+            assert_eq!(of_kind(&*session, opening(&*session), &mut history), picture, "{name} at {time:?}");
         }
     }
 }

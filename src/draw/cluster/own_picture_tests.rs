@@ -4,15 +4,19 @@ use super::gallery_tests::CANVASES;
 use super::*;
 use crate::draw::fixture::{glance, look};
 use crate::draw::scene::Shape;
-use netsplit_protocols::picture::Body;
+use netsplit_protocols::picture::{Body, PictureKind};
 use netsplit_scenario::{Session, gallery, open_unhashed};
 use netsplit_sim::Time;
 use netsplit_study::moments::go_to_key_moment;
-use netsplit_study::picture::internal::{Logs, own, own_kind};
+use netsplit_study::picture::internal::{Logs, PictureHistory, named_kind, of_kind, own, own_kind};
+
+fn shown_kind(session: &dyn Session) -> Option<PictureKind> {
+    named_kind(session).filter(|it| *it == PictureKind::Phases).or_else(|| own_kind(session))
+}
 
 fn laid_out(session: &dyn Session, (width, height): (f64, f64), lang: Language) -> ClusterView {
     let (mut view, now) = (ClusterView::new(), look(session));
-    view.show(own_kind(session).unwrap());
+    view.show(shown_kind(session).unwrap());
     view.layout(width, height, session);
     view.frame(&Glance { lang, calm: true, ..glance(session, &now, 0.0) });
     view
@@ -62,11 +66,11 @@ fn every_own_picture_is_laid_out_without_overlaps_and_keeps_its_kind() {
     let (mut found, mut kinds) = (Vec::new(), Vec::new());
     for entry in gallery::entries() {
         let mut session = open_unhashed(entry.scenario().unwrap()).unwrap();
-        let Some(kind) = own_kind(&*session) else { continue };
+        let Some(kind) = shown_kind(&*session) else { continue };
         kinds.extend(Some(kind).filter(|kind| !kinds.contains(kind)));
         let mut check = |session: &dyn Session| {
             let at = format!("{} at {} ms", entry.full_name(), session.cursor().time.0 / 1_000_000);
-            if let Some(picture) = own(session) {
+            if let Some(picture) = of_kind(session, kind, &mut PictureHistory::default()) {
                 assert_eq!(picture.kind(), kind, "{at}");
                 assert!(!picture.caption.en.starts_with("Line "), "{at}: {}", picture.caption.en);
             } else if !Logs::are_built_in(session) {
