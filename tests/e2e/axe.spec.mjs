@@ -61,7 +61,7 @@ const STATES = {
 };
 
 test("a scan finds nothing in any state", async (context) => {
-  const { page: first } = await open("", { permissions: ["clipboard-read", "clipboard-write"] });
+  const { page: first } = await open("#raft/calm", { permissions: ["clipboard-read", "clipboard-write"] });
   await play(first, 60);
   const { hash } = new URL(await copyLink(first));
   await first.close();
@@ -96,7 +96,7 @@ test("a scan finds nothing where there are measures", async () => {
 });
 
 test("a scan finds nothing on a telephone", async () => {
-  const { page } = await open("", { viewport: SMALL, hasTouch: true });
+  const { page } = await open("#raft/calm", { viewport: SMALL, hasTouch: true });
   for (const tab of sample(await page.locator('.small-tabs [role="tab"]').all())) {
     await tab.click();
     assert.deepEqual(await violations(page), []);

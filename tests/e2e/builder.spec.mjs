@@ -21,7 +21,7 @@ async function command(page, words) {
 }
 
 test("seven Raft servers at three sites with 5 % loss and a partition at 2 s take at most twelve actions", async () => {
-  const { page, errors } = await open("", CALM);
+  const { page, errors } = await open("#raft/calm", CALM);
   // To type into a field that does not have the focus takes a click first, and that counts as an action too.
   const actions = [
     () => page.locator('[data-action="gallery"]').click(),
@@ -52,7 +52,7 @@ test("seven Raft servers at three sites with 5 % loss and a partition at 2 s tak
 });
 
 test("form and file stay in step, and comments outlast changes, a run and a reload", async () => {
-  const { page, errors } = await open("", CALM);
+  const { page, errors } = await open("#raft/calm", CALM);
   await newScenario(page);
   const mine = '# Week 3\nprotocol = "raft"\n\n[network]\nloss = "1%" # on purpose\n';
   await setCode(page, mine, BUILDER_FILE);
@@ -92,7 +92,7 @@ test("form and file stay in step, and comments outlast changes, a run and a relo
 });
 
 test("a fault is placed, moved and removed with the pointer and with keys", async () => {
-  const { page, errors } = await open("", CALM);
+  const { page, errors } = await open("#raft/calm", CALM);
   await newScenario(page);
   const ground = page.locator(".ruler-ground");
   const { width } = await ground.boundingBox();
@@ -124,7 +124,7 @@ test("a fault is placed, moved and removed with the pointer and with keys", asyn
 });
 
 test("the form comes from the protocol, has workloads, and is accessible on a large and a small screen", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   await newScenario(page);
   await page.locator('[data-fold="settings"] summary').click();
   await field(page, "config", "reads").selectOption("read-index");
@@ -152,7 +152,7 @@ test("the form comes from the protocol, has workloads, and is accessible on a la
 });
 
 test("arrow keys go through every list of the form, and protocols that they pass remove nothing", async () => {
-  const { page, errors } = await open("", CALM);
+  const { page, errors } = await open("#raft/calm", CALM);
   await newScenario(page);
   const mine = `protocol = "raft"
 until = "2s"
@@ -187,7 +187,7 @@ crash = "n1"
 });
 
 test("Ctrl+Z takes back the latest change of the file, wherever the focus is", async () => {
-  const { page, errors } = await open("", CALM);
+  const { page, errors } = await open("#raft/calm", CALM);
   await newScenario(page);
   await field(page, "title").pressSequentially("Mine");
   const titled = await fileBecomes(page, /title = "Mine"/);
@@ -207,7 +207,7 @@ test("Ctrl+Z takes back the latest change of the file, wherever the focus is", a
 });
 
 test("times get their units, and no site stays empty", async () => {
-  const { page, errors } = await open("", CALM);
+  const { page, errors } = await open("#raft/calm", CALM);
   await newScenario(page);
   await page.locator('[data-fold="settings"] summary').click();
   await field(page, "config", "election-timeout").fill("200, 400");
@@ -221,7 +221,7 @@ test("times get their units, and no site stays empty", async () => {
 });
 
 test("the palette finds partition, loss and latency", async () => {
-  const { page, errors } = await open("", CALM);
+  const { page, errors } = await open("#raft/calm", CALM);
   await buildScenario(page, { protocol: "ping", nodes: { node: 4 }, sites: 2 });
   await stands(page, { nodes: "4" });
   for (const [words, id] of [["loss", "network-loss"], ["latency", "network-latency"], ["partition", "timeline-0-at"]]) {
@@ -234,7 +234,7 @@ test("the palette finds partition, loss and latency", async () => {
 });
 
 test("the gallery opens on an index, from which a protocol, a search or one button leads to the cards", async () => {
-  const { page, errors } = await open("", CALM);
+  const { page, errors } = await open("#raft/calm", CALM);
   await page.keyboard.press("g");
   const cards = () => page.locator("[data-scenario-card]").evaluateAll((all) => all.map((card) => card.dataset.scenarioCard));
   const entry = page.locator(".index section", { has: page.getByRole("heading", { name: "Consensus" }) }).locator('[data-protocol="paxos"]');

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, copyLink, faster, lab, play, pointAt, settled, stands, stop, useTool } from "./lab.mjs";
+import { becomes, changed, copyLink, faster, lab, play, pointAt, seed, settled, stands, started, stop, useTool } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -51,10 +51,56 @@ test("the laboratory opens with at most 35 controls, and a click on a node makes
   assert.deepEqual(errors, []);
 });
 
+test("a first scenario opens with one sentence and at most 15 controls, and the page remembers what was opened", async () => {
+  const { page, errors, url } = await open("", { reducedMotion: "reduce" });
+  const visit = async (scenario, wanted) => {
+    await page.goto(`${url}?${scenario}#${scenario}`);
+    await started(page);
+    await stands(page, { scenario, ...wanted });
+  };
+  // A diagram of clocks has no headline, so the line about the last event is its sentence.
+  for (const [scenario, lines] of [["vector-clock/intro", 1], ["paxos/intro", 0]]) {
+    await visit(scenario, { figureOnly: "" });
+    const names = await controls(page);
+    assert.ok(names.includes("Try to break it") && names.length <= 15, names.join(" | "));
+    assert.equal(await page.locator("[data-narration]").count(), lines);
+  }
+  assert.deepEqual(await violations(page), []);
+  await page.locator('[data-action="text"]').click();
+  await page.locator(".code-line").first().waitFor();
+  await visit("raft/intro", { left: "open", middle: "cluster" });
+  for (const panel of ["text", "diagram", "inspector"]) await page.locator(`[data-action="${panel}"]`).click();
+  await visit("paxos/intro", { left: "folded", middle: "both", right: "open" });
+  assert.deepEqual(errors, []);
+});
+
+test("on a phone, a tab opens a panel below the figure, and a button gives the room back", async () => {
+  const { page, errors } = await open("#paxos/intro", { viewport: { width: 390, height: 844 }, reducedMotion: "reduce" });
+  assert.deepEqual(await violations(page), []);
+  for (const [name, panel] of [["Text", ".text-panel"], ["Space-time", "#space-time"], ["Inspector", ".inspector"]]) {
+    await stands(page, { small: "none" });
+    await page.getByRole("tab", { name }).click();
+    await page.locator(panel).waitFor();
+    await page.getByRole("button", { name: "Only the cluster" }).click();
+  }
+  assert.deepEqual(errors, []);
+});
+
+test("a seed can be typed while the run plays", async () => {
+  const { page } = await open("#raft/calm");
+  await page.locator("#more").click();
+  await page.locator("#seed").selectText();
+  await page.keyboard.type("12");
+  await changed(page, () => {});
+  await page.keyboard.type("3\n");
+  await page.keyboard.press("Escape");
+  await becomes(() => seed(page), "123");
+});
+
 test("the picture has the room, a click in it moves nothing, and its menu leads to the inspector", async () => {
   const { page, errors } = await open("#raft/calm");
   await play(page, 150);
-  await page.locator(".inspector.folded").waitFor();
+  await page.locator(".inspector").waitFor({ state: "detached" });
   const before = await boxes(page);
   assert.ok(before[0].width * before[0].height > 0.45 * 1440 * 900, JSON.stringify(before));
   await clickNode(page);
@@ -71,7 +117,7 @@ test("the picture has the room, a click in it moves nothing, and its menu leads 
   await page.locator('[data-state="durable"]').waitFor();
   await becomes(() => page.locator(".actions button").allInnerTexts(), first.toSpliced(4, 1));
   await page.keyboard.press("Escape");
-  await page.locator(".inspector.folded").waitFor();
+  await page.locator(".inspector").waitFor({ state: "detached" });
   assert.deepEqual([await boxes(page), errors], [before, []]);
 });
 

@@ -22,7 +22,7 @@ function withOtherHash(link, hash) {
 
 for (const [locale, words] of sample([["en-US", /behaves differently/], ["zh-CN", /行为不同/]])) {
   test(`a link whose run came out differently says so, and plays all the same: ${locale}`, async () => {
-    const { page } = await open();
+    const { page } = await open("#raft/calm");
     const { hash, events } = await play(page, 30);
     await remarked(page, () => page.locator('[data-action="copy-link"]').click());
     const link = withOtherHash(await page.evaluate(() => location.hash.slice(1)), hash);

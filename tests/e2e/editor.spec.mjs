@@ -20,7 +20,7 @@ test("completions know all that the library exports, with its parameters", () =>
 
 test("a text area serves until the editor has come, which takes over its text, caret and focus after a composed word", async () => {
   const asked = [];
-  const { page, context, errors } = await open("", { reducedMotion: "reduce", route: ["**/editor.js", (request) => asked.push(request)] });
+  const { page, context, errors } = await open("#raft/calm", { reducedMotion: "reduce", route: ["**/editor.js", (request) => asked.push(request)] });
   await settled(page);
   assert.equal(asked.length, 0);
   await page.keyboard.press("7");

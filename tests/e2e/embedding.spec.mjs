@@ -16,7 +16,7 @@ async function host(t, address, attributes = "", headers = {}) {
   const frame = `<iframe src="${netsplit.url}${address}" width="640" height="420" ${attributes}></iframe>`;
   const html = `<input id="own" autofocus><div style="height: 1300px"></div>${frame}`;
   const notes = await serve(DIST, "/", (_, response) => response.writeHead(200, { "content-type": "text/html" }).end(html));
-  const opened = await openPage(browser, notes.url, { newcomer: true, permissions: ["clipboard-read"] });
+  const opened = await openPage(browser, notes.url, { permissions: ["clipboard-read"] });
   t.after(() => Promise.all([opened.context.close(), netsplit.close(), notes.close()]));
   return { ...opened, frame: opened.page.frameLocator("iframe") };
 }

@@ -103,7 +103,7 @@ test("an exploration finds the shortest way to a violation, which opens as a bra
 
 /** Opens a scenario file of two nodes with a script, and the panel of the search. */
 async function withScript(script, more = "") {
-  const opened = await open();
+  const opened = await open("#raft/calm");
   const { page } = opened;
   await page.keyboard.press("g");
   await page.getByRole("tab", { name: "Scenario file" }).click();

@@ -326,7 +326,7 @@ test("a replay that differs from the run gives no lines", () => {
 });
 
 test("a kill within a handler and a power cut are found, and the page plays and tells them alike", async () => {
-  const { page, errors } = await open("", { reducedMotion: "reduce" });
+  const { page, errors } = await open("#raft/calm", { reducedMotion: "reduce" });
   const answer = "reply(request, { id: count });";
   const write = (flush) => `fs.writeFileSync("count", String(count), { flush: ${flush} });`;
   for (const [handler, nemesis, told] of [

@@ -58,17 +58,16 @@ export async function started(page) {
 
 /**
  * Opens `url` in a fresh context and keeps what the page says and asks for. Options are Playwright's own for a context,
- * `block`: a glob of addresses that shall fail to load, `route`: such a glob and what answers, `newcomer`: somebody who has never been here, and `offline`: the
+ * `block`: a glob of addresses that shall fail to load, `route`: such a glob and what answers, and `offline`: the
  * page keeps itself for later.
  */
-export async function openPage(browser, url, { block, route, newcomer = false, offline = false, ...options } = {}) {
+export async function openPage(browser, url, { block, route, offline = false, ...options } = {}) {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, ...options });
   context.setDefaultTimeout(PATIENCE_MS);
   if (block) await context.route(block, (asked) => asked.abort());
   if (route) await context.route(...route);
   // Each test loads the page as the server has it, unless it is about the page without a network.
   if (!offline) await context.addInitScript(() => Object.defineProperty(navigator, "serviceWorker", { value: undefined }));
-  if (!newcomer) await context.addInitScript(() => localStorage.setItem("netsplit.visited", "yes"));
   const page = await context.newPage();
   if (SLOWER > 1) {
     const devtools = await context.newCDPSession(page);
@@ -268,10 +267,18 @@ export async function useTool(page, action) {
   await page.locator(".more .menu").waitFor({ state: "detached" });
 }
 
+/** The seed, as the menu of tools shows it. */
+export async function seed(page) {
+  await page.locator("#more").click();
+  const shown = await page.locator("#seed").inputValue();
+  await page.keyboard.press("Escape");
+  return shown;
+}
+
 /** Opens a tab of the inspector, which may be folded. */
 export async function openInspector(page, name) {
   await painted(page);
-  const folded = page.locator('[data-action="inspector"][aria-expanded="false"]');
+  const folded = page.locator('[data-action="inspector"][aria-pressed="false"]');
   if (await folded.count()) await folded.click();
   await page.locator(".inspector").getByRole("tab", { name }).click();
 }

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { GALLERY_FILE, codeOf, setCode } from "./editor.mjs";
-import { becomes, changed, faster, lab, remarked, run, sample, stands, stop, useTool } from "./lab.mjs";
+import { becomes, changed, faster, lab, remarked, run, sample, stands, stop, useTool, seed } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -16,18 +16,17 @@ const node = (page, name, condition) => page.locator(`[data-node="${name}"][data
 const tryOut = (page, nth) => changed(page, () => page.locator("[data-try]").nth(nth).click());
 
 test("the page opens on a running cluster and tells what happens", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   const { time } = await stands(page, { scenario: "raft/calm", playing: "true" });
   await becomes(() => run(page), (now) => now.time !== time);
   await becomes(() => page.locator("[data-try]").count(), 3);
-  await becomes(() => page.locator("[data-narration]").innerText(), (told) => told !== "");
+  await becomes(() => page.locator("[data-spoken]").innerText(), (told) => told !== "");
   assert.deepEqual(errors, []);
 });
 
 test("whoever asked for less motion starts the run by hand, whatever opens it", async () => {
-  const { page, errors } = await open("", { reducedMotion: "reduce" });
+  const { page, errors } = await open("#raft/calm", { reducedMotion: "reduce" });
   await stands(page, { scenario: "raft/calm", playing: "false", time: "0" });
-  await becomes(() => page.locator("[data-narration]").innerText(), /Press play/);
   assert.doesNotMatch(await page.locator(".to-try").innerText(), /Restart|Resume/, "nobody has crashed");
   await page.keyboard.press("g");
   await page.locator('[data-protocol="raft"]').click();
@@ -43,7 +42,7 @@ test("whoever asked for less motion starts the run by hand, whatever opens it", 
 });
 
 test("from the gallery to a running cluster", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   await page.locator('[data-action="gallery"]').click();
   await page.locator('[data-protocol="raft"]').click();
   await becomes(() => page.locator("[data-scenario-card]").count(), (count) => count >= 8, "eight scenarios at least");
@@ -55,7 +54,7 @@ test("from the gallery to a running cluster", async () => {
 });
 
 test("crash the leader and see a new one", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   await faster(page);
   const first = await leader(page);
   await page.locator("[data-try]").first().click();
@@ -66,7 +65,7 @@ test("crash the leader and see a new one", async () => {
 });
 
 test("a step back and forth leads to the very same hash", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   await faster(page);
   await leader(page);
   const seen = [await stop(page)];
@@ -84,7 +83,7 @@ test("a step back and forth leads to the very same hash", async () => {
 });
 
 test("a copied link opens as the very same run, verified", async () => {
-  const { page, context } = await open();
+  const { page, context } = await open("#raft/calm");
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await faster(page);
   const first = await leader(page);
@@ -103,7 +102,7 @@ test("a copied link opens as the very same run, verified", async () => {
 });
 
 test("reload, back and forward lose nothing", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   await faster(page);
   await leader(page);
   await stop(page);
@@ -121,7 +120,7 @@ test("reload, back and forward lose nothing", async () => {
 });
 
 test("what was done is undone", async () => {
-  const { page } = await open();
+  const { page } = await open("#raft/calm");
   await faster(page);
   const first = await leader(page);
   const { hash } = await stop(page);
@@ -133,7 +132,7 @@ test("what was done is undone", async () => {
 });
 
 test("everything that matters can be done from the keyboard", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   await stop(page);
   // The gallery, by its search field.
   await page.keyboard.press("g");
@@ -169,7 +168,7 @@ test("everything that matters can be done from the keyboard", async () => {
 });
 
 test("Tab reaches every part of the page, and what has the focus shows it", async () => {
-  const { page } = await open();
+  const { page } = await open("#raft/calm");
   await stop(page);
   const places = new Set();
   for (let presses = 0; presses < 60; presses += 1) {
@@ -186,7 +185,7 @@ test("Tab reaches every part of the page, and what has the focus shows it", asyn
 });
 
 test("a partition of gathered nodes, and healing it", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   await stop(page);
   await page.keyboard.press("1");
   for (const node of ["n1", "n2"]) await page.getByRole("checkbox", { name: `Gather ${node}` }).check();
@@ -198,7 +197,7 @@ test("a partition of gathered nodes, and healing it", async () => {
 });
 
 test("a click on a node offers what can be done with it", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   await stop(page);
   const box = await page.locator("#cluster").boundingBox();
   // Nodes stand where the drawing puts them: look for one with the pointer.
@@ -219,7 +218,7 @@ test("a click on a node offers what can be done with it", async () => {
 });
 
 test("a node loses its disk by the palette, and the run says so", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   await page.keyboard.press("Space");
   await page.keyboard.press("Control+k");
   await page.keyboard.type("n1: lose the disk");
@@ -231,7 +230,7 @@ test("a node loses its disk by the palette, and the run says so", async () => {
 });
 
 test("a form refuses in words what makes no sense, where it was written", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   await stop(page);
   await page.keyboard.press("Control+k");
   await page.keyboard.type("n1: slow disk");
@@ -247,7 +246,7 @@ test("a form refuses in words what makes no sense, where it was written", async 
 });
 
 test("whoever types on at once after asking for the palette loses no letter, however slow the machine", async () => {
-  const { context, page, errors } = await open();
+  const { context, page, errors } = await open("#raft/calm");
   await stop(page);
   const devtools = await context.newCDPSession(page);
   await devtools.send("Emulation.setCPUThrottlingRate", { rate: 8 });
@@ -306,7 +305,7 @@ for (const fragment of sample(MALFORMED, "#1AAAA", "#raft/no-such-scenario")) {
 }
 
 test("a scenario file with a mistake is refused with its line and column", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   await page.keyboard.press("g");
   await page.getByRole("tab", { name: "Scenario file" }).click();
   await becomes(() => codeOf(page, GALLERY_FILE), /protocol = "raft"/);
@@ -318,15 +317,15 @@ test("a scenario file with a mistake is refused with its line and column", async
   await page.keyboard.type("seed = 7");
   await page.locator("#gallery").getByRole("button", { name: "Run it", exact: true }).click();
   await page.locator("dialog[open]").waitFor({ state: "detached" });
-  await becomes(() => page.locator("#seed").inputValue(), "7");
+  await becomes(() => seed(page), "7");
   assert.deepEqual(errors, []);
 });
 
 test("the page speaks Chinese to those who do, and remembers the choice", async () => {
-  const { page, errors } = await open("", { locale: "zh-CN" });
+  const { page, errors } = await open("#raft/calm", { locale: "zh-CN" });
   await becomes(() => page.locator("html").getAttribute("lang"), "zh-Hans");
   await becomes(() => page.locator('[data-action="copy-link"]').innerText(), /复制链接/);
-  for (const told of ["[data-narration]", ".code-block h3", ".code-text"]) {
+  for (const told of ["[data-spoken]", ".code-block h3", ".code-text"]) {
     await becomes(() => page.locator(told).first().innerText(), /\p{Script=Han}/u, `${told} is in Chinese`);
   }
   await useTool(page, "language");
@@ -338,7 +337,7 @@ test("the page speaks Chinese to those who do, and remembers the choice", async 
 });
 
 test("on a telephone, tabs show what does not fit", async () => {
-  const { page, errors } = await open("", { viewport: { width: 390, height: 844 }, hasTouch: true });
+  const { page, errors } = await open("#raft/calm", { viewport: { width: 390, height: 844 }, hasTouch: true });
   const wide = await page.evaluate(() => document.documentElement.scrollWidth);
   assert.ok(wide <= 390, `the page is ${wide} pixels wide`);
   const tab = (name) => page.locator(".small-tabs").getByRole("tab", { name });

@@ -77,7 +77,7 @@ async function type(page, source, outcome) {
 const reason = async (page) => (await page.locator('[data-outcome="fails"], .failure-story').allInnerTexts()).join("\n");
 
 test("a student reads the task, fails, mends the node, and takes it to the next lab", async () => {
-  const { page, errors } = await open("", { newcomer: true, reducedMotion: "reduce" });
+  const { page, errors } = await open("", { reducedMotion: "reduce" });
   await page.getByRole("button", { name: "Open the labs" }).click();
   await page.locator('a.card[href="#lab/broadcast"]').click();
   await click(page, "hint");

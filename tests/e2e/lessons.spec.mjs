@@ -205,7 +205,7 @@ test("a request that fails stays in the address, until the reader does something
 });
 
 test("the gallery says that it found nothing only if no scenario, lesson or page of theory fits", async () => {
-  const { page } = await open();
+  const { page } = await open("#raft/calm");
   await page.keyboard.press("g");
   const nothing = page.locator("#gallery .empty");
   await page.locator(".gallery-search").fill("xyzzy");
@@ -248,53 +248,4 @@ test("a lesson that was left gives the run free, and one that was finished is ti
   await panel(page).waitFor({ state: "detached" });
   await page.locator("#text-page").waitFor();
   assert.deepEqual(errors, []);
-});
-
-test("the first screen shows the logs, and tells of a write and an election", async () => {
-  // A run that plays tells only the main one of its latest events. With reduced motion it stands still, and each step is told.
-  const { page, errors } = await open("", { newcomer: true, reducedMotion: "reduce" });
-  await page.evaluate(() => {
-    window.written = new Set();
-    const { fillText } = CanvasRenderingContext2D.prototype;
-    CanvasRenderingContext2D.prototype.fillText = function (text, ...rest) {
-      window.written.add(text).add(document.querySelector("[data-narration]").textContent);
-      fillText.call(this, text, ...rest);
-    };
-  });
-  const written = () => page.evaluate(() => [...window.written].join("\n"));
-  const told = () => page.locator("[data-narration]").textContent();
-  const stepUntil = async (look, wanted) => {
-    for (let steps = 0; !wanted.test(await look()); steps++) {
-      assert.ok(steps < 200, `never ${wanted}`);
-      await changed(page, () => page.keyboard.press("ArrowRight"));
-    }
-  };
-  assert.ok((await run(page)).time > 0, "it begins in the middle of a write");
-  await stepUntil(written, /^x=3$/m);
-  await page.locator('[data-action="welcome-try"]').click();
-  await page.locator(".board.space-time").waitFor();
-  await stepUntil(told, /asks the others for votes/);
-  await stepUntil(told, /it is the leader/);
-  for (const word of [/^down$/m, /^← committed$/m, /^voted for n\d$/m, /^term 2$/m]) await becomes(written, word);
-  assert.doesNotMatch(await written(), /\bk\d/);
-  await page.getByRole("button", { name: "Show everything" }).click();
-  await becomes(written, /^n\d leads term \d, with \d of 5 votes$/m);
-  assert.deepEqual(errors, []);
-});
-
-test("somebody who is new sees one thing to do, and all the rest when it is of use", async () => {
-  for (const options of [WIDE, { viewport: NARROW.viewport }]) {
-    const { page, errors, context } = await open("", { newcomer: true, ...options });
-    await page.locator('[data-welcome="first"]').waitFor();
-    assert.deepEqual(await violations(page), []);
-    assert.match(await page.locator(".welcome p").first().innerText(), /^Netsplit [^]*Raft/);
-    assert.equal(await page.locator(".inspector, .text-panel, .board.space-time").count(), 0);
-    await page.locator('[data-action="welcome-try"]').click();
-    await page.locator('[data-welcome="acted"]').waitFor();
-    await page.locator(".board.space-time").waitFor();
-    await page.getByRole("button", { name: "Show everything" }).click();
-    await page.locator(".text-panel").waitFor({ state: "attached" });
-    assert.deepEqual(errors, []);
-    await context.close();
-  }
 });

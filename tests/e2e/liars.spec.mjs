@@ -9,7 +9,7 @@ const { open } = lab();
 const node = (page, name, manner) => page.locator(`[data-node="${name}"][data-manner="${manner}"]`);
 
 test("a node becomes a liar by the palette, and undoing makes it honest", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   const { hash } = await stop(page);
   await page.keyboard.press("1");
   await node(page, "n2", "honest").waitFor();
@@ -27,7 +27,7 @@ test("a node becomes a liar by the palette, and undoing makes it honest", async 
 });
 
 test("the inspector offers every kind of lie, and honesty to liars only", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   await stop(page);
   await page.keyboard.press("1");
   await node(page, "n1", "honest").focus();
@@ -50,7 +50,7 @@ test("the inspector offers every kind of lie, and honesty to liars only", async 
 });
 
 test("a run with a liar is in its link", async () => {
-  const { page } = await open();
+  const { page } = await open("#raft/calm");
   await stop(page);
   const before = page.url();
   await page.keyboard.press("Control+k");

@@ -30,7 +30,7 @@ async function open(t, file, answer, options = {}) {
     return true;
   });
   t.after(() => server.close());
-  const opened = await openPage(browser, "about:blank", { newcomer: true, ...options });
+  const opened = await openPage(browser, "about:blank", { ...options });
   t.after(() => opened.context.close());
   if (options.clock) await opened.page.clock.install();
   await opened.page.goto(server.url + LINK, { waitUntil: "commit" });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { becomes, changed, faster, lab, remarked, run, stands, stop, useTool } from "./lab.mjs";
+import { becomes, changed, faster, lab, remarked, run, stands, stop, useTool, seed } from "./lab.mjs";
 
 const { open } = lab();
 const PHONE = { viewport: { width: 390, height: 844 } };
@@ -188,9 +188,9 @@ test("a bug that was switched on, or a new seed, is undone as well", async () =>
   const { page, errors } = await open("#raft/calm");
   const { hash } = await stop(page);
   await page.keyboard.press("n");
-  await becomes(() => page.locator("#seed").inputValue(), (seed) => seed !== "77");
+  await becomes(() => seed(page), (now) => now !== "77");
   await page.keyboard.press("Control+z");
-  await becomes(() => page.locator("#seed").inputValue(), "77");
+  await becomes(() => seed(page), "77");
   await stands(page, { hash });
   assert.deepEqual(errors, []);
 });
@@ -253,7 +253,7 @@ test("on a telephone the same bar stands under the cluster", async () => {
 });
 
 test("every key of the page's own can be pressed", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   for (const key of ["t", "t", "t", "q", "q", "d", "d", ".", ",", "0", "[", "[", "]", "]", "1", "2", "3", "p", "p", "e", "e"]) {
     await page.keyboard.press(key);
   }

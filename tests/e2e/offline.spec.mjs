@@ -43,7 +43,7 @@ async function visit(t, releases, headers = {}) {
     else if (body) response.writeHead(200, { "content-type": TYPES[extname(name) || ".html"], ...headers }).end(body);
     return Boolean(host.trouble || body);
   });
-  const { page, context } = await openPage(browser, "about:blank", { offline: true, newcomer: true });
+  const { page, context } = await openPage(browser, "about:blank", { offline: true });
   t.after(() => Promise.all([context.close(), server.close()]));
   const shows = async (path, digest) => {
     await page.goto("about:blank");

@@ -84,14 +84,14 @@ test("the cluster has a third of the window, also with an alarm, measures and br
   const diagram = await page.locator("#space-time").boundingBox();
   assert.ok(diagram.height >= 118, `an axis and six lanes do not fit into ${diagram.height} px`);
   await page.keyboard.press("]");
-  await page.locator(".inspector.folded").waitFor();
+  await page.locator(".inspector").waitFor({ state: "detached" });
   assert.ok((await area(page)) >= THIRD, JSON.stringify(await cluster(page)));
   assert.deepEqual(errors, []);
 });
 
 test("a lesson and a first visit give the cluster more than half of the window", async () => {
   for (const [fragment, part] of [["#lesson/split-brain", ".lesson"], ["", ".welcome"]]) {
-    const { page } = await open(fragment, { newcomer: true });
+    const { page } = await open(fragment);
     await page.locator(part).waitFor();
     assert.ok((await area(page)) > THIRD * 1.5, JSON.stringify(await cluster(page)));
   }

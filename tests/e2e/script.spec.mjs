@@ -12,7 +12,7 @@ const { open } = lab();
 const mistakes = (page) => page.locator(".editor-mistakes li").allInnerTexts();
 
 test("a protocol is written, runs at once, and travels in a link", async () => {
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   await page.keyboard.press("7");
   await becomes(() => codeOf(page), /on request call/);
   await setCode(page, "memory beats = 0\nshow beats\non start { start timer beat in 10ms }\n");

@@ -104,7 +104,7 @@ test("a bug that only the history shows ends red, and green once it is switched 
 
 /** Runs a scenario file to its end. */
 async function playFile(text) {
-  const opened = await open();
+  const opened = await open("#raft/calm");
   await newScenario(opened.page);
   await setCode(opened.page, text, BUILDER_FILE);
   await runBuilt(opened.page);
@@ -156,7 +156,7 @@ test("the badge of a recording is the verdict of its test", async () => {
     String.raw`(?<time>\S*) (?<event>.*)\n(?<host>\S*) (?<clock>{.*})` +
     '\n\n0.1s sends to n0: {"type":"init","msg_id":1}\nc1 {"c1":1}\n' +
     ending.map((text, nth) => `3s ${text}\nnetwork {"c1":1,"network":${nth + 1}}\n`).join("");
-  const { page, errors } = await open();
+  const { page, errors } = await open("#raft/calm");
   const cases = [
     [["verdict: all holds"], "ok", "The test has passed"],
     [["verdict: unknown: no operation succeeded"], "warn", "Verdict unknown"],

@@ -99,6 +99,6 @@ test("the list of events says who did what, by which rule, and what changed", as
 test("what happens is told from the first event on", async () => {
   const { page, errors } = await open("#device-coordinator/calm");
   await becomes(() => run(page), ({ events }) => Number(events) > 8);
-  assert.doesNotMatch(await page.locator("[data-narration]").innerText(), /Nothing has happened/);
+  assert.doesNotMatch(await page.locator("[data-spoken]").innerText(), /Nothing has happened/);
   assert.deepEqual(errors, []);
 });

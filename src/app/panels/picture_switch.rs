@@ -1,6 +1,7 @@
 //! The switch between the pictures of a run, and the protocol's own picture in words.
 
 use crate::app::actions::link;
+use crate::app::browser;
 use crate::app::handle::App;
 use crate::app::state::State;
 use netsplit_protocols::picture::{Body, PictureKind};
@@ -18,10 +19,10 @@ fn word(app: &App, kind: PictureKind) -> Words {
     if app.state().lab.is_logs(kind) { words("Logs", "日志") } else { kind.word() }
 }
 
-/// Whether the switch stands beside the picture. A lesson chooses its picture itself.
+/// Whether the switch stands beside the picture. The menu of tools has it everywhere.
 pub(super) fn is_shown(state: &State) -> bool {
     let is_arranged = state.ui.embedded || state.ui.presenting || state.ui.welcome || state.lesson.is_some();
-    !is_arranged && !state.is_figure_only() && state.lab.pictures().len() > 1
+    !is_arranged && !browser::is_small() && !state.is_figure_only() && state.lab.pictures().len() > 1
 }
 
 /// A button for each picture.

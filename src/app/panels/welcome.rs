@@ -36,8 +36,8 @@ pub(super) fn welcome(app: &App) -> Html {
             1,
             told!(
                 [rule],
-                "Raft's rules keep the data safe. What happens without the rule “{rule}”?",
-                "Raft 的规则保证数据安全。如果没有“{rule}”这条规则，会怎样？"
+                "Watch the others carry on. Is Raft also safe without its rule “{rule}”?",
+                "看，其他服务器会继续工作。没有“{rule}”这条规则，Raft 还安全吗？"
             ),
         ),
         Progress::Searching => (

@@ -1,0 +1,51 @@
+// The page without an address: three steps, and the ways to all protocols, lessons and labs.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { violations } from "./axe.mjs";
+import { becomes, changed, lab, play, run, stands, started } from "./lab.mjs";
+
+const { open } = lab();
+
+const step = (page, number) => page.locator(`.welcome[data-step="${number}"]`).waitFor();
+const headline = async (page) => (await page.locator("[data-picture-text] li").allTextContents())[0] ?? "";
+
+for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 }]) {
+  test(`at ${viewport.width} px, one key leads from a crash through a rule that is off to the story`, async () => {
+    const { page, errors } = await open("", { viewport, reducedMotion: "reduce" });
+    await step(page, 1);
+    assert.equal(await page.locator(".inspector, .text-panel, .board.space-time, [data-narration]").count(), 0);
+    assert.deepEqual(await violations(page), []);
+    await changed(page, () => page.getByRole("button", { name: "Crash the leader" }).press("Enter"));
+    await step(page, 2);
+    await becomes(() => headline(page), /^No leader/);
+    await page.keyboard.press("Enter");
+    await step(page, 3);
+    await becomes(() => headline(page), /^n\d and n\d both lead term \d$/);
+    assert.equal(await page.locator(".failure-story").count(), 0);
+    await page.keyboard.press("Enter");
+    await becomes(() => page.locator(".story-steps").textContent(), /crashes and restarts/);
+    assert.deepEqual(await violations(page), []);
+    await page.getByRole("button", { name: "Switch the rule on" }).click();
+    await page.locator('[data-outcome="holds"]').waitFor();
+    assert.deepEqual(errors, []);
+  });
+}
+
+test("a reload and Back lead to the front page again, which counts what there is", async () => {
+  const { page, errors, url } = await open("");
+  await play(page, Number((await run(page)).events) + 20);
+  assert.equal(page.url(), url);
+  await page.reload();
+  await started(page);
+  for (const name of ["37 protocols", "18 lessons", "10 labs"]) {
+    await page.getByRole("button", { name }).click();
+    await page.getByRole("dialog").waitFor();
+    await page.keyboard.press("Escape");
+  }
+  await page.evaluate(() => (location.hash = "#paxos/calm"));
+  await stands(page, { scenario: "paxos/calm", left: "open", middle: "both", welcome: undefined });
+  await page.goBack();
+  await step(page, 1);
+  assert.deepEqual(errors, []);
+});
