@@ -37,6 +37,14 @@ impl Point {
     pub(crate) fn along_curve(self, control: Point, end: Point, share: f64) -> Point {
         self.toward(control, share).toward(control.toward(end, share), share)
     }
+    /// Small boxes that cover the same curve.
+    pub(crate) fn boxes_along(self, control: Point, end: Point) -> impl Iterator<Item = Rect> {
+        let count = (self.distance(end) / 16.0).ceil() as u32;
+        (0..count).map(move |nth| {
+            let [from, to] = [nth, nth + 1].map(|it| self.along_curve(control, end, f64::from(it) / f64::from(count)));
+            Rect::between(from.min(to), from.max(to))
+        })
+    }
     /// The control point of a curve from here to `end`, `bend` pixels to the right of the straight way.
     pub(crate) fn control_toward(self, end: Point, bend: f64) -> Point {
         self.toward(end, 0.5).plus(end.minus(self).unit().right().times(bend))

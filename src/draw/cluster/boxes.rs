@@ -4,6 +4,7 @@ use super::cards::Form;
 use super::{ClusterView, Detail, Lane, typeset};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::wrong;
+use netsplit_protocols::Arrow;
 use netsplit_sim::NodeId;
 
 impl ClusterView {
@@ -31,14 +32,23 @@ impl ClusterView {
             None => Some(self.box_at(node, self.nodes.get(node.index())?.at)),
         }
     }
-    /// The box of the tag on a wrong node, if it has room.
-    pub(super) fn tag(&self, node: NodeId, word: &str) -> Option<Rect> {
-        let mut placed = self.scene.iter().chain([&self.footer.scene]).flat_map(|scene| &scene.tags);
-        let is_free = |rect| self.scene.as_ref().is_some_and(|scene| scene.is_free(rect));
-        match placed.find(|(owner, _)| *owner == node) {
-            Some((_, place)) => *place,
-            None => Some(wrong::place(self.rect(node)?, word, self.room().size.y, &is_free)),
+    /// Gives the tag of each wrong node a place that covers nothing, if there is one.
+    pub(super) fn place_tags(&mut self, obstacles: &[Rect]) {
+        self.tags.clear();
+        for (node, word) in &self.wrong {
+            let mut placed = self.scene.iter().chain([&self.footer.scene]).flat_map(|scene| &scene.tags);
+            let is_free = |rect: Rect| !obstacles.iter().chain(self.tags.iter().flatten()).any(|it| it.overlaps(rect));
+            let place = match placed.find(|(owner, _)| owner == node) {
+                Some((_, place)) => *place,
+                None => self.rect(*node).and_then(|rect| wrong::place(rect, word, self.room(), &is_free)),
+            };
+            self.tags.push(place);
         }
+    }
+    /// The lane of one of the protocol's arrows. Those of a loop bulge, so that two opposite ones form a ring.
+    pub(super) fn arrow_lane(&self, &Arrow { from, to, is_in_loop, .. }: &Arrow) -> Option<Lane> {
+        let bend = self.bend(from, to) + if is_in_loop { 70.0 } else { 0.0 };
+        Some(Lane::middle_line(self.port(from, to)?, self.port(to, from)?, bend))
     }
     /// The room that a node may fill, whatever it shows at the moment. A figure seldom fills its seat's width.
     pub(super) fn seat_of(&self, node: NodeId) -> Rect {
@@ -76,8 +86,11 @@ impl ClusterView {
     }
     /// After which share of its way a lane meets the break of a partition, if it does.
     pub(super) fn break_on(&self, lane: Lane) -> Option<f64> {
-        let side = |share: f64| self.sides.division.side_at(lane.at(share));
-        let start = side(0.0).filter(|start| self.scene.is_none() && side(1.0) != Some(*start))?;
+        let side = |share: f64| match &self.scene {
+            Some(scene) => Some(scene.breaks.partition_point(|[start, _]| start.y < lane.at(share).y) as u16),
+            None => self.sides.division.side_at(lane.at(share)),
+        };
+        let start = side(0.0).filter(|start| side(1.0) != Some(*start))?;
         (1..=40).map(|step| f64::from(step) / 40.0).find(|share| side(*share) != Some(start))
     }
 }

@@ -57,6 +57,10 @@ impl Lane {
     pub fn reversed(&self) -> Lane {
         Lane { start: self.end, control: self.control, end: self.start }
     }
+    /// Small boxes that cover it.
+    pub fn boxes(self) -> impl Iterator<Item = Rect> {
+        self.start.boxes_along(self.control, self.end)
+    }
     /// Its distance from a place.
     pub fn distance(&self, from: Point) -> f64 {
         let stretches = self.points().zip(self.points().skip(1));

@@ -41,6 +41,8 @@ fn logs_show_their_end_or_the_wrong_index_in_groups_and_without_overlaps() {
             tags: &[],
             nodes: &[],
             summaries: Vec::new(),
+            requests: Vec::new(),
+            partition,
             selected: None,
             picked: &[],
             symbols: &[],
@@ -49,7 +51,7 @@ fn logs_show_their_end_or_the_wrong_index_in_groups_and_without_overlaps() {
             has_caption: false,
         };
         let direction = &Direction::default();
-        let view = LogsView { logs: &logs, partition: &partition, direction, requests: Vec::new() };
+        let view = LogsView { logs: &logs, direction };
         for size in sizes {
             let scene = Scene::of_logs(&view, size, &setting);
             let index = wrong.unwrap_or(20 * u64::from(count - 1)).to_string();

@@ -1,4 +1,4 @@
-//! The crosses that lost messages leave: one on each lane, with their number. They are read from the trace, so a link and a
+//! The crosses that lost messages leave: with their number. They are read from the trace, so a link and a
 //! step back show them too.
 
 use super::captions::{Caption, Placer};
@@ -22,12 +22,14 @@ const RECENT: u32 = 1_000;
 /// The most crosses, and the most that say what was lost.
 const MOST: usize = 40;
 const MOST_NAMED: usize = 2;
+/// Crosses that would be nearer to each other than this become one, in pixels.
+const APART: f64 = 28.0;
 /// A message to a node that is down gets this share of its way.
 const AT_RECEIVER: f64 = 0.9;
 /// A label stands so far beside its lane that a pill can pass, in pixels: beside an upright lane, and below a level one.
 const ASIDE: (f64, f64) = (66.0, 36.0);
 
-/// The messages that were lost on one lane.
+/// The messages that one cross stands for: those of one lane, or in a scene those of one sender.
 pub struct Loss {
     /// The latest of them.
     id: MsgId,
@@ -106,8 +108,10 @@ impl ClusterView {
             lost.retain(|(id, _)| self.direction.shows_heartbeats() || !self.losses.contents[id].is_heartbeat);
         }
         lost.into_iter().for_each(|(id, message)| self.add_loss(id, message));
-        // The break of a partition says why messages are lost.
-        self.label_losses(glance, has_words && self.partition.is_empty(), obstacles);
+        // The break of a partition says why messages are lost, and a scene has its headline.
+        if self.scene.is_none() && self.partition.is_empty() {
+            self.label_losses(glance, has_words, obstacles);
+        }
     }
 
     fn losses_since(&self, glance: &Glance) -> Time {
@@ -120,15 +124,19 @@ impl ClusterView {
     }
 
     fn add_loss(&mut self, id: MsgId, message: MessageRow) {
-        let ends = |message: &MessageRow| (message.name.from, message.name.to);
-        if let Some(loss) = self.losses.all.iter_mut().find(|loss| ends(&loss.message) == ends(&message)) {
+        let Some(lane) = self.message_lane(message.name.from, message.name.to) else { return };
+        let share =
+            if message.fate == Fate::NobodyThere { AT_RECEIVER } else { self.break_on(lane).unwrap_or(doom(id)) };
+        let way = lane.until(share);
+        let shares_cross = |loss: &&mut Loss| {
+            let (one, other) = (loss.message.name, message.name);
+            (one.from == other.from && (one.to == other.to || self.scene.is_some()))
+                || loss.way.end.distance(way.end) < APART
+        };
+        if let Some(loss) = self.losses.all.iter_mut().find(shares_cross) {
             loss.count += 1;
-        } else if self.losses.all.len() < MOST
-            && let Some(lane) = self.message_lane(message.name.from, message.name.to)
-        {
-            let share =
-                if message.fate == Fate::NobodyThere { AT_RECEIVER } else { self.break_on(lane).unwrap_or(doom(id)) };
-            self.losses.all.push(Loss { id, message, count: 1, way: lane.until(share), label: None, is_named: false });
+        } else if self.losses.all.len() < MOST {
+            self.losses.all.push(Loss { id, message, count: 1, way, label: None, is_named: false });
         }
     }
 

@@ -127,6 +127,8 @@ pub struct ClusterView {
     footer: Footer,
     /// The nodes that were marked as wrong when the data was read.
     wrong: Vec<(NodeId, String)>,
+    /// The places of their tags.
+    tags: Vec<Option<Rect>>,
     caption: Option<netsplit_text::Bilingual>,
     /// What a lesson shows of the run.
     direction: Direction,
@@ -238,12 +240,9 @@ impl ClusterView {
         mail.spots.retain(|spot| !spot.has_arrived || !says_it || (is_at_event && self.size.x >= pills::NARROW));
         self.mail = mail;
         let room = self.room();
-        let mut obstacles: Vec<Rect> = match &self.scene {
-            Some(scene) => scene.labels().chain(self.ids().filter_map(|node| scene.rect(node))).collect(),
-            None if self.detail == Detail::Discs => Vec::new(),
-            None => self.obstacles(),
-        };
-        obstacles.extend(glance.now.wrong.iter().filter_map(|(node, word)| self.tag(*node, word)));
+        let mut obstacles = self.obstacles();
+        self.place_tags(&obstacles);
+        obstacles.extend(self.tags.iter().flatten());
         let labelled = match self.detail {
             _ if self.scene.as_ref().is_some_and(|scene| scene.has_pills && scene.has_short_pills) => Labelled::Values,
             _ if self.scene.as_ref().is_some_and(|scene| scene.has_pills) => Labelled::Samples,
@@ -255,8 +254,7 @@ impl ClusterView {
             Detail::Lines => Labelled::Chosen,
         };
         self.find_losses(glance, &obstacles);
-        obstacles
-            .extend(self.losses.all.iter().filter(|loss| loss.is_named).flat_map(|loss| &loss.label).map(|it| it.rect));
+        obstacles.extend(self.losses.all.iter().flat_map(|loss| &loss.label).map(|it| it.rect));
         self.pills.frame(glance, if self.editing { &[] } else { &self.mail.spots }, labelled, room, obstacles);
         moving
     }
@@ -337,9 +335,17 @@ impl ClusterView {
     fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.nodes.len() as u16).map(NodeId)
     }
-    /// What pills must not cover.
+    /// What no label may cover: nodes, words, values and the protocol's arrows.
     fn obstacles(&self) -> Vec<Rect> {
-        self.ids().filter_map(|node| self.rect(node)).chain(self.captions().map(|caption| caption.rect)).collect()
+        if let Some(scene) = &self.scene {
+            return [scene.obstacles(), scene.arrows()].concat();
+        }
+        if self.detail == Detail::Discs {
+            return Vec::new();
+        }
+        let arrows = self.arrows.iter().flat_map(|it| &it.all).filter_map(|it| self.arrow_lane(it));
+        let nodes = self.ids().filter_map(|node| self.rect(node));
+        nodes.chain(self.captions().map(|caption| caption.rect)).chain(arrows.flat_map(Lane::boxes)).collect()
     }
     fn captions(&self) -> impl Iterator<Item = &Caption> {
         self.areas.iter().map(|area| &area.caption).chain(&self.sides.captions).chain(&self.arrows_caption)

@@ -33,15 +33,10 @@ impl ClusterView {
         }
         let setting = Setting { past: Past::of(picture.as_ref(), glance), ..self.setting(glance) };
         let scene = match &logs {
-            Some(logs) => {
-                let partition = &Partition::of(glance.session);
-                let requests = self.cards.nodes.iter().map(NodeData::request).collect();
-                let view = LogsView { requests, logs, partition, direction: &self.direction };
-                Scene::of_logs(&view, self.room().size, &setting)
-            }
+            Some(logs) => Scene::of_logs(&LogsView { logs, direction: &self.direction }, self.room().size, &setting),
             None => Scene::of(picture.as_ref(), self.size, &setting),
         };
-        self.groups = if scene.grouped.is_empty() { Partition::default() } else { Partition::of(glance.session) };
+        self.groups = setting.partition;
         self.scene = Some(scene);
     }
 
@@ -53,6 +48,8 @@ impl ClusterView {
             tags: &glance.now.wrong,
             nodes: glance.now.nodes(),
             summaries: (0..self.nodes.len()).map(summary).collect(),
+            requests: self.cards.nodes.iter().map(NodeData::request).collect(),
+            partition: Partition::of(glance.session),
             selected: self.subject,
             picked: &self.picked,
             symbols: &self.symbols,

@@ -1,5 +1,5 @@
-//! The labels of messages in flight. Each is a pill with the message's name and content. It rides on its message, and gives
-//! way to nodes and to other pills.
+//! The labels of messages in flight. Each is a pill with the message's name and content. It travels beside its message, and gives
+//! way to nodes, arrows and other pills.
 //!
 //! A pill takes the nearest free place. If none is near, one message of a kind gets a pill further away, and the others
 //! stay markers. Where cards fill the whole canvas, all messages stay markers.
@@ -131,7 +131,12 @@ impl PillLayer {
                 pill.rect.middle = nearest_free(pill.rect.size, spot.at, reach, last, room, obstacles)?;
                 (is_chosen || self.pills.iter().all(|other| pill.is_in_order_with(other))).then_some(pill)
             };
-            let mut pill = placed(true, REACH, &obstacles).or_else(|| placed(false, REACH, &obstacles));
+            // Where there is room, it stands beside the ways of messages, which then stay in view as a whole.
+            let ways = wanted.iter().take(MOST).flat_map(|it| it.lane.until(it.reach).boxes());
+            let with_ways: Vec<Rect> = ways.map(|it| it.grown(CLEAR)).chain(obstacles.iter().copied()).collect();
+            let mut pill = placed(true, REACH / 2.0, &with_ways)
+                .or_else(|| placed(true, REACH, &obstacles))
+                .or_else(|| placed(false, REACH, &obstacles));
             // Whoever points at a message wants to read it, even if it covers something.
             if pill.is_none() && is_chosen {
                 pill = placed(true, REACH, &[]);
@@ -391,11 +396,17 @@ pub fn nearest_free(
     let (least, most) = (inner.corner(), inner.at(1.0, 1.0));
     let places =
         edges().flat_map(|a| edges().map(move |b| point(a.x.clamp(least.x, most.x), b.y.clamp(least.y, most.y))));
-    let free = places.filter(|at| reach.contains(*at) && !blocked.iter().any(|it| it.contains(*at)));
     // A pill is wide, so it still covers its message after a long way sideways.
     let away = |a: Point, b: Point| point((a.x - b.x) * 0.5, a.y - b.y).length();
     let cost = |at: &Point| away(*at, wanted) + last.map_or(0.0, |last| 0.6 * away(*at, last));
-    free.min_by(|a, b| cost(a).total_cmp(&cost(b)))
+    let mut best: Option<(Point, f64)> = None;
+    for at in places.filter(|at| reach.contains(*at)) {
+        let cost = cost(&at);
+        if best.is_none_or(|(_, least)| cost < least) && !blocked.iter().any(|it| it.contains(at)) {
+            best = Some((at, cost));
+        }
+    }
+    best.map(|(at, _)| at)
 }
 
 #[cfg(test)]

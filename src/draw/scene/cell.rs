@@ -1,4 +1,4 @@
-//! Lays out one cell of a grid, or a large entry of a pipeline: its content as large as it fits, and a line below.
+//! Lays out one cell of a grid, or a large entry of a pipeline: its content, and a line below.
 
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
@@ -13,6 +13,20 @@ use std::slice::from_ref;
 /// The room for a crown, and the height of a line of a wrapped text, in pixels.
 const CROWN: f64 = 18.0;
 const LINE: f64 = 15.0;
+
+/// The box in the middle of `slot` that a cell's text needs. A bar and a cell of several columns say something by their length.
+pub(super) fn fitted(cell: &Cell, slot: Rect, setting: &Setting) -> Rect {
+    let (main, rest) = cell.items.split_at(cell.items.len().min(1));
+    let width = |items: &[Item], font: Font| {
+        font.width(&setting.lang.pick(text(items, setting.names))).max(setting.phrase(items, f64::MAX).width)
+    };
+    let crown = if cell.emphasis == Emphasis::Leading { CROWN } else { 0.0 };
+    let needed = (width(main, Font::Caption) + crown).max(width(rest, Font::Small)) + 18.0;
+    let lines = 1 + usize::from(!rest.is_empty()) + usize::from(needed > slot.size.x + 10.0);
+    let has_length = cell.columns > 1 || matches!(main, [Item::Bar { .. }]);
+    let size = point(if has_length { slot.size.x } else { needed.max(44.0) }, LINE * lines as f64 + 16.0);
+    Rect { size: size.min(slot.size), ..slot }
+}
 
 pub(super) fn add(cell: &Cell, mut rect: Rect, is_down: bool, setting: &Setting, shapes: &mut Vec<Shape>) {
     let Some((main, rest)) = cell.items.split_first() else { return };
@@ -43,7 +57,7 @@ pub(super) fn add(cell: &Cell, mut rect: Rect, is_down: bool, setting: &Setting,
     }
 
     let width = rect.size.x - 4.0;
-    let at = rect.middle.plus(point(0.0, (rect.size.y / 5.0).clamp(HEIGHT / 2.0 - 1.0, 17.0)));
+    let at = rect.middle.plus(point(0.0, rect.size.y / 2.0 - HEIGHT / 2.0 - 2.0));
     let below = if has_more_values {
         // On a strong ground, only values can be read in their own look.
         let rest: Vec<Item> = rest.iter().filter(|item| fill == Colour::Well || is_value(item)).cloned().collect();
@@ -53,16 +67,15 @@ pub(super) fn add(cell: &Cell, mut rect: Rect, is_down: bool, setting: &Setting,
         let outcome = rest.last().filter(|item| matches!(item, Item::Yes(_))).map(from_ref);
         [rest].into_iter().chain(outcome).find_map(|items| {
             let line = setting.lang.pick(text(items, setting.names));
-            let font =
-                [Font::Name, Font::Small].into_iter().find(|font| !line.is_empty() && font.width(&line) <= width);
-            font.map(|font| Shape::text(line, at, Align::Middle, font, ink))
+            let fits = !line.is_empty() && Font::Small.width(&line) <= width;
+            fits.then(|| Shape::text(line, at, Align::Middle, Font::Small, ink))
         })
     };
-    let below = below.filter(|_| rect.size.y >= 2.0 * HEIGHT + 2.0);
+    let below = below.filter(|_| rect.size.y >= 2.0 * HEIGHT + 3.0);
     let room = match below {
         Some(_) => Rect {
-            middle: rect.middle.minus(point(0.0, HEIGHT / 2.0 + 1.0)),
-            size: point(width, (rect.size.y - HEIGHT).min(2.0 * (at.y - rect.middle.y) + 6.0)),
+            middle: rect.middle.minus(point(0.0, HEIGHT / 2.0 - 1.0)),
+            size: point(width, (rect.size.y - HEIGHT).min(2.0 * LINE + 4.0)),
         },
         None => Rect { size: point(width, rect.size.y), ..rect },
     };
@@ -76,7 +89,7 @@ pub(super) fn add(cell: &Cell, mut rect: Rect, is_down: bool, setting: &Setting,
     };
     let fonts: &[Font] = match main {
         Item::Note(_) => &[Font::Small],
-        Item::Value(_) | Item::Bar { .. } if room.size.y >= 25.0 => &[Font::Large, Font::Caption, Font::SmallStrong],
+        Item::Value(_) | Item::Bar { .. } if room.size.y >= 40.0 => &[Font::Large, Font::Caption, Font::SmallStrong],
         _ => &[Font::Caption, Font::SmallStrong],
     };
     write(&word, fonts, room, ink, cell.emphasis == Emphasis::Leading, shapes);

@@ -13,6 +13,7 @@ mod past;
 mod phases;
 mod pipeline;
 mod ring;
+mod rows;
 mod ruler;
 mod setting;
 mod shape;
@@ -61,8 +62,8 @@ pub(crate) struct Scene {
     pub targets: Vec<(NodeId, Rect)>,
     /// The place of the tag on a wrong node, if the layout decides that. Without a place it has only its outline.
     pub tags: Vec<(NodeId, Option<Rect>)>,
-    /// The nodes that stand with their side of a partition, and need no mark for that.
-    pub grouped: Vec<NodeId>,
+    /// The level breaks between the sides of a partition. Without them, a break goes round each node of the smaller sides.
+    pub breaks: Vec<[Point; 2]>,
 }
 
 /// A message in flight that a scene draws as an arrow.
@@ -86,7 +87,7 @@ impl OwnMessage {
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Seat {
     pub rect: Rect,
-    /// The text and the fill of a disc that stands for the node. Without one it has its symbol and its name.
+    /// Its text and its fill, if it has more than its name.
     pub disc: Option<(String, Option<Colour>)>,
 }
 
@@ -122,6 +123,10 @@ impl Scene {
 
     /// Seats nodes in rows at the bottom of `room`, each with its summary beside it. Returns the room that is left.
     pub fn seat_below(&mut self, nodes: &[NodeId], room: Rect, setting: &Setting) -> Rect {
+        self.seat_at_edge(nodes, false, room, setting)
+    }
+
+    fn seat_at_edge(&mut self, nodes: &[NodeId], is_top: bool, room: Rect, setting: &Setting) -> Rect {
         const SUMMARY: f64 = 110.0;
         const GAP: f64 = 8.0;
         let Some(widest) = nodes.iter().map(|node| setting.seat_size(*node).x).reduce(f64::max) else { return room };
@@ -132,7 +137,10 @@ impl Scene {
         let across = nodes.len().div_ceil(rows);
         let height = (SEAT + GAP).min(room.size.y / 3.0 / rows as f64);
         let cell = point((room.size.x / across as f64).min(widest + GAP + 1.6 * SUMMARY), height);
-        let corner = room.at(0.5, 1.0).minus(point(cell.x * across as f64 / 2.0, height * rows as f64));
+        let taken = height * rows as f64;
+        let corner = room
+            .at(0.5, 0.0)
+            .plus(point(-cell.x * across as f64 / 2.0, if is_top { 0.0 } else { room.size.y - taken }));
         for (nth, node) in nodes.iter().enumerate() {
             let left = corner.plus(point(cell.x * (nth % across) as f64, height * ((nth / across) as f64 + 0.5)));
             let size = point(setting.seat_size(*node).x.min(cell.x), SEAT.min(height * 0.9));
@@ -143,7 +151,8 @@ impl Scene {
                 self.shapes.push(Shape::phrase(phrase, left.plus(point(widest + GAP, 0.0)), Align::Start));
             }
         }
-        Rect::from_corner(room.corner(), room.size.minus(point(0.0, height * rows as f64 + GAP)))
+        let rest = room.below(taken + GAP);
+        if is_top { rest } else { Rect::from_corner(room.corner(), rest.size) }
     }
 
     /// The bend of the link from one node to another, to its right. Within a column it goes round the nodes between them.
@@ -174,6 +183,30 @@ impl Scene {
     /// Whether a box covers no label and no seat.
     pub fn is_free(&self, rect: Rect) -> bool {
         !self.labels().chain(self.seats.iter().flatten().map(|seat| seat.rect)).any(|taken| taken.overlaps(rect))
+    }
+
+    /// The boxes of its nodes, words and values.
+    pub fn obstacles(&self) -> Vec<Rect> {
+        let mut all: Vec<Rect> = self.labels().chain(self.seats.iter().flatten().map(|seat| seat.rect)).collect();
+        for shape in &self.shapes {
+            match *shape {
+                Shape::Value { rect, .. } => all.push(rect),
+                Shape::Crown { at, .. } => all.push(Rect { middle: at, size: point(12.0, 12.0) }),
+                _ => {}
+            }
+        }
+        all
+    }
+
+    /// Small boxes that cover its arrows.
+    pub fn arrows(&self) -> Vec<Rect> {
+        let mut all = Vec::new();
+        for shape in &self.shapes {
+            if let Shape::Curve { start, control, end, is_arrow: true, .. } = *shape {
+                all.extend(start.boxes_along(control, end));
+            }
+        }
+        all
     }
 
     /// Adds the first of some labels that covers nothing.

@@ -95,7 +95,6 @@ impl Scene {
                 Shape::Phrase { phrase, at } => phrase.paint(surface, palette, *at, 0.0),
                 Shape::Value { rect, tone, is_settled } => marks::value(surface, palette, *rect, *tone, *is_settled),
                 Shape::Lost { at } => marks::lost(surface, palette, [*at], 5.0),
-                Shape::Break { start, end } => marks::partition(surface, palette, *start, *end),
                 Shape::Person { at } => {
                     surface.context().begin_path();
                     signs::person(surface, *at, 7.0);

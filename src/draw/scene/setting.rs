@@ -8,7 +8,7 @@ use crate::draw::phrase::{Phrase, Typesetter};
 use netsplit_scenario::NodeNow;
 use netsplit_sim::card::{Item, Quorum, Row};
 use netsplit_sim::{Condition, NodeId};
-use netsplit_study::picture::internal::Symbol;
+use netsplit_study::picture::internal::{Partition, Symbol};
 
 /// The height of a node with its symbol, and its least width, in pixels.
 pub const SEAT: f64 = 44.0;
@@ -23,6 +23,9 @@ pub(crate) struct Setting<'a> {
     pub nodes: &'a [NodeNow],
     /// The row that says most about each node: for a client, its request or the answer.
     pub summaries: Vec<Option<&'a Row>>,
+    /// A client's request and its answer.
+    pub requests: Vec<Option<[&'a Row; 2]>>,
+    pub partition: Partition,
     /// The node that is selected.
     pub selected: Option<NodeId>,
     /// The quorums that the reader of a lesson picks. It is not by node.
@@ -52,6 +55,9 @@ impl Setting<'_> {
     pub fn is_down(&self, node: NodeId) -> bool {
         self.nodes.get(node.index()).is_some_and(|now| now.condition == Condition::Down && now.latest.is_some())
     }
+    pub fn is_client(&self, node: NodeId) -> bool {
+        self.symbols.get(node.index()) == Some(&Symbol::Person)
+    }
     /// The room that a node's symbol and name need.
     pub fn seat_size(&self, node: NodeId) -> Point {
         point((Font::Name.width(self.name(node)) + 14.0).clamp(SEAT, 2.5 * SEAT), SEAT)
@@ -76,6 +82,17 @@ impl Setting<'_> {
         }
         phrase.append(items);
         phrase
+    }
+    /// A client's request and the answer, as far as they fit into `room` pixels.
+    pub fn request_lines(&self, client: NodeId, room: f64) -> Vec<Phrase> {
+        let Some(Some([asked, answer])) = self.requests.get(client.index()) else {
+            return vec![self.summary(client, room)];
+        };
+        let mut request = self.phrase(&[Item::Note(asked.label.clone())], room);
+        let bare = self.phrase(&asked.items, room);
+        request.append(bare.clone());
+        let lines = [if request.width <= room { request } else { bare }, self.phrase(&answer.items, room)];
+        lines.into_iter().filter(|line| !line.is_cut).collect()
     }
     fn typesetter(&self) -> Typesetter<'_> {
         Typesetter { names: self.names, lang: self.lang }

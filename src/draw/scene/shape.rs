@@ -85,8 +85,6 @@ pub(crate) enum Shape {
     Value { rect: Rect, tone: usize, is_settled: bool },
     /// The cross where a message is lost.
     Lost { at: Point },
-    /// The break between two sides of a partition.
-    Break { start: Point, end: Point },
     /// The crown of a leader.
     Crown { at: Point, colour: Colour },
     /// The small symbol of a client.

@@ -1,13 +1,8 @@
 //! Paints the protocol's arrows between nodes, and their caption.
 
 use super::Painter;
-use crate::draw::cluster::Lane;
 use crate::draw::phrase::{first_value, tone};
 use crate::draw::signs;
-use netsplit_protocols::Arrow;
-
-/// How far the arrows of a loop bulge, in pixels at the control point. Two that are opposite then form a ring.
-const BULGE: f64 = 70.0;
 
 impl Painter<'_> {
     /// An arrow on a loop is red, and thicker.
@@ -18,7 +13,7 @@ impl Painter<'_> {
         let size = (self.view.node_size.y * 0.45).clamp(5.0, if arrows.all.len() > 24 { 8.0 } else { 14.0 });
         for (is_in_loop, ink, width) in [(false, usual, size / 5.5), (true, &self.palette.danger, size / 3.5)] {
             let those = arrows.all.iter().filter(|arrow| arrow.is_in_loop == is_in_loop);
-            let lanes: Vec<_> = those.filter_map(|arrow| self.arrow_lane(arrow)).collect();
+            let lanes: Vec<_> = those.filter_map(|arrow| self.view.arrow_lane(arrow)).collect();
             self.surface.context().begin_path();
             // The line ends within the head, which would otherwise lose its tip.
             lanes.iter().for_each(|it| self.add_lane(it.until(1.0 - 0.7 * size / it.start.distance(it.end).max(size))));
@@ -30,10 +25,5 @@ impl Painter<'_> {
         if let Some(caption) = &self.view.arrows_caption {
             self.caption(caption);
         }
-    }
-
-    fn arrow_lane(&self, &Arrow { from, to, is_in_loop, .. }: &Arrow) -> Option<Lane> {
-        let bend = self.view.bend(from, to) + if is_in_loop { BULGE } else { 0.0 };
-        Some(Lane::middle_line(self.view.port(from, to)?, self.view.port(to, from)?, bend))
     }
 }

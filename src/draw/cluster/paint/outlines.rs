@@ -91,10 +91,9 @@ impl Painter<'_> {
 
     /// Marks the nodes that a lesson or the story of a failure says are wrong.
     pub(super) fn wrong_nodes(&self) {
-        for (node, word) in &self.glance.now.wrong {
-            if let Some(rect) = self.view.rect(*node) {
-                wrong::paint(self.surface, self.palette, rect, word, self.view.tag(*node, word));
-            }
+        for ((node, word), tag) in self.view.wrong.iter().zip(&self.view.tags) {
+            self.view.outline(self.surface, *node, 3.5);
+            wrong::paint(self.surface, self.palette, word, *tag);
         }
     }
 

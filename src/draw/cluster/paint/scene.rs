@@ -5,10 +5,12 @@ use crate::draw::scene::Scene;
 use crate::draw::{Thing, marks};
 use netsplit_scenario::Selection;
 use netsplit_sim::NodeId;
+use netsplit_study::picture::internal::Symbol;
 
 impl Painter<'_> {
     pub(super) fn scene(&self, scene: &Scene) {
         scene.paint_shapes(self.surface, self.palette, false);
+        self.breaks(scene);
         self.cuts();
         if scene.messages.is_none() {
             self.streams();
@@ -17,11 +19,7 @@ impl Painter<'_> {
         self.marks();
         self.messages();
         scene.paint_shapes(self.surface, self.palette, true);
-        let sides = &self.glance.session.network().sides;
-        let size = |side: &&u16| sides.iter().filter(|other| other == side).count();
-        let largest = sides.iter().rev().max_by_key(size);
-        let is_divided = self.view.footer.servers.is_none();
-        self.seats(scene, &|node| is_divided && !scene.grouped.contains(&node) && sides.get(node.index()) != largest);
+        self.seats(scene);
         self.footer();
         for node in self.glance.group {
             self.view.outline(self.surface, *node, 5.0);
@@ -33,6 +31,22 @@ impl Painter<'_> {
         self.pills();
         self.scissors();
         self.wrong_nodes();
+    }
+
+    fn breaks(&self, scene: &Scene) {
+        for [start, end] in &scene.breaks {
+            marks::partition(self.surface, self.palette, *start, *end);
+        }
+        if !scene.breaks.is_empty() {
+            return;
+        }
+        let groups = &self.view.groups.groups;
+        let servers = |group: &&Vec<NodeId>| group.iter().filter(|node| self.symbol(**node) == Symbol::Plain).count();
+        let largest = groups.iter().rev().max_by_key(servers);
+        for rect in groups.iter().filter(|group| Some(*group) != largest).flatten().filter_map(|node| scene.rect(*node))
+        {
+            marks::partition_round(self.surface, self.palette, rect);
+        }
     }
 
     /// A ring round the scene's own message that is selected or pointed at.
@@ -51,16 +65,13 @@ impl Painter<'_> {
         let scene = &self.view.footer.scene;
         scene.paint_shapes(self.surface, self.palette, false);
         scene.paint_shapes(self.surface, self.palette, true);
-        self.seats(scene, &|_| false);
+        self.seats(scene);
     }
 
-    fn seats(&self, scene: &Scene, is_cut_off: &dyn Fn(NodeId) -> bool) {
+    fn seats(&self, scene: &Scene) {
         for (now, name) in self.glance.now.nodes().iter().zip(self.glance.names()) {
             let Some(Some(seat)) = scene.seats.get(now.id.index()) else { continue };
             seat.paint(self.surface, self.palette, now, name, self.symbol(now.id));
-            if is_cut_off(now.id) {
-                marks::partition_round(self.surface, self.palette, seat.rect);
-            }
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Lays out a grid: the nodes in a column at the left, and their cells beside them. Some items decide more than their own look:
+//! Lays out a grid: the nodes in a ring at the left, and their cells beside them. Some items decide more than their own look:
 //!
 //! - Heads such as `a` `to` `m` are ranges of keys (`ranges.rs`).
 //! - Two heads that end in votes are two sets of nodes (`sets.rs`).
@@ -10,98 +10,133 @@
 mod ranges;
 mod sets;
 
+use super::rows::{CLIENT, indent, strips};
 use super::{Colour, Pen, Scene, Setting, Shape, cell};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::surface::Align;
+use crate::draw::wording::{Term, say};
 use netsplit_protocols::picture::{Cell, Grid};
-use netsplit_sim::card::{Item, text, words};
-use netsplit_sim::{Bilingual, told};
+use netsplit_sim::card::{Item, text};
+use netsplit_sim::{Bilingual, NodeId, told};
 
 /// The width of all columns together, and the height of a row, where there is room. All lengths are in pixels.
-const LARGEST: Point = point(760.0, 140.0);
-/// The largest box in one column.
-const BOX: Point = point(230.0, 80.0);
+const LARGEST: Point = point(480.0, 130.0);
+/// The least and the greatest width of the ring of nodes, which their messages cross.
+const RING: (f64, f64) = (76.0, 340.0);
 /// A column is at least so wide before earlier ones are left out.
-const NARROWEST: f64 = 72.0;
-/// The height of the title and of the heads of the columns.
+const NARROWEST: f64 = 68.0;
+/// The height of the title and of the heads of the columns, and the greatest height of a row's background.
 const HEAD: f64 = 22.0;
-/// The distance between a node and its cells.
-const GAP: f64 = 10.0;
-/// From this width on, the messages beside the nodes have labels.
-const WIDE: f64 = 760.0;
+const BAND: f64 = 60.0;
+/// From this width on, clients stand beside the nodes.
+const WIDE: f64 = 700.0;
 
 pub(super) fn lay_out(grid: &Grid, room: Rect, setting: &Setting, scene: &mut Scene) {
     let rows: Vec<_> = grid.rows.iter().filter(|(node, _)| setting.shows(*node)).collect();
-    let room = scene.seat_below(&setting.shown(|node| rows.iter().all(|row| row.0 != node)), room, setting);
-    let Some(seat) = rows.iter().map(|(node, _)| setting.seat_size(*node).x).reduce(f64::max) else { return };
-    (scene.has_pills, scene.has_short_pills) = (room.size.x >= WIDE, true);
-    if let Some(ranges) = ranges::of(grid) {
-        return ranges::lay_out(&ranges, &rows, room, setting, scene);
-    }
-    if let Some(sets) = sets::of(grid) {
+    let servers: Vec<NodeId> = rows.iter().map(|row| row.0).collect();
+    let mut clients = setting.shown(|node| !servers.contains(&node));
+    (scene.has_pills, scene.has_short_pills) = (room.size.x >= WIDE || rows.len() <= 4, true);
+    if let Some(sets) = sets::of(grid).filter(|_| !rows.is_empty()) {
+        let room = scene.seat_below(&clients, room, setting);
         return sets::lay_out(&sets, &rows, room, setting, scene);
     }
-    scene.gutter = if scene.has_pills { 110.0 } else { room.size.x * 0.045 };
-    let left = 1.33 * scene.gutter + seat + GAP;
+    let is_beside = room.size.x >= WIDE
+        && !clients.is_empty()
+        && clients.iter().all(|node| setting.is_client(*node))
+        && CLIENT.y * clients.len() as f64 <= room.size.y - 2.0 * HEAD;
+    let others = if is_beside { Vec::new() } else { std::mem::take(&mut clients) };
+    let room = scene.seat_around(&others, &servers, room, setting);
+    let beside = if is_beside { 1.4 * CLIENT.x } else { 0.0 };
 
-    // The width does not depend on the columns, so the nodes stay when another one comes.
-    let width = (room.size.x - left).min(LARGEST.x);
-    let has_frames = grid.columns.iter().any(|head| frame_name(head).is_some());
-    let of_nodes = grid.columns.iter().rev().take_while(|head| matches!(head[..], [Item::Node(_)])).count();
-    let shows_all = has_frames || of_nodes > 0;
+    // The widths do not depend on columns that come and go, so the nodes stay.
+    let shows_all = has_frames(&grid.columns) || node_columns(&grid.columns) > 0;
+    let needed = NARROWEST * if shows_all { grid.columns.len() as f64 } else { 4.0 };
+    let free = room.size.x - beside;
+    let ring = (0.4 * free).min(free - needed).clamp(RING.0, RING.1);
+    let width = (free - ring).min(LARGEST.x.max(needed));
+    let height = (room.size.y - 2.0 * HEAD).min(LARGEST.y * rows.len() as f64);
+    let body = Rect { middle: room.below(2.0 * HEAD).middle, size: point(beside + ring + width, height) };
     let fitting = if shows_all { usize::MAX } else { ((width / NARROWEST) as usize).max(1) };
-    let places = grid.columns.len().clamp(1, fitting);
-    let first = grid.columns.len().saturating_sub(places);
-    let cell = point(width / places as f64, ((room.size.y - 2.0 * HEAD) / rows.len() as f64).min(LARGEST.y));
-    let size = point(left + width, 2.0 * HEAD + cell.y * rows.len() as f64);
-    let corner = Rect { middle: room.middle, size }.corner().plus(point(left, 2.0 * HEAD));
-    let gap = point((cell.x * cell.x / 1_200.0).max(cell.x - BOX.x), (cell.y * cell.y / 450.0).max(cell.y - BOX.y));
-    let gap = point(gap.x.max(cell.x / 12.0), gap.y.max(cell.y / 12.0));
-    let rect = |row: usize, column: usize, columns: usize| {
-        let at = corner.plus(point(cell.x * column as f64, cell.y * row as f64));
-        let whole = Rect::from_corner(at, point(cell.x * columns as f64, cell.y));
-        Rect { size: whole.size.minus(gap), ..whole }
-    };
+    let first = grid.columns.len().saturating_sub(fitting);
+    let band = (0.92 * height / rows.len().max(1) as f64).min(BAND);
+    let mut all_cells: Option<Rect> = None;
+    for (nth, ((node, cells), strip)) in rows.iter().copied().zip(strips(body, rows.len())).enumerate() {
+        let size = setting.seat_size(*node).min(point(ring, 0.9 * band));
+        let outer = (size.x + band - size.y).min(ring);
+        let left = strip.at(0.0, 0.5).plus(point(beside + (ring - outer) * indent(nth, rows.len()), 0.0));
+        let end = strip.at(1.0, 0.5).plus(point(0.0, band / 2.0));
+        scene.seat(*node, Rect { middle: left.plus(point(outer / 2.0, 0.0)), size });
+        scene.band(
+            Rect::between(left.minus(point(0.0, band / 2.0)), end),
+            (!setting.is_down(*node)).then_some(Colour::Well),
+        );
+        let row = Rect::between(end.minus(point(width, band)), end);
+        add_row(*node, cells, (&grid.columns, first), row, setting, scene);
+        all_cells = Some(row.union(all_cells.unwrap_or(row)));
+    }
+    if let Some(cells) = all_cells {
+        add_heads(&grid.title, &grid.columns[first..], cells, room, setting, scene);
+    }
+    scene.seat_clients(&clients, &servers, Rect::from_corner(body.corner(), point(beside, height)), setting);
+    scene.divide(&servers, body, setting);
+}
 
-    let body = Rect::between(point(corner.x, rect(0, 0, 1).corner().y), corner.plus(point(width, size.y - 2.0 * HEAD)));
-    if has_frames {
-        add_frames(&grid.columns, body, room, setting, scene);
+/// The cells of a node from the column `first` on, and the arrows between them.
+fn add_row(
+    node: NodeId,
+    cells: &[Cell],
+    (heads, first): (&[Vec<Item>], usize),
+    row: Rect,
+    setting: &Setting,
+    scene: &mut Scene,
+) {
+    if setting.is_down(node) && cells.iter().all(|cell| cell.items.is_empty()) && row.size.y >= 14.0 {
+        let down = say(setting.lang, Term::Down).to_owned();
+        scene.shapes.push(Shape::text(down, row.at(0.02, 0.5), Align::Start, Font::SmallStrong, Colour::Danger));
+    }
+    let share = |column: usize| (column - first) as f64 / (heads.len() - first) as f64;
+    let (mut end, mut placed) = (0, Vec::new());
+    for cell in cells {
+        let start = first.max(end);
+        end = (end + cell.columns).min(heads.len());
+        if end > start && !cell.items.is_empty() {
+            let slot = Rect::between(row.at(share(start), 0.0), row.at(share(end), 1.0));
+            let rect = cell::fitted(cell, Rect { size: slot.size.times(0.93), ..slot }, setting);
+            cell::add(cell, rect, setting.is_down(node), setting, &mut scene.shapes);
+            placed.push(Placed { cell, head: &heads[start], rect });
+        }
+    }
+    scene.shapes.extend(placed.iter().filter_map(|from| arrow(from, &placed)));
+}
+
+/// The title or the frames, and the heads. `body` is the box of all cells.
+fn add_heads(verb: &Bilingual, heads: &[Vec<Item>], body: Rect, room: Rect, setting: &Setting, scene: &mut Scene) {
+    let count = heads.len().max(1) as f64;
+    if has_frames(heads) {
+        add_frames(heads, body, room, setting, scene);
     } else {
-        let before = if of_nodes > 0 { places - of_nodes } else { 0 };
-        let titled = Rect::between(body.at(before as f64 / places as f64, 0.0), body.at(1.0, 1.0));
+        let before = if node_columns(heads) > 0 { heads.len() - node_columns(heads) } else { 0 };
+        let titled = Rect::between(body.at(before as f64 / count, 0.0), body.at(1.0, 1.0));
         if before > 0 {
             let top = titled.corner().minus(point(0.0, 2.0 * HEAD));
             scene.shapes.push(Shape::line(top, titled.at(0.0, 1.0), Pen::solid(Colour::StrongLine, 1.0)));
         }
-        scene.shapes.push(title(&grid.title, titled, setting));
+        scene.shapes.push(title(verb, titled, setting));
     }
-    for (column, head) in grid.columns[first..].iter().enumerate() {
-        let at = rect(0, column, 1).at(0.5, 0.0).minus(point(0.0, 0.7 * HEAD));
-        scene.shapes.extend(column_head(head, at, cell.x - 2.0, setting));
+    for (column, head) in heads.iter().enumerate() {
+        let at = body.at((column as f64 + 0.5) / count, 0.0).minus(point(0.0, 0.7 * HEAD));
+        scene.shapes.extend(column_head(head, at, body.size.x / count - 2.0, setting));
     }
-    let mut arrows = Vec::new();
-    for (row, (node, cells)) in rows.into_iter().enumerate() {
-        let whole = rect(row, 0, places);
-        let middle = point(corner.x - GAP - seat / 2.0, whole.middle.y);
-        scene.seat(*node, Rect { middle, size: point(seat, setting.seat_size(*node).y.min(whole.size.y)) });
-        if setting.is_down(*node) && cells.iter().all(|cell| cell.items.is_empty()) && cell.y >= 14.0 {
-            let down = setting.lang.of(words("crashed", "已崩溃")).to_owned();
-            scene.shapes.push(Shape::text(down, point(corner.x, middle.y), Align::Start, Font::Small, Colour::Muted));
-        }
-        let (mut end, mut placed) = (0, Vec::new());
-        for cell in cells {
-            let start = first.max(end);
-            end = (end + cell.columns).min(grid.columns.len());
-            if end > start && !cell.items.is_empty() {
-                let rect = rect(row, start - first, end - start);
-                cell::add(cell, rect, setting.is_down(*node), setting, &mut scene.shapes);
-                placed.push(Placed { cell, head: &grid.columns[start], rect });
-            }
-        }
-        arrows.extend(placed.iter().filter_map(|from| arrow(from, &placed, gap)));
-    }
-    scene.shapes.extend(arrows);
+}
+
+fn has_frames(heads: &[Vec<Item>]) -> bool {
+    heads.iter().any(|head| frame_name(head).is_some())
+}
+
+/// How many of the last heads are nodes.
+fn node_columns(heads: &[Vec<Item>]) -> usize {
+    heads.iter().rev().take_while(|head| matches!(head[..], [Item::Node(_)])).count()
 }
 
 /// The title is a verb. With a subject, the heads below complete its sentence.
@@ -121,7 +156,7 @@ struct Placed<'a> {
 }
 
 /// The arrow to the cell that a cell names: straight across a wide gap, or else in a curve below the row.
-fn arrow(from: &Placed, row: &[Placed], gap: Point) -> Option<Shape> {
+fn arrow(from: &Placed, row: &[Placed]) -> Option<Shape> {
     let named =
         from.cell.items.iter().find_map(|item| if let [_, .., last] = item.parts() { Some(last) } else { None })?;
     let is_named = |item: &Item| match (item, named) {
@@ -131,12 +166,13 @@ fn arrow(from: &Placed, row: &[Placed], gap: Point) -> Option<Shape> {
         _ => item == named,
     };
     let to = row.iter().find(|it| it.rect != from.rect && it.head.iter().chain(&it.cell.items).any(is_named))?;
-    let (from, to, pen) = (from.rect, to.rect, Pen::solid(Colour::Text, (from.rect.size.y / 24.0).clamp(1.5, 3.0)));
-    if (28.0..gap.x + 1.0).contains(&from.gap(to).x) {
+    let (from, to, pen) = (from.rect, to.rect, Pen::solid(Colour::Text, 1.5));
+    let are_neighbours = row.iter().filter(|it| it.rect.overlaps(from.union(to))).count() == 2;
+    if are_neighbours && from.gap(to).x >= 16.0 {
         return Some(Shape::arrow(from.edge_toward(to.middle), to.grown(2.0).edge_toward(from.middle), pen));
     }
-    let (start, end) = (from.at(0.5, 1.0), to.at(0.5, 1.0).minus(point(0.0, 3.0)));
-    let control = start.toward(end, 0.7).plus(point(0.0, (1.4 * gap.y).min(50.0)));
+    let (start, end) = (from.at(0.5, 1.0), to.at(0.5, 1.0));
+    let control = start.toward(end, 0.7).plus(point(0.0, 0.6 * from.size.y));
     Some(Shape::Curve { start, control, end, pen, is_arrow: true })
 }
 
@@ -151,8 +187,9 @@ fn add_frames(heads: &[Vec<Item>], body: Rect, room: Rect, setting: &Setting, sc
         let start = end;
         end += columns.len() as f64 / heads.len() as f64;
         let Some(name) = frame_name(&columns[0]) else { continue };
-        let rect = Rect::between(body.at(start, 0.0).minus(point(0.0, 1.3 * HEAD)), body.at(end, 1.0));
-        scene.shapes.push(Shape::Box { rect, corner: 10.0, fill: None, pen: Some(Pen::solid(Colour::Accent, 2.0)) });
+        let rect =
+            Rect::between(body.at(start, 0.0).minus(point(0.0, 1.3 * HEAD)), body.at(end, 1.0).plus(point(0.0, 5.0)));
+        scene.shapes.push(Shape::Box { rect, corner: 10.0, fill: None, pen: Some(Pen::solid(Colour::Accent, 1.5)) });
         let name = Font::Name.shortened(setting.lang.either(name), room.size.x);
         let half = Font::Name.width(&name) / 2.0;
         let at = point(rect.middle.x.min(room.at(1.0, 0.0).x - half).max(half), rect.corner().y - 11.0);

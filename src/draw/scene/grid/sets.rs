@@ -41,8 +41,10 @@ pub(super) fn lay_out(
     scene: &mut Scene,
 ) {
     let count = rows.len() as f64;
-    let size = point(room.size.x.min(250.0 * count), (room.size.y - 2.0 * (NAME + REACH)).clamp(SEAT, 200.0));
-    let (band, margin) = (Rect { middle: room.middle, size }, size.x / count * 0.03);
+    let size = point(room.size.x.min(250.0 * count), (room.size.y - 2.0 * (NAME + REACH)).clamp(SEAT, 150.0));
+    // Most of the spare room goes to the messages of the clients below.
+    let spare = (room.size.y - size.y - 2.0 * (NAME + REACH)).max(0.0);
+    let (band, margin) = (Rect { middle: room.middle.minus(point(0.0, spare / 3.0)), size }, size.x / count * 0.03);
     let place = |nth: usize| {
         Rect::between(band.at(nth as f64 / count, 0.0), band.at((nth + 1) as f64 / count, 1.0)).grown(-margin)
     };
@@ -81,7 +83,8 @@ pub(super) fn lay_out(
         scene.seat(*node, Rect { middle: rect.at(0.5, 0.79), size });
         if let Some(first) = cells.first() {
             let size = point((rect.size.x - 8.0).clamp(0.0, 150.0), 0.36 * rect.size.y);
-            cell::add(first, Rect { middle: rect.at(0.5, 0.41), size }, false, setting, &mut scene.shapes);
+            let slot = Rect { middle: rect.at(0.5, 0.41), size };
+            cell::add(first, cell::fitted(first, slot, setting), false, setting, &mut scene.shapes);
         }
         // Messages between two nodes pass below those that stand between them.
         for (other, (to, _)) in rows.iter().enumerate().filter(|(other, _)| other.abs_diff(nth) > 1) {
@@ -96,7 +99,7 @@ impl Set<'_> {
     fn add_name(&self, (x, y): (f64, f64), colour: Colour, room: Rect, setting: &Setting, scene: &mut Scene) {
         let (name, count, needed) =
             (setting.lang.pick(text(self.name, setting.names)), self.members.len(), self.needed);
-        let font = if Font::Large.width(&name) <= 0.5 * room.size.x { Font::Large } else { Font::Caption };
+        let font = Font::Caption;
         let count = setting.lang.pick(told!("{count} did, {needed} needed", "已有 {count} 个，需要 {needed} 个"));
         let name = font.shortened(&name, room.size.x);
         let half = font.width(&name).max(Font::Name.width(&count)) / 2.0;

@@ -131,7 +131,6 @@ impl Table<'_> {
         let is_behind = last < first
             && wrong != Some(first)
             && (last > 0 || !self.is_ring || (first > 1 && !self.view.logs.has_slots));
-        let overwritten = self.overwritten(row, y);
         for index in self.window.clone().filter(|index| *index > row.compacted && !is_behind) {
             let rect = self.rect(index, y);
             match row.entry(index) {
@@ -141,13 +140,10 @@ impl Table<'_> {
                     self.add(Shape::filled(rect, 6.0, Colour::PaleTone(0)));
                     self.write("…", (rect.middle, Align::Middle), rect.size.x, Font::Small, Colour::Muted);
                 }
-                None if self.is_ring && overwritten.as_ref().is_none_or(|(_, it)| !it.overlaps(rect)) => {
-                    self.add(Shape::Box { rect, corner: 6.0, fill: None, pen: Some(Pen::solid(Colour::Line, 1.0)) })
-                }
                 None => {}
             }
         }
-        if let Some((phrase, rect)) = overwritten {
+        if let Some((phrase, rect)) = self.overwritten(row, y) {
             self.add(Shape::phrase(phrase, rect.middle, Align::Middle));
         }
         let filled = self.window.clone().filter(|index| *index <= last.max(wrong.unwrap_or(0))).count();

@@ -8,15 +8,15 @@ mod entries;
 mod legend;
 mod nodes;
 
-use super::{Colour, Pen, Scene, Setting, Shape};
+use super::rows::CLIENT;
+use super::{Colour, Scene, Setting, Shape};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::surface::Align;
 use crate::draw::wrong;
-use netsplit_sim::card::Row;
 use netsplit_sim::{NodeId, Prominence, told};
 use netsplit_study::lesson::internal::Direction;
-use netsplit_study::picture::internal::{LogRow, Logs, Partition};
+use netsplit_study::picture::internal::{LogRow, Logs};
 use netsplit_text::internal::SharedSort;
 use std::ops::Range;
 
@@ -28,17 +28,12 @@ const LINE: f64 = 14.0;
 const HEAD: f64 = 18.0;
 /// The least height of a row in a ring, and the greatest.
 const RING_ROW: (f64, f64) = (34.0, 84.0);
-/// The room for a client beside the ring.
-const CLIENT: Point = point(92.0, 96.0);
 const GAP: f64 = 6.0;
 
 /// The logs, and what else their picture shows.
 pub(crate) struct LogsView<'a> {
     pub logs: &'a Logs,
-    pub partition: &'a Partition,
     pub direction: &'a Direction,
-    /// By node, a client's request and its answer.
-    pub requests: Vec<Option<[&'a Row; 2]>>,
 }
 
 impl Scene {
@@ -56,10 +51,11 @@ impl Scene {
         }
         let mut rows: Vec<&LogRow> = logs.rows.iter().filter(|row| setting.shows(row.node)).collect();
         // A test has many partitions, so there the sides move together for each.
-        rows.shared_sort_by_key(|row| view.partition.side(row.node).filter(|_| !is_built_in));
+        rows.shared_sort_by_key(|row| setting.partition.side(row.node).filter(|_| !is_built_in));
+        let servers: Vec<NodeId> = rows.iter().map(|row| row.node).collect();
         let mut clients = setting.shown(|node| logs.rows.iter().all(|row| row.node != node));
         if !is_built_in || room.size.x < WIDE.0 || CLIENT.y * clients.len() as f64 > room.size.y - 2.0 * HEAD {
-            room = scene.seat_below(&std::mem::take(&mut clients), room, setting);
+            room = scene.seat_around(&std::mem::take(&mut clients), &servers, room, setting);
         }
         let mut table = Table::new(view, &rows, !clients.is_empty(), room, setting, scene);
         table.choose_window();
@@ -67,7 +63,9 @@ impl Scene {
             table.seat(row, nth);
             table.band(row, table.y(nth));
         }
-        table.seat_clients(&clients);
+        let column = Rect::from_corner(table.body.corner(), point(CLIENT.x - 2.0, table.body.size.y));
+        table.scene.seat_clients(&clients, &servers, column, setting);
+        table.scene.divide(&servers, table.body, setting);
         for (nth, row) in rows.iter().enumerate() {
             table.signs(row);
             table.heading(row, table.y(nth));
@@ -126,7 +124,7 @@ impl<'a> Table<'a> {
             false if rows.iter().any(|row| row.term.is_some()) => either(120.0, 96.0),
             false => 76.0,
         };
-        scene.gutter = if is_ring { 0.0 } else { either(28.0, 17.0) };
+        scene.gutter = if is_ring { 0.0 } else { either(56.0, 17.0) };
         let seats = match is_ring {
             true if has_entries => ((room.size.x - clients - 140.0) * 0.28).clamp(78.0, 300.0),
             true => (room.size.x - clients - heading - GAP).min(400.0),
@@ -188,41 +186,19 @@ impl<'a> Table<'a> {
         }
     }
 
-    /// The background that joins a node to its log. It is hollow if the node does not run.
     fn band(&mut self, row: &LogRow, y: f64) {
         let Some(seat) = self.scene.rect(row.node).filter(|_| self.is_ring) else { return };
         let half = self.band_height() / 2.0;
         let right = self.data.unwrap_or(self.body.at(1.0, 0.0).x);
-        let rect = Rect::between(point(seat.middle.x, y - half), point(right, y + half));
+        let rect = Rect::between(point((seat.middle.x - half).max(self.nodes), y - half), point(right, y + half));
         let fill = if row.prominence == Prominence::Leading { Colour::PaleTone(2) } else { Colour::Well };
-        if row.fault.is_some() {
-            return self.add(Shape::Box { rect, corner: 8.0, fill: None, pen: Some(Pen::dashed(Colour::Line, 1.0)) });
-        }
-        self.add(Shape::filled(rect, 8.0, fill));
-        let start = Rect::between(
-            point((seat.middle.x - half).max(self.nodes), y - half),
-            point(seat.middle.x + 2.0 * half, y + half),
-        );
-        self.add(Shape::filled(start, half, fill));
+        self.scene.band(rect, row.fault.is_none().then_some(fill));
     }
 
-    /// A break between the sides if their rows stand together, and the sides and cuts in words below the rows.
+    /// The sides and the cuts in words, below the rows.
     fn partition(&mut self) {
-        let (partition, rows) = (self.view.partition, self.rows);
-        let breaks: Vec<usize> =
-            (1..rows.len()).filter(|nth| partition.separates(rows[nth - 1].node, rows[*nth].node)).collect();
-        let has_row = |group: &&Vec<NodeId>| rows.iter().any(|row| group.contains(&row.node));
-        if !breaks.is_empty() && breaks.len() + 1 == partition.groups.iter().filter(has_row).count() {
-            self.scene.grouped.extend(rows.iter().map(|row| row.node));
-        }
-        for nth in breaks {
-            // Otherwise messages pass between the rows of one side, so the break begins after the nodes.
-            let left = if self.scene.grouped.is_empty() { self.role } else { self.nodes };
-            let y = self.y(nth) - self.cell.y / 2.0;
-            self.add(Shape::Break { start: point(left, y), end: point(self.body.at(1.0, 0.0).x, y) });
-        }
         let lines: Vec<String> =
-            partition.text(self.setting.names).into_iter().map(|it| self.setting.lang.pick(it)).collect();
+            self.setting.partition.text(self.setting.names).into_iter().map(|it| self.setting.lang.pick(it)).collect();
         let (at, all) = (self.body.at(0.0, 1.0).plus(point(0.0, HEAD / 2.0 + 1.0)), lines.join(" · "));
         let beside = self.scene.labels().filter(|it| (it.middle.y - at.y).abs() < LINE).map(|it| it.corner().x - GAP);
         let width = beside.fold(self.body.at(1.0, 0.0).x, f64::min) - at.x;

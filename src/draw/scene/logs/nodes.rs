@@ -1,13 +1,13 @@
 //! The nodes beside their logs: seats, timers, votes and roles.
 
-use super::{CLIENT, GAP, LINE, Table};
+use super::{GAP, LINE, Table};
 use crate::draw::geometry::{Rect, point};
 use crate::draw::metrics::Font;
-use crate::draw::phrase::{HEIGHT, Look, Phrase, first_value, tone};
-use crate::draw::scene::{Colour, Pen, Seat, Shape};
+use crate::draw::phrase::{HEIGHT, Look, first_value, tone};
+use crate::draw::scene::{Colour, Pen, Seat, Shape, rows};
 use crate::draw::surface::Align;
 use netsplit_sim::card::{Item, text, words};
-use netsplit_sim::{NodeId, Prominence, told};
+use netsplit_sim::{Prominence, told};
 use netsplit_study::picture::internal::LogRow;
 use std::f64::consts::{FRAC_PI_2, TAU};
 
@@ -26,15 +26,8 @@ impl Table<'_> {
         }
         let width = self.role - self.nodes - GAP;
         let size = (self.band_height() - 3.0 * TIMER).min(width / 3.0).max(26.0);
-        // The corners of a regular polygon, from the top down, lie on the right and the left in turn.
-        let count = self.rows.len();
-        let corner = |nth: usize| {
-            let across = (((2 * nth + 1) as f64 / count as f64 - 1.0) * FRAC_PI_2).cos();
-            if (nth + count / 2).is_multiple_of(2) { across } else { -across }
-        };
-        let (least, most) = (0..count).map(corner).fold((0.0, 0.0), |(a, b): (f64, f64), it| (a.min(it), b.max(it)));
         let outer = (size + 3.0 * TIMER).max(self.band_height().min(width / 2.0)).min(width * 0.55);
-        let x = self.nodes + outer / 2.0 + (width - outer) * (corner(nth) - least) / (most - least);
+        let x = self.nodes + outer / 2.0 + (width - outer) * rows::indent(nth, self.rows.len());
         let fill = match row.prominence {
             Prominence::Leading => Some(Colour::Text),
             Prominence::Striving => Some(Colour::Accent),
@@ -42,44 +35,6 @@ impl Table<'_> {
         };
         let (rect, name) = (Rect { middle: point(x, y), size: point(size, size) }, self.setting.name(row.node));
         self.scene.seats[row.node.index()] = Some(Seat { rect, disc: Some((name.to_owned(), fill)) });
-    }
-
-    /// Seats clients at the left, each above its request and the answer. Their links go round the nodes in their way.
-    pub(super) fn seat_clients(&mut self, clients: &[NodeId]) {
-        let step = (self.body.size.y / clients.len().max(1) as f64).max(CLIENT.y);
-        let seats: Vec<_> = self.rows.iter().filter_map(|row| Some((row.node, self.scene.rect(row.node)?))).collect();
-        for (nth, client) in clients.iter().enumerate() {
-            let down = step * (nth as f64 - (clients.len() - 1) as f64 / 2.0);
-            let middle = self.body.at(0.0, 0.5).plus(point(CLIENT.x / 2.0 - 2.0, down - HEIGHT));
-            let rect = Rect { middle, size: self.setting.seat_size(*client).min(CLIENT) };
-            self.scene.seat(*client, rect);
-            for (line, phrase) in self.client_lines(*client).into_iter().enumerate() {
-                let at = rect.at(0.5, 1.0).plus(point(0.0, (HEIGHT + 2.0) * (line as f64 + 0.6)));
-                self.add(Shape::phrase(phrase, at, Align::Middle));
-            }
-            for (node, seat) in &seats {
-                let hidden = |bend: &f64| {
-                    let control = middle.control_toward(seat.middle, *bend);
-                    let way = (1..16).map(|step| middle.along_curve(control, seat.middle, f64::from(step) / 16.0));
-                    way.filter(|at| seats.iter().any(|(other, it)| other != node && it.grown(GAP).contains(*at)))
-                        .count()
-                };
-                let bend = [0.0, 50.0, -50.0, 100.0, -100.0].into_iter().min_by_key(hidden).unwrap_or(0.0);
-                self.scene.bends.extend([((*client, *node), bend), ((*node, *client), -bend)]);
-            }
-        }
-    }
-
-    fn client_lines(&self, client: NodeId) -> Vec<Phrase> {
-        let (setting, room) = (self.setting, CLIENT.x - 2.0);
-        let Some(Some([asked, answer])) = self.view.requests.get(client.index()) else {
-            return vec![setting.summary(client, room)];
-        };
-        let mut request = setting.phrase(&[Item::Note(asked.label.clone())], room);
-        let bare = setting.phrase(&asked.items, room);
-        request.append(bare.clone());
-        let lines = [if request.width <= room { request } else { bare }, setting.phrase(&answer.items, room)];
-        lines.into_iter().filter(|line| !line.is_cut).collect()
     }
 
     /// The timer round a disc and an arrow from each supporter, or else a circle for each picked group.
@@ -113,7 +68,7 @@ impl Table<'_> {
 
     /// Whether most nodes are on other sides of a partition. In a column, the sides stand together and need no word.
     fn is_cut_off(&self, row: &LogRow) -> bool {
-        let others = self.view.logs.rows.iter().filter(|it| self.view.partition.separates(row.node, it.node));
+        let others = self.view.logs.rows.iter().filter(|it| self.setting.partition.separates(row.node, it.node));
         self.is_ring && 2 * others.count() > self.view.logs.rows.len()
     }
 

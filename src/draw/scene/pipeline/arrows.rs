@@ -9,8 +9,6 @@ use netsplit_sim::{Bilingual, NodeId};
 
 /// The distance that an arrow keeps from its nodes, in pixels.
 const CLEAR: f64 = 4.0;
-/// So many points of an arrow are kept clear of the labels of others.
-const POINTS: u32 = 24;
 /// A shorter arrow has no label.
 const SHORTEST: f64 = 56.0;
 
@@ -27,6 +25,12 @@ struct Path<'a> {
 /// Call it last: the arrows go behind all other shapes, and their labels where room is left.
 pub(super) fn lay_out(arrows: &[PipelineArrow], setting: &Setting, scene: &mut Scene) {
     let paths: Vec<Path> = arrows.iter().filter_map(|arrow| Path::of(arrow, setting, scene)).collect();
+    for path @ &Path { arrow, start, control, end, pen, is_severed } in &paths {
+        scene.shapes.insert(0, Shape::Curve { start, control, end, pen, is_arrow: true });
+        if is_severed && !setting.partition.separates(arrow.from, arrow.to) {
+            scene.shapes.push(Shape::Lost { at: path.at(0.5) });
+        }
+    }
     let mut named: Vec<&str> = Vec::new();
     for path in paths.iter().filter(|path| !path.is_severed) {
         // Plain arrows with the same label share it.
@@ -35,22 +39,11 @@ pub(super) fn lay_out(arrows: &[PipelineArrow], setting: &Setting, scene: &mut S
         if text.is_empty() || is_spare {
             continue;
         }
-        if let Some((ground, label)) = path.label(text, &paths, scene) {
-            scene.shapes.extend([Shape::filled(ground, 4.0, Colour::Surface), label]);
+        if let Some(label) = path.label(text, scene) {
+            scene.shapes.push(label);
             named.push(text);
         }
     }
-    let curves = paths.iter().map(|&Path { start, control, end, pen, .. }| Shape::Curve {
-        start,
-        control,
-        end,
-        pen,
-        is_arrow: true,
-    });
-    let crosses = paths.iter().filter(|path| path.is_severed).map(|path| Shape::Lost { at: path.at(0.5) });
-    let mut shapes: Vec<Shape> = curves.chain(crosses).collect();
-    shapes.append(&mut scene.shapes);
-    scene.shapes = shapes;
 }
 
 /// The label of all arrows, if they are alike and lead from each of several nodes to each of the second stage.
@@ -68,7 +61,7 @@ pub(super) fn between_frames(frames: [Rect; 2], label: &str, scene: &mut Scene) 
     let pen = Some(Pen::solid(Colour::StrongLine, 1.0));
     scene.shapes.extend(frames.map(|rect| Shape::Box { rect, corner: 12.0, fill: None, pen }));
     let (start, end) = (frames[0].at(1.0, 0.5), frames[1].at(0.0, 0.5));
-    scene.shapes.push(Shape::arrow(start, end, Pen::solid(Colour::Text, 4.0)));
+    scene.shapes.push(Shape::arrow(start, end, Pen::solid(Colour::Text, 2.25)));
     let lines = Font::Name.wrapped(label, end.x - start.x - 2.0 * CLEAR, 2);
     if end.x - start.x < SHORTEST || lines.iter().any(|line| line.ends_with('…')) {
         return;
@@ -92,8 +85,8 @@ impl<'a> Path<'a> {
             Emphasis::Warning => Pen::dashed(Colour::Warning, 1.5),
             _ if is_severed || setting.is_down(arrow.to) => Pen::dashed(Colour::StrongLine, 1.25),
             // The way of the copies within a stage.
-            _ if (from.middle.x - to.middle.x).abs() < 1.0 => Pen::solid(Colour::Text, 4.0),
-            _ => Pen::solid(Colour::StrongLine, 1.75),
+            _ if (from.middle.x - to.middle.x).abs() < 1.0 => Pen::solid(Colour::Text, 2.25),
+            _ => Pen::solid(Colour::StrongLine, 1.25),
         };
         Some(Path { arrow, start, control, end, pen, is_severed })
     }
@@ -102,22 +95,25 @@ impl<'a> Path<'a> {
         self.start.along_curve(self.control, self.end, share)
     }
 
-    /// Its label and the ground behind that, if there is room. A plain one lies on no other arrow, so it is clear whose it is.
-    fn label(&self, text: &str, all: &[Path], scene: &Scene) -> Option<(Rect, Shape)> {
+    /// Its label beside it, if there is a place that covers nothing.
+    fn label(&self, text: &str, scene: &Scene) -> Option<Shape> {
         let way = self.end.minus(self.start);
-        if way.length() < SHORTEST || Font::Small.width(text) > way.x.abs().max(SHORTEST + 8.0) {
+        let size = point(Font::Small.width(text), 14.0);
+        if way.length() < SHORTEST || size.x > way.x.abs().max(SHORTEST + 8.0) {
             return None;
         }
-        let is_plain = self.arrow.emphasis == Emphasis::Plain;
-        let is_crossed = |rect: Rect| {
-            let mut others = all.iter().filter(|other| (other.start, other.end) != (self.start, self.end));
-            others.any(|other| (0..=POINTS).any(|nth| rect.contains(other.at(f64::from(nth) / f64::from(POINTS)))))
-        };
-        [0.5, 0.7, 0.3].into_iter().find_map(|share| {
-            let colour = if is_plain { Colour::Muted } else { self.pen.colour };
-            let label = Shape::text(text.to_owned(), self.at(share), Align::Middle, Font::Small, colour);
-            let ground = label.label_rect()?.grown(2.0);
-            (scene.is_free(ground) && !(is_plain && is_crossed(ground))).then_some((ground, label))
-        })
+        let colour = if self.arrow.emphasis == Emphasis::Plain { Colour::Muted } else { self.pen.colour };
+        let across = way.unit().right();
+        let apart = (across.x.abs() * size.x + across.y.abs() * size.y) / 2.0 + 2.0 * CLEAR;
+        let taken = [scene.obstacles(), scene.arrows()].concat();
+        for share in [0.5, 0.7, 0.3] {
+            for side in [-apart, apart] {
+                let rect = Rect { middle: self.at(share).plus(across.times(side)), size };
+                if rect.corner().x >= 0.0 && !taken.iter().any(|it| it.overlaps(rect)) {
+                    return Some(Shape::text(text.to_owned(), rect.middle, Align::Middle, Font::Small, colour));
+                }
+            }
+        }
+        None
     }
 }

@@ -5,7 +5,8 @@ mod curve;
 mod entries;
 mod queues;
 
-use super::{Colour, SEAT, Scene, Setting, Shape};
+use super::rows::{on_own_sides, strips};
+use super::{Colour, SEAT, Scene, Seat, Setting, Shape};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::phrase::{HEIGHT, Phrase};
@@ -54,6 +55,9 @@ pub(super) fn lay_out(pipeline: &Pipeline, room: Rect, setting: &Setting, scene:
     if let Some(strip) = strip {
         layout.aside(&aside, strip, last);
     }
+    if let Some(servers) = stages.last() {
+        layout.scene.divide(servers, body(servers.len(), room), setting);
+    }
     if let Some(label) = arrows::common_label(&pipeline.arrows, &stages) {
         // The frames have no room for pills between their nodes.
         layout.scene.has_pills = false;
@@ -77,14 +81,14 @@ fn between(rect: Rect, left: f64, right: f64) -> Rect {
     Rect::from_corner(point(left, rect.corner().y), point((right - left).max(0.0), rect.size.y))
 }
 
-/// So many rows, in the middle of `room`. Two stand further apart, and leave room for the messages between them.
-fn rows(count: usize, room: Rect) -> impl Iterator<Item = Rect> {
+/// The box of so many rows, in the middle of `room`. Two stand further apart, and leave room for the messages between them.
+fn body(count: usize, room: Rect) -> Rect {
     let most = if count == 2 { 1.3 * ROW } else { ROW };
-    let height = (room.size.y / count as f64).min(most);
-    (0..count).map(move |nth| Rect {
-        middle: room.middle.plus(point(0.0, height * (nth as f64 - (count - 1) as f64 / 2.0))),
-        size: point(room.size.x, height),
-    })
+    Rect { size: point(room.size.x, room.size.y.min(most * count as f64)), ..room }
+}
+
+fn rows(nodes: &[NodeId], room: Rect) -> Vec<(NodeId, Rect)> {
+    nodes.iter().copied().zip(strips(body(nodes.len(), room), nodes.len())).collect()
 }
 
 struct Layout<'a> {
@@ -102,24 +106,25 @@ impl<'a> Layout<'a> {
             (0, _) => 0.15,
             (_, true) if has_queues => 0.45,
             _ if has_queues => 0.54,
-            (_, true) => 0.56,
+            (_, true) => 0.54,
             _ => 0.41,
         };
         let (left, right) = (room.corner().x, room.at(1.0, 0.0).x);
         let start = left + share * room.size.x;
         if let [only] = earlier {
-            self.earlier_stage(only, self.first_of_two(room), self.is_wide);
+            let column = self.first_of_two(room);
+            let sides = on_own_sides(only, last, body(last.len(), column), self.setting);
+            self.earlier_stage(&sides.unwrap_or_else(|| rows(only, column)), self.is_wide);
         } else if let Some((first, middle)) = earlier.split_first() {
             let from = left + (self.widest(first) * if self.is_wide { 1.6 } else { 1.0 }).min((start - left) / 2.0);
-            self.earlier_stage(first, between(room, left, from), false);
+            self.earlier_stage(&rows(first, between(room, left, from)), false);
             let width = (start - from - GAP) / middle.len() as f64;
             for (nth, stage) in middle.iter().enumerate() {
                 let from = from + width * nth as f64;
-                self.earlier_stage(stage, between(room, from, from + width), false);
+                self.earlier_stage(&rows(stage, between(room, from, from + width)), false);
             }
         }
-        let rows: Vec<(NodeId, Rect)> =
-            last.iter().copied().zip(rows(last.len(), between(room, start, right))).collect();
+        let rows = rows(last, between(room, start, right));
         if has_queues {
             self.queues(&rows, room);
         } else {
@@ -130,14 +135,14 @@ impl<'a> Layout<'a> {
 
     /// The column of the first of two stages.
     fn first_of_two(&self, room: Rect) -> Rect {
-        let width = if self.is_wide { (0.29 * room.size.x).min(260.0) } else { 0.32 * room.size.x };
+        let width = if self.is_wide { (0.29 * room.size.x).min(210.0) } else { 0.32 * room.size.x };
         between(room, room.corner().x, room.corner().x + width)
     }
 
     /// The labels stand left of their nodes if `is_beside`, and otherwise below them.
-    fn earlier_stage(&mut self, nodes: &[NodeId], column: Rect, is_beside: bool) {
-        let seat = self.widest(nodes).min(column.size.x);
-        for (node, row) in nodes.iter().zip(rows(nodes.len(), column)) {
+    fn earlier_stage(&mut self, rows: &[(NodeId, Rect)], is_beside: bool) {
+        for (node, row) in rows {
+            let (row, seat) = (*row, self.setting.seat_size(*node).x.min(row.size.x));
             if is_beside {
                 self.seat(*node, row.at(1.0, 0.5).minus(point(seat / 2.0, 0.0)), row);
                 let lines = self.lines(*node, row.size.x - seat - GAP, row.size.y);
@@ -183,7 +188,9 @@ impl<'a> Layout<'a> {
     /// Seats a node, no larger than its cell.
     fn seat(&mut self, node: NodeId, middle: Point, cell: Rect) -> Rect {
         let size = point(self.setting.seat_size(node).x.min(cell.size.x), SEAT.min(cell.size.y * 0.88));
-        self.scene.seat(node, Rect { middle, size });
+        let fill = self.station(node).is_some_and(|it| it.leads).then_some(Colour::Text);
+        let disc = Some((self.setting.name(node).to_owned(), fill));
+        self.scene.seats[node.index()] = Some(Seat { rect: Rect { middle, size }, disc });
         Rect { middle, size }
     }
 
@@ -254,7 +261,13 @@ impl<'a> Layout<'a> {
             self.scene.shapes.push(Shape::Crown { at: at.plus(point(7.0, 0.0)), colour: Colour::Text });
             at.x += 18.0;
         }
-        let (font, colour) = if station.leads { (Font::Name, Colour::Text) } else { (Font::Small, Colour::Muted) };
+        let (font, colour) = if station.leads {
+            (Font::SmallStrong, Colour::Text)
+        } else if self.setting.is_down(node) {
+            (Font::SmallStrong, Colour::Danger)
+        } else {
+            (Font::Small, Colour::Muted)
+        };
         let role = font.shortened(self.setting.lang.either(&station.role), end - at.x);
         let note = self.setting.phrase(&station.note, end - at.x);
         if !role.is_empty() && (note.width == 0.0 || at.x + font.width(&role) + GAP + note.width <= end) {

@@ -134,8 +134,9 @@ impl Painter<'_> {
             let across = if view.showing.vertical { lanes.height - 8.0 } else { HEIGHT.min(lanes.height) };
             let (middle, size) = (point(self.left() / 2.0, lanes.y(lane)), point(self.left() - 10.0, across));
             let name = Rect { middle: view.turned(middle), size: view.turned(size) };
-            let tag = wrong::place(name, word, self.surface.height(), &|_| false);
-            wrong::paint(self.surface, self.palette, name, word, Some(tag));
+            let room = Rect::from_corner(point(0.0, 0.0), point(self.surface.width(), self.surface.height()));
+            self.surface.round_rect(name.grown(3.5), 9.0);
+            wrong::paint(self.surface, self.palette, word, wrong::place(name, word, room, &|_| true));
         }
     }
 

@@ -1,0 +1,126 @@
+//! What the pictures with a row for each server share: the places of servers and clients, and the break of a partition.
+
+use super::{Colour, Pen, SEAT, Scene, Setting, Shape};
+use crate::draw::geometry::{Point, Rect, point};
+use crate::draw::phrase::HEIGHT;
+use crate::draw::surface::Align;
+use netsplit_sim::NodeId;
+use std::f64::consts::FRAC_PI_2;
+
+/// The room for a client with its request and the answer, in pixels.
+pub const CLIENT: Point = point(92.0, 96.0);
+
+/// How far to the right the server of a row stands, from 0 to 1. The servers form a ring, so messages cross open space.
+pub fn indent(nth: usize, count: usize) -> f64 {
+    // The corners of a regular polygon, from the top down, lie on the right and the left in turn.
+    let corner = |nth: usize| {
+        let across = (((2 * nth + 1) as f64 / count as f64 - 1.0) * FRAC_PI_2).cos();
+        if (nth + count / 2).is_multiple_of(2) { across } else { -across }
+    };
+    let least = (0..count).map(corner).fold(0.0, f64::min);
+    let most = (0..count).map(corner).fold(0.0, f64::max);
+    (corner(nth) - least) / (most - least)
+}
+
+/// So many strips of equal height, from the top down.
+pub fn strips(rect: Rect, count: usize) -> impl Iterator<Item = Rect> {
+    let share = move |nth: usize| nth as f64 / count as f64;
+    (0..count).map(move |nth| Rect::between(rect.at(0.0, share(nth)), rect.at(1.0, share(nth + 1))))
+}
+
+/// The part of a `column` for each client, beside rows on its own side of a partition. Nothing if there is no partition, or if
+/// a client has no such place.
+pub fn on_own_sides(
+    clients: &[NodeId],
+    rows: &[NodeId],
+    column: Rect,
+    setting: &Setting,
+) -> Option<Vec<(NodeId, Rect)>> {
+    let partition = &setting.partition;
+    let rows: Vec<(NodeId, Rect)> = rows.iter().copied().zip(strips(column, rows.len())).collect();
+    let mut places = Vec::new();
+    for group in &partition.groups {
+        let runs = rows.chunk_by(|a, b| !partition.separates(a.0, b.0)).filter(|run| group.contains(&run[0].0));
+        let Some(run) = runs.max_by_key(|run| run.len()) else { continue };
+        let own: Vec<NodeId> = clients.iter().copied().filter(|client| group.contains(client)).collect();
+        places.extend(own.iter().copied().zip(strips(run[0].1.union(run[run.len() - 1].1), own.len())));
+    }
+    (places.len() == clients.len() && places.iter().all(|(_, it)| it.size.y >= HEIGHT)).then_some(places)
+}
+
+impl Scene {
+    /// The background that joins a server to its row. Without a fill it is hollow: the server does not run.
+    pub(super) fn band(&mut self, row: Rect, fill: Option<Colour>) {
+        let pen = fill.is_none().then_some(Pen::dashed(Colour::Line, 1.0));
+        let half = row.size.y / 2.0;
+        let rect = Rect::between(row.corner().plus(point(half, 0.0)), row.at(1.0, 1.0));
+        self.shapes.push(Shape::Box { rect, corner: 8.0, fill, pen });
+        self.shapes.push(Shape::Box { rect: row, corner: half, fill, pen: None });
+    }
+
+    /// Seats nodes below the rows, or above them if their side of a partition is there. Returns the room that is left.
+    pub(super) fn seat_around(&mut self, nodes: &[NodeId], rows: &[NodeId], room: Rect, setting: &Setting) -> Rect {
+        let is_apart =
+            |node: NodeId, row: Option<&NodeId>| row.is_some_and(|it| setting.partition.separates(node, *it));
+        let (above, below): (Vec<NodeId>, Vec<NodeId>) =
+            nodes.iter().partition(|node| is_apart(**node, rows.last()) && !is_apart(**node, rows.first()));
+        let room = self.seat_at_edge(&above, true, room, setting);
+        self.seat_below(&below, room, setting)
+    }
+
+    /// Seats clients in a column beside the rows, each above its request and the answer.
+    pub(super) fn seat_clients(&mut self, clients: &[NodeId], rows: &[NodeId], column: Rect, setting: &Setting) {
+        let whole = Rect { size: column.size.max(point(0.0, CLIENT.y * clients.len() as f64)), ..column };
+        let evenly = || clients.iter().copied().zip(strips(whole, clients.len())).collect();
+        for (client, place) in on_own_sides(clients, rows, column, setting).unwrap_or_else(evenly) {
+            let line = HEIGHT + 2.0;
+            let lines = (((place.size.y - SEAT + 4.0) / line) as usize).min(2);
+            let size = setting.seat_size(client).min(place.size.minus(point(0.0, line * lines as f64 + 6.0)));
+            let rect = Rect { middle: place.middle.minus(point(0.0, line * lines as f64 / 2.0)), size };
+            self.seat(client, rect);
+            for (nth, phrase) in setting.request_lines(client, column.size.x).into_iter().take(lines).enumerate() {
+                let at = rect.at(0.5, 1.0).plus(point(0.0, line * (nth as f64 + 0.6)));
+                self.shapes.push(Shape::phrase(phrase, at, Align::Middle));
+            }
+            for row in rows {
+                self.bend_round_seats(client, *row);
+            }
+        }
+    }
+
+    /// Lets a link go round the nodes in its way.
+    fn bend_round_seats(&mut self, from: NodeId, to: NodeId) {
+        let Some((start, end)) = self.rect(from).zip(self.rect(to)) else { return };
+        let others = || self.seats.iter().flatten().filter(|seat| seat.rect != start && seat.rect != end);
+        let hidden = |bend: &f64| {
+            let control = start.middle.control_toward(end.middle, *bend);
+            let way = (1..16).map(|step| start.middle.along_curve(control, end.middle, f64::from(step) / 16.0));
+            way.filter(|at| others().any(|seat| seat.rect.grown(6.0).contains(*at))).count()
+        };
+        let bend = [0.0, 50.0, -50.0, 100.0, -100.0].into_iter().min_by_key(hidden).unwrap_or(0.0);
+        self.bends.extend([((from, to), bend), ((to, from), -bend)]);
+    }
+
+    /// Draws breaks between the rows of `body`, if they leave every node on its own side of the partition.
+    pub(super) fn divide(&mut self, rows: &[NodeId], body: Rect, setting: &Setting) {
+        let partition = &setting.partition;
+        let mut breaks = Vec::new();
+        let mut sides = Vec::from_iter(rows.first().map(|row| partition.side(*row)));
+        for (pair, strip) in rows.windows(2).zip(strips(body, rows.len())) {
+            if partition.separates(pair[0], pair[1]) {
+                breaks.push([strip.at(0.0, 1.0), strip.at(1.0, 1.0)]);
+                sides.push(partition.side(pair[1]));
+            }
+        }
+        for node in setting.shown(|_| true) {
+            let Some(seat) = self.rect(node) else { continue };
+            let own = sides.iter().position(|side| *side == partition.side(node));
+            for edge in [seat.corner().y, seat.at(0.0, 1.0).y] {
+                if own != Some(breaks.partition_point(|[start, _]| start.y < edge)) {
+                    return;
+                }
+            }
+        }
+        self.breaks = breaks;
+    }
+}
