@@ -219,6 +219,7 @@ impl Command {
                 let shelf = match self {
                     Command::Lessons => Shelf::Lessons,
                     Command::Labs => Shelf::Labs,
+                    _ if app.state().open_lab.key().is_some() => Shelf::Labs,
                     _ => Shelf::Scenarios,
                 };
                 app.change_ui(|ui| ui.shelf = shelf);

@@ -69,6 +69,10 @@ pub(crate) struct Draft {
 }
 
 impl Draft {
+    /// The most levels that it has passed in any version of its exam.
+    pub fn levels_passed(&self) -> usize {
+        self.passed.values().copied().max().unwrap_or(0)
+    }
     /// A text that was just typed.
     pub fn new(text: &str) -> Draft {
         Draft { text: text.to_owned(), typed: js_sys::Date::now(), ..Draft::default() }

@@ -9,6 +9,7 @@ use netsplit_study::performance::chart::Shown;
 use netsplit_study::performance::ledger::Ledger;
 use netsplit_study::performance::{LIMIT, Performance, measure, measure_by};
 use netsplit_study::vary::Variation;
+use netsplit_text::Bilingual;
 use std::rc::Rc;
 
 /// So many events are looked through in one frame; that takes about as long as playing them.
@@ -87,6 +88,8 @@ pub(crate) struct MetricsState {
     pub kept: Option<Kept>,
     /// Another run that is to be compared with, on its way to its end.
     rival: Option<(String, Box<dyn Session>)>,
+    /// The faults and requests that its protocol cannot take.
+    pub left_out: Vec<Bilingual>,
     /// The sweep.
     pub sweep: Option<SweepState>,
     /// A background run has a result that the panels have not shown yet.
@@ -101,6 +104,7 @@ impl Default for MetricsState {
             compared: Reading::default(),
             kept: None,
             rival: None,
+            left_out: Vec::new(),
             sweep: None,
             news: false,
         }
@@ -136,12 +140,14 @@ impl MetricsState {
         self.rival.is_some()
     }
     /// Plays another run to its end, to compare with.
-    pub fn compare(&mut self, title: String, session: Box<dyn Session>) {
+    pub fn compare(&mut self, title: String, session: Box<dyn Session>, left_out: Vec<Bilingual>) {
+        self.left_out = left_out;
         self.rival = Some((title, session));
     }
     /// Compares with nothing any more.
     pub fn drop_comparison(&mut self) {
         (self.kept, self.rival) = (None, None);
+        self.left_out.clear();
     }
 
     /// Measures the run and the compared branch if that is due, called once in a frame while somebody looks; true if there is

@@ -508,14 +508,6 @@ pub(crate) const PROMISED: Words = words("promised", "已承诺");
 pub(crate) const MODEL_HOLDS: Words = words("holds", "成立");
 pub(crate) const MODEL_FAILS: Words = words("does not hold", "不成立");
 pub(crate) const MODEL_UNKNOWN: Words = words("unknown", "未知");
-pub(crate) const LINEARIZABLE: Words = words("Linearizable", "线性一致");
-pub(crate) const SEQUENTIAL: Words = words("Sequential", "顺序一致");
-pub(crate) const CAUSAL: Words = words("Causal", "因果一致");
-pub(crate) const READ_YOUR_WRITES: Words = words("Read your writes", "读己之写");
-pub(crate) const MONOTONIC_READS: Words = words("Monotonic reads", "单调读");
-pub(crate) const MONOTONIC_WRITES: Words = words("Monotonic writes", "单调写");
-pub(crate) const WRITES_FOLLOW_READS: Words = words("Writes follow reads", "写跟随读");
-pub(crate) const CONVERGENT: Words = words("Convergent", "收敛");
 pub(crate) const LINEARIZABLE_MEANS: Words = words(
     "Each request takes effect at one instant between its beginning and its answer.",
     "仿佛每个请求都在提出与响应之间的某一瞬间完成。",
@@ -769,7 +761,7 @@ pub(crate) fn otherwise_in(name: impl Display) -> Bilingual {
 pub(crate) const NETWORK_AS_A_WHOLE: Words = words("network", "网络");
 
 // Theory to play.
-pub(crate) const THEORY: Words = words("Theory to play", "交互式理论");
+pub(crate) const THEORY: Words = words("Theory", "理论");
 pub(crate) const OPEN_THEORY: Words = words("Play with theory", "打开交互式理论");
 pub(crate) const LABORATORY: Words = words("Laboratory", "实验室");
 pub(crate) const TO_ACHIEVE: Words = words("To do", "目标");
@@ -1254,8 +1246,6 @@ pub(crate) const STEP_BEFORE: Words = words("Back", "上一步");
 pub(crate) const STEP_AGAIN: Words = words("Start this step again", "重新开始这一步");
 pub(crate) const PLAY_RUN: Words = words("Play", "播放");
 pub(crate) const PAUSE_RUN: Words = words("Pause", "暂停");
-pub(crate) const ACT_HOW: Words =
-    words("Click the picture, or the button below it.", "点击图中的节点，或图下方的按钮。");
 pub(crate) const SHOW_ME: Words = words("Do it for me", "替我做");
 pub(crate) const PICK_AGAIN: Words = words("Pick again", "重新选择");
 pub(crate) fn your_guess(answer: impl Display) -> Bilingual {

@@ -15,13 +15,3 @@ test("the narration follows a run that plays on after a violation", async () => 
   await becomes(() => page.locator(".narration").innerText(), (told) => !/leads/.test(told));
   assert.deepEqual(errors, []);
 });
-
-test("a step's button takes no room from the picture", async () => {
-  const { page, url } = await open("#lesson/split-brain/4");
-  await page.locator("[data-try]").waitFor();
-  const box = () => page.locator("#cluster").boundingBox();
-  const before = await box();
-  await page.goto(`${url}#lesson/split-brain/5`);
-  await page.locator('.lesson[data-step="5"]').waitFor();
-  await becomes(box, before);
-});

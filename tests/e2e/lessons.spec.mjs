@@ -55,7 +55,7 @@ test("whoever does something else is told so, and can begin the step again", asy
   const { page, errors } = await open("#lesson/electing-a-leader/5");
   await panel(page).waitFor();
   const before = await page.locator(".lab").getAttribute("data-hash");
-  await becomes(() => page.locator("[data-try]").allInnerTexts(), ["Crash n4"]); // the lesson offers what it asks for
+  await becomes(() => page.locator("#lesson-lead, [data-try]").allInnerTexts(), ["Crash n4"]); // One button says what the step asks for.
   await page.keyboard.press("Control+K");
   await page.keyboard.type("cut the network in two");
   await page.keyboard.press("Enter");
@@ -93,7 +93,7 @@ test("a warning outlasts the step's own action, and a step that hangs has a way 
   await becomes(() => step(page), 7);
   assert.equal(await page.locator("[data-detour]").count(), 0);
   await take(page, 7);
-  await becomes(() => page.locator("[data-try]").allInnerTexts(), ([said]) => /^Restart n\d$/.test(said));
+  await becomes(() => page.locator("#lesson-lead, [data-try]").allInnerTexts(), ([said]) => /^Restart n\d$/.test(said));
   assert.deepEqual(errors, []);
 });
 

@@ -30,7 +30,7 @@ const text = {
 };
 
 const gutters = {
-  ".cm-gutters": { border: "0", background: "none", color: "var(--text-muted)" },
+  ".cm-gutters": { fontSizeAdjust: "none", border: "0", background: "none", color: "var(--text-muted)" },
   "&.cm-focused .cm-gutters.cm-gutters-before": { borderLeftColor: "var(--focus)" },
   ".cm-gutters.cm-gutters-before": { borderLeft: "2px solid transparent" },
   ".cm-lineNumbers .cm-gutterElement": { minWidth: "3ch", padding: "0", fontSize: "var(--size-small)" },

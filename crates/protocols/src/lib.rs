@@ -16,6 +16,13 @@
 pub mod catalogue;
 pub mod subjects;
 
+/// For Netsplit's own crates. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    /// The best-known protocols, with which the gallery begins.
+    pub const FEATURED: [&str; 4] = ["raft", "paxos", "vector-clock", "two-phase-commit"];
+}
+
 pub use catalogue::label;
 pub use netsplit_clocks::{
     causal_broadcast, chandy_lamport, clock_sync, lamport_clock, ping, reliable_link, vector_clock,

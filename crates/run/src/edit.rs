@@ -123,8 +123,13 @@ fn remove(scenario: &Scenario, about: &'static About, node: NodeId) -> Result<Ed
 }
 
 /// Carries what a scenario says of its nodes over to their new numbers. `next` already has the new counts.
-fn renumber(old: &Scenario, mut next: Scenario, about: &'static About, after: Vec<Option<NodeId>>) -> Edited {
+fn renumber(old: &Scenario, next: Scenario, about: &'static About, after: Vec<Option<NodeId>>) -> Edited {
     let moved = Moved { about, before: names::names(about, old), names: names::names(about, &next), after };
+    carry_over(old, next, &moved)
+}
+
+/// The same for any mapping of nodes.
+pub(crate) fn carry_over(old: &Scenario, mut next: Scenario, moved: &Moved) -> Edited {
     let mut before = vec![None; moved.names.len()];
     for (id, after) in moved.after.iter().enumerate() {
         if let Some(slot) = after.and_then(|after| before.get_mut(after.index())) {
@@ -148,7 +153,7 @@ fn renumber(old: &Scenario, mut next: Scenario, about: &'static About, after: Ve
 }
 
 /// Who is who after nodes have come or gone. What is about a node that is gone comes to nothing.
-struct Moved {
+pub(crate) struct Moved {
     about: &'static About,
     /// The nodes' names before and after.
     before: Vec<String>,
@@ -158,7 +163,13 @@ struct Moved {
 }
 
 impl Moved {
-    fn node(&self, node: NodeId) -> Option<NodeId> {
+    /// Each node becomes the node of the same name in `next`, whose protocol is `about`.
+    pub fn by_name(before: &[String], about: &'static About, next: &Scenario) -> Moved {
+        let after = before.iter().map(|name| names::find(about, next, name)).collect();
+        Moved { about, before: before.to_vec(), names: names::names(about, next), after }
+    }
+
+    pub fn node(&self, node: NodeId) -> Option<NodeId> {
         *self.after.get(node.index())?
     }
     fn target(&self, target: &Target) -> Option<Target> {
@@ -171,7 +182,7 @@ impl Moved {
         Some(MsgName { from: self.node(name.from)?, to: self.node(name.to)?, ..name })
     }
 
-    fn planned(&self, planned: &Planned<Tree>) -> Option<Planned<Tree>> {
+    pub fn planned(&self, planned: &Planned<Tree>) -> Option<Planned<Tree>> {
         Some(Planned { when: planned.when, what: self.intervention(&planned.what)? })
     }
     fn intervention(&self, what: &Intervention<Tree>) -> Option<Intervention<Tree>> {
@@ -203,7 +214,7 @@ impl Moved {
         })
     }
 
-    fn workload(&self, workload: &Workload) -> Option<Workload> {
+    pub fn workload(&self, workload: &Workload) -> Option<Workload> {
         let ops: Vec<Tree> = workload.ops.iter().filter_map(|op| self.operation(op)).collect();
         let at = self.target(&workload.at)?;
         (!ops.is_empty()).then(|| Workload { at, ops, ..workload.clone() })

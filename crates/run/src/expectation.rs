@@ -3,7 +3,9 @@
 use crate::model::{Expectation, Scenario};
 use crate::now::Outcome;
 use netsplit_check::verdict::Level;
+use netsplit_protocols::Role;
 use netsplit_sim::{Time, Violation};
+use netsplit_text::{Bilingual, Words, told, words};
 
 /// What a run shows so far.
 pub(crate) struct SoFar<'a> {
@@ -29,7 +31,7 @@ impl Known {
     pub fn outcomes(&mut self, scenario: &Scenario, so_far: &SoFar) -> Vec<Outcome> {
         let decide = |(known, expectation): (&mut Option<bool>, &Expectation)| {
             *known = known.or_else(|| met(expectation, scenario.until, so_far));
-            Outcome { text: words(expectation), met: *known }
+            Outcome { text: expectation_text(expectation, &[]).en, met: *known }
         };
         self.0.iter_mut().zip(&scenario.expect).map(decide).collect()
     }
@@ -50,13 +52,47 @@ fn met(expectation: &Expectation, until: Time, so_far: &SoFar) -> Option<bool> {
     }
 }
 
-fn words(expectation: &Expectation) -> String {
+/// An expectation as a statement. `roles` has the Chinese words for the protocol's roles.
+pub fn expectation_text(expectation: &Expectation, roles: &[Role]) -> Bilingual {
     match expectation {
-        Expectation::Violated(name) => format!("{name} is violated"),
-        Expectation::Answered(least) => format!("at least {least} operations are answered"),
-        Expectation::Consistent(level, true) => format!("what clients saw is {}", level.name()),
-        Expectation::Consistent(level, false) => format!("what clients saw is not {}", level.name()),
-        Expectation::Roles { role, at, least, most } if least == most => format!("{least} {role} at {at}"),
-        Expectation::Roles { role, at, least, most } => format!("{least} to {most} {role} at {at}"),
+        Expectation::Violated(name) => told!("{name} is violated", "{name} 被破坏"),
+        Expectation::Answered(least) => {
+            told!("at least {least} operations are answered", "至少 {least} 个操作得到响应")
+        }
+        Expectation::Consistent(level, holds) => {
+            let model = model_in_sentence(*level);
+            match holds {
+                true => told!([model], "what clients saw is {model}", "客户端看到的结果满足{model}"),
+                false => told!([model], "what clients saw is not {model}", "客户端看到的结果不满足{model}"),
+            }
+        }
+        Expectation::Roles { role, at, least, most } => {
+            let zh = roles.iter().find(|it| it.name == role).map_or(role.as_str(), |it| it.word.chinese());
+            let count = if least == most {
+                told!("{least}", "{least}")
+            } else {
+                told!("{least} to {most}", "{least} 到 {most}")
+            };
+            told!([count], "{count} {role} at {at}", "{at} 时有 {count} 个节点为“{zh}”")
+        }
     }
+}
+
+/// The name of a consistency model, as a heading.
+pub fn model_title(level: Level) -> Words {
+    match level {
+        Level::Linearizable => words("Linearizable", "线性一致"),
+        Level::Sequential => words("Sequential", "顺序一致"),
+        Level::Causal => words("Causal", "因果一致"),
+        Level::ReadYourWrites => words("Read your writes", "读己之写"),
+        Level::MonotonicReads => words("Monotonic reads", "单调读"),
+        Level::MonotonicWrites => words("Monotonic writes", "单调写"),
+        Level::WritesFollowReads => words("Writes follow reads", "写跟随读"),
+        Level::Convergent => words("Convergent", "收敛"),
+    }
+}
+
+/// The same within a sentence, where English has the spelling of scenario files.
+pub fn model_in_sentence(level: Level) -> Bilingual {
+    Bilingual { en: level.name().to_owned(), zh: model_title(level).chinese().to_owned() }
 }

@@ -47,7 +47,9 @@ pub mod internal {
     mod capabilities;
     pub mod exam;
     pub mod lab;
+    pub mod rival;
 
+    pub use crate::expectation::{expectation_text, model_in_sentence, model_title};
     pub use crate::program::kills::{unusual_crash, with_crash_modes};
     pub use crate::program::options::with_checks;
     pub use capabilities::{Capabilities, LOG};

@@ -449,9 +449,11 @@ impl Session for Run {
             answered
         };
         let consistent = |level: Level| {
-            // Searched for once, also if the search gives up.
-            let before = self.judged.borrow().get(&level).map(|(_, judged)| judged.clone());
-            match before.unwrap_or_else(|| self.judged(level)) {
+            // A search that gave up is not repeated. Any other verdict may be about a shorter history.
+            if matches!(self.judged.borrow().get(&level), Some((_, Some(judged))) if judged.holds().is_none()) {
+                return None;
+            }
+            match self.judged(level) {
                 Some(judged) => judged.holds(),
                 // Whoever saw nothing saw nothing wrong.
                 None => is_store(self.about).then_some(true),

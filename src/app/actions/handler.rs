@@ -1,10 +1,11 @@
 //! Goes to other times that a piece of the code ran.
 
-use super::{run, script, view};
+use super::{run, script};
 use crate::app::executed::events_at_line;
 use crate::app::handle::App;
 use crate::app::lab::MOST_AT_ONCE;
 use crate::app::state::State;
+use crate::app::ui::Ui;
 use netsplit_sim::NodeId;
 use netsplit_text::{Words, words};
 
@@ -46,7 +47,7 @@ pub(crate) fn go_to(app: &App, line: u32, node: Option<NodeId>, wanted: Occurren
     };
     match found {
         Ok(event) => {
-            view::uncover_picture(app);
+            app.change_ui(Ui::uncover_run);
             run::go_to(app, *event);
             run::select(app, None); // The diagram would show the event's vector clock and causal past.
         }

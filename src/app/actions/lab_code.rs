@@ -2,6 +2,7 @@
 
 use super::open_lab::begin_own;
 use super::{edit, editor, script, view};
+use crate::app::drafts::Draft;
 use crate::app::handle::App;
 use crate::app::lab::Lab;
 use crate::app::open_lab;
@@ -23,15 +24,17 @@ pub(crate) fn watch_level(app: &App, level: usize) {
     }
 }
 
-/// What the student typed last in the lab before the open one.
-pub(crate) fn earlier_code(app: &App) -> Option<String> {
+/// The student's code that has passed most levels of the lab before the open one; of equals, the latest.
+pub(crate) fn earlier_code(app: &App) -> Option<Draft> {
     let state = app.state();
-    Some(state.drafts.of(&state.open_lab.file()?.address_before()?).into_iter().next()?.text)
+    state.drafts.of(&state.open_lab.file()?.address_before()?).into_iter().rev().max_by_key(Draft::levels_passed)
 }
 
 /// Puts that into the editor.
 pub(crate) fn begin_with_earlier_code(app: &App) {
-    earlier_code(app).into_iter().for_each(|code| editor::put_text(app, code));
+    if let Some(draft) = earlier_code(app) {
+        editor::put_text(app, draft.text);
+    }
     script::open(app);
 }
 

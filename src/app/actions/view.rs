@@ -1,9 +1,8 @@
 //! Changes the theme, the language, the title and the diagram's options.
 
-use crate::app::editor_state::FIELD;
 use crate::app::handle::App;
 use crate::app::settings::apply_theme;
-use crate::app::ui::{Diagram, Theme, Ui};
+use crate::app::ui::{Diagram, Small, Theme};
 use crate::app::{browser, describe, failure};
 use crate::draw::{Axis, Showing};
 use crate::locale::Language;
@@ -67,10 +66,10 @@ pub(crate) fn title(app: &App) {
     browser::set_root_attribute("lang", Some(state.ui.language.tag()));
 }
 
-/// Brings the picture into view. On a phone, the editor hides it while it has the focus.
+/// Brings the picture into view. On a phone, the editor's tab hides it.
 pub(super) fn uncover_picture(app: &App) {
-    app.change_ui(Ui::uncover_run);
-    if browser::is_small() && browser::has_focus(FIELD) {
-        browser::focus("text-page");
-    }
+    app.change_ui(|ui| {
+        ui.uncover_run();
+        ui.small = Small::SpaceTime;
+    });
 }

@@ -16,6 +16,7 @@ use crate::draw::refusals::with_refusals;
 use crate::locale::{Language, Localise, Words, word};
 use netsplit_check::verdict::{Level, Refutation, Verdict};
 use netsplit_scenario::OpNow;
+use netsplit_scenario::internal::model_title;
 use netsplit_scenario::verdicts::Judged;
 use netsplit_sim::Time;
 use netsplit_study::picture;
@@ -81,7 +82,7 @@ fn model(app: &App, level: Level, judged: Option<&Judged>, (on, promised): (bool
     html! {
         <button type="button" class={classes!("model", class)} aria-pressed={on.to_string()} data-level={level.name()}
             data-holds={class} {onclick}>
-            { icon(sign) }<span>{ language.of(name(level)) }</span>
+            { icon(sign) }<span>{ language.of(model_title(level)) }</span>
             <span class="hidden">{ language.of(word) }</span>
             if promised { <span class="promised">{ language.of(word::PROMISED) }</span> }
         </button>
@@ -173,20 +174,6 @@ fn op_row(app: &App, lab: &Lab, op: &OpNow, language: Language, at: usize, count
             <span class="row-text">{ format!("{}: {} ", lab.name(op.node), language.either(&asked.label)) }{ items.all(&asked.items) }</span>
             <span class="row-answer">{ answer }</span>
         </button></li>
-    }
-}
-
-/// What a consistency model is called.
-pub(crate) fn name(level: Level) -> Words {
-    match level {
-        Level::Linearizable => word::LINEARIZABLE,
-        Level::Sequential => word::SEQUENTIAL,
-        Level::Causal => word::CAUSAL,
-        Level::ReadYourWrites => word::READ_YOUR_WRITES,
-        Level::MonotonicReads => word::MONOTONIC_READS,
-        Level::MonotonicWrites => word::MONOTONIC_WRITES,
-        Level::WritesFollowReads => word::WRITES_FOLLOW_READS,
-        Level::Convergent => word::CONVERGENT,
     }
 }
 

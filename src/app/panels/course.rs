@@ -120,7 +120,7 @@ fn card(app: &App, item: &Item, is_next: bool, language: Language) -> Html {
     html! {
         <li><a class="card" href={format!("#{}", item.address)} {onclick} aria-current={is_next.then_some("true")}>
             <span class="card-title">{ language.either(&item.title) }</span>
-            <span class="card-watch brief">{ language.either(&item.about) }</span>
+            <span class="card-watch clamped">{ language.either(&item.about) }</span>
             <span class="card-note">
                 if item.is_done() { { icon(Icon::Check) }{ language.of(word::TAKEN) }{ " · " } }
                 { language.either(&note) }

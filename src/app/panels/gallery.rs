@@ -26,9 +26,9 @@ pub(crate) fn Gallery() -> Html {
     let course = app.state().ui.course.clone();
     let choices = [
         Tab { id: Shelf::Course, label: language.of(COURSE).into(), panel: "gallery-page" },
+        Tab { id: Shelf::Scenarios, label: language.of(word::SCENARIOS).into(), panel: "gallery-page" },
         Tab { id: Shelf::Lessons, label: language.of(word::LESSONS).into(), panel: "gallery-page" },
         Tab { id: Shelf::Labs, label: language.of(LABS).into(), panel: "gallery-page" },
-        Tab { id: Shelf::Scenarios, label: language.of(word::SCENARIOS).into(), panel: "gallery-page" },
         Tab { id: Shelf::Theory, label: language.of(word::THEORY).into(), panel: "gallery-page" },
         Tab { id: Shelf::File, label: language.of(word::SCENARIO_FILE).into(), panel: "gallery-page" },
     ];

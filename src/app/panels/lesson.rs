@@ -7,11 +7,11 @@ use super::use_app;
 use crate::app::actions::{lesson, site_file};
 use crate::app::browser;
 use crate::app::command::Command;
-use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::lesson_state::{LessonState, Outcome, Task};
+use crate::app::{context_actions, describe};
 use crate::locale::{Language, word};
 use netsplit_sim::NodeId;
 use netsplit_study::lesson::{Bilingual, NAMES, Picking, Piece, pieces, plain};
@@ -151,12 +151,10 @@ fn to_do(app: &App, lesson: &LessonState, lab: &Lab, task: Task, language: Langu
             let label = lesson.aids().rerun.as_ref().map_or("", |rerun| language.either(&rerun.label));
             labelled(Icon::Restart, label, lesson::skip)
         }
-        Task::Act => html! {
-            <>
-                <p class="faint">{ language.of(word::ACT_HOW) }</p>
-                { lead(Icon::Target, word::SHOW_ME, lesson::show_how) }
-            </>
-        },
+        Task::Act => {
+            let label = lesson.step().deeds.first().map(|what| context_actions::asked(lab, what, language));
+            labelled(Icon::Target, &label.unwrap_or_default(), lesson::show_how)
+        }
         Task::Predict => html! {
             <>{ for (0..lesson.step().answers.len()).map(|place| answer(app, place, &lesson.answer(place, lab), language)) }</>
         },

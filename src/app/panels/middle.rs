@@ -9,7 +9,7 @@ use super::replicas::replicas;
 use super::transport::pointer;
 use super::why::{evidence, open_why};
 use super::{trouble, use_app};
-use crate::app::actions::{interventions, lesson, pointer, story};
+use crate::app::actions::{interventions, pointer, story};
 use crate::app::command::Command;
 use crate::app::comparison_state::name_of_number;
 use crate::app::context_actions;
@@ -17,7 +17,6 @@ use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
-use crate::app::lesson_state::Task;
 use crate::app::stage::Board;
 use crate::app::ui::{Diagram, Middle, Place};
 use crate::draw::Axis;
@@ -193,22 +192,10 @@ fn gathered(app: &App, lab: &Lab, language: Language) -> Html {
     }
 }
 
-/// Three things to try; in a lesson, what its step asks for.
+/// Three things to try. A lesson has its own button.
 fn to_try(app: &App, lab: &Lab, language: Language) -> Html {
-    if let Some(lesson) = app.state().lesson.as_ref().filter(|lesson| lesson.task(lab) != Task::Done) {
-        let asked = lesson.step().deeds.first().filter(|_| lesson.task(lab) == Task::Act);
-        let onclick = {
-            let app = app.clone();
-            Callback::from(move |_: MouseEvent| lesson::show_how(&app))
-        };
-        let one = |intervention| {
-            html! {
-                <div class="to-try" role="group" aria-label={language.of(word::TRY)}>
-                    <button type="button" class="button try" {onclick} data-try="">{ context_actions::asked(lab, intervention, language) }</button>
-                </div>
-            }
-        };
-        return asked.map(one).unwrap_or_default();
+    if app.state().lesson.is_some() {
+        return Html::default();
     }
     let one = |action: context_actions::ContextAction| {
         let app = app.clone();

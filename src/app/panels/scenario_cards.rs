@@ -1,5 +1,6 @@
 //! The gallery's cards for scenarios, grouped by protocol.
 
+use super::controls::act;
 use crate::app::actions::dialog::close;
 use crate::app::actions::run;
 use crate::app::describe;
@@ -54,13 +55,7 @@ pub(super) fn group(app: &App, entries: &[&Entry]) -> Html {
 fn card(app: &App, entry: &Entry) -> Html {
     let Entry { scenario, tags, first, .. } = entry;
     let (language, current) = (app.language(), app.state().lab.session().scenario().name == scenario.name);
-    let onclick = {
-        let (app, name) = (app.clone(), scenario.name.clone());
-        Callback::from(move |_: MouseEvent| {
-            close(&app, Dialog::Gallery);
-            open_named(&app, &name);
-        })
-    };
+    let onclick = open_on_click(app, scenario.name.clone());
     let begin = first.then(|| language.of(word::START_HERE)).into_iter();
     let notes: Vec<&str> = begin.chain(tags.iter().map(|tag| language.of(tag.word()))).collect();
     html! {
@@ -68,11 +63,19 @@ fn card(app: &App, entry: &Entry) -> Html {
             <canvas class="thumbnail" aria-hidden="true" data-thumbnail={scenario.name.clone()} />
             <span class="card-text">
                 <span class="card-title">{ describe::title(scenario, language) }</span>
-                <span class="card-watch brief">{ describe::watch(scenario, language) }</span>
+                <span class="card-watch clamped">{ describe::watch(scenario, language) }</span>
                 <span class="card-note">{ notes.join(" · ") }</span>
             </span>
         </button></li>
     }
+}
+
+/// Leaves the gallery for the scenario with this full name.
+pub(super) fn open_on_click(app: &App, name: String) -> Callback<MouseEvent> {
+    act(app, move |app| {
+        close(app, Dialog::Gallery);
+        open_named(app, &name);
+    })
 }
 
 /// Starts a scenario of the gallery by its full name.

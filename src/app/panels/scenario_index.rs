@@ -1,20 +1,34 @@
-//! What the gallery opens on: the protocols by subject, each with the picture of its first scenario.
+//! What the gallery opens on: the best-known protocols, then all by subject, each with the picture of its first scenario.
 
-use crate::locale::Language;
+use super::scenario_cards::open_on_click;
+use crate::app::handle::App;
+use crate::locale::word;
+use netsplit_protocols::internal::FEATURED;
 use netsplit_protocols::subjects::subjects;
 use netsplit_protocols::{About, Words, words};
+use netsplit_scenario::catalogue;
 use yew::prelude::*;
 
 const SCENARIOS: Words = words("scenarios", "个场景");
 
-/// `choose` gets a protocol's name. `current` is that of the run.
-pub(super) fn index(language: Language, current: &str, choose: &Callback<&'static str>) -> Html {
+/// `choose` gets a protocol's name.
+pub(super) fn index(app: &App, choose: &Callback<&'static str>) -> Html {
+    let language = app.language();
+    let current = app.state().lab.about().name;
+    let featured = |about: &About| {
+        html! {
+            <li><button type="button" class="index-entry" title={language.of(about.summary)} onclick={open_on_click(app, first_scenario(about))}>
+                <canvas class="thumbnail" aria-hidden="true" data-thumbnail={first_scenario(about)} />
+                <span class="card-title">{ language.of(about.title) }</span>
+            </button></li>
+        }
+    };
     let protocol = |about: &&'static About| {
         let name = about.name;
         html! {
             <li><button type="button" class="index-entry" id={entry_id(name)} data-protocol={name} title={language.of(about.summary)}
                 aria-current={(name == current).then_some("true")} onclick={choose.reform(move |_| name)}>
-                <canvas class="thumbnail" aria-hidden="true" data-thumbnail={about.scenarios.first().map(|(first, _)| format!("{name}/{first}"))} />
+                <canvas class="thumbnail" aria-hidden="true" data-thumbnail={first_scenario(about)} />
                 <span>{ language.of(about.title) }</span>
                 <span class="faint">{ about.scenarios.len() }<span class="hidden">{ " " }{ language.of(SCENARIOS) }</span></span>
             </button></li>
@@ -24,7 +38,16 @@ pub(super) fn index(language: Language, current: &str, choose: &Callback<&'stati
         all.retain(|about| !about.scenarios.is_empty());
         html! { if !all.is_empty() { <section><h3>{ language.of(title) }</h3><ul>{ for all.iter().map(protocol) }</ul></section> } }
     };
-    html! { <div class="index">{ for subjects().into_iter().map(subject) }</div> }
+    html! {
+        <div class="index">
+            <ul class="featured" aria-label={language.of(word::START_HERE)}>{ for FEATURED.into_iter().filter_map(catalogue::about).map(featured) }</ul>
+            { for subjects().into_iter().map(subject) }
+        </div>
+    }
+}
+
+fn first_scenario(about: &About) -> String {
+    format!("{}/{}", about.name, about.scenarios[0].0)
 }
 
 /// The id of a protocol's entry.

@@ -1,6 +1,6 @@
 //! The gallery's scenarios: an index at first, then the cards of a protocol or the results of a search.
 
-use super::controls::{button, run as give};
+use super::controls::{act, button, run as give};
 use super::lessons::use_lessons;
 use super::scenario_cards::{Entry, entries, group};
 use super::scenario_index::{entry_id, index};
@@ -42,7 +42,7 @@ pub(super) fn Scenarios() -> Html {
     let open = app.state().ui.dialog == Some(Dialog::Gallery);
     let showing = use_state(|| Showing::Index);
     let asked = !query.trim().is_empty();
-    let is_index = *showing == Showing::Index && !asked && wanted.is_none();
+    let is_index = *showing == Showing::Index && !asked;
     let all = use_memo(open && !is_index, |needed| if *needed { entries() } else { Vec::new() });
     let (lessons, _) = use_lessons(asked);
     use_focus_on_turn(*showing);
@@ -83,18 +83,24 @@ pub(super) fn Scenarios() -> Html {
     };
     html! {
         <>
-            { actions(&app, is_index, &show) }
-            // From the field, the next stop is what it has found.
-            <div class="tags" role="group" aria-label={language.of(word::ONLY_WITH)}>{ for Tag::ALL.into_iter().map(tag) }</div>
-            <input class="field gallery-search" type="search" {oninput} value={(*query).clone()} autofocus={!app.state().ui.embedded}
+            // A phone's keyboard would cover the pictures.
+            <input class="field gallery-search" type="search" {oninput} value={(*query).clone()} autofocus={!app.state().ui.embedded && !browser::is_small()}
                 aria-label={language.of(word::SEARCH)} placeholder={language.of(word::SEARCH_HINT)} />
+            if *showing != Showing::Index {
+                <div class="gallery-actions">
+                    <button type="button" class="button" id={SWITCH} onclick={show.reform(|_| Showing::Index)}>{ "← " }{ language.of(TO_INDEX) }</button>
+                    if *showing == Showing::All {
+                        <div class="tags" role="group" aria-label={language.of(word::ONLY_WITH)}>{ for Tag::ALL.into_iter().map(tag) }</div>
+                    }
+                </div>
+            }
             if asked {
                 { results(&app, &Search::new(&query), &shown, lessons.as_deref()) }
             } else if is_index {
-                { index(language, app.state().lab.about().name, &show.reform(Showing::Protocol)) }
+                { index(&app, &show.reform(Showing::Protocol)) }
+                { actions(&app, show.reform(|_| Showing::All)) }
             } else {
                 { for shown.chunk_by(|one, other| one.about.name == other.about.name).map(|of_one| group(&app, of_one)) }
-                if shown.is_empty() { <p class="empty">{ language.of(word::NOTHING_FOUND) }</p> }
             }
         </>
     }
@@ -105,38 +111,28 @@ pub(super) fn Scenarios() -> Html {
 fn use_focus_on_turn(showing: Showing) {
     let before = use_mut_ref(|| showing);
     use_effect_with(showing, move |now| match (before.replace(*now), now) {
-        (_, Showing::Protocol(_)) => _ = browser::focus(SWITCH),
+        (Showing::Index, Showing::Index) => {}
         (Showing::Protocol(name), Showing::Index) => _ = browser::focus(&entry_id(name)),
-        _ => {}
+        _ => _ = browser::focus(SWITCH),
     });
 }
 
-/// The way from the index to all cards or back, and the ways to a scenario of one's own.
-fn actions(app: &App, is_index: bool, show: &Callback<Showing>) -> Html {
+/// The ways to all cards with their filters, and to a scenario of one's own.
+fn actions(app: &App, show_all: Callback<MouseEvent>) -> Html {
     let language = app.language();
-    let (to, label) = match is_index {
-        true => (Showing::All, language.pick(word::to_all_scenarios(gallery::entries().count()))),
-        false => (Showing::Index, format!("← {}", language.of(TO_INDEX))),
-    };
-    let run_program = {
-        let app = app.clone();
-        Callback::from(move |_: MouseEvent| {
-            close(&app, Dialog::Gallery);
-            Command::RunProgram.run(&app);
-        })
-    };
+    let run_program = act(app, |app| {
+        close(app, Dialog::Gallery);
+        Command::RunProgram.run(app);
+    });
     html! {
         <div class="gallery-actions">
-            <button type="button" class="button primary" data-action="new-scenario" onclick={give(app, Command::NewScenario)}>
+            <button type="button" class="button" id={SWITCH} data-all-scenarios="" onclick={show_all}>
+                { language.pick(word::to_all_scenarios(gallery::entries().count())) }
+            </button>
+            <button type="button" class="button" data-action="new-scenario" onclick={give(app, Command::NewScenario)}>
                 { icon(Icon::Add) }<span>{ language.of(word::NEW_SCENARIO) }</span>
             </button>
-            if app.state().lab.capabilities().can_replay && !app.state().has_theory() {
-                { button(Some(Icon::Edit), language.of(word::EDIT_SCENARIO), give(app, Command::EditScenario)) }
-            }
             { button(Some(Icon::File), language.of(word::RUN_PROGRAM), run_program) }
-            <button type="button" class="button" id={SWITCH} data-all-scenarios={is_index.then_some("")} onclick={show.reform(move |_| to)}>
-                { label }
-            </button>
         </div>
     }
 }

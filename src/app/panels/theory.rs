@@ -1,6 +1,5 @@
 //! A theory page: its runs side by side, with their counters, actions and goals.
 
-use super::clients;
 use super::controls::run;
 use super::theory_tools::{main_tools, other_tools};
 use super::top::{brand, setting};
@@ -16,6 +15,7 @@ use crate::app::theory_views::canvas_id;
 use crate::app::ui::Place;
 use crate::locale::{Language, Localise, word};
 use netsplit_scenario::Session;
+use netsplit_scenario::internal::model_title;
 use netsplit_sim::Span;
 use netsplit_study::theory::{Choice, Count, CountUnit, Counted, Game, Goal, PAGES, Page, Reach, Scheduler};
 use serde_json::Value;
@@ -143,7 +143,7 @@ fn one_count(game: &Game, place: usize, count: Count, language: Language) -> Htm
             None => ("explained", Icon::Help, word::NOBODY_KNOWS),
         };
         return html! {
-            <div {class}><dt>{ language.of(clients::name(level)) }</dt>
+            <div {class}><dt>{ language.of(model_title(level)) }</dt>
                 <dd data-count={level.name()} title={language.of(said)}>{ icon(sign) }<span class="hidden">{ language.of(said) }</span></dd></div>
         };
     }

@@ -63,6 +63,15 @@ fn a_step_shows_what_was_lost_on_the_way_to_it() {
 }
 
 #[test]
+fn an_answer_to_a_client_has_the_words_of_the_lesson() {
+    let mut said = Vec::new();
+    take(lesson::text("one-server").unwrap(), CANVASES[0], |step, view| {
+        said.extend(view.pills.pills.iter().map(|pill| format!("{step}: {}", written(&pill.phrase))));
+    });
+    assert_eq!(said[..2], ["2: ok", "3: 1"]);
+}
+
+#[test]
 fn the_count_that_has_made_a_leader_is_on_its_card() {
     let text = "title = 'T'\nabout = 'A'\nminutes = 1\nscenario = 'raft/calm'\n\
         [[step]]\ntext = 'Wait.'\nuntil = 'count(servers.role == leader) == 1'\n[[step]]\ntext = 'Look.'";

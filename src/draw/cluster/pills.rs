@@ -278,6 +278,13 @@ fn is_chosen(glance: &Glance, spot: &Spot) -> bool {
     glance.selection == Some(Selection::Message(spot.name)) || glance.hover == Some(Thing::Message(spot.id, spot.name))
 }
 
+/// Whether it answers a client in a lesson whose text does not name its type. That name would mean nothing to the reader.
+fn is_plain_answer(glance: &Glance, spot: &Spot) -> bool {
+    let Some(step) = &glance.now.step else { return false };
+    let receiver = glance.session.about().parts.get(glance.session.parts()[spot.name.to.index()]);
+    !step.names_type(spot.tag.name) && receiver.is_some_and(|part| part.name == "client")
+}
+
 impl Pill {
     /// False if both are on one lane, and the pill of the message that is ahead stands behind.
     pub fn is_in_order_with(&self, other: &Pill) -> bool {
@@ -312,7 +319,9 @@ impl Said {
             Phrase::of(text.to_owned(), if agrees { Look::Yes } else { Look::Refusal }, false)
         };
         let is_data = |item: &Item| matches!(item, Item::Value(_) | Item::Vector(_) | Item::Refusal(_));
-        let named = long || !self.content.items.iter().flat_map(Item::parts).any(is_data);
+        let has_data = self.content.items.iter().flat_map(Item::parts).any(is_data);
+        let is_plain_answer = is_plain_answer(glance, spot);
+        let named = !has_data || (long && !is_plain_answer);
         // Of a lie, show the items that are forged.
         let honest = |item: &&_| self.truth.as_ref().is_some_and(|truth| truth.items.contains(item));
         let forged: Vec<_> = self.content.items.iter().filter(|item| !honest(item)).cloned().collect();
@@ -326,6 +335,9 @@ impl Said {
         let name = if named { in_words(name_beside(spot.tag.name, &content)) } else { String::new() };
         let name = Font::SmallStrong.shortened(&name, ROOM.0);
         let mut phrase = match self.content.agrees {
+            Some(true) if named && is_plain_answer => {
+                Phrase::of(glance.lang.of(netsplit_text::words("ok", "成功")).to_owned(), Look::Yes, false)
+            }
             Some(agrees) => sign(agrees, &name),
             None if named => Phrase::of(name, Look::Name, false),
             None => Phrase::default(),
@@ -335,8 +347,6 @@ impl Said {
         if self.lie {
             let said = std::mem::replace(&mut phrase, remark(words("Lie:", "谎言："), Look::Warning));
             phrase.append(said);
-        } else if spot.has_arrived && long {
-            phrase.append(remark(words("arrived", "已到达"), Look::Note));
         }
         if let Some(truth) = &self.truth {
             phrase.append(remark(words("instead of", "实为"), Look::Warning));

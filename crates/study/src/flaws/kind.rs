@@ -6,6 +6,7 @@
 use super::{DEADLOCK, Flaw, TEST_PASSES};
 use netsplit_check::transactions::Isolation;
 use netsplit_check::verdict::Level;
+use netsplit_run::internal::model_in_sentence;
 use netsplit_run::transactions::PROMISED;
 use netsplit_sim::Time;
 use netsplit_text::{Bilingual, Localise, told};
@@ -22,13 +23,13 @@ pub(crate) enum FlawKind {
     ScriptIsolation(Isolation),
     Deadlock,
     /// The scenario expects this, and it is not so.
-    Expectation(String),
+    Expectation(Bilingual),
     /// The check of this consistency model was given up.
     UndecidedConsistency(Level),
     /// The check of this isolation was given up.
     UndecidedIsolation(Isolation),
     /// The check of this expectation was given up.
-    UndecidedExpectation(String),
+    UndecidedExpectation(Bilingual),
     /// Why a program's test has neither passed nor failed.
     NoVerdict(Bilingual),
     /// The run was given up at the first time, before its end at the second.
@@ -58,11 +59,14 @@ impl Localise for FlawKind {
         match self {
             FlawKind::Invariant(TEST_PASSES) => told!("the recorded test has failed", "记录的测试未通过"),
             FlawKind::Invariant(name) => told!("{name} is violated", "{name} 被破坏"),
-            FlawKind::Consistency(level) => told!(
-                "what clients saw is not {}, although the store promises it",
-                "客户端看到的结果不满足存储承诺的 {}",
-                level.name()
-            ),
+            FlawKind::Consistency(level) => {
+                let model = model_in_sentence(*level);
+                told!(
+                    [model],
+                    "what clients saw is not {model}, although the store promises it",
+                    "客户端看到的结果不满足存储承诺的{model}"
+                )
+            }
             FlawKind::Isolation => told!(
                 "transactions did not have {}, although the store promises it",
                 "事务不满足存储承诺的 {}",
@@ -77,14 +81,17 @@ impl Localise for FlawKind {
                 "deadlock: a request waits, and nothing is left to happen",
                 "死锁：有请求在等待，但不会再发生任何事"
             ),
-            FlawKind::Expectation(text) => told!("the expectation \"{text}\" is not met", "场景的期望“{text}”落空"),
+            FlawKind::Expectation(text) => {
+                told!([text], "the expectation \"{text}\" is not met", "场景的期望“{text}”落空")
+            }
             FlawKind::UndecidedConsistency(level) => {
-                undecided(told!("what clients saw is {}", "客户端看到的结果是否满足 {}", level.name()))
+                let model = model_in_sentence(*level);
+                undecided(told!([model], "what clients saw is {model}", "客户端看到的结果是否满足{model}"))
             }
             FlawKind::UndecidedIsolation(isolation) => {
                 undecided(told!("transactions have {}", "事务是否满足 {}", isolation.name()))
             }
-            FlawKind::UndecidedExpectation(text) => undecided(told!("{text}", "场景的期望“{text}”是否成立")),
+            FlawKind::UndecidedExpectation(text) => undecided(told!([text], "{text}", "场景的期望“{text}”是否成立")),
             FlawKind::NoVerdict(why) => told!([why], "the test has no verdict: {why}", "测试没有结论：{why}"),
             FlawKind::Unfinished(at, until) => told!(
                 "the run stopped at {at} of {until}, because it became too large. Set an earlier end (`until`), or use fewer \
@@ -108,19 +115,19 @@ impl From<FlawKind> for Flaw {
                 Flaw::Expectation(format!("transactions are {}, as the script promises", isolation.name()))
             }
             FlawKind::Deadlock => Flaw::Expectation(DEADLOCK.to_owned()),
-            FlawKind::Expectation(text) => Flaw::Expectation(text),
+            FlawKind::Expectation(text) => Flaw::Expectation(text.en),
             FlawKind::UndecidedConsistency(level) => Flaw::Undecided(format!("what clients saw is {}", level.name())),
             FlawKind::UndecidedIsolation(isolation) => {
                 Flaw::Undecided(format!("transactions have {}", isolation.name()))
             }
-            FlawKind::UndecidedExpectation(text) => Flaw::Undecided(text),
+            FlawKind::UndecidedExpectation(text) => Flaw::Undecided(text.en),
             FlawKind::NoVerdict(why) => Flaw::Undecided(format!("{NO_VERDICT}{}", why.en)),
             FlawKind::Unfinished(at, until) => Flaw::Unfinished(at, until),
         }
     }
 }
 
-/// For flaws that come back through a released item. Only the Chinese reason of a missing verdict is lost on the way.
+/// For flaws that come back through a released item. Only the Chinese of an expectation or of a missing verdict is lost on the way.
 impl From<&Flaw> for FlawKind {
     fn from(flaw: &Flaw) -> FlawKind {
         let in_a_text = || {
@@ -135,10 +142,10 @@ impl From<&Flaw> for FlawKind {
             Flaw::Invariant(name) => FlawKind::Invariant(name),
             Flaw::Consistency(level) => FlawKind::Consistency(*level),
             Flaw::Isolation => FlawKind::Isolation,
-            Flaw::Expectation(text) => in_a_text().unwrap_or_else(|| FlawKind::Expectation(text.clone())),
+            Flaw::Expectation(text) => in_a_text().unwrap_or_else(|| FlawKind::Expectation(told!("{text}", "{text}"))),
             Flaw::Undecided(text) => match text.strip_prefix(NO_VERDICT) {
                 Some(why) => FlawKind::NoVerdict(told!("{why}", "{why}")),
-                None => in_a_text().unwrap_or_else(|| FlawKind::UndecidedExpectation(text.clone())),
+                None => in_a_text().unwrap_or_else(|| FlawKind::UndecidedExpectation(told!("{text}", "{text}"))),
             },
             Flaw::Unfinished(at, until) => FlawKind::Unfinished(*at, *until),
         }
@@ -155,8 +162,8 @@ mod tests {
             FlawKind::Invariant(TEST_PASSES),
             FlawKind::Isolation,
             FlawKind::Deadlock,
-            FlawKind::Expectation("n1 leads".to_owned()),
-            FlawKind::UndecidedExpectation("n1 leads".to_owned()),
+            FlawKind::Expectation(told!("n1", "n1")),
+            FlawKind::UndecidedExpectation(told!("n1", "n1")),
             FlawKind::NoVerdict(told!("n1", "n1")),
             FlawKind::Unfinished(Time(1), Time(2)),
         ];

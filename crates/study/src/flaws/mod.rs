@@ -5,6 +5,7 @@ mod kind;
 pub(crate) use kind::FlawKind;
 use netsplit_check::verdict::{Budget, Level};
 use netsplit_run::JUDGED_WITHIN;
+use netsplit_run::internal::expectation_text;
 use netsplit_run::model::Expectation;
 use netsplit_run::program;
 use netsplit_run::script;
@@ -237,15 +238,16 @@ fn is_kept(session: &dyn Session, op: &OpNow) -> bool {
 
 fn missed(session: &dyn Session, expected: &Expectation, how: &Outcome) -> Option<(EventId, FlawKind)> {
     let over = session.recorded_until() >= session.scenario().until;
+    let text = || expectation_text(expected, session.about().roles);
     match (how.met, expected) {
         (Some(true), _) => None,
         (Some(false), Expectation::Consistent(level, true)) => {
             let moment = session.judged(*level).and_then(|judged| judged.moment(&session.history()));
-            Some((moment.unwrap_or(latest(session)), FlawKind::Expectation(how.text.clone())))
+            Some((moment.unwrap_or(latest(session)), FlawKind::Expectation(text())))
         }
-        (Some(false), _) => Some((latest(session), FlawKind::Expectation(how.text.clone()))),
+        (Some(false), _) => Some((latest(session), FlawKind::Expectation(text()))),
         // What is to be so by the end stays open in a run that was asked to stop before.
-        (None, _) => over.then(|| (latest(session), FlawKind::UndecidedExpectation(how.text.clone()))),
+        (None, _) => over.then(|| (latest(session), FlawKind::UndecidedExpectation(text()))),
     }
 }
 

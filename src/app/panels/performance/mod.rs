@@ -16,11 +16,12 @@ use crate::app::metrics_state::Kept;
 use crate::app::ui::{Dialog, Place};
 use crate::locale::{Language, word};
 use netsplit_plot::{Chart, Theme as Ground, svg};
-use netsplit_scenario::{Scenario, catalogue};
+use netsplit_scenario::catalogue;
+use netsplit_scenario::internal::rival::Rival;
 use netsplit_sim::Span;
 use netsplit_study::performance::chart::Style;
 use netsplit_study::performance::report;
-use std::collections::BTreeMap;
+use netsplit_text::{Bilingual, told};
 use yew::prelude::*;
 
 /// How large plots are in the inspector and in a file; and how wide at most in the dialog, of which two stand side by side if
@@ -65,6 +66,7 @@ pub(crate) fn performance(app: &App) -> Html {
         <div class="performance-page">
             <div class="performance-bar">{ limit(app) }{ button(Some(Icon::Grow), language.of(word::PLOTS_LARGE), open) }</div>
             { numbers::requests(now, language) }
+            { left_out(&metrics.left_out, language) }
             { for charts.iter().map(plots::plot) }
             { numbers::latencies(now, language, false) }
             { numbers::whereabouts(now, language) }
@@ -153,6 +155,7 @@ fn this_run(app: &App) -> Html {
     html! {
         <>
             <div class="performance-bar">{ limit(app) }{ comparison(app, metrics.kept.as_ref(), metrics.is_comparing()) }</div>
+            { left_out(&metrics.left_out, language) }
             <div class="plots">{ for charts.iter().map(plots::plot) }</div>
             { numbers::figures(&runs, language) }
             { numbers::latencies(now, language, true) }
@@ -237,27 +240,32 @@ fn form(op: &netsplit_scenario::Tree) -> Option<&str> {
     }
 }
 
-/// Plays the current scenario with another protocol, as it usually is: the same network, seed, requests and faults.
+/// Plays the current run with another protocol.
 fn challenge(app: &App, about: &'static netsplit_protocols::About) {
+    let Rival { scenario, left_out } = Rival::of(app.state().lab.session(), about);
     let language = app.language();
-    let scenario = app.state().lab.session().scenario().clone();
-    let sites = scenario.sites();
-    let rival = Scenario {
-        protocol: about.name.to_owned(),
-        nodes: BTreeMap::new(),
-        config: BTreeMap::new(),
-        bugs: Vec::new(),
-        expect: Vec::new(),
-        ..scenario
-    }
-    .with_sites(&sites);
-    // A fault may be aimed at a node or a role that the other protocol does not have: then it is played without faults.
-    let calm = Scenario { timeline: Vec::new(), special: Vec::new(), ..rival.clone() };
-    match netsplit_scenario::open(rival).or_else(|_| netsplit_scenario::open(calm)) {
-        Ok(session) => app.metrics().borrow_mut().compare(language.of(about.title).to_owned(), session),
+    let name = language.of(about.title);
+    // Saved plots have only the title.
+    let title = if left_out.is_empty() {
+        name.to_owned()
+    } else {
+        language.pick(told!("{name} (partial scenario)", "{name}（场景不完整）"))
+    };
+    match netsplit_scenario::open(scenario) {
+        Ok(session) => app.metrics().borrow_mut().compare(title, session, left_out),
         Err(error) => return app.show_error(Place::Intervention, error),
     }
     app.change_ui(|_| ());
+}
+
+/// Warns that the compared protocol plays without a part of the scenario.
+fn left_out(all: &[Bilingual], language: Language) -> Html {
+    let list = all.iter().map(|it| language.either(it)).collect::<Vec<_>>().join(" · ");
+    let text = told!(
+        "The other protocol cannot take these, and runs without them: {list}",
+        "以下各项不适用于另一个协议，已从它的运行中略去：{list}"
+    );
+    html! { if !all.is_empty() { <p class="compared-without" role="status">{ language.pick(text) }</p> } }
 }
 
 fn downloads(app: &App) -> Html {

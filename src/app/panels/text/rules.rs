@@ -12,6 +12,7 @@ use crate::locale::{Language, word};
 use netsplit_explore::internal::{scenario_of_bug, without_bug};
 use netsplit_protocols::{Bug, Invariant};
 use netsplit_scenario::Outcome;
+use netsplit_scenario::internal::expectation_text;
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 
@@ -20,11 +21,12 @@ const SEE_IT: Words = words("See it happen", "查看示例");
 pub(in crate::app::panels) fn rules(app: &App, lab: &Lab, language: Language) -> Html {
     let about = lab.about();
     let expectations = lab.session().expectations();
+    let texts = lab.session().scenario().expect.iter().map(|it| language.pick(expectation_text(it, about.roles)));
     html! {
         <>
             if !expectations.is_empty() {
                 <section class="part"><h3>{ language.of(word::EXPECTED) }</h3>
-                    <ul class="verdicts">{ for expectations.iter().map(|it| expectation(it, language)) }</ul>
+                    <ul class="verdicts">{ for expectations.iter().zip(texts).map(|(it, text)| expectation(it, text, language)) }</ul>
                 </section>
             }
             if !about.invariants.is_empty() {
@@ -43,13 +45,13 @@ pub(in crate::app::panels) fn rules(app: &App, lab: &Lab, language: Language) ->
     }
 }
 
-fn expectation(outcome: &Outcome, language: Language) -> Html {
+fn expectation(outcome: &Outcome, text: String, language: Language) -> Html {
     let (class, sign, word) = match outcome.met {
         Some(true) => ("good", Icon::Check, word::MET),
         Some(false) => ("bad", Icon::Close, word::NOT_MET),
         None => ("open", Icon::Slow, word::OPEN),
     };
-    html! { <li class={class}>{ icon(sign) }<span>{ &outcome.text }<span class="hidden">{ language.of(word) }</span></span></li> }
+    html! { <li class={class}>{ icon(sign) }<span>{ text }<span class="hidden">{ language.of(word) }</span></span></li> }
 }
 
 fn invariant(app: &App, lab: &Lab, invariant: &Invariant, language: Language) -> Html {

@@ -9,12 +9,13 @@ use crate::app::exercise_origin::Origin;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::panels::controls::act;
-use crate::app::panels::{clients, script_settings};
+use crate::app::panels::script_settings;
 use crate::app::state::State;
 use crate::locale::{Language, word};
 use crate::worker::TestOutcome;
 use netsplit_check::verdict::Level;
 use netsplit_explore::grade::FailingRun;
+use netsplit_scenario::internal::model_title;
 use netsplit_scenario::program::test_of;
 use netsplit_script::Mistake;
 use netsplit_text::{Words, told, words};
@@ -34,6 +35,7 @@ const SHORT_RUN: Words = words(
 );
 const LATER: Words = words("Later in this run: ", "这次运行稍后：");
 const GO_THERE: Words = words("Show how it happens", "查看经过");
+const CHECK_AGAIN: Words = words("Find out why", "查找原因");
 const NEXT_LAB: Words = words("Next lab", "下一个实验");
 const CHANGED_PASSED: Words = words(
     "The levels of this changed exercise are passed. That says nothing about the original.",
@@ -108,6 +110,13 @@ fn of_check(app: &App, state: &State) -> Option<Html> {
         return None;
     }
     let Some((index, failure)) = runner.failure() else {
+        // The check was stopped before it had the reason, or another level was checked since.
+        if let Some(index) = results.iter().position(|it| *it == LevelResult::Failed) {
+            let text = told!("Level {} is not passed.", "第 {} 级未通过。", index + 1);
+            let again =
+                link("check-again", language.of(CHECK_AGAIN), act(app, move |app| script::judge_level(app, index)));
+            return Some(html! { <p class="wrong">{ language.pick(text) }{ again }</p> });
+        }
         let has_passed = runner.passed() >= results.len().max(1) && !state.shows_failure();
         return has_passed.then(|| match runner.origin {
             Origin::Changed(..) => html! { <p>{ language.of(CHANGED_PASSED) }</p> },
@@ -190,6 +199,6 @@ fn progress(app: &App, state: &State) -> Html {
 fn broken(state: &State, found: &FailingRun, language: Language) -> String {
     let invariant = state.lab.about().invariants.iter().find(|invariant| invariant.name == found.subject);
     let model = Level::ALL.into_iter().find(|level| level.name() == found.subject);
-    let model = model.map(|level| language.of(clients::name(level)));
+    let model = model.map(|level| language.of(model_title(level)));
     invariant.map(|invariant| language.of(invariant.statement)).or(model).unwrap_or(&found.subject).to_owned()
 }

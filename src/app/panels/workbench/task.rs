@@ -10,8 +10,7 @@ use crate::locale::{Language, word};
 use netsplit_text::{Bilingual, Words, told, words};
 use yew::prelude::*;
 
-const TO_CODE: Words = words("Edit the code and watch it run", "修改代码并观看运行");
-const EARLIER_CODE: Words = words("Begin with my code of the last lab", "从我上一个实验的代码开始");
+const TO_CODE: Words = words("Edit the code", "修改代码");
 const HINTS: Words = words("Hints", "提示");
 
 pub(super) fn task(app: &App) -> Html {
@@ -30,18 +29,21 @@ pub(super) fn task(app: &App) -> Html {
     };
     html! {
         <div class="task">
-            { sequence(if language == Language::Zh { &lab.picture.zh } else { &lab.picture.en }, language) }
-            { prose(&lab.text) }
             <div class="task-actions">
                 <button type="button" class="button primary" onclick={act(app, script::open)} data-action="to-code">
                     { icon(Icon::Edit) }<span>{ language.of(TO_CODE) }</span>
                 </button>
-                if lab_code::earlier_code(app).is_some() {
+                if let Some(draft) = lab_code::earlier_code(app) {
                     <button type="button" class="button" onclick={act(app, lab_code::begin_with_earlier_code)} data-action="earlier-code">
-                        { language.of(EARLIER_CODE) }
+                        { language.pick(match draft.levels_passed() {
+                            0 => told!("Use my code of the previous lab", "沿用我上一个实验的代码"),
+                            level => told!("Use my code that passed level {level} of the previous lab", "沿用我通过了上一个实验第 {level} 级的代码"),
+                        }) }
                     </button>
                 }
             </div>
+            { sequence(if language == Language::Zh { &lab.picture.zh } else { &lab.picture.en }, language) }
+            { prose(&lab.text) }
             if all > 0 {
                 <section class="task-hints">
                     <h3>{ language.of(HINTS) }</h3>

@@ -260,7 +260,7 @@ impl Fitter<'_> {
             (_, None) if self.now.latest.is_none() || self.data.is_client => Vec::new(),
             (_, None) if self.data.is_empty() => say(&[words("(empty disk)", "（磁盘为空）")]),
             (_, None) if self.data.rows.iter().all(ShownRow::is_empty) => Vec::new(),
-            (_, None) => say(&[words("(its disk)", "（磁盘内容）"), words("(disk)", "（磁盘）")]),
+            (_, None) => say(&[words("(data on disk)", "（数据在磁盘上）"), words("(on disk)", "（磁盘）")]),
             // An old answer must not look like a fresh one.
             (Some((latency, age)), _) if age > latency => {
                 vec![lang.pick(told!("{} ago", "{}前", span_text(age)))]
