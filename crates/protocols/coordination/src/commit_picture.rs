@@ -188,10 +188,15 @@ pub fn add_crash(phases: &mut Phases, is_down: &dyn Fn(NodeId) -> bool) {
     }
 }
 
-/// Leaves out the columns of three-phase commit that no longer explain its recovery.
+/// Leaves out the columns that do not explain a recovery.
 fn fold(phases: &mut Phases, txn: Txn, all: &[NodeId], has_committed: bool) {
     let Some(first) = phases.round(key(TRANSACTION, txn)) else { return };
-    let Some(ready) = column(first, PRE_COMMIT).map(|it| it.marks.len()) else { return };
+    let Some(ready) = column(first, PRE_COMMIT).map(|it| it.marks.len()) else {
+        // In two-phase commit, a recovery only completes the second phase.
+        first.never_fades = true;
+        column(first, ACK).into_iter().for_each(|it| it.is_folded = true);
+        return;
+    };
     for it in &mut first.columns {
         it.is_folded = if it.name == PREPARE { ready > 0 } else { it.name != PRE_COMMIT && it.marks.is_empty() };
     }

@@ -43,7 +43,8 @@ impl PhaseHistory {
             round.columns.retain(|it| !(it.is_optional && it.arrows.is_empty() && it.marks.is_empty()));
         }
         add_outages(&mut shown.rounds, recording, now);
-        shown.rounds.iter_mut().for_each(simplify);
+        let mut in_vain = BTreeSet::new();
+        shown.rounds.iter_mut().for_each(|round| simplify(round, &mut in_vain));
         shown.roles = self.phases.roles.clone();
         shown.lanes = (0..session.names().len() as u16).map(NodeId).collect();
         shown.lanes.shared_sort_by_key(|node| !is_client(session, *node));
@@ -85,7 +86,7 @@ impl PhaseHistory {
 }
 
 /// Leaves out folded columns, what a liar has counted, and all but the first message from a sender to a node that is down.
-fn simplify(round: &mut Round) {
+fn simplify(round: &mut Round, in_vain: &mut BTreeSet<(NodeId, NodeId)>) {
     let liars: Vec<NodeId> = round
         .columns
         .iter()
@@ -93,8 +94,8 @@ fn simplify(round: &mut Round) {
         .filter(|it| it.is_lie && !it.items.is_empty())
         .map(|it| it.name.from)
         .collect();
-    let mut in_vain = BTreeSet::new();
     for Column { arrows, marks, down, .. } in &mut round.columns {
+        in_vain.retain(|(_, to)| down.contains(to));
         arrows.retain(|it| !down.contains(&it.name.to) || in_vain.insert((it.name.from, it.name.to)));
         marks.retain(|node, mark| mark.count.is_none() || !liars.contains(node));
     }

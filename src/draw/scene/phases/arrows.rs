@@ -72,8 +72,10 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
         && !panel.is_faded
     {
         let name = setting.name(node);
-        let note =
-            setting.lang.pick(told!("All tell all. Shown: what {name} hears", "节点两两互发，图中是 {name} 收到的"));
+        let note = setting.lang.pick(told!(
+            "Each sends to all; only arrows to {name} are drawn",
+            "节点两两互发，只画出发给 {name} 的箭头"
+        ));
         let places = [0.5, 1.2].map(|up| panel.area.at(0.5, 1.0).minus(point(0.0, up * BAND)));
         write(&note, Colour::Muted, places, panel.area, scene);
     }
@@ -118,20 +120,26 @@ fn pen(arrow: &PhaseArrow, column: &Column, panel: &Panel, has_lies: bool) -> Pe
 impl<'a> Placed<'a> {
     fn new(arrow: &'a PhaseArrow, column: usize, boxes: &Boxes) -> Option<Placed<'a>> {
         let (from, to) = (*boxes.get(&(arrow.name.from, column))?, *boxes.get(&(arrow.name.to, column + 1))?);
-        let (mut start, mut end) = (from.edge_toward(to.middle), to.grown(2.0).edge_toward(from.middle));
-        // From side to side, it passes between the marks of the lanes that it crosses.
-        if boxes.values().any(|it| it.size != DOT && *it != from && *it != to && crosses(start, end, it.grown(4.0))) {
-            (start, end) = (from.at(1.0, 0.5), to.grown(2.0).at(0.0, 0.5));
-        }
+        let is_blocked = |start: Point, end: Point| {
+            boxes.values().any(|it| it.size != DOT && *it != from && *it != to && crosses(start, end, it.grown(2.0)))
+        };
+        // From the side of a mark, it can pass the marks of the lanes that it crosses.
+        let target = to.grown(2.0);
+        let (right, left) = (from.at(1.0, 0.5), target.at(0.0, 0.5));
+        let ways = [
+            (from.edge_toward(to.middle), target.edge_toward(from.middle)),
+            (from.edge_toward(left), left),
+            (right, target.edge_toward(right)),
+            (right, left),
+        ];
+        let (start, end) = ways.into_iter().find(|(start, end)| !is_blocked(*start, *end)).unwrap_or(ways[0]);
         let tip = match arrow.progress {
             Progress::Arrived => end,
             // A message that has just left shows its direction, and one that is nearly there must not seem to have arrived.
             Progress::InFlight(part) => start.toward(end, 0.15 + 0.6 * part as f64 / 1_000.0),
             Progress::Lost => {
                 let mut tip = to.at(0.0, 0.5).minus(point(2.0 * CROSS, 0.0));
-                while tip.x > start.x + DART
-                    && boxes.values().any(|it| it.size != DOT && *it != from && crosses(start, tip, it.grown(4.0)))
-                {
+                while tip.x > start.x + DART && is_blocked(start, tip) {
                     tip.x -= CROSS;
                 }
                 tip
@@ -143,7 +151,12 @@ impl<'a> Placed<'a> {
     fn draw(&self, pen: Pen, column: usize, boxes: &Boxes, shapes: &mut Vec<Shape>) {
         let Placed { arrow, start, end, tip } = *self;
         let dot = |node: NodeId, edge: usize| {
-            boxes.get(&(node, edge)).filter(|it| it.size == DOT).map(|it| Shape::filled(*it, DOT.x, pen.colour))
+            boxes.get(&(node, edge)).filter(|it| it.size == DOT).map(|it| Shape::Box {
+                rect: *it,
+                corner: DOT.x,
+                fill: Some(pen.colour),
+                pen: Some(Pen::solid(pen.colour, 1.0)),
+            })
         };
         shapes.extend(dot(arrow.name.from, column));
         match arrow.progress {

@@ -94,7 +94,8 @@ impl Lanes {
         for (node, y) in self.rows.iter().filter(|_| self.height >= ROLE.1) {
             let beside = |x: f64| [point(x, y - 13.0), point(x, y + 13.0)];
             let missed = columns.iter().filter(|(down, ..)| down.contains(node));
-            let places = missed.flat_map(|(_, left, width)| beside(left + 0.4 * width));
+            let places =
+                missed.flat_map(|(_, left, width)| [0.4, 1.0].map(|share| left + share * width)).flat_map(beside);
             write(setting.lang.of(words("down", "已崩溃")), Colour::Danger, places, room, scene);
             if let Some(last) = columns.iter().rposition(|(down, ..)| down.contains(node))
                 && let Some((_, left, _)) = columns.get(last + 1)

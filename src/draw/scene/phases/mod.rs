@@ -49,7 +49,10 @@ impl Panel<'_> {
         self.area.corner().x + self.width * (lead(self.round) + column as f64)
     }
     fn tone(&self) -> Option<usize> {
-        first_value(&self.round.title).map(tone)
+        // Where nodes start with values of their own, none of them is the round's.
+        let first = self.round.columns.first().and_then(|it| it.arrows.first());
+        let sent = if self.round.start.is_empty() { first.and_then(|it| first_value(&it.items)) } else { None };
+        first_value(&self.round.title).or(sent).map(tone)
     }
 }
 

@@ -26,6 +26,7 @@ pub(super) fn add(phases: &mut Phases, event: &Replayed<Ping>) {
         let Some(round) = phases.round(key) else { continue };
         if is_ping {
             round.columns[PING].send(message.sent, Vec::new(), false);
+            round.columns[PONG].mark(from).items = vec![Item::word(words("waits", "等待"))];
         } else {
             round.columns[PONG].send(message.sent, vec![Item::word(words("on its way", "还在路上"))], false);
         }
@@ -43,6 +44,8 @@ fn count(round: &mut Round, from: NodeId, asker: NodeId) {
     let mark = round.columns[PONG].mark(asker);
     mark.add(&[from], missing.len(), missing.len());
     missing.retain(|node| !mark.counted().contains(node));
+    mark.items =
+        missing.first().map_or_else(Vec::new, |slow| vec![Item::word(words("waits for", "等待")), Item::Node(*slow)]);
     let who = mention(asker);
     round.is_over = missing.is_empty();
     round.caption = match missing.first().copied().map(mention) {

@@ -35,7 +35,7 @@ fn receive(phases: &mut Phases, view: View, event: &Replayed<MultiPaxos>) {
     let Some((round, column, arrow)) = phases.find(event.delivered) else { return };
     let (node, settings) = (arrow.name.to, view.settings());
     if event.ran(Line::Adopt) {
-        round.columns[column].mark(node).items = vec![Item::word(words("promise", "承诺"))];
+        round.columns[column].mark(node).items = vec![Item::word(words("ok", "同意"))];
     } else if event.ran(Line::Accept) || column == DECISION {
         round.columns[column].mark(node).items = arrow.items;
     } else if column == REPLY && !arrow.is_refusal {
