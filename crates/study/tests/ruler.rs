@@ -29,7 +29,7 @@ fn spanner_shows_the_wait_and_only_the_ranges_that_explain_it() {
     assert_eq!(
         lines(&*played("spanner/calm", 110)),
         [
-            "s1 waits: a slow clock would still read before 150, and miss the commit",
+            "s1 waits: a slow clock would still miss the commit at 150",
             "s1: earliest 100, latest 180; commit at 150; commit waits (80 to 161 ms)",
             "c1: transfer x y 10 (from 40 ms)",
             "c2: earliest 40, latest 120",
@@ -43,7 +43,7 @@ fn a_commit_wait_stays_in_the_picture() {
     assert_eq!(
         lines[..2],
         [
-            "The commit waited, so even a slow clock reads after 140 and sees it",
+            "The commit waited, so even a slow clock reads after it",
             "s1: commit at 140; commit waits (70 to 151 ms); x=90 (from 151 ms)"
         ]
     );
@@ -74,21 +74,21 @@ fn leases_that_have_ended_stay_in_the_picture() {
 fn a_refused_token_stays_in_the_picture() {
     assert!(!lines(&*played("lock/intro", 385)).concat().contains("refuse"));
     let lines = lines(&*played("lock/intro", 470));
-    assert_eq!(lines[0], "The resource r1 has refused a late write: it has already seen token 2");
+    assert_eq!(lines[0], "r1 has refused a late write: it has already seen token 2");
     assert_eq!(lines[3], "r1: written with token 2 (from 280 ms); refuses token 1 (390 to 400 ms)");
 }
 
 #[test]
 fn a_headline_makes_the_point_of_its_scenario() {
     let moments = [
-        ("lock/intro", 235, "c1 no longer holds the lock, but its write with token 1 is still pending"),
-        ("clock-sync/overview", 430, "c2 is 40 ms behind: the server's time has not reached it yet"),
-        ("clock-sync/overview", 860, "Each client has set its clock by the server, and all clocks agree"),
+        ("lock/intro", 235, "c1 has lost the lock, but its write is still pending"),
+        ("clock-sync/overview", 430, "c2 is 40 ms behind: no answer has corrected it yet"),
+        ("clock-sync/overview", 860, "The clients have taken the server's time: all clocks agree"),
         ("sharded-kv/intro", 72, "apple belongs on the next 2 nodes clockwise from its hash"),
         ("region-kv/intro", 280, "apple lies in region 1, so it goes to that region's leader, n2"),
         ("region-kv/intro", 560, "n2 is down, but region 1 has elected n3, which serves apple"),
-        ("device-coordinator/overview", 300, "d2 is off, and the coordinators keep the commands that it misses"),
-        ("device-coordinator/overview", 600, "d2 has fetched the commands that it missed, and executed them in order"),
+        ("device-coordinator/overview", 300, "d2 is down, and the coordinators keep what it misses"),
+        ("device-coordinator/overview", 630, "d2 has fetched what it missed, and executed it in order"),
     ];
     for (name, millis, headline) in moments {
         assert_eq!(lines(&*played(name, millis))[0], headline);

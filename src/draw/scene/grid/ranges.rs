@@ -16,6 +16,8 @@ const TONES: [usize; 6] = [2, 3, 5, 1, 6, 4];
 const LARGEST: Point = point(860.0, 420.0);
 const COPY: Point = point(124.0, 48.0);
 const CROWN: f64 = 18.0;
+/// Of more ranges, only the one that is asked for has arrows.
+const MOST_WITH_ARROWS: usize = 3;
 
 /// A head that begins with a group such as `a` `to` `m`. A value after it is the key that is asked for.
 pub(super) struct Range<'a> {
@@ -74,11 +76,14 @@ pub(super) fn lay_out(
         scene.shapes.push(Shape::filled(piece.grown(-1.5), 4.0, ink));
         let name = setting.lang.pick(told!("region {}", "Region {}", nth + 1));
         let with_key = first_value(range.asked).map(|key| format!("{name}: {key}"));
-        write(with_key.into_iter().chain([name, (nth + 1).to_string()]), piece, Font::Caption, Colour::Surface, scene);
+        write(with_key.into_iter().chain([name, (nth + 1).to_string()]), piece, Font::Caption, Colour::OnTone, scene);
         for (leader, _) in copies.iter().filter(|(_, cell)| cell.emphasis == Emphasis::Leading) {
             if !range.asked.is_empty() {
                 let end = point(leader.middle.x, boxes.corner().y);
                 scene.shapes.push(Shape::arrow(piece.at(0.5, 1.0), end, Pen::solid(ink, 3.0)));
+            }
+            if range.asked.is_empty() && ranges.len() > MOST_WITH_ARROWS {
+                continue;
             }
             for (copy, _) in copies.iter().filter(|(it, cell)| it != leader && !is_out_of_reach(cell)) {
                 scene.shapes.push(replication(*leader, *copy, boxes.size.x / rows.len() as f64, ink));
@@ -121,13 +126,13 @@ fn replication(leader: Rect, copy: Rect, apart: f64, ink: Colour) -> Shape {
 fn add_copy(cell: &Cell, rect: Rect, tone: usize, setting: &Setting, scene: &mut Scene) {
     let leads = cell.emphasis == Emphasis::Leading;
     let (fill, ink, pen) = if leads {
-        (Colour::Tone(tone), Colour::Surface, None)
+        (Colour::Tone(tone), Colour::OnTone, Pen::solid(Colour::Tone(tone), 2.5))
     } else if is_out_of_reach(cell) {
-        (Colour::Well, Colour::Muted, Some(Pen::dashed(Colour::Muted, 1.25)))
+        (Colour::Well, Colour::Muted, Pen::dashed(Colour::Muted, 1.25))
     } else {
-        (Colour::PaleTone(tone), Colour::Text, Some(Pen::solid(Colour::Tone(tone), 1.5)))
+        (Colour::PaleTone(tone), Colour::Text, Pen::solid(Colour::Tone(tone), 1.0))
     };
-    scene.shapes.push(Shape::Box { rect, corner: 6.0, fill: Some(fill), pen });
+    scene.shapes.push(Shape::Box { rect, corner: 6.0, fill: Some(fill), pen: Some(pen) });
     let words = |items: &[Item]| setting.lang.pick(text(items, setting.names));
     let (role, data) = (words(&cell.items[..1]), &cell.items[1..]);
     let mut line = rect;

@@ -25,6 +25,8 @@ const LINE: f64 = HEIGHT + 2.0;
 const ROW: f64 = 144.0;
 /// The height of the strip for the name of the watermark, or the legend of the queues.
 const HEAD: f64 = 18.0;
+/// The largest size of two stages in frames.
+const FRAMED: Point = point(800.0, 390.0);
 
 pub(super) fn lay_out(pipeline: &Pipeline, room: Rect, setting: &Setting, scene: &mut Scene) {
     let shown = |nodes: &Vec<NodeId>| nodes.iter().copied().filter(|node| setting.shows(*node)).collect::<Vec<_>>();
@@ -32,6 +34,10 @@ pub(super) fn lay_out(pipeline: &Pipeline, room: Rect, setting: &Setting, scene:
     let aside = shown(&pipeline.aside);
     let others = setting.shown(|node| !stages.iter().flatten().chain(&aside).any(|seated| *seated == node));
     let mut room = scene.seat_below(&others, room, setting);
+    let common_label = arrows::common_label(&pipeline.arrows, &stages);
+    if common_label.is_some() {
+        room.size = room.size.min(FRAMED);
+    }
     let has_queues = pipeline.stations.iter().any(|station| station.queue.is_some());
     // Requests that queue are many and alike, and their pills would hide the queues.
     scene.has_pills = !has_queues;
@@ -58,7 +64,7 @@ pub(super) fn lay_out(pipeline: &Pipeline, room: Rect, setting: &Setting, scene:
     if let Some(servers) = stages.last() {
         layout.scene.divide(servers, body(servers.len(), room), setting);
     }
-    if let Some(label) = arrows::common_label(&pipeline.arrows, &stages) {
+    if let Some(label) = common_label {
         // The frames have no room for pills between their nodes.
         layout.scene.has_pills = false;
         let frames = [layout.first_of_two(room), between(room, last, room.at(1.0, 0.0).x)];

@@ -25,6 +25,9 @@ impl Layout<'_> {
     pub(super) fn add_labels(&mut self) {
         let ring = self.ring;
         self.add_tokens();
+        for key in &ring.keys {
+            self.add_key_dot(key);
+        }
         let every = if self.members.len() <= MOST_MEMBERS { 1 } else { self.members.len().div_ceil(MOST_MEMBERS / 2) };
         let stands_out = |member: &RingMember| {
             member.leads
@@ -40,7 +43,6 @@ impl Layout<'_> {
         // Where the details of some keys would push others out, only a key with lines keeps them.
         let has_details = keys.len() as f64 * 70.0 <= TAU * self.radius;
         for (nth, key) in keys.into_iter().enumerate() {
-            self.add_key_dot(key);
             if nth < MOST_KEYS
                 && !key.name.en.is_empty()
                 && !self.add_key_label(key, has_details || !key.owners.is_empty())
@@ -104,7 +106,9 @@ impl Layout<'_> {
                 size,
             }
         };
-        let mut places = [3.0, 6.0, 10.0]
+        // A crash has its sign at the edge of the disc.
+        let nearest = if self.setting.is_down(member.node) { 10.0 } else { 3.0 };
+        let mut places = [nearest, 6.0, 10.0]
             .map(outward)
             .into_iter()
             .chain([way.y.signum(), -way.y.signum()].map(stacked).into_iter().filter(|_| is_named))
@@ -135,6 +139,7 @@ impl Layout<'_> {
                 let neck = tip - 17.0 / self.radius;
                 self.arc(self.radius, start.min(neck), neck, pen);
                 self.scene.shapes.push(Shape::arrow(self.at(neck, self.radius), self.at(tip, self.radius), pen));
+                self.taken.push(Rect { middle: self.at(neck, self.radius), size: point(16.0, 16.0) });
                 start = end;
             } else {
                 let tip = disc.middle.plus(dot.minus(disc.middle).unit().times(clear));

@@ -6,7 +6,6 @@ use crate::draw::geometry::{Point, point};
 use crate::draw::metrics::Font;
 use crate::draw::scene::{Colour, Pen, Shape};
 use crate::draw::surface::Align;
-use netsplit_protocols::picture::Emphasis;
 use netsplit_sim::NodeId;
 use netsplit_sim::card::{Words, words};
 use netsplit_sim::trace::{Fate, MessageRow};
@@ -18,11 +17,14 @@ const LONG: f64 = 0.2;
 pub(super) fn add(message: &MessageRow, lanes: &[LaneLayout], labels: &mut Labels, shapes: &mut Vec<Shape>) {
     let lane = |node: NodeId| lanes.iter().find(|it| it.lane.node == node);
     let Some((from, to)) = lane(message.name.from).zip(lane(message.name.to)) else { return };
-    let is_stopped = to.lane.bars.iter().any(|bar| bar.from == message.ends && bar.emphasis != Emphasis::Plain);
     let edge = if from.rect.middle.y < to.rect.middle.y { 1.0 } else { 0.0 };
     let start = point(to.scale.x_unclamped(message.sent), from.track(0).at(0.0, edge).y);
-    let target = if is_stopped { to.verdict_track() } else { to.track(1) };
-    let end = point(to.scale.x_unclamped(message.ends), target.at(0.0, 1.0 - edge).y);
+    let mut end = point(to.scale.x_unclamped(message.ends), to.track(1).at(0.0, 1.0 - edge).y);
+    if let Some((bar, rect, _)) = to.verdict()
+        && bar.from == message.ends
+    {
+        end = if start.x < rect.corner().x { rect.at(0.0, 0.7) } else { point(end.x, rect.at(0.0, 1.0 - edge).y) };
+    }
     let tone = from.lane.bars.iter().rev().filter(|bar| bar.from <= message.sent).find_map(hue);
     let is_long = end.x.min(to.scale.x(to.ruler.now)) - start.x > LONG * to.scale.plot.size.x;
     let remark = is_long.then_some(words("delayed", "被延迟"));
@@ -52,9 +54,7 @@ pub(super) fn add_message(
     if message.ends <= ruler.now && !matches!(message.fate, Fate::Delivered(_)) {
         let end = start.toward(end, 0.6);
         shapes.push(Shape::line(start, end, pen));
-        for arm in [point(5.0, 5.0), point(5.0, -5.0)] {
-            shapes.push(Shape::line(end.minus(arm), end.plus(arm), Pen::solid(Colour::Danger, 2.25)));
-        }
+        shapes.push(Shape::Lost { at: end });
         labels.place(word(words("lost", "丢失"), end.plus(point(10.0, 0.0)), Align::Start, Colour::Danger), None);
         return;
     }

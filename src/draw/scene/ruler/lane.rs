@@ -121,15 +121,10 @@ impl LaneLayout<'_> {
         Rect { middle: self.rect.middle.plus(point(0.0, shift)), size: point(self.rect.size.x, height) }
     }
 
-    /// All the room above the second track.
-    pub fn verdict_track(&self) -> Rect {
-        let bottom = self.track(1).at(1.0, 0.0).minus(point(0.0, 4.0));
-        Rect::between(self.rect.corner().max(point(0.0, bottom.y - VERDICT)), bottom)
-    }
     fn gauge_rect(&self) -> Rect {
         Rect { size: point(self.rect.size.x, self.rect.size.y * 0.7), ..self.rect }
     }
-    fn baseline(&self) -> f64 {
+    pub fn baseline(&self) -> f64 {
         match self.ruler.gauge {
             Some(_) if self.lane.arrivals.is_some() => self.gauge_rect().at(0.0, 1.0).y,
             None if tracks(self.ruler, self.lane) > 1.0 => self.track(1).middle.y,
@@ -166,28 +161,30 @@ impl LaneLayout<'_> {
         }
     }
 
-    /// What a node has made of a message that it should not have got. The latest is large, however short it lasts.
-    fn add_verdicts(&self, bars: &[Interval], labels: &mut Labels, shapes: &mut Vec<Shape>) {
-        let track = self.verdict_track();
-        let spans: Vec<_> = self.spans(bars, track).collect();
-        for (bar, rect) in &spans {
-            shapes.push(Shape::filled(
-                Rect::from_corner(rect.corner(), point(3.0, track.size.y)),
-                0.0,
-                self.colours(bar).0,
-            ));
-        }
-        let Some((bar, start)) = spans.last() else { return };
+    /// The latest warning or alarm of a lane that receives arrows, with its box and font. It is large, however short it lasts.
+    pub fn verdict(&self) -> Option<(&Interval, Rect, Font)> {
+        let bottom = self.track(1).at(1.0, 0.0).minus(point(0.0, 4.0));
+        let track = Rect::between(self.rect.corner().max(point(0.0, bottom.y - VERDICT)), bottom);
+        let (bar, span) =
+            self.spans(&self.lane.bars, track).filter(|(bar, _)| bar.emphasis != Emphasis::Plain).last()?;
         let words = self.setting.lang.pick(text(&bar.label, self.setting.names));
-        let is_roomy = Font::Large.width(&words) < track.size.x / 2.0 && track.size.y >= BAR;
-        let font = if is_roomy { Font::Large } else { Font::Name };
-        let size = point(1.3 * font.width(&words), track.size.y);
-        let left = (start.corner().x - INSET).min(track.at(1.0, 0.0).x - size.x).max(track.corner().x);
-        let rect = Rect::from_corner(point(left, track.corner().y), size);
-        if self.holds_labels()
-            && labels.place(Shape::text(words, rect.middle, Align::Middle, font, Colour::Surface), None)
-        {
-            shapes.push(Shape::filled(rect, 6.0, self.colours(bar).0));
+        let is_roomy = Font::Large.width(&words) < track.size.x / 3.0 && track.size.y >= BAR;
+        let (font, padding) = if is_roomy { (Font::Large, 60.0) } else { (Font::Name, 2.0 * INSET) };
+        let size = point(font.width(&words) + padding, track.size.y);
+        let left = span.corner().x.min(bottom.x - size.x).max(track.corner().x);
+        Some((bar, Rect::from_corner(point(left, track.corner().y), size), font))
+    }
+
+    /// Earlier verdicts have no words.
+    fn add_verdicts(&self, bars: &[Interval], labels: &mut Labels, shapes: &mut Vec<Shape>) {
+        let Some((latest, rect, font)) = self.verdict() else { return };
+        for (bar, span) in self.spans(bars, self.track(0)).filter(|(bar, _)| *bar != latest) {
+            shapes.push(Shape::filled(span, 2.0, self.colours(bar).0));
+        }
+        let (fill, words) = (self.colours(latest).0, self.setting.lang.pick(text(&latest.label, self.setting.names)));
+        shapes.push(Shape::Box { rect, corner: 6.0, fill: Some(fill), pen: Some(Pen::solid(fill, 2.5)) });
+        if self.holds_labels() {
+            labels.place(Shape::text(words, rect.middle, Align::Middle, font, fill.text()), None);
         }
     }
 
@@ -262,7 +259,7 @@ impl LaneLayout<'_> {
             }
             if bar.from <= self.ruler.now {
                 let rect = stretch(*rect, left, right.min(now));
-                let pen = (!self.is_faded(bar)).then_some(Pen::solid(ink, 1.5));
+                let pen = Some(if self.is_faded(bar) { Pen::solid(Colour::Line, 1.0) } else { Pen::solid(ink, 1.5) });
                 shapes.push(Shape::Box { rect, corner: 5.0, fill: Some(fill), pen });
             }
         }
@@ -307,6 +304,12 @@ impl LaneLayout<'_> {
 
     /// A label beside its bar could be taken for another's. So a shorter one inside comes first, and one beside it is tied to it.
     fn add_label(&self, bar: &Interval, rect: Rect, others: &[Rect], labels: &mut Labels) {
+        if let [Item::Note(words)] = &bar.label[..]
+            && bar.emphasis != Emphasis::Plain
+        {
+            let strong = Interval::new(bar.from, bar.until, [Item::Text(words.clone())]).with(bar.emphasis);
+            return self.add_label(&strong, rect, others, labels);
+        }
         let without = |skipped: usize| {
             let parts: Vec<Item> = bar.label[skipped..].iter().flat_map(Item::parts).cloned().collect();
             self.setting.phrase(&parts, f64::INFINITY)

@@ -23,7 +23,7 @@ const LINE: f64 = HEIGHT + 2.0;
 /// The height of a line of the legend.
 const LEGEND_LINE: f64 = 16.0;
 /// The height of a track where there is room. A lane has one or two.
-const TRACK: f64 = 72.0;
+const TRACK: f64 = 80.0;
 /// The distance between the nodes and the scale.
 const GAP: f64 = 10.0;
 
@@ -54,8 +54,10 @@ pub(super) fn lay_out(ruler: &Ruler, room: Rect, setting: &Setting, scene: &mut 
         let rect =
             Rect::from_corner(point(plot.corner().x, top), point(plot.size.x, track * lane::tracks(ruler, lane)));
         let size = point(seat, setting.seat_size(lane.node).y.min(rect.size.y * 0.92));
-        scene.seat(lane.node, Rect { middle: rect.at(0.0, 0.5).minus(point(GAP + seat / 2.0, 0.0)), size });
         let layout = LaneLayout { ruler, lane, rect, scale: &scale, setting };
+        let y =
+            if ruler.gauge.is_some() { rect.middle.y } else { layout.baseline().min(top + rect.size.y - size.y / 2.0) };
+        scene.seat(lane.node, Rect { middle: point(plot.corner().x - GAP - seat / 2.0, y), size });
         dots.extend(stamps.clone().filter(|it| it.node == lane.node).map(|it| (it, layout.track(0).middle.y)));
         top += rect.size.y;
         layouts.push(layout);
@@ -110,8 +112,9 @@ fn add_axis(ruler: &Ruler, scale: &TimeScale, setting: &Setting, labels: &mut La
     shapes.push(Shape::arrow(foot, plot.at(1.0, 1.0), Pen::solid(Colour::StrongLine, 1.0)));
     shapes.push(tick(scale.x(ruler.now), Pen::solid(Colour::Text, 2.0)));
     for (x, text) in scale.marks() {
-        shapes.push(tick(x, Pen::solid(Colour::StrongLine, 1.0)));
-        labels.place(Shape::text(text, point(x, y), Align::Middle, Font::Small, Colour::Muted), None);
+        if labels.place(Shape::text(text, point(x, y), Align::Middle, Font::Small, Colour::Muted), None) {
+            shapes.push(tick(x, Pen::solid(Colour::StrongLine, 1.0)));
+        }
     }
 }
 

@@ -61,6 +61,17 @@ pub(super) fn add(lanes: &[LaneLayout], labels: &mut Labels, shapes: &mut Vec<Sh
         }
     }
 
+    for (word, side) in [(words("↑ clock ahead", "↑ 时钟偏快"), -1.0), (words("↓ clock behind", "↓ 时钟偏慢"), 1.0)]
+    {
+        let at = point(left + 6.0, zero + side * 0.8 * reach);
+        let label = Shape::text(setting.lang.of(word).to_owned(), at, Align::Start, Font::Name, Colour::Muted);
+        let Some(rect) = label.label_rect() else { continue };
+        let mut beside = curves.iter().flat_map(|(_, points)| between(points, left, rect.at(1.0, 0.0).x));
+        if beside.all(|it| side * (at.y - it.y) > LINE / 2.0) {
+            labels.place(label, None);
+        }
+    }
+
     // An answer meets its curve just before the step that it causes.
     let on_curve = |node: NodeId, time: Time| {
         let x = scale.x_unclamped(time);
@@ -71,9 +82,9 @@ pub(super) fn add(lanes: &[LaneLayout], labels: &mut Labels, shapes: &mut Vec<Sh
     for message in &setting.past.arrivals {
         let ends = on_curve(message.name.from, message.sent).zip(on_curve(message.name.to, message.ends));
         let Some((start, end)) = ends.filter(|(start, end)| (start.y - end.y).abs() >= SHORTEST) else { continue };
-        let is_question =
-            setting.past.arrivals.iter().all(|it| it.name.to != message.name.from || it.ends != message.sent);
-        let remark = is_question.then_some(words("time?", "几点？"));
+        // The first question explains all others.
+        let is_first = setting.past.arrivals.first() == Some(message) && ruler.start() == Time::ZERO;
+        let remark = is_first.then_some(words("time?", "几点？"));
         add_message(message, [start, end], Pen::solid(Colour::Muted, 1.5), remark, &lanes[0], labels, shapes);
     }
 }

@@ -6,7 +6,7 @@ use netsplit_protocols::picture::Ruler;
 use netsplit_sim::Time;
 
 /// Marks are at least so many pixels apart, unless the scale is short.
-const APART: f64 = 180.0;
+const APART: f64 = 140.0;
 const MILLISECOND: f64 = 1e6;
 
 pub(super) struct TimeScale {
@@ -45,7 +45,7 @@ impl TimeScale {
 
     /// The places and labels of round times. They are in milliseconds, as stamps and clocks are.
     pub fn marks(&self) -> impl Iterator<Item = (f64, String)> {
-        let step = round_step((self.length * (APART / self.plot.size.x.max(APART)).min(0.3)).max(MILLISECOND));
+        let step = round_step((self.length * (APART / self.plot.size.x.max(APART)).min(0.25)).max(MILLISECOND));
         let first = (self.start.max(0.0) / step as f64).ceil() as u64;
         let times = (first..).map_while(move |nth| nth.checked_mul(step));
         let times = times.take_while(|time| self.share(*time as f64) <= 1.0);

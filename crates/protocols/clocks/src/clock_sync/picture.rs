@@ -10,7 +10,7 @@ use netsplit_sim::{Bilingual, NodeId, Time, World, told};
 const MOST: usize = 24;
 /// A smaller offset is written as none, in nanoseconds.
 const LEAST: u64 = 100_000;
-/// A clock that works off a smaller lead is done before anybody has read that.
+/// A smaller lead is not worth a caption: it is gone before anybody has read that.
 const LONG_LEAD: u64 = 5_000_000;
 
 pub(super) fn picture(world: &World<ClockSync>) -> Option<Picture> {
@@ -109,16 +109,21 @@ fn caption(world: &World<ClockSync>, clocks: &[(i64, NodeId)]) -> Bilingual {
                 _ => {}
             }
         }
-        return told!(
-            [offset],
-            "{who} is {offset}: the server's time has not reached it yet",
-            "{who} {offset}：它还没有收到服务器的时间"
-        );
+        return told!([offset], "{who} is {offset}: no answer has corrected it yet", "{who} {offset}，尚未得到校正");
+    }
+    for &(nanos, node) in clocks {
+        if let Some(View::Server(server)) = world.view(node)
+            && server.settings.config.algorithm != Algorithm::Berkeley
+            && nanos.unsigned_abs() >= LONG_LEAD
+        {
+            let (who, offset) = (mention(node), offset(nanos));
+            return told!([offset], "The time servers disagree: {who} is {offset}", "时间服务器不一致：{who} {offset}");
+        }
     }
     let apart = clocks.iter().max().zip(clocks.iter().min()).map_or(0, |(most, least)| most.0.abs_diff(least.0));
     if apart < LEAST {
         return told!(
-            "Each client has set its clock by the server, and all clocks agree",
+            "The clients have taken the server's time: all clocks agree",
             "各客户端都已按服务器校准，所有时钟一致"
         );
     }

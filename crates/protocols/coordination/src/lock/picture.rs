@@ -104,8 +104,8 @@ fn caption(world: &World<Lock>, settings: &Settings, latest: Option<&LatestReque
     {
         let who = mention(token.client);
         return told!(
-            "{who} no longer holds the lock, but its write with token {token} is still pending",
-            "{who} 已不再持有锁，但它带着令牌 {token} 的写入还没有完成"
+            "{who} has lost the lock, but its write is still pending",
+            "{who} 已不再持有锁，但它的写入还没有完成"
         );
     }
     if let [held] = holders[..]
@@ -142,7 +142,7 @@ fn caption(world: &World<Lock>, settings: &Settings, latest: Option<&LatestReque
 fn refused_writes(name: &str, resource: &Resource) -> Bilingual {
     let count = resource.rejected();
     let writes = if count == 1 { "a late write".to_owned() } else { format!("{count} late writes") };
-    let refused = told!("The resource {name} has refused {writes}", "资源 {name} 已拒绝 {count} 次迟到的写入");
+    let refused = told!("{name} has refused {writes}", "{name} 已拒绝 {count} 次迟到的写入");
     let Some(last) = resource.writes().last().filter(|_| !resource.settings.broken(Bug::NoFencing)) else {
         return refused;
     };

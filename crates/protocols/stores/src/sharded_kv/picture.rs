@@ -5,7 +5,7 @@ use super::invariants::nodes;
 use super::{Bug, Members, Op, Ring, Settings, ShardedKv, Stored, Text, View};
 use crate::card::value;
 use netsplit_common::picture::{self, ArcStyle, LatestRequest, Picture, Tint, mention};
-use netsplit_sim::card::{Item, Value, words};
+use netsplit_sim::card::{Item, Value};
 use netsplit_sim::digest::digest;
 use netsplit_sim::ordered::{Map, Set};
 use netsplit_sim::{Bilingual, NodeId, World, told};
@@ -137,7 +137,7 @@ impl Store<'_> {
                 Some(View::Node(node)) => {
                     node.disk().store.get(key).map(|it| value(Some(key), it.value.as_ref()).into())
                 }
-                _ => Some(Item::note(words("down", "已停机"))),
+                _ => None,
             });
         }
         let drawn = ring.add_key(places.drawn(self.position(key)), told!("hash({key})", "hash({key})"));
@@ -230,8 +230,8 @@ impl Store<'_> {
             {
                 let other = mention(other);
                 return told!(
-                    "{name} is down, but {key} can still be read from its copy on {other}",
-                    "{name} 已停机，但仍能从 {other} 上的副本读到 {key}"
+                    "{name} is down, but {key} still has a copy on {other}",
+                    "{name} 已停机，但 {key} 在 {other} 上仍有副本"
                 );
             }
             return told!(

@@ -1,6 +1,6 @@
 //! The picture of the devices: the commands that the coordinators agree on, and those that each device has executed.
 
-use super::{DeviceCoordinator, Msg};
+use super::{DeviceCoordinator, Msg, View};
 use netsplit_common::picture::{Emphasis, Entries, Picture, Pipeline, mention};
 use netsplit_sim::card::{Item, RowKind, words};
 use netsplit_sim::{Bilingual, EventId, NodeId, Prominence, Span, Time, World, told};
@@ -31,10 +31,15 @@ pub(super) fn picture(world: &World<DeviceCoordinator>, message: &dyn Fn(EventId
             let standing = Standing::of(&entries, &wanted, world.view(node).is_some(), message(world.latest(node)));
             station.role = told!("device", "设备");
             station.note.extend(match standing {
-                Standing::Off(0) => Some(Item::no(words("off", "已关闭"))),
-                Standing::Off(count) => Some(Item::no(told!("off, missed {count}", "已关闭，错过 {count} 条"))),
-                Standing::CaughtUp(count) => Some(Item::yes(told!("fetched {count} missed", "已补上 {count} 条"))),
-                _ => None,
+                // The agreed list has only its last entries, so a longer gap cannot be counted.
+                Standing::Off(count) if count == 0 || entries.end() < wanted.first => {
+                    Some(Item::no(words("down", "已停机")))
+                }
+                Standing::Off(count) => Some(Item::no(told!("down, missed {count}", "已停机，错过 {count} 条"))),
+                Standing::CaughtUp(count) => {
+                    Some(Item::yes(told!("fetched the {count} it missed", "已补上 {count} 条")))
+                }
+                _ => level(world, node),
             });
             // What it has yet to execute is dashed.
             for index in entries.end()..wanted.end() {
@@ -52,6 +57,11 @@ pub(super) fn picture(world: &World<DeviceCoordinator>, message: &dyn Fn(EventId
         _ => told!("The coordinators must first agree on one order of commands", "协调者须先商定命令的统一顺序"),
     };
     Some(Picture::new(pipeline).captioned(caption))
+}
+
+fn level(world: &World<DeviceCoordinator>, node: NodeId) -> Option<Item> {
+    let View::Device(device) = world.view(node)? else { return None };
+    Some(Item::group([Item::note(words("at level", "档位")), Item::number(device.level()?)]))
 }
 
 /// The log on a node's card, which a crashed node has too.
@@ -109,15 +119,15 @@ impl Standing {
                 told!("All devices execute the same commands, in the same order", "所有设备按相同顺序执行相同的命令")
             }
             Standing::CaughtUp(_) => told!(
-                "{who} has fetched the commands that it missed, and executed them in order",
+                "{who} has fetched what it missed, and executed it in order",
                 "{who} 取回了错过的命令，并按顺序执行"
             ),
             Standing::Behind(_) => {
                 told!("{who} has yet to get the rest of the agreed commands", "{who} 还需要取得其余已商定的命令")
             }
             Standing::Off(_) => told!(
-                "{who} is off, and the coordinators keep the commands that it misses",
-                "{who} 已关闭，协调者保留着它错过的命令"
+                "{who} is down, and the coordinators keep what it misses",
+                "{who} 已停机，协调者保留着它错过的命令"
             ),
             Standing::Wrong => told!("{who} has not followed the agreed list", "{who} 没有按商定的列表执行"),
         }

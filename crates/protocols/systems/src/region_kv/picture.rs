@@ -22,6 +22,8 @@ pub(super) fn picture(world: &World<RegionKv>, latest: Option<&LatestRequest<Reg
         }
     }
     let asked = if let Some(Op::Key(op)) = latest.map(|it| it.op) { Some(&**op.key()) } else { None };
+    // A request for all keys has an empty one.
+    let asked = asked.filter(|key| !key.is_empty());
     // The stores of a key's region that are down, by the newest list of its members.
     let down = |key: &str| -> Vec<NodeId> {
         let regions = stores.iter().flat_map(|node| replicas(*node)).map(|(state, _)| &state.region);

@@ -15,7 +15,7 @@ fn an_offset_is_gone_with_the_answer_and_a_later_one_is_worked_off() {
     );
     assert_eq!(
         lab.run(15).picture(),
-        ["Each client has set its clock by the server, and all clocks agree", "n1: time server", "n2: on time"]
+        ["The clients have taken the server's time: all clocks agree", "n1: time server", "n2: on time"]
     );
     lab.apply(Intervention::Clock(n(2).into(), 100_000_000, 0)).ask(n(2), Op::Sync {}).run(60);
     assert_eq!(
