@@ -37,9 +37,11 @@ impl ClusterView {
         self.tags.clear();
         for (node, word) in &self.wrong {
             let mut placed = self.scene.iter().chain([&self.footer.scene]).flat_map(|scene| &scene.tags);
-            let is_free = |rect: Rect| !obstacles.iter().chain(self.tags.iter().flatten()).any(|it| it.overlaps(rect));
+            // Discs are no obstacles, because they may be thousands.
+            let taken = || self.shown().filter_map(|it| self.rect(it)).chain(self.tags.iter().flatten().copied());
+            let is_free = |rect: Rect| !obstacles.iter().copied().chain(taken()).any(|it| it.overlaps(rect));
             let place = match placed.find(|(owner, _)| owner == node) {
-                Some((_, place)) => *place,
+                Some((_, place)) => place.filter(|it| is_free(*it)),
                 None => self.rect(*node).and_then(|rect| wrong::place(rect, word, self.room(), &is_free)),
             };
             self.tags.push(place);
@@ -86,7 +88,10 @@ impl ClusterView {
     }
     /// After which share of its way a lane meets the break of a partition, if it does.
     pub(super) fn break_on(&self, lane: Lane) -> Option<f64> {
+        let mut cut_off = self.scene.iter().flat_map(|scene| &scene.cut_off).map(|seat| seat.grown(12.0));
+        let ring = cut_off.find(|ring| ring.contains(lane.start) || ring.contains(lane.end));
         let side = |share: f64| match &self.scene {
+            Some(_) if ring.is_some() => ring.map(|it| u16::from(it.contains(lane.at(share)))),
             Some(scene) => Some(scene.breaks.partition_point(|[start, _]| start.y < lane.at(share).y) as u16),
             None => self.sides.division.side_at(lane.at(share)),
         };

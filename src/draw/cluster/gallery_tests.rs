@@ -6,6 +6,7 @@ use super::*;
 use crate::draw::Now;
 use crate::draw::fixture::{glance, look};
 use crate::draw::phrase::{Phrase, first_value};
+use netsplit_protocols::picture::PictureKind;
 use netsplit_scenario::{Session, gallery, open_unhashed};
 use netsplit_sim::card::{Item, RowKind};
 use netsplit_sim::{Intervention, Time};
@@ -150,6 +151,38 @@ fn every_scenario_shows_its_data_without_overlaps_or_cut_values() {
         );
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn no_tag_or_pill_covers_a_node_an_arrow_or_another_beside_a_story_or_on_a_phone() {
+    let (mut tags, mut pills) = (0, 0);
+    for entry in gallery::entries() {
+        let mut session = open_unhashed(entry.scenario().unwrap()).unwrap();
+        go_to_key_moment(&mut *session);
+        let mut now = look(&*session);
+        now.wrong = now.nodes().iter().take(2).map(|it| (it.id, "conflict".to_owned())).collect();
+        for kind in [PictureKind::Cards].into_iter().chain(picture::internal::own_kind(&*session)) {
+            for (width, height) in [(390.0, 195.0), (390.0, 720.0), (1400.0, 700.0)] {
+                let mut view = ClusterView::new();
+                view.show(kind);
+                view.layout(width, height, &*session);
+                view.frame(&Glance { calm: true, ..glance(&*session, &now, 0.0) });
+                let mut taken: Vec<Rect> = view.shown().filter_map(|node| view.rect(node)).collect();
+                taken.extend(view.scene.iter().flat_map(Scene::arrows));
+                for label in view.tags.iter().flatten().chain(view.pills.pills.iter().map(|pill| &pill.rect)) {
+                    assert!(
+                        !taken.iter().any(|it| it.overlaps(*label)),
+                        "{} {kind:?} {width}x{height}",
+                        entry.full_name()
+                    );
+                    taken.push(*label);
+                }
+                tags += view.tags.iter().flatten().count();
+                pills += view.pills.pills.len();
+            }
+        }
+    }
+    assert!(tags > 1_000 && pills > 500, "{tags} tags, {pills} pills");
 }
 
 /// The picture of a scenario of the gallery at a time.

@@ -32,10 +32,11 @@ impl ClusterView {
             own.clone_from(caption);
         }
         let setting = Setting { past: Past::of(picture.as_ref(), glance), ..self.setting(glance) };
-        let scene = match &logs {
+        let mut scene = match &logs {
             Some(logs) => Scene::of_logs(&LogsView { logs, direction: &self.direction }, self.room().size, &setting),
             None => Scene::of(picture.as_ref(), self.size, &setting),
         };
+        scene.find_cut_off(&setting);
         self.groups = setting.partition;
         self.scene = Some(scene);
     }

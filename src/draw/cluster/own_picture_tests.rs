@@ -53,6 +53,48 @@ pub(super) fn flaws(view: &ClusterView) -> Vec<String> {
     found
 }
 
+/// Labels that lie on an arrow of a grid, a pipeline or the logs. Other kinds write an arrow's name on it.
+fn covered_arrows(view: &ClusterView) -> Vec<String> {
+    let scene = view.scene.as_ref().unwrap();
+    let mut found = Vec::new();
+    for shape in &scene.shapes {
+        let Shape::Curve { start, control, end, is_arrow: true, .. } = *shape else { continue };
+        let points = || (0..=60).map(|step| start.along_curve(control, end, f64::from(step) / 60.0));
+        let covering = scene.labels().filter(|label| points().any(|at| label.grown(-2.0).contains(at)));
+        found.extend(covering.map(|label| format!("the label at {:.0?} covers an arrow", label.middle)));
+    }
+    found
+}
+
+/// Two nodes that a partition separates have a break between them, and two of one side have none.
+fn wrong_sides(view: &ClusterView, session: &dyn Session) -> Option<String> {
+    let (scene, partition) = (view.scene.as_ref().unwrap(), Partition::of(session));
+    let seats: Vec<_> = view.ids().filter_map(|node| Some((node, scene.rect(node)?))).collect();
+    for (one, a) in &seats {
+        for (other, b) in &seats {
+            let has_line = scene.breaks.iter().any(|[at, _]| (a.middle.y < at.y) != (b.middle.y < at.y));
+            let (is_a_ringed, is_b_ringed) = (scene.cut_off.contains(a), scene.cut_off.contains(b));
+            let looks_apart = has_line || is_a_ringed != is_b_ringed;
+            if looks_apart != partition.separates(*one, *other) && !(is_a_ringed && is_b_ringed) {
+                return Some(format!("{one:?} is on the wrong side of {other:?}"));
+            }
+        }
+    }
+    None
+}
+
+#[test]
+fn in_a_split_brain_each_client_stands_with_its_leader_and_the_crosses_are_few() {
+    let entry = gallery::entries().find(|entry| entry.full_name().ends_with("/minority-partition")).unwrap();
+    let mut session = open_unhashed(entry.scenario().unwrap()).unwrap();
+    session.advance(Time(1_030_000_000), u32::MAX);
+    for size in CANVASES {
+        let view = laid_out(&*session, size, Language::En);
+        assert_eq!((view.scene.as_ref().unwrap().breaks.len(), wrong_sides(&view, &*session)), (1, None), "{size:?}");
+        assert!((1..=3).contains(&view.losses.all.len()), "{size:?}");
+    }
+}
+
 /// A node is selected where it is drawn.
 fn unreachable_nodes(view: &ClusterView) -> impl Iterator<Item = String> {
     let is_hit = |node: &NodeId| {
@@ -78,7 +120,11 @@ fn every_own_picture_is_laid_out_without_overlaps_and_keeps_its_kind() {
             }
             for (size, lang) in CANVASES.into_iter().flat_map(|it| [(it, Language::En), (it, Language::Zh)]) {
                 let view = laid_out(session, size, lang);
-                let first = flaws(&view).into_iter().chain(unreachable_nodes(&view)).next();
+                let mut all = flaws(&view);
+                if matches!(kind, PictureKind::Grid | PictureKind::Pipeline) {
+                    all.extend(covered_arrows(&view));
+                }
+                let first = all.into_iter().chain(unreachable_nodes(&view)).chain(wrong_sides(&view, session)).next();
                 found.extend(first.map(|flaw| format!("{at}, {size:?} {lang:?}: {flaw}")));
             }
         };

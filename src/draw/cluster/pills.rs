@@ -107,7 +107,8 @@ impl PillLayer {
         let wanted = self.wanted(glance, known, which, room.size.x < NARROW);
         let before = std::mem::take(&mut self.pills);
         self.alike.clear();
-        let mut has_room = true;
+        // In a scene, a far pill would stand among the data.
+        let mut has_room = which != Labelled::Values;
         for &spot in &wanted {
             if self.pills.iter().any(|pill| pill.spot.id == spot.id) {
                 continue;

@@ -16,7 +16,7 @@ const MOST_BENT: usize = 24;
 /// Among many servers, a line asks for at most so many pixels: a shortened value says more than a disc.
 const CROWDED_LINE: f64 = 120.0;
 /// How much larger at most: a scene, and cards.
-const LARGEST: (f64, f64) = (1.4, 2.0);
+const LARGEST: (f64, f64) = (1.6, 2.0);
 
 impl ClusterView {
     /// Gives every node its seat, for another run or another size.

@@ -62,8 +62,10 @@ pub(crate) struct Scene {
     pub targets: Vec<(NodeId, Rect)>,
     /// The place of the tag on a wrong node, if the layout decides that. Without a place it has only its outline.
     pub tags: Vec<(NodeId, Option<Rect>)>,
-    /// The level breaks between the sides of a partition. Without them, a break goes round each node of the smaller sides.
+    /// The level breaks between the sides of a partition.
     pub breaks: Vec<[Point; 2]>,
+    /// The seats that have a break round them instead.
+    pub cut_off: Vec<Rect>,
 }
 
 /// A message in flight that a scene draws as an arrow.

@@ -1,6 +1,6 @@
 //! What the pictures with a row for each server share: the places of servers and clients, and the break of a partition.
 
-use super::{Colour, Pen, SEAT, Scene, Setting, Shape};
+use super::{Colour, Pen, SEAT, Scene, Seat, Setting, Shape};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::phrase::HEIGHT;
 use crate::draw::surface::Align;
@@ -49,6 +49,12 @@ pub fn on_own_sides(
 }
 
 impl Scene {
+    /// A leader's disc is dark.
+    pub(super) fn seat_server(&mut self, node: NodeId, rect: Rect, leads: bool, setting: &Setting) {
+        let disc = Some((setting.name(node).to_owned(), leads.then_some(Colour::Text)));
+        self.seats[node.index()] = Some(Seat { rect, disc });
+    }
+
     /// The background that joins a server to its row. Without a fill it is hollow: the server does not run.
     pub(super) fn band(&mut self, row: Rect, fill: Option<Colour>) {
         let pen = fill.is_none().then_some(Pen::dashed(Colour::Line, 1.0));
@@ -122,5 +128,16 @@ impl Scene {
             }
         }
         self.breaks = breaks;
+    }
+
+    /// Unless breaks lie between its rows, finds the nodes that are not on the side with the most servers.
+    pub fn find_cut_off(&mut self, setting: &Setting) {
+        let groups = &setting.partition.groups;
+        let largest =
+            groups.iter().rev().max_by_key(|group| group.iter().filter(|it| !setting.is_client(**it)).count());
+        if self.breaks.is_empty() {
+            let others = groups.iter().filter(|group| Some(*group) != largest).flatten();
+            self.cut_off = others.filter_map(|node| self.rect(*node)).collect();
+        }
     }
 }

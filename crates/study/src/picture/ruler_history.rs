@@ -138,7 +138,7 @@ fn add_ticks(ruler: &mut Ruler, recording: &dyn AnyRecording) {
 
 fn add_outages(ruler: &mut Ruler, recording: &dyn AnyRecording) {
     let (trace, events, start) = (recording.trace(), recording.world().events(), ruler.start());
-    let (crashed, paused) = (Item::note(words("crashed", "已崩溃")), Item::note(words("paused", "已暂停")));
+    let (crashed, paused) = (Item::note(words("down", "已崩溃")), Item::note(words("paused", "已暂停")));
     let mut are_down = vec![false; ruler.lanes.len()];
     for fault in trace.faults().iter().take_while(|fault| fault.event.0 < events) {
         let Some(at) = trace.event(fault.event).map(|row| row.at) else { continue };

@@ -82,7 +82,7 @@ impl Painter<'_> {
         self.surface.stroke(&self.palette.line_strong, 1.0);
     }
 
-    /// The way of a message in the colour of its value. It ends in a head, or in a cross.
+    /// The way of a message in the colour of its value. It ends in a head, unless the message will be lost.
     fn arrow(&self, spot: &Spot) {
         let Some(lane) = self.way(spot) else { return };
         // Beside the protocol's own arrows it is grey.
@@ -92,9 +92,7 @@ impl Painter<'_> {
         self.add_lane(lane);
         self.surface.stroke(ink, 1.25);
         self.surface.context().begin_path();
-        if spot.doomed {
-            marks::lost(self.surface, self.palette, [lane.end], 5.0);
-        } else {
+        if !spot.doomed {
             signs::arrow_head(self.surface, lane.end, lane.along(1.0), 10.0);
             self.surface.fill(ink);
         }

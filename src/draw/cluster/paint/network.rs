@@ -84,7 +84,7 @@ impl Painter<'_> {
         for (from, to) in there.chain(back) {
             self.barrier(from, to);
         }
-        self.surface.stroke(&self.palette.danger, 1.75);
+        self.surface.stroke(&self.palette.danger, 1.25);
     }
 
     fn broken_line(&self, link: Lane) {

@@ -4,8 +4,6 @@ use super::Painter;
 use crate::draw::scene::Scene;
 use crate::draw::{Thing, marks};
 use netsplit_scenario::Selection;
-use netsplit_sim::NodeId;
-use netsplit_study::picture::internal::Symbol;
 
 impl Painter<'_> {
     pub(super) fn scene(&self, scene: &Scene) {
@@ -37,14 +35,7 @@ impl Painter<'_> {
         for [start, end] in &scene.breaks {
             marks::partition(self.surface, self.palette, *start, *end);
         }
-        if !scene.breaks.is_empty() {
-            return;
-        }
-        let groups = &self.view.groups.groups;
-        let servers = |group: &&Vec<NodeId>| group.iter().filter(|node| self.symbol(**node) == Symbol::Plain).count();
-        let largest = groups.iter().rev().max_by_key(servers);
-        for rect in groups.iter().filter(|group| Some(*group) != largest).flatten().filter_map(|node| scene.rect(*node))
-        {
+        for &rect in &scene.cut_off {
             marks::partition_round(self.surface, self.palette, rect);
         }
     }

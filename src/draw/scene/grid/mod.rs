@@ -16,7 +16,7 @@ use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::surface::Align;
 use crate::draw::wording::{Term, say};
-use netsplit_protocols::picture::{Cell, Grid};
+use netsplit_protocols::picture::{Cell, Emphasis, Grid};
 use netsplit_sim::card::{Item, text};
 use netsplit_sim::{Bilingual, NodeId, told};
 
@@ -37,6 +37,10 @@ pub(super) fn lay_out(grid: &Grid, room: Rect, setting: &Setting, scene: &mut Sc
     let servers: Vec<NodeId> = rows.iter().map(|row| row.0).collect();
     let mut clients = setting.shown(|node| !servers.contains(&node));
     (scene.has_pills, scene.has_short_pills) = (room.size.x >= WIDE || rows.len() <= 4, true);
+    if let Some(ranges) = ranges::of(grid).filter(|_| !rows.is_empty()) {
+        let room = scene.seat_below(&clients, room, setting);
+        return ranges::lay_out(&ranges, &rows, room, setting, scene);
+    }
     if let Some(sets) = sets::of(grid).filter(|_| !rows.is_empty()) {
         let room = scene.seat_below(&clients, room, setting);
         return sets::lay_out(&sets, &rows, room, setting, scene);
@@ -47,7 +51,7 @@ pub(super) fn lay_out(grid: &Grid, room: Rect, setting: &Setting, scene: &mut Sc
         && CLIENT.y * clients.len() as f64 <= room.size.y - 2.0 * HEAD;
     let others = if is_beside { Vec::new() } else { std::mem::take(&mut clients) };
     let room = scene.seat_around(&others, &servers, room, setting);
-    let beside = if is_beside { 1.4 * CLIENT.x } else { 0.0 };
+    let beside = if is_beside { 0.2 * room.size.x } else { 0.0 };
 
     // The widths do not depend on columns that come and go, so the nodes stay.
     let shows_all = has_frames(&grid.columns) || node_columns(&grid.columns) > 0;
@@ -66,7 +70,8 @@ pub(super) fn lay_out(grid: &Grid, room: Rect, setting: &Setting, scene: &mut Sc
         let outer = (size.x + band - size.y).min(ring);
         let left = strip.at(0.0, 0.5).plus(point(beside + (ring - outer) * indent(nth, rows.len()), 0.0));
         let end = strip.at(1.0, 0.5).plus(point(0.0, band / 2.0));
-        scene.seat(*node, Rect { middle: left.plus(point(outer / 2.0, 0.0)), size });
+        let leads = cells.iter().any(|cell| cell.emphasis == Emphasis::Leading);
+        scene.seat_server(*node, Rect { middle: left.plus(point(outer / 2.0, 0.0)), size }, leads, setting);
         scene.band(
             Rect::between(left.minus(point(0.0, band / 2.0)), end),
             (!setting.is_down(*node)).then_some(Colour::Well),
@@ -78,7 +83,7 @@ pub(super) fn lay_out(grid: &Grid, room: Rect, setting: &Setting, scene: &mut Sc
     if let Some(cells) = all_cells {
         add_heads(&grid.title, &grid.columns[first..], cells, room, setting, scene);
     }
-    scene.seat_clients(&clients, &servers, Rect::from_corner(body.corner(), point(beside, height)), setting);
+    scene.seat_clients(&clients, &servers, Rect::from_corner(body.corner(), point(1.3 * CLIENT.x, height)), setting);
     scene.divide(&servers, body, setting);
 }
 

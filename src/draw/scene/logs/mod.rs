@@ -117,7 +117,7 @@ impl<'a> Table<'a> {
             ((room.size.y - 2.0 * HEAD) / count.max(1.0)).clamp(GAP, if is_built_in { RING_ROW.1 } else { 52.0 });
         let is_ring = is_built_in && height >= RING_ROW.0;
         let has_entries = view.logs.has_slots || view.direction.shows_row(&told!("log", "日志"));
-        let clients = if has_clients { CLIENT.x } else { 0.0 };
+        let clients = if has_clients { CLIENT.x.max(0.14 * room.size.x) } else { 0.0 };
         let heading = match is_built_in {
             true if is_wide || !has_entries => 146.0,
             true => 96.0,

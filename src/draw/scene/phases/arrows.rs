@@ -162,9 +162,7 @@ impl<'a> Placed<'a> {
         match arrow.progress {
             Progress::Lost => {
                 shapes.push(Shape::line(start, tip, Pen::dashed(pen.colour, pen.width.min(1.25))));
-                for arm in [point(CROSS, CROSS), point(CROSS, -CROSS)] {
-                    shapes.push(Shape::line(tip.minus(arm), tip.plus(arm), Pen::solid(Colour::Danger, 2.0)));
-                }
+                shapes.push(Shape::Lost { at: tip });
                 return;
             }
             Progress::InFlight(_) => shapes.push(Shape::line(tip, end, Pen::dashed(Colour::StrongLine, 0.75))),

@@ -25,11 +25,8 @@ struct Path<'a> {
 /// Call it last: the arrows go behind all other shapes, and their labels where room is left.
 pub(super) fn lay_out(arrows: &[PipelineArrow], setting: &Setting, scene: &mut Scene) {
     let paths: Vec<Path> = arrows.iter().filter_map(|arrow| Path::of(arrow, setting, scene)).collect();
-    for path @ &Path { arrow, start, control, end, pen, is_severed } in &paths {
+    for &Path { start, control, end, pen, .. } in &paths {
         scene.shapes.insert(0, Shape::Curve { start, control, end, pen, is_arrow: true });
-        if is_severed && !setting.partition.separates(arrow.from, arrow.to) {
-            scene.shapes.push(Shape::Lost { at: path.at(0.5) });
-        }
     }
     let mut named: Vec<&str> = Vec::new();
     for path in paths.iter().filter(|path| !path.is_severed) {

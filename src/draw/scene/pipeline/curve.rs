@@ -16,6 +16,7 @@ const STRIPS: (f64, f64) = (26.0, 14.0);
 const RECENT: usize = 3;
 
 const REQUESTS: Pen = Pen { colour: Colour::Text, width: 1.75, is_dashed: false };
+const GREEN: Colour = Colour::Tone(3);
 
 pub(super) fn lay_out(room: Rect, setting: &Setting, scene: &mut Scene) {
     let chart = &setting.past.throughput;
@@ -51,7 +52,7 @@ pub(super) fn lay_out(room: Rect, setting: &Setting, scene: &mut Scene) {
     let at = |place: f64, count: u32| plot.at(place / intervals as f64, 1.0 - 0.9 * f64::from(count) / most);
     for (nth, (_, answered)) in chart.counts.iter().enumerate() {
         let (corner, end) = (at(nth as f64 + 0.08, *answered), at(nth as f64 + 0.92, 0));
-        scene.shapes.push(Shape::filled(Rect::from_corner(corner, end.minus(corner)), 0.0, Colour::Ok));
+        scene.shapes.push(Shape::filled(Rect::from_corner(corner, end.minus(corner)), 0.0, GREEN));
     }
     let points: Vec<Point> =
         chart.counts.iter().enumerate().map(|(nth, (asked, _))| at(nth as f64 + 0.5, *asked)).collect();
@@ -73,7 +74,7 @@ fn legend(chart: &Throughput, room: Rect, setting: &Setting, scene: &mut Scene) 
     for ((text, colour), (left, width)) in texts.into_iter().zip([(0.0, first), (first, room.size.x - first)]) {
         let key = Rect { middle: room.corner().plus(point(left + 6.0, STRIPS.0 - 11.0)), size: point(12.0, 11.0) };
         scene.shapes.push(match colour {
-            Colour::Ok => Shape::filled(key, 0.0, colour),
+            Colour::Ok => Shape::filled(key, 0.0, GREEN),
             _ => Shape::line(key.at(0.0, 0.5), key.at(1.0, 0.5), REQUESTS),
         });
         let text = Font::SmallStrong.shortened(setting.lang.either(&text), width - 20.0);

@@ -6,7 +6,7 @@ mod entries;
 mod queues;
 
 use super::rows::{on_own_sides, strips};
-use super::{Colour, SEAT, Scene, Seat, Setting, Shape};
+use super::{Colour, SEAT, Scene, Setting, Shape};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::phrase::{HEIGHT, Phrase};
@@ -194,9 +194,8 @@ impl<'a> Layout<'a> {
     /// Seats a node, no larger than its cell.
     fn seat(&mut self, node: NodeId, middle: Point, cell: Rect) -> Rect {
         let size = point(self.setting.seat_size(node).x.min(cell.size.x), SEAT.min(cell.size.y * 0.88));
-        let fill = self.station(node).is_some_and(|it| it.leads).then_some(Colour::Text);
-        let disc = Some((self.setting.name(node).to_owned(), fill));
-        self.scene.seats[node.index()] = Some(Seat { rect: Rect { middle, size }, disc });
+        let leads = self.station(node).is_some_and(|it| it.leads);
+        self.scene.seat_server(node, Rect { middle, size }, leads, self.setting);
         Rect { middle, size }
     }
 

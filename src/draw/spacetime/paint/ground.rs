@@ -297,6 +297,11 @@ impl Painter<'_> {
             Some(node) => self.glance.names().get(node.index()).map_or("", String::as_str),
             None => self.view.tracks.name(lane).unwrap_or(""),
         };
+        if self.field.has_steps
+            && let Some(node) = alone
+        {
+            return self.symbol(node, name, y);
+        }
         let font = if self.view.is_large { &self.palette.fonts.name } else { &self.palette.fonts.small_strong };
         let room = if turned { self.view.lanes.height - BESIDE } else { self.left() - 32.0 };
         let name = self.surface.shortened(name, font, room);
@@ -312,8 +317,6 @@ impl Painter<'_> {
         };
         if !self.field.has_steps {
             self.sign(standing, sign);
-        } else if let Some(node) = alone {
-            self.mark_fault(node, sign);
         }
         let at = self.ruler().screen(sign);
         self.surface.upright(|| self.surface.text(&name, at.x + 11.0, at.y, font, ink, Align::Start));

@@ -2,17 +2,19 @@
 
 use super::Painter;
 use crate::draw::axis::TICK;
-use crate::draw::geometry::{Point, point};
+use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::marks;
 use crate::draw::metrics::Font;
 use crate::draw::palette::Ink;
 use crate::draw::ruler::AXIS;
+use crate::draw::scene::{Colour, Seat};
 use crate::draw::spacetime::cone::Side;
 use crate::draw::spacetime::flight::End;
 use crate::draw::spacetime::step_labels::Emphasis;
 use crate::draw::surface::Align;
 use netsplit_scenario::Selection;
 use netsplit_sim::{Condition, NodeId, Time};
+use netsplit_study::picture::internal::symbols;
 use netsplit_text::{Words, words};
 
 const DASHED: &[f64] = &[6.0, 4.0];
@@ -72,16 +74,20 @@ impl Painter<'_> {
         }
     }
 
-    /// Marks the name of a node that takes no part: a sign at `at`, and a word below it.
-    pub(super) fn mark_fault(&self, node: NodeId, at: Point) {
-        let Some(word) = self.fault_word(node) else { return };
-        let (surface, palette, at) = (self.surface, self.palette, self.ruler().screen(at));
+    /// A node's symbol at the start of its lane, and a word below it if it takes no part.
+    pub(super) fn symbol(&self, node: NodeId, name: &str, y: f64) {
+        let Some(now) = self.glance.now.node(node) else { return };
+        let (surface, palette) = (self.surface, self.palette);
+        let room = self.view.turned(point(self.left() - 4.0, self.view.lanes.height - 4.0));
+        let rect =
+            Rect { middle: self.ruler().screen(point(self.left() / 2.0, y)), size: point(room.x, room.y.min(36.0)) };
+        let fill = (self.glance.selection == Some(Selection::Node(node))).then_some(Colour::Accent);
+        let seat = Seat { rect, disc: Some((name.to_owned(), fill)) };
         surface.upright(|| {
-            if self.glance.now.node(node).is_some_and(|it| it.condition == Condition::Down) {
-                marks::down(surface, palette, at, 7.0);
-            }
-            let word = self.glance.lang.of(word);
-            surface.haloed(word, at.x - 7.0, at.y + 15.0, &palette.fonts.small, &palette.danger, &palette.surface);
+            seat.paint(surface, palette, now, name, symbols(self.glance.session)[node.index()]);
+            let word = self.fault_word(node).map_or("", |word| self.glance.lang.of(word));
+            let at = rect.at(0.5, 1.0).plus(point(-Font::Small.width(word) / 2.0, 9.0));
+            surface.haloed(word, at.x, at.y, &palette.fonts.small, &palette.danger, &palette.surface);
         });
     }
 
