@@ -77,6 +77,7 @@ fn a_duel_a_blocked_commit_and_a_violation_are_told() {
     says("paxos/duel", 480, &["nothing is chosen", "n1 wants red", "n2 wants blue", "outbid"]);
     says("two-phase-commit/blocked", 1_400, &["decision: 0 of 0 arrived; c1 is down; p1 blocked"]);
     says("paxos/quorum-of-half", 1_000, &["Two values are chosen"]);
+    says("ben-or/decides-at-f", 1_000, &["Both 0 and 1 are decided", "p3 1 decided"]);
 }
 
 #[test]

@@ -85,8 +85,10 @@ impl PhaseHistory {
     }
 }
 
-/// Leaves out folded columns, what a liar has counted, and all but the first message from a sender to a node that is down.
-fn simplify(round: &mut Round, in_vain: &mut BTreeSet<(NodeId, NodeId)>) {
+/// Leaves out folded columns, what a liar has counted, and repeated messages to a node that is down: each kind of round
+/// shows a sender's first.
+fn simplify(round: &mut Round, in_vain: &mut BTreeSet<(Option<&'static str>, NodeId, NodeId)>) {
+    let kind = round.keys.first().map(|it| it.0);
     let liars: Vec<NodeId> = round
         .columns
         .iter()
@@ -95,8 +97,8 @@ fn simplify(round: &mut Round, in_vain: &mut BTreeSet<(NodeId, NodeId)>) {
         .map(|it| it.name.from)
         .collect();
     for Column { arrows, marks, down, .. } in &mut round.columns {
-        in_vain.retain(|(_, to)| down.contains(to));
-        arrows.retain(|it| !down.contains(&it.name.to) || in_vain.insert((it.name.from, it.name.to)));
+        in_vain.retain(|(.., to)| down.contains(to));
+        arrows.retain(|it| !down.contains(&it.name.to) || in_vain.insert((kind, it.name.from, it.name.to)));
         marks.retain(|node, mark| mark.count.is_none() || !liars.contains(node));
     }
     round.columns.retain(|it| !it.is_folded || it.arrows.iter().any(|it| matches!(it.progress, Progress::InFlight(_))));

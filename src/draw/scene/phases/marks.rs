@@ -40,7 +40,6 @@ pub(super) fn phrase(items: &[Item], setting: &Setting) -> Phrase {
 pub(super) fn lay_out(panel: &Panel, lanes: &Lanes, setting: &Setting, scene: &mut Scene) -> Boxes {
     let Panel { round, area, width, .. } = *panel;
     let mut boxes = Boxes::new();
-    // Wide marks would leave no room for the arrows between them.
     let widest = (0.62 * width).max((width - 6.0).clamp(44.0, 72.0));
     let highest = (0.85 * lanes.height).max(HEIGHT).min(lanes.height);
     for (node, y) in &lanes.rows {
@@ -52,7 +51,11 @@ pub(super) fn lay_out(panel: &Panel, lanes: &Lanes, setting: &Setting, scene: &m
             let diameter = COIN.min(0.7 * width).min(0.6 * lanes.height);
             if mark.is_coin && diameter >= HEIGHT {
                 place.size = point(diameter, diameter);
-                draw_coin(mark, *place, area, setting, scene);
+                draw_coin(mark, *place, scene);
+                if marks.range(..*node).all(|(_, it)| !it.is_coin) {
+                    let above = place.at(0.5, 0.0).minus(point(0.0, 10.0));
+                    write(setting.lang.of(words("coin", "硬币")), Colour::Muted, [above], area, scene);
+                }
                 free = place.at(1.0, 0.0).x;
                 continue;
             }
@@ -64,7 +67,13 @@ pub(super) fn lay_out(panel: &Panel, lanes: &Lanes, setting: &Setting, scene: &m
                 let size = if is_bare { text } else { text.plus(PADDING.times(2.0)) };
                 let rect = Rect { middle: point(at.x.min(area.at(1.0, 0.0).x + GAP - size.x / 2.0), *y), size };
                 let is_shortest = nth + 1 == forms.len();
-                if (text.x <= widest || is_shortest) && text.y <= highest && rect.corner().x >= free {
+                // Arrows must pass between the marks of a full column.
+                let fits = match marks.len() {
+                    _ if is_bare => text.x <= widest.max(1.4 * width).min(widest + 20.0),
+                    0..=2 => text.x <= widest,
+                    _ => size.x <= 0.7 * width,
+                };
+                if (fits || is_shortest) && text.y <= highest && rect.corner().x >= free {
                     if !is_bare {
                         scene.shapes.push(Shape::Box {
                             rect,
@@ -142,18 +151,11 @@ fn outline(mark: &Mark, panel: &Panel) -> Pen {
     }
 }
 
-fn draw_coin(mark: &Mark, rect: Rect, area: Rect, setting: &Setting, scene: &mut Scene) {
+fn draw_coin(mark: &Mark, rect: Rect, scene: &mut Scene) {
     let Some(value) = first_value(&mark.items) else { return };
     let colour = Colour::Tone(tone(value));
     for (rect, pen) in [(rect, Pen::solid(colour, 2.0)), (rect.grown(-4.0), Pen::solid(colour, 0.75))] {
         scene.shapes.push(Shape::Box { rect, corner: COIN, fill: Some(Colour::PaleWarning), pen: Some(pen) });
     }
     scene.shapes.push(Shape::text(value.text.clone(), rect.middle, Align::Middle, Font::Large, Colour::Text));
-    write(
-        setting.lang.of(words("coin", "硬币")),
-        Colour::Muted,
-        [rect.at(0.5, 0.0).minus(point(0.0, 10.0))],
-        area,
-        scene,
-    );
 }

@@ -32,6 +32,7 @@ pub(super) fn add(phases: &mut Phases, event: &Replayed<BenOr>) {
             is_coin = line == u16::from(Line::Toss);
         }
         add_state(phases, node, voter, number, false);
+        compare_decisions(phases);
     }
     for message in &event.sent {
         let (number, column, bit) = match message.body {
@@ -85,10 +86,28 @@ fn add_state(phases: &mut Phases, node: NodeId, voter: &Voter, number: u64, toss
     round.caption = caption(round);
 }
 
+fn decisions(round: &Round) -> impl Iterator<Item = &Value> {
+    round.columns[PROPOSE].marks.values().filter_map(|it| first_value(&it.items)).filter(|it| it.settled)
+}
+
+/// Keeps the round of the first decision in view, because later ones must agree with it.
+fn compare_decisions(phases: &mut Phases) {
+    let first = phases.rounds.iter().find_map(|it| Some((it.number, decisions(it).next()?.clone())));
+    let Some((number, bit)) = first else { return };
+    for round in phases.rounds.iter_mut().filter(|it| it.number >= number) {
+        if round.number > number {
+            round.related = vec![number];
+        }
+        if decisions(round).any(|it| *it != bit) {
+            round.caption = told!("Both 0 and 1 are decided", "0 和 1 都被决定了");
+        }
+    }
+}
+
 fn caption(round: &Round) -> Bilingual {
-    let bits = |column: usize| round.columns[column].marks.values().filter_map(|it| first_value(&it.items));
+    let majority = round.columns[REPORT].marks.values().find_map(|it| first_value(&it.items));
     let has_coins = round.start.values().all(|it| it.is_coin);
-    match (bits(PROPOSE).find(|it| it.settled), bits(REPORT).next()) {
+    match (decisions(round).next(), majority) {
         (Some(bit), _) if has_coins => told!(
             "Coins have broken the tie: enough show {bit}, so {bit} is decided",
             "硬币打破了平局：足够多的硬币是 {bit}，于是决定 {bit}"

@@ -82,9 +82,10 @@ fn tagged(key: Option<&Text>, register: &Register) -> Vec<Item> {
 
 fn begin(phases: &mut Phases, node: NodeId, work: &Work) {
     let (used, written) = (("uses", digest(&work.key), 0), ("writes", digest(&work.key), 0));
-    let related = [used, written].into_iter().filter_map(|key| phases.round(key).map(|it| it.number)).collect();
+    let mut related = [used, written].into_iter().filter_map(|key| phases.round(key).map(|it| it.number)).collect();
     // Of a finished write it only matters who has stored it.
     if let Some(write) = phases.round(written).filter(|it| it.columns[ACK].is_complete()) {
+        related = vec![write.number];
         for column in [QUERY, ANSWER, ACK] {
             write.columns[column].is_folded = true;
         }
@@ -105,7 +106,7 @@ fn begin(phases: &mut Phases, node: NodeId, work: &Work) {
 fn add_overlap(phases: &mut Phases) {
     let Some((read, earlier)) = phases.rounds.split_last_mut() else { return };
     let Column { quorum: Some((_, asked)), marks, .. } = &read.columns[QUERY] else { return };
-    for write in earlier.iter().filter(|it| read.related.contains(&it.number)) {
+    for write in earlier.iter().filter(|it| read.related == [it.number]) {
         let Some(((_, stored), value)) = write.columns[UPDATE].quorum.as_ref().zip(first_value(&write.title)) else {
             continue;
         };
