@@ -9,14 +9,11 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import sharp from "sharp";
 import { launch } from "./browser.mjs";
-import { DIST, ROOT, becomes, faster, openPage, painted, run, stands, started } from "./lab.mjs";
+import { DIST, ROOT, becomes, faster, openPage, painted, started } from "./lab.mjs";
 import { serve } from "./server.mjs";
 
 const FILE = "docs/pictures/break-a-rule.gif";
-const SCENARIO = "raft/intro";
-const RULE = "vote-not-durable";
-const VIEWPORT = { width: 1440, height: 860 };
-const CAPTION_HEIGHT = 48;
+const VIEWPORT = { width: 1360, height: 780 };
 const FRAME_MS = 100;
 /** While a run plays, the panels that tell its time wait up to 400 ms between two looks (src/app/frames.rs). */
 const PANELS_MS = 500;
@@ -40,58 +37,38 @@ async function holdClock(page) {
   };
 }
 
-/** Puts a strip above the page, which is all that the picture adds to it. Resolves with a function that writes there. */
-async function addCaption(page) {
-  const strip = await page.evaluateHandle((height) => {
-    const element = document.createElement("div");
-    element.style.cssText = `font: 600 22px/${height}px sans-serif; text-align: center; color: white; background: #16191f`;
-    document.body.prepend(element);
-    for (const below of document.querySelectorAll("#app, .lab")) below.style.height = `calc(100vh - ${height}px)`;
-    // A passing remark would cover a part of the page.
-    for (const remarks of document.querySelectorAll(".remarks")) remarks.style.visibility = "hidden";
-    return element;
-  }, CAPTION_HEIGHT);
-  return (text) => strip.evaluate((element, words) => (element.textContent = words), text);
-}
-
-/** Plays the story. Resolves with its frames: a picture, and for how many milliseconds it is shown. */
+/** Goes through the front page's three steps. Resolves with its frames: a picture, and for how many milliseconds it is shown. */
 async function record(page) {
   const frames = [];
   const tick = await holdClock(page);
-  const caption = await addCaption(page);
   const shoot = async (delay) => {
     await painted(page);
     frames.push({ picture: await page.screenshot({ animations: "disabled" }), delay });
   };
-  /** Rings a control, and clicks it. */
-  const click = async (control) => {
-    await control.evaluate((it) => (it.style.outline = "3px solid #e69f00"));
-    await shoot(1400);
-    await control.evaluate((it) => (it.style.outline = ""));
-    await control.click();
+  const film = async (count) => {
+    for (let frame = 0; frame < count; frame += 1) {
+      await tick();
+      await shoot(FRAME_MS);
+    }
+  };
+  /** Takes the front page's next step, and waits for what it shows. */
+  const goOn = async (shown) => {
+    await page.locator('[data-action="welcome-next"]').click();
+    await becomes(() => tick().then(() => page.locator(shown).count()), (count) => count > 0);
     await tick();
   };
 
-  await caption("Raft: the leader crashes, and another one carries on");
-  // Without the diagram, and from the start.
-  for (const key of ["q", "r"]) await page.keyboard.press(key);
-  await stands(page, { time: "0", playing: "true" });
-  await faster(page, 1);
-  while ((await run(page)).playing === "true") {
-    await tick();
-    await shoot(FRAME_MS);
-  }
-
-  await caption("Break a rule, and Netsplit searches for a run that fails");
-  await click(page.locator('[data-action="hunt"]'));
-  await click(page.locator(`[data-rule="${RULE}"]`).getByRole("switch"));
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await faster(page, 2);
+  await page.keyboard.press("Space");
+  await film(8);
+  await goOn('[data-step="2"]');
+  await film(26);
+  await goOn('[data-step="3"]');
+  await shoot(1400);
+  await goOn(".story-steps [data-event]");
+  await shoot(3000);
   const steps = page.locator(".story-steps [data-event]");
-  await becomes(() => tick().then(() => steps.count()), (count) => count > 0);
-  await caption("Found: two leaders in one term");
-  await tick();
-  await shoot(2500);
-
-  await caption("The story: a server votes, restarts, and votes again");
   for (const step of await steps.all()) {
     await step.dispatchEvent("click");
     await tick();
@@ -109,7 +86,7 @@ if (!existsSync(join(DIST, "index.html"))) {
 const server = await serve(DIST);
 const browser = await launch();
 try {
-  const { page, errors } = await openPage(browser, `${server.url}#${SCENARIO}`, { viewport: VIEWPORT, locale: "en", colorScheme: "light" });
+  const { page, errors } = await openPage(browser, server.url, { viewport: VIEWPORT, locale: "en", colorScheme: "light", reducedMotion: "reduce" });
   await started(page);
   const frames = await record(page);
   const delay = frames.map((frame) => frame.delay);

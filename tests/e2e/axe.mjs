@@ -17,10 +17,11 @@ export async function violations(page, { bothThemes = !LONG.skip } = {}) {
   // Evaluated, not added as a script element: the page's own Content-Security-Policy refuses inline scripts.
   if (await page.evaluate(() => !globalThis.axe)) await page.evaluate(SOURCE);
   const light = await scan(page, {});
+  const wantsCalm = await page.evaluate(() => matchMedia("(prefers-reduced-motion: reduce)").matches);
   // Without motion colours change at once.
   await page.emulateMedia({ colorScheme: bothThemes ? "dark" : undefined, reducedMotion: "reduce" });
   const dark = bothThemes ? await scan(page, { runOnly: COLOURS }) : [];
-  await page.emulateMedia({ colorScheme: null, reducedMotion: null });
+  await page.emulateMedia({ colorScheme: null, reducedMotion: wantsCalm ? "reduce" : null });
   return [...light, ...dark.map((line) => `dark: ${line}`)];
 }
 

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { newScenario, runBuilt } from "./builder.mjs";
 import { BUILDER_FILE, setCode } from "./editor.mjs";
-import { LONG, becomes, faster, lab, remarked, run, settled, pointAt, stands, stop } from "./lab.mjs";
+import { LONG, becomes, changed, faster, lab, remarked, run, settled, pointAt, stands, stop } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -30,6 +30,15 @@ test("a causal store is shown to be causal, as promised, and not sequential, wit
   await shown.getByRole("button", { name: "Show in the diagram" }).click();
   await becomes(() => page.locator("#operations").count(), 1);
   assert.deepEqual(errors, []);
+});
+
+test("the badge turns red at the stale answer, although no worker has started", async () => {
+  const { page } = await open("#primary-backup/replica-lag", { reducedMotion: "reduce", route: ["**/worker.js*", () => {}] });
+  while ((await run(page)).events !== "54") await changed(page, () => page.keyboard.press("ArrowRight"));
+  await page.locator('.chip.ok[data-chip="verdict"]').waitFor();
+  await page.keyboard.press("ArrowRight");
+  await page.locator('.chip.bad[data-chip="verdict"]').waitFor();
+  await stands(page, { time: "270000000" });
 });
 
 test("whatever clients of Raft's store see, one order explains it", LONG, async () => {

@@ -82,3 +82,17 @@ fn a_fault_that_somebody_adds_does_not_fail_the_run_for_what_the_scenario_expect
     assert!(session.expectations().iter().any(|outcome| outcome.met == Some(false)));
     assert_eq!(Conclusion::of(&*session).holds(), Some(true));
 }
+
+#[test]
+fn a_quick_look_finds_a_broken_promise_at_its_answer_and_not_before() {
+    for (name, answer, promise) in
+        [("primary-backup/replica-lag", 54, "read-your-writes"), ("spanner/no-safe-time", 19, "snapshot-isolation")]
+    {
+        let mut session = played(gallery::find(name).expect(name));
+        for (events, broken) in [(answer, None), (answer + 1, Some(promise))] {
+            session.seek(events);
+            let found = Conclusion::of_wrong_answers(&*session, netsplit_run::JUDGED_WITHIN);
+            assert_eq!(found.and_then(|it| it.failure_name()), broken, "{name}");
+        }
+    }
+}

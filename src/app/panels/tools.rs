@@ -133,7 +133,7 @@ pub(super) fn Tools() -> Html {
             if !items.is_empty() {
                 <div class="menu-group" role="group" aria-label={language.of(title)}>
                     <p class="menu-title" aria-hidden="true">{ language.of(title) }</p>{ for items }
-                    if title == THIS_RUN && is_offered(&state, Command::NewSeed) { { seed(&app) } }
+                    if title == THIS_RUN && is_offered(&state, Command::NewSeed) { <SeedField /> }
                 </div>
             }
         }
@@ -154,7 +154,11 @@ pub(super) fn Tools() -> Html {
     }
 }
 
-fn seed(app: &App) -> Html {
+#[component]
+fn SeedField() -> Html {
+    let app = &use_app();
+    // While the run plays, every render would put the old seed back.
+    let typed = use_state(|| None);
     let language = app.language();
     let seed = app.state().lab.session().scenario().seed;
     let onchange = {
@@ -168,11 +172,13 @@ fn seed(app: &App) -> Html {
             }
         })
     };
+    let value = (*typed).clone().unwrap_or_else(|| seed.to_string());
+    let oninput = move |event: InputEvent| typed.set(Some(event.target_unchecked_into::<HtmlInputElement>().value()));
     html! {
         <div class="seed">
             <label for="seed">{ language.of(word::SEED) }</label>
             <input id="seed" class="field" inputmode="numeric" autocomplete="off" maxlength="20" size="10"
-                value={seed.to_string()} {onchange} />
+                {value} {oninput} {onchange} />
             { trouble(app, Place::Seed) }
         </div>
     }
