@@ -70,6 +70,20 @@ async function failsAndRecovers(page, reason) {
   await becomes(() => page.title(), /Paxos/);
 }
 
+test("the program waits for the typeface, and starts without one that fails", async (t) => {
+  const font = /\.woff2$/;
+  for (const [code, status] of [[200, "loaded"], [404, "error"]]) {
+    let release;
+    const released = new Promise((resolve) => (release = resolve));
+    const { page } = await open(t, font, (response) => released.then(() => response.writeHead(code).end(read(font))));
+    await reaches(page, 1);
+    await assert.rejects(page.locator(".lab").waitFor({ timeout: 1500 }));
+    release();
+    await started(page);
+    assert.deepEqual(await page.evaluate(() => [...document.fonts].map((face) => face.status)), [status]);
+  }
+});
+
 test("the page says what Netsplit is, and the bar follows the bytes of a single download", async (t) => {
   const { page, errors, server, sendUpTo } = await openSlowly(t);
   for (const share of [0.25, 0.75]) {

@@ -22,7 +22,8 @@ pub(super) fn fitted(cell: &Cell, slot: Rect, setting: &Setting) -> Rect {
     };
     let crown = if cell.emphasis == Emphasis::Leading { CROWN } else { 0.0 };
     let needed = (width(main, Font::Caption) + crown).max(width(rest, Font::Small)) + 18.0;
-    let lines = 1 + usize::from(!rest.is_empty()) + usize::from(needed > slot.size.x + 10.0);
+    let is_wrapped = Font::Small.width(&setting.lang.pick(text(main, setting.names))) + crown + 4.0 > slot.size.x;
+    let lines = 1 + usize::from(!rest.is_empty()) + usize::from(is_wrapped);
     let has_length = cell.columns > 1 || matches!(main, [Item::Bar { .. }]);
     let size = point(if has_length { slot.size.x } else { needed.max(44.0) }, LINE * lines as f64 + 16.0);
     Rect { size: size.min(slot.size), ..slot }
@@ -89,7 +90,9 @@ pub(super) fn add(cell: &Cell, mut rect: Rect, is_down: bool, setting: &Setting,
     };
     let fonts: &[Font] = match main {
         Item::Note(_) => &[Font::Small],
-        Item::Value(_) | Item::Bar { .. } if room.size.y >= 40.0 => &[Font::Large, Font::Caption, Font::SmallStrong],
+        Item::Value(_) | Item::Bar { .. } if room.size.y >= 40.0 && rest.is_empty() => {
+            &[Font::Large, Font::Caption, Font::SmallStrong]
+        }
         _ => &[Font::Caption, Font::SmallStrong],
     };
     write(&word, fonts, room, ink, cell.emphasis == Emphasis::Leading, shapes);

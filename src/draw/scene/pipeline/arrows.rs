@@ -71,11 +71,22 @@ pub(super) fn between_frames(frames: [Rect; 2], label: &str, scene: &mut Scene) 
     }
 }
 
+/// Where a straight way has left the labels in its first half behind.
+fn past_labels(start: Point, end: Point, scene: &Scene) -> Point {
+    let mut backwards = (0..20).rev().map(|step| start.toward(end, f64::from(step) / 40.0));
+    backwards.find(|at| scene.labels().any(|label| label.grown(CLEAR).contains(*at))).unwrap_or(start)
+}
+
 impl<'a> Path<'a> {
     fn of(arrow: &'a PipelineArrow, setting: &Setting, scene: &Scene) -> Option<Path<'a>> {
         let (from, to) = scene.link_end(arrow.from).zip(scene.link_end(arrow.to)).filter(|_| arrow.from != arrow.to)?;
-        let control = from.middle.control_toward(to.middle, scene.bend(arrow.from, arrow.to));
-        let (start, end) = (from.grown(CLEAR).edge_toward(control), to.grown(CLEAR).edge_toward(control));
+        let bend = scene.bend(arrow.from, arrow.to);
+        let mut control = from.middle.control_toward(to.middle, bend);
+        let (mut start, mut end) = (from.grown(CLEAR).edge_toward(control), to.grown(CLEAR).edge_toward(control));
+        if bend == 0.0 {
+            (start, end) = (past_labels(start, end, scene), past_labels(end, start, scene));
+            control = start.toward(end, 0.5);
+        }
         let is_severed = setting.past.severed.contains(&(arrow.from, arrow.to));
         let pen = match arrow.emphasis {
             Emphasis::Alarm => Pen::dashed(Colour::Danger, 1.5),

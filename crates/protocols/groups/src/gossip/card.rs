@@ -16,13 +16,14 @@ pub(super) fn disk(known: &Set<Text>) -> Card {
     Card::new([knows(known)]).with_requests()
 }
 
-/// The way of the latest rumour so far.
+/// The way of the latest rumour so far, and what each node knows.
 pub(super) fn who_told_whom(world: &World<Gossip>, monitor: &Invariants) -> Arrows {
     let caption = |text| [Item::note(words("who told whom", "谁告诉了谁")), rumour(text)];
-    let Some((text, told)) = monitor.latest() else { return Arrows::default() };
+    let figures = world.ids().filter_map(|node| Some((node, knows(world.view(node)?.known()))));
+    let Some((text, told)) = monitor.latest() else { return Arrows::default().with_figures(figures) };
     // The monitor is at the end of the run, and the world may be earlier.
     let may_know = |node| world.view(node).is_none_or(|it| it.known().contains(text));
-    Arrows::new(caption(text), told.filter(|(from, to)| may_know(*from) && may_know(*to)))
+    Arrows::new(caption(text), told.filter(|(from, to)| may_know(*from) && may_know(*to))).with_figures(figures)
 }
 
 fn knows(known: &Set<Text>) -> Row {
