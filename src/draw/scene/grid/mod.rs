@@ -209,10 +209,6 @@ fn column_head(head: &[Item], at: Point, room: f64, setting: &Setting) -> Option
         [Item::Node(node)] if setting.is_down(*node) => (format!("{name} ×"), Colour::Danger),
         _ => (name, Colour::Text),
     };
-    // The last words tell it from its neighbours: `before m` of `keys before m`.
-    let rest =
-        name.split_once(' ').map(|(_, rest)| rest).filter(|rest| rest.contains(' ') && Font::Name.width(&name) > room);
-    let name = Some(Font::Name.shortened(rest.unwrap_or(&name), room))
-        .filter(|name| name.chars().any(char::is_alphanumeric))?;
+    let name = Some(Font::Name.shortened(&name, room)).filter(|name| name.chars().any(char::is_alphanumeric))?;
     Some(Shape::text(name, at, Align::Middle, Font::Name, colour))
 }

@@ -17,11 +17,6 @@ const MOST_BENT: usize = 24;
 /// Among more nodes, only the legend says what is pending.
 const MOST_REMARKED: usize = 4;
 
-/// Where a text can stand on a curve, the best place first.
-fn places_on([start, control, end]: [Point; 3]) -> [Point; 3] {
-    [0.5, 0.35, 0.65].map(|share| start.along_curve(control, end, share))
-}
-
 impl Layout<'_> {
     pub(super) fn add_arrows(&mut self) {
         let (ring, lang) = (self.ring, self.setting.lang);
@@ -73,7 +68,7 @@ impl Layout<'_> {
         let across = end.minus(control).unit().right().times(0.3 * self.disc);
         self.scene.shapes.push(Shape::Curve { start, control, end, pen, is_arrow: false });
         self.scene.shapes.push(Shape::line(end.minus(across), end.plus(across), Pen::solid(pen.colour, 4.0)));
-        self.members.len() <= MOST_REMARKED && self.add_remark(text, places_on([start, control, end]), pen.colour)
+        self.members.len() <= MOST_REMARKED && self.add_remark(text, [start, control, end], pen.colour)
     }
 
     /// Returns the usual pen.
@@ -96,7 +91,7 @@ impl Layout<'_> {
             {
                 let name = self.setting.name(*node);
                 let text = self.setting.lang.pick(told!("skips {name}", "跳过 {name}"));
-                self.add_remark(&text, places_on(curve), Colour::Text);
+                self.add_remark(&text, curve, Colour::Text);
             }
             return usual;
         }
