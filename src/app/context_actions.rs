@@ -17,6 +17,7 @@ use netsplit_sim::{Condition, Intervention, Manner, MsgName, NodeId, Prominence,
 use netsplit_study::lesson;
 use netsplit_study::picture::internal::server_count;
 use netsplit_text::Bilingual;
+use netsplit_text::told;
 
 /// An action on a node, a message or a link.
 #[derive(Clone, PartialEq, Debug)]
@@ -305,7 +306,8 @@ pub(crate) fn asked(lab: &Lab, what: &Intervention<Tree>, language: Language) ->
         Intervention::Crash(target) => language.pick(word::try_crash_node(one(target))),
         Intervention::Restart(target) => language.pick(word::try_restart(one(target))),
         Intervention::Partition(groups) => language.pick(word::try_cut_off(names(&groups.concat()))),
-        Intervention::Heal | Intervention::Drop(_) => language.of(faults::of(what).name).to_owned(),
+        Intervention::Drop(_) => language.pick(told!("Drop the message", "丢弃这条消息")),
+        Intervention::Wipe(target) => language.pick(told!("Wipe {}'s disk", "清空 {} 的磁盘", one(target))),
         Intervention::Invoke(target, Tree::Map(op)) => {
             let form = op
                 .iter()

@@ -250,3 +250,17 @@ test("the gallery opens on an index, from which a protocol, a search or one butt
   await becomes(cards, (all) => new Set(all.map((name) => name.split("/")[0])).size === listed);
   assert.deepEqual(errors, []);
 });
+
+test("the gallery begins with four pictures that start a run, and filters come with the list of all scenarios", async () => {
+  const { page } = await open("#ping/hello", CALM);
+  await page.keyboard.press("g");
+  const buttons = page.locator("#gallery-page button");
+  const pictured = (all) => all.slice(0, 4).map((it) => it.querySelector("canvas")?.dataset.thumbnail.split("/")[0]);
+  await becomes(() => buttons.evaluateAll(pictured), ["raft", "paxos", "vector-clock", "two-phase-commit"]);
+  await buttons.nth(1).click();
+  await page.locator('.lab[data-scenario^="paxos/"]').waitFor();
+  await page.keyboard.press("g");
+  await page.locator("[data-all-scenarios]").click();
+  await page.locator("[data-tag]", { hasText: "Byzantine" }).click();
+  await becomes(() => page.locator(".card-note").allTextContents(), (all) => all.length > 0 && all.every((it) => it.includes("Byzantine")));
+});

@@ -22,6 +22,12 @@ test("the site lists every lab, in both languages and without its solutions", ()
   }
 });
 
+test("a task that says that files survive shows how to write one", () => {
+  const tasks = NAMES.flatMap((name) => fileOf(name).match(/^text = '''[^]*?'''/gm)).filter((task) => /files survive|只有文件/.test(task));
+  assert.ok(tasks.length > 0);
+  for (const task of tasks) assert.match(task, /import fs from "node:fs";[^`]*`.*`[^`]*fs\.writeFileSync\(/);
+});
+
 test("a test has options for elections, Raft's rules and a majority's service, and a fault can name the leader", () => {
   const tested = (path, flags) => JSON.parse(netsplit("test", "--json", "--simulate", "--bin", path, "--recovery", "1", "--latency", "20", ...flags.split(" ")));
   const shows = (state) => written("node.mjs", `import { node, on, reply, show } from "./maelstrom.mjs";
@@ -107,15 +113,20 @@ test("a student reads the task, fails, mends the node, and takes it to the next 
   await type(page, solution, "passes");
   await page.reload();
   await click(page, "examine");
+  await page.locator('[data-action="next-lab"]').waitFor();
+  const spoiled = `null.x;\n${solution}`;
+  await type(page, spoiled, "fails");
   await click(page, "next-lab");
-  await click(page, "earlier-code");
+  await page.getByRole("button", { name: /code that passed level \d of the previous lab/ }).click();
   await becomes(() => codeOf(page), solution);
+  await click(page, "gallery");
+  await page.getByRole("tab", { name: "Labs", selected: true }).waitFor();
 
   await page.goto(page.url().replace(/#.*/, "#lab/broadcast"));
   // `goto` also returns when the page writes its own address, and a reload would then load the lab that was left.
   await page.locator('[data-action="next-lab"]').waitFor();
   await page.reload();
-  await becomes(() => codeOf(page), solution);
+  await becomes(() => codeOf(page), spoiled);
   await page.locator('[data-action="next-lab"]').waitFor();
   assert.deepEqual(errors, []);
 });

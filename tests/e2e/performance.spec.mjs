@@ -60,10 +60,22 @@ test("another protocol is played with the same requests, and stands in the same 
   await dialog.locator("[data-compared]", { hasText: "2:" }).waitFor();
   const row = dialog.locator("tr", { hasText: "messages per answer" });
   await becomes(() => row.locator("td").allInnerTexts(), ["12", "15"], "three phases cost more");
+  assert.equal(await page.locator(".compared-without").count(), 0);
   await becomes(() => dialog.locator(".plot text", { hasText: "2 " }).first().textContent(), /^2 /);
   await dialog.getByRole("button", { name: "Stop comparing" }).click();
   await becomes(() => dialog.locator("[data-compared]").count(), 0);
   assert.deepEqual(errors, []);
+});
+
+test("a comparison lists the faults that the other protocol cannot take", async () => {
+  const { page } = await open("#raft/leader-crash");
+  await page.keyboard.press("v");
+  const dialog = page.locator("dialog.performance");
+  await dialog.locator('[data-action="rival"]').selectOption("abd");
+  await becomes(() => dialog.locator(".compared-without").innerText(), /runs without them: Crash \(leader\)/);
+  await becomes(() => dialog.locator("[data-compared]").innerText(), /partial scenario/);
+  await dialog.getByRole("button", { name: "Stop comparing" }).click();
+  await becomes(() => page.locator(".compared-without").count(), 0);
 });
 
 test("a setting is varied while the page stays alive, and what is wrong with it is said", async () => {

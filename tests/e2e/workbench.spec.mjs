@@ -64,6 +64,24 @@ test("a failed level opens its story, a step marks its lines, and added output a
   assert.deepEqual(errors, []);
 });
 
+test("a check that is stopped after a level has failed says so, and not that a test passes", async () => {
+  const { page } = await open("#lab/partitions", LAPTOP);
+  await setCode(page, TELLS_ONCE);
+  // Only the page itself is sure to press Stop before the run is shrunk.
+  await page.locator(".exercise").evaluate((strip) => {
+    new MutationObserver((_, observer) => {
+      if (!strip.querySelector(".bad")) return;
+      observer.disconnect();
+      strip.querySelector('[data-action="stop-check"]').click();
+    }).observe(strip, { subtree: true, attributes: true });
+  });
+  await page.locator(".level").nth(1).click();
+  await click(page, "check-level");
+  await becomes(() => page.locator("#script-said").innerText(), "Level 2 is not passed. Find out why");
+  await click(page, "check-again");
+  await stands(page, { middle: "story" });
+});
+
 test("a script's handler is followed at any node or at one, and the output ends at the cursor", async () => {
   const { page, errors } = await open("#script/echo", LAPTOP);
   await setCode(page, "memory n = 0\non start { start timer t in 9ms }\non timer t {\n n += 1\n print me, n\n if n < 3 { start timer t in 9ms }\n}\n");

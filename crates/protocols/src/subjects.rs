@@ -6,15 +6,14 @@ use netsplit_common::{About, Words, words};
 /// Each subject, with the names of its protocols.
 const SUBJECTS: [(Words, &[&str]); 9] = [
     (words("First steps", "入门"), &["ping", "reliable-link"]),
+    (words("Groups", "节点组"), &["gossip", "failure-detector", "membership"]),
     (
         words("Time and order", "时间与顺序"),
         &["lamport-clock", "vector-clock", "clock-sync", "causal-broadcast", "chandy-lamport"],
     ),
-    (words("Groups", "节点组"), &["gossip", "failure-detector", "membership"]),
     (words("Networks", "网络"), &["routing", "chord"]),
-    (words("Leaders and locks", "选举与锁"), &["bully", "ring-election", "lock", "mutual-exclusion"]),
     (words("Transactions", "事务"), &["two-phase-commit", "three-phase-commit", "spanner"]),
-    (words("Services under load", "负载下的服务"), &["load-balancer", "cache"]),
+    (words("Leaders and locks", "选举与锁"), &["bully", "ring-election", "lock", "mutual-exclusion"]),
     (words("Consensus", "共识"), &["raft", "paxos", "multi-paxos", "pbft", "ben-or", "device-coordinator"]),
     (
         words("Replicated data", "数据复制"),
@@ -31,6 +30,7 @@ const SUBJECTS: [(Words, &[&str]); 9] = [
             "crdt",
         ],
     ),
+    (words("Services under load", "负载下的服务"), &["load-balancer", "cache"]),
 ];
 
 /// Every protocol of the catalogue, under its subject. Those that have none, such as scripts, come last.

@@ -96,3 +96,14 @@ fn a_quick_look_finds_a_broken_promise_at_its_answer_and_not_before() {
         }
     }
 }
+
+/// The page judges the history while the run plays.
+#[test]
+fn an_early_verdict_does_not_decide_an_expectation() {
+    let mut session = open(gallery::find("primary-backup/replica-lag").unwrap()).unwrap();
+    let (level, until) = (binding_promise(&*session).unwrap(), session.scenario().until);
+    session.judged(level);
+    while session.advance(until, u32::MAX) == Progress::Violated {}
+    assert!(session.expectations().iter().all(|outcome| outcome.met == Some(true)));
+    assert_eq!(Conclusion::of(&*session).reasons().zh, "客户端看到的结果不满足存储承诺的读己之写");
+}

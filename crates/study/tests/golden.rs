@@ -64,6 +64,10 @@ fn evidence_and_notes_are_told_in_chinese_too() {
         for piece in session.violations().iter().flat_map(|violation| &violation.evidence) {
             holds(&piece.text, &piece.zh);
         }
+        for expected in &session.scenario().expect {
+            let text = netsplit_run::internal::expectation_text(expected, session.about().roles);
+            holds(&text.en, &text.zh);
+        }
         violations += session.violations().len();
     }
     assert!(violations > 50, "only {violations} violations were looked at");

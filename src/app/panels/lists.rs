@@ -94,8 +94,8 @@ fn node_row(app: &App, lab: &Lab, node: &NodeNow, language: Language, (at, count
     let checked = lab.gathered.contains(&id);
     html! {
         <>
-            <input type="checkbox" {checked} onchange={gather}
-                aria-label={language.pick(word::gather_node(lab.name(id)))} />
+            <label><input type="checkbox" {checked} onchange={gather}
+                aria-label={language.pick(word::gather_node(lab.name(id)))} /></label>
             <button type="button" class="row" onclick={select} onkeydown={roving(at, count)} data-node={lab.session().names()[id.index()].clone()}
                 data-role={face.map_or("", |face| face.role)} data-condition={tone} data-manner={node.manner.turning()}>
                 <span class={classes!("badge", tone)} aria-hidden="true">{ letter }</span>

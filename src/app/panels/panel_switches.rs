@@ -52,7 +52,9 @@ pub(super) fn small_tabs(app: &App) -> Html {
     if state.story().is_some() {
         choices.push(tab(Small::SpaceTime, super::story::STORY, story::PANEL));
     } else if !state.is_comparing() && state.picture() != PictureKind::Diagram {
-        choices.push(tab(Small::SpaceTime, word::SPACE_TIME, "panel-space-time"));
+        // The editor's tab hides the figure, so this one is the way back to it.
+        let label = if state.is_workbench() { words("Run", "运行") } else { word::SPACE_TIME };
+        choices.push(tab(Small::SpaceTime, label, "panel-space-time"));
     }
     let current = state.small_panel();
     if !state.lab.about().measures.is_empty() && current.is_some() {

@@ -82,3 +82,26 @@ fn means_the_same(own: &Intervention<Tree>, carried: &Intervention<Tree>) -> boo
         _ => own.targets().len() == carried.targets().len(),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{catalogue, file, open};
+    use netsplit_sim::NodeId;
+
+    #[test]
+    fn faults_keep_their_nodes_and_the_others_are_listed() {
+        let text = "protocol = 'raft'\nnodes = { server = 7, client = 1 }\ntimeline = [\
+            { at = '1s', crash = 'leader' }, { at = '1s', crash = 'n7' }, { at = '2s', pause = 'c1' }]";
+        let mut run = file::open(text).unwrap();
+        let by_hand = Intervention::Crash(NodeId(0).into());
+        run.intervene(by_hand.clone()).unwrap();
+        let abd = catalogue::about("abd").unwrap();
+        let Rival { scenario, left_out } = Rival::of(&*run, abd);
+        assert_eq!(left_out.iter().map(|it| &it.en).collect::<Vec<_>>(), ["Crash (leader)", "Crash (n7)"]);
+        let client = names::find(abd, &scenario, "c1").unwrap();
+        let kept: Vec<_> = scenario.timeline.iter().map(|it| it.what.clone()).collect();
+        assert_eq!(kept, [Intervention::Pause(client.into()), by_hand]);
+        assert!(open(scenario).is_ok());
+    }
+}

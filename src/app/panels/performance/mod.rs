@@ -249,7 +249,7 @@ fn challenge(app: &App, about: &'static netsplit_protocols::About) {
     let title = if left_out.is_empty() {
         name.to_owned()
     } else {
-        language.pick(told!("{name} (partial scenario)", "{name}（场景不完整）"))
+        language.pick(told!("{name}, partial scenario", "{name}（场景不完整）"))
     };
     match netsplit_scenario::open(scenario) {
         Ok(session) => app.metrics().borrow_mut().compare(title, session, left_out),

@@ -4,10 +4,13 @@ use crate::app::browser;
 use crate::app::handle::App;
 use crate::app::panels::markdown::markdown;
 use crate::app::panels::{picture, use_app};
-use crate::locale::word;
+use crate::locale::{Language, word};
+use netsplit_text::{Words, words};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
+
+const ONLY_ENGLISH: Words = words("The manual is only in English.", "本页取自手册，手册只有英文版。");
 
 /// The protocol's own page, loaded when somebody opens it; parsed once, and once more when its pictures look otherwise.
 #[component]
@@ -33,7 +36,8 @@ pub(in crate::app::panels) fn ProtocolPage() -> Html {
     let page = use_memo(looks, |(text, ..)| markdown(text, &|file, alt| figure(&app, file, alt)));
     html! {
         <>
-            { (*page).clone() }
+            if app.language() == Language::Zh { <p class="faint source">{ app.say(ONLY_ENGLISH) }</p> }
+            <div lang="en">{ (*page).clone() }</div>
             <p class="faint source">{ about.source }</p>
         </>
     }
