@@ -3,6 +3,7 @@
 use super::marks::{Boxes, DOT, phrase};
 use super::{BAND, PLAIN, Panel, crosses, is_clear, write};
 use crate::draw::geometry::{Point, Rect, point};
+use crate::draw::metrics::Font;
 use crate::draw::phrase::{HEIGHT, Look, Phrase, first_value, tone};
 use crate::draw::scene::{Colour, OwnMessage, Pen, Scene, Setting, Shape};
 use crate::draw::surface::Align;
@@ -72,10 +73,13 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
         && !panel.is_faded
     {
         let name = setting.name(node);
-        let note = setting.lang.pick(told!(
+        let mut note = setting.lang.pick(told!(
             "Each sends to all; only arrows to {name} are drawn",
             "节点两两互发，只画出发给 {name} 的箭头"
         ));
+        if Font::SmallStrong.width(&note) >= panel.area.size.x {
+            note = setting.lang.pick(told!("Only arrows to {name}", "只画发给 {name} 的箭头"));
+        }
         let places = [0.5, 1.2].map(|up| panel.area.at(0.5, 1.0).minus(point(0.0, up * BAND)));
         write(&note, Colour::Muted, places, panel.area, scene);
     }

@@ -7,9 +7,10 @@ use crate::draw::metrics::Font;
 use crate::draw::phrase::{HEIGHT, Look, Phrase, Piece, first_value, tone};
 use crate::draw::scene::{Colour, Pen, Scene, Setting, Shape};
 use crate::draw::surface::Align;
-use netsplit_protocols::picture::internal::Mark;
+use netsplit_protocols::picture::internal::{Mark, Progress};
 use netsplit_sim::NodeId;
 use netsplit_sim::card::{Item, words};
+use netsplit_text::internal::CollectMap;
 use std::collections::BTreeMap;
 
 /// The room round the content of a mark. All lengths are in pixels.
@@ -42,6 +43,7 @@ pub(super) fn lay_out(panel: &Panel, lanes: &Lanes, setting: &Setting, scene: &m
     let mut boxes = Boxes::new();
     let widest = (0.62 * width).max((width - 6.0).clamp(44.0, 72.0));
     let highest = (0.85 * lanes.height).max(HEIGHT).min(lanes.height);
+    let is_passed = passed_edges(panel, lanes);
     for (node, y) in &lanes.rows {
         let mut free = area.corner().x;
         for (edge, marks) in [&round.start].into_iter().chain(round.columns.iter().map(|it| &it.marks)).enumerate() {
@@ -67,11 +69,12 @@ pub(super) fn lay_out(panel: &Panel, lanes: &Lanes, setting: &Setting, scene: &m
                 let size = if is_bare { text } else { text.plus(PADDING.times(2.0)) };
                 let rect = Rect { middle: point(at.x.min(area.at(1.0, 0.0).x + GAP - size.x / 2.0), *y), size };
                 let is_shortest = nth + 1 == forms.len();
-                // Arrows must pass between the marks of a full column.
-                let fits = match marks.len() {
-                    _ if is_bare => text.x <= widest.max(1.4 * width).min(widest + 20.0),
-                    0..=2 => text.x <= widest,
-                    _ => size.x <= 0.7 * width,
+                let fits = if is_bare {
+                    text.x <= widest.max(1.4 * width).min(widest + 20.0)
+                } else if is_passed[edge] {
+                    size.x <= 0.75 * width
+                } else {
+                    text.x <= widest
                 };
                 if (fits || is_shortest) && text.y <= highest && rect.corner().x >= free {
                     if !is_bare {
@@ -94,6 +97,25 @@ pub(super) fn lay_out(panel: &Panel, lanes: &Lanes, setting: &Setting, scene: &m
         }
     }
     boxes
+}
+
+/// For each edge of a column, whether an arrow must get past one of its marks to reach another lane.
+fn passed_edges(panel: &Panel, lanes: &Lanes) -> Vec<bool> {
+    let rows = lanes.rows.iter().enumerate().map(|(row, (node, _))| (*node, row)).collect_map();
+    let columns = &panel.round.columns;
+    let mut edges = vec![false];
+    for (nth, column) in columns.iter().enumerate() {
+        let marked: Vec<_> = column.marks.keys().map(|node| rows.get(node)).collect();
+        let mut arrows = columns[nth..].iter().take(2).flat_map(|it| &it.arrows);
+        edges.push(
+            marked.len() > 1
+                && arrows.any(|it| {
+                    let (from, to) = (rows.get(&it.name.from), rows.get(&it.name.to));
+                    it.progress != Progress::Lost && marked.iter().any(|row| from.min(to) < *row && *row < from.max(to))
+                }),
+        );
+    }
+    edges
 }
 
 /// The ways to write a mark, the fullest first.

@@ -31,7 +31,7 @@ const GROUPS: f64 = 320.0;
 /// The room for the marks before a round's first column, and after its last, in columns.
 const TAIL: f64 = 0.5;
 /// The least width of a column with which a second round, a third and so on are shown.
-const NARROWEST: [f64; 4] = [26.0, 42.0, 70.0, 70.0];
+const NARROWEST: [f64; 4] = [26.0, 42.0, 52.0, 52.0];
 
 /// A round with its place.
 struct Panel<'a> {
