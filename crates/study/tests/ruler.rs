@@ -75,7 +75,7 @@ fn a_refused_token_stays_in_the_picture() {
     assert!(!lines(&*played("lock/intro", 385)).concat().contains("refuse"));
     let lines = lines(&*played("lock/intro", 470));
     assert_eq!(lines[0], "r1 has refused a late write: it has already seen token 2");
-    assert_eq!(lines[3], "r1: stores new token 2 (from 280 ms); refuses token 1 (390 to 400 ms)");
+    assert_eq!(lines[3], "r1: stores “new” token 2 (from 280 ms); refuses token 1 (390 to 400 ms)");
 }
 
 #[test]

@@ -202,10 +202,11 @@ impl LaneLayout<'_> {
         let (first, last) = (earliest.div_euclid(1_000_000), latest / 1_000_000);
         let range =
             if first == last { told!("{last}", "{last}") } else { told!("{first} to {last}", "{first} 至 {last}") };
+        let who = self.setting.name(self.lane.node);
         let named = match (earliest.midpoint(latest) - self.ruler.now.0 as i64) / 1_000_000 {
-            2.. => told!([range], "fast clock: {range}", "偏快的时钟：{range}"),
-            ..-1 => told!([range], "slow clock: {range}", "偏慢的时钟：{range}"),
-            _ => told!([range], "clock: {range}", "时钟：{range}"),
+            2.. => told!([range], "{who}'s fast clock: {range}", "{who} 偏快的时钟：{range}"),
+            ..-1 => told!([range], "{who}'s slow clock: {range}", "{who} 偏慢的时钟：{range}"),
+            _ => told!([range], "{who}'s clock: {range}", "{who} 的时钟：{range}"),
         };
         let above = (self.rect.size.y >= 2.5 * BAR).then_some((rect.at(0.5, 0.0), Align::Middle));
         [named, range].into_iter().any(|text| {

@@ -55,7 +55,7 @@ fn bars(world: &World<Lock>, node: NodeId) -> Vec<Interval> {
         }
         Some(View::Resource(resource)) => {
             let Some(write) = resource.writes().last() else { return Vec::new() };
-            let stored = Item::group([Item::note(words("stores", "存有")), Item::number(&write.value)]);
+            let stored = Item::group([Item::note(words("stores", "存有")), Item::number(format!("“{}”", write.value))]);
             let label = [stored].into_iter().chain(token(write.token));
             let mut bars = vec![Interval::new(now, Time::NEVER, label)];
             if matches!(resource.writes(), [.., before, _] if write.token < before.token) {
