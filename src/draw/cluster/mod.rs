@@ -248,6 +248,8 @@ impl ClusterView {
             _ if self.scene.as_ref().is_some_and(|scene| scene.has_pills) => Labelled::Samples,
             _ if self.scene.is_some() => Labelled::Chosen,
             Detail::Discs => Labelled::Chosen,
+            // The arrows and the large figures show what the figures of messages do.
+            _ if self.arrows.is_some() && self.lesson.is_none() && self.partition.is_empty() => Labelled::Values,
             _ if self.is_low() => Labelled::Samples,
             _ if self.mail.spots.len() <= 3 * self.nodes.len().clamp(4, 12) => Labelled::All,
             Detail::Cards(_) => Labelled::Samples,

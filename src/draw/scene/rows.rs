@@ -95,7 +95,7 @@ impl Scene {
     }
 
     /// Lets a link go round the nodes in its way.
-    fn bend_round_seats(&mut self, from: NodeId, to: NodeId) {
+    pub(super) fn bend_round_seats(&mut self, from: NodeId, to: NodeId) {
         let Some((start, end)) = self.rect(from).zip(self.rect(to)) else { return };
         let others = || self.seats.iter().flatten().filter(|seat| seat.rect != start && seat.rect != end);
         let hidden = |bend: &f64| {

@@ -132,8 +132,9 @@ impl Painter<'_> {
         let (surface, losses) = (self.surface, &self.view.losses.all);
         surface.context().begin_path();
         for loss in losses {
-            // A short tail says where it came from. Whole ways would cross the nodes' words.
-            self.add_lane(loss.way.reversed().until((TAIL / loss.way.start.distance(loss.way.end)).min(1.0)));
+            // A short tail says where it came from. Whole ways would cross the words of cards.
+            let tail = if self.view.scene.is_some() { f64::MAX } else { TAIL };
+            self.add_lane(loss.way.reversed().until((tail / loss.way.start.distance(loss.way.end)).min(1.0)));
             if let Some(label) = loss.label.as_ref().filter(|_| loss.is_named) {
                 let edge = label.rect.edge_toward(loss.way.end);
                 surface.add_line(loss.way.end.x, loss.way.end.y, edge.x, edge.y);

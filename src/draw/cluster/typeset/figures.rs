@@ -78,7 +78,9 @@ impl Fitter<'_> {
             let Some(row) = line.row else { continue };
             let mut whole = lead(row).filter(|_| !line.label.is_empty()).unwrap_or_default();
             whole.append(std::mem::take(&mut line.phrase));
-            let scale = if self.data.is_large && row == 0 { LARGE.min(room / whole.width) } else { 1.0 };
+            // The box of a large value would be higher than its line.
+            let is_large = self.data.is_large && row == 0 && first_value(&self.data.rows[row].row.items).is_none();
+            let scale = if is_large { LARGE.min(room / whole.width) } else { 1.0 };
             *line = Line { label: String::new(), phrase: whole, row: Some(row), scale };
         }
         lines

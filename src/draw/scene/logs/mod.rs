@@ -27,7 +27,7 @@ const WIDE: (f64, f64) = (520.0, 760.0);
 const LINE: f64 = 14.0;
 const HEAD: f64 = 18.0;
 /// The least height of a row in a ring, and the greatest.
-const RING_ROW: (f64, f64) = (34.0, 84.0);
+const RING_ROW: (f64, f64) = (34.0, 110.0);
 const GAP: f64 = 6.0;
 
 /// The logs, and what else their picture shows.
@@ -117,7 +117,7 @@ impl<'a> Table<'a> {
             ((room.size.y - 2.0 * HEAD) / count.max(1.0)).clamp(GAP, if is_built_in { RING_ROW.1 } else { 52.0 });
         let is_ring = is_built_in && height >= RING_ROW.0;
         let has_entries = view.logs.has_slots || view.direction.shows_row(&told!("log", "日志"));
-        let clients = if has_clients { CLIENT.x.max(0.14 * room.size.x) } else { 0.0 };
+        let clients = if has_clients { CLIENT.x.max(0.12 * room.size.x) } else { 0.0 };
         let heading = match is_built_in {
             true if is_wide || !has_entries => 146.0,
             true => 96.0,
@@ -126,7 +126,7 @@ impl<'a> Table<'a> {
         };
         scene.gutter = if is_ring { 0.0 } else { either(56.0, 17.0) };
         let seats = match is_ring {
-            true if has_entries => ((room.size.x - clients - 140.0) * 0.28).clamp(78.0, 300.0),
+            true if has_entries => ((room.size.x - clients - 140.0) * 0.32).clamp(78.0, 300.0),
             true => (room.size.x - clients - heading - GAP).min(400.0),
             false => scene.gutter + widest(&|row| Font::Name.width(setting.name(row.node))).min(80.0) + 28.0,
         };

@@ -60,6 +60,11 @@ pub(super) fn lay_out(pipeline: &Pipeline, room: Rect, setting: &Setting, scene:
     let last = layout.stages(&stages, room, has_queues);
     if let Some(strip) = strip {
         layout.aside(&aside, strip, last);
+        for node in &aside {
+            for server in stages.last().into_iter().flatten() {
+                layout.scene.bend_round_seats(*node, *server);
+            }
+        }
     }
     if let Some(servers) = stages.last() {
         layout.scene.divide(servers, body(servers.len(), room), setting);
