@@ -46,6 +46,8 @@ pub struct Design {
     pub(crate) runnable: Vec<bool>,
     /// The lines on which a node prints.
     pub(crate) printing: Vec<u16>,
+    /// The shown variables that are measures.
+    pub(crate) measured: Vec<&'static str>,
 }
 
 /// A constant of the script that a scenario can change.
@@ -130,7 +132,8 @@ impl Design {
             requests: all(program.requests.len()),
             shown: program.shown.clone(),
         };
-        Design { program, kinds: vec![kind], answers_within: Some(PATIENCE), ..Design::default() }
+        let design = Design { program, kinds: vec![kind], answers_within: Some(PATIENCE), ..Design::default() };
+        Design { measured: crate::measured::names(&design), ..design }
     }
 
     /// Whether answers are still promised when so many different nodes have crashed. A protocol that recovers from its

@@ -24,6 +24,7 @@ mod flow;
 mod intern;
 mod intrinsic;
 pub mod machine;
+mod measured;
 mod mistake;
 mod node;
 mod picture;

@@ -1,5 +1,6 @@
 //! Errors that are specific to scenario files.
 
+use super::Kind;
 use crate::problem::Problem;
 use netsplit_query::Mistake;
 use netsplit_query::words::{Misspelt, bilingual_list, listed, quoted};
@@ -60,6 +61,13 @@ pub enum Misread {
 
 impl Localise for Misread {
     fn localise(&self) -> Bilingual {
+        self.in_file(Kind::Scenario)
+    }
+}
+
+impl Misread {
+    /// The message for a file of this kind.
+    pub(super) fn in_file(&self, kind: Kind) -> Bilingual {
         match self {
             Misread::Problem(problem) => problem.localise(),
             Misread::TooLong { bytes, most } => told!(
@@ -73,11 +81,11 @@ impl Localise for Misread {
             ),
 
             Misread::Missing { key, table } => {
-                let table = table.localise();
+                let table = table.in_file(kind);
                 told!([table], "`{key}` is missing in {table}", "{table}缺少 `{key}`")
             }
             Misread::Neither { keys: [one, other], table, example } => {
-                let table = table.localise();
+                let table = table.in_file(kind);
                 let example = example.map(Example::hint).unwrap_or_default();
                 told!(
                     [table, example],
@@ -86,12 +94,12 @@ impl Localise for Misread {
                 )
             }
             Misread::NoneOf { keys, table } => {
-                let table = table.localise();
+                let table = table.in_file(kind);
                 let keys = Bilingual { en: keys.join(", "), zh: keys.join("、") };
                 told!([table, keys], "{table} must have one of: {keys}", "{table}须有其中之一：{keys}")
             }
             Misread::Both { keys: [one, other], table } => {
-                let table = table.localise();
+                let table = table.in_file(kind);
                 told!(
                     [table],
                     "{table} cannot have both `{one}` and `{other}`: make it two",
@@ -99,7 +107,7 @@ impl Localise for Misread {
                 )
             }
             Misread::Alone { key, beside, table } => {
-                let table = table.localise();
+                let table = table.in_file(kind);
                 told!(
                     [table],
                     "`{key}` belongs to `{beside}`, which is missing in {table}",
@@ -108,7 +116,7 @@ impl Localise for Misread {
             }
             Misread::UnknownKey { key, table } => {
                 let given = quoted(&key.given);
-                let table = table.localise();
+                let table = table.in_file(kind);
                 let advice = key.bilingual_advice();
                 told!(
                     [table, advice],
@@ -218,7 +226,7 @@ fn gaps() -> Bilingual {
 /// Where keys stand.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Table {
-    /// In the scenario itself.
+    /// At the top of the file.
     Top,
     /// Under this key.
     Under(String),
@@ -236,8 +244,21 @@ impl Misread {
 
 impl Localise for Table {
     fn localise(&self) -> Bilingual {
+        self.in_file(Kind::Scenario)
+    }
+}
+
+impl Table {
+    fn in_file(&self, kind: Kind) -> Bilingual {
+        let top = match kind {
+            Kind::Scenario => "the scenario",
+            Kind::Lesson => "the lesson",
+            Kind::Course => "the course",
+            Kind::Lab => "the lab",
+        };
         match self {
-            Table::Top => told!("the scenario", "场景中"),
+            // A `FileError` keeps only its English message, so the Chinese fits every kind.
+            Table::Top => told!("{top}", "文件中"),
             Table::Under(key) => told!("`{key}`", "`{key}` 中"),
         }
     }

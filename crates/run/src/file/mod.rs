@@ -4,6 +4,7 @@ mod alter;
 pub mod document;
 pub mod misread;
 mod new_lesson;
+mod pasted;
 mod print;
 mod read;
 mod value;
@@ -27,7 +28,7 @@ use read::Doubt;
 use std::ops::Range;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
-use value::Fields;
+use value::{Bad, Fields};
 
 /// The longest file that is read, in bytes: taking it apart needs up to a hundred times as much memory.
 pub const LONGEST_FILE: usize = 128 * 1024;
@@ -122,7 +123,7 @@ pub fn lesson(text: &str) -> Result<Lesson<Written>, FileError> {
 /// # Errors
 /// What is wrong with it, and where.
 pub fn lesson_with_aids(text: &str) -> Result<(Lesson<Written>, Vec<Aids>), FileError> {
-    read::lesson(&document(text)?).map_err(|bad| at(text, bad.span, *bad.misread))
+    read::lesson(&document(text)?).map_err(|bad| in_file(Kind::Lesson, text, bad))
 }
 
 /// Reads the table `name` of a file as a lesson's `[show]` for a scenario.
@@ -135,7 +136,7 @@ pub(crate) fn show_of(text: &str, name: &'static str, scenario: &Scenario) -> Re
 /// # Errors
 /// What is wrong with it, and where.
 pub fn course(text: &str) -> Result<Course, FileError> {
-    read::course(&document(text)?).map_err(|bad| at(text, bad.span, *bad.misread))
+    read::course(&document(text)?).map_err(|bad| in_file(Kind::Course, text, bad))
 }
 
 impl LabFile {
@@ -150,7 +151,7 @@ impl LabFile {
         if text.len() > most {
             return Err(at(text, 0..0, Misread::TooLong { bytes: text.len(), most }));
         }
-        let lab = read::lab(text, &document(text)?).map_err(|bad| at(text, bad.span, *bad.misread))?;
+        let lab = read::lab(text, &document(text)?).map_err(|bad| in_file(Kind::Lab, text, bad))?;
         Ok(lab.at(address))
     }
 }
@@ -220,9 +221,16 @@ fn document(text: &str) -> Result<Spanned<DeTable<'_>>, FileError> {
         return Err(at(text, 0..0, Misread::TooLong { bytes: text.len(), most: LONGEST_FILE }));
     }
     DeTable::parse(text).map_err(|error| {
+        if let Some((start, misread)) = pasted::cause(text, &error) {
+            return at(text, start..start, misread);
+        }
         let message = error.message().lines().collect::<Vec<_>>().join("; ");
         at(text, error.span().unwrap_or(0..0), Misread::NotToml(message))
     })
+}
+
+fn in_file(kind: Kind, text: &str, bad: Bad) -> FileError {
+    FileError { message: bad.misread.in_file(kind).en, ..at(text, bad.span, *bad.misread) }
 }
 
 fn at(text: &str, span: Range<usize>, misread: Misread) -> FileError {

@@ -138,6 +138,7 @@ impl Reader<'_> {
         if !design.declares_kinds {
             design.kinds = Design::plain(design.program.clone()).kinds;
         }
+        design.measured = crate::measured::names(&design);
         design
     }
 }

@@ -107,7 +107,7 @@ fn described(design: &Design, exam: Option<&Design>) -> About {
         invariants: lasting_slice(invariants),
         lines: lasting_slice(program.lines.iter().map(line)),
         ops: lasting_slice(requests.map(|(_, (name, fields))| op(name, fields))),
-        measures: lasting_slice(measured(design).into_iter().map(measure)),
+        measures: lasting_slice(design.measured.iter().copied().map(measure)),
         scenarios: &[],
         ..ABOUT
     }
@@ -135,15 +135,6 @@ fn op(name: &'static str, fields: &'static [&'static str]) -> OpForm {
         },
         usual,
     )
-}
-
-/// The variables whose course is kept: all that are shown, but for the role.
-pub(super) fn measured(design: &Design) -> Vec<&'static str> {
-    let mut names = Vec::new();
-    for shown in design.program.shown.iter().filter(|shown| shown.name != "role") {
-        names.extend(Some(shown.name).filter(|name| !names.contains(name)));
-    }
-    names
 }
 
 /// Words of the script's author, the same in every language.

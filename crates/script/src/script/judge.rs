@@ -242,8 +242,7 @@ impl Judge {
 
     /// The names of the variables whose course is kept.
     pub(super) fn measured(&self) -> impl Iterator<Item = &'static str> {
-        let shown = self.observers.first().map(|observed| super::about::measured(&observed.design));
-        shown.unwrap_or_default().into_iter()
+        self.observers.iter().take(1).flat_map(|observed| observed.design.measured.iter().copied())
     }
 }
 

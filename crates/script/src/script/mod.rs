@@ -165,7 +165,8 @@ impl Entry for Script {
     fn measure(world: &World<Script>, judge: &Judge) -> Vec<u64> {
         let size = |value: &Value| match value {
             Value::Number(number) => u64::try_from(*number).unwrap_or(0),
-            other => other.length().unwrap_or(0) as u64,
+            Value::List(_) | Value::Map(_) => value.length().unwrap_or(0) as u64,
+            _ => 0,
         };
         let views = || world.ids().filter_map(|node| world.view(node));
         let greatest = |name: &str| views().filter_map(|view| view.value(name)).map(size).max().unwrap_or(0);

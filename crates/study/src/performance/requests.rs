@@ -135,14 +135,22 @@ impl Tally {
     }
 }
 
-/// The system as its clients see it, who know only what becomes of their requests: from a request on it is as that request
-/// found it, until the next one; there if that is answered in time, away otherwise. Nothing if nobody asked.
+/// The system as its clients see it: from one request to the next, it is up if that request is answered in time. Of requests
+/// at the same moment one is enough, since a workload may ask every node where only the primary serves. Nothing if nobody asked.
 pub fn service(requests: &[Request], limit: Span) -> Option<Uptime> {
-    let known = || requests.iter().filter_map(|request| Some((request.invoked, request.served()?)));
+    let moments = || requests.chunk_by(|one, next| one.invoked == next.invoked);
+    let known = || moments().filter_map(|all| Some((all[0].invoked, served_any(all)?)));
     let (from, _) = known().next()?;
     let until =
         requests.iter().filter(|request| request.served().is_some()).map(|request| request.settled(limit)).max();
     Some(Uptime::of(from, until?, known()))
+}
+
+/// Whether one of the requests was answered in time; nothing while one still may be.
+fn served_any(requests: &[Request]) -> Option<bool> {
+    let served = requests.iter().filter_map(Request::served).max()?;
+    let is_open = requests.iter().any(|request| request.fate == RequestFate::Open);
+    (served || !is_open).then_some(served)
 }
 
 #[cfg(test)]

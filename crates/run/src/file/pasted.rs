@@ -1,0 +1,64 @@
+//! Names what web pages, word processors and Chinese keyboards put into TOML. The parser's own message would mislead.
+
+use super::misread::Misread;
+use crate::problem::Problem;
+use netsplit_protocols::{Impossible, Words, words};
+use toml::de::{DeTable, Error};
+
+/// Each character that is tried parses the file again.
+const MOST_TRIED: usize = 4;
+
+const NO_BREAK: Words =
+    words("this is a no-break space (U+{code}): type an ordinary space", "这是不换行空格（U+{code}）：请输入普通空格");
+const SPACE: Words =
+    words("this is a special space (U+{code}): type an ordinary space", "这是特殊空格（U+{code}）：请输入普通空格");
+const INVISIBLE: Words =
+    words("there is an invisible character here (U+{code}): delete it", "此处有不可见字符（U+{code}）：请删除");
+const SIGN: Words =
+    words("TOML does not read {given} (U+{code}): type {plain}", "TOML 不接受 {given}（U+{code}）：请输入 {plain}");
+const FENCE: Words =
+    words("this line is the fence of a Markdown block: delete it", "这一行是 Markdown 代码块的围栏：请删除");
+
+/// The position and the description of such a thing, if it has caused the error.
+pub(super) fn cause(text: &str, error: &Error) -> Option<(usize, Misread)> {
+    let start = text.get(..error.span()?.start)?.rfind('\n').map_or(0, |at| at + 1);
+    let line = text[start..].lines().next()?;
+    if line.trim_start().starts_with("```") {
+        return Some((start, Problem::Impossible(Impossible::new("", FENCE)).into()));
+    }
+    let suspects = line.char_indices().filter_map(|(at, given)| Some((start + at, given, plain(given)?)));
+    for (at, given, (plain, what)) in suspects.take(MOST_TRIED) {
+        // In a text or a comment it is harmless, and the error stays when it is replaced.
+        let mended = format!("{}{plain}{}", &text[..at], &text[at + given.len_utf8()..]);
+        let stays = DeTable::parse(&mended).is_err_and(|other| identity(&mended, &other) == identity(text, error));
+        if !stays {
+            let code = format!("{:04X}", u32::from(given));
+            let why = Impossible::new("", what).with("code", code).with("given", given).with("plain", plain);
+            return Some((at, Problem::Impossible(why).into()));
+        }
+    }
+    None
+}
+
+/// An error's message, and its position in characters.
+fn identity<'a>(text: &str, error: &'a Error) -> (&'a str, usize) {
+    let before = error.span().and_then(|span| text.get(..span.start)).unwrap_or_default();
+    (error.message(), before.chars().count())
+}
+
+/// The character that was meant, and what to say.
+fn plain(given: char) -> Option<(char, Words)> {
+    Some(match given {
+        '\u{a0}' | '\u{202f}' => (' ', NO_BREAK),
+        '\u{2000}'..='\u{200a}' | '\u{3000}' => (' ', SPACE),
+        '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}' => (' ', INVISIBLE),
+        '“' | '”' | '„' => ('"', SIGN),
+        '‘' | '’' => ('\'', SIGN),
+        '\u{2010}'..='\u{2014}' | '\u{2212}' => ('-', SIGN),
+        '【' => ('[', SIGN),
+        '】' => (']', SIGN),
+        // The full-width forms of ASCII.
+        '\u{ff01}'..='\u{ff5e}' => (char::from_u32(u32::from(given) - 0xfee0)?, SIGN),
+        _ => return None,
+    })
+}
