@@ -68,11 +68,11 @@ pub(super) fn grade(GradeTask { assignment, answer, batches }: GradeTask, say: &
     for batch in batches {
         let report = |result, costs| tell(say, &Graded { batch, result, costs });
         let (failure, costs) = match candidate.as_ref().map(|candidate| (candidate, candidate.play(batch))) {
-            Ok((_, Played { finding: None, costs })) => {
+            Ok((_, Played { finding: None, costs, .. })) => {
                 report(BatchResult::Passed, costs);
                 continue;
             }
-            Ok((candidate, Played { finding: Some(finding), costs })) => {
+            Ok((candidate, Played { finding: Some(finding), costs, .. })) => {
                 report(BatchResult::Shrinking, costs);
                 (candidate.explain(finding), costs)
             }

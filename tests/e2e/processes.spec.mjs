@@ -1,4 +1,4 @@
-// `netsplit grade --processes`. Labs need the site, so the command's own tests cannot do this.
+// `netsplit grade` with programs of several files, and with `--processes`. Labs need the site, so the command's own tests cannot do this.
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -47,11 +47,50 @@ test("students' programs run only with --processes, and skip the levels that nee
   assert.match(stderr, /students' code on this machine[^]*cannot be repeated exactly[^]*level 1 \(L\) needs the simulation for `aim`/);
   assert.deepEqual([ada.passed, ada.points, ada.maximum, ada.repeatable, ada.reason], [1, 4, 5, false, "only the simulation can grade level 1"]);
   assert.match(`${bo.points} ${bo.reason}`, /^0 .*exited.*broken/);
+  assert.match(bo.ungraded, /does not start/);
   assert.ok(readdirSync(bo.folder).includes("run.log"));
 
   assert.match(grade([levels[0]], files, "--processes").stderr, /every level needs the simulation/);
   const { status, grades } = grade(levels, files, "--processes", "--command", "no-such-interpreter {}");
   assert.deepEqual([status, grades], [2, []], "the teacher's mistake gives no student a grade");
+});
+
+test("real processes find their files under the names that the student gave them", () => {
+  const files = { "ada_17_901_main-1.cjs": 'require("./echo.cjs");', "ada_17_902_echo.cjs.txt": node() };
+  const { grades, stderr } = grade([""], files, "--processes", "--command", "node");
+  assert.deepEqual(grades.map(({ passed }) => passed), [1], stderr);
+  assert.deepEqual(readdirSync(cwd).filter((name) => name.startsWith("netsplit-solution")), []);
+});
+
+test("imports survive an upload, and a failure that may be ours gets no mark", () => {
+  const main = (path) => `import { on, reply } from "./maelstrom.mjs"; import { same } from "${path}";
+    on("echo", ({ echo }, message) => reply(message, { echo: same(echo) }));`;
+  const util = "export const same = (it) => it;";
+  const uploads = [
+    [{ "main-1.mjs": main("./util.mjs"), "util (1)-2.mjs": util }, 1],
+    [{ "node.mjs.txt": main("./lib/util.mjs"), "Util.mjs": util, "test.mjs": 'import "./node.mjs";' }, 1],
+    [{ "main.mjs": main("./part-1.mjs"), "part-1-1.mjs": util }, 1],
+    [{ "main.mjs": main("./util.mjs"), "util.mjs": "export const same = () => 7;" }, 0],
+    [{ "main.mjs": main("./util.mjs") }, /not among the student's files/],
+    [{ "util.mjs": util }, /only a part/],
+    [{ "main.mjs": main("./util.mjs"), "util.mjs": "", "util-1.mjs": util }, /different versions/],
+    [{ "main.mjs": main("lodash") }, /the simulation lacks/],
+  ];
+  const files = uploads.flatMap(([own], nth) => Object.entries(own).map(([name, text]) => [`s_LATE_1${nth}_900_${name}`, text]));
+  const { grades, stderr } = grade([""], Object.fromEntries(files));
+  assert.equal(grades.length, uploads.length, stderr);
+  for (const [nth, [, expected]] of uploads.entries()) {
+    if (expected instanceof RegExp) assert.match(grades[nth].ungraded, expected);
+    else assert.deepEqual([grades[nth].passed, grades[nth].ungraded], [expected, null], grades[nth].reason);
+  }
+});
+
+test("a course says which levels real processes cannot earn", () => {
+  mkdirSync(join(cwd, "course"));
+  writeFileSync(join(cwd, "course/course.toml"), 'title = "T"\n[[section]]\ntitle = "S"\nitems = ["lab/raft"]');
+  const { stdout, status } = spawnSync(COMMAND, ["course", "course"], { cwd, env, encoding: "utf8" });
+  assert.match(stdout, /lab\/raft: level \d .* needs the simulation for .*Python or Java cannot earn it/);
+  assert.equal(status, 0);
 });
 
 test("real processes get a level's losses, duplicates, services and bounds, and empty folders", LONG, () => {

@@ -42,7 +42,8 @@ impl Arguments {
         let command = help::with_help(Arguments::command());
         // The last step of Gossip Glomers has a typographic dash in its command, and people paste it.
         let words = std::env::args_os().map(|word| if word == "–-nemesis" { "--nemesis".into() } else { word });
-        Arguments::from_arg_matches(&command.get_matches_from(words)).unwrap_or_else(|error| error.exit())
+        let matches = command.try_get_matches_from(words).unwrap_or_else(|error| help::with_suggestion(error).exit());
+        Arguments::from_arg_matches(&matches).unwrap_or_else(|error| error.exit())
     }
 }
 

@@ -2,6 +2,7 @@
 
 use crate::args::{ExportArgs, ImportShivizArgs};
 use crate::input::InputError;
+use crate::io_error::describe;
 use crate::{CommandError, ExitStatus, input, log_file, play, remark};
 use netsplit_exchange::internal::RecordedTest;
 use netsplit_exchange::shiviz::{self, Event, Execution, Log, LogError};
@@ -17,7 +18,7 @@ use std::path::Path;
 #[derive(Debug, thiserror::Error)]
 pub enum BadLog {
     /// The file cannot be read.
-    #[error("{0}: {1}")]
+    #[error("{0}: {why}", why = describe(.1))]
     Unreadable(String, std::io::Error),
     /// The file is too long.
     #[error("{0} is too long: a log has at most {1} bytes")]
@@ -46,8 +47,7 @@ pub fn export(how: &ExportArgs, out: &mut impl Write) -> Result<ExitStatus, Comm
     let exported = netsplit_exchange::export(&mut *session, how.to, wanted.clone());
     match &how.output {
         None => out.write_all(exported.text.as_bytes())?,
-        Some(path) => std::fs::write(path, &exported.text)
-            .map_err(|error| CommandError::File(path.display().to_string(), error))?,
+        Some(path) => crate::output_file::write(path, exported.text.as_bytes())?,
     }
     let (events, end) = (exported.events, wanted.end.min(session.cursor().events));
     if events.end < end {

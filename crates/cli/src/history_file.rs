@@ -1,5 +1,6 @@
 //! Finds and opens the file of a history.
 
+use crate::io_error::describe;
 use crate::log_file;
 use std::io::{BufReader, Read};
 use std::path::{Path, PathBuf};
@@ -12,7 +13,7 @@ pub fn open(file: &str) -> Result<BufReader<Box<dyn Read>>, String> {
     let from: Box<dyn Read> = match file {
         "-" => Box::new(std::io::stdin().lock()),
         _ if log_file::is_log(file) => return Err(log_file::NO_HISTORY.to_owned()),
-        _ => Box::new(std::fs::File::open(history_file(Path::new(file))?).map_err(|error| error.to_string())?),
+        _ => Box::new(std::fs::File::open(history_file(Path::new(file))?).map_err(|error| describe(&error))?),
     };
     Ok(BufReader::with_capacity(1 << 16, from))
 }

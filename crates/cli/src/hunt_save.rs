@@ -29,5 +29,5 @@ pub fn write(path: &Path, find: &Scenario, link: &str) -> Result<(), CommandErro
         Some(bytes) => program::pack(link, &bytes),
         None => file::print(find).into_bytes(),
     };
-    std::fs::write(path, bytes).map_err(|error| CommandError::File(path.display().to_string(), error))
+    crate::output_file::write(path, bytes.as_ref())
 }

@@ -1,5 +1,6 @@
 //! Reads the files of a node in JavaScript, and the runtime that it needs.
 
+use crate::io_error::describe;
 use crate::{remark, site};
 use netsplit_scenario::program::internal::javascript::{self, RUNTIME};
 use std::fs::File;
@@ -15,23 +16,24 @@ pub fn is_javascript(path: &Path, bytes: &[u8]) -> bool {
     javascript::is_javascript(&path.to_string_lossy()) || first_line.starts_with(b"#!") && first_line.ends_with(b"node")
 }
 
-/// The program of a main file. Its other files must lie below its folder or the current one: a stranger's node must not get
-/// whatever it names into a run that is then saved and passed on.
+/// The program of a main file.
 pub fn bundle(main: &Path, source: Vec<u8>) -> Result<Vec<u8>, String> {
-    let folder = Path::new(".").join(main.parent().unwrap_or(Path::new("")));
-    let allowed: Vec<_> = [&folder, Path::new(".")].iter().flat_map(|it| it.canonicalize()).collect();
-    let read = |name: &str| {
-        let path = folder.join(name).canonicalize().ok().filter(|path| path.is_file())?;
-        if !allowed.iter().any(|it| path.starts_with(it)) {
-            remark(&format!("{name} is left out. Run the command in a folder that holds all of the node's files"));
-            return None;
-        }
-        let mut bytes = Vec::new();
-        File::open(path).and_then(|file| file.take(MOST_BYTES).read_to_end(&mut bytes)).ok()?;
-        Some(netsplit_text::text(bytes))
-    };
     let name = main.file_name().unwrap_or_default().to_string_lossy();
-    javascript::bundle(&name, netsplit_text::text(source), read).map_err(|why| why.en)
+    javascript::bundle(&name, netsplit_text::text(source), |other| import(main, other)).map_err(|why| why.en)
+}
+
+/// The text of a file that a main file loads. It must lie below its folder or the current one: a stranger's node must not get
+/// whatever it names into a run that is then saved and passed on.
+pub fn import(main: &Path, name: &str) -> Option<String> {
+    let folder = Path::new(".").join(main.parent().unwrap_or(Path::new("")));
+    let path = folder.join(name).canonicalize().ok().filter(|path| path.is_file())?;
+    if ![&folder, Path::new(".")].iter().flat_map(|it| it.canonicalize()).any(|it| path.starts_with(it)) {
+        remark(&format!("{name} is left out. Run the command in a folder that holds all of the node's files"));
+        return None;
+    }
+    let mut bytes = Vec::new();
+    File::open(path).and_then(|file| file.take(MOST_BYTES).read_to_end(&mut bytes)).ok()?;
+    Some(netsplit_text::text(bytes))
 }
 
 /// Loads QuickJS from the site, unless that is done.
@@ -41,7 +43,7 @@ pub fn provide_runtime() -> Result<(), String> {
     }
     let path = site::find(None).map_err(|why| format!("JavaScript needs a file of the site, but {why}"))?.join(RUNTIME);
     let unusable = |why: String| format!("JavaScript needs {}: {why}. {}", path.display(), site::how_to_get());
-    let runtime = std::fs::read(&path).map_err(|error| unusable(error.to_string()))?;
+    let runtime = std::fs::read(&path).map_err(|error| unusable(describe(&error)))?;
     if !javascript::is_current_runtime(&runtime) {
         return Err(unusable("it is of another release, or damaged".to_owned()));
     }

@@ -17,6 +17,7 @@ mod hunt;
 mod hunt_save;
 mod hunt_summary;
 mod input;
+mod io_error;
 mod javascript;
 mod lesson;
 mod list;
@@ -27,6 +28,7 @@ mod models;
 mod never_ran;
 mod new;
 mod only;
+mod output_file;
 mod patience;
 mod play;
 mod programs;
@@ -45,6 +47,7 @@ mod why;
 
 use args::{Arguments, Command, Template};
 use input::InputError;
+use io_error::describe;
 use netsplit_scenario::file::FileError;
 use netsplit_study::find::Mistake;
 use netsplit_study::internal::Conclusion;
@@ -95,10 +98,10 @@ pub enum CommandError {
     #[error("{0}")]
     Log(#[from] exchange::BadLog),
     /// The file for the output cannot be written.
-    #[error("cannot write {0}: {1}")]
+    #[error("cannot write {0}: {why}", why = describe(.1))]
     File(String, std::io::Error),
     /// Nobody can be told.
-    #[error("cannot write: {0}")]
+    #[error("cannot write: {}", describe(.0))]
     Output(#[from] std::io::Error),
 }
 

@@ -2,6 +2,7 @@
 //!
 //! A program is only ever simulated here. Whatever file a scenario names, no process is started.
 
+use crate::io_error::describe;
 use crate::{javascript, remark};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::internal::held;
@@ -34,7 +35,7 @@ static HAS_INTERPRETED: AtomicBool = AtomicBool::new(false);
 #[derive(Debug, thiserror::Error)]
 pub enum ProgramError {
     /// The file cannot be read.
-    #[error("{0}: {1}")]
+    #[error("{0}: {why}", why = describe(.1))]
     Unreadable(String, std::io::Error),
     /// It is no program that can be run, or no saved run.
     #[error("{0}: {1}")]

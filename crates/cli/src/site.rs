@@ -1,5 +1,6 @@
 //! Finds the built site.
 
+use crate::io_error::describe;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use std::{env, fs};
@@ -13,7 +14,7 @@ pub fn choose(site: &Path) {
 
 /// The whole path of a folder, without symbolic links.
 pub fn folder(path: &Path) -> Result<PathBuf, String> {
-    let whole = path.canonicalize().map_err(|error| format!("{}: {error}", path.display()))?;
+    let whole = path.canonicalize().map_err(|error| format!("{}: {}", path.display(), describe(&error)))?;
     if whole.is_dir() {
         return Ok(whole);
     }

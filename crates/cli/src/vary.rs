@@ -50,8 +50,7 @@ pub fn vary(how: &VaryArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
     if let Some(path) = &how.svg {
         let style = Style { size: (640.0, 300.0), say: |words| words.en };
         let charts: Vec<_> = figures.iter().map(|figure| style.varied(&variation, *figure)).collect();
-        let unwritable = |error| InputError::Unwritable(path.display().to_string(), error);
-        std::fs::write(path, svg(&charts, Theme::System)).map_err(unwritable)?;
+        crate::output_file::write(path, svg(&charts, Theme::System).as_bytes())?;
     }
     Ok(if variation.unfinished() == 0 { ExitStatus::Well } else { ExitStatus::Violated })
 }

@@ -53,13 +53,21 @@ fn assigns_quantity(program: &Program, steps: &[Step], variable: Variable) -> bo
     })
 }
 
+/// A sum with a text in it is a text.
+fn has_text(expr: &Expr) -> bool {
+    match &expr.term {
+        Term::Both(Operator::Add, sides) => has_text(&sides.0) || has_text(&sides.1),
+        term => matches!(term, Term::Value(Value::Text(_)) | Term::Built(Built::Text, _)),
+    }
+}
+
 /// Whether an expression is visibly a number, a list or a map.
 fn is_quantity(program: &Program, expr: &Expr, depth: u8) -> bool {
     let is = |inner: &Expr| is_quantity(program, inner, depth);
     match &expr.term {
         Term::Value(value) => matches!(value, Value::Number(_) | Value::List(_) | Value::Map(_)),
         Term::Variable(variable) => depth > 0 && starts_as_quantity(program, *variable, depth - 1),
-        Term::Both(Operator::Add, sides) => is(&sides.0) || is(&sides.1),
+        Term::Both(Operator::Add, sides) => !has_text(expr) && (is(&sides.0) || is(&sides.1)),
         Term::Part(parts) => is(&parts.0),
         Term::Built(Built::Min | Built::Max, values) => values.len() > 1 && values.iter().any(is),
         Term::Built(Built::Random, values) => values.iter().any(|it| matches!(it.term, Term::Value(Value::Number(_)))),

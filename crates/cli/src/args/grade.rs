@@ -10,7 +10,7 @@ pub struct GradeArgs {
     /// Your exercise or lab: its name, its file, or its link
     pub exercise: String,
     /// Links, scripts, JavaScript, .wasm programs, scenario files, CSV files with a name and a link in each row, folders
-    /// with a file or a folder for each student, or -
+    /// or zip files with a file or a folder for each student, or -
     #[arg(value_name = "SOLUTION", required = true)]
     pub solutions: Vec<String>,
     /// Grade with other runs than those of the page, which has the seed 0
@@ -28,7 +28,7 @@ pub struct GradeArgs {
     /// With --table, put the points into this column instead: its heading, or its number from 1
     #[arg(long, value_name = "COLUMN", requires = "table")]
     pub grade_column: Option<String>,
-    /// With --table, put the reason and the link to the failing run into this column, which is added if there is none
+    /// With --table, add the reason and the link to the failing run to this column, which is made if there is none
     #[arg(long, value_name = "COLUMN", requires = "table")]
     pub feedback_column: Option<String>,
     /// The points of each level [default: those in the lab's file, or 1 each]

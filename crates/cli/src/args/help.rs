@@ -1,7 +1,9 @@
 //! The first page of help: the commands in groups, examples, and the exit codes.
 
 use clap::Command;
+use clap::error::{ContextKind, ContextValue, Error};
 use netsplit_scenario::gallery;
+use netsplit_text::words::nearest;
 
 /// No line of help is longer.
 const COLUMNS: usize = 100;
@@ -33,6 +35,21 @@ pub fn with_help(command: Command) -> Command {
         groups(command.clone())
     );
     command.max_term_width(COLUMNS).help_template(template).after_help(format!("{}\n{NOTES}", examples()))
+}
+
+/// Names the command that was probably meant. Clap's own measure misses slips in short words.
+pub fn with_suggestion(mut error: Error) -> Error {
+    if let Some(ContextValue::String(given)) = error.get(ContextKind::InvalidSubcommand)
+        && error.get(ContextKind::SuggestedSubcommand).is_none()
+    {
+        let given = given.to_lowercase();
+        let names = GROUPS.map(|(_, names)| names).concat();
+        let has_same_letters = |name: &&str| name.len() == given.len() && name.chars().all(|c| given.contains(c));
+        if let Some(meant) = names.iter().copied().find(has_same_letters).or_else(|| nearest(&given, &names)) {
+            error.insert(ContextKind::SuggestedSubcommand, ContextValue::String(meant.to_owned()));
+        }
+    }
+    error
 }
 
 fn groups(command: Command) -> String {

@@ -8,7 +8,9 @@ use crate::input::{self, InputError};
 use crate::published::{self, Source};
 use crate::{CommandError, ExitStatus, lesson, site};
 use item::Item;
+use netsplit_explore::internal::Assignment;
 use netsplit_scenario::file::{self, Kind};
+use netsplit_scenario::internal::lab;
 use netsplit_scenario::program::internal::javascript::LIBRARY;
 use netsplit_text::line;
 use std::collections::BTreeSet;
@@ -84,7 +86,7 @@ fn findings(item: Item, solutions: &BTreeSet<Source>) -> Result<Vec<Finding>, St
             let right = mistakes.is_empty().then(|| Ok("every step plays".to_owned()));
             return Ok(mistakes.into_iter().map(Err).chain(right).collect());
         }
-        Item::Run { scenario, is_own } if is_own || !solutions.is_empty() => {
+        Item::Run { scenario, is_own } if is_own || !solutions.is_empty() || lab::origin(&scenario).is_some() => {
             (grade::assignment_of(*scenario).map_err(|error| error.to_string())?, is_own)
         }
         Item::Run { .. } | Item::Other => (None, false),
@@ -105,6 +107,12 @@ fn findings(item: Item, solutions: &BTreeSet<Source>) -> Result<Vec<Finding>, St
         None => Ok(format!("the solution {name} passes")),
         Some(why) => Err(format!("the solution {name} fails: {why}")),
     }));
+    if findings.is_empty() {
+        findings.push(Ok("opens".to_owned()));
+    }
+    if let Assignment::Lab(lab) = &assignment {
+        findings.extend(grade::skipped_levels(lab).into_iter().map(Ok));
+    }
     Ok(findings)
 }
 

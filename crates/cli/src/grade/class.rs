@@ -1,16 +1,24 @@
 //! Turns the command's arguments into submissions: tables, folders, files and links.
 
 use super::encoding::Encoding;
+use super::folder::{self, Data, Entry, File};
 use super::form::{self, Form};
+use super::project::Project;
+use super::reader::Reader;
 use super::roster::{self, Columns, Roster, Row};
-use super::solutions::{self, Content, PACKED, Reader, Submission};
+use super::solutions::{self, Content, Doubt, PACKED, Submission};
 use super::table::{Table, Work};
-use super::{folder, links, same};
+use super::{absent, archive, links, main_file, names, owner, same};
 use crate::args::GradeArgs;
 use crate::remark;
 use netsplit_scenario::internal::lab::LabFile;
 use netsplit_scenario::{file, gallery, link};
 use std::path::{Path, PathBuf};
+
+/// So many folders and zip files may lie around a class.
+const MOST_WRAPPERS: usize = 3;
+/// The endings of comments and reports.
+const NOTES: [&str; 5] = [".html", ".txt", ".md", ".pdf", ".docx"];
 
 /// The submissions that an argument stands for.
 pub fn read(given: &str, how: &GradeArgs, reader: &Reader<'_>) -> Vec<Submission> {
@@ -22,30 +30,79 @@ pub fn read(given: &str, how: &GradeArgs, reader: &Reader<'_>) -> Vec<Submission
         false => solutions::source_of(given).to_owned(),
     };
     let one = |content| vec![Submission::new(&source, content)];
-    let read = if Path::new(given).is_dir() {
-        folder::entries(given).map(|all| all.into_iter().map(|entry| reader.entries(&[entry])).collect())
+    let path = Path::new(given);
+    let read = if path.is_dir() {
+        folder::entries(path).map(|all| of_class(&all, reader))
+    } else if is_file && archive::is_zip(given) {
+        Ok(of_class(&[Entry { name: source.clone(), ..Entry::of(File::at(path)) }], reader))
     } else if is_file {
-        form::bytes(given).and_then(|bytes| match form::of(given, &bytes) {
+        form::bytes(path).and_then(|bytes| match form::of(names::without_added_ending(given), &bytes) {
             Form::Table => {
                 let (roster, _) = roster(&source, &bytes, how, true)?;
                 Ok(roster.rows.iter().map(|row| of_row(&source, row)).collect())
             }
             Form::Packed if reader.command.is_none() => Err(PACKED.to_owned()),
-            _ => Ok(vec![reader.file(given, bytes)]),
+            _ => {
+                // Standard input and pipes can be read only once.
+                let data = if path.is_file() { Data::Disk(path.to_owned()) } else { Data::Memory(bytes.into()) };
+                let file = File { source: source.clone(), data, ..File::at(path) };
+                let entry = folder::upload_of(path).unwrap_or_else(|| Entry::of(file));
+                Ok(vec![Submission { name: source.clone(), ..reader.read(&entry) }])
+            }
         })
     } else if let Some(scenario) = gallery::find(given) {
         solutions::held_in(&scenario).map(|answer| one(answer.into())).ok_or("it has no script".to_owned())
     } else if is_link {
-        solutions::answer_in_link(&source, given).map(|answer| one(Content::Answer(answer)))
+        solutions::answer_in_link(&source, given, &mut Vec::new()).map(|answer| one(Content::Answer(answer)))
     } else {
         Err("no such file or link".to_owned())
     };
     read.unwrap_or_else(|reason| one(Content::WrongInput(reason)))
 }
 
+/// A submission for each entry, or for each one inside the only entry, if that holds a class.
+fn of_class(entries: &[Entry], reader: &Reader<'_>) -> Vec<Submission> {
+    let inner = match entries {
+        [only] if archive::is_zip(&only.name) => class_in(only, reader),
+        _ => None,
+    };
+    inner.as_deref().unwrap_or(entries).iter().map(|entry| reader.read(entry)).collect()
+}
+
+/// The entries of a zip file, unless it is one student's.
+fn class_in(zip: &Entry, reader: &Reader<'_>) -> Option<Vec<Entry>> {
+    let is_exported = |entry: &Entry| names::exported(names::base(&entry.name)).is_some();
+    if is_exported(zip) {
+        return None;
+    }
+    let entries = unwrapped(zip.open().ok()?, is_exported);
+    if entries.iter().any(is_exported) {
+        return Some(entries);
+    }
+    let is_project = |entry: &Entry| entry.name == "src" || main_file::MAIN.contains(&names::stem(&entry.name));
+    let has_several = entries.iter().filter(|entry| archive::is_zip(&entry.name)).count() > 1
+        || main_file::candidates(&Project::of(zip).files, reader.takes_scripts()).len() > 1;
+    (has_several && !entries.iter().any(is_project)).then_some(entries)
+}
+
+/// The entries without the folders and zip files that only hold all of them.
+fn unwrapped(mut entries: Vec<Entry>, is_students: impl Fn(&Entry) -> bool) -> Vec<Entry> {
+    for _ in 0..MOST_WRAPPERS {
+        if let [only] = &entries[..]
+            && !is_students(only)
+            && let Ok(inner) = only.open()
+            && !inner.is_empty()
+        {
+            entries = inner;
+        }
+    }
+    entries
+}
+
 /// The table to write again at `path`, and a submission for each row: its files in the folders, or else its link.
 pub fn read_table(path: &str, how: &GradeArgs, reader: &Reader<'_>) -> Result<(Table, Vec<Submission>), String> {
-    let (folders, files): (Vec<_>, Vec<_>) = how.solutions.iter().partition(|it| Path::new(it).is_dir());
+    let (folders, files): (Vec<_>, Vec<_>) =
+        how.solutions.iter().partition(|it| Path::new(it).is_dir() || archive::is_zip(it));
     let [given] = files[..] else {
         return Err("--table writes one table again: give exactly one CSV file".to_owned());
     };
@@ -53,29 +110,43 @@ pub fn read_table(path: &str, how: &GradeArgs, reader: &Reader<'_>) -> Result<(T
     if is_input(path, how) {
         return Err(format!("--table would overwrite {path}, which is part of the input: name another file"));
     }
-    let read = form::bytes(given).and_then(|bytes| match form::of(given, &bytes) {
+    let read = form::bytes(Path::new(given)).and_then(|bytes| match form::of(given, &bytes) {
         Form::Table | Form::Link | Form::Other => roster(source, &bytes, how, folders.is_empty()),
         Form::Packed => Err(PACKED.to_owned()),
         _ => Err("--table needs a table with a name and a link in each row. For other files, use --csv".to_owned()),
     });
     let (roster, encoding) = read.map_err(|reason| format!("{source}: {reason}"))?;
-    let entries = entries_by_row(&folders, &roster.rows)?;
-    let submission = |(row, entries): (&Row, &Vec<PathBuf>)| {
+    let (entries, stray) = entries_by_row(&folders, &roster.rows, &[given.as_str(), how.exercise.as_str()])?;
+    let has_work: Vec<_> =
+        roster.rows.iter().zip(&entries).map(|(row, own)| links::has_link(&row.link) || !own.is_empty()).collect();
+    let (mut submissions, mut work) = (Vec::new(), Vec::new());
+    for (nth, (row, entries)) in roster.rows.iter().zip(entries).enumerate() {
         let mut linked = of_row(source, row);
-        let is_link = links::has_link(&row.link);
-        if !is_link && entries.is_empty() {
-            if !folders.is_empty() {
+        if has_work[nth] {
+            let name = linked.name.clone();
+            submissions.push(choose(name, entries, links::has_link(&row.link).then_some(linked), reader));
+            work.push(Work::HandedIn);
+            continue;
+        }
+        let mut kind = Work::Absent;
+        if row.link.is_empty() {
+            let ungraded = |why: &str| Content::Ungraded(format!("no solution was found, {why}"));
+            if !has_work.contains(&true) {
+                linked.content = ungraded("here or in any other row");
+            } else if absent::may_be_no_student(&roster, nth, &has_work) {
+                linked.content = ungraded("and this row may be no student's");
+                kind = Work::NoStudent;
+            } else if let Some(stray) = &stray {
+                linked.content = ungraded(&format!("but {stray} may be this student's"));
+            } else if absent::is_listed_as_submitted(&roster.layout.records[nth]) {
+                linked.content = ungraded("but the table says that one was submitted");
+            } else if !folders.is_empty() {
                 linked.content = Content::Missing("nothing was handed in".into());
             }
-            return (linked, Work::Absent);
         }
-        let name = linked.name.clone();
-        let chosen = choose(name, entries, is_link.then_some(linked), reader);
-        let Content::Ungraded(reason) = &chosen.content else { return (chosen, Work::Graded) };
-        remark(&format!("warning: {} is not graded, so the grade in the table stays as it is: {reason}", chosen.name));
-        (chosen, Work::Ungraded)
-    };
-    let (submissions, work) = roster.rows.iter().zip(&entries).map(submission).unzip();
+        submissions.push(linked);
+        work.push(kind);
+    }
     let table = Table::create(path, roster, encoding, work, how).map_err(|reason| format!("{source}: {reason}"))?;
     Ok((table, submissions))
 }
@@ -96,12 +167,15 @@ fn is_input(path: &str, how: &GradeArgs) -> bool {
 }
 
 /// What to grade for a student who has entries, a link or both. Warns of whatever differs from it.
-fn choose(name: String, entries: &[PathBuf], linked: Option<Submission>, reader: &Reader<'_>) -> Submission {
+fn choose(name: String, entries: Vec<Entry>, linked: Option<Submission>, reader: &Reader<'_>) -> Submission {
     // Moodle has a folder for each way to hand in. Loose files may be parts of one program.
-    let (folders, files): (Vec<_>, Vec<_>) = entries.iter().cloned().partition(|entry| entry.is_dir());
-    let groups = folders.chunks(1).chain([&files[..]]).filter(|group| !group.is_empty());
+    let (mut uploads, loose): (Vec<_>, Vec<_>) =
+        entries.into_iter().partition(|entry| entry.is_folder || names::exported(&entry.name).is_some());
+    if let Some(first) = loose.first() {
+        uploads.push(Entry { files: loose.iter().flat_map(|entry| entry.files.clone()).collect(), ..first.clone() });
+    }
     let mut all: Vec<_> =
-        groups.map(|group| (reader.entries(group), false)).chain(linked.map(|it| (it, true))).collect();
+        uploads.iter().map(|entry| (reader.read(entry), false)).chain(linked.map(|it| (it, true))).collect();
     all.sort_by_cached_key(|(submission, is_link)| match &submission.content {
         Content::Answer(answer) if reader.assignment.candidate(answer).is_ok() => 0,
         Content::Process(_) => 0,
@@ -111,29 +185,54 @@ fn choose(name: String, entries: &[PathBuf], linked: Option<Submission>, reader:
         Content::Answer(_) => 3,
         Content::Missing(_) | Content::WrongInput(_) => 4,
     });
-    let (chosen, _) = all.remove(0);
+    let (mut chosen, _) = all.remove(0);
     for (other, _) in all {
         if same::digests(&chosen.content).is_some_and(|own| Some(own) != same::digests(&other.content)) {
             remark(&format!("warning: {name}: {} is graded, and not {}, which differs", chosen.source, other.source));
+            let is_note = same::digests(&other.content).is_none() && NOTES.iter().any(|it| other.source.ends_with(it));
+            if !is_note {
+                chosen.doubts.push(Doubt::AnyLevel(main_file::may_be_instead(&other.source, &chosen.source)));
+            }
         }
     }
     Submission { name, ..chosen }
 }
 
-fn entries_by_row(folders: &[&String], rows: &[Row]) -> Result<Vec<Vec<PathBuf>>, String> {
+/// Each row's entries, and one that may belong to a row without any. The teacher's `own_files` may lie among them.
+fn entries_by_row(
+    folders: &[&String],
+    rows: &[Row],
+    own_files: &[&str],
+) -> Result<(Vec<Vec<Entry>>, Option<String>), String> {
+    let own_files: Vec<_> = own_files.iter().flat_map(std::fs::canonicalize).collect();
     let mut by_row = vec![Vec::new(); rows.len()];
+    let mut stray = None;
     for given in folders {
-        for entry in folder::entries(given).map_err(|reason| format!("{given}: {reason}"))? {
-            match folder::owner(&entry, rows) {
-                Some(row) => by_row[row].push(entry),
-                None => remark(&format!(
+        let whole = Entry::of(File::at(Path::new(given)));
+        let is_students = archive::is_zip(given) && owner::of(&whole, rows).is_some();
+        let mut entries = if is_students {
+            vec![whole]
+        } else {
+            folder::entries(Path::new(given)).map_err(|reason| format!("{given}: {reason}"))?
+        };
+        entries.retain(|entry| !std::fs::canonicalize(&entry.source).is_ok_and(|path| own_files.contains(&path)));
+        for entry in unwrapped(entries, |entry| owner::of(entry, rows).is_some()) {
+            let Some(row) = owner::of(&entry, rows) else {
+                remark(&format!(
                     "warning: {} is not graded, because it fits no single row. Name it after a student's name or ID",
-                    entry.display()
-                )),
+                    entry.source
+                ));
+                stray = Some(entry.source);
+                continue;
+            };
+            if owner::may_be_shared(&entry, row, rows) {
+                remark(&format!("warning: {} may be a group's, and counts only for {}", entry.source, rows[row].name));
+                stray = Some(entry.source.clone());
             }
+            by_row[row].push(entry);
         }
     }
-    Ok(by_row)
+    Ok((by_row, stray))
 }
 
 fn roster(source: &str, bytes: &[u8], how: &GradeArgs, needs_links: bool) -> Result<(Roster, Encoding), String> {
@@ -153,6 +252,15 @@ fn roster(source: &str, bytes: &[u8], how: &GradeArgs, needs_links: bool) -> Res
 
 fn of_row(table: &str, row: &Row) -> Submission {
     let source = format!("{table}:{}", row.line);
-    let unnamed = Submission::new(&source, solutions::answer_in_link(&source, &row.link).into());
+    let mut doubts = Vec::new();
+    if row.has_other_link {
+        doubts.push(Doubt::AnyLevel("the row has links in several columns: choose one with --link-column".to_owned()));
+    }
+    let content = match solutions::answer_in_link(&source, &row.link, &mut doubts) {
+        Err(reason) if row.link.is_empty() => Content::Missing(reason),
+        // A form may have cut the link, and a spreadsheet exports only a hyperlink's text.
+        read => read.into(),
+    };
+    let unnamed = Submission { doubts, ..Submission::new(&source, content) };
     if row.name.is_empty() { unnamed } else { Submission { name: row.name.clone(), ..unnamed } }
 }

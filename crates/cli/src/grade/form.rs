@@ -2,12 +2,14 @@
 
 use super::links::has_link;
 use super::roster::SEPARATORS;
+use crate::io_error::describe;
 use netsplit_scenario::program::internal::javascript::{is_javascript, typescript_advice};
 use netsplit_scenario::{file, program};
 use std::io::Read;
+use std::path::Path;
 
-/// The largest file that is read, in bytes: a table with thousands of links.
-const LARGEST: u64 = 64 << 20;
+/// The largest file that is read, in bytes: the zip file of a class.
+const LARGEST: u64 = 256 << 20;
 /// The commands that start a file with such an ending.
 const INTERPRETERS: [(&str, &str); 5] = [
     (".py", if cfg!(windows) { "python" } else { "python3" }),
@@ -32,20 +34,21 @@ pub enum Form {
     Lab,
     Scenario,
     Script,
-    /// A workbook, a document or an archive.
+    /// A workbook, a document, a picture or an archive.
     Packed,
     /// None of these, unless it is a script with another ending.
     Other,
 }
 
 /// The bytes of a file, or of standard input for `-`.
-pub fn bytes(path: &str) -> Result<Vec<u8>, String> {
-    let from: Box<dyn Read> = match path {
-        "-" => Box::new(std::io::stdin().lock()),
-        _ => Box::new(std::fs::File::open(path).map_err(|error| error.to_string())?),
+pub fn bytes(path: &Path) -> Result<Vec<u8>, String> {
+    let from: Box<dyn Read> = if path == Path::new("-") {
+        Box::new(std::io::stdin().lock())
+    } else {
+        Box::new(std::fs::File::open(path).map_err(|error| describe(&error))?)
     };
     let mut bytes = Vec::new();
-    from.take(LARGEST + 1).read_to_end(&mut bytes).map_err(|error| error.to_string())?;
+    from.take(LARGEST + 1).read_to_end(&mut bytes).map_err(|error| describe(&error))?;
     if bytes.len() as u64 > LARGEST {
         return Err(format!("the file has more than {} MB", LARGEST >> 20));
     }
@@ -59,10 +62,12 @@ pub fn of(path: &str, bytes: &[u8]) -> Form {
     if let Some((_, interpreter)) = INTERPRETERS.iter().find(|(ending, _)| ends(&[ending])) {
         return Form::Process(Some(interpreter));
     }
+    if begins(&[b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"%PDF", b"\x89PNG", b"\xff\xd8\xff"]) {
+        return Form::Packed;
+    }
     let text = &netsplit_text::text(bytes.to_vec());
     let code = || text.lines().filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n");
     match () {
-        () if begins(&[b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"%PDF"]) => Form::Packed,
         () if program::is_saved(bytes) => Form::SavedRun,
         () if ends(&[".wasm"]) || begins(&[b"\0asm"]) => Form::Program,
         () if is_javascript(path) || typescript_advice(path).is_some() => Form::Program,

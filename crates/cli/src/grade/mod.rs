@@ -1,18 +1,27 @@
 //! `netsplit grade`: grades solutions against the teacher's exercise or lab.
 
+mod absent;
+mod archive;
+mod cells;
 mod class;
 mod encoding;
 mod folder;
 mod form;
 mod links;
+mod main_file;
 mod maximum;
+mod names;
+mod owner;
 mod points;
 mod processes;
+mod project;
+mod reader;
 mod report;
 mod roster;
 mod same;
 mod schedule;
 mod solutions;
+mod staged;
 mod table;
 pub mod trial;
 mod wrapping;
@@ -26,9 +35,11 @@ use netsplit_explore::grade::Exercise;
 use netsplit_explore::internal::{Answer, Assignment};
 use netsplit_scenario::Scenario;
 use points::Scale;
+pub use processes::skipped_levels;
+use reader::Reader;
 use report::Report;
 use schedule::Grade;
-use solutions::{Content, Reader, Submission};
+use solutions::{Content, Submission};
 use std::io::{ErrorKind, Write};
 
 /// Grades all solutions, and prints each grade as soon as those before it are known.
@@ -59,7 +70,7 @@ pub fn grade(how: &GradeArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
     if let (Err(_), Some(path)) = (&written, &how.table) {
         remark(&format!("warning: grading has stopped early, so nothing is written to {path}"));
     }
-    match written.and_then(|()| Ok(report.end(&same, out)?)) {
+    match written.and_then(|()| report.end(&same, out)) {
         // Nobody knows the remaining grades, so this is no success.
         Err(CommandError::Output(error)) if error.kind() == ErrorKind::BrokenPipe => return Ok(ExitStatus::Violated),
         written => written?,
@@ -86,15 +97,15 @@ fn grade_in_order(
 ) -> Result<(), CommandError> {
     let (answers, places) = distinct(submissions);
     let known = |nth: usize, grades: &[Option<Grade>]| match &submissions.get(nth)?.content {
-        Content::Missing(reason) | Content::Ungraded(reason) | Content::WrongInput(reason) => {
-            Some(Grade::unread(reason))
-        }
+        Content::Missing(reason) => Some(Grade::zero(reason)),
+        Content::Ungraded(reason) | Content::WrongInput(reason) => Some(Grade::unread(reason)),
         Content::Answer(_) => grades[places[nth]].clone(),
         Content::Process(_) => None,
     };
     let mut print = |report: &mut Report<'_>, grade: Grade| {
         progress::clear();
-        report.row(&submissions[report.rows()], &grade, out)?;
+        let submission = &submissions[report.rows()];
+        report.row(submission, &grade.doubted(&submission.doubts, assignment.levels().len()), out)?;
         out.flush()
     };
     let mut bar = Bar::new((answers.len() * assignment.batches()) as u64);

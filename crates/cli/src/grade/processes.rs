@@ -1,21 +1,27 @@
 //! Grades a program in any language as real processes. They run one test at a time, so that none slows another.
 
+use super::folder::{Entry, File};
+use super::project::Project;
+use super::same;
 use super::schedule::Grade;
+use super::staged::Staged;
 use crate::input::InputError;
 use crate::test::{LevelFailure, test_level};
 use crate::{CommandError, remark};
 use netsplit_scenario::internal::lab::{LabFile, Level};
-use netsplit_scenario::program::Nemesis;
+use netsplit_scenario::program::{Digest, Nemesis};
 use netsplit_text::words::listed;
 use std::path::{Path, PathBuf};
 
 /// A solution that runs as real processes.
 pub struct Process {
-    /// Its file or folder.
-    pub path: PathBuf,
+    /// Those of its files.
+    pub digests: Vec<Digest>,
+    /// Keeps its files on the disk.
+    _staged: Option<Staged>,
     /// The program and its arguments.
     words: Vec<String>,
-    /// Whether the student has chosen that program. If another does not start, the student is not to blame.
+    /// Whether the student has chosen that program. If the teacher's does not start, grading stops.
     is_students: bool,
 }
 
@@ -24,22 +30,40 @@ fn absolute(path: &Path) -> String {
     std::path::absolute(path).as_deref().unwrap_or(path).to_string_lossy().into_owned()
 }
 
-impl Process {
-    /// A solution that this command starts. `{}` stands for its path, which otherwise comes last.
-    pub fn with_command(path: &Path, command: &str) -> Process {
-        let word = |word: &str| match word.contains(['/', '\\', '.']) && Path::new(word).exists() {
-            true => absolute(Path::new(word)),
-            false => word.replace("{}", &absolute(path)),
-        };
-        let last = (!command.contains("{}")).then_some("{}");
-        let words = command.split_whitespace().chain(last).map(word).collect();
-        Process { path: path.to_owned(), words, is_students: command.trim_start().starts_with("{}") }
-    }
+/// The words of a command. `{}` stands for the path, which otherwise comes last.
+fn words(command: &str, path: &Path) -> Vec<String> {
+    let word = |word: &str| match word.contains(['/', '\\', '.']) && Path::new(word).exists() {
+        true => absolute(Path::new(word)),
+        false => word.replace("{}", &absolute(path)),
+    };
+    let last = (!command.contains("{}")).then_some("{}");
+    command.split_whitespace().chain(last).map(word).collect()
+}
 
-    /// A program for this system, or a script with a `#!` line. A downloaded script is seldom executable itself.
-    pub fn of_executable(path: &Path, bytes: &[u8]) -> Process {
-        let line = bytes.strip_prefix(b"#!").and_then(|rest| rest.split(|byte| *byte == b'\n').next());
-        Process { is_students: true, ..Process::with_command(path, &String::from_utf8_lossy(line.unwrap_or_default())) }
+impl Process {
+    /// A main file, or else the whole folder. Without a command, it is a program for this system or has a `#!` line.
+    pub fn new(
+        entry: &Entry,
+        project: &Project,
+        main: Option<&File>,
+        command: Option<&str>,
+    ) -> Result<Process, String> {
+        let staged = if project.is_restored { Some(Staged::new(project)?) } else { None };
+        let path = match (&staged, main) {
+            (Some(Staged(folder)), Some(main)) => folder.join(&main.name),
+            (Some(Staged(folder)), None) => folder.clone(),
+            (None, Some(main)) => PathBuf::from(&main.source),
+            (None, None) => PathBuf::from(&entry.source),
+        };
+        // A downloaded script is seldom executable itself.
+        let text = main.map(File::text).unwrap_or_default();
+        let interpreter = text.strip_prefix("#!").and_then(|rest| rest.lines().next());
+        Ok(Process {
+            digests: project.files.iter().flat_map(File::bytes).map(|bytes| same::of_code(&bytes)).collect(),
+            words: words(command.or(interpreter).unwrap_or_default(), &path),
+            is_students: command.is_none_or(|command| command.trim_start().starts_with("{}")),
+            _staged: staged,
+        })
     }
 
     /// Plays the levels that need no simulation, up to the first test that fails.
@@ -49,13 +73,17 @@ impl Process {
         let grade = Grade { skipped, is_real: true, ..Grade::default() };
         for level in played {
             for test in lab.first_test(level)..lab.first_test(level + 1) {
-                let (reason, folder) = match test_level(&self.words, lab, test) {
+                let LevelFailure { reason, folder, never_served } = match test_level(&self.words, lab, test) {
                     Ok(None) => continue,
-                    Ok(Some(LevelFailure { reason, folder })) => (reason, folder),
-                    Err(CommandError::Input(InputError::Unknown(why))) if self.is_students => (why, None),
+                    Ok(Some(failure)) => failure,
+                    Err(CommandError::Input(InputError::Unknown(reason))) if self.is_students => {
+                        LevelFailure { reason, folder: None, never_served: true }
+                    }
                     Err(error) => return Err(error),
                 };
-                return Ok(Grade { reached: level, reason: Some(reason), folder, ..grade });
+                let ungraded =
+                    never_served.then(|| "it does not start, so this machine may lack what it needs".to_owned());
+                return Ok(Grade { reached: level, reason: Some(reason), folder, ungraded, ..grade });
             }
         }
         let numbers: Vec<_> = grade.skipped.iter().map(|level| format!("level {}", level + 1)).collect();
@@ -76,19 +104,29 @@ fn simulated_options(level: &Level) -> Vec<&'static str> {
     options.into_iter().filter_map(|(name, has)| has.then_some(name)).collect()
 }
 
-/// Says what real processes mean, before any starts. Refuses a lab of which they can take no level.
-pub fn announce(lab: &LabFile) -> Result<(), InputError> {
-    remark("warning: --processes runs students' code on this machine, with your rights and without a sandbox");
-    remark("real processes run in real time, so their grades cannot be repeated exactly");
+/// A sentence for each level that real processes cannot earn.
+pub fn skipped_levels(lab: &LabFile) -> Vec<String> {
+    let mut sentences = Vec::new();
     for (level, number) in lab.levels.iter().zip(1..) {
         let options = simulated_options(level);
         if !options.is_empty() {
-            remark(&format!(
-                "level {number} ({}) needs the simulation for {}: real processes skip it, and get no points for it",
+            sentences.push(format!(
+                "level {number} ({}) needs the simulation for {}: a solution in a language such as Python or Java \
+                 cannot earn it",
                 level.title.en,
                 listed(options)
             ));
         }
+    }
+    sentences
+}
+
+/// Says what real processes mean, before any starts. Refuses a lab of which they can take no level.
+pub fn announce(lab: &LabFile) -> Result<(), InputError> {
+    remark("warning: --processes runs students' code on this machine, with your rights and without a sandbox");
+    remark("real processes run in real time, so their grades cannot be repeated exactly");
+    for sentence in skipped_levels(lab) {
+        remark(&sentence);
     }
     if lab.levels.iter().all(|level| !simulated_options(level).is_empty()) {
         return Err(InputError::Unknown("every level needs the simulation: leave out --processes".to_owned()));

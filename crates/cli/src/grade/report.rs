@@ -1,19 +1,19 @@
 //! Prints grades: for people, for spreadsheets, or as JSON.
 
+use super::cells;
 use super::points::{Scale, Score};
 use super::schedule::Grade;
 use super::solutions::Submission;
 use super::table::{Entry, Table};
 use crate::args::GradeArgs;
+use crate::{CommandError, remark};
 use netsplit_explore::internal::Assignment;
-use netsplit_text::{Bilingual, cell, line};
+use netsplit_text::{Bilingual, line};
 use serde_json::json;
 use std::io::{Result, Write};
 
 /// Longer names push the rest of their line to the right.
 const WIDEST_NAME: usize = 40;
-/// Excel breaks a row that has a longer cell.
-const LONGEST_CELL: usize = 32_767;
 
 /// The grades that were printed so far.
 pub struct Report<'a> {
@@ -27,6 +27,8 @@ pub struct Report<'a> {
     width: usize,
     rows: usize,
     complete: usize,
+    /// The names of those who get no mark.
+    ungraded: Vec<String>,
 }
 
 impl<'a> Report<'a> {
@@ -47,7 +49,17 @@ impl<'a> Report<'a> {
             table.begin(has_points);
         }
         let width = all.iter().map(|it| it.name.chars().count()).max().unwrap_or(0).min(WIDEST_NAME);
-        Ok(Report { how, levels: assignment.levels(), table, scale, has_points, width, rows: 0, complete: 0 })
+        Ok(Report {
+            how,
+            levels: assignment.levels(),
+            table,
+            scale,
+            has_points,
+            width,
+            rows: 0,
+            complete: 0,
+            ungraded: Vec::new(),
+        })
     }
 
     /// Prints a grade.
@@ -66,13 +78,21 @@ impl<'a> Report<'a> {
         });
         let scored = if self.has_points { format!(", {points} of {maximum} points") } else { String::new() };
         let real = if grade.is_real { ", as real processes" } else { "" };
-        let (summary, explained) =
-            (format!("{passed} of {levels} levels{scored}{real}"), grade.explained(&self.levels));
+        let explained = grade.explained(&self.levels);
+        let ungraded = grade.ungraded.as_deref();
+        let mut summary = format!("{passed} of {levels} levels{scored}{real}");
+        if let Some(why) = ungraded {
+            "not graded".clone_into(&mut summary);
+            self.ungraded.push(name.clone());
+            if self.table.is_some() || self.how.csv || self.how.json {
+                remark(&format!("warning: {name} is not graded: {why}"));
+            }
+        }
         if let Some(table) = &mut self.table {
-            let text = explained.as_ref().map_or(summary.clone(), |why| format!("{summary}; {why}"));
-            let linked = link.as_ref().map(|link| format!("{text}. The failing run: {link}"));
-            let feedback = &linked.filter(|it| it.len() <= LONGEST_CELL).unwrap_or(text);
-            table.row(self.rows, &Entry { passed, levels, reason: reason.unwrap_or(""), points, feedback });
+            let feedback = &explained.as_ref().map_or(summary.clone(), |why| format!("{summary}; {why}"));
+            let reason = ungraded.or(reason).unwrap_or("");
+            let has_mark = ungraded.is_none();
+            table.row(self.rows, &Entry { has_mark, passed, levels, reason, points, feedback, link: link.as_deref() });
         }
         (self.rows, self.complete) = (self.rows + 1, self.complete + usize::from(passed == levels));
         let folder = grade.folder.as_ref().map(|folder| folder.display().to_string());
@@ -80,18 +100,24 @@ impl<'a> Report<'a> {
             let row = json!({
                 "name": name, "passed": passed, "levels": levels, "reason": reason, "link": link, "source": source,
                 "points": points, "maximum": maximum, "same_as": same_as, "repeatable": !grade.is_real, "folder": folder,
+                "ungraded": ungraded,
             });
             return writeln!(out, "{row}");
         }
         if self.how.csv {
             let [name, reason, link, source] =
-                [name, reason.unwrap_or(""), link.as_deref().unwrap_or(""), source].map(cell);
+                [name, ungraded.or(reason).unwrap_or(""), link.as_deref().unwrap_or(""), source].map(cells::csv);
+            let [passed, points] =
+                if ungraded.is_some() { Default::default() } else { [passed.to_string(), points.to_string()] };
             let points = if self.has_points { format!(",{points}") } else { String::new() };
             return writeln!(out, "{name},{passed},{levels},{reason},{link},{source}{points}");
         }
         writeln!(out, "{:<width$}  {summary}", line(name), width = self.width)?;
+        // With a table, the warning has said it.
+        let doubt = if self.table.is_some() { None } else { grade.ungraded.clone() };
+        let explained = explained.filter(|why| Some(why.as_str()) != ungraded);
         let recorded = folder.map(|folder| format!("recorded in {folder}"));
-        [explained, link, recorded].iter().flatten().try_for_each(|text| writeln!(out, "  {}", line(text)))
+        [doubt, explained, link, recorded].iter().flatten().try_for_each(|text| writeln!(out, "  {}", line(text)))
     }
 
     /// How many grades are printed.
@@ -100,11 +126,19 @@ impl<'a> Report<'a> {
     }
 
     /// Saves the table, and prints what stands below the grades. The notes are for the teacher, so no table gets them.
-    pub fn end(&self, notes: &[String], out: &mut impl Write) -> Result<()> {
+    pub fn end(&self, notes: &[String], out: &mut impl Write) -> std::result::Result<(), CommandError> {
         self.table.iter().try_for_each(Table::save)?;
+        if !self.ungraded.is_empty() && self.rows > 1 {
+            remark(&format!(
+                "warning: {} of {} have no mark: {}",
+                self.ungraded.len(),
+                self.rows,
+                self.ungraded.join("; ")
+            ));
+        }
         for note in notes {
             if self.how.csv || self.how.json {
-                crate::remark(note);
+                remark(note);
             } else {
                 writeln!(out, "{}", line(note))?;
             }
@@ -112,7 +146,7 @@ impl<'a> Report<'a> {
         if self.how.csv || self.how.json || self.how.table.is_some() {
             return Ok(());
         }
-        writeln!(out, "passed every level: {} of {}", self.complete, self.rows)
+        Ok(writeln!(out, "passed every level: {} of {}", self.complete, self.rows)?)
     }
 
     /// Whether all have passed every level.

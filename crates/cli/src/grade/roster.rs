@@ -1,6 +1,7 @@
 //! Reads a table of names and links, as forms and spreadsheets export it. It finds the separator, the headings and the
 //! columns by what the cells hold, and says what it has found.
 
+use super::cells::without_feedback;
 use super::links::has_link;
 use netsplit_text::words::{listed, quoted};
 use std::collections::BTreeMap;
@@ -38,7 +39,19 @@ const NAMES: &[&str] = &[
 const MAILS: &[&str] = &["email", "mail", "username", "邮箱"];
 const LINKS: &[&str] = &["link", "links", "url", "solution", "链接"];
 /// The headings of the column with the numbers that a platform puts into the names of files.
-const IDS: &[&str] = &["id", "identifier", "student id", "identifiant", "identificador", "标识符", "学号"];
+const IDS: &[&str] = &[
+    "id",
+    "identifier",
+    "student id",
+    "student number",
+    "id number",
+    "identifiant",
+    "identificador",
+    "标识符",
+    "学号",
+];
+/// Words in the headings of other columns that identify a student.
+const LOGINS: &[&str] = &["login", "sis", "netid", "orgdefinedid", "matrikelnummer"];
 /// The last word in the label of a row that sums up the class, and labels that can also be a student's name.
 const SUMMARIES: &[&str] = &[
     "total",
@@ -53,7 +66,12 @@ const SUMMARIES: &[&str] = &[
     "lowest",
     "minimum",
     "maximum",
+    "possible",
     "summe",
+    "gesamt",
+    "durchschnitt",
+    "moyenne",
+    "promedio",
     "mittelwert",
     "合计",
     "总计",
@@ -87,6 +105,10 @@ pub struct Row {
     pub name: String,
     /// The student's number; may be empty.
     pub id: String,
+    /// The user names, and the mail addresses without their hosts.
+    pub logins: Vec<String>,
+    /// Whether another cell has a link that may be meant.
+    pub has_other_link: bool,
     /// The cell that should have the link.
     pub link: String,
 }
@@ -99,7 +121,7 @@ pub struct Record {
     pub span: Range<usize>,
     /// Its cells with the spaces around them...
     pub written: Vec<String>,
-    /// ...and without.
+    /// ...and without these and our feedback.
     cells: Vec<String>,
     /// The columns in which it has a link.
     links: Vec<usize>,
@@ -115,7 +137,8 @@ impl Record {
     }
 }
 
-fn mentions(heading: &str, words: &[&str]) -> bool {
+/// Whether a text has one of the words.
+pub fn mentions(heading: &str, words: &[&str]) -> bool {
     let heading = heading.to_lowercase();
     // Chinese has no spaces between words.
     let is_it = |word: &str| words.iter().any(|known| word == *known || !known.is_ascii() && word.contains(known));
@@ -160,6 +183,10 @@ pub fn read(text: &str, columns: &Columns<'_>) -> Result<Roster, String> {
     let subheadings = records.drain(..count).collect();
     let mut follows_summary = false;
     records.retain(|record| {
+        // A table that was joined from several repeats its headings.
+        if header.as_ref().is_some_and(|header| header.cells == record.cells) {
+            return false;
+        }
         follows_summary = is_summary(record, follows_summary);
         let warning = "this row is taken for a summary of the class, and is not graded";
         warnings.extend(follows_summary.then(|| (record.line, warning.to_owned())));
@@ -190,6 +217,7 @@ pub fn read(text: &str, columns: &Columns<'_>) -> Result<Roster, String> {
         [] => table.name_columns(link),
         given => given.iter().map(|given| table.column(given)).collect::<Result<_, _>>()?,
     };
+    let logins = table.columns_about(&[MAILS, LOGINS].concat());
     let row = |record: &Record| {
         // A separator in a name without quotes moves the cells after it.
         let moved = record.links.first().filter(|_| !asked && !record.links.contains(&link));
@@ -198,7 +226,16 @@ pub fn read(text: &str, columns: &Columns<'_>) -> Result<Roster, String> {
         parts.dedup();
         let name = parts.iter().flat_map(|part| part.split_whitespace()).collect::<Vec<_>>().join(" ");
         let id = id.map_or("", |column| record.cell(column)).to_owned();
-        Row { line: record.line, name, id, link: record.cell(*moved.unwrap_or(&link)).to_owned() }
+        let logins = logins.iter().filter_map(|column| record.cell(*column).split('@').next());
+        let logins = logins.filter(|login| !login.is_empty()).map(str::to_owned).collect();
+        Row {
+            line: record.line,
+            name,
+            id,
+            logins,
+            has_other_link: !asked && record.links.len() > 1,
+            link: record.cell(*moved.unwrap_or(&link)).to_owned(),
+        }
     };
     let headings = table.header.as_ref().map_or("no headings".to_owned(), |it| format!("headings in line {}", it.line));
     let named = if names.is_empty() { "no names".to_owned() } else { format!("names in {}", table.titles(&names)) };
@@ -384,8 +421,10 @@ impl Layout {
         let cells = |column: usize| self.records.iter().map(move |it| it.cell(column)).filter(|it| !it.is_empty());
         let is_used = |column: &usize| *column != link && cells(*column).next().is_some();
         let has_words = |column: &usize| cells(*column).any(|cell| !cell.starts_with(|c: char| c.is_ascii_digit()));
+        let is_name = |column: &usize| !mentions(self.heading(*column), &["id", "number", "email"]);
         let others = || (0..self.width).filter(is_used);
-        let choices: [Vec<usize>; 4] = [
+        let choices: [Vec<usize>; 5] = [
+            self.columns_about(NAMES).into_iter().filter(is_used).filter(is_name).collect(),
             self.columns_about(NAMES).into_iter().filter(is_used).collect(),
             self.columns_about(MAILS).into_iter().filter(is_used).take(1).collect(),
             others().filter(has_words).take(1).collect(),
@@ -434,7 +473,7 @@ fn records(text: &str, separator: char) -> Vec<Record> {
             (written, end) = (own.split(separator).map(str::to_owned).collect(), text.len().min(begin + own.len() + 1));
             (reader, start) = (builder.from_reader(&text.as_bytes()[end..]), end);
         }
-        let cells: Vec<String> = written.iter().map(|cell| bare(cell)).collect();
+        let cells: Vec<String> = written.iter().map(|cell| bare(&without_feedback(cell))).collect();
         if cells.iter().any(|cell| !cell.is_empty()) {
             let links = (0..cells.len()).filter(|column| has_link(&cells[*column])).collect();
             records.push(Record { line: line + begin - at, span: begin..end, written, cells, links });

@@ -1,14 +1,14 @@
 //! Finds the solutions that differ only in white space and in the names of their files.
 
 use super::solutions::{Content, Submission};
-use super::{folder, form};
 use netsplit_explore::internal::{Answer, Assignment};
 use netsplit_scenario::program::internal::javascript::{LIBRARY, files};
 use netsplit_scenario::program::{self, Digest};
 use netsplit_text::words::listed;
 use std::collections::BTreeMap;
 
-fn of_code(code: &[u8]) -> Digest {
+/// The digest of a file without its white space.
+pub fn of_code(code: &[u8]) -> Digest {
     Digest::of(&code.iter().copied().filter(|byte| !byte.is_ascii_whitespace()).collect::<Vec<_>>())
 }
 
@@ -23,10 +23,7 @@ pub fn digests(content: &Content) -> Option<Vec<Digest>> {
             }
             None => vec![*digest],
         },
-        Content::Process(process) => {
-            let all = folder::files(&process.path).into_iter();
-            all.flat_map(|path| form::bytes(&path.to_string_lossy())).map(|bytes| of_code(&bytes)).collect()
-        }
+        Content::Process(process) => process.digests.clone(),
         Content::Missing(_) | Content::Ungraded(_) | Content::WrongInput(_) => Vec::new(),
     };
     digests.sort();

@@ -1,5 +1,6 @@
 //! Shares the batches of all solutions between threads.
 
+use super::solutions::Doubt;
 use netsplit_explore::grade::{FailingRun, Failure, Finding, Grading};
 use netsplit_explore::internal::{Answer, Assignment, Candidate};
 use netsplit_text::Bilingual;
@@ -23,18 +24,38 @@ pub struct Grade {
     pub is_real: bool,
     /// What their failing test has left.
     pub folder: Option<PathBuf>,
+    /// Why it gets no mark.
+    pub ungraded: Option<String>,
 }
 
 impl Grade {
-    /// The grade of a solution that could not be read.
-    pub fn unread(reason: &str) -> Grade {
+    /// No level is passed.
+    pub fn zero(reason: &str) -> Grade {
         Grade { reason: Some(reason.to_owned()), ..Grade::default() }
     }
+    /// The result for a solution that could not be read.
+    pub fn unread(reason: &str) -> Grade {
+        Grade { ungraded: Some(reason.to_owned()), ..Grade::zero(reason) }
+    }
     fn failed(reached: usize, Failure { reason, run, .. }: Failure) -> Grade {
-        Grade { reached, run, ..Grade::unread(&reason) }
+        Grade { reached, run, ..Grade::zero(&reason) }
     }
     fn panicked(reached: usize) -> Grade {
         Grade { reached, ..Grade::unread("not graded to the end, because of a bug in Netsplit") }
+    }
+
+    /// The same without a mark, if one of the doubts may explain its failure.
+    pub fn doubted(mut self, doubts: &[Doubt], levels: usize) -> Grade {
+        for doubt in doubts {
+            let (why, applies) = match doubt {
+                Doubt::FirstLevel(why) => (why, self.reached == 0),
+                Doubt::AnyLevel(why) => (why, self.reached < levels),
+            };
+            if applies && self.ungraded.is_none() {
+                self.ungraded = Some(why.clone());
+            }
+        }
+        self
     }
 
     /// The levels that it has passed, from 0.
@@ -61,11 +82,19 @@ fn caught<T>(work: impl FnOnce() -> T) -> Result<T, Panicked> {
     std::panic::catch_unwind(std::panic::AssertUnwindSafe(work)).map_err(|_| Panicked)
 }
 
+/// What a batch has found, and why that may be the simulation's fault.
+type Found = (Finding, Option<Bilingual>);
+
+fn play(solution: &Candidate, batch: usize) -> Option<Found> {
+    let played = solution.play(batch);
+    Some((played.finding?, played.doubt))
+}
+
 /// A solution whose grade is not known yet.
 struct Open<'a> {
     place: usize,
     solution: &'a Candidate,
-    grading: Grading<Result<Finding, Panicked>>,
+    grading: Grading<Result<Found, Panicked>>,
     /// The first batch that no thread has begun.
     next: usize,
     /// So many threads work on it.
@@ -74,7 +103,7 @@ struct Open<'a> {
 
 /// What a thread has done for the solution at a place.
 enum Done {
-    Batch(usize, usize, Option<Result<Finding, Panicked>>),
+    Batch(usize, usize, Option<Result<Found, Panicked>>),
     Graded(usize, Grade),
 }
 
@@ -107,9 +136,7 @@ pub fn grade_all(
                 && let Some(it) = open.iter_mut().filter(|it| it.grading.needs(it.next)).min_by_key(|it| it.busy)
             {
                 let (place, solution, batch) = (it.place, it.solution, it.next);
-                spawn(scope, &sender, move || {
-                    Done::Batch(place, batch, caught(|| solution.play(batch).finding).transpose())
-                });
+                spawn(scope, &sender, move || Done::Batch(place, batch, caught(|| play(solution, batch)).transpose()));
                 (it.next, it.busy, busy) = (batch + 1, it.busy + 1, busy + 1);
             }
             if busy == 0 {
@@ -136,8 +163,10 @@ pub fn grade_all(
 fn conclude(Open { solution, grading, .. }: &Open<'_>) -> Grade {
     let passed = grading.levels_passed();
     match grading.failure() {
-        Some(Ok(finding)) => caught(|| solution.explain(finding.clone()))
-            .map_or_else(|Panicked| Grade::panicked(passed), |failure| Grade::failed(passed, failure)),
+        Some(Ok((finding, doubt))) => match caught(|| solution.explain(finding.clone())) {
+            Ok(failure) => Grade { ungraded: doubt.clone().map(|why| why.en), ..Grade::failed(passed, failure) },
+            Err(Panicked) => Grade::panicked(passed),
+        },
         Some(Err(Panicked)) => Grade::panicked(passed),
         None => Grade { reached: passed, ..Grade::default() },
     }

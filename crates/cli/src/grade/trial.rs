@@ -1,7 +1,9 @@
 //! Tries an exercise or a lab before it is handed out.
 
+use super::folder::Entry;
+use super::reader::Reader;
 use super::schedule::{self, Grade};
-use super::solutions::{self, Content, Reader};
+use super::solutions::{self, Content};
 use crate::threads::threads;
 use netsplit_explore::internal::{Answer, Assignment};
 use std::path::Path;
@@ -29,7 +31,7 @@ pub fn level_failed_by_first_version(assignment: &Assignment) -> Result<Option<S
 
 /// Why the solution in a file or a folder does not pass every level.
 pub fn why_solution_fails(assignment: &Assignment, path: &Path) -> Option<String> {
-    let answer = match (Reader { assignment, processes: false, command: None }).entries(&[path.to_owned()]).content {
+    let answer = match (Reader { assignment, processes: false, command: None }).read(&Entry::at(path)).content {
         Content::Answer(answer) => answer,
         Content::Missing(reason) | Content::Ungraded(reason) | Content::WrongInput(reason) => return Some(reason),
         Content::Process(_) => unreachable!("the reader allows no processes"),

@@ -1,5 +1,6 @@
 //! The errors of a command's input.
 
+use crate::io_error::describe;
 use crate::programs::ProgramError;
 use netsplit_scenario::link::LinkError;
 use netsplit_scenario::{Unplayable, file};
@@ -17,15 +18,13 @@ pub enum InputError {
     )]
     Unwatchable(String),
     /// The file cannot be read.
-    #[error("{0}: {1}")]
+    #[error("{0}: {why}", why = describe(.1))]
     Unreadable(String, std::io::Error),
     /// The file is not text.
-    #[error(
-        "{0}: this is not text (byte {1} is not UTF-8): expected a scenario file or a link, saved as UTF-8 or UTF-16"
-    )]
+    #[error("{0}: this is not text (byte {1} is not UTF-8): save it as UTF-8 or UTF-16")]
     Binary(String, usize),
     /// The file is too long.
-    #[error("{0} is too long: a scenario file or a link has at most {1} bytes")]
+    #[error("{0} is too long: at most {1} bytes are read")]
     TooLong(String, usize),
     /// There is a mistake in the scenario file.
     #[error("{0}: {1}")]
@@ -43,6 +42,6 @@ pub enum InputError {
     #[error("{0}")]
     Invariable(#[from] Invariable),
     /// What came of it cannot be kept.
-    #[error("{0}: {1}")]
+    #[error("{0}: {why}", why = describe(.1))]
     Unwritable(String, std::io::Error),
 }

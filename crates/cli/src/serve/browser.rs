@@ -1,5 +1,6 @@
 //! Opens an address in the person's browser.
 
+use crate::io_error::describe;
 use std::process::{Command, Stdio};
 
 /// The program that opens an address on this system, with its first arguments.
@@ -23,6 +24,6 @@ pub fn show(address: &str) -> Result<(), String> {
     match command.status() {
         Ok(status) if status.success() => Ok(()),
         Ok(status) => Err(format!("{} did not open a browser ({status})", words[0])),
-        Err(error) => Err(format!("cannot start {}: {error}", words[0])),
+        Err(error) => Err(format!("cannot start {}: {}", words[0], describe(&error))),
     }
 }

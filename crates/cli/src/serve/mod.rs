@@ -8,6 +8,7 @@ pub use files::inside;
 
 use crate::args::{OpenArgs, ServeArgs};
 use crate::input::InputError;
+use crate::io_error::describe;
 use crate::site;
 use crate::{CommandError, ExitStatus, remark};
 use files::Files;
@@ -53,7 +54,9 @@ fn listen(files: Files, port: Option<u16>) -> Result<(ListeningServer, String), 
         let files = files.clone();
         match Server::new(move |request| files.answer(request)).bind((Ipv4Addr::LOCALHOST, port)).spawn() {
             Ok(server) => return Ok((server, format!("http://{}:{port}/", Ipv4Addr::LOCALHOST))),
-            Err(error) => failure = format!("cannot serve on port {port}: {error}. Name another one with --port"),
+            Err(error) => {
+                failure = format!("cannot serve on port {port}: {}. Name another one with --port", describe(&error))
+            }
         }
     }
     Err(InputError::Unknown(failure))

@@ -4,6 +4,7 @@ use super::folder::Folder;
 use super::real::{self, Setup};
 use crate::CommandError;
 use crate::input::{InputError, LOG_ENDING};
+use crate::io_error::describe;
 use netsplit_scenario::internal::lab::{Cost, LabFile};
 use std::path::PathBuf;
 
@@ -13,6 +14,8 @@ pub struct LevelFailure {
     pub reason: String,
     /// Holds the recording, the history and the nodes' files.
     pub folder: Option<PathBuf>,
+    /// Whether a node has stopped before the first request.
+    pub never_served: bool,
 }
 
 /// Plays a test, counted from 0 through all levels. `command` is a program and its arguments.
@@ -34,7 +37,7 @@ pub fn test_level(command: &[String], lab: &LabFile, test: usize) -> Result<Opti
         Ok(outcome) => outcome,
         Err(error) => {
             folder.discard();
-            return Err(InputError::Unknown(format!("cannot start {}: {error}", command[0])).into());
+            return Err(InputError::Unknown(format!("cannot start {}: {}", command[0], describe(&error))).into());
         }
     };
     let reason = if outcome.holds() == Some(true) {
@@ -50,5 +53,6 @@ pub fn test_level(command: &[String], lab: &LabFile, test: usize) -> Result<Opti
         folder.discard();
         return Ok(None);
     };
-    Ok(Some(LevelFailure { reason, folder: folder.complete(&outcome).ok() }))
+    let never_served = !outcome.stopped.is_empty() && outcome.records.is_empty();
+    Ok(Some(LevelFailure { reason, never_served, folder: folder.complete(&outcome).ok() }))
 }

@@ -1,6 +1,6 @@
 //! Tests a program in WebAssembly or JavaScript on the simulated network.
 
-use super::folder::{Folder, failed};
+use super::folder::Folder;
 use super::log::log;
 use super::outcome::{Outcome, Stopped};
 use super::stderr::StandardErrors;
@@ -8,7 +8,7 @@ use super::{given, save};
 use crate::args::TestArgs;
 use crate::input::{Input, InputError};
 use crate::progress::{self, Bar};
-use crate::{CommandError, play, programs, remark};
+use crate::{CommandError, output_file, play, programs, remark};
 use netsplit_scenario::internal::with_checks;
 use netsplit_scenario::program::internal::javascript::{is_bundle, is_javascript};
 use netsplit_scenario::program::internal::{Activity, activity, doubt, lacks_service};
@@ -18,7 +18,6 @@ use netsplit_scenario::session::Recorded;
 use netsplit_scenario::{Progress, Session};
 use netsplit_sim::{EventId, Time};
 use std::ffi::OsStr;
-use std::io::Write;
 use std::time::Duration;
 
 /// Runs one test. It is saved where `--save` says, or else in the folder if it does not hold.
@@ -44,7 +43,9 @@ pub fn run(how: &TestArgs, options: &Options, folder: &mut Folder) -> Result<Out
     given::add_to(&mut scenario, how).map_err(InputError::Unknown)?;
     let until = scenario.until;
     let mut session = Input::from(scenario.clone()).start()?;
-    let asked = save::create(how)?;
+    if let Some(path) = &how.save {
+        output_file::check(path)?;
+    }
     let mut errors = StandardErrors::new(&options.test);
     let mut link = play_and_log(how, &mut *session, &mut errors);
     if matches!(session.recorded(), Recorded::Run(run) if lacks_service(run)) {
@@ -77,10 +78,10 @@ pub fn run(how: &TestArgs, options: &Options, folder: &mut Folder) -> Result<Out
         folder: None,
         next: Vec::new(),
     };
-    if asked.is_some() || outcome.holds() != Some(true) {
+    if how.save.is_some() || outcome.holds() != Some(true) {
         let packed = program::pack(&link, &bytes);
-        let saved = match asked {
-            Some((path, mut file)) => file.write_all(&packed).map_err(failed(&path)).map(|()| path.clone()),
+        let saved = match &how.save {
+            Some(path) => output_file::write(path, &packed).map(|()| path.clone()),
             None => folder.write(&format!("run{SAVED_ENDING}"), &packed),
         };
         // A full disk must not hide the verdict. The link still holds the run.

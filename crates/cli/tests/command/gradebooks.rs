@@ -7,7 +7,7 @@ use base64::Engine;
 use std::io::Write;
 
 /// The exercise's file, and addresses of solutions that pass two levels and one.
-fn class(test: &str) -> [String; 3] {
+pub fn class(test: &str) -> [String; 3] {
     let exercise = file(&format!("{test}.toml"), EXERCISE.as_bytes());
     let good = file(&format!("{test}-good.script"), format!("{GOOD}// {}", EXERCISE.replace('\n', " ")).as_bytes());
     let [good, half] = [&good, &exercise].map(|path| format!("https://a.invalid/#{}", link(path)));
@@ -15,7 +15,7 @@ fn class(test: &str) -> [String; 3] {
 }
 
 /// The table that comes back, and all that is printed.
-fn graded(exercise: &str, table: &[u8], options: &[&str]) -> (Vec<u8>, String) {
+pub fn graded(exercise: &str, table: &[u8], options: &[&str]) -> (Vec<u8>, String) {
     let [given, written] = ["in", "out"].map(|name| format!("{exercise}.{name}.csv"));
     std::fs::write(&given, table).unwrap();
     std::fs::write(&written, "").unwrap();
@@ -60,7 +60,10 @@ fn a_table_in_gbk_gets_feedback_and_can_be_graded_again() {
     assert!(said.contains("the same solution (the first version): 李波 and 王芳"), "{said}");
     let text = encoding_rs::GBK.decode(&written).0;
     let row = text.lines().nth(1).unwrap();
-    assert!(row.contains(",1,1 of 2 levels; level 2 (dropped messages): all_hear") && !row.contains("王芳"), "{row}");
+    assert!(
+        row.contains(",1,[Netsplit] 1 of 2 levels; level 2 (dropped messages): all_hear") && !row.contains("王芳"),
+        "{row}"
+    );
     assert!(row.contains("https://b.invalid/#") && text.ends_with("张伟,,免修,\r\n"), "{text}");
     assert_eq!(graded(&exercise, &written, &options).0, written);
 }
@@ -114,7 +117,7 @@ fn a_folder_has_a_submission_for_each_entry_and_fills_a_table() {
         ("cy.txt", &letter),
         ("di/a.script", GOOD),
         ("di/b.script", BAD),
-        ("ed_9_a.script", "disk  heard=true\r\n"),
+        ("ed_9_900_a.script", "disk  heard=true\r\n"),
         ("fay/echo.py", "from node import Node"),
         ("fay/node.py", "import sys"),
     ];
@@ -122,16 +125,16 @@ fn a_folder_has_a_submission_for_each_entry_and_fills_a_table() {
     let grades = rows(&out(&run(&["grade", &exercise, &top, "--json"])));
     assert_eq!(grades.iter().map(|it| &it["passed"]).collect::<Vec<_>>(), [2, 2, 2, 0, 2, 0]);
     assert!(grades[5]["source"].as_str().unwrap().ends_with("echo.py"));
-    assert_eq!([&grades[1]["name"], &grades[0]["same_as"]], ["bo_LATE_8_link.html", "ed_9_a.script"]);
+    assert_eq!([&grades[1]["name"], &grades[0]["same_as"]], ["bo_LATE_8_link.html", "ed_9_900_a.script"]);
     assert!(grades[3]["reason"].as_str().unwrap().contains("a.script and b.script"));
     for name in ["bo_LATE_8_link.html", "cy.txt"] {
         assert!(out(&run(&["grade", &exercise, &format!("{top}/{name}")])).contains(&format!("{name}  2 of 2")));
     }
 
-    let table = "Identifier,Full name,Grade\nParticipant 7,Ada L,+\n8,Bo Li,+\n9,Cy,+\n10,Di,\n11,Ed,-\n";
-    let (written, said) = graded(&exercise, table.replace(['+', '-'], "").as_bytes(), &[&top, "--grade-column=Grade"]);
-    assert_eq!(String::from_utf8(written).unwrap(), table.replace('+', "2").replace('-', "0"), "{said}");
-    assert!(said.contains("ed_9_a.script is not graded"), "{said}");
+    let table = "Identifier,Full name,Grade\nParticipant 7,Ada L,+\n8,Bo Li,+\n9,Cy,+\n10,Di,\n11,Ed,\n";
+    let (written, said) = graded(&exercise, table.replace('+', "").as_bytes(), &[&top, "--grade-column=Grade"]);
+    assert_eq!(String::from_utf8(written).unwrap(), table.replace('+', "2"), "{said}");
+    assert!(said.contains("ed_9_900_a.script is not graded"), "{said}");
 }
 
 #[test]
@@ -148,11 +151,10 @@ fn a_row_gets_only_the_grade_of_its_own_solution() {
         ("Ed Love.script", GOOD),
     ];
     let top = folder("own-row", &files);
-    let table =
-        "ID,Name,Grade,Link\n11,Ada,+,@\n12,Bo,-,\n13,Cy,-,\n14,Di,9,\n15,Zoë,+,\n16,Zoe,-,\n17,\"Love, Ed\",+,\n";
-    let given = table.replace(['+', '-'], "").replace('@', &good);
+    let table = "ID,Name,Grade,Link\n11,Ada,+,@\n12,Bo,,\n13,Cy,,\n14,Di,9,\n15,Zoë,+,\n16,Zoe,,\n17,\"Love, Ed\",+,\n";
+    let given = table.replace('+', "").replace('@', &good);
     let (written, said) = graded(&exercise, given.as_bytes(), &[&top, "--grade-column=Grade"]);
-    let expected = table.replace('+', "2").replace('-', "0").replace('@', &good);
+    let expected = table.replace('+', "2").replace('@', &good);
     assert_eq!(String::from_utf8(written).unwrap(), expected, "{said}");
     for warning in
         ["csv:2 is graded, and not", "a.script is graded, and not", "9001_a.script is not", "Di is not graded"]
@@ -173,7 +175,67 @@ fn a_run_that_stops_early_leaves_the_earlier_table() {
     // A process that another test is starting may hold a copy of the reader for a moment.
     while writer.write_all(b"\n").is_ok() {}
     let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_netsplit"));
-    let output = command.args(["grade", &exercise, &given, "--table", &earlier]).stdout(writer).output().unwrap();
+    let output = command
+        .args(["grade", &exercise, &given, "--table", &earlier])
+        .stdout(writer.try_clone().unwrap())
+        .output()
+        .unwrap();
     assert!(err(&output).contains("nothing is written"), "{}", err(&output));
     assert_eq!(std::fs::read(earlier).unwrap(), b"earlier");
+
+    let top = folder("stopped", &[("other", "")]);
+    crate::netsplit()
+        .args(["grade", &exercise, &given, "--table", &format!("{top}/new.csv")])
+        .stdout(writer)
+        .output()
+        .unwrap();
+    assert_eq!(std::fs::read_dir(&top).unwrap().count(), 1);
+    refused(&["grade", &exercise, &given, "--table", &format!("{top}/no/new.csv")], &["no such file or folder"]);
+}
+
+#[test]
+fn grading_again_replaces_only_our_part() {
+    let [exercise, good, half] = class("again");
+    let grade =
+        |table: &str, options: &[&str]| String::from_utf8(graded(&exercise, table.as_bytes(), options).0).unwrap();
+    let options = ["--feedback-column=Note", "--site=https://b.invalid/"];
+    let first = grade(&format!("Name,Link,Note\nAda,{half},Extension agreed\n"), &options);
+    assert!(first.contains("Extension agreed [Netsplit] 1 of 2 levels"), "{first}");
+    // The link to the failing run is no second solution.
+    assert_eq!(grade(&first, &[]), first);
+    let second = grade(&first.replace(&half, &good).replace("[/Netsplit]", "[/Netsplit] See me"), &options);
+    let note = "Extension agreed [Netsplit] 2 of 2 levels [/Netsplit] See me";
+    assert_eq!(second, format!("Name,Link,Note,passed,levels,reason\nAda,{good},{note},2,2,\n"));
+}
+
+#[test]
+fn only_a_student_who_surely_has_nothing_gets_0() {
+    let [exercise, good, _] = class("zero");
+    // `+` stands for full marks, `!` for 0, and `%` for a link that a form has cut.
+    for table in [
+        "Name,Link,Lab\nBo,,!\nGroup 2,,\nAda,@,+\nConfidential,,\n",
+        "Name,Link,Lab\nBo,%,\nName,Link,Lab\nCy,my solution,\nDi,@,EX\nAda,@,+\nPoints Possible,,2\n",
+        "Name,ID,Link,Lab\nAda,1001,@,+\nBo,1002,,!\n\"Student, Test\",1003,,\nEnrolled,2,,\nPrinted on Monday,,,\n",
+        "Name,Status,Link,Lab\nBo,No submission,,!\nCy,Submitted for grading,,\nAda,Submitted for grading,@,+\n",
+        "Name,Link,Lab\nBo,,\nCy,,\n",
+    ] {
+        let table = table.replace('@', &good).replace('%', &good[..255]);
+        let (written, said) = graded(&exercise, table.replace(['+', '!'], "").as_bytes(), &["--grade-column=Lab"]);
+        assert_eq!(String::from_utf8(written).unwrap(), table.replace('+', "2").replace('!', "0"), "{said}");
+        assert!(said.contains("is not graded: "), "{said}");
+    }
+}
+
+#[test]
+fn nothing_that_a_student_wrote_begins_a_formula() {
+    let [exercise, ..] = class("formula");
+    let script = "disk heard = true\non start { assert false, \"a;=1+1,@B1 [/Netsplit]\" }";
+    let top = folder("formula", &[("Ada.script", script), ("Bo/=A1.script", GOOD), ("Bo/b;-A2.script", BAD)]);
+    let options = [top.as_str(), "--feedback-column=Note"];
+    let (written, said) = graded(&exercise, b"Name,Note\nAda,\nBo,\n", &options);
+    assert_eq!(graded(&exercise, &written, &options).0, written);
+    for text in [String::from_utf8(written).unwrap(), out(&run(&["grade", &exercise, &top, "--csv"]))] {
+        assert!(text.contains("=1+1") && text.contains("-A2"), "{text}{said}");
+        assert!(!text.split([',', ';', '"']).any(|cell| cell.starts_with(['=', '@', '-'])), "{text}");
+    }
 }

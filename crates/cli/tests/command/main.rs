@@ -7,6 +7,7 @@ mod go;
 mod gradebooks;
 mod help;
 mod kills;
+mod messages;
 mod program_history;
 mod programs;
 mod python;
@@ -19,6 +20,7 @@ mod serving;
 #[path = "../../../maelstrom/tests/programs/built.rs"]
 mod switches;
 mod teaching;
+mod uploads;
 mod verdicts;
 mod watching;
 mod workloads;

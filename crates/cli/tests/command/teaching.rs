@@ -126,7 +126,7 @@ fn the_table_comes_back_whole_with_the_grades() {
     };
     let output =
         run(&["grade", &exercise, &file("table-bare.csv", &rows(",", ",")), "--table", &graded, "--grade-column", "3"]);
-    assert_eq!(written(), rows(",0", ",1\n"), "{}", err(&output));
+    assert_eq!(written(), rows(",", ",1\n"), "{}", err(&output));
 
     refused(&["grade", &exercise, &given, "--table", &graded, "--grade-column", "Link"], &["names or the links"]);
     refused(&["grade", &exercise, &given, &given, "--table", &graded], &["exactly one"]);

@@ -31,29 +31,32 @@ pub struct Played {
     pub finding: Option<Finding>,
     /// What a lab's test has cost, if it has held.
     pub costs: Option<Costs>,
+    /// Why the finding may be the fault of the simulation.
+    pub doubt: Option<Bilingual>,
 }
 
 impl LabSolution {
     pub(super) fn play(&self, test: usize) -> Played {
-        let failed = |failure| Played { finding: Some(Finding(Err(failure))), costs: None };
+        let failed = |failure, doubt| Played { finding: Some(Finding(Err(failure))), costs: None, doubt };
         let session = match self.played(test) {
             Ok(session) => session,
-            Err(reason) => return failed(Failure::without_run(reason)),
+            Err(reason) => return failed(Failure::without_run(reason.clone()), Some(reason)),
         };
+        let doubt = if let Recorded::Run(run) = session.recorded() { program::internal::doubt(run) } else { None };
         let scenario =
             program::with_clients_beside_nodes(session.scenario().clone().with_deeds(session.interventions()));
         if let Some(violation) = session.violations().first().filter(|it| it.invariant != AVAILABLE) {
             let (flaw, events) = (Some(Flaw::Invariant(violation.invariant)), session.cursor().events);
             let catch = Catch { number: test as u64, flaw, scenario, events, wanted: None, trunk: None };
-            return Played { finding: Some(Finding(Ok(catch.into()))), costs: None };
+            return Played { finding: Some(Finding(Ok(catch.into()))), costs: None, doubt };
         }
         if let Some(reason) = why_not_passed(&*session) {
-            return failed(with_run(scenario, Some(reason)));
+            return failed(with_run(scenario, Some(reason)), doubt);
         }
         let costs = costs(&*session);
         let excess = costs.and_then(|costs| self.lab.level_of(test).0.excess(costs));
         let finding = excess.map(|reason| Finding(Err(with_run(scenario, Some(reason)))));
-        Played { finding, costs }
+        Played { finding, costs, doubt: None }
     }
 
     /// A test, played to its first violation or to its end.

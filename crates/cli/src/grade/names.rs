@@ -1,0 +1,113 @@
+//! Reads what learning platforms, browsers and editors add to the name of a file.
+
+/// The endings that an editor may put another one after.
+const CODE_ENDINGS: [&str; 12] =
+    ["js", "mjs", "cjs", "ts", "json", "script", "toml", "netsplit", "py", "java", "rb", "sh"];
+
+/// The name of a file or folder as a platform exports it.
+#[derive(PartialEq, Eq, Debug)]
+pub struct Exported<'a> {
+    /// The same for all files of one upload.
+    pub prefix: &'a str,
+    /// The name or the login of the student or the group; empty if grading is anonymous.
+    pub student: &'a str,
+    /// The student's number in the platform's table; empty if the name has none.
+    pub id: &'a str,
+    /// The name that the student gave it; empty for a folder.
+    pub own: &'a str,
+}
+
+pub fn is_number(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// Nothing if no platform names files so.
+pub fn exported(name: &str) -> Option<Exported<'_>> {
+    moodle(name).or_else(|| blackboard(name)).or_else(|| brightspace(name)).or_else(|| canvas(name))
+}
+
+/// `Ada Lovelace_17_assignsubmission_file_main.mjs`
+fn moodle(name: &str) -> Option<Exported<'_>> {
+    let (before, after) = name.split_once("_assignsubmission_")?;
+    let (student, id) = before.rsplit_once('_')?;
+    let own = after.split_once('_').map_or("", |(_, own)| own);
+    Some(Exported { prefix: name.strip_suffix(own)?, student, id, own })
+}
+
+/// `Lab 2_alovelace_attempt_2026-01-05-09-00-00_main.mjs`
+fn blackboard(name: &str) -> Option<Exported<'_>> {
+    let (before, after) = name.split_once("_attempt_")?;
+    let (time, own) = after.split_at_checked("2026-01-05-09-00-00".len())?;
+    if !time.split('-').all(is_number) {
+        return None;
+    }
+    let (_, student) = before.rsplit_once('_')?;
+    Some(Exported { prefix: name.strip_suffix(own)?, student, id: "", own: own.strip_prefix('_').unwrap_or("") })
+}
+
+/// `17-4711 - Ada Lovelace - Jan 5, 2026 900 AM - main.mjs`
+fn brightspace(name: &str) -> Option<Exported<'_>> {
+    let mut parts = name.splitn(4, " - ");
+    let (user, assignment) = parts.next()?.split_once('-')?;
+    if !is_number(user) || !is_number(assignment) {
+        return None;
+    }
+    let student = parts.next()?;
+    let own = parts.nth(1).unwrap_or("");
+    Some(Exported { prefix: name.strip_suffix(own)?, student, id: "", own })
+}
+
+/// `lovelaceada_LATE_17_90080_main.mjs`, `lovelaceada_17_link.html`
+fn canvas(name: &str) -> Option<Exported<'_>> {
+    let start: usize = name.split('_').take_while(|part| !is_number(part)).map(|part| part.len() + 1).sum();
+    let (id, rest) = name.get(start..)?.split_once('_')?;
+    let own = match rest.split_once('_') {
+        // People write lab_2_1_ada.mjs, too.
+        Some((file, own)) if is_number(file) && file.len() > 2 => own,
+        None if ["link.html", "text.html"].contains(&rest) => rest,
+        _ => return None,
+    };
+    let student = name[..start].trim_end_matches('_').trim_end_matches("_LATE").trim_end_matches("_late");
+    Some(Exported { prefix: &name[..start + id.len()], student, id, own })
+}
+
+/// The last part of a path with slashes.
+pub fn base(path: &str) -> &str {
+    path.rsplit('/').next().unwrap_or(path)
+}
+
+/// That part without its ending.
+pub fn stem(path: &str) -> &str {
+    base(path).rsplit_once('.').map_or(base(path), |(stem, _)| stem)
+}
+
+pub fn has_code_ending(name: &str) -> bool {
+    name.rsplit_once('.').is_some_and(|(_, ending)| CODE_ENDINGS.contains(&&*ending.to_lowercase()))
+}
+
+/// A name without the `.txt` of Notepad, or an ending that was typed where Windows had hidden it.
+pub fn without_added_ending(name: &str) -> &str {
+    let Some((before, ending)) = name.rsplit_once('.') else { return name };
+    if !ending.eq_ignore_ascii_case("txt") && !has_code_ending(name) {
+        return name;
+    }
+    let mut own = before;
+    while let Some(shorter) = without_copy_mark(own) {
+        own = shorter;
+    }
+    let is_added = ending.eq_ignore_ascii_case("txt") || own.ends_with(&name[before.len()..]);
+    if is_added && has_code_ending(own) { own } else { name }
+}
+
+/// A stem without its last `-1` or ` (1)`, or the UUID that Canvas adds after many uploads. Nothing if it has none.
+pub fn without_copy_mark(stem: &str) -> Option<&str> {
+    let parts: Vec<_> = stem.rsplitn(6, '-').collect();
+    if parts.len() == 6 && parts[..5].iter().map(|part| part.len()).eq([12, 4, 4, 4, 8]) {
+        return Some(parts[5]);
+    }
+    let (before, number) = match stem.strip_suffix(')') {
+        Some(open) => open.rsplit_once('(')?,
+        None => stem.rsplit_once('-')?,
+    };
+    (is_number(number) && number.len() <= 2 && !before.is_empty()).then(|| before.trim_end_matches([' ', '+']))
+}

@@ -1,0 +1,83 @@
+//! Finds the row of the student who has handed in a file or a folder.
+
+use super::folder::Entry;
+use super::names::{self, is_number};
+use super::roster::Row;
+use unicode_normalization::UnicodeNormalization;
+
+/// A shorter number in a name that a student chose is rather that of the lab.
+const SHORTEST_ID: usize = 4;
+
+/// The only row that an entry belongs to. Nothing if its name and its number disagree.
+pub fn of(entry: &Entry, rows: &[Row]) -> Option<usize> {
+    let exported = names::exported(&entry.name);
+    let (by_name, id, is_sure_id) = if let Some(exported) = &exported {
+        (named(exported.student, rows), exported.id, true)
+    } else {
+        let whole = if entry.is_folder { &entry.name } else { names::stem(names::without_added_ending(&entry.name)) };
+        let bare = names::without_copy_mark(whole).unwrap_or(whole);
+        let parts: Vec<_> = bare.split('_').flat_map(|part| part.split(" - ")).collect();
+        // Words such as "lab2" may follow the name or stand before it.
+        let mut readings = vec![whole.to_owned()];
+        readings.extend((1..=parts.len()).rev().map(|end| parts[..end].join(" ")));
+        readings.extend((1..parts.len()).map(|start| parts[start..].join(" ")));
+        let by_name = readings.iter().map(|it| named(it, rows)).find(|rows| !rows.is_empty()).unwrap_or_default();
+        let long = parts.iter().find(|part| is_number(part) && part.len() >= SHORTEST_ID);
+        let id = long.or(parts.first().filter(|part| is_number(part)));
+        (by_name, id.copied().unwrap_or_default(), false)
+    };
+    let by_id = matching(rows, |row| !id.is_empty() && number(row) == id.trim_start_matches('0'));
+    match (&by_id[..], &by_name[..]) {
+        ([row], _) if by_name.is_empty() || by_name.contains(row) => Some(*row),
+        ([], [row]) => {
+            let own = number(&rows[*row]);
+            let is_namesake = !own.is_empty() && !id.is_empty() && (is_sure_id || own.len() == id.len());
+            (!is_namesake).then_some(*row)
+        }
+        _ => None,
+    }
+}
+
+/// Whether others may share the work. Canvas names a group's files after the group, with the number of one member.
+pub fn may_be_shared(entry: &Entry, row: usize, rows: &[Row]) -> bool {
+    let Some(exported) = names::exported(&entry.name) else {
+        let parts = names::stem(&entry.name).split('_');
+        return parts.flat_map(|part| named(part, rows)).any(|other| other != row);
+    };
+    // Platforms drop or replace letters that are not ASCII.
+    let is_comparable = !exported.id.is_empty() && !exported.student.is_empty() && rows[row].name.is_ascii();
+    let student = words(exported.student).concat();
+    is_comparable && !words(&rows[row].name).iter().any(|word| student.contains(word))
+}
+
+/// The rows with this name or login. Li Wei and Wei Li may be two students, so the order of the words counts first.
+fn named(name: &str, rows: &[Row]) -> Vec<usize> {
+    let given = words(name);
+    if given.is_empty() {
+        return Vec::new();
+    }
+    let letters = given.concat();
+    let exact = matching(rows, |row| row.logins.iter().chain([&row.name]).any(|it| words(it).concat() == letters));
+    if !exact.is_empty() {
+        return exact;
+    }
+    matching(rows, |row| {
+        let own = words(&row.name);
+        (1..own.len()).any(|first| own[first..].concat() + &own[..first].concat() == letters)
+    })
+}
+
+fn matching(rows: &[Row], fits: impl Fn(&Row) -> bool) -> Vec<usize> {
+    (0..rows.len()).filter(|row| fits(&rows[*row])).collect()
+}
+
+/// Moodle writes "Participant 17", and spreadsheets drop leading zeros.
+fn number(row: &Row) -> &str {
+    row.id.trim_start_matches(|c: char| !matches!(c, '1'..='9'))
+}
+
+/// The words of a name, in small letters. In the names of files, macOS separates accents from their letters.
+fn words(name: &str) -> Vec<String> {
+    let name: String = name.to_lowercase().nfkc().collect();
+    name.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_owned).collect()
+}

@@ -1,0 +1,99 @@
+//! `netsplit grade` with what platforms, browsers, editors and zip programs do to students' files.
+
+use crate::gradebooks::{class, graded};
+use crate::teaching::{BAD, GOOD, rows};
+use crate::{file, out, run};
+use std::io::Write;
+
+const RIGHT: &[u8] = GOOD.as_bytes();
+const WRONG: &[u8] = BAD.as_bytes();
+
+fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    let mut archive = rawzip::ZipArchiveWriter::new(&mut bytes);
+    for (name, content) in files {
+        let builder = archive.new_file(rawzip::path::EntryPath::verbatim(name.as_bytes()));
+        let (mut entry, config) = builder.compression_method(rawzip::CompressionMethod::DEFLATE).start().unwrap();
+        entry.write_all(&miniz_oxide::deflate::compress_to_vec(content, 1)).unwrap();
+        let mut checksum = config.wrap(std::io::sink());
+        checksum.write_all(content).unwrap();
+        entry.finish(checksum.finish().unwrap().1).unwrap();
+    }
+    archive.finish().unwrap();
+    bytes
+}
+
+/// Ada's and Bo's marks for a class's zip file with these files, and all that is printed.
+fn marks(exercise: &str, files: &[(&str, &[u8])]) -> (Vec<String>, String) {
+    let path = format!("{exercise}.zip");
+    std::fs::write(&path, zip(files)).unwrap();
+    let table = b"Name,Student ID,Username,Lab\nAda Love,1017,alove,\nBo Li,1018,bli,\n";
+    let (written, said) = graded(exercise, table, &[&path, "--grade-column=Lab"]);
+    let written = String::from_utf8(written).unwrap();
+    (written.lines().skip(1).map(|row| row.rsplit(',').next().unwrap().to_owned()).collect(), said)
+}
+
+#[test]
+fn a_file_finds_its_row_whatever_was_added_to_its_name() {
+    let [exercise, ..] = class("named");
+    let packed =
+        zip(&[("lab 2\\a.script", WRONG), ("__MACOSX/lab 2/._a.script", b"\0"), ("lab 2/report.pdf", b"%PDF")]);
+    // A wrong solution is graded quickest, and its 0 shows that there was no doubt.
+    for (name, content) in [
+        ("loveada_LATE_1017_900_a-1.script", WRONG),
+        ("1017_900_a.script-2.txt", WRONG),
+        ("Week 2/Ada Love_1017_assignsubmission_file/a (1).script", WRONG),
+        ("Ada Love_1017_assignsubmission_file_lab.zip", &packed),
+        ("Lab 2_alove_attempt_2026-01-05-09-00-00_a.script", WRONG),
+        ("55-4711 - Ada Love - Jan 5, 2026 900 AM - a.script", WRONG),
+        ("Ada Love (1).script.txt", WRONG),
+        ("lab_2_Love_Ada.ZIP", &zip(&[("again.zip", &packed)])),
+        ("001017.zip", &packed),
+    ] {
+        let (marks, said) = marks(&exercise, &[(name, content)]);
+        assert!(marks == ["0", "0"] && said.contains("Ada Love  0 of 2 levels\n  level 1"), "{name}: {said}");
+    }
+}
+
+#[test]
+fn work_that_cannot_be_read_for_sure_gets_no_mark() {
+    let [exercise, ..] = class("unsure");
+    let whole = zip(&[("a.script", RIGHT)]);
+    let directory = whole.windows(4).position(|it| it == b"PK\x01\x02").unwrap();
+    let changed = |at: usize| {
+        let mut bytes = whole.clone();
+        bytes[directory + at] ^= 0x40;
+        bytes
+    };
+    for (content, words) in [
+        (whole[..whole.len() / 2].to_vec(), "damaged"),
+        (changed(16), "damaged"),     // the checksum
+        (changed(27), "over 256 MB"), // the size
+        (zip(&[("../Bo Li.script", RIGHT)]), "leads out"),
+        (zip(&[("a.script", WRONG), ("a (1).script", RIGHT)]), "different versions"),
+        (zip(&[("main.script", WRONG), ("final.script", RIGHT)]), "final.script instead of"),
+        (zip(&[("a.script", WRONG), ("b.7z", b"7z")]), "unpack it"),
+        (zip(&[("a.script", b"")]), "is empty"),
+        (zip(&[("a.script", b"{\\rtf1 disk}")]), "rich text"),
+        (zip(&[("a.script", "disk word = “a”".as_bytes())]), "typographic quotes"),
+        (zip(&[("a.docx", &whole)]), "a document"),
+    ] {
+        let (marks, said) = marks(&exercise, &[("Ada Love.zip", &content)]);
+        assert!(marks == ["", "0"] && said.contains(words), "{words}: {said}");
+    }
+    for name in ["redteam_1017_900_a.script", "alove_bli.script"] {
+        let (marks, said) = marks(&exercise, &[(name, WRONG)]);
+        assert!(marks == ["0", ""] && said.contains("a group's"), "{said}");
+    }
+}
+
+#[test]
+fn a_zip_file_holds_one_solution_or_a_class() {
+    let [exercise, ..] = class("zipped");
+    let passed = |files: &[(&str, &[u8])]| -> Vec<_> {
+        let grades = rows(&out(&run(&["grade", &exercise, &file("zipped.zip", &zip(files)), "--json"])));
+        grades.iter().map(|grade| grade["passed"].clone()).collect()
+    };
+    assert_eq!(passed(&[("x/a.script.txt", RIGHT), ("x/a (1).script", RIGHT), ("x/notes.txt", b"Hello")]), [2]);
+    assert_eq!(passed(&[("x/ada/main.script", RIGHT), ("x/bo/a.script", WRONG)]), [2, 0]);
+}
