@@ -5,7 +5,7 @@ use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-/// Fails if [`write`] would, so that no long work is lost. It leaves no file.
+/// Fails if writing would, so that no long work is lost. It leaves no file.
 pub fn check(path: &Path) -> Result<(), CommandError> {
     if is_stream(path) {
         return Ok(());

@@ -132,8 +132,8 @@ impl Design {
             requests: all(program.requests.len()),
             shown: program.shown.clone(),
         };
-        let design = Design { program, kinds: vec![kind], answers_within: Some(PATIENCE), ..Design::default() };
-        Design { measured: crate::measured::names(&design), ..design }
+        let measured = crate::measured::names(&program, &[]);
+        Design { program, measured, kinds: vec![kind], answers_within: Some(PATIENCE), ..Design::default() }
     }
 
     /// Whether answers are still promised when so many different nodes have crashed. A protocol that recovers from its

@@ -1,18 +1,16 @@
 //! Finds the shown variables that are measures. Scripts declare no types, so the values that they assign decide.
 
-use crate::design::Design;
 use crate::intrinsic::Intrinsic;
-use crate::program::{Built, Deed, Expr, Known, Operator, Program, Step, Term, Variable};
+use crate::program::{Built, Deed, Expr, Handler, Known, Operator, Program, Step, Term, Variable};
 use crate::value::Value;
 
 /// Variables may be defined by each other, so only so many of them are followed.
 const DEPTH: u8 = 4;
 
-/// The names of the shown variables that hold a number, a list or a map.
-pub(crate) fn names(design: &Design) -> Vec<&'static str> {
-    let program = &*design.program;
+/// The names of the shown variables that hold a number, a list or a map. `starts` are the `on start` of the kinds of nodes.
+pub(crate) fn names(program: &Program, starts: &[&Handler]) -> Vec<&'static str> {
     let mut handlers: Vec<_> = program.start.iter().chain(&program.functions).collect();
-    handlers.extend(design.kinds.iter().flat_map(|kind| &kind.start));
+    handlers.extend(starts);
     handlers.extend(program.messages.iter().chain(&program.requests).map(|message| &message.handler));
     handlers.extend(program.timers.iter().map(|(_, handler)| handler));
     let mut names = Vec::new();

@@ -1,7 +1,7 @@
 //! Unpacks a zip file in memory, within limits.
 
 use super::encoding::Encoding;
-use super::folder::{Data, File, is_ignored};
+use super::file::{Data, File, is_ignored};
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use netsplit_text::words::quoted;
 use rawzip::{CompressionMethod, ZipArchive};

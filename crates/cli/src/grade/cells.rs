@@ -1,8 +1,9 @@
 //! The texts that we put into a spreadsheet. They quote what students wrote, and share cells with what teachers wrote.
 
-use super::roster::SEPARATORS;
 use std::ops::Range;
 
+/// What may stand between cells.
+pub const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
 /// These stand around our part of a cell, so that the next grading finds it.
 const BEGIN: &str = "[Netsplit]";
 const END: &str = "[/Netsplit]";

@@ -1,12 +1,14 @@
 //! Turns the command's arguments into submissions: tables, folders, files and links.
 
 use super::encoding::Encoding;
-use super::folder::{self, Data, Entry, File};
+use super::file::{Data, File};
+use super::folder::{self, Entry};
 use super::form::{self, Form};
 use super::project::Project;
 use super::reader::Reader;
 use super::roster::{self, Columns, Roster, Row};
-use super::solutions::{self, Content, Doubt, PACKED, Submission};
+use super::schedule::Doubt;
+use super::solutions::{self, Content, PACKED, Submission};
 use super::table::{Table, Work};
 use super::{absent, archive, links, main_file, names, owner, same};
 use crate::args::GradeArgs;

@@ -1,50 +1,12 @@
 //! Lists a class's folder or zip file: a folder, a file or some files for each student.
 
-use super::{archive, form, names};
+use super::file::{File, is_ignored};
+use super::{archive, names};
 use crate::io_error::describe;
 use netsplit_scenario::program::internal::javascript::LIBRARY;
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
-use std::rc::Rc;
+use std::path::Path;
 use walkdir::WalkDir;
-
-/// Systems and tools leave these behind.
-const IGNORED: [&str; 6] = ["__MACOSX", "__pycache__", "node_modules", "venv", "Thumbs.db", "desktop.ini"];
-
-/// A file that was handed in.
-#[derive(Clone)]
-pub struct File {
-    /// Its path among the student's files, with slashes.
-    pub name: String,
-    /// Where the teacher finds it.
-    pub source: String,
-    pub data: Data,
-}
-
-#[derive(Clone)]
-pub enum Data {
-    Disk(PathBuf),
-    Memory(Rc<[u8]>),
-}
-
-impl File {
-    pub fn at(path: &Path) -> File {
-        let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        File { name, source: path.display().to_string(), data: Data::Disk(path.to_owned()) }
-    }
-
-    pub fn bytes(&self) -> Result<Vec<u8>, String> {
-        match &self.data {
-            Data::Disk(path) => form::bytes(path),
-            Data::Memory(bytes) => Ok(bytes.to_vec()),
-        }
-    }
-
-    /// Empty if it cannot be read.
-    pub fn text(&self) -> String {
-        netsplit_text::text(self.bytes().unwrap_or_default())
-    }
-}
 
 /// What one student has handed in at one time.
 #[derive(Clone)]
@@ -92,10 +54,6 @@ impl Entry {
         };
         Ok(joined(files.into_iter().map(entry).collect()))
     }
-}
-
-pub fn is_ignored(name: &str) -> bool {
-    name.starts_with(['.', '~']) || name.ends_with('~') || IGNORED.contains(&name)
 }
 
 /// The entries of a folder or a zip file, by name.

@@ -1,7 +1,7 @@
 //! Tells what kind of file was handed in.
 
+use super::cells::SEPARATORS;
 use super::links::has_link;
-use super::roster::SEPARATORS;
 use crate::io_error::describe;
 use netsplit_scenario::program::internal::javascript::{is_javascript, typescript_advice};
 use netsplit_scenario::{file, program};

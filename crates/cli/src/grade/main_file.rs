@@ -1,9 +1,9 @@
 //! Chooses the file to grade among all that a student has handed in.
 
-use super::folder::File;
+use super::file::File;
 use super::form::{self, Form};
 use super::links::has_link;
-use super::solutions::Doubt;
+use super::schedule::Doubt;
 use super::{names, project};
 use netsplit_scenario::program::internal::javascript::LIBRARY;
 use netsplit_text::words::listed;

@@ -5,6 +5,7 @@ mod archive;
 mod cells;
 mod class;
 mod encoding;
+mod file;
 mod folder;
 mod form;
 mod links;

@@ -2,7 +2,7 @@
 
 /// The endings that an editor may put another one after.
 const CODE_ENDINGS: [&str; 12] =
-    ["js", "mjs", "cjs", "ts", "json", "script", "toml", "netsplit", "py", "java", "rb", "sh"];
+    [".js", ".mjs", ".cjs", ".ts", ".json", ".script", ".toml", ".netsplit", ".py", ".java", ".rb", ".sh"];
 
 /// The name of a file or folder as a platform exports it.
 #[derive(PartialEq, Eq, Debug)]
@@ -82,7 +82,8 @@ pub fn stem(path: &str) -> &str {
 }
 
 pub fn has_code_ending(name: &str) -> bool {
-    name.rsplit_once('.').is_some_and(|(_, ending)| CODE_ENDINGS.contains(&&*ending.to_lowercase()))
+    let name = name.to_lowercase();
+    CODE_ENDINGS.iter().any(|ending| name.ends_with(ending))
 }
 
 /// A name without the `.txt` of Notepad, or an ending that was typed where Windows had hidden it.

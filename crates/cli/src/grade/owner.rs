@@ -71,9 +71,9 @@ fn matching(rows: &[Row], fits: impl Fn(&Row) -> bool) -> Vec<usize> {
     (0..rows.len()).filter(|row| fits(&rows[*row])).collect()
 }
 
-/// Moodle writes "Participant 17", and spreadsheets drop leading zeros.
+/// Moodle writes "Participant 17", and spreadsheets drop leading zeros or add ".0".
 fn number(row: &Row) -> &str {
-    row.id.trim_start_matches(|c: char| !matches!(c, '1'..='9'))
+    row.id.trim_end_matches(".0").trim_start_matches(|c: char| !matches!(c, '1'..='9'))
 }
 
 /// The words of a name, in small letters. In the names of files, macOS separates accents from their letters.

@@ -1,8 +1,8 @@
 //! Grades a program in any language as real processes. They run one test at a time, so that none slows another.
 
-use super::folder::{Entry, File};
+use super::file::{File, code_digest};
+use super::folder::Entry;
 use super::project::Project;
-use super::same;
 use super::schedule::Grade;
 use super::staged::Staged;
 use crate::input::InputError;
@@ -59,7 +59,7 @@ impl Process {
         let text = main.map(File::text).unwrap_or_default();
         let interpreter = text.strip_prefix("#!").and_then(|rest| rest.lines().next());
         Ok(Process {
-            digests: project.files.iter().flat_map(File::bytes).map(|bytes| same::of_code(&bytes)).collect(),
+            digests: project.files.iter().flat_map(File::bytes).map(|bytes| code_digest(&bytes)).collect(),
             words: words(command.or(interpreter).unwrap_or_default(), &path),
             is_students: command.is_none_or(|command| command.trim_start().starts_with("{}")),
             _staged: staged,

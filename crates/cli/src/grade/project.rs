@@ -1,6 +1,7 @@
 //! A student's files as they were before the upload: unpacked, and under their own names.
 
-use super::folder::{Entry, File};
+use super::file::File;
+use super::folder::Entry;
 use super::{archive, names};
 use std::collections::BTreeSet;
 

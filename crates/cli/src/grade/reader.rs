@@ -1,11 +1,13 @@
 //! Reads the solution in a student's files, and notes why it may fail without the student's fault.
 
-use super::folder::{Data, Entry, File};
+use super::file::{Data, File};
+use super::folder::Entry;
 use super::form::{self, Form};
 use super::processes::Process;
 use super::project::Project;
-use super::solutions::{self, Content, Doubt, PACKED, Submission, refusal, script};
-use super::{main_file, names};
+use super::schedule::Doubt;
+use super::solutions::{self, Content, PACKED, Submission, refusal, script};
+use super::{archive, main_file, names};
 use crate::{javascript, programs, remark};
 use netsplit_explore::internal::{Answer, Assignment};
 use netsplit_scenario::file;
@@ -47,7 +49,7 @@ impl Reader<'_> {
 
     /// Also gives the submission its source and its doubts.
     fn content(&self, entry: &Entry, project: &Project, submission: &mut Submission) -> Result<Content, String> {
-        let is_whole = entry.is_folder || entry.files.iter().any(|file| super::archive::is_zip(&file.name));
+        let is_whole = entry.is_folder || entry.files.iter().any(|file| archive::is_zip(&file.name));
         if self.command.is_some() && is_whole && !project.files.is_empty() {
             return Process::new(entry, project, None, self.command).map(Content::Process);
         }

@@ -1,14 +1,12 @@
 //! Reads a table of names and links, as forms and spreadsheets export it. It finds the separator, the headings and the
 //! columns by what the cells hold, and says what it has found.
 
-use super::cells::without_feedback;
+use super::cells::{SEPARATORS, without_feedback};
 use super::links::has_link;
 use netsplit_text::words::{listed, quoted};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// What may stand between cells.
-pub const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
 /// Words in the heading of a column with names, with addresses for mail, and with links.
 const NAMES: &[&str] = &[
     "name",
@@ -474,7 +472,8 @@ fn records(text: &str, separator: char) -> Vec<Record> {
             (reader, start) = (builder.from_reader(&text.as_bytes()[end..]), end);
         }
         let cells: Vec<String> = written.iter().map(|cell| bare(&without_feedback(cell))).collect();
-        if cells.iter().any(|cell| !cell.is_empty()) {
+        // A line of dashes counts as empty.
+        if cells.iter().any(|cell| cell.contains(char::is_alphanumeric)) {
             let links = (0..cells.len()).filter(|column| has_link(&cells[*column])).collect();
             records.push(Record { line: line + begin - at, span: begin..end, written, cells, links });
         }

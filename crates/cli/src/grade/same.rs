@@ -1,5 +1,6 @@
 //! Finds the solutions that differ only in white space and in the names of their files.
 
+use super::file::code_digest;
 use super::solutions::{Content, Submission};
 use netsplit_explore::internal::{Answer, Assignment};
 use netsplit_scenario::program::internal::javascript::{LIBRARY, files};
@@ -7,19 +8,14 @@ use netsplit_scenario::program::{self, Digest};
 use netsplit_text::words::listed;
 use std::collections::BTreeMap;
 
-/// The digest of a file without its white space.
-pub fn of_code(code: &[u8]) -> Digest {
-    Digest::of(&code.iter().copied().filter(|byte| !byte.is_ascii_whitespace()).collect::<Vec<_>>())
-}
-
 /// The sorted digests of a solution's files.
 pub fn digests(content: &Content) -> Option<Vec<Digest>> {
     let mut digests: Vec<_> = match content {
-        Content::Answer(Answer::Script(text)) => vec![of_code(text.as_bytes())],
+        Content::Answer(Answer::Script(text)) => vec![code_digest(text.as_bytes())],
         Content::Answer(Answer::Program { digest, .. }) => match files(&program::program_bytes(*digest)?) {
             Some((main, imports)) => {
                 let own = imports.iter().filter(|(name, _)| *name != LIBRARY.0).map(|(_, text)| text);
-                own.chain([&main]).map(|text| of_code(text.as_bytes())).collect()
+                own.chain([&main]).map(|text| code_digest(text.as_bytes())).collect()
             }
             None => vec![*digest],
         },
@@ -49,7 +45,7 @@ pub fn mark(all: &mut [Submission], assignment: &Assignment) -> Vec<String> {
         for (nth, place) in places.iter().enumerate() {
             all[*place].same_as = Some(all[places[usize::from(nth == 0)]].name.clone());
         }
-        let which = if digests == [of_code(first_version.as_bytes())] { " (the first version)" } else { "" };
+        let which = if digests == [code_digest(first_version.as_bytes())] { " (the first version)" } else { "" };
         sentences.push(format!("the same solution{which}: {}", listed(places.iter().map(|it| all[*it].name.as_str()))));
     }
     sentences

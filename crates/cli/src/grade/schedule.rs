@@ -1,6 +1,5 @@
 //! Shares the batches of all solutions between threads.
 
-use super::solutions::Doubt;
 use netsplit_explore::grade::{FailingRun, Failure, Finding, Grading};
 use netsplit_explore::internal::{Answer, Assignment, Candidate};
 use netsplit_text::Bilingual;
@@ -26,6 +25,14 @@ pub struct Grade {
     pub folder: Option<PathBuf>,
     /// Why it gets no mark.
     pub ungraded: Option<String>,
+}
+
+/// Why a failure may not be the student's fault. Such a failure gets no mark.
+pub enum Doubt {
+    /// The program may not even start.
+    FirstLevel(String),
+    /// The student may have meant another solution.
+    AnyLevel(String),
 }
 
 impl Grade {

@@ -2,6 +2,7 @@
 
 use super::links;
 use super::processes::Process;
+use super::schedule::Doubt;
 use crate::programs::{self, ProgramError};
 use crate::remark;
 use netsplit_explore::internal::Answer;
@@ -23,14 +24,6 @@ pub struct Submission {
     /// The first other name with the same solution.
     pub same_as: Option<String>,
     pub doubts: Vec<Doubt>,
-}
-
-/// Why a failure may not be the student's fault. Such a failure gets no mark.
-pub enum Doubt {
-    /// The program may not even start.
-    FirstLevel(String),
-    /// The student may have meant another solution.
-    AnyLevel(String),
 }
 
 impl Submission {

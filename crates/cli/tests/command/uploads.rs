@@ -27,7 +27,7 @@ fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
 fn marks(exercise: &str, files: &[(&str, &[u8])]) -> (Vec<String>, String) {
     let path = format!("{exercise}.zip");
     std::fs::write(&path, zip(files)).unwrap();
-    let table = b"Name,Student ID,Username,Lab\nAda Love,1017,alove,\nBo Li,1018,bli,\n";
+    let table = b"Name,Student ID,Username,Lab\nAda Love,1017.0,alove,\nBo Li,1018.0,bli,\n";
     let (written, said) = graded(exercise, table, &[&path, "--grade-column=Lab"]);
     let written = String::from_utf8(written).unwrap();
     (written.lines().skip(1).map(|row| row.rsplit(',').next().unwrap().to_owned()).collect(), said)

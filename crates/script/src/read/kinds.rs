@@ -138,7 +138,8 @@ impl Reader<'_> {
         if !design.declares_kinds {
             design.kinds = Design::plain(design.program.clone()).kinds;
         }
-        design.measured = crate::measured::names(&design);
+        let starts: Vec<_> = design.kinds.iter().flat_map(|kind| &kind.start).collect();
+        design.measured = crate::measured::names(&design.program, &starts);
         design
     }
 }
