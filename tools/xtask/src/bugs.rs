@@ -27,8 +27,8 @@ consistency model has no such seed, even if `netsplit sweep` finds it.
 The last two columns are about one [hunt](searching.md) that knows nothing of the bug, but has the settings that it needs.
 **Hunts were tuned on these bugs**, so the columns say little about a bug of yours;
 [a benchmark](performance.md#searches) tries bugs that hunts were not tuned on. A turn is one run, or some random
-orders of events. *Its work* is in thousands of plain events, and a thousand take a few milliseconds. The hunt is given up
-at 40,000, and its find counts only if the same run is fine without the bug. A dash means that nothing was found, because the
+orders of events. *Its work* counts thousands of events; a thousand take a few milliseconds. A hunt stops
+after 40 million events. Its find counts only if the same run is fine without the bug. A dash means that nothing was found, because the
 bug takes a rare schedule or other settings. The gallery has a scenario that shows it, usually with the bug's name.
 
 *First* is the first seed that finds the bug. This prints a link to its run:
