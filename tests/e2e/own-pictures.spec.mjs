@@ -107,7 +107,7 @@ test("the gallery leads to a protocol's intro, which plays and rests on its last
   await stands(page, { scenario: "lock/intro", playing: "true" });
   await faster(page);
   await stands(page, { playing: "false", time: "470000000" });
-  await becomes(() => twin(page), (lines) => lines.some((line) => line.includes("refuses: 1 < 2")));
+  await becomes(() => twin(page), (lines) => lines.some((line) => line.includes("refuses token 1")));
   await page.keyboard.press("Home");
   await stands(page, { time: "0" });
   await page.keyboard.press("Space");

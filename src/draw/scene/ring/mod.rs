@@ -189,11 +189,11 @@ impl Layout<'_> {
         apart.x.abs() <= slack.x && apart.y.abs() <= slack.y && !self.taken.iter().any(|other| other.overlaps(rect))
     }
 
-    /// Writes beside a curve, on the side of the ring's middle. False if no place is free.
+    /// Writes beside a curve, away from the ring's middle. False if no place is free.
     fn add_remark(&mut self, text: &str, [start, control, end]: [Point; 3], ink: Colour) -> bool {
         let across = end.minus(start).unit().right();
         let clear = across.x.abs() * Font::SmallStrong.width(text) / 2.0 + 14.0;
-        let shift = across.times(clear.copysign(self.room.middle.minus(start).dot(across)));
+        let shift = across.times(clear.copysign(start.minus(self.room.middle).dot(across)));
         let places = [0.5, 0.35, 0.65].map(|share| start.along_curve(control, end, share).plus(shift));
         let label = |at| Shape::text(text.to_owned(), at, Align::Middle, Font::SmallStrong, ink);
         let is_free = |label: &Shape| label.label_rect().is_some_and(|rect| self.is_free(rect.grown(2.0)));
