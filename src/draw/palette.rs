@@ -111,7 +111,7 @@ inks! {
     /// One of many.
     plain = "--role-plain", "#5d6b7e";
     /// Striving to lead.
-    striving = "--role-striving", "#a36300";
+    striving = "--role-striving", "#0067a8";
     /// Leading.
     leading = "--role-leading", "#171b22";
     /// Outside the group.

@@ -41,8 +41,8 @@ test("logs open by themselves, a node that is down keeps its log, and the cards 
   const first = await becomes(() => page.locator("#cluster").evaluate((canvas) => {
     const { left, top, bottom } = canvas.getBoundingClientRect();
     for (let y = top; y < bottom; y += 4) {
-      canvas.dispatchEvent(new PointerEvent("pointermove", { clientX: left + 60, clientY: y, bubbles: true }));
-      if (canvas.classList.contains("pointing")) return [left + 60, y + 10];
+      canvas.dispatchEvent(new PointerEvent("pointermove", { clientX: left + 88, clientY: y, bubbles: true }));
+      if (canvas.classList.contains("pointing")) return [left + 88, y + 10];
     }
     return null;
   }), Boolean);

@@ -76,16 +76,17 @@ impl Scene {
 
     /// Seats clients in a column beside the rows, each above its request and the answer.
     pub(super) fn seat_clients(&mut self, clients: &[NodeId], rows: &[NodeId], column: Rect, setting: &Setting) {
-        let whole = Rect { size: column.size.max(point(0.0, CLIENT.y * clients.len() as f64)), ..column };
-        let evenly = || clients.iter().copied().zip(strips(whole, clients.len())).collect();
+        let evenly = || clients.iter().copied().zip(strips(column, clients.len())).collect();
         for (client, place) in on_own_sides(clients, rows, column, setting).unwrap_or_else(evenly) {
             let line = HEIGHT + 2.0;
             let lines = (((place.size.y - SEAT + 4.0) / line) as usize).min(2);
             let size = setting.seat_size(client).min(place.size.minus(point(0.0, line * lines as f64 + 6.0)));
             let rect = Rect { middle: place.middle.minus(point(0.0, line * lines as f64 / 2.0)), size };
             self.seat(client, rect);
+            // A break may go round it.
+            let gap = ((place.size.y - size.y - line * lines as f64) / 2.0 - 3.0).clamp(0.0, 7.0);
             for (nth, phrase) in setting.request_lines(client, column.size.x).into_iter().take(lines).enumerate() {
-                let at = rect.at(0.5, 1.0).plus(point(0.0, line * (nth as f64 + 0.6)));
+                let at = rect.at(0.5, 1.0).plus(point(0.0, gap + line * (nth as f64 + 0.6)));
                 self.shapes.push(Shape::phrase(phrase, at, Align::Middle));
             }
             for row in rows {

@@ -54,7 +54,7 @@ impl Scene {
         rows.shared_sort_by_key(|row| setting.partition.side(row.node).filter(|_| !is_built_in));
         let servers: Vec<NodeId> = rows.iter().map(|row| row.node).collect();
         let mut clients = setting.shown(|node| logs.rows.iter().all(|row| row.node != node));
-        if !is_built_in || room.size.x < WIDE.0 || CLIENT.y * clients.len() as f64 > room.size.y - 2.0 * HEAD {
+        if !is_built_in || room.size.x < WIDE.0 || 0.65 * CLIENT.y * clients.len() as f64 > room.size.y - 2.0 * HEAD {
             room = scene.seat_around(&std::mem::take(&mut clients), &servers, room, setting);
         }
         let mut table = Table::new(view, &rows, !clients.is_empty(), room, setting, scene);

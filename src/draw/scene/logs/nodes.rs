@@ -20,9 +20,8 @@ impl Table<'_> {
         let y = self.y(nth);
         if !self.is_ring {
             let (half, left) = ((self.cell.y * 0.4).min(LINE), self.nodes + self.scene.gutter + 7.0);
-            return self
-                .scene
-                .seat(row.node, Rect::between(point(left, y - half), point(self.role - 1.5 * GAP, y + half)));
+            let rect = Rect::between(point(left, y - half), point(self.role - 1.5 * GAP, y + half));
+            return self.scene.seat_server(row.node, rect, row.prominence == Prominence::Leading, self.setting);
         }
         let width = self.role - self.nodes - GAP;
         let size = (self.band_height() - 3.0 * TIMER).min(width / 3.0).max(26.0);

@@ -120,8 +120,10 @@ impl Layout<'_> {
             let bend = self.bend(from, to);
             self.scene.bends.insert((from, to), bend);
             let along = |share: f64| start.along_curve(control, end, share);
-            let inward = |by: f64| along(0.5).plus(self.room.middle.minus(along(0.5)).unit().times(by));
-            let places = [along(0.5), along(0.35), along(0.65), inward(12.0), inward(24.0)];
+            let beside = |by: f64| along(0.5).plus(end.minus(start).unit().right().times(by));
+            let places = [beside(16.0), beside(28.0), beside(44.0), beside(-16.0), beside(-28.0)];
+            let is_free =
+                |rect: &Rect| self.is_free(*rect) && !start.boxes_along(control, end).any(|it| it.overlaps(*rect));
             let is_shortcut = self.ring.arrows.iter().any(|it| it.0 == from && it.1 != to && it.2 == RingArrow::Next);
             let shortcut = is_shortcut.then(|| told!("hop {number}: shortcut", "第 {number} 跳：捷径"));
             let texts = shortcut
@@ -131,7 +133,7 @@ impl Layout<'_> {
             let fitting = texts.filter(|text| Font::SmallStrong.width(text) + 40.0 < start.distance(end));
             let placed = fitting.chain([number.to_string()]).find_map(|text| {
                 let size = point(BADGE.max(Font::SmallStrong.width(&text) + 10.0), BADGE);
-                Some((places.map(|middle| Rect { middle, size }).into_iter().find(|it| self.is_free(*it))?, text))
+                Some((places.map(|middle| Rect { middle, size }).into_iter().find(is_free)?, text))
             });
             let Some((rect, text)) = placed else {
                 continue;
@@ -157,19 +159,19 @@ impl Layout<'_> {
         Some([edge(a), control, edge(b)])
     }
 
-    /// How far to the right of its way the control point of a curve lies. A short curve bows inward, to stand clear of the
+    /// How far to the right of its way the control point of a curve lies. A short curve bows beside, to stand clear of the
     /// circle. Where there is a section, a long one goes round it.
     fn bend(&self, from: NodeId, to: NodeId) -> f64 {
         let Some((a, b)) = self.scene.rect(from).zip(self.scene.rect(to)) else { return 0.0 };
         let right = b.middle.minus(a.middle).unit().right();
         let to_middle = self.room.middle.minus(a.middle).dot(right);
         let side = if to_middle < -0.5 { -1.0 } else { 1.0 };
-        let inward = match self.ring.section {
+        let beside = match self.ring.section {
             // The two directions differ, so that both can be seen.
             Some(_) => 2.0 * (to_middle.abs() - (0.68 + 0.06 * side) * self.radius).min(40.0),
             None => (0.3 * self.radius).max(60.0).min(0.25 * self.radius + 0.5 * to_middle.abs()),
         };
-        side * inward
+        side * beside
     }
 
     /// In the lower left corner, as far as there is room outside the circle.

@@ -1,7 +1,6 @@
 //! Paints the background: the grid, the axis, the lanes with their names, and the cursor.
 
 use super::Painter;
-use crate::draw::Standing;
 use crate::draw::axis::Axis;
 use crate::draw::geometry::{Point, point};
 use crate::draw::palette::Ink;
@@ -10,8 +9,10 @@ use crate::draw::spacetime::cone::Side;
 use crate::draw::spacetime::history::Stretch;
 use crate::draw::spacetime::rows::COLUMN;
 use crate::draw::surface::Align;
+use crate::draw::{Standing, marks, signs};
 use netsplit_scenario::Selection;
 use netsplit_sim::{Condition, NodeId, Span, Time};
+use netsplit_study::picture::internal::{Symbol, symbols};
 
 /// Words fill no more of the column that they head than this leaves, in pixels.
 const BESIDE: f64 = 26.0;
@@ -316,23 +317,31 @@ impl Painter<'_> {
             _ => alone.map_or(&self.palette.text, |node| self.node_ink(node.index())),
         };
         if !self.field.has_steps {
-            self.sign(standing, sign);
+            self.sign(alone, standing, sign);
         }
         let at = self.ruler().screen(sign);
         self.surface.upright(|| self.surface.text(&name, at.x + 11.0, at.y, font, ink, Align::Start));
     }
 
     /// How a node stands; or several discs for a group.
-    fn sign(&self, standing: Option<Standing>, at: Point) {
+    fn sign(&self, node: Option<NodeId>, standing: Option<Standing>, at: Point) {
         let ink = self.palette.standing(standing.unwrap_or_default());
         match standing {
             None => {
                 self.surface.context().begin_path();
                 [-2.5, 2.5].into_iter().for_each(|aside| self.surface.add_disc(at.x + aside, at.y, 3.0));
             }
-            Some(Standing::Outside) => {
-                self.surface.context().begin_path();
-                self.surface.context().rect(at.x - 3.5, at.y - 3.5, 7.0, 7.0);
+            Some(Standing::Outside)
+                if node.is_some_and(|it| symbols(self.glance.session)[it.index()] == Symbol::Person) =>
+            {
+                return self.surface.upright(|| {
+                    self.surface.context().begin_path();
+                    signs::person(self.surface, self.ruler().screen(at), 5.0);
+                    self.surface.fill(ink);
+                });
+            }
+            Some(Standing::Down) if node.and_then(|it| self.glance.now.node(it)?.latest).is_some() => {
+                return marks::down(self.surface, self.palette, at, 5.5);
             }
             Some(standing) => self.surface.disc(at.x, at.y, if standing == Standing::Leading { 5.0 } else { 4.0 }),
         }
