@@ -99,7 +99,7 @@ test("a wrong output and an error that the page does not show fail an example", 
 
 test("… hides no error, whatever the exit code is", async () => {
   const command = "echo 'title = 1' > a.toml; netsplit grade script/counter a.toml";
-  await assert.rejects(run(temporary, { command, shown: "a.toml  0 of …\npassed every level: 0 of 1" }), /hides an error/);
+  await assert.rejects(run(temporary, { command, shown: "a.toml  not graded\n…\npassed every level: 0 of 1" }), /hides an error/);
   await assert.rejects(run(temporary, { command: "netsplit run no/such; echo done", shown: "…\ndone" }), /hides an error/);
   await run(temporary, { command: "netsplit run no/such", shown: "netsplit: no such …" });
 });

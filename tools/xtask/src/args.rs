@@ -286,7 +286,7 @@ mod tests {
         ];
         let calls =
             workflows.iter().flat_map(|text| text.lines()).filter_map(|line| line.split_once("run: cargo xtask "));
-        assert_eq!(calls.map(|(_, call)| parsed(call)).collect::<Result<Vec<_>, _>>().map(|all| all.len()), Ok(4));
+        assert_eq!(calls.map(|(_, call)| parsed(call)).collect::<Result<Vec<_>, _>>().map(|all| all.len()), Ok(5));
         assert!(parsed("release attach v1").unwrap_err().contains("attach TAG FOLDER"));
     }
 
