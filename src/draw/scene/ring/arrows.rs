@@ -159,19 +159,19 @@ impl Layout<'_> {
         Some([edge(a), control, edge(b)])
     }
 
-    /// How far to the right of its way the control point of a curve lies. A short curve bows beside, to stand clear of the
+    /// How far to the right of its way the control point of a curve lies. A short curve bows inward, to stand clear of the
     /// circle. Where there is a section, a long one goes round it.
     fn bend(&self, from: NodeId, to: NodeId) -> f64 {
         let Some((a, b)) = self.scene.rect(from).zip(self.scene.rect(to)) else { return 0.0 };
         let right = b.middle.minus(a.middle).unit().right();
         let to_middle = self.room.middle.minus(a.middle).dot(right);
         let side = if to_middle < -0.5 { -1.0 } else { 1.0 };
-        let beside = match self.ring.section {
+        let inward = match self.ring.section {
             // The two directions differ, so that both can be seen.
             Some(_) => 2.0 * (to_middle.abs() - (0.68 + 0.06 * side) * self.radius).min(40.0),
             None => (0.3 * self.radius).max(60.0).min(0.25 * self.radius + 0.5 * to_middle.abs()),
         };
-        side * beside
+        side * inward
     }
 
     /// In the lower left corner, as far as there is room outside the circle.
