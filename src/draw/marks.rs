@@ -1,6 +1,7 @@
 //! The marks that mean the same in every drawing: a value, a lost message, a node that is down, and a partition.
 
 use super::geometry::{Point, Rect, point};
+use super::palette::Ink;
 use super::{Palette, Surface, signs};
 use std::f64::consts::TAU;
 
@@ -10,7 +11,7 @@ const TOOTH: Point = point(6.0, 2.25);
 /// The box of a value: solid if it is committed, and dashed until then.
 pub(super) fn value(surface: &Surface, palette: &Palette, rect: Rect, tone: usize, is_settled: bool) {
     surface.round_rect(rect.grown(-0.5), (rect.size.y / 4.0).min(7.0));
-    surface.fill(&if is_settled { palette.fills[tone].clone() } else { palette.pale(tone) });
+    surface.fill(&if is_settled { Ink::fill(tone) } else { palette.pale(tone) });
     surface.dashes(if is_settled { &[] } else { &[4.0, 3.0] });
     surface.stroke(&palette.tones[tone], if is_settled { 0.75 } else { 1.25 });
     surface.dashes(&[]);
@@ -22,7 +23,7 @@ pub(super) fn lost(surface: &Surface, palette: &Palette, places: impl IntoIterat
     for at in places {
         signs::cross(surface, at, size);
     }
-    surface.stroke(&palette.danger, 0.45 * size);
+    surface.stroke(&palette.lost, 0.45 * size);
 }
 
 /// A cross on a red disc: this node is down.

@@ -20,6 +20,17 @@ impl Ink {
     fn new(rgb: [u8; 3]) -> Ink {
         Ink { css: format!("#{:02x}{:02x}{:02x}", rgb[0], rgb[1], rgb[2]), rgb }
     }
+    /// The fill of a settled value, in both themes. A released `Palette` gets no more fields, so a test ties these to the tokens.
+    pub(crate) fn fill(tone: usize) -> Ink {
+        const FILLS: [u32; 8] =
+            [0xd0_d6_df, 0xff_ce_53, 0x84_c7_ff, 0x47_b9_7c, 0xf2_99_bb, 0xa4_88_f0, 0xa5_ef_f6, 0xff_8f_87];
+        let [_, rgb @ ..] = FILLS[tone % FILLS.len()].to_be_bytes();
+        Ink::new(rgb)
+    }
+    /// Text on such a fill.
+    pub(crate) fn on_fill() -> Ink {
+        Ink::new([0x0e, 0x12, 0x16])
+    }
     /// As CSS writes it.
     pub fn css(&self) -> &str {
         &self.css
@@ -55,8 +66,8 @@ macro_rules! inks {
             $($(#[$doc])* pub $field: Ink,)*
             /// The lines of values, by [`tone`](super::phrase::tone).
             pub tones: [Ink; 8],
-            /// The fills of settled values.
-            pub fills: [Ink; 8],
+            /// Grounds of the sides of a partition.
+            pub sides: [Ink; 4],
             /// Type.
             pub fonts: Fonts,
         }
@@ -71,7 +82,7 @@ macro_rules! inks {
                 Palette {
                     $($field: ink($token, $fallback),)*
                     tones: std::array::from_fn(|n| ink(&format!("--tone-{n}"), "#67717f")),
-                    fills: std::array::from_fn(|n| ink(&format!("--fill-{n}"), "#dde1e8")),
+                    sides: std::array::from_fn(|n| ink(&format!("--side-{n}"), "#0072b2")),
                     fonts: Fonts::from_tokens(&value),
                 }
             }
@@ -118,8 +129,8 @@ inks! {
     outside = "--role-outside", "#5d6b7e";
     /// Down.
     down = "--role-down", "#79828f";
-    /// Text on the fill of a value.
-    on_fill = "--on-fill", "#0e1216";
+    /// Text on a role's colour.
+    on_role = "--on-role", "#ffffff";
     /// A message that asks.
     request = "--msg-request", "#0072b2";
     /// A message that answers.
@@ -132,6 +143,8 @@ inks! {
     past = "--cone-past", "#6a4fb0";
     /// What came of an event.
     future = "--cone-future", "#b05a00";
+    /// A message that was lost.
+    lost = "--danger", "#c41c2a";
 }
 
 /// Fonts as canvases take them.
@@ -143,13 +156,26 @@ pub struct Fonts {
     pub small_strong: String,
     /// Names.
     pub name: String,
+    /// Figures of equal width.
+    pub figures: String,
+    /// The same, standing out.
+    pub figures_strong: String,
 }
 
 impl Fonts {
     fn from_tokens(value: &impl Fn(&str) -> Option<String>) -> Fonts {
-        let read = value("--font-ui").unwrap_or_else(|| "system-ui, sans-serif".to_owned());
-        let ui = read.split_whitespace().collect::<Vec<_>>().join(" ");
-        Fonts { small: format!("12px {ui}"), small_strong: format!("600 12px {ui}"), name: format!("600 13px {ui}") }
+        let family = |token: &str, fallback: &str| {
+            let read = value(token).map(|text| text.split_whitespace().collect::<Vec<_>>().join(" "));
+            read.filter(|text| !text.is_empty()).unwrap_or_else(|| fallback.to_owned())
+        };
+        let (ui, mono) = (family("--font-ui", "system-ui, sans-serif"), family("--font-mono", "monospace"));
+        Fonts {
+            small: format!("12px {ui}"),
+            small_strong: format!("600 12px {ui}"),
+            name: format!("600 13px {ui}"),
+            figures: format!("12px {mono}"),
+            figures_strong: format!("600 12px {mono}"),
+        }
     }
 }
 
@@ -181,7 +207,7 @@ impl Palette {
     }
     /// The ground of a value that is not settled.
     pub(crate) fn pale(&self, tone: usize) -> Ink {
-        self.surface.mix(&self.fills[tone], 0.16)
+        self.surface.mix(&Ink::fill(tone), 0.16)
     }
     /// The colour of the words that belong to a line: its own, unless that is too light to be read.
     pub(crate) fn legible<'a>(&'a self, line: &'a Ink) -> &'a Ink {
@@ -259,7 +285,7 @@ mod tests {
             }
             for ground in ["--bg", "--surface", "--raised"] {
                 let seen = |token: &&String| {
-                    ["--role-", "--tone-", "--msg-", "--line-strong", "--focus", "--differs"]
+                    ["--role-", "--tone-", "--msg-", "--side-", "--line-strong", "--focus", "--differs"]
                         .iter()
                         .any(|kind| token.starts_with(kind))
                 };
@@ -270,7 +296,9 @@ mod tests {
             }
             for tone in 0..8 {
                 check("--on-fill", &format!("--fill-{tone}"), 4.5);
+                assert_eq!(Ink::fill(tone), ink(&theme, &format!("--fill-{tone}")));
             }
+            assert_eq!(Ink::on_fill(), ink(&theme, "--on-fill"));
             let palette = Palette::from_tokens(|token| theme.get(token).cloned());
             for ground in (0..8).map(|tone| palette.pale(tone)).chain([palette.changed(), palette.shaded()]) {
                 assert!(palette.text.contrast(&ground) >= 4.5, "{name}: text on {}", ground.css());

@@ -8,7 +8,7 @@ use netsplit_text::markup;
 pub const HEIGHT: u64 = 20;
 /// The lines and the fills of values, by [`tone`].
 const TONES: [&str; 8] = ["#667085", "#cf7c00", "#1570cd", "#0a7d4b", "#c43d7e", "#7049d6", "#087f91", "#c81e2b"];
-const FILLS: [&str; 8] = ["#dde1e8", "#ffce53", "#84c7ff", "#47b97c", "#f299bb", "#a488f0", "#a5eff6", "#ff8f87"];
+const FILLS: [&str; 8] = ["#d0d6df", "#ffce53", "#84c7ff", "#47b97c", "#f299bb", "#a488f0", "#a5eff6", "#ff8f87"];
 /// A text is shortened to so many letters.
 const LETTERS: usize = 24;
 const DATA: &str = "font-family=\"ui-monospace, monospace\" font-size=\"13\" font-weight=\"600\"";

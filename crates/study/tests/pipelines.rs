@@ -64,7 +64,7 @@ fn a_pipeline_marks_a_lost_write_on_the_disk_of_the_crashed_primary() {
     assert_eq!(before[0], "x=2 is confirmed, but only s1 has it");
     let after = text("primary-backup", "async-failover", 500);
     assert!(after[0].starts_with("x=2 was confirmed, but the new primary"), "{after:?}");
-    assert!(after.contains(&"s1: crashed; holds x=1, x=2 (marked); lost write".to_owned()), "{after:?}");
+    assert!(after.contains(&"s1: down; holds x=1, x=2 (marked); lost write".to_owned()), "{after:?}");
 }
 
 #[test]

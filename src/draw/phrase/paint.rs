@@ -31,7 +31,7 @@ impl Piece {
                 let is_settled = self.look == Look::Value(tone, true);
                 let rect = Rect::from_corner(point(at.x, top), point(self.width, HEIGHT));
                 marks::value(surface, palette, rect, tone, is_settled);
-                write(self.look.margin() / 2.0, if is_settled { &palette.on_fill } else { &palette.text });
+                write(self.look.margin() / 2.0, &if is_settled { Ink::on_fill() } else { palette.text.clone() });
                 if self.look == Look::Struck(tone) {
                     surface.context().begin_path();
                     surface.add_line(at.x - 3.0, at.y + 6.0, at.x + self.width + 3.0, at.y - 6.0);

@@ -18,8 +18,8 @@ const AMBER: usize = 1;
 impl Colour {
     fn fill(self, palette: &Palette) -> Ink {
         match self {
-            Colour::Tone(tone) => palette.fills[tone % palette.fills.len()].clone(),
-            Colour::Warning => palette.fills[AMBER].clone(),
+            Colour::Tone(tone) => Ink::fill(tone),
+            Colour::Warning => Ink::fill(AMBER),
             _ => self.ink(palette),
         }
     }
@@ -35,8 +35,8 @@ impl Colour {
             Colour::Accent => palette.accent.clone(),
             Colour::Ok => palette.ok().clone(),
             Colour::Tone(tone) => palette.tones[tone % palette.tones.len()].clone(),
-            Colour::PaleTone(tone) => palette.pale(tone % palette.fills.len()),
-            Colour::OnTone => palette.on_fill.clone(),
+            Colour::PaleTone(tone) => palette.pale(tone),
+            Colour::OnTone => Ink::on_fill(),
             Colour::Danger => palette.danger.clone(),
             Colour::Warning => palette.tones[AMBER].clone(),
             Colour::PaleWarning => palette.changed().mix(&palette.surface, 0.45),

@@ -4,6 +4,7 @@ use super::Painter;
 use crate::draw::cluster::layout::NAMED;
 use crate::draw::geometry::point;
 use crate::draw::metrics::Font;
+use crate::draw::palette::Ink;
 use crate::draw::phrase::tone;
 use crate::draw::surface::Align;
 use crate::draw::{Standing, Thing, marks, signs};
@@ -12,7 +13,6 @@ use netsplit_study::picture::internal::Symbol;
 
 impl Painter<'_> {
     pub(super) fn discs(&self) {
-        let shaded = self.palette.shaded();
         let standing = |node: &NodeId| self.view.nodes[node.index()].standing;
         let tones: Vec<Option<usize>> = self
             .view
@@ -21,7 +21,7 @@ impl Painter<'_> {
             .collect();
         for wanted in std::iter::once(None).chain((0..self.palette.tones.len()).map(Some)) {
             self.add_shapes(self.view.shown().filter(|node| tones[node.index()] == wanted));
-            self.surface.fill(wanted.map_or(&shaded, |tone| &self.palette.fills[tone]));
+            self.surface.fill(&wanted.map_or_else(|| self.palette.shaded(), Ink::fill));
             self.surface.stroke(&self.palette.tones[wanted.unwrap_or(0)], 1.0);
         }
         self.add_shapes(self.view.shown().filter(|node| standing(node) == Standing::Leading));
@@ -58,7 +58,7 @@ impl Painter<'_> {
         let radius = self.view.radius();
         for (now, name) in self.glance.now.nodes().iter().zip(self.glance.names()).take(self.view.seated()) {
             let Some(at) = self.view.rect(now.id).map(|rect| rect.middle) else { continue };
-            let ink = if tones[now.id.index()].is_some() { &self.palette.on_fill } else { &self.palette.text };
+            let ink = if tones[now.id.index()].is_some() { &Ink::on_fill() } else { &self.palette.text };
             if now.manner != Manner::Honest {
                 self.mask(at, radius * 1.1, &self.palette.danger, &self.palette.surface);
             } else if now.condition == Condition::Paused {

@@ -74,7 +74,8 @@ pub(super) fn between_frames(frames: [Rect; 2], label: &str, scene: &mut Scene) 
 /// Where a straight way has left the labels of its node behind. A fifth of it always remains.
 fn past_labels(start: Point, end: Point, scene: &Scene) -> Point {
     let mut backwards = (0..32).rev().map(|step| start.toward(end, f64::from(step) / 40.0));
-    backwards.find(|at| scene.labels().any(|label| label.grown(CLEAR).contains(*at))).unwrap_or(start)
+    let own = || scene.labels().filter(|label| label.middle.distance(start) < label.middle.distance(end));
+    backwards.find(|at| own().any(|label| label.grown(CLEAR).contains(*at))).unwrap_or(start)
 }
 
 impl<'a> Path<'a> {
@@ -82,9 +83,10 @@ impl<'a> Path<'a> {
         let (from, to) = scene.link_end(arrow.from).zip(scene.link_end(arrow.to)).filter(|_| arrow.from != arrow.to)?;
         let bend = scene.bend(arrow.from, arrow.to);
         let mut control = from.middle.control_toward(to.middle, bend);
-        let (mut start, end) = (from.grown(CLEAR).edge_toward(control), to.grown(CLEAR).edge_toward(control));
+        let (mut start, mut end) = (from.grown(CLEAR).edge_toward(control), to.grown(CLEAR).edge_toward(control));
         if bend == 0.0 {
             start = past_labels(start, end, scene);
+            end = past_labels(end, start, scene);
             control = start.toward(end, 0.5);
         }
         let is_severed = setting.past.severed.contains(&(arrow.from, arrow.to));
