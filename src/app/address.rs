@@ -161,6 +161,10 @@ pub(crate) fn read(fragment: &str) -> Result<Route, ErrorMessage> {
     if let Some(scenario) = gallery::find(&name) {
         return Ok(Route::Scenario(Box::new(scenario)));
     }
+    // A protocol's name stands for its first scenario.
+    if let Some(Ok(scenario)) = gallery::entries().find(|entry| entry.about.name == name).map(|it| it.scenario()) {
+        return Ok(Route::Scenario(Box::new(scenario)));
+    }
     // Links have no such sign.
     if fragment.contains('/') {
         return Err(ErrorMessage::from(match gallery::nearest(fragment) {

@@ -147,10 +147,10 @@ impl Command {
     /// Whether it needs none of the panels that the front page lacks.
     pub fn is_for_everybody(self) -> bool {
         use Command::*;
-        matches!(self, PlayPause | StepBack | StepOn | Start | End | Slower | Faster | Undo | CopyLink | Heal | Clear)
+        matches!(self, PlayPause | StepBack | StepOn | Start | End | Slower | Faster | Undo | Heal | Clear)
             || matches!(
                 self,
-                Present | Onward | Backward | CopyEmbed | Gallery | Lessons | Labs | Palette | Theme | Language | Help
+                Present | Onward | Backward | Gallery | Lessons | Labs | Palette | Theme | Language | Help
             )
     }
 

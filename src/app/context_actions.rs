@@ -269,6 +269,8 @@ pub(crate) fn to_try(lab: &Lab, is_figure_only: bool, language: Language) -> Vec
     let down = nodes.iter().find(|node| node.condition != Condition::Up && node.latest.is_some());
     match (lab.leader(), down) {
         (leader, None) => list.extend(crash(lab, leader, language)),
+        // The restart takes the place of the crash, so that the other buttons stay where they are.
+        _ if is_figure_only => {}
         (Some(leader), Some(_)) if nodes.iter().filter(|node| node.condition != Condition::Up).count() < 2 => {
             list.extend(crash(lab, Some(leader), language));
         }
@@ -284,7 +286,6 @@ pub(crate) fn to_try(lab: &Lab, is_figure_only: bool, language: Language) -> Vec
     list.push(cut_in_two(lab, language));
     list.extend(lab.about().ops.first().map(|op| send(lab, op, language)));
     if is_figure_only && lab.capabilities().can_search {
-        list.truncate(3);
         list.push(command(Command::Break, Icon::Search, language));
     } else if let Some(leader) = lab.leader().filter(|leader| has_role(lab, *leader)) {
         let role = nodes.get(leader.index()).and_then(|now| lab.role(now.face.as_ref()?.role));
@@ -399,7 +400,9 @@ fn send(lab: &Lab, op: &OpForm, language: Language) -> ContextAction {
     let outside = nodes.iter().find(|node| node.face.as_ref().is_some_and(|it| it.prominence == Prominence::Outside));
     let able = handlers(lab.about(), lab.session().scenario(), op.name);
     let preferred = outside.map(|node| node.id).into_iter().chain(lab.leader());
-    let node = preferred.chain(able.iter().copied()).find(|node| able.contains(node)).unwrap_or(NodeId(0));
+    let candidates = preferred.chain(able.iter().copied()).filter(|node| able.contains(node));
+    let is_down = |node: &NodeId| nodes.get(node.index()).is_some_and(|it| it.condition != Condition::Up);
+    let node = candidates.min_by_key(is_down).unwrap_or(NodeId(0));
     let values: Vec<String> = op.fields.iter().map(|field| field.sample.to_owned()).collect();
     let label = capitalised(language.of(op.word));
     ContextAction::labelled(label, Intervention::Invoke(node.into(), form::operation(op, &values)))

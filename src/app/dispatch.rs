@@ -9,7 +9,7 @@ use super::command::Command;
 use super::handle::App;
 use super::lab::SPEEDS;
 use super::state::State;
-use super::ui::{Detail, Diagram, Dialog, Middle, Shelf, Theme, Ui};
+use super::ui::{Detail, Diagram, Dialog, Middle, Shelf, Text, Theme, Ui};
 use crate::draw::Axis;
 use crate::locale::{Language, word};
 use netsplit_protocols::picture::PictureKind;
@@ -27,7 +27,10 @@ impl Command {
         if !self.is_for_everybody() {
             app.change_ui(|ui| ui.welcome = false);
             // What the command shows would be hidden behind the editor.
-            app.change_ui(|ui| ui.editor_fills &= matches!(self, Command::FillEditor | Command::Write));
+            app.change_ui(|ui| {
+                ui.editor_fills &=
+                    matches!(self, Command::FillEditor | Command::Write | Command::CopyLink | Command::CopyEmbed)
+            });
         }
         match self {
             Command::PlayPause
@@ -118,6 +121,11 @@ impl Command {
             Command::Events => arrange(app, |ui| ui.show(Detail::Events)),
             Command::Clients => arrange(app, |ui| ui.show(Detail::Clients)),
             Command::FoldLeft => arrange(app, Ui::fold_left),
+            Command::FoldRight if app.state().hides_run() => arrange(app, |ui| ui.show(Detail::Nodes)),
+            Command::FillCluster if app.state().hides_run() => arrange(app, |ui| {
+                ui.uncover_run();
+                ui.bring_diagram();
+            }),
             Command::FoldRight => {
                 app.change(State::fold_inspector);
                 link::save(app);
@@ -284,6 +292,8 @@ fn clear(app: &App) {
             state.lab.gathering = false;
             state.lab.gathered.clear();
         });
+    } else if app.state().lab.selection.is_none() && app.state().ui.text == Some(Text::Break) {
+        break_rule::close(app);
     } else {
         run::select(app, None);
     }

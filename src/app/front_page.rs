@@ -3,11 +3,12 @@
 use super::lab::Lab;
 use super::state::State;
 use netsplit_scenario::file;
-use netsplit_sim::{Span, Time};
+use netsplit_sim::{NodeId, Span, Time};
 use netsplit_study::internal::{BugRule, bug_rules};
 
 /// By then the servers have a leader and three writes, and the fourth is on its way.
 const OPENS_AFTER: Span = Span::millis(648);
+const FIRST_LEADER: NodeId = NodeId(0);
 
 /// The run, at the moment at which the page opens.
 pub(crate) fn run() -> Option<Lab> {
@@ -25,7 +26,8 @@ pub(crate) fn rule(lab: &Lab) -> Option<&'static BugRule> {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Progress {
     Arrived,
-    Intervened,
+    Electing,
+    Recovered,
     Searching,
     Failed(&'static str),
     ReadingStory,
@@ -40,10 +42,12 @@ impl Progress {
             Progress::Searching
         } else if let Some(violation) = session.violations().first() {
             Progress::Failed(violation.invariant)
-        } else if session.interventions().is_empty() {
+        } else if session.interventions().is_empty() || state.lab.leader() == Some(FIRST_LEADER) {
             Progress::Arrived
+        } else if state.lab.leader().is_none() {
+            Progress::Electing
         } else {
-            Progress::Intervened
+            Progress::Recovered
         }
     }
 }
@@ -59,6 +63,6 @@ mod tests {
         let lab = run().expect("the file can be played");
         let contents = picture::in_flight(lab.session(), &|_| true);
         assert!(contents.iter().any(|(_, content)| first_value(&content.items).is_some()));
-        assert!(lab.leader().is_some());
+        assert_eq!(lab.leader(), Some(FIRST_LEADER));
     }
 }

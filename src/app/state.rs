@@ -114,7 +114,12 @@ impl State {
     /// The picture's caption at the failure. Its own caption does not know the check, and may say that all is well.
     pub fn failure_caption(&self) -> Option<Bilingual> {
         let is_at_failure = self.story()?.moment(&self.lab).events == self.lab.cursor().events;
-        is_at_failure.then(|| told!("The moment of the failure", "出错的时刻"))
+        let is_story_hidden = browser::is_small() && self.small_panel() != Some(Small::SpaceTime);
+        let caption = match &self.story()?.contradiction {
+            Some(contradiction) if is_story_hidden => contradiction.clone(),
+            _ => told!("The moment of the failure", "出错的时刻"),
+        };
+        is_at_failure.then_some(caption)
     }
     /// The failure whose reason other panels need not repeat. On a phone they hide its story.
     pub fn told_failure(&self) -> Option<&'static str> {

@@ -86,6 +86,14 @@ test("on a phone, a tab opens a panel below the figure, and a button gives the r
   assert.deepEqual(errors, []);
 });
 
+test("a protocol's name opens its first scenario, and Escape leads back from its rules to the figure", async () => {
+  const { page } = await open("#paxos", { reducedMotion: "reduce" });
+  await page.getByRole("button", { name: "Try to break it" }).click();
+  await stands(page, { scenario: "paxos/intro", left: "open" });
+  await page.keyboard.press("Escape");
+  await stands(page, { figureOnly: "" });
+});
+
 test("a seed can be typed while the run plays", async () => {
   const { page } = await open("#raft/calm");
   await page.locator("#more").click();

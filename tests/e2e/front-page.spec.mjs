@@ -35,6 +35,7 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 
 test("a reload and Back lead to the front page again, which counts what there is", async () => {
   const { page, errors, url } = await open("");
   await play(page, Number((await run(page)).events) + 20);
+  await changed(page, () => page.getByRole("button", { name: "Crash the leader" }).click());
   assert.equal(page.url(), url);
   await page.reload();
   await started(page);

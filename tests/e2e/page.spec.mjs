@@ -28,7 +28,8 @@ test("the page loads under a sub-path without a word on the console", async () =
 });
 
 test("no request leaves the origin, and each file is fetched once", async () => {
-  const { page, requests, origin } = await open();
+  // A run with requests starts a worker, which takes the program from the cache.
+  const { page, requests, origin } = await open("#raft/calm", { reducedMotion: "reduce" });
   await page.waitForLoadState("networkidle");
   assert.deepEqual(
     requests.filter((url) => !url.startsWith(`${origin}/`) && !/^(blob|data):/.test(url)),

@@ -36,22 +36,21 @@ pub(crate) fn push_fragment(app: &App, fragment: &str) {
     app.address().borrow_mut().push(fragment);
 }
 
-/// Whether what is open is no run that a link could hold, or belongs to a lesson, which has an address of its own.
+/// Whether what is open is no run that a link could hold, or belongs to a lesson or the front page, which have addresses of their own.
 fn is_missing(app: &App) -> bool {
     let state = app.state();
-    state.has_theory() || state.lesson.is_some() || !state.lab.capabilities().can_replay
-}
-
-fn is_at_front_page(app: &App) -> bool {
-    app.state().ui.welcome && address::fragment().is_empty()
+    state.has_theory() || state.ui.welcome || state.lesson.is_some() || !state.lab.capabilities().can_replay
 }
 
 /// Writes the run as it stands into the address; what no link holds stays at its own, and so does a request that
 /// has failed.
 pub(crate) fn save(app: &App) {
-    // The front page keeps its address, so that a bookmark and Back lead to it.
-    if is_missing(app) || is_at_front_page(app) || app.address().borrow().is_unanswered() {
+    if is_missing(app) || app.address().borrow().is_unanswered() {
         return;
+    }
+    // Back must lead to the front page.
+    if address::fragment().is_empty() {
+        return push(app);
     }
     let link = compose(app);
     app.address().borrow_mut().replace(&link);
@@ -84,7 +83,7 @@ fn copy_with(app: &App, copied: Words, text: impl FnOnce(&str) -> String) {
         return app.remark(word::LOG_HAS_NO_LINK);
     }
     let unanswered = app.address().borrow().is_unanswered();
-    if unanswered || is_at_front_page(app) {
+    if unanswered {
         push(app)
     } else {
         save(app)

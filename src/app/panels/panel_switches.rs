@@ -23,6 +23,7 @@ fn text_label(state: &State) -> Words {
 /// A switch for each panel. A lesson chooses its text and its diagram itself.
 pub(super) fn switches(app: &App) -> Html {
     let state = app.state();
+    let shows_run = !state.hides_run();
     let switch = |command: Command, action: &'static str, sign: Icon, label: Words, is_open: bool| {
         html! {
             <button type="button" class="button bare turn" onclick={run(app, command)} data-action={action}
@@ -36,10 +37,10 @@ pub(super) fn switches(app: &App) -> Html {
             if state.lesson.is_none() {
                 { switch(Command::FoldLeft, "text", Icon::PanelLeft, text_label(&state), state.ui.left_open) }
                 if state.picture() != PictureKind::Diagram && !state.is_comparing() {
-                    { switch(Command::FillCluster, "diagram", Icon::PanelBottom, word::SPACE_TIME, state.middle() != Middle::Cluster) }
+                    { switch(Command::FillCluster, "diagram", Icon::PanelBottom, word::SPACE_TIME, shows_run && state.middle() != Middle::Cluster) }
                 }
             }
-            { switch(Command::FoldRight, "inspector", Icon::PanelRight, word::INSPECTOR, state.inspector().is_shown()) }
+            { switch(Command::FoldRight, "inspector", Icon::PanelRight, word::INSPECTOR, shows_run && state.inspector().is_shown()) }
         </div>
     }
 }

@@ -24,7 +24,8 @@ const FIRST_LESSON: Words = words("Start the first lesson", "开始第一课");
 pub(super) fn welcome(app: &App) -> Html {
     let state = app.state();
     let Some(rule) = front_page::rule(&state.lab).map(|it| it.text) else { return Html::default() };
-    let (next, sentence) = match Progress::of(&state) {
+    let progress = Progress::of(&state);
+    let (next, sentence) = match progress {
         Progress::Arrived => (
             0,
             told!(
@@ -32,12 +33,22 @@ pub(super) fn welcome(app: &App) -> Html {
                 "Netsplit 让你亲手破坏分布式系统。这五台 Raft 服务器保存着同样的数据。"
             ),
         ),
-        Progress::Intervened => (
+        Progress::Electing if !state.lab.playing() => {
+            (1, told!("Press play to see what the others do.", "按下播放，看看其他服务器会怎么做。"))
+        }
+        Progress::Electing => (
+            1,
+            told!(
+                "Watch the timers. Three servers are enough to elect another leader.",
+                "注意看定时器。三台服务器就足以选出新的领导者。"
+            ),
+        ),
+        Progress::Recovered => (
             1,
             told!(
                 [rule],
-                "Watch the others carry on. Is Raft also safe without its rule “{rule}”?",
-                "看，其他服务器会继续工作。没有“{rule}”这条规则，Raft 还安全吗？"
+                "Raft has another leader. Is it also safe without its rule “{rule}”?",
+                "Raft 有了新的领导者。没有“{rule}”这条规则，它还安全吗？"
             ),
         ),
         Progress::Searching => (
@@ -47,8 +58,8 @@ pub(super) fn welcome(app: &App) -> Html {
         Progress::Failed(_) if !state.lab.session().scenario().bugs.is_empty() => (
             2,
             told!(
-                "Without that rule, this run fails. How did it happen?",
-                "没有这条规则，这次运行出错了。这是怎么发生的？"
+                "Without that rule, Netsplit has found another run, which fails. How?",
+                "没有这条规则，Netsplit 找到了另一次会出错的运行。这是怎么发生的？"
             ),
         ),
         Progress::Failed(_) => {
@@ -58,19 +69,21 @@ pub(super) fn welcome(app: &App) -> Html {
             (3, told!("You can break every protocol here in this way.", "这里的每个协议都可以这样破坏。"))
         }
     };
-    let done =
-        STEPS.iter().take(next).map(|step| html! { <span class="done">{ icon(Icon::Check) }{ app.say(*step) }</span> });
-    let later = STEPS.iter().skip(next + 1).map(|step| html! { <span>{ app.say(*step) }</span> });
+    let is_waiting = matches!(progress, Progress::Electing | Progress::Searching);
     html! {
         <aside class="welcome" data-step={(next + 1).to_string()} aria-label="Netsplit">
             <p role="status">{ app.language().pick(sentence) }</p>
             <div class="welcome-steps">
-                { for done }
-                // It is the same button at every step, so it keeps the focus.
-                <button type="button" class="button primary" onclick={act(app, go_on)} data-action="welcome-next">
+                for (place, step) in STEPS.into_iter().enumerate() {
+                    <span class="done" hidden={place >= next}>{ icon(Icon::Check) }{ app.say(step) }</span>
+                }
+                // No element comes or goes, so the button keeps the focus.
+                <button type="button" class={classes!("button", (!is_waiting).then_some("primary"))} onclick={act(app, go_on)} data-action="welcome-next">
                     { app.say(STEPS.get(next).copied().unwrap_or(FIRST_LESSON)) }
                 </button>
-                { for later }
+                for (place, step) in STEPS.into_iter().enumerate() {
+                    <span hidden={place <= next}>{ app.say(step) }</span>
+                }
             </div>
         </aside>
     }
@@ -80,7 +93,7 @@ fn go_on(app: &App) {
     let progress = Progress::of(&app.state());
     match progress {
         Progress::Arrived => crash_leader(app),
-        Progress::Intervened => {
+        Progress::Electing | Progress::Recovered => {
             let rule = front_page::rule(&app.state().lab);
             rule.into_iter().for_each(|rule| break_rule::switch_off(app, rule));
         }
