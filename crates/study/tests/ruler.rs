@@ -29,8 +29,8 @@ fn spanner_shows_the_wait_and_only_the_ranges_that_explain_it() {
     assert_eq!(
         lines(&*played("spanner/calm", 110)),
         [
-            "s1 waits: a slow clock would still miss the commit at 150",
-            "s1: earliest 100, latest 180; commit at 150; commit waits (80 to 161 ms)",
+            "s1 took the latest possible time, 150, and waits until even the earliest is past it",
+            "s1: earliest 100, latest 180; commit timestamp 150; to be sure that 150 is past, it waits (80 to 161 ms)",
             "c1: transfer x y 10 (from 40 ms)",
             "c2: earliest 40, latest 120",
         ]
@@ -43,8 +43,8 @@ fn a_commit_wait_stays_in_the_picture() {
     assert_eq!(
         lines[..2],
         [
-            "The commit waited, so even a slow clock reads after it",
-            "s1: commit at 140; commit waits (70 to 151 ms); x=90 (from 151 ms)"
+            "The commit waited, so even a slow clock reads after it, and sees the new balances",
+            "s1: commit timestamp 140; to be sure that 140 is past, it waits (70 to 151 ms)"
         ]
     );
 }
@@ -54,17 +54,19 @@ fn a_stale_answer_is_marked_but_not_before_it_is_given() {
     let mut session = played("spanner/no-commit-wait", 130);
     let after = lines(&*session);
     assert_eq!(after[0], "c2 got timestamp 110 after a commit at 150");
-    assert_eq!(after[4], "c2: read at 110; audit x=100 y=100 wrong (100 to 120 ms)");
+    assert_eq!(after[4], "c2: earliest 60, latest 140; read timestamp 110; audit x=100 y=100 wrong (100 to 120 ms)");
     session.seek_time(ms(115));
-    assert_eq!(lines(&*session)[4], "c2: earliest 45, latest 125; read at 110; audit (from 100 ms)");
+    assert_eq!(lines(&*session)[4], "c2: earliest 45, latest 125; read timestamp 110; audit (from 100 ms)");
 }
 
 #[test]
 fn leases_that_have_ended_stay_in_the_picture() {
     let lines = lines(&*played("lock/paused-holder", 600));
-    assert_eq!(lines[1], "s1: lock for c1 token 1 (110 to 410 ms); lock for c2 token 2 (510 to 810 ms)");
+    assert_eq!(lines[1], "s1: lock server; lease for c1 token 1 (110 to 410 ms); lease for c2 token 2 (510 to 810 ms)");
     assert!(
-        lines[4].starts_with("c1: holds token 1 (120 to 300 ms); has not noticed expired (from 300 ms)"),
+        lines[4].starts_with(
+            "c1: holds token 1 (120 to 300 ms); lease expires (299 to 300 ms); has not noticed expired (from 300 ms)"
+        ),
         "{lines:?}"
     );
     assert!(lines[4].ends_with("paused (from 140 ms)"), "{lines:?}");
@@ -75,7 +77,7 @@ fn a_refused_token_stays_in_the_picture() {
     assert!(!lines(&*played("lock/intro", 385)).concat().contains("refuse"));
     let lines = lines(&*played("lock/intro", 470));
     assert_eq!(lines[0], "r1 has refused a late write: it has already seen token 2");
-    assert_eq!(lines[3], "r1: stores “new” token 2 (from 280 ms); refuses token 1 (390 to 400 ms)");
+    assert_eq!(lines[3], "r1: resource; stores “new” token 2 (from 280 ms); refuses token 1 (390 to 400 ms)");
 }
 
 #[test]

@@ -62,9 +62,9 @@ pub(crate) fn replace(app: &App, lab: Lab, playing: bool) {
     view::title(app);
 }
 
-/// A run of a scenario, shortly before something happens. It is at its beginning in an intro, and for those who asked for less motion.
+/// A run of a scenario, shortly before something happens. It is at its beginning for those who asked for less motion.
 pub(super) fn begin(scenario: Scenario) -> Result<Lab, Unplayable> {
-    if browser::wants_calm() || is_intro(&scenario) { Lab::start(scenario) } else { Lab::start_lively(scenario) }
+    if browser::wants_calm() { Lab::start(scenario) } else { Lab::start_lively(scenario) }
 }
 
 /// Starts a scenario of the gallery, or one that somebody wrote; why not, if it cannot be played.

@@ -3,6 +3,7 @@
 mod pictures;
 mod playing;
 mod roles;
+mod start_time;
 
 use super::breakpoints::Breakpoints;
 use super::run_code::RunCode;
@@ -18,7 +19,6 @@ use netsplit_scenario::session::{Cursor, NodeNow, Session};
 use netsplit_scenario::{Refusal, Scenario, Tree, Unplayable, file};
 use netsplit_sim::{EventId, Intervention, MsgId, MsgName, NodeId, Planned, Prominence, Span, Time, Violation};
 use netsplit_study::lesson::internal::Direction;
-use netsplit_study::moments::key_time;
 use pictures::Pictures;
 use roles::Roles;
 use std::cell::RefCell;
@@ -48,9 +48,6 @@ pub(crate) const LONGEST_FRAME: f64 = 100.0;
 
 /// So many events of a person's own code are played at once, to come to a moment.
 pub(crate) const MOST_AT_ONCE: u32 = 200_000;
-
-/// So many seconds somebody watches before that for which a scenario was opened.
-const LEAD_IN: u64 = 2;
 
 /// What a link that was opened has shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -136,8 +133,7 @@ impl Lab {
 
     /// Starts a scenario shortly before what it is about. One can go back to what came before.
     pub fn start_lively(scenario: Scenario) -> Result<Lab, Unplayable> {
-        let before = scenario.pace.scale(LEAD_IN, 1);
-        let begin = Time(key_time(&scenario)?.unwrap_or_default().0.saturating_sub(before.0));
+        let begin = start_time::of(&scenario)?;
         let mut lab = Lab::start(scenario)?;
         lab.reach(begin, u32::MAX);
         Ok(lab)

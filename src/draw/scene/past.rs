@@ -53,12 +53,12 @@ impl Past {
     }
 }
 
-/// Arrows would hide curves that rise to a limit, or those of many lanes.
+/// Arrows would hide the offsets of many lanes.
 fn has_arrows(ruler: &Ruler) -> bool {
-    ruler.gauge.is_none_or(|gauge| gauge == Gauge::Offset && ruler.lanes.len() <= 3)
+    ruler.gauge != Some(Gauge::Offset) || ruler.lanes.len() <= 3
 }
 
-/// The messages that a ruler draws as arrows.
+/// The messages that a ruler draws.
 fn arrivals(ruler: &Ruler, glance: &Glance) -> Vec<MessageRow> {
     let links: Vec<_> = ruler.lanes.iter().filter_map(|lane| lane.arrivals).collect();
     if links.is_empty() || !has_arrows(ruler) {

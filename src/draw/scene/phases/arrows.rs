@@ -1,4 +1,5 @@
 //! The messages of a round. An arrow grows while its message travels. If that is lost, it ends in a cross at its receiver.
+//! A lie that is not counted ends at a bar.
 
 use super::marks::{Boxes, DOT, phrase};
 use super::{BAND, PLAIN, Panel, crosses, is_clear, write};
@@ -18,8 +19,6 @@ const MOST: usize = 400;
 const MOST_LABELS: usize = 3;
 /// Half the width of a cross, in pixels.
 const CROSS: f64 = 5.0;
-/// The length of a message that is drawn without its way, in pixels.
-const DART: f64 = 16.0;
 /// Thin amber and pink lines look like red ones, so they are grey in a round with lies.
 const REDDISH: [usize; 2] = [1, 4];
 
@@ -42,19 +41,12 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
     for (nth, column) in columns.iter().enumerate() {
         let is_mesh = is_mesh(column);
         for arrow in column.arrows.iter().step_by(column.arrows.len() / MOST + 1) {
-            let is_aside = is_mesh && followed != Some(arrow.name.to);
-            let is_in_flight = matches!(arrow.progress, Progress::InFlight(_));
-            if is_aside && !is_in_flight {
+            if is_mesh && followed != Some(arrow.name.to) {
                 continue;
             }
-            let Some(mut it) = Placed::new(arrow, nth, boxes) else { continue };
-            if is_aside {
-                it.start = it.tip.minus(it.end.minus(it.start).unit().times(DART));
-                let colour = if arrow.is_lie { Colour::Danger } else { Colour::StrongLine };
-                shapes.push(Shape::arrow(it.start, it.tip, Pen::solid(colour, 0.75)));
-            } else {
-                it.draw(pen(arrow, column, panel, has_lies), nth, boxes, &mut shapes);
-            }
+            let Some(it) = Placed::new(arrow, column, nth, boxes) else { continue };
+            it.draw(pen(arrow, nth, panel, has_lies), nth, boxes, &mut shapes);
+            let is_in_flight = matches!(arrow.progress, Progress::InFlight(_));
             if is_in_flight {
                 let message = OwnMessage { id: arrow.id, name: arrow.name, start: it.start, tip: it.tip, label: None };
                 scene.messages.get_or_insert_default().push(message);
@@ -62,7 +54,7 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
             let said = || labelled.iter().filter(|(column, _)| *column == nth).map(|(_, it)| it.arrow);
             let is_said = said().any(|other| other.is_lie == arrow.is_lie && other.items == arrow.items);
             let is_news = arrow.is_lie || (is_in_flight && !is_mesh && !arrow.items.is_empty());
-            if is_news && !is_aside && !is_said && said().count() < MOST_LABELS {
+            if is_news && !is_said && said().count() < MOST_LABELS {
                 labelled.push((nth, it));
             }
         }
@@ -74,7 +66,7 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
     {
         let name = setting.name(node);
         let mut note = setting.lang.pick(told!(
-            "Each sends to all; only arrows to {name} are drawn",
+            "Each sends to all; only what {name} hears is drawn",
             "节点两两互发，只画出发给 {name} 的箭头"
         ));
         if Font::SmallStrong.width(&note) >= panel.area.size.x {
@@ -86,14 +78,14 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
 }
 
 /// Whether several nodes each tell several others, so that their arrows could not be told apart.
-fn is_mesh(column: &Column) -> bool {
+pub(super) fn is_mesh(column: &Column) -> bool {
     let links: BTreeSet<_> = column.arrows.iter().map(|it| (it.name.from, it.name.to)).collect();
     let (senders, receivers): (BTreeSet<_>, BTreeSet<_>) = links.iter().copied().unzip();
     links.len() > senders.len() + receivers.len()
 }
 
 /// The node whose part of each mesh is drawn: the selected one, or else an honest one that is up, if possible one that is lied to.
-fn followed(columns: &[Column], setting: &Setting) -> Option<NodeId> {
+pub(super) fn followed(columns: &[Column], setting: &Setting) -> Option<NodeId> {
     let arrows = columns.iter().filter(|it| is_mesh(it)).flat_map(|it| &it.arrows);
     let best = arrows.filter(|it| setting.shows(it.name.to)).min_by_key(|it| {
         let node = it.name.to;
@@ -104,14 +96,18 @@ fn followed(columns: &[Column], setting: &Setting) -> Option<NodeId> {
     best.map(|it| it.name.to)
 }
 
-fn pen(arrow: &PhaseArrow, column: &Column, panel: &Panel, has_lies: bool) -> Pen {
+fn pen(arrow: &PhaseArrow, nth: usize, panel: &Panel, has_lies: bool) -> Pen {
+    let (columns, column) = (&panel.round.columns, &panel.round.columns[nth]);
+    // Where quorums overlap, only the round trip to the quorum stands out.
+    let is_aside =
+        panel.round.overlap.is_some() && columns[nth.saturating_sub(1)..=nth].iter().all(|it| it.quorum.is_none());
     let count = column.marks.get(&arrow.name.to).and_then(|it| it.count.as_ref());
     let is_late = count.is_some_and(|it| it.is_complete() && !it.from.contains(&arrow.name.from));
     let has_ended = !matches!(arrow.progress, Progress::InFlight(_));
     let tone = first_value(&arrow.items).map(tone).or(panel.tone()).unwrap_or(PLAIN);
     let (colour, width) = if arrow.is_lie {
         (Colour::Danger, 2.0)
-    } else if has_ended && (panel.is_faded || is_late) {
+    } else if has_ended && (panel.is_faded || is_late || is_aside) {
         (Colour::StrongLine, 0.75)
     } else if arrow.is_refusal {
         (Colour::Text, 1.75)
@@ -122,10 +118,10 @@ fn pen(arrow: &PhaseArrow, column: &Column, panel: &Panel, has_lies: bool) -> Pe
 }
 
 impl<'a> Placed<'a> {
-    fn new(arrow: &'a PhaseArrow, column: usize, boxes: &Boxes) -> Option<Placed<'a>> {
-        let (from, to) = (*boxes.get(&(arrow.name.from, column))?, *boxes.get(&(arrow.name.to, column + 1))?);
-        let is_blocked = |start: Point, end: Point| {
-            boxes.values().any(|it| it.size != DOT && *it != from && *it != to && crosses(start, end, it.grown(2.0)))
+    fn new(arrow: &'a PhaseArrow, column: &Column, nth: usize, boxes: &Boxes) -> Option<Placed<'a>> {
+        let (from, to) = (*boxes.get(&(arrow.name.from, nth))?, *boxes.get(&(arrow.name.to, nth + 1))?);
+        let is_blocked = |start: Point, end: Point, margin: f64| {
+            boxes.values().any(|it| it.size != DOT && *it != from && *it != to && crosses(start, end, it.grown(margin)))
         };
         // From the side of a mark, it can pass the marks of the lanes that it crosses.
         let target = to.grown(2.0);
@@ -136,14 +132,17 @@ impl<'a> Placed<'a> {
             (right, target.edge_toward(right)),
             (right, left),
         ];
-        let (start, end) = ways.into_iter().find(|(start, end)| !is_blocked(*start, *end)).unwrap_or(ways[0]);
+        let (start, end) = ways.into_iter().find(|(start, end)| !is_blocked(*start, *end, 2.0)).unwrap_or(ways[0]);
+        let count = column.marks.get(&arrow.name.to).and_then(|it| it.count.as_ref());
+        let is_ignored = arrow.is_lie && count.is_some_and(|it| !it.from.contains(&arrow.name.from));
         let tip = match arrow.progress {
+            Progress::Arrived if is_ignored => start.toward(end, 0.75),
             Progress::Arrived => end,
             // A message that has just left shows its direction, and one that is nearly there must not seem to have arrived.
             Progress::InFlight(part) => start.toward(end, 0.15 + 0.6 * part as f64 / 1_000.0),
             Progress::Lost => {
                 let mut tip = to.at(0.0, 0.5).minus(point(2.0 * CROSS, 0.0));
-                while tip.x > start.x + DART && is_blocked(start, tip) {
+                while tip.x > start.x + 3.0 * CROSS && is_blocked(start, tip, 8.0) {
                     tip.x -= CROSS;
                 }
                 tip
@@ -170,6 +169,11 @@ impl<'a> Placed<'a> {
                 return;
             }
             Progress::InFlight(_) => shapes.push(Shape::line(tip, end, Pen::dashed(Colour::StrongLine, 0.75))),
+            Progress::Arrived if tip != end => {
+                let across = end.minus(start).unit().right().times(1.5 * CROSS);
+                let bar = Shape::line(tip.minus(across), tip.plus(across), Pen::solid(pen.colour, 3.5));
+                return shapes.extend([Shape::line(start, tip, pen), bar]);
+            }
             Progress::Arrived => shapes.extend(dot(arrow.name.to, column + 1)),
         }
         shapes.push(Shape::arrow(start, tip, pen));

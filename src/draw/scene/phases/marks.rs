@@ -1,5 +1,6 @@
 //! What each node has at the end of a phase: a count of answers, a value, a word.
 
+use super::arrows::{followed, is_mesh};
 use super::lanes::Lanes;
 use super::{GAP, Panel, write};
 use crate::draw::geometry::{Point, Rect, point};
@@ -44,12 +45,21 @@ pub(super) fn lay_out(panel: &Panel, lanes: &Lanes, setting: &Setting, scene: &m
     let widest = (0.62 * width).max((width - 6.0).clamp(44.0, 72.0));
     let highest = (0.85 * lanes.height).max(HEIGHT).min(lanes.height);
     let is_passed = passed_edges(panel, lanes);
+    let followed = followed(&round.columns, setting);
+    let meshes: Vec<_> = [None].into_iter().chain(round.columns.iter().map(|it| is_mesh(it).then_some(it))).collect();
     for (node, y) in &lanes.rows {
         let mut free = area.corner().x;
         for (edge, marks) in [&round.start].into_iter().chain(round.columns.iter().map(|it| &it.marks)).enumerate() {
             let at = point(panel.edge(edge), *y);
             let place = boxes.entry((*node, edge)).or_insert(Rect { middle: at, size: DOT });
-            let Some(mark) = marks.get(node) else { continue };
+            let Some(mark) = &mut marks.get(node).cloned() else { continue };
+            // Without its arrows, a count is only of interest if it is stuck.
+            if let Some(mesh) = meshes[edge]
+                && followed != Some(*node)
+            {
+                let is_open = mesh.arrows.iter().any(|it| matches!(it.progress, Progress::InFlight(_)));
+                mark.count.take_if(|it| is_open || it.is_complete());
+            }
             let diameter = COIN.min(0.7 * width).min(0.6 * lanes.height);
             if mark.is_coin && diameter >= HEIGHT {
                 place.size = point(diameter, diameter);
@@ -74,7 +84,7 @@ pub(super) fn lay_out(panel: &Panel, lanes: &Lanes, setting: &Setting, scene: &m
                 } else if is_passed[edge] {
                     size.x <= 0.75 * width
                 } else {
-                    text.x <= widest
+                    text.x <= widest.max(0.8 * width)
                 };
                 if (fits || is_shortest) && text.y <= highest && rect.corner().x >= free {
                     if !is_bare {

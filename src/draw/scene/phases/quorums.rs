@@ -2,10 +2,15 @@
 
 use super::lanes::Lanes;
 use super::marks::Boxes;
-use super::{PLAIN, Panel, write};
+use super::{Panel, write};
 use crate::draw::geometry::{Rect, point};
+use crate::draw::phrase::first_value;
 use crate::draw::scene::{Colour, Pen, Scene, Setting, Shape};
 use netsplit_sim::card::words;
+
+/// The tones of a quorum whose round brings a value, and of one whose round looks for it.
+const WRITING: usize = 1;
+const READING: usize = 5;
 
 /// Names the quorums, and returns their shapes, which belong behind the arrows. `boxes` are by panel.
 pub(super) fn lay_out(
@@ -21,19 +26,19 @@ pub(super) fn lay_out(
     for (panel, boxes) in panels.iter().zip(boxes) {
         for (nth, column) in panel.round.columns.iter().enumerate() {
             let Some((name, members)) = &column.quorum else { continue };
-            let tone = panel.tone().unwrap_or(PLAIN);
+            let tone = if first_value(&panel.round.title).is_some() { WRITING } else { READING };
             let mut places = Vec::new();
             // An outline must not take in a node that stands between two members.
             for neighbours in lanes.rows.split(|(node, _)| !members.contains(node)) {
                 let Some(rect) = neighbours.iter().map(|(node, _)| boxes[&(*node, nth + 1)]).reduce(Rect::union) else {
                     continue;
                 };
-                let rect = rect.grown((0.06 * panel.width).min(0.1 * lanes.height));
+                let rect = rect.grown((0.1 * panel.width).min(0.25 * lanes.height));
                 shapes.push(Shape::Box {
                     rect,
                     corner: 12.0,
                     fill: Some(Colour::PaleTone(tone)),
-                    pen: Some(Pen::solid(Colour::Tone(tone), 1.0)),
+                    pen: Some(Pen::solid(Colour::Tone(tone), 2.0)),
                 });
                 for shift in [0.0, 20.0, 40.0] {
                     places.extend([
@@ -48,7 +53,7 @@ pub(super) fn lay_out(
             let Some((_, left)) = earlier.iter().find(|(it, _)| it == number) else { continue };
             for (_, y) in lanes.rows.iter().filter(|(node, _)| !panel.is_faded && shared.contains(node)) {
                 let (start, end) = (point(*left, *y), point(panel.edge(nth + 1), *y));
-                shapes.push(Shape::line(start, end, Pen::solid(Colour::Tone(tone), 5.0)));
+                shapes.push(Shape::line(start, end, Pen::solid(Colour::Text, 4.0)));
                 let places = [0.5, 0.4, 0.3].map(|share| start.toward(end, share).plus(point(0.0, 14.0)));
                 write(setting.lang.of(words("in both", "两组共有")), Colour::Text, places, room, scene);
             }

@@ -92,6 +92,7 @@ impl Layout<'_> {
                 let name = self.setting.name(*node);
                 let text = self.setting.lang.pick(told!("skips {name}", "跳过 {name}"));
                 self.add_remark(&text, curve, Colour::Text);
+                self.taken.extend(curve[0].boxes_along(curve[1], curve[2]).map(|it| it.grown(4.0)));
             }
             return usual;
         }

@@ -9,7 +9,7 @@ use crate::draw::phrase::{HEIGHT, Phrase};
 use crate::draw::scene::{Colour, Pen, Setting, Shape};
 use crate::draw::surface::Align;
 use netsplit_protocols::picture::{Emphasis, Gauge, Interval, Lane, Ruler};
-use netsplit_sim::card::{Item, text, words};
+use netsplit_sim::card::{Item, Words, text, words};
 use netsplit_sim::{Time, told};
 use netsplit_study::picture::tone;
 
@@ -19,7 +19,7 @@ const BAR: f64 = 34.0;
 const INSET: f64 = PADDING + 3.0;
 /// A note keeps so much room for a figure, so that it does not wrap anew whenever the figure grows.
 const FIGURE: f64 = 52.0;
-/// The height of a tick.
+/// The diameter of a tick.
 const TICK: f64 = 9.0;
 /// The height of a verdict where there is room.
 const VERDICT: f64 = 72.0;
@@ -55,7 +55,9 @@ impl LaneLayout<'_> {
         self.add_curves(shapes);
         self.add_clock(labels, shapes);
         self.add_wait(labels, shapes);
-        self.add_note(labels);
+        if self.role().is_none() {
+            self.add_note(labels);
+        }
         let is_tall = self.ruler.gauge.is_some() && lane.arrivals.is_some();
         let is_second_free = self.ruler.gauge.is_none() && lane.requests.is_none() && tracks(self.ruler, lane) > 1.0;
         let (lower, upper): (Vec<_>, Vec<_>) = lane
@@ -71,26 +73,49 @@ impl LaneLayout<'_> {
         self.add_bars(&lower, self.track(1), labels, shapes);
         self.add_bars(lane.requests.as_deref().unwrap_or_default(), self.track(1), labels, shapes);
         for x in lane.ticks.iter().filter(|_| self.ruler.gauge.is_some()).map(|time| self.scale.x(*time)) {
-            let half = TICK.min(self.rect.size.y / 4.0) / 2.0;
-            shapes.push(Shape::line(point(x, y - half), point(x, y + half), Pen::solid(Colour::Text, 2.0)));
+            let size = point(1.0, 1.0).times(TICK.min(self.rect.size.y / 8.0));
+            shapes.push(Shape::filled(Rect { middle: point(x, y), size }, TICK, Colour::Text));
+        }
+        if is_tall && let Some(last) = lane.ticks.last() {
+            self.add_footnote(words("last heartbeat", "最近的心跳"), self.scale.x(*last), Colour::Text, labels);
         }
         for (outage, rect) in outages {
             let phrase = self.setting.phrase(&outage.label, f64::INFINITY);
             let width = rect.size.x.min(phrase.width + 2.0 * INSET + 1.0);
             let mut places = [0.0, rect.size.x - width].into_iter().flat_map(|shift| {
-                let heights = [self.track(1).middle.y, first.middle.y, rect.middle.y];
+                let best = if is_tall { rect.corner().y + HEIGHT / 2.0 } else { self.track(1).middle.y };
+                let heights = [best, first.middle.y, rect.middle.y];
                 heights
                     .map(|y| Rect { middle: point(rect.corner().x + shift + width / 2.0, y), size: point(width, 0.0) })
             });
             places.any(|place| self.inside(&phrase, place, Colour::Well, labels));
         }
         if is_tall && self.rect.size.y >= 2.0 * HEIGHT {
-            let (word, at) =
-                (self.setting.lang.of(words("timeout", "超时")), self.gauge_rect().corner().plus(point(INSET, 0.0)));
+            let (word, at) = (
+                self.setting.lang.of(words("timeout", "超时")),
+                self.gauge_rect().at(1.0, 0.0).minus(point(PADDING, 0.0)),
+            );
             labels.place(
-                Shape::text(word.to_owned(), at, Align::Start, Font::SmallStrong, Colour::Text),
+                Shape::text(word.to_owned(), at, Align::End, Font::SmallStrong, Colour::Text),
                 Some(Colour::Surface),
             );
+        }
+    }
+
+    /// A note that measures nothing says what the node is.
+    pub fn role(&self) -> Option<&str> {
+        match &self.lane.note[..] {
+            [Item::Note(role)] if self.ruler.gauge.is_none() => Some(self.setting.lang.either(role)),
+            _ => None,
+        }
+    }
+
+    /// Writes a word below the baseline, if the lane has room there.
+    pub fn add_footnote(&self, word: Words, x: f64, ink: Colour, labels: &mut Labels) {
+        let at = point(x, self.baseline() + 14.0);
+        if at.y <= self.rect.at(0.0, 1.0).y {
+            let label = Shape::text(self.setting.lang.of(word).to_owned(), at, Align::Start, Font::SmallStrong, ink);
+            labels.place_near(&label, x, None);
         }
     }
 
@@ -139,7 +164,6 @@ impl LaneLayout<'_> {
         self.rect.size.y >= HEIGHT - 4.0
     }
 
-    /// The past of a curve is filled, and its future is dashed.
     fn add_curves(&self, shapes: &mut Vec<Shape>) {
         if self.ruler.gauge.is_none() || self.lane.arrivals.is_none() {
             return;
@@ -148,16 +172,15 @@ impl LaneLayout<'_> {
         let place = |&(time, value): &(Time, i64)| {
             point(self.scale.x_unclamped(time), base + (limit - base) * (value as f64 / 1_000.0).clamp(0.0, 1.0))
         };
-        let (left, now, right) = (self.rect.corner().x, self.scale.x(self.ruler.now), self.rect.at(1.0, 0.0).x);
+        let (left, now) = (self.rect.corner().x, self.scale.x(self.ruler.now));
         shapes.push(self.level_line(limit, Pen::dashed(Colour::Muted, 1.0)));
         for curve in &self.lane.curves {
             let points: Vec<Point> = curve.iter().map(place).collect();
-            let (past, future) = (between(&points, left, now), between(&points, now, right));
+            let past = between(&points, left, now);
             let Some((first, last)) = past.first().copied().zip(past.last().copied()) else { continue };
             let area = [&[point(first.x, base)][..], &past[..], &[point(last.x, base)][..]].concat();
             shapes.push(Shape::Path { points: area, fill: Some(Colour::PaleTone(BLUE)), pen: None });
             shapes.push(Shape::Path { points: past, fill: None, pen: Some(Pen::solid(Colour::Tone(BLUE), 2.0)) });
-            shapes.push(Shape::Path { points: future, fill: None, pen: Some(Pen::dashed(Colour::Tone(BLUE), 1.25)) });
         }
     }
 
@@ -200,21 +223,34 @@ impl LaneLayout<'_> {
             return;
         }
         let (first, last) = (earliest.div_euclid(1_000_000), latest / 1_000_000);
-        let range =
-            if first == last { told!("{last}", "{last}") } else { told!("{first} to {last}", "{first} 至 {last}") };
-        let who = self.setting.name(self.lane.node);
-        let named = match (earliest.midpoint(latest) - self.ruler.now.0 as i64) / 1_000_000 {
-            2.. => told!([range], "{who}'s fast clock: {range}", "{who} 偏快的时钟：{range}"),
-            ..-1 => told!([range], "{who}'s slow clock: {range}", "{who} 偏慢的时钟：{range}"),
-            _ => told!([range], "{who}'s clock: {range}", "{who} 的时钟：{range}"),
+        let (who, doubt) = (self.setting.name(self.lane.node), (last - first) / 2);
+        let name = match (earliest.midpoint(latest) - self.ruler.now.0 as i64) / 1_000_000 {
+            2.. => told!("{who}'s fast clock", "{who} 偏快的时钟"),
+            ..-1 => told!("{who}'s slow clock", "{who} 偏慢的时钟"),
+            _ => told!("{who}'s clock", "{who} 的时钟"),
         };
-        let above = (self.rect.size.y >= 2.5 * BAR).then_some((rect.at(0.5, 0.0), Align::Middle));
-        [named, range].into_iter().any(|text| {
-            let text = self.setting.lang.pick(text);
-            let label = |(at, align)| (Shape::text(text.clone(), at, align, Font::Name, ink), Colour::Surface);
-            let [right, left] = sides(rect);
-            labels.place_any(&[above.unwrap_or(right), right, left].map(label))
-        });
+        let mut write = |text, (at, align), font| {
+            labels.place(Shape::text(self.setting.lang.pick(text), at, align, font, ink), Some(Colour::Surface))
+        };
+        let [right, left] = sides(rect);
+        if first == last {
+            let text = told!([name], "{name}: {last}", "{name}：{last}");
+            [right, left].into_iter().any(|side| write(text.clone(), side, Font::Name));
+            return;
+        }
+        let ends = [
+            (told!("earliest {first}", "最早 {first}"), first, left),
+            (told!("latest {last}", "最晚 {last}"), last, right),
+        ];
+        for (text, time, side) in ends {
+            if !write(text, side, Font::Small) {
+                write(told!("{time}", "{time}"), side, Font::Small);
+            }
+        }
+        if self.rect.size.y >= 2.5 * BAR {
+            let above = (rect.at(0.5, 0.0).minus(point(0.0, 2.0)), Align::Middle);
+            write(told!([name], "{name}, ± {doubt} ms", "{name}，± {doubt} ms"), above, Font::Name);
+        }
     }
 
     /// An arrow from the earliest time that it can be to the time that must have passed.

@@ -57,7 +57,15 @@ pub(super) fn lay_out(ruler: &Ruler, room: Rect, setting: &Setting, scene: &mut 
         let layout = LaneLayout { ruler, lane, rect, scale: &scale, setting };
         let y =
             if ruler.gauge.is_some() { rect.middle.y } else { layout.baseline().min(top + rect.size.y - size.y / 2.0) };
-        scene.seat(lane.node, Rect { middle: point(plot.corner().x - GAP - seat / 2.0, y), size });
+        let middle = point(plot.corner().x - GAP - seat / 2.0, y);
+        scene.seat(lane.node, Rect { middle, size });
+        if let Some(role) = layout.role()
+            && track >= size.y + LEGEND_LINE + 2.0
+            && setting.tag(lane.node).is_none()
+        {
+            let below = middle.plus(point(0.0, (size.y + LEGEND_LINE) / 2.0 + 1.0));
+            scene.shapes.push(Shape::text(role.to_owned(), below, Align::Middle, Font::Small, Colour::Muted));
+        }
         dots.extend(stamps.clone().filter(|it| it.node == lane.node).map(|it| (it, layout.track(0).middle.y)));
         top += rect.size.y;
         layouts.push(layout);

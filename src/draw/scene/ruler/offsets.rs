@@ -84,7 +84,7 @@ pub(super) fn add(lanes: &[LaneLayout], labels: &mut Labels, shapes: &mut Vec<Sh
         let Some((start, end)) = ends.filter(|(start, end)| (start.y - end.y).abs() >= SHORTEST) else { continue };
         // The first question explains all others.
         let is_first = setting.past.arrivals.first() == Some(message) && ruler.start() == Time::ZERO;
-        let remark = is_first.then_some(words("time?", "几点？"));
+        let remark = is_first.then_some(setting.lang.of(words("time?", "几点？")));
         add_message(message, [start, end], Pen::solid(Colour::Muted, 1.5), remark, &lanes[0], labels, shapes);
     }
 }

@@ -39,7 +39,7 @@ fn intention(server: &Server) -> Row {
         Row::new(label, [pending(value)].into_iter().chain((*value != *wish).then_some(given_up)))
     };
     match (&server.phase, server.learned()) {
-        (_, Some(learned)) => Row::new(CHOSEN, [Value::new(&learned.value).into()]),
+        (_, Some(learned)) => Row::new(CHOSEN, [shown(&learned.value).into()]),
         (Phase::Idle, None) => Row::new(CHOSEN, []),
         (Phase::Preparing { highest: Some(found), .. }, None) => instead(words("found", "发现"), &found.value),
         (Phase::Preparing { .. } | Phase::BackingOff, None) => Row::new(words("wants", "想提议"), [pending(&wish)]),
@@ -60,8 +60,14 @@ fn answers(server: &Server) -> Row {
     }
 }
 
-fn pending(value: &str) -> Item {
-    Value::new(value).settled(false).into()
+/// A server without a client proposes its own name. Quotes tell such a value from the node.
+pub(super) fn shown(value: &str) -> Value {
+    let is_name = value.strip_prefix('n').is_some_and(|number| number.parse::<u16>().is_ok());
+    if is_name { Value::new(format!("“{value}”")) } else { Value::new(value) }
+}
+
+pub(super) fn pending(value: &str) -> Item {
+    shown(value).settled(false).into()
 }
 
 fn ballot(ballot: Ballot) -> Item {
@@ -70,7 +76,7 @@ fn ballot(ballot: Ballot) -> Item {
 
 /// `red in 1.1`.
 fn proposal(it: &Proposal, chosen: bool) -> [Item; 2] {
-    [Value::new(&it.value).settled(chosen).into(), Item::note(told!("in {}", "于 {}", it.ballot))]
+    [shown(&it.value).settled(chosen).into(), Item::note(told!("in {}", "于 {}", it.ballot))]
 }
 
 pub(super) fn content(msg: &Msg) -> Content {
@@ -86,7 +92,7 @@ pub(super) fn content(msg: &Msg) -> Content {
         Msg::Accept(it) => Content::new(proposal(it, false)),
         Msg::Accepted(it) => Content::new(proposal(it, false)).agreeing(true),
         Msg::Nack { promised, .. } => Content::new([Item::note(PROMISED), Item::number(promised)]).agreeing(false),
-        Msg::Learn(it) => Content::new([Value::new(&it.value).into()]),
+        Msg::Learn(it) => Content::new([shown(&it.value).into()]),
     }
 }
 
@@ -99,7 +105,7 @@ pub(super) fn request(op: &Op) -> Row {
 
 pub(super) fn answer(_op: &Op, ret: &Ret) -> Vec<Item> {
     match ret {
-        Ret::Chosen(value) => vec![Value::new(value).into()],
+        Ret::Chosen(value) => vec![shown(value).into()],
         Ret::Unknown => vec![Item::word(words("unknown", "未知"))],
     }
 }

@@ -1,5 +1,6 @@
 //! The phases of Paxos: the latest ballot, beside those that it outbids or takes its value from.
 
+use super::card::{pending, shown};
 use super::{Ballot, Line, Msg, Paxos, Server};
 use netsplit_common::picture::internal::{Outgoing, Phases, Replayed, Round, RoundKey, first_value};
 use netsplit_common::picture::{Picture, mention};
@@ -63,10 +64,6 @@ fn chosen(round: &Round) -> Option<&Value> {
     first_value(&round.outcome)
 }
 
-fn pending(value: &str) -> Item {
-    Value::new(value).settled(false).into()
-}
-
 fn count(round: &mut Round, column: usize, server: &Server, from: NodeId) {
     round.columns[column].mark(server.me).add(&[from], server.settings.quorum(), server.settings.servers.len());
 }
@@ -85,7 +82,9 @@ fn begin(phases: &mut Phases, server: &Server) {
     let ballot = Ballot { round: server.round(), server: server.me };
     // A server that is a quorum by itself has already answered its client.
     let wish = server.learned().map_or_else(|| server.wish(), |it| it.value.clone());
-    let mut title = vec![Item::word(words("Ballot", "轮次")), Item::word(told!("{ballot}:", "{ballot}："))];
+    let parts = told!("Round {} of server {} =", "第 {} 轮，{} 号服务器 =", ballot.round, ballot.server.0 + 1);
+    let mut title =
+        vec![Item::note(parts), Item::word(words("ballot", "轮次")), Item::word(told!("{ballot}:", "{ballot}："))];
     let wants = if wish == server.own() {
         words("wants its own name", "想要自己的名字")
     } else {
@@ -94,7 +93,9 @@ fn begin(phases: &mut Phases, server: &Server) {
     title.extend([Item::Node(server.me), Item::word(wants), pending(&wish)]);
     // To a later ballot it only matters who has accepted.
     for earlier in &mut phases.rounds {
-        earlier.columns[ACCEPTED].is_folded = chosen(earlier).is_some();
+        for column in [PREPARE, PROMISE, ACCEPTED] {
+            earlier.columns[column].is_folded = chosen(earlier).is_some();
+        }
         earlier.columns[LEARN].is_folded = true;
     }
     let round = phases.begin(vec![key(ballot)], title, &COLUMNS);
@@ -110,7 +111,7 @@ fn receive(phases: &mut Phases, server: &Server, event: &Replayed<Paxos>) {
     if [Line::CountPromise, Line::TakeOver, Line::OwnValue, Line::CountAccepted].into_iter().any(|it| event.ran(it)) {
         count(round, column, server, arrow.name.from);
     } else if let Some(learned) = server.learned().filter(|_| column == LEARN) {
-        round.columns[LEARN].mark(server.me).items = vec![Value::new(&learned.value).into()];
+        round.columns[LEARN].mark(server.me).items = vec![shown(&learned.value).into()];
     } else if is_first && event.ran(Line::Promise) {
         let items = report(server, ballot_of(round)).unwrap_or_else(|| vec![Item::yes(words("ok", "同意"))]);
         round.columns[column].mark(server.me).items = items;
@@ -122,13 +123,11 @@ fn receive(phases: &mut Phases, server: &Server, event: &Replayed<Paxos>) {
 }
 
 fn add_state(phases: &mut Phases, server: &Server) {
-    let role = server.promised.map(|it| told!("promised {it}", "已承诺 {it}"));
-    phases.roles.insert(server.me, role.unwrap_or_default());
     if let Some(accepted) = server.accepted()
         && let Some(round) = phases.round(key(accepted.ballot))
     {
-        let is_chosen = chosen(round).is_some_and(|it| it.text == *accepted.value);
-        round.columns[ACCEPT].mark(server.me).items = vec![Value::new(&accepted.value).settled(is_chosen).into()];
+        let is_chosen = chosen(round).is_some_and(|it| it.text == shown(&accepted.value).text);
+        round.columns[ACCEPT].mark(server.me).items = vec![shown(&accepted.value).settled(is_chosen).into()];
         if accepted.ballot.server == server.me {
             count(round, ACCEPTED, server, server.me);
         }
@@ -136,7 +135,7 @@ fn add_state(phases: &mut Phases, server: &Server) {
     if let Some(learned) = server.learned()
         && let Some(round) = phases.round(key(learned.ballot))
     {
-        round.columns[LEARN].mark(server.me).items = vec![Value::new(&learned.value).into()];
+        round.columns[LEARN].mark(server.me).items = vec![shown(&learned.value).into()];
     }
 }
 
@@ -155,12 +154,12 @@ fn send(phases: &mut Phases, message: &Outgoing<Msg>) {
     let Some(round) = phases.round(key(ballot)) else { return };
     let items = match &message.body {
         Msg::Promise { accepted: Some(it), .. } | Msg::Accept(it) | Msg::Accepted(it) => vec![pending(&it.value)],
-        Msg::Learn(it) => vec![Value::new(&it.value).into()],
+        Msg::Learn(it) => vec![shown(&it.value).into()],
         _ => Vec::new(),
     };
     round.columns[column].send(message.sent, items, matches!(message.body, Msg::Nack { .. }));
     if let Msg::Accept(it) = &message.truth
-        && let Some(wish) = first_value(&round.title).filter(|wish| wish.text != *it.value)
+        && let Some(wish) = first_value(&round.title).filter(|wish| wish.text != shown(&it.value).text)
     {
         let dropped = Item::group([Item::note(words("not", "而非")), pending(&wish.text)]);
         round.columns[PROMISE].mark(ballot.server).items =

@@ -2,7 +2,7 @@
 
 use super::card::{content_in, entry};
 use super::{Asked, Client, Line, Msg, Pbft, Phase, Replica, Settings, View, Vote};
-use netsplit_common::picture::internal::{Mark, Outgoing, Phases, Progress, Replayed, Round, RoundKey, first_value};
+use netsplit_common::picture::internal::{Mark, Outgoing, Phases, Replayed, Round, RoundKey, first_value};
 use netsplit_common::picture::{Picture, mention};
 use netsplit_common::shared::kv_card;
 use netsplit_sim::card::{Item, Words, words};
@@ -203,25 +203,14 @@ fn send(phases: &mut Phases, message: &Outgoing<Msg>, world: &World<Pbft>) {
     round.columns[column].send(message.sent, items, false);
 }
 
-/// Counts the replies that say what most of them say.
+/// Counts the replies that say what most of them say, until the client believes them.
 fn add_reply(phases: &mut Phases, client: &Client, event: &Replayed<Pbft>) {
     let Some((round, REPLY, arrow)) = phases.find(event.delivered) else { return };
     let (needed, all) = (client.settings().one_is_honest(), client.settings().replicas.len());
     let is_awaited = client.waiting().is_some_and(|(id, _)| round.keys.contains(&request_key(*id)));
-    round.columns[REPLY]
-        .arrows
-        .iter_mut()
-        .filter(|it| it.id == arrow.id)
-        .for_each(|it| it.progress = Progress::Arrived);
     let mut mark = Mark::default();
     if let Some((_, ret)) = client.believed().filter(|_| event.ran(Line::Believe)) {
-        // The client has cleared its replies, so the senders are taken from the picture.
         mark.items = kv_card::answer(None, ret).iter().map(Item::to_refusal).collect();
-        let arrived = || round.columns[REPLY].arrows.iter().filter(|it| it.progress == Progress::Arrived);
-        let alike = arrived().filter(|it| it.items.first() == mark.items.first());
-        // A lie about the view still has the true result.
-        let from: Vec<NodeId> = alike.chain(arrived().filter(|it| it.is_lie)).map(|it| it.name.from).collect();
-        mark.add(&from, needed, all);
         round.is_over = true;
     } else {
         let groups = client.replies.values().map(|ret| {

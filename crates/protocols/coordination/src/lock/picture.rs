@@ -24,8 +24,12 @@ pub(super) fn picture(world: &World<Lock>, latest: Option<&LatestRequest<Lock>>)
     for node in settings.servers.iter().chain(above).chain(&settings.resource).chain(below) {
         ruler.lane(*node).bars = bars(world, *node);
     }
+    for server in settings.servers.iter() {
+        ruler.lane(*server).note = vec![Item::note(words("lock server", "锁服务器"))];
+    }
     if let Some(resource) = settings.resource {
         let lane = ruler.lane(resource);
+        lane.note = vec![Item::note(words("resource", "资源"))];
         lane.arrivals = Some((None, resource));
         lane.bars.extend(refusals(world));
     }
@@ -46,7 +50,7 @@ fn bars(world: &World<Lock>, node: NodeId) -> Vec<Interval> {
     let (first, held, until) = match world.view(node) {
         Some(View::Server(server)) => {
             let Some(held) = server.leased() else { return Vec::new() };
-            let to = Item::group([Item::note(words("lock for", "锁租给")), Item::Node(held.client)]);
+            let to = Item::group([Item::note(words("lease for", "锁租给")), Item::Node(held.client)]);
             (to, held, due(world, node, Timer::Expire))
         }
         Some(View::Client(client)) => {
@@ -71,7 +75,13 @@ fn bars(world: &World<Lock>, node: NodeId) -> Vec<Interval> {
         let label = [Item::note(words("has not noticed", "尚未察觉")), Item::no(words("expired", "已到期"))];
         return vec![Interval::new(until, Time::NEVER, label).with(Emphasis::Alarm)];
     }
-    vec![Interval::new(now, until, [first].into_iter().chain(token(held)))]
+    let mut bars = vec![Interval::new(now, until, [first].into_iter().chain(token(held)))];
+    if node == held.client && until != Time::NEVER {
+        // The history keeps this last instant only of a lease that has run to its end.
+        let label = [Item::word(words("lease expires", "租约到期"))];
+        bars.push(Interval::new(Time(until.0.saturating_sub(1)), until, label).with(Emphasis::Warning));
+    }
+    bars
 }
 
 /// The resource keeps only a count of them. So each is read from its message, and the ruler's history keeps it.

@@ -16,10 +16,6 @@ pub(super) fn picture(world: &World<FailureDetection>) -> Option<Picture> {
     let longest = config.timeout.max(config.period.scale(3, 1));
     let mut ruler = Ruler::new(now, longest.scale(3, 1), longest.scale(5, 4));
     (ruler.gauge, ruler.keeps_history) = (Some(Gauge::Limit), true);
-    ruler.legend = told!(
-        "Each tick is a heartbeat that arrived. A silence that rises to the dashed line becomes a suspicion.",
-        "每个刻度是一次到达的心跳。静默升到虚线，就变成怀疑。"
-    );
     for node in world.ids() {
         let lane = ruler.lane(node);
         if node == watcher {

@@ -14,7 +14,6 @@ const ANSWER: usize = 1;
 const UPDATE: usize = 2;
 const ACK: usize = 3;
 const WRITE_BACK: Words = words("write back", "写回");
-const REPAIRED: Words = words("repaired", "已修复");
 
 pub(super) fn empty() -> Picture {
     let caption = words(
@@ -32,10 +31,8 @@ pub(super) fn add(phases: &mut Phases, event: &Replayed<Abd>) {
                 && let Some(key) = first_value(&arrow.items).and_then(|it| it.key.as_deref()).map(Text::from)
             {
                 let mut items = tagged(Some(&key), &server.register(&key));
-                let was_stale = round.columns[QUERY].marks.get(&node).is_some_and(|it| it.items != items);
                 if round.columns[UPDATE].name == WRITE_BACK && items.first() == arrow.items.first() {
                     items.truncate(1);
-                    items.extend(was_stale.then(|| Item::yes(REPAIRED)));
                 }
                 round.columns[UPDATE].mark(node).items = items;
             }
@@ -77,7 +74,12 @@ fn tagged(key: Option<&Text>, register: &Register) -> Vec<Item> {
     if register.tag.writer.is_none() {
         return vec![Item::note(words("empty", "空"))];
     }
-    vec![value(key, register.value.as_ref()).into(), Item::note(told!("tag {}", "标签 {}", register.tag.number))]
+    let mut items = vec![value(key, register.value.as_ref()).into()];
+    // A first value has no older one to be told from.
+    if register.tag.number > 1 {
+        items.push(Item::note(told!("tag {}", "标签 {}", register.tag.number)));
+    }
+    items
 }
 
 fn begin(phases: &mut Phases, node: NodeId, work: &Work) {
@@ -121,6 +123,7 @@ fn add_overlap(phases: &mut Phases) {
         }
         read.overlap = Some((shared, write.number));
     }
+    read.columns[ACK].is_folded = read.overlap.is_some() && read.columns[ACK].is_complete();
 }
 
 fn add_client(phases: &mut Phases, node: NodeId, client: &Client, event: &Replayed<Abd>) {

@@ -32,6 +32,12 @@ pub(super) fn pairs_of(state: &State) -> impl Iterator<Item = Value> {
     pairs.into_iter().map(|(key, value)| Value::keyed(key, value))
 }
 
+/// How many regions have reported to a driver, and its routes to them.
+pub(super) fn driver(known: Option<&Routes>) -> Card {
+    let count = known.map(|it| Item::number(it.all().count()));
+    Card::new([Row::new(words("regions known", "已知 Region"), count)].into_iter().chain(routes(known).rows))
+}
+
 /// The routing table of a driver or a client.
 pub(super) fn routes(routes: Option<&Routes>) -> Card {
     let all = routes.into_iter().flat_map(Routes::all);

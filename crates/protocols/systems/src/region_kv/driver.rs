@@ -163,11 +163,11 @@ impl Process<RegionKv> for Driver {
     }
 
     fn card(&self, _me: NodeId, _clock: Time, _counted: Span) -> Option<Card> {
-        Some(super::card::routes(Some(&self.routes)))
+        Some(super::card::driver(Some(&self.routes)))
     }
 
     fn disk_card(_settings: &Settings, _disk: &DriverDisk) -> Option<Card> {
-        Some(super::card::routes(None))
+        Some(super::card::driver(None))
     }
 
     fn face(&self) -> Face {

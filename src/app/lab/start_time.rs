@@ -1,0 +1,41 @@
+//! Where a scenario begins to play, so that nobody waits for something to happen.
+
+use netsplit_scenario::internal::is_intro;
+use netsplit_scenario::{Scenario, Unplayable, open_unhashed};
+use netsplit_sim::Time;
+use netsplit_study::moments::key_time;
+use netsplit_study::picture::internal::{PictureHistory, of_kind, opening};
+
+/// So many seconds somebody watches before that for which a scenario was opened.
+const LEAD_IN: u64 = 2;
+/// An intro's picture is looked at for so many seconds.
+const LONGEST_WAIT: u64 = 10;
+
+/// Shortly before the key moment. An intro skips only a long start in which its picture stands still.
+pub(super) fn of(scenario: &Scenario) -> Result<Time, Unplayable> {
+    let seconds = |count: u64| scenario.pace.scale(count, 1).0;
+    if !is_intro(scenario) {
+        return Ok(Time(key_time(scenario)?.unwrap_or_default().0.saturating_sub(seconds(LEAD_IN))));
+    }
+    let mut session = open_unhashed(scenario.clone())?;
+    let (kind, mut history) = (opening(&*session), PictureHistory::default());
+    let mut body_at = |second: u64| {
+        session.advance(Time(seconds(second)), u32::MAX);
+        of_kind(&*session, kind, &mut history).filter(|it| it.kind() == kind).map(|it| it.body)
+    };
+    let first = body_at(0);
+    let still = (0..LONGEST_WAIT).find(|second| body_at(second + 1) != first).unwrap_or(0);
+    Ok(if still > LEAD_IN { Time(seconds(still) - seconds(1) / 2) } else { Time::ZERO })
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_scenario::gallery;
+
+    #[test]
+    fn an_intro_skips_only_a_still_start() {
+        for (name, millis) in [("ping/intro", 10), ("membership/intro", 50), ("paxos/intro", 0), ("raft/intro", 0)] {
+            assert_eq!(super::of(&gallery::find(name).unwrap()).unwrap().0, millis * 1_000_000, "{name}");
+        }
+    }
+}
