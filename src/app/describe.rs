@@ -19,27 +19,31 @@ const TOLD_FOR: u64 = 1600;
 /// The narration ranks interventions above almost all other events. Client requests are routine and rank lower.
 const FAULT_WEIGHT: u8 = 9;
 const REQUEST_WEIGHT: u8 = 5;
+/// The weight of heartbeats and periodic updates.
+const ROUTINE_WEIGHT: u8 = 1;
 /// Further back than this nobody looks for something to tell.
 const FAR: u32 = 4000;
 
 /// The line of narration: the heaviest of what happened lately, or of what has just happened if the run stands still.
-/// It follows the cursor as the picture does, whatever is selected.
-pub(crate) fn narration(lab: &Lab, language: Language) -> Option<String> {
+/// It follows the cursor as the picture does, whatever is selected. A headline passes over routine events.
+pub(crate) fn narration(lab: &Lab, is_headline: bool, language: Language) -> Option<String> {
     let shown = lab.cursor().latest()?;
     // A picture that hides nothing shows this event, however little happens in it.
-    if !lab.moving() && *lab.direction() == Direction::default() {
+    if !is_headline && !lab.moving() && *lab.direction() == Direction::default() {
         return Some(tell(lab, shown, language).map_or_else(|| event(lab, shown, language), |(_, said)| said));
     }
     let trace = lab.session().trace();
     let now = trace.event(shown)?.at.max(lab.cursor().time);
     let pace = lab.pace().unwrap_or(Span::secs(1));
     let since = now.0.saturating_sub(pace.scale(TOLD_FOR, 1000).0);
+    let routine = (is_headline && lab.capabilities().has_full_state).then_some(ROUTINE_WEIGHT);
     let mut best: Option<(u8, String)> = None;
     for (id, row) in trace.events_in(shown.0.saturating_sub(FAR)..shown.0 + 1).rev() {
         if best.is_some() && (row.at.0 < since || !lab.moving()) {
             break;
         }
-        if weight(lab, id, row).is_some_and(|weight| best.as_ref().is_none_or(|(most, _)| weight > *most)) {
+        let to_beat = best.as_ref().map(|(most, _)| *most).or(routine);
+        if weight(lab, id, row) > to_beat {
             // What came before an outdated sentence has led up to it, and is outdated too.
             if row.somewhere().is_some_and(|node| lab.direction().shows_node(node) && lab.has_changed_role(node, id)) {
                 break;
@@ -48,7 +52,10 @@ pub(crate) fn narration(lab: &Lab, language: Language) -> Option<String> {
         }
     }
     // If no rule has spoken yet, what happened is still to be said.
-    best.map(|(_, said)| said).or_else(|| Some(event(lab, shown, language)))
+    Some(
+        best.or_else(|| tell(lab, shown, language).filter(|_| is_headline))
+            .map_or_else(|| event(lab, shown, language), |(_, said)| said),
+    )
 }
 
 fn weight(lab: &Lab, id: EventId, row: &EventRow) -> Option<u8> {
@@ -72,9 +79,8 @@ fn tell(lab: &Lab, id: EventId, language: Language) -> Option<(u8, String)> {
     }
     if let What::Fault(index) = row.what {
         let weight = fault_weight(lab, index)?;
-        // In a diagram of clocks, a request only stands for what the node does.
-        let rule =
-            spoken(lab, id).filter(|_| weight == REQUEST_WEIGHT && Topic::of(lab.session()) == Some(Topic::Clocks));
+        // In a diagram of clocks or snapshots, a request only stands for what the node does.
+        let rule = spoken(lab, id).filter(|_| weight == REQUEST_WEIGHT && Topic::of(lab.session()).is_some());
         let done = rule.and_then(|line| in_words(lab, row, line.say, &figure(lab, row.somewhere()?), language));
         let said = done.or_else(|| request(lab, id, language)).unwrap_or_else(|| event(lab, id, language));
         if weight == REQUEST_WEIGHT && is_queued(lab, row) {

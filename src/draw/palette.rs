@@ -118,7 +118,7 @@ inks! {
     /// What broke.
     danger = "--danger", "#c41c2a";
     /// Faults people make.
-    warn = "--warn", "#8a5a00";
+    warn = "--tone-1", "#cf7c00";
     /// One of many.
     plain = "--role-plain", "#5d6b7e";
     /// Striving to lead.

@@ -980,7 +980,7 @@ pub(crate) fn tolerates_at_most(kind: impl Display, count: impl Display) -> Bili
 pub(crate) const TOLERATES_NO_FAULTS: Words = words("No faults", "没有故障");
 pub(crate) const TOLERATES_FIFO: Words = words("No message overtakes another", "消息不会乱序");
 pub(crate) fn tolerates_down(count: impl Display) -> Bilingual {
-    told!("Nodes down or paused at once: at most {count}", "同时宕机或暂停的节点：最多 {count} 个")
+    told!("Nodes down or paused at once: at most {count}", "同时崩溃或暂停的节点：最多 {count} 个")
 }
 pub(crate) fn tolerates_reliable(names: impl Display) -> Bilingual {
     told!("Nodes that never fail: {names}", "从不发生故障的节点：{names}")

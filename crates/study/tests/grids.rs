@@ -26,7 +26,9 @@ fn a_grid_shows_the_point_of_its_scenario() {
         ("causal-broadcast/deliver-on-receipt", 130, "n3 has delivered “because” before its cause “why?”"),
         ("causal-kv/intro", 150, "post: not here yet; reply: Yes (pending) waits for post"),
         ("crdt/intro", 220, "max(0, 3)"),
-        ("reliable-link/intro", 100, "r1 has #0: A delivered; #1 window of 2: gap; #2 window of 2: C (pending) early"),
+        ("reliable-link/intro", 25, "s1 keeps each message"),
+        ("reliable-link/intro", 100, "#1 was lost, so r1 holds"),
+        ("reliable-link/intro", 130, "r1 has #0: A delivered; #1 window of 2: gap; #2 window of 2: C (pending) early"),
         ("bully/intro", 110, "rank: 2 of 3; role: leader"),
     ] {
         let said = text(&*at(scenario, millis));

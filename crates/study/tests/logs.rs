@@ -53,6 +53,13 @@ fn a_read_marks_the_data_of_the_leader_and_adds_no_entry() {
 }
 
 #[test]
+fn an_answered_read_keeps_the_majority_that_confirmed_it() {
+    let leader = |millis| at("raft-kv/intro", millis).rows.remove(0);
+    assert_eq!([390, 430, 450].map(|millis| leader(millis).reader), [None, None, Some(NodeId(3))]);
+    assert_eq!(leader(465).supporters, [NodeId(0), NodeId(1)]);
+}
+
+#[test]
 fn a_slot_is_chosen_by_a_majority_before_its_leader_knows() {
     let logs = at("multi-paxos/intro", 368);
     assert_eq!([0, 1, 3].map(|row| entries(&logs, row).pop().unwrap()), ["x=4?", "x=4", "x=2"]);

@@ -81,7 +81,7 @@ fn narration(app: &App) -> Html {
         // The empty line keeps the room for the switch.
         return html! { if picture_switch::is_shown(&state) { <p class="narration" /> } };
     }
-    let told = describe::narration(lab, language);
+    let told = describe::narration(lab, state.is_figure_only(), language);
     html! { <p class="narration" data-narration="">{ told.unwrap_or_else(|| language.of(word::NOTHING_YET).to_owned()) }</p> }
 }
 

@@ -234,7 +234,7 @@ fn Herald() -> Html {
     if now - last.1 > READ_OUT || !state.lab.moving() {
         let caption = state.lesson.as_ref().and_then(|lesson| lesson.caption(&state.lab));
         let caption = caption.map(|caption| lesson::in_words(caption, state.ui.language));
-        let told = caption.or_else(|| describe::narration(&state.lab, state.ui.language));
+        let told = caption.or_else(|| describe::narration(&state.lab, false, state.ui.language));
         *last = (told.unwrap_or_default(), now);
     }
     html! { <p class="hidden" aria-live="polite" data-spoken="">{ last.0.clone() }</p> }

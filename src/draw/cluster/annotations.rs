@@ -47,14 +47,19 @@ impl ClusterView {
         let is_subject = self.editing || self.topology != Topology::Mesh;
         let joins = |a: NodeId| !self.partition.is_empty() && self.sides.is_scattered(a);
         let is_drawn = |(a, b): &(NodeId, NodeId)| is_subject || [Some(*a), Some(*b)].contains(&pointed) || joins(*a);
-        let arrows = || self.arrows.iter().flat_map(|arrows| &arrows.all);
-        let has_arrow = |a, b| arrows().any(|it| [(a, b), (b, a)].contains(&(it.from, it.to)));
         self.links
             .which_are(State::Whole)
             .filter(|(a, b)| self.is_shown(*a) && self.is_shown(*b))
             .filter(is_drawn)
-            .filter(|(a, b)| !has_arrow(*a, *b))
+            .filter(|(a, b)| !self.has_arrow(*a, *b))
             .collect()
+    }
+
+    /// Whether the picture has an arrow of its own between two nodes, in either direction.
+    pub(super) fn has_arrow(&self, a: NodeId, b: NodeId) -> bool {
+        let on_cards = self.arrows.iter().flat_map(|arrows| &arrows.all).map(|it| (it.from, it.to));
+        let in_scene = self.scene.iter().flat_map(|scene| &scene.links).copied();
+        on_cards.chain(in_scene).any(|link| link == (a, b) || link == (b, a))
     }
 
     /// The ground of each site, if its nodes sit together.

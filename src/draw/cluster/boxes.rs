@@ -50,7 +50,9 @@ impl ClusterView {
     /// The lane of one of the protocol's arrows. Those of a loop bulge, so that two opposite ones form a ring.
     pub(super) fn arrow_lane(&self, &Arrow { from, to, is_in_loop, .. }: &Arrow) -> Option<Lane> {
         let bend = self.bend(from, to) + if is_in_loop { 70.0 } else { 0.0 };
-        Some(Lane::middle_line(self.port(from, to)?, self.port(to, from)?, bend))
+        let lane = Lane::middle_line(self.port(from, to)?, self.port(to, from)?, bend);
+        // It ends before the break of a cut link.
+        Some(if self.links.is_cut(from, to) { lane.until(0.45) } else { lane })
     }
     /// The room that a node may fill, whatever it shows at the moment. A figure seldom fills its seat's width.
     pub(super) fn seat_of(&self, node: NodeId) -> Rect {

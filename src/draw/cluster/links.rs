@@ -60,6 +60,10 @@ impl Links {
     pub fn which_are(&self, wanted: State) -> impl Iterator<Item = (NodeId, NodeId)> {
         self.shown().zip(&self.states).filter(move |(_, state)| **state == wanted).map(|(pair, _)| pair)
     }
+    /// Whether somebody cut a link both ways.
+    pub fn is_cut(&self, a: NodeId, b: NodeId) -> bool {
+        self.which_are(State::Cut).any(|link| link == (a.min(b), a.max(b)))
+    }
     /// Those that somebody cut, one way or both.
     pub fn cut(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         [State::Cut, State::NotThere, State::NotBack].into_iter().flat_map(|state| self.which_are(state))

@@ -100,6 +100,8 @@ impl ClusterView {
             lost.filter(|(_, row)| self.direction.shows_type(row.tag.name)).map(|(id, row)| (id, *row)).collect();
         // A node that is down has its own cross.
         lost.retain(|(_, row)| row.fate != Fate::NobodyThere || (self.lesson.is_some() && self.scene.is_none()));
+        // A cut link has its break where the cross would be.
+        lost.retain(|(_, row)| self.lesson.is_some() || !self.links.is_cut(row.name.from, row.name.to));
         let has_cards = self.scene.is_none() && matches!(self.detail, Detail::Cards(_));
         // Elsewhere words would come and go too fast to be read.
         let has_words = has_cards && (glance.pace == 0.0 || self.lesson.is_some());

@@ -238,6 +238,9 @@ impl ClusterView {
             cursor.latest().and_then(|id| glance.session.trace().event(id)).is_some_and(|it| it.at == cursor.time);
         let says_it = self.scene.is_some() || self.arrows.is_some();
         mail.spots.retain(|spot| !spot.has_arrived || !says_it || (is_at_event && self.size.x >= pills::NARROW));
+        if self.lesson.is_none() {
+            mail.spots.retain(|spot| !spot.has_arrived || !self.has_arrow(spot.name.from, spot.name.to));
+        }
         self.mail = mail;
         let room = self.room();
         let mut obstacles = self.obstacles();

@@ -133,7 +133,7 @@ impl PillLayer {
                 (is_chosen || self.pills.iter().all(|other| pill.is_in_order_with(other))).then_some(pill)
             };
             // Where there is room, it stands beside the ways of messages, which then stay in view as a whole.
-            let ways = wanted.iter().take(MOST).flat_map(|it| it.lane.until(it.reach).boxes());
+            let ways = wanted.iter().copied().chain(spots).take(MOST).flat_map(|it| it.lane.until(it.reach).boxes());
             let with_ways: Vec<Rect> = ways.map(|it| it.grown(CLEAR)).chain(obstacles.iter().copied()).collect();
             let mut pill = placed(true, REACH / 2.0, &with_ways)
                 .or_else(|| placed(true, REACH, &obstacles))

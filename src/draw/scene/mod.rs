@@ -54,6 +54,8 @@ pub(crate) struct Scene {
     pub has_short_pills: bool,
     /// The bends of the links that follow a drawn curve, by sender and receiver.
     pub bends: BTreeMap<(NodeId, NodeId), f64>,
+    /// The links along which it draws an arrow.
+    pub links: Vec<(NodeId, NodeId)>,
     /// Where the messages of a node arrive and leave, if not at its seat: at the end of its queue.
     pub inlets: Vec<(NodeId, Rect)>,
     /// The messages in flight and their places, if the scene draws them itself.
@@ -187,12 +189,15 @@ impl Scene {
         !self.labels().chain(self.seats.iter().flatten().map(|seat| seat.rect)).any(|taken| taken.overlaps(rect))
     }
 
-    /// The boxes of its nodes, words and values.
+    /// The boxes of its nodes, words and values, and of the line after committed entries.
     pub fn obstacles(&self) -> Vec<Rect> {
         let mut all: Vec<Rect> = self.labels().chain(self.seats.iter().flatten().map(|seat| seat.rect)).collect();
         for shape in &self.shapes {
             match *shape {
                 Shape::Value { rect, .. } => all.push(rect),
+                Shape::Curve { start, end, pen, .. } if pen == Pen::COMMITTED => {
+                    all.push(Rect::between(start.min(end), start.max(end)))
+                }
                 Shape::Crown { at, .. } => all.push(Rect { middle: at, size: point(12.0, 12.0) }),
                 _ => {}
             }

@@ -187,7 +187,6 @@ impl SpaceTimeView {
                     if flight.from.distance(flight.to) < phrase.width + HEIGHT {
                         continue;
                     }
-                    places.extend(self.on_arrow(flight, phrase));
                 }
                 places.extend(self.beside_arrow(flight, phrase));
                 // In a fan of arrows no place is free. Data is then written on its own arrow, over the others.
@@ -324,7 +323,8 @@ impl SpaceTimeView {
         let (from, to) = (self.turned(flight.from), self.turned(flight.to));
         let (right, left, half) = (AWAY, -AWAY - phrase.width, HEIGHT / 2.0);
         let offsets = [(left, 0.0), (right, 0.0), (left, half), (right, -half), (left, -half), (right, half)];
-        let shares = [0.5, 0.7, 0.3, 0.85].into_iter().filter(|_| from.distance(to) >= HEIGHT / 2.0);
+        let shares = if self.topic.is_some() { &self.label_shares(flight)[..] } else { &[0.5, 0.7, 0.3, 0.85] };
+        let shares = shares.iter().copied().filter(|_| from.distance(to) >= HEIGHT / 2.0);
         let around = |anchor: Point| {
             offsets.map(|(x, y)| Place {
                 phrase,
@@ -346,16 +346,19 @@ impl SpaceTimeView {
             covers_arrows: true,
             has_names: false,
         };
-        // Labels stand between the lanes, and at the front of a message in flight.
+        self.label_shares(flight).into_iter().map(|share| place(from.toward(to, share))).collect()
+    }
+
+    /// Labels stand between the lanes, and at the front of a message in flight.
+    fn label_shares(&self, flight: &Flight) -> [f64; 3] {
         let half_lane = (self.lanes.height / 2.0 / (flight.to.y - flight.from.y).abs().max(1.0)).min(0.5);
-        let shares = match self.topic {
+        match self.topic {
             Some(_) if flight.end == End::Open => [0.7, 0.5, 0.3],
             Some(_) if half_lane < 0.4 => [1.0 - half_lane, half_lane, 0.6],
             Some(_) if self.is_crossed_near(flight, 0.5) => [0.75, 0.25, 0.5],
             _ if self.is_large => [0.5, 0.7, 0.3],
             _ => [0.75, 0.5, 0.25],
-        };
-        shares.into_iter().map(|share| place(from.toward(to, share))).collect()
+        }
     }
 
     /// Whether another arrow passes this share of an arrow's way, so that a label there could belong to either.

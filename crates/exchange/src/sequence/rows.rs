@@ -3,7 +3,7 @@
 use super::Sequence;
 use super::columns::{Columns, NUMBERS};
 use super::folds::Fold;
-use super::shapes::{Rect, cross, path, text};
+use super::shapes::{Rect, down, partition, path, text};
 use super::text::Font;
 use netsplit_plot::{Anchor, Shape};
 use netsplit_study::internal::StoryStep;
@@ -185,7 +185,8 @@ impl Row<'_> {
     pub fn shapes(&self, columns: &Columns) -> Vec<Shape> {
         let line_y = |nth: usize| self.text_top + (nth as f64 + 0.5) * LINE;
         let number = text("seq-small seq-strong", (16.0, self.number_y), Anchor::Middle, &self.step.number.to_string());
-        let mut shapes = vec![number, self.mark(columns)];
+        let mut shapes = vec![number];
+        shapes.extend(self.mark(columns));
         for (nth, (class, word)) in self.tags.iter().enumerate() {
             shapes.push(text(class, (NUMBERS - 2.0, self.number_y + nth as f64 * LINE), Anchor::Start, word));
         }
@@ -202,12 +203,13 @@ impl Row<'_> {
         shapes
     }
 
-    fn mark(&self, columns: &Columns) -> Shape {
+    fn mark(&self, columns: &Columns) -> Vec<Shape> {
         let class = if self.step.is_conflict { "seq-conflict" } else { "seq-dot" };
         match self.step.node.map(|node| (columns.x(node), self.y)) {
-            None => path("seq-network", format!("M{:.1} {}H{:.1}", columns.left, self.y, columns.right)),
-            Some(centre) if self.step.is_crash => cross(centre),
-            Some(centre) => Rect { centre, width: 10.0, height: 10.0 }.shape(class),
+            None if self.step.is_cut => vec![partition(columns.left, columns.right, self.y)],
+            None => vec![path("seq-network", format!("M{:.1} {}H{:.1}", columns.left, self.y, columns.right))],
+            Some(centre) if self.step.is_crash => down(centre),
+            Some(centre) => vec![Rect { centre, width: 10.0, height: 10.0 }.shape(class)],
         }
     }
 }

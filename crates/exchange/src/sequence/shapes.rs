@@ -1,4 +1,4 @@
-//! The few shapes that the diagram is made of.
+//! The few shapes that the diagram is made of. The marks of faults look like those of the page's `draw/marks.rs`.
 
 use netsplit_plot::{Anchor, Outline, Shape};
 
@@ -57,4 +57,18 @@ pub(super) fn text(class: &str, (x, y): Point, anchor: Anchor, words: &str) -> S
 
 pub(super) fn cross((x, y): Point) -> Shape {
     path("seq-cross", format!("M{:.1} {:.1}l10 10m0 -10l-10 10", x - 5.0, y - 5.0))
+}
+
+/// A cross on a red disc.
+pub(super) fn down((x, y): Point) -> Vec<Shape> {
+    vec![
+        path("seq-conflict", format!("M{:.1} {y:.1}a7 7 0 0 0 14 0a7 7 0 0 0 -14 0", x - 7.0)),
+        path("seq-down", format!("M{:.1} {:.1}l6 6m0 -6l-6 6", x - 3.0, y - 3.0)),
+    ]
+}
+
+/// A level zigzag.
+pub(super) fn partition(left: f64, right: f64, y: f64) -> Shape {
+    let teeth = "l6 -4.5l6 4.5".repeat(((right - left) / 12.0) as usize);
+    path("seq-partition", format!("M{left:.1} {:.1}{teeth}", y + 2.25))
 }

@@ -23,7 +23,7 @@ const TOKENS: [(&str, &str); 13] = [
     ("warn", "#8a5a00"),
     ("warn-soft", "#fbf0d9"),
     ("danger", "#c41c2a"),
-    ("danger-soft", "#fce9e2"),
+    ("danger-soft", "#fdeaea"),
     ("font-ui", "system-ui, sans-serif"),
     ("font-mono", "ui-monospace, Menlo, Consolas, monospace"),
 ];

@@ -19,6 +19,7 @@ fn story(words: &str) -> Story {
         handler: Bilingual::default(),
         line: Some((7, words.to_owned())),
         is_crash: false,
+        is_cut: false,
         is_conflict: node == 2,
         is_decisive: node == 1,
         is_trigger: node == 0,
@@ -50,6 +51,19 @@ fn with_folds<T>(story: &Story, opened: &[usize], draw: impl Fn(Sequence) -> T) 
 #[test]
 fn a_node_stands_between_those_that_it_talks_to() {
     assert_eq!(drawn("vote", columns::order), [0, 2, 1].map(NodeId));
+}
+
+#[test]
+fn a_partition_its_repair_a_crash_and_a_loss_have_different_marks() {
+    let mut story = story("vote");
+    story.steps[0].is_crash = true;
+    for is_cut in [true, false] {
+        story.steps.push(StoryStep { node: None, is_cut, ..story.steps[1].clone() });
+    }
+    let shapes = with_folds(&story, &[], |it| it.draw(1000.0, &|_| false)).shapes;
+    for class in ["seq-partition", "seq-network", "seq-down", "seq-cross"] {
+        assert_eq!(shapes.iter().filter(|shape| shape.class == class).count(), 1, "{class}");
+    }
 }
 
 #[test]

@@ -144,7 +144,7 @@ impl Style {
             layers.push(Layer { tone: AWAY, form: Form::Stretches(low, high, away) });
         }
         let mut chart = self.chart(
-            words("Down (thick) and up (thin)", "停机（粗）与在线（细）"),
+            words("Down (thick) and up (thin)", "不可用（粗）与可用（细）"),
             self.time_axis(runs),
             Axis::named("", rows.iter().map(|(name, ..)| name.clone())),
             [],

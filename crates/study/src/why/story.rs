@@ -84,6 +84,8 @@ pub struct StoryStep {
     pub line: Option<(u32, String)>,
     /// Whether the node crashes, or starts again after a crash.
     pub is_crash: bool,
+    /// Whether it cuts a link or partitions the network.
+    pub is_cut: bool,
     /// Whether it makes or shows one of the values that conflict.
     pub is_conflict: bool,
     /// Whether a bug acts here, or else the good value is lost or the bad one is made.

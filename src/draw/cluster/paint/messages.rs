@@ -69,8 +69,11 @@ impl Painter<'_> {
         if self.view.scene.is_some() { 4.5 } else { (self.view.node_size.y * 0.18).clamp(2.5, 5.0) }
     }
 
-    /// The way of a message: up to its receiver, or up to where it will be lost.
+    /// The way of a message: up to its receiver, or up to where it will be lost. An arrow of the picture takes its place.
     fn way(&self, spot: &Spot) -> Option<Lane> {
+        if self.view.has_arrow(spot.name.from, spot.name.to) {
+            return None;
+        }
         Some(self.view.lane(spot.name.from, spot.name.to)?.until(spot.reach))
     }
 

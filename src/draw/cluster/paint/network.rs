@@ -5,7 +5,7 @@ use crate::draw::cluster::Lane;
 use crate::draw::cluster::links::State;
 use crate::draw::geometry::{Point, Rect, outline};
 use crate::draw::palette::Ink;
-use crate::draw::{Thing, signs};
+use crate::draw::{Thing, marks, signs};
 use netsplit_scenario::Selection;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_sim::{NodeId, Topology};
@@ -72,28 +72,22 @@ impl Painter<'_> {
         Lane::middle_line(port(a, b), port(b, a), self.view.bend(a, b))
     }
 
-    /// Links that somebody cut: both ways, broken with a gap; one way, a barrier on that lane.
+    /// Links that somebody cut: both ways, a break across it; one way, a barrier on that lane.
     pub(super) fn cuts(&self) {
         let links = &self.view.links;
-        self.surface.context().begin_path();
+        self.lines(links.which_are(State::Cut), &self.palette.danger, 1.0, &[3.0, 4.0]);
         for (a, b) in links.which_are(State::Cut).filter(|(a, b)| self.view.lane(*a, *b).is_some()) {
-            self.broken_line(self.link(a, b));
+            let link = self.link(a, b);
+            let across = link.along(0.5).right().times(18.5);
+            marks::partition(self.surface, self.palette, link.at(0.5).minus(across), link.at(0.5).plus(across));
         }
+        self.surface.context().begin_path();
         let there = links.which_are(State::NotThere);
         let back = links.which_are(State::NotBack).map(|(a, b)| (b, a));
         for (from, to) in there.chain(back) {
             self.barrier(from, to);
         }
         self.surface.stroke(&self.palette.danger, 1.25);
-    }
-
-    fn broken_line(&self, link: Lane) {
-        let share = (0.5 - 7.0 / link.start.distance(link.end)).max(0.1);
-        for half in [link.until(share), link.reversed().until(share)] {
-            let (stop, bar) = (half.end, half.along(1.0).right().times(6.0));
-            self.add_lane(half);
-            self.surface.add_line(stop.x - bar.x, stop.y - bar.y, stop.x + bar.x, stop.y + bar.y);
-        }
     }
 
     /// An arrow that runs into a bar.

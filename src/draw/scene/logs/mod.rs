@@ -75,6 +75,9 @@ impl Scene {
         table.commit_line();
         table.partition();
         table.legend();
+        for row in &rows {
+            table.arrows(row);
+        }
         table.scene
     }
 }

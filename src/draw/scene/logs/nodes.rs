@@ -1,13 +1,13 @@
 //! The nodes beside their logs: seats, timers, votes and roles.
 
 use super::{GAP, LINE, Table};
-use crate::draw::geometry::{Rect, point};
+use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
 use crate::draw::phrase::{HEIGHT, Look, first_value, tone};
 use crate::draw::scene::{Colour, Pen, Seat, Shape, rows};
 use crate::draw::surface::Align;
 use netsplit_sim::card::{Item, text, words};
-use netsplit_sim::{Prominence, told};
+use netsplit_sim::{NodeId, Prominence, told};
 use netsplit_study::picture::internal::LogRow;
 use std::f64::consts::{FRAC_PI_2, TAU};
 
@@ -36,7 +36,7 @@ impl Table<'_> {
         self.scene.seats[row.node.index()] = Some(Seat { rect, disc: Some((name.to_owned(), fill)) });
     }
 
-    /// The timer round a disc and an arrow from each supporter, or else a circle for each picked group.
+    /// The timer round a disc, or else a circle for each picked group.
     pub(super) fn signs(&mut self, row: &LogRow) {
         let Some(seat) = self.scene.rect(row.node).filter(|_| self.is_ring) else { return };
         let (middle, radius) = (seat.middle, seat.size.x / 2.0 + TIMER);
@@ -58,11 +58,38 @@ impl Table<'_> {
             self.add(arc(radius, 1.0, Colour::Line));
             self.add(arc(radius, (left.0 as f64 / whole.0.max(1) as f64).min(1.0), Colour::Accent));
         }
-        for node in row.supporters.iter().filter(|node| **node != row.node) {
-            let Some(from) = self.scene.rect(*node).filter(|_| self.shows_remark(row)) else { continue };
-            let inset = middle.minus(from.middle).unit().times(radius + 2.0);
-            self.add(Shape::arrow(from.middle.plus(inset), middle.minus(inset), Pen::solid(Colour::Ok, 2.5)));
+    }
+
+    /// An arrow from each supporter, and one to the client whose read they have confirmed.
+    pub(super) fn arrows(&mut self, row: &LogRow) {
+        if !self.is_ring || self.has_picks() || !self.shows_remark(row) {
+            return;
         }
+        let lang = self.setting.lang;
+        let mut confirmations = Vec::new();
+        for &node in row.supporters.iter().filter(|node| **node != row.node) {
+            confirmations.extend(self.arrow(node, row.node, Colour::Ok));
+        }
+        if let Some(answer) = row.reader.and_then(|client| self.arrow(row.node, client, Colour::Text)) {
+            self.scene.label_arrow(answer, lang.of(words("answer", "响应")), Colour::Text);
+        }
+        for arrow in confirmations {
+            if row.is_read && self.scene.label_arrow(arrow, lang.of(words("still leader", "仍是领导者")), Colour::Ok)
+            {
+                break;
+            }
+        }
+    }
+
+    fn arrow(&mut self, from: NodeId, to: NodeId, colour: Colour) -> Option<[Point; 3]> {
+        let (sender, receiver) = self.scene.rect(from).zip(self.scene.rect(to))?;
+        let control = sender.middle.control_toward(receiver.middle, self.scene.bend(from, to));
+        let edge =
+            |seat: Rect| seat.middle.plus(control.minus(seat.middle).unit().times(seat.size.x / 2.0 + TIMER + 2.0));
+        let [start, end] = [sender, receiver].map(edge);
+        self.add(Shape::Curve { start, control, end, pen: Pen::solid(colour, 2.5), is_arrow: true });
+        self.scene.links.push((from, to));
+        Some([start, control, end])
     }
 
     /// Whether most nodes are on other sides of a partition. In a column, the sides stand together and need no word.

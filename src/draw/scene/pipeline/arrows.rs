@@ -25,7 +25,8 @@ struct Path<'a> {
 /// Call it last: the arrows go behind all other shapes, and their labels where room is left.
 pub(super) fn lay_out(arrows: &[PipelineArrow], setting: &Setting, scene: &mut Scene) {
     let paths: Vec<Path> = arrows.iter().filter_map(|arrow| Path::of(arrow, setting, scene)).collect();
-    for &Path { start, control, end, pen, .. } in &paths {
+    for &Path { arrow, start, control, end, pen, .. } in &paths {
+        scene.links.push((arrow.from, arrow.to));
         scene.shapes.insert(0, Shape::Curve { start, control, end, pen, is_arrow: true });
     }
     let mut named: Vec<&str> = Vec::new();
@@ -36,8 +37,8 @@ pub(super) fn lay_out(arrows: &[PipelineArrow], setting: &Setting, scene: &mut S
         if text.is_empty() || is_spare {
             continue;
         }
-        if let Some(label) = path.label(text, scene) {
-            scene.shapes.push(label);
+        let colour = if path.arrow.emphasis == Emphasis::Plain { Colour::Muted } else { path.pen.colour };
+        if scene.label_arrow([path.start, path.control, path.end], text, colour) {
             named.push(text);
         }
     }
@@ -100,30 +101,28 @@ impl<'a> Path<'a> {
         };
         Some(Path { arrow, start, control, end, pen, is_severed })
     }
+}
 
-    fn at(&self, share: f64) -> Point {
-        self.start.along_curve(self.control, self.end, share)
-    }
-
-    /// Its label beside it, if there is a place that covers nothing.
-    fn label(&self, text: &str, scene: &Scene) -> Option<Shape> {
-        let way = self.end.minus(self.start);
+impl Scene {
+    /// Writes a label beside an arrow. False if every place would cover something.
+    pub fn label_arrow(&mut self, [start, control, end]: [Point; 3], text: &str, colour: Colour) -> bool {
+        let way = end.minus(start);
         let size = point(Font::Small.width(text), 14.0);
         if way.length() < SHORTEST || size.x > way.x.abs().max(SHORTEST + 8.0) {
-            return None;
+            return false;
         }
-        let colour = if self.arrow.emphasis == Emphasis::Plain { Colour::Muted } else { self.pen.colour };
         let across = way.unit().right();
         let apart = (across.x.abs() * size.x + across.y.abs() * size.y) / 2.0 + 2.0 * CLEAR;
-        let taken = [scene.obstacles(), scene.arrows()].concat();
+        let taken = [self.obstacles(), self.arrows()].concat();
         for share in [0.5, 0.7, 0.3] {
             for side in [-apart, apart] {
-                let rect = Rect { middle: self.at(share).plus(across.times(side)), size };
+                let rect = Rect { middle: start.along_curve(control, end, share).plus(across.times(side)), size };
                 if rect.corner().x >= 0.0 && !taken.iter().any(|it| it.overlaps(rect)) {
-                    return Some(Shape::text(text.to_owned(), rect.middle, Align::Middle, Font::Small, colour));
+                    self.shapes.push(Shape::text(text.to_owned(), rect.middle, Align::Middle, Font::Small, colour));
+                    return true;
                 }
             }
         }
-        None
+        false
     }
 }

@@ -1,10 +1,10 @@
 //! The picture of the first sender's link: a column for each number, both ends as rows, and a frame round the window.
 
-use super::{Parcel, Receiver, ReliableLink, Sender, Seq, View};
+use super::{Msg, Parcel, Receiver, ReliableLink, Sender, Seq, View};
 use crate::card::DELIVERED;
 use netsplit_common::picture::{Cell, Emphasis, Grid, Picture, mention};
 use netsplit_sim::card::{Item, Value, words};
-use netsplit_sim::{NodeId, World, told};
+use netsplit_sim::{Condition, NodeId, World, told};
 
 /// The window slides by so many numbers before the columns move on.
 const SLIDE: u64 = 3;
@@ -31,13 +31,19 @@ pub(super) fn picture(world: &World<ReliableLink>) -> Option<Picture> {
     };
     let mut grid = Grid::new(words("has", "持有"), numbers.clone().map(head));
     grid.add_row(from, numbers.clone().filter_map(|seq| Some(sent(sender?, seq))));
-    grid.add_row(to, numbers.filter_map(|seq| Some(received(receiver?, from, seq))));
+    let is_sent = sender.is_some_and(|it| (floor..floor + it.tries.len() as u64).contains(&due));
+    let is_lost = is_sent && world.condition(to) == Condition::Up && !is_in_flight(world, from, due);
+    grid.add_row(to, numbers.filter_map(|seq| Some(received(receiver?, from, seq, is_lost))));
 
     let twice = grid.rows[1].1.iter().any(|cell| cell.emphasis == Emphasis::Alarm);
     let has_gap = receiver.is_some_and(|it| has_gap(it, from));
     let (from, to) = (mention(from), mention(to));
     Some(Picture::new(grid).captioned(match sender {
         _ if twice => told!("{to} has delivered a message more than once", "{to} 重复交付了一条消息"),
+        _ if is_lost && has_gap => {
+            told!("#{due} was lost, so {to} holds the later messages back", "#{due} 已丢失，所以 {to} 暂存后面的消息")
+        }
+        _ if is_lost => told!("#{due} was lost, but {from} still has a copy", "#{due} 已丢失，但 {from} 还留有副本"),
         Some(it) if it.tries.front().is_some_and(|tries| *tries > 1) => {
             told!(
                 "#{floor} has no acknowledgement, so {from} has sent it again",
@@ -47,27 +53,37 @@ pub(super) fn picture(world: &World<ReliableLink>) -> Option<Picture> {
         _ if has_gap => {
             told!("#{due} is missing, so {to} holds the later messages back", "缺少 #{due}，所以 {to} 暂存后面的消息")
         }
-        _ => told!(
-            "{from} resends until {to} acknowledges; then the window slides on",
-            "{from} 不断重发，直到 {to} 确认；随后窗口向前滑动"
+        Some(it) if it.resent.0.end > first && settings.config.give_up == 0 => told!(
+            "{to} has acknowledged what {from} resent, and the window has moved on",
+            "{to} 已确认 {from} 重发的消息，窗口已向前滑动"
         ),
+        _ => told!("{from} keeps each message until {to} acknowledges it", "{from} 保留每条消息，直到 {to} 确认"),
     }))
+}
+
+fn is_in_flight(world: &World<ReliableLink>, from: NodeId, wanted: Seq) -> bool {
+    world
+        .in_flight()
+        .any(|(_, mail)| mail.name.from == from && matches!(mail.body, Msg::Data { seq, .. } if seq == wanted))
 }
 
 fn sent(sender: &Sender, seq: Seq) -> Cell {
     let Some(place) = seq.checked_sub(sender.floor()).map(|place| place as usize) else {
         // The sender does not remember which ones it gave up.
         let never_gives_up = sender.settings().config.give_up == 0;
-        return Cell::new([if never_gives_up {
+        let outcome = if never_gives_up {
             Item::yes(words("acked", "已确认"))
         } else {
             Item::note(words("ended", "已结束"))
-        }]);
+        };
+        let resent = sender.resent.0.contains(&seq).then(|| Item::note(words("resent", "已重发")));
+        return Cell::new([outcome].into_iter().chain(resent));
     };
     let Some(waiting) = sender.outbox().parcels.get(place) else { return Cell::new([]) };
     let state = match sender.tries.get(place) {
         None => told!("queued", "排队"),
         Some(1) => told!("sent", "已发送"),
+        Some(2) => told!("resent", "已重发"),
         Some(tries) => told!("sent {tries}×", "已发 {tries} 次"),
     };
     Cell::new([Value::new(&waiting.parcel.text).settled(false).into(), Item::note(state)])
@@ -77,8 +93,12 @@ fn has_gap(receiver: &Receiver, from: NodeId) -> bool {
     receiver.early.get(&from).is_some_and(|early| !early.is_empty())
 }
 
-fn received(receiver: &Receiver, from: NodeId, seq: Seq) -> Cell {
-    let Some(inbox) = receiver.inboxes().get(&from) else { return Cell::new([]) };
+fn received(receiver: &Receiver, from: NodeId, seq: Seq, is_due_lost: bool) -> Cell {
+    let inbox = receiver.inboxes().get(&from);
+    if is_due_lost && seq == inbox.map_or(0, |it| it.due) {
+        return Cell::new([Item::no(words("lost", "丢失"))]);
+    }
+    let Some(inbox) = inbox else { return Cell::new([]) };
     if let Some(parcel) = receiver.early.get(&from).and_then(|early| early.get(&seq)) {
         return Cell::new([Value::new(&parcel.text).settled(false).into(), Item::note(words("early", "早到"))]);
     }

@@ -2,9 +2,11 @@
 
 use super::{Bug, Line, Msg, Op, Parcel, ReliableLink, Ret, Seq, Settings, Timer, View};
 use netsplit_sim::card::Card;
+use netsplit_sim::digest::Derived;
 use netsplit_sim::{Cell, Cx, Face, Fixed, Level, NodeId, OpId, Process, Prominence, Span, Time, told};
 use serde::Serialize;
 use std::collections::VecDeque;
+use std::ops::Range;
 use std::sync::Arc;
 
 /// The end that sends.
@@ -18,6 +20,9 @@ pub struct Sender {
     pub(super) tries: VecDeque<u32>,
     /// How many parcels were sent again.
     repeated: u64,
+    /// The numbers that were last sent again. Only the picture reads them.
+    #[serde(skip)]
+    pub(super) resent: Derived<Range<Seq>>,
     /// The latest parcel given up.
     given_up: Vec<OpId>,
 }
@@ -49,7 +54,8 @@ impl Process<ReliableLink> for Sender {
             outbox.next = outbox.parcels.back().map_or(0, |last| last.seq + 1);
         }
         let (tries, given_up) = (VecDeque::new(), Vec::new());
-        let mut sender = Sender { settings: Fixed::new(settings), outbox, tries, repeated: 0, given_up };
+        let mut sender =
+            Sender { settings: Fixed::new(settings), outbox, tries, repeated: 0, resent: Derived(0..0), given_up };
         if !sender.outbox.parcels.is_empty() {
             cx.line(Line::Resume);
             sender.fill_window(cx);
@@ -96,6 +102,7 @@ impl Process<ReliableLink> for Sender {
         }
         if !self.tries.is_empty() {
             cx.line(Line::Retry);
+            self.resent = Derived(self.floor()..self.floor() + self.tries.len() as u64);
         }
         self.repeated += self.tries.len() as u64;
         for place in 0..self.tries.len() {

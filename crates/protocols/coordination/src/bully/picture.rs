@@ -17,7 +17,7 @@ pub(super) fn picture(world: &World<Bully>) -> Option<Picture> {
     for id in (0..world.size() as u16).rev().map(NodeId) {
         let rank = Cell::new([Item::Bar { value: u64::from(id.0) + 1, of: world.size() as u64 }]);
         let role = match world.view(id).map(|node| node.state()) {
-            None => Cell::new([Item::no(words("down", "已停机"))]),
+            None => Cell::new([Item::no(words("down", "已崩溃"))]),
             Some(State::Leading) => Cell::new([Item::word(words("leader", "领导者"))]).with(Emphasis::Leading),
             Some(State::Following(leader)) => {
                 Cell::new([Item::word(told!("follows rank {}", "跟随编号 {}", leader.0 + 1))])

@@ -75,7 +75,7 @@ pub const ABOUT: About = About {
             name: "wrong", word: words("suspected nodes that are up", "在线却被怀疑"), unit: words("", "")
         },
         Measure {
-            name: "missed", word: words("crashed nodes not suspected", "已宕机却仍被信任"), unit: words("", "")
+            name: "missed", word: words("crashed nodes not suspected", "已崩溃却仍被信任"), unit: words("", "")
         },
         Measure {
             name: "detection",

@@ -231,12 +231,12 @@ impl Store<'_> {
                 let other = mention(other);
                 return told!(
                     "{name} is down, but {key} still has a copy on {other}",
-                    "{name} 已停机，但 {key} 在 {other} 上仍有副本"
+                    "{name} 已崩溃，但 {key} 在 {other} 上仍有副本"
                 );
             }
             return told!(
                 "{name} is down, and owns {owned} of {all} keys",
-                "{name} 已停机，它拥有 {all} 个键中的 {owned} 个"
+                "{name} 已崩溃，它拥有 {all} 个键中的 {owned} 个"
             );
         }
         if let Some(key) = self.asked

@@ -33,9 +33,9 @@ pub(super) fn picture(world: &World<DeviceCoordinator>, message: &dyn Fn(EventId
             station.note.extend(match standing {
                 // The agreed list has only its last entries, so a longer gap cannot be counted.
                 Standing::Off(count) if count == 0 || entries.end() < wanted.first => {
-                    Some(Item::no(words("down", "已停机")))
+                    Some(Item::no(words("down", "已崩溃")))
                 }
-                Standing::Off(count) => Some(Item::no(told!("down, missed {count}", "已停机，错过 {count} 条"))),
+                Standing::Off(count) => Some(Item::no(told!("down, missed {count}", "已崩溃，错过 {count} 条"))),
                 Standing::CaughtUp(count) => {
                     Some(Item::yes(told!("fetched the {count} it missed", "已补上 {count} 条")))
                 }
@@ -127,7 +127,7 @@ impl Standing {
             }
             Standing::Off(_) => told!(
                 "{who} is down, and the coordinators keep what it misses",
-                "{who} 已停机，协调者保留着它错过的命令"
+                "{who} 已崩溃，协调者保留着它错过的命令"
             ),
             Standing::Wrong => told!("{who} has not followed the agreed list", "{who} 没有按商定的列表执行"),
         }

@@ -44,7 +44,7 @@ pub(super) fn picture(world: &World<RegionKv>, latest: Option<&LatestRequest<Reg
             cells.push(match newest {
                 Some(replica) => cell(replica).spanning(width),
                 None if store(*node).is_none() && down(start).contains(node) => {
-                    Cell::new([Item::no(words("down", "已停机"))])
+                    Cell::new([Item::no(words("down", "已崩溃"))])
                 }
                 None => Cell::new([]),
             });
@@ -78,11 +78,11 @@ fn route(key: &str, region: usize, leader: Option<NodeId>, down: Option<NodeId>)
         ),
         (Some(leader), Some(down)) => told!(
             "{down} is down, but region {region} has elected {leader}, which serves {key}",
-            "{down} 已停机，但 Region {region} 选出了 {leader}，由它负责 {key}"
+            "{down} 已崩溃，但 Region {region} 选出了 {leader}，由它负责 {key}"
         ),
         (None, Some(down)) => told!(
             "{down} is down, and region {region} must elect a leader to serve {key}",
-            "{down} 已停机，Region {region} 须选出领导者来负责 {key}"
+            "{down} 已崩溃，Region {region} 须选出领导者来负责 {key}"
         ),
         (None, None) => told!(
             "{key} lies in region {region}, which has no leader yet",

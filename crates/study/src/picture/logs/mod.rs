@@ -5,6 +5,7 @@
 
 mod multi_paxos;
 mod raft;
+mod raft_read;
 mod row;
 
 pub use row::{LogCell, LogRow};

@@ -1,6 +1,7 @@
 //! The logs of Raft's servers, with what each candidate and leader is counting.
 
 use super::Logs;
+use super::raft_read::confirmers;
 use super::row::{LogCell, LogRow, counted, remark};
 use crate::picture::crashed::BeforeCrashes;
 use crate::picture::tone::value_text;
@@ -144,6 +145,12 @@ impl Cluster<'_> {
         let command = row.entry(last).map(|it| it.command.clone());
         let is_data = leader.log().get(last).is_some_and(|entry| entry.command.op().is_some());
         let entry = command.filter(|_| is_data).unwrap_or_else(|| told!("entry {last}", "条目 {last}"));
+        if !is_open && let Some((reader, members)) = self.confirmed_read(row.node, leader) {
+            row.remark = vec![Item::note(words("confirmed", "已确认")), Item::votes(members.clone(), all / 2 + 1)];
+            row.supporters = members;
+            row.reader = Some(reader);
+            row.is_read = true;
+        }
         match self.answered_read(leader) {
             _ if leader.configuration().is_joint() => told!(
                 "The members change: {name} needs an old and a new majority",
@@ -151,9 +158,13 @@ impl Cluster<'_> {
             ),
             Some((value, read)) if !is_open => {
                 let has_it = row.data.as_ref().is_some_and(|data| data.items.contains(&value));
-                row.is_read = has_it && leader.settings().config.reads != Reads::Stale;
+                row.is_read |= has_it && leader.settings().config.reads != Reads::Stale;
                 read
             }
+            _ if row.is_read => told!(
+                "A majority has confirmed {name}, so it answers the read",
+                "多数派已确认 {name}，所以它响应读请求"
+            ),
             _ if Topic::of(status) != Some(Topic::Copies) || (is_older && !is_open) => {
                 told!("{name} leads term {term}", "{name} 是任期 {term} 的领导者")
             }
@@ -229,6 +240,18 @@ impl Cluster<'_> {
         let counts = |id: NodeId| self.server(id).is_some_and(has_voted) && !is_in_flight(id);
         (!configuration.is_joint() && configuration.decided(counts))
             .then(|| configuration.all().filter(|id| counts(*id)).collect())
+    }
+
+    /// The client of the latest request and the majority that confirmed the leader for it, if it is such a read.
+    fn confirmed_read(&self, node: NodeId, leader: &Server) -> Option<(NodeId, Vec<NodeId>)> {
+        let configuration = leader.configuration();
+        if leader.settings().config.reads != Reads::ReadIndex || configuration.is_joint() {
+            return None;
+        }
+        let read = requests(self.session).into_iter().max_by_key(|it| it.id.0)?;
+        let mut members = confirmers(self.session.trace(), self.world.latest(node), &read)?;
+        members.retain(|id| configuration.all().any(|member| member == *id));
+        configuration.decided(|id| members.contains(&id)).then_some((read.node, members))
     }
 
     /// The answer to the latest request and how it came about, if it is a read that bypassed the log.

@@ -45,6 +45,8 @@ pub struct LogRow {
     pub data: Option<Row>,
     /// Whether a read waits for that data, or has just returned it.
     pub is_read: bool,
+    /// The client whose read it has answered, after its supporters confirmed it.
+    pub reader: Option<NodeId>,
 }
 
 /// An entry of a log, as it is drawn.
@@ -89,6 +91,7 @@ impl LogRow {
             compacted: 0,
             data: None,
             is_read: false,
+            reader: None,
         }
     }
 
