@@ -170,6 +170,7 @@ test("everything that matters can be done from the keyboard", async () => {
 test("Tab reaches every part of the page, and what has the focus shows it", async () => {
   const { page } = await open("#raft/calm");
   await stop(page);
+  await page.keyboard.press("]");
   const places = new Set();
   for (let presses = 0; presses < 60; presses += 1) {
     await page.keyboard.press("Tab");

@@ -11,7 +11,7 @@ const { open } = lab();
 
 test("for a room there is the picture and what happens, and a clicker plays it", async () => {
   for (const viewport of sample([{ width: 1280, height: 720 }, { width: 1920, height: 1080 }])) {
-    const { page, errors, context } = await open("#raft/leader-crash", { viewport });
+    const { page, errors, context } = await open("#gossip/calm", { viewport });
     await page.keyboard.press("6");
     await page.locator(".top").waitFor({ state: "detached" });
     const size = await page.locator(".narration").evaluate((element) => parseFloat(getComputedStyle(element).fontSize));
@@ -48,7 +48,8 @@ test("another page shows a run in a frame, where it plays and leads to the whole
       const events = () => frame.locator(".lab").getAttribute("data-events").then(Number);
       const first = await events();
       await becomes(events, (now) => now > first, "it plays by itself");
-      for (const part of [".narration", "#cluster", ".play", ".embed-whole"]) {
+      // A higher picture has its own headline.
+      for (const part of [...(height < 300 ? [".narration"] : []), "#cluster", ".play", ".embed-whole"]) {
         const box = await frame.locator(part).boundingBox();
         const around = await opened.page.locator("iframe").boundingBox();
         const inside = box && box.width > 0 && box.x + box.width <= around.x + width + 3 && box.y + box.height <= around.y + height + 3;

@@ -10,6 +10,7 @@ use super::transport::pointer;
 use super::why::{evidence, open_why};
 use super::{trouble, use_app};
 use crate::app::actions::{interventions, pointer, story};
+use crate::app::browser;
 use crate::app::command::Command;
 use crate::app::comparison_state::name_of_number;
 use crate::app::context_actions;
@@ -33,6 +34,8 @@ use yew::prelude::*;
 
 const CLICK_TO_INSPECT: Words = words("or click a node", "或点击节点");
 
+/// In a lower frame, the picture of logs leaves its headline out. In pixels.
+const LOWEST_WITH_HEADLINE: f64 = 330.0;
 /// So many nodes can be moved by buttons; all by dragging.
 const MOST_CUT: usize = 12;
 
@@ -77,7 +80,9 @@ fn narration(app: &App) -> Html {
         let caption = super::lesson::with_values(language.either(caption), language);
         return html! { <p class="narration caption" data-narration="" data-caption=""><span>{ caption }</span></p> };
     }
-    if state.story().is_some() || lab.has_headline(state.picture()) {
+    let height = browser::window().inner_height().ok().and_then(|it| it.as_f64());
+    let lacks_room = lab.is_logs(state.picture()) && height.is_some_and(|it| it < LOWEST_WITH_HEADLINE);
+    if state.story().is_some() || (lab.has_headline(state.picture()) && !lacks_room) {
         // The empty line keeps the room for the switch.
         return html! { if picture_switch::is_shown(&state) { <p class="narration" /> } };
     }
