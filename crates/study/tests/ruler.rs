@@ -29,7 +29,7 @@ fn spanner_shows_the_wait_and_only_the_ranges_that_explain_it() {
     assert_eq!(
         lines(&*played("spanner/calm", 110)),
         [
-            "s1 took the latest possible time, 150, and waits until even the earliest is past it",
+            "s1's latest time was 150: it waits until its earliest is past that",
             "s1: earliest 100, latest 180; commit timestamp 150; to be sure that 150 is past, it waits (80 to 161 ms)",
             "c1: transfer x y 10 (from 40 ms)",
             "c2: earliest 40, latest 120",
@@ -43,7 +43,7 @@ fn a_commit_wait_stays_in_the_picture() {
     assert_eq!(
         lines[..2],
         [
-            "The commit waited, so even a slow clock reads after it, and sees the new balances",
+            "The commit waited, so even a slow clock reads the new balances",
             "s1: commit timestamp 140; to be sure that 140 is past, it waits (70 to 151 ms)"
         ]
     );
@@ -54,9 +54,9 @@ fn a_stale_answer_is_marked_but_not_before_it_is_given() {
     let mut session = played("spanner/no-commit-wait", 130);
     let after = lines(&*session);
     assert_eq!(after[0], "c2 got timestamp 110 after a commit at 150");
-    assert_eq!(after[4], "c2: earliest 60, latest 140; read timestamp 110; audit x=100 y=100 wrong (100 to 120 ms)");
+    assert_eq!(after[4], "c2: earliest 60, latest 140; read at 110; audit x=100 y=100 wrong (100 to 120 ms)");
     session.seek_time(ms(115));
-    assert_eq!(lines(&*session)[4], "c2: earliest 45, latest 125; read timestamp 110; audit (from 100 ms)");
+    assert_eq!(lines(&*session)[4], "c2: earliest 45, latest 125; read at 110; audit (from 100 ms)");
 }
 
 #[test]

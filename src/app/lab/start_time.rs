@@ -19,12 +19,13 @@ pub(super) fn of(scenario: &Scenario) -> Result<Time, Unplayable> {
     }
     let mut session = open_unhashed(scenario.clone())?;
     let (kind, mut history) = (opening(&*session), PictureHistory::default());
-    let mut body_at = |second: u64| {
-        session.advance(Time(seconds(second)), u32::MAX);
+    let mut body_at = |nanos: u64| {
+        session.advance(Time(nanos), u32::MAX);
         of_kind(&*session, kind, &mut history).filter(|it| it.kind() == kind).map(|it| it.body)
     };
-    let first = body_at(0);
-    let still = (0..LONGEST_WAIT).find(|second| body_at(second + 1) != first).unwrap_or(0);
+    // A crash right at the start only sets the scene.
+    let first = body_at(seconds(1) / 3);
+    let still = (0..LONGEST_WAIT).find(|second| body_at(seconds(second + 1)) != first).unwrap_or(0);
     Ok(if still > LEAD_IN { Time(seconds(still) - seconds(1) / 2) } else { Time::ZERO })
 }
 

@@ -84,7 +84,7 @@ pub(super) fn lay_out(panel: &Panel, lanes: &Lanes, setting: &Setting, scene: &m
                 } else if is_passed[edge] {
                     size.x <= 0.75 * width
                 } else {
-                    text.x <= widest.max(0.8 * width)
+                    text.x <= widest
                 };
                 if (fits || is_shortest) && text.y <= highest && rect.corner().x >= free {
                     if !is_bare {
@@ -142,10 +142,6 @@ fn forms(mark: &Mark, room: f64, setting: &Setting) -> Vec<Vec<Phrase>> {
         texts.push(mark.items.chunks(1).map(line).collect());
         texts.extend((first_value(last).is_none() || first_value(most).is_some()).then(|| vec![line(most)]));
     }
-    let values: Vec<Item> =
-        mark.items.iter().flat_map(Item::parts).filter(|it| matches!(it, Item::Value(_))).cloned().collect();
-    texts.extend((values.len() > 1).then(|| vec![line(&values)]));
-    texts.iter_mut().for_each(|lines| strike_later_values(lines));
     texts.extend(value.iter().map(|it| vec![line(it)]));
     let Some(count) = &mark.count else {
         texts.extend(value.map(|it| vec![setting.phrase(&it, room.min(90.0))]));
@@ -162,16 +158,6 @@ fn forms(mark: &Mark, room: f64, setting: &Setting) -> Vec<Vec<Phrase>> {
         forms.insert(forms.len() - counts.len(), vec![line(&value)]);
     }
     forms
-}
-
-/// A node has the first value of its mark. Any other is one that it has given up.
-fn strike_later_values(lines: &mut [Phrase]) {
-    for piece in lines.iter_mut().flat_map(|it| &mut it.pieces).filter(|it| matches!(it.look, Look::Value(..))).skip(1)
-    {
-        if let Look::Value(tone, _) = piece.look {
-            piece.look = Look::Struck(tone);
-        }
-    }
 }
 
 fn outline(mark: &Mark, panel: &Panel) -> Pen {

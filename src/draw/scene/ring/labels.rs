@@ -68,7 +68,7 @@ impl Layout<'_> {
             let tip = self.at(end, radius).plus(direction(end).right().times(6.0));
             self.scene.shapes.push(Shape::arrow(tip.minus(direction(end).right().times(12.0)), tip, pen));
             let behind = |step: i32| self.at(end - (size.x / 2.0 + 16.0 + STEP * f64::from(step)) / radius, radius);
-            let inward = |step: i32| self.at(end - 0.25 * f64::from(step), self.lane(ring.arcs.len()) - size.x / 2.0);
+            let inward = |step: i32| self.at(end - 0.25 * f64::from(step), radius - size.x / 2.0 - 10.0);
             // Long words on the trail would reach across the circle.
             let on_trail = if size.x > 3.0 * HEIGHT { 0 } else { 3 };
             let mut places = (0..on_trail).map(behind).chain((0..6).map(inward)).chain((3..20).map(behind));

@@ -341,10 +341,11 @@ impl LaneLayout<'_> {
 
     /// A label beside its bar could be taken for another's. So a shorter one inside comes first, and one beside it is tied to it.
     fn add_label(&self, bar: &Interval, rect: Rect, others: &[Rect], labels: &mut Labels) {
-        if let [Item::Note(words)] = &bar.label[..]
+        if let [rest @ .., Item::Note(words)] = &bar.label[..]
             && bar.emphasis != Emphasis::Plain
         {
-            let strong = Interval::new(bar.from, bar.until, [Item::Text(words.clone())]).with(bar.emphasis);
+            let label = rest.iter().cloned().chain([Item::Text(words.clone())]);
+            let strong = Interval::new(bar.from, bar.until, label).with(bar.emphasis);
             return self.add_label(&strong, rect, others, labels);
         }
         let without = |skipped: usize| {

@@ -159,11 +159,9 @@ fn send(phases: &mut Phases, message: &Outgoing<Msg>) {
     };
     round.columns[column].send(message.sent, items, matches!(message.body, Msg::Nack { .. }));
     if let Msg::Accept(it) = &message.truth
-        && let Some(wish) = first_value(&round.title).filter(|wish| wish.text != shown(&it.value).text)
+        && first_value(&round.title).is_some_and(|wish| wish.text != shown(&it.value).text)
     {
-        let dropped = Item::group([Item::note(words("not", "而非")), pending(&wish.text)]);
-        round.columns[PROMISE].mark(ballot.server).items =
-            vec![Item::word(words("takes", "改用")), pending(&it.value), dropped];
+        round.columns[PROMISE].mark(ballot.server).items = vec![Item::word(words("takes", "改用")), pending(&it.value)];
     }
 }
 
