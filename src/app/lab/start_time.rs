@@ -1,5 +1,6 @@
 //! Where a scenario begins to play, so that nobody waits for something to happen.
 
+use netsplit_protocols::picture::PictureKind;
 use netsplit_scenario::internal::is_intro;
 use netsplit_scenario::{Scenario, Unplayable, open_unhashed};
 use netsplit_sim::Time;
@@ -19,6 +20,10 @@ pub(super) fn of(scenario: &Scenario) -> Result<Time, Unplayable> {
     }
     let mut session = open_unhashed(scenario.clone())?;
     let (kind, mut history) = (opening(&*session), PictureHistory::default());
+    // A ring stands still while the messages on it tell the story.
+    if kind == PictureKind::Ring {
+        return Ok(Time::ZERO);
+    }
     let mut body_at = |nanos: u64| {
         session.advance(Time(nanos), u32::MAX);
         of_kind(&*session, kind, &mut history).filter(|it| it.kind() == kind).map(|it| it.body)
@@ -35,7 +40,7 @@ mod tests {
 
     #[test]
     fn an_intro_skips_only_a_still_start() {
-        for (name, millis) in [("ping/intro", 10), ("membership/intro", 50), ("paxos/intro", 0), ("raft/intro", 0)] {
+        for (name, millis) in [("ping/intro", 10), ("membership/intro", 50), ("paxos/intro", 0), ("bully/intro", 0)] {
             assert_eq!(super::of(&gallery::find(name).unwrap()).unwrap().0, millis * 1_000_000, "{name}");
         }
     }
