@@ -1,7 +1,6 @@
 //! The page's words in every language it speaks.
 
 mod error;
-#[rustfmt::skip]
 pub(crate) mod word;
 
 pub(crate) use crate::draw::Language;

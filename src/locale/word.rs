@@ -1,6 +1,8 @@
 //! The catalogue of the page's texts, one a line, in English and in Simplified Chinese.
 //! A text without gaps is a constant, and a text with gaps is a function.
 
+#![cfg_attr(rustfmt, rustfmt::skip)]
+
 use netsplit_text::{Bilingual, Words, told, words};
 use std::fmt::Display;
 

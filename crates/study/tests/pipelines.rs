@@ -78,7 +78,7 @@ fn a_pipeline_marks_a_stale_cache_and_none_that_has_leases() {
 #[test]
 fn a_miss_and_a_hit_take_different_ways() {
     assert!(text("cache", "intro", 90).contains(&"c2: reads to d1".to_owned()));
-    assert!(text("cache", "intro", 145).contains(&"c2: fills to ca1".to_owned()));
+    assert!(text("cache", "intro", 135).contains(&"c2: fills to ca1".to_owned()));
     let hit = text("cache", "intro", 180);
     assert_eq!(hit[1..3], ["c1: hit", "ca1: cache; holds x=1; hit to c1"]);
 }

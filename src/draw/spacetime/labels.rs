@@ -355,7 +355,7 @@ impl SpaceTimeView {
         match self.topic {
             Some(_) if flight.end == End::Open => [0.7, 0.5, 0.3],
             Some(_) if half_lane < 0.4 => [1.0 - half_lane, half_lane, 0.6],
-            Some(_) if self.is_crossed_near(flight, 0.5) => [0.75, 0.25, 0.5],
+            Some(_) if self.is_crossed_near(flight, 0.5) => [0.25, 0.75, 0.5],
             _ if self.is_large => [0.5, 0.7, 0.3],
             _ => [0.75, 0.5, 0.25],
         }

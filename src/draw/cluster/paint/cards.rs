@@ -7,7 +7,6 @@ use crate::draw::cluster::layout::{HEAD, ROW};
 use crate::draw::cluster::typeset::{BoxText, GAP, Line, PADDING, SIGN};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
-use crate::draw::palette::Ink;
 use crate::draw::surface::Align;
 use crate::draw::{Standing, signs};
 use netsplit_scenario::NodeNow;
@@ -73,7 +72,7 @@ impl Painter<'_> {
         self.server(now, text, Rect { middle, size: point(width + 8.0, HEAD - 5.0) });
         let mut at = head.at(0.0, 0.5).plus(point(PADDING + width + GAP, 0.0));
         if text.has_sign {
-            self.role_sign(now, at.plus(point(6.0, 0.0)), &palette.text);
+            self.role_sign(now, at.plus(point(6.0, 0.0)));
             at.x += SIGN;
         }
         let ink = if Standing::of(now) == Standing::Down { &palette.danger } else { &palette.muted };
@@ -82,14 +81,14 @@ impl Painter<'_> {
     }
 
     /// The crown of a leader, or the chevrons of a candidate.
-    pub(super) fn role_sign(&self, now: &NodeNow, at: Point, ink: &Ink) {
+    pub(super) fn role_sign(&self, now: &NodeNow, at: Point) {
         self.surface.context().begin_path();
         if Standing::of(now) == Standing::Leading {
             signs::crown(self.surface, at, 6.0);
-            self.surface.fill(ink);
+            self.surface.fill(&self.palette.text);
         } else {
             signs::chevrons(self.surface, at, 5.5);
-            self.surface.stroke(ink, 1.75);
+            self.surface.stroke(&self.palette.text, 1.75);
         }
     }
 

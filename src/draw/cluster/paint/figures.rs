@@ -45,7 +45,7 @@ impl Painter<'_> {
         let body = Rect { middle: top.plus(point(0.0, SYMBOL / 2.0)), size: point(text.symbol_width, SYMBOL) };
         self.server(now, text, body);
         if text.has_sign {
-            self.role_sign(now, body.at(1.0, 0.0).plus(point(8.0, 6.0)), &self.palette.text);
+            self.role_sign(now, body.at(1.0, 0.0).plus(point(8.0, 6.0)));
         }
         if !self.view.cards.nodes[now.id.index()].is_large {
             self.timer(now, Rect { size: body.size.plus(point(0.0, 6.0)), ..body }, false);
@@ -58,17 +58,12 @@ impl Painter<'_> {
 
     /// The disc of a server. A leader's is dark, so that colour is left to the values.
     pub(super) fn server(&self, now: &NodeNow, text: &BoxText, rect: Rect) {
-        let seat = Seat {
-            rect,
-            disc: Some((
-                text.name.clone(),
-                match Standing::of(now) {
-                    Standing::Leading => Some(Colour::Text),
-                    Standing::Striving => Some(Colour::Accent),
-                    Standing::Plain | Standing::Outside | Standing::Down => None,
-                },
-            )),
+        let fill = match Standing::of(now) {
+            Standing::Leading => Some(Colour::Text),
+            Standing::Striving => Some(Colour::Accent),
+            Standing::Plain | Standing::Outside | Standing::Down => None,
         };
+        let seat = Seat { rect, disc: Some((text.name.clone(), fill)) };
         seat.paint(self.surface, self.palette, now, &text.name, self.symbol(now.id));
     }
 }

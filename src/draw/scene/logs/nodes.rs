@@ -70,7 +70,10 @@ impl Table<'_> {
         for &node in row.supporters.iter().filter(|node| **node != row.node) {
             confirmations.extend(self.arrow(node, row.node, Colour::Ok));
         }
-        if let Some(answer) = row.reader.and_then(|client| self.arrow(row.node, client, Colour::Text)) {
+        // An arrow to a client below the rows would cross them.
+        let reader =
+            row.reader.filter(|client| self.scene.rect(*client).is_some_and(|it| self.body.contains(it.middle)));
+        if let Some(answer) = reader.and_then(|client| self.arrow(row.node, client, Colour::Text)) {
             self.scene.label_arrow(answer, lang.of(words("answer", "响应")), Colour::Text);
         }
         for arrow in confirmations {
