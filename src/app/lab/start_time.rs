@@ -1,6 +1,5 @@
 //! Where a scenario begins to play, so that nobody waits for something to happen.
 
-use netsplit_protocols::picture::PictureKind;
 use netsplit_scenario::internal::is_intro;
 use netsplit_scenario::{Scenario, Unplayable, open_unhashed};
 use netsplit_sim::Time;
@@ -20,18 +19,19 @@ pub(super) fn of(scenario: &Scenario) -> Result<Time, Unplayable> {
     }
     let mut session = open_unhashed(scenario.clone())?;
     let (kind, mut history) = (opening(&*session), PictureHistory::default());
-    // A ring stands still while the messages on it tell the story.
-    if kind == PictureKind::Ring {
-        return Ok(Time::ZERO);
+    let (mut first, mut has_lull) = (None, false);
+    for second in 0..=LONGEST_WAIT {
+        // A crash right at the start only sets the scene.
+        session.advance(Time(seconds(second).max(seconds(1) / 3)), u32::MAX);
+        let Some(picture) = of_kind(&*session, kind, &mut history).filter(|it| it.kind() == kind) else { break };
+        if *first.get_or_insert_with(|| picture.body.clone()) != picture.body {
+            let is_dull = has_lull && second - 1 > LEAD_IN;
+            return Ok(if is_dull { Time(seconds(second - 1) - seconds(1) / 2) } else { Time::ZERO });
+        }
+        // Without a lull, the messages tell the story.
+        has_lull |= session.in_flight().is_empty();
     }
-    let mut body_at = |nanos: u64| {
-        session.advance(Time(nanos), u32::MAX);
-        of_kind(&*session, kind, &mut history).filter(|it| it.kind() == kind).map(|it| it.body)
-    };
-    // A crash right at the start only sets the scene.
-    let first = body_at(seconds(1) / 3);
-    let still = (0..LONGEST_WAIT).find(|second| body_at(seconds(second + 1)) != first).unwrap_or(0);
-    Ok(if still > LEAD_IN { Time(seconds(still) - seconds(1) / 2) } else { Time::ZERO })
+    Ok(Time::ZERO)
 }
 
 #[cfg(test)]

@@ -34,8 +34,11 @@ pub(super) fn pairs_of(state: &State) -> impl Iterator<Item = Value> {
 
 /// How many regions have reported to a driver, and its routes to them.
 pub(super) fn driver(known: Option<&Routes>) -> Card {
-    let count = known.map(|it| Item::number(it.all().count()));
-    Card::new([Row::new(words("regions known", "已知 Region"), count)].into_iter().chain(routes(known).rows))
+    let count = known.map(|it| match it.all().count() {
+        1 => Item::word(words("1 region", "1 个 Region")),
+        count => Item::word(told!("{count} regions", "{count} 个 Region")),
+    });
+    Card::new([Row::new(words("knows", "已知"), count)].into_iter().chain(routes(known).rows))
 }
 
 /// The routing table of a driver or a client.
