@@ -90,6 +90,16 @@ impl Table<'_> {
         let edge =
             |seat: Rect| seat.middle.plus(control.minus(seat.middle).unit().times(seat.size.x / 2.0 + TIMER + 2.0));
         let [start, end] = [sender, receiver].map(edge);
+        // It ends before the words below a client.
+        let mut share = 0.0;
+        for next in (1..=40).map(|step| f64::from(step) / 40.0) {
+            if self.scene.labels().any(|label| label.contains(start.along_curve(control, end, next))) {
+                break;
+            }
+            share = next;
+        }
+        let end = start.along_curve(control, end, share);
+        let control = start.toward(control, share);
         self.add(Shape::Curve { start, control, end, pen: Pen::solid(colour, 2.5), is_arrow: true });
         self.scene.links.push((from, to));
         Some([start, control, end])
