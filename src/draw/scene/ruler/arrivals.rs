@@ -77,6 +77,7 @@ pub(super) fn add_message(
     shapes.push(Shape::arrow(start, end, pen));
     if let Some(remark) = remark.filter(|_| start.distance(end) > 60.0) {
         let beside = point(-4.0, 12.0_f64.copysign(end.y - start.y));
-        labels.place(word(remark, start.toward(end, 0.55).plus(beside), Align::End, pen.colour), None);
+        let places = [0.55, 0.8].map(|share| start.toward(end, share).plus(beside));
+        places.into_iter().any(|at| labels.place(word(remark, at, Align::End, pen.colour), None));
     }
 }

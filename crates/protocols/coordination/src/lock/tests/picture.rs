@@ -20,8 +20,8 @@ fn a_lease_ends_at_its_holder_first_unless_that_is_paused() {
             "n2 and n3 both believe that they hold the lock",
             "n1: lock server; lease for n3 token 2 (450 to 710 ms)",
             "n2: has not noticed expired (from 200 ms)",
-            "n3: holds token 2 (450 to 600 ms); lease expires (599 to 600 ms)",
-            "n4: resource"
+            "n4: resource",
+            "n3: holds token 2 (450 to 600 ms); lease expires (599 to 600 ms)"
         ]
     );
 }
