@@ -6,10 +6,11 @@ use crate::{CommandError, ExitStatus, mended, remark};
 use netsplit_scenario::branches::Branches;
 use netsplit_scenario::internal::NO_MISTAKES;
 use netsplit_scenario::{Cursor, Link, Progress, Session, View, file, link as codec, script};
-use netsplit_sim::{EventId, Span, Time};
+use netsplit_sim::{EventId, Time};
 use netsplit_study::flaws::{Flaw, flaws, unfinished};
 use netsplit_study::internal::Conclusion;
-use netsplit_study::performance::{measure, report};
+use netsplit_study::performance::ledger::Ledger;
+use netsplit_study::performance::{Performance, measure_by, report};
 use netsplit_study::transcript::{self, Summary, Violated};
 use serde_json::json;
 use std::io::Write;
@@ -20,6 +21,7 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
     input.reseed(how.seed);
     input.add_bugs(&how.bug);
     let mut session = input.start()?;
+    let ledger = Ledger::observing(&mut *session);
     let verified = verify(&input, &mut *session);
     let unfinished = play(&mut *session, how.until.unwrap_or_else(|| end(&input)));
     input.locate_mistake(&*session);
@@ -33,8 +35,13 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
     let conclude = |session: &dyn Session, flaws: Vec<_>| {
         Conclusion::of_flaws(session, flaws.into_iter().chain(unfinished).collect()).verified(verified)
     };
+    let measure = |session: &dyn Session| {
+        let mut ledger = ledger.take();
+        ledger.go_on(session, u32::MAX);
+        measure_by(&ledger, session, how.limit)
+    };
     if let Some(form) = how.measures {
-        measures(&*session, how.limit, form, out)?;
+        measures(&measure(&*session), session.names(), form, out)?;
         let conclusion = conclude(&*session, flaws(&*session));
         if !conclusion.is_well() {
             out.flush()?;
@@ -60,7 +67,7 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
     if how.json {
         comparison.iter().for_each(|said| remark(said));
         in_json(&summary, out)?;
-        let performance = report::json(&measure(&*session, how.limit), session.names());
+        let performance = report::json(&measure(&*session), session.names());
         writeln!(out, "{}", conclusion.added_to(json!({ "performance": performance })))?;
     } else {
         for (_, violated) in &mut summary.invariants {
@@ -69,7 +76,7 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
             }
         }
         out.write_all(summary.text().as_bytes())?;
-        measures(&*session, how.limit, OutputForm::Table, out)?;
+        measures(&measure(&*session), session.names(), OutputForm::Table, out)?;
         match comparison {
             Some(said) => writeln!(out, "verdict: {}: {said}", conclusion.word())?,
             None => writeln!(out, "verdict: {conclusion}")?,
@@ -88,12 +95,16 @@ fn place_mistake(violated: &mut Violated, in_file: Option<&str>) {
 }
 
 /// How well a run went.
-fn measures(session: &dyn Session, limit: Span, form: OutputForm, out: &mut impl Write) -> std::io::Result<()> {
-    let performance = measure(session, limit);
+fn measures(
+    performance: &Performance,
+    names: &[String],
+    form: OutputForm,
+    out: &mut impl Write,
+) -> std::io::Result<()> {
     match form {
-        OutputForm::Table => out.write_all(report::text(&performance, session.names()).as_bytes()),
-        OutputForm::Csv => out.write_all(report::csv(&performance, session.names()).as_bytes()),
-        OutputForm::Json => writeln!(out, "{:#}", report::json(&performance, session.names())),
+        OutputForm::Table => out.write_all(report::text(performance, names).as_bytes()),
+        OutputForm::Csv => out.write_all(report::csv(performance, names).as_bytes()),
+        OutputForm::Json => writeln!(out, "{:#}", report::json(performance, names)),
     }
 }
 

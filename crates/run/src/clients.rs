@@ -31,8 +31,30 @@ impl Clients {
     /// Who asked what. Of those who are free at a node, the one asks whose latest answer is the latest: so there are few
     /// clients, and their histories are long.
     pub fn of(history: &[OpNow]) -> Clients {
-        let mut free: BTreeMap<NodeId, Vec<Lane>> = BTreeMap::new();
-        let asked: Vec<Client> = history.iter().map(|now| ask(free.entry(now.node).or_default(), now)).collect();
+        let mut assignment = Assignment::default();
+        for now in history {
+            assignment.push(now);
+        }
+        assignment.finish()
+    }
+}
+
+/// Finds the [`Clients`] of a history, one operation at a time.
+#[derive(Default)]
+pub(crate) struct Assignment {
+    free: BTreeMap<NodeId, Vec<Lane>>,
+    asked: Vec<Client>,
+}
+
+impl Assignment {
+    /// Returns the operation's place in the history.
+    pub fn push(&mut self, now: &OpNow) -> usize {
+        self.asked.push(ask(self.free.entry(now.node).or_default(), now));
+        self.asked.len() - 1
+    }
+
+    pub fn finish(self) -> Clients {
+        let Assignment { free, asked } = self;
         let of_node = |(node, lanes): (&NodeId, &Vec<_>)| {
             (0..lanes.len() as u32).map({
                 let node = *node;

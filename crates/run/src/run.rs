@@ -5,19 +5,20 @@ mod awaited;
 use crate::check::{MOST_PLANNED, Unplayable, check_interventions};
 use crate::expectation::{self, Known};
 use crate::internal::Capabilities;
-use crate::model::{Scenario, Workload};
+use crate::model::{Expectation, Scenario, Workload};
 use crate::problem::Problem;
 use crate::session::{
     Cursor, MailNow, NodeNow, OpNow, Outcome, Progress, Recorded, Refusal, Session, StateNow, TimerNow,
 };
 use crate::state::tree;
 use crate::tree::Tree;
-use crate::verdicts::{Judged, is_store, judge_by};
+use crate::verdicts::{Judged, StoreHistory, is_store};
 use crate::workload::Turns;
 use crate::{JUDGED_WITHIN, LONGEST_RUN, ONE_OF_MANY, cast, names};
 use netsplit_check::verdict::{Budget, Level};
 use netsplit_protocols::any::{
-    AnyLocals, AnyProtocol, AnyRecording, AnyWorld, Begun, Invoked, Looped, Misunderstood, Obstacle, Outset,
+    AnyLocals, AnyObserver, AnyProtocol, AnyRecording, AnyWorld, Begun, Invoked, Looped, Misunderstood, Obstacle,
+    Outset,
 };
 use netsplit_protocols::{About, Cast};
 use netsplit_sim::trace::FaultRow;
@@ -28,6 +29,7 @@ use netsplit_sim::{
 use serde_json::Value;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 /// A run.
 pub(crate) struct Run {
@@ -148,21 +150,19 @@ impl Run {
     }
 
     /// What clients had asked after so many events, and were told by then.
-    fn history_after(&self, events: u32) -> Vec<OpNow> {
+    fn operations_after(&self, events: u32, see: &mut dyn FnMut(OpNow)) {
         let ends = |fault: &&FaultRow| matches!(fault.kind, InterventionKind::Crash | InterventionKind::Wipe);
         let mut crashes = self.trace().faults().iter().filter(ends).peekable();
         let mut lives = vec![0; self.names.len()];
-        let mut history = Vec::new();
         self.recording.operations(&mut |operation| {
             let invoked = operation.invoked.0;
             while let Some(crash) = crashes.next_if(|crash| crash.event < invoked) {
                 crash.aim.nodes.iter().for_each(|node| lives[node.index()] += 1);
             }
             if invoked.0 < events {
-                history.push(self.op_after(&operation, lives[operation.node.index()], events));
+                see(self.op_after(&operation, lives[operation.node.index()], events));
             }
         });
-        history
     }
 
     /// An operation as it stood after so many events.
@@ -387,6 +387,17 @@ impl Session for Run {
         self.interventions = in_order(interventions.to_vec());
         Ok(())
     }
+    fn forward_only(&mut self, observer: Rc<RefCell<dyn AnyObserver>>) {
+        // A program's event can be taken back.
+        if self.needs_runtime {
+            return;
+        }
+        self.recording.observe(observer);
+        let looks_back = self.scenario.expect.iter().any(|it| matches!(it, Expectation::Roles { .. }));
+        if !looks_back {
+            self.recording.without_checkpoints();
+        }
+    }
     fn step(&mut self) -> bool {
         let next = Cursor { events: self.world().events() + 1, ..self.cursor() };
         next.events <= LONGEST_RUN && self.if_known(next, |recording| recording.step()) == Some(true)
@@ -432,7 +443,12 @@ impl Session for Run {
         self.world().hash()
     }
     fn history(&self) -> Vec<OpNow> {
-        self.history_after(self.world().events())
+        let mut history = Vec::new();
+        self.each_operation(&mut |operation| history.push(operation));
+        history
+    }
+    fn each_operation(&self, see: &mut dyn FnMut(OpNow)) {
+        self.operations_after(self.world().events(), see);
     }
     fn violations(&self) -> &[Violation] {
         self.recording.violations()
@@ -475,7 +491,11 @@ impl Session for Run {
         {
             return judged.clone();
         }
-        let judged = judge_by(self.about, &self.history_after(events), level, self.budget);
+        let mut history = StoreHistory::default();
+        if is_store(self.about) {
+            self.operations_after(events, &mut |operation| history.push(&operation));
+        }
+        let judged = history.judge(level, self.budget);
         self.judged.borrow_mut().insert(level, (events, judged.clone()));
         judged
     }

@@ -8,7 +8,7 @@ use crate::verdicts::Judged;
 use netsplit_check::verdict::Level;
 use netsplit_protocols::About;
 pub use netsplit_protocols::any::MailNow;
-use netsplit_protocols::any::{AnyExcerpts, AnyRecording};
+use netsplit_protocols::any::{AnyExcerpts, AnyObserver, AnyRecording};
 use netsplit_query::Sight;
 use netsplit_sim::{
     Bilingual, EventId, Intervention, Localise, MsgId, MsgName, Network, NodeId, Planned, Sample, Time, Trace,
@@ -16,7 +16,9 @@ use netsplit_sim::{
 };
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use std::cell::RefCell;
 use std::ops::Range;
+use std::rc::Rc;
 
 /// A run that plays, stops, goes back, and can be interfered with.
 ///
@@ -66,6 +68,10 @@ pub trait Session {
     fn fast_forward(&mut self, to: Cursor);
     /// Plans what people did in an earlier life of this run; only before it is played.
     fn plan(&mut self, interventions: &[Planned<Tree>]) -> Result<(), Unplayable>;
+    /// Prepares an unplayed run for a caller who only goes forward: a step back may replay the run from its start. The observer
+    /// sees its first events in order, and usually all of them.
+    #[doc(hidden)]
+    fn forward_only(&mut self, _observer: Rc<RefCell<dyn AnyObserver>>) {}
     /// Goes one event forward; false if nothing is left to happen.
     fn step(&mut self) -> bool;
     /// Goes to the moment right after the first `events` events, back or (as far as recorded) forward.
@@ -96,6 +102,11 @@ pub trait Session {
     fn hash(&self) -> u64;
     /// The client operations invoked up to the cursor, in order.
     fn history(&self) -> Vec<OpNow>;
+    /// The same one by one. Each takes more than a kilobyte, so a whole history can be larger than the rest of its run.
+    #[doc(hidden)]
+    fn each_operation(&self, see: &mut dyn FnMut(OpNow)) {
+        self.history().into_iter().for_each(see);
+    }
     /// All violations recorded so far, before and after the cursor; the first of each invariant.
     fn violations(&self) -> &[Violation];
     /// How each expectation of the scenario stands, as far as recorded.

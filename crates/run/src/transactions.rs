@@ -2,12 +2,15 @@
 
 use crate::clients::Clients;
 use crate::now::OpNow;
+use crate::session::{Recorded, Session};
+use crate::state::tree;
 use netsplit_check::transactions::register::Micro;
 use netsplit_check::transactions::{Isolation, Kind, Report, Status, Transaction, judge};
 use netsplit_check::verdict::{Budget, Verdict};
 use netsplit_protocols::shared::record::Record;
 use netsplit_sim::EventId;
 use serde::Deserialize;
+use serde_json::Value;
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
@@ -63,6 +66,28 @@ pub fn judge_transactions(history: &[OpNow], budget: Budget) -> Option<Isolated>
     Some(Isolated { report: judge(&transactions, budget), answered })
 }
 
+/// The same for a run up to its cursor. Most runs have no transactions, and their history is not built.
+#[doc(hidden)]
+pub fn judge_transactions_of(session: &dyn Session, budget: Budget) -> Option<Isolated> {
+    if let Recorded::Run(recording) = session.recorded() {
+        let mut has_transactions = false;
+        recording.operations(&mut |operation| {
+            if !has_transactions && let Some((.., said)) = operation.answer {
+                has_transactions = record(&tree(said, session.names())).is_some();
+            }
+        });
+        if !has_transactions {
+            return None;
+        }
+    }
+    judge_transactions(&session.history(), budget)
+}
+
+/// What a transaction read and wrote, if this is the answer to one.
+fn record(answer: &Value) -> Option<&Value> {
+    answer.as_object()?.values().next()?.get("record")
+}
+
 type Known = Transaction<Micro<String, u64>>;
 
 /// The transactions that were answered, and when. A version is called by the start of the transaction that wrote it.
@@ -70,8 +95,7 @@ fn answered(history: &[OpNow]) -> impl Iterator<Item = (Known, Option<EventId>)>
     let clients = LazyCell::new(|| Clients::of(history)); // most protocols have no transactions
     history.iter().enumerate().filter_map(move |(place, now)| {
         let (event, _, said) = now.answer.as_ref()?;
-        let record = said.as_object()?.values().next()?.get("record")?;
-        let Record { start, read, wrote, .. } = Record::deserialize(record).ok()?;
+        let Record { start, read, wrote, .. } = Record::deserialize(record(said)?).ok()?;
         let reads = read.iter().map(|(key, by)| Micro::Read(key.to_string(), Some((*by > 0).then_some(*by))));
         let writes = wrote.iter().map(|key| Micro::Write(key.to_string(), start));
         let transaction = Transaction {

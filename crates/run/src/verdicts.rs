@@ -3,7 +3,7 @@
 //! Every protocol with operations on keys and values is judged. `clients.rs` groups the operations into clients, and
 //! `netsplit-check` judges them. This is part of playing a run, because a scenario can expect a consistency model.
 
-use crate::clients::Clients;
+use crate::clients::Assignment;
 use crate::now::OpNow;
 use netsplit_check::causal::StoreOperation;
 use netsplit_check::internal::judge_with_abandoned;
@@ -50,17 +50,63 @@ pub fn judge(about: &About, history: &[OpNow], budget: Budget, say: impl FnMut(J
 
 /// The same by one model.
 pub fn judge_by(about: &About, history: &[OpNow], level: Level, budget: Budget) -> Option<Judged> {
-    let (places, asked) = asked(about, history);
-    if asked.is_empty() {
-        return None;
+    StoreHistory::of(about, history).judge(level, budget)
+}
+
+/// Collects the operations on keys and values, as the checker knows them.
+#[derive(Default)]
+pub(crate) struct StoreHistory {
+    clients: Assignment,
+    /// Their clients are numbered only at the end.
+    asked: Vec<StoreOperation>,
+    /// The place of each in the whole history.
+    places: Vec<usize>,
+    /// When each was abandoned, if it was.
+    ends: Vec<Option<u64>>,
+}
+
+impl StoreHistory {
+    fn of(about: &About, history: &[OpNow]) -> StoreHistory {
+        let mut all = StoreHistory::default();
+        if is_store(about) {
+            for now in history {
+                all.push(now);
+            }
+        }
+        all
     }
-    let mut verdict = store::judge(&Key::default(), level, &asked, budget);
-    let ends: Vec<_> = places.iter().map(|place| history[*place].abandoned().map(answered_at)).collect();
-    // Only linearizability knows when an operation ended. If it fails even so, the first verdict has the better explanation.
-    if level == Level::Linearizable && ends.iter().any(Option::is_some) && !matches!(verdict, Verdict::Fails(_)) {
-        verdict = judge_with_abandoned(&asked, &ends, budget);
+
+    pub fn push(&mut self, now: &OpNow) {
+        let place = self.clients.push(now);
+        if let Some(operation) = read(now) {
+            self.asked.push(operation);
+            self.places.push(place);
+            self.ends.push(now.abandoned().map(answered_at));
+        }
     }
-    Some(Judged { level, verdict: verdict.in_places(&places) })
+
+    fn finish(mut self) -> (Vec<usize>, Vec<StoreOperation>) {
+        let clients = self.clients.finish();
+        for (operation, place) in self.asked.iter_mut().zip(&self.places) {
+            operation.client = clients.asked_by[*place] as u32;
+        }
+        (self.places, self.asked)
+    }
+
+    /// Nothing if there are no operations.
+    pub fn judge(mut self, level: Level, budget: Budget) -> Option<Judged> {
+        let ends = std::mem::take(&mut self.ends);
+        let (places, asked) = self.finish();
+        if asked.is_empty() {
+            return None;
+        }
+        let mut verdict = store::judge(&Key::default(), level, &asked, budget);
+        // Only linearizability knows when an operation ended. If it fails even so, the first verdict has the better explanation.
+        if level == Level::Linearizable && ends.iter().any(Option::is_some) && !matches!(verdict, Verdict::Fails(_)) {
+            verdict = judge_with_abandoned(&asked, &ends, budget);
+        }
+        Some(Judged { level, verdict: verdict.in_places(&places) })
+    }
 }
 
 /// Whether the protocol is a store of keys and values.
@@ -72,18 +118,13 @@ pub fn is_store(about: &About) -> bool {
 /// What clients asked of keys and values, and were told, in the order of events: each event has two moments. Besides, the
 /// place of each operation in the history. What was refused did not happen and is left out. Nothing if the protocol is no store.
 pub fn asked(about: &About, history: &[OpNow]) -> (Vec<usize>, Vec<StoreOperation>) {
-    if !is_store(about) {
-        return Default::default();
-    }
-    let clients = Clients::of(history);
-    let read = |(place, now): (usize, &OpNow)| read(place, clients.asked_by[place] as u32, now);
-    history.iter().enumerate().filter_map(read).unzip()
+    StoreHistory::of(about, history).finish()
 }
 
 /// The value that an operation on a key found, or did not find when it was refused, and the one that it wrote, as far as it
 /// says: `absent` for none.
 pub fn values(now: &OpNow) -> (Option<String>, Option<String>) {
-    let Some((_, Operation { input: (_, input), answer, .. })) = read(0, 0, now) else { return (None, None) };
+    let Some(Operation { input: (_, input), answer, .. }) = read(now) else { return (None, None) };
     let access = Key::default().access(&input, answer.as_ref().map(|(_, output)| output));
     let text = |held: Held| held.unwrap_or("absent").to_owned();
     let found = access.and_then(|access| access.found).and_then(|found| match found {
@@ -98,9 +139,9 @@ fn answered_at(event: EventId) -> u64 {
     2 * u64::from(event.0) + 1
 }
 
-/// An operation as the checker knows it, with its place in the history. Nothing if it is none on keys and values, or did
+/// An operation as the checker knows it, without its client. Nothing if it is none on keys and values, or did
 /// nothing and says so.
-fn read(place: usize, client: u32, now: &OpNow) -> Option<(usize, StoreOperation)> {
+fn read(now: &OpNow) -> Option<StoreOperation> {
     let (key, input) = match Op::deserialize(&now.op).ok()? {
         Op::Put { key, value } => (key, Input::Put(value.to_string())),
         Op::Get { key } => (key, Input::Get),
@@ -130,5 +171,5 @@ fn read(place: usize, client: u32, now: &OpNow) -> Option<(usize, StoreOperation
         }
     };
     let input = (key.to_string(), input);
-    Some((place, Operation { client, input, invoked: 2 * u64::from(now.invoked.0.0), answer }))
+    Some(Operation { client: 0, input, invoked: 2 * u64::from(now.invoked.0.0), answer })
 }

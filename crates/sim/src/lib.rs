@@ -100,6 +100,7 @@ pub mod latency;
 pub mod liar;
 pub mod locals;
 pub mod network;
+mod observer;
 pub mod ordered;
 mod plan;
 pub mod process;
@@ -148,6 +149,7 @@ pub type Bilingual = netsplit_text::Bilingual<String>;
 pub mod internal {
     pub use crate::card::meaning::{Topic, term_of, with_term};
     pub use crate::crash::CrashMode;
+    pub use crate::observer::Observer;
 
     /// How long a message on [`Route::Local`](crate::Route::Local) takes.
     pub const LOCAL_LATENCY: crate::Span = crate::network::LOCAL_LATENCY;

@@ -9,6 +9,7 @@ use crate::history::History;
 use crate::ids::{EventId, MsgId};
 use crate::intervention::{Intervention, Planned, in_order};
 use crate::invariant::{Monitor, Scene, Violation};
+use crate::observer::{Observer, ToObserver};
 use crate::plan::{Done, Next, Plan};
 use crate::process::Protocol;
 use crate::recorder::Recorder;
@@ -16,6 +17,7 @@ use crate::time::Time;
 use crate::trace::{Column, Trace, Tracer};
 use crate::world::World;
 use std::ops::{ControlFlow, Range};
+use std::rc::Rc;
 
 /// A run of one protocol, watched by a monitor.
 #[derive(Clone)]
@@ -41,6 +43,7 @@ pub struct Recording<P: Protocol, M> {
     checkpoints: Vec<Checkpoint<P, M>>,
     spacing: u32,
     diverged: Option<EventId>,
+    observer: Option<Rc<dyn Observer<P>>>,
 }
 
 /// Computes the metrics ("figures") of a world from the world and its monitor.
@@ -143,6 +146,7 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
             checkpoints: vec![start],
             spacing,
             diverged: None,
+            observer: None,
         }
     }
 
@@ -167,6 +171,18 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
     /// returns the final values.
     pub fn without_curves(&mut self) {
         self.curves.stop();
+    }
+
+    /// Takes no more checkpoints, so every step back replays the run from its start.
+    #[doc(hidden)]
+    pub fn without_checkpoints(&mut self) {
+        self.spacing = u32::MAX;
+    }
+
+    /// Shows each newly recorded event to an observer, until an intervention or an undo. A fork has no observer.
+    #[doc(hidden)]
+    pub fn observe(&mut self, observer: Rc<dyn Observer<P>>) {
+        self.observer = Some(observer);
     }
 
     /// The world at the cursor.
@@ -434,8 +450,10 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         let before = self.world.events();
         let new = self.at_end();
         let mut tracer = Tracer::new(&mut self.trace);
-        let both = &mut (&mut tracer, &mut self.history);
-        let listeners: &mut dyn Recorder<P> = if new { both } else { &mut () };
+        let mut kept = (&mut tracer, &mut self.history);
+        let mut observer = ToObserver(self.observer.as_deref());
+        let all = &mut (&mut kept, &mut observer);
+        let listeners: &mut dyn Recorder<P> = if new { all } else { &mut () };
         self.plan.carry_out(&mut self.world, &mut self.done, next, listeners);
         if let Next::Loop(at) = next {
             self.plan.refill(&self.done, at);
@@ -478,6 +496,9 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         let scene = Scene { world: &self.world, trace: &self.trace, history: &self.history, event, node };
         if let Err(violation) = self.monitor.after(&scene) {
             violation.join(&mut self.violations);
+        }
+        if let Some(observer) = &self.observer {
+            observer.after(&scene);
         }
         if self.world.events().is_multiple_of(self.spacing) {
             self.checkpoint();
@@ -525,6 +546,7 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
     /// Forgets what was recorded after the cursor.
     #[cold]
     fn forget_future(&mut self) {
+        self.observer = None; // what follows is another run
         let (events, now) = (self.world.events(), self.world.now());
         if self.at_end() && self.recorded_until <= now {
             return; // what looks through the whole trace would find nothing

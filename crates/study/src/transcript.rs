@@ -7,12 +7,13 @@ use netsplit_check::verdict::{Level, Verdict};
 use netsplit_protocols::Line;
 use netsplit_run::JUDGED_WITHIN;
 use netsplit_run::session::{OpNow, Outcome, Session};
-use netsplit_run::transactions::{Isolated, judge_transactions};
+use netsplit_run::transactions::{Isolated, judge_transactions_of};
 use netsplit_run::verdicts::Judged;
 use netsplit_sim::trace::{EventRow, Fate, FaultRow, MessageRow, What};
 use netsplit_sim::{EventId, Evidence, InterventionKind, NodeId, Span, Time, Violation};
 use netsplit_text::line;
 use serde_json::Value;
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 /// Tells the events of a run that is recorded already.
@@ -343,7 +344,7 @@ pub fn summary(session: &dyn Session) -> Summary {
 
 /// What the history comes to, in words, level by level.
 fn judged(session: &dyn Session) -> Vec<String> {
-    let history = session.history();
+    let history = LazyCell::new(|| session.history()); // only a failure quotes operations
     let told = |place: &usize| {
         let Some(OpNow { op, answer, .. }) = history.get(*place) else { return String::new() };
         let answer = answer.as_ref().map_or("pending".to_owned(), |(.., answer)| brief(answer));
@@ -360,13 +361,26 @@ fn judged(session: &dyn Session) -> Vec<String> {
             }
         }
     };
-    let levels = Level::ALL.into_iter().filter_map(|level| session.judged(level));
-    levels.map(|judged| line(&judged)).chain(isolation(&history)).collect()
+    let (mut lines, mut implied) = (Vec::new(), Vec::new());
+    for level in Level::ALL {
+        let judged = if implied.contains(&level) {
+            Some(Judged { level, verdict: Verdict::Holds { order: None } })
+        } else {
+            session.judged(level)
+        };
+        let Some(judged) = judged else { continue };
+        if judged.holds() == Some(true) {
+            implied.extend_from_slice(level.implies());
+        }
+        lines.push(line(&judged));
+    }
+    lines.extend(isolation(session));
+    lines
 }
 
 /// What the transactions come to: the strongest isolation that they can have had, and what forbids the next.
-fn isolation(history: &[OpNow]) -> Option<String> {
-    let Isolated { report, .. } = judge_transactions(history, JUDGED_WITHIN)?;
+fn isolation(session: &dyn Session) -> Option<String> {
+    let Isolated { report, .. } = judge_transactions_of(session, JUDGED_WITHIN)?;
     let strongest = report.strongest();
     let next = Isolation::ALL.into_iter().find(|isolation| Some(*isolation) > strongest);
     let why = next.and_then(|next| {

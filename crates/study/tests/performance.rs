@@ -128,6 +128,31 @@ fn a_ledger_made_piece_by_piece_is_the_same() {
 }
 
 #[test]
+fn a_ledger_that_observes_a_run_needs_no_replay() {
+    let scenario = gallery::find("raft/leader-crash").unwrap();
+    let mut session = open(scenario.clone()).unwrap();
+    let ledger = Ledger::observing(&mut *session);
+    session.advance(millis(500), u32::MAX);
+    // Neither a fork's events nor repeated ones count.
+    session.fork(netsplit_sim::Fork::default()).unwrap().advance(scenario.until, u32::MAX);
+    session.seek(10);
+    session.advance(scenario.until, u32::MAX);
+    assert_eq!(ledger.take(), Ledger::of(&*session));
+}
+
+#[test]
+fn an_observed_run_keeps_checkpoints_only_if_an_expectation_looks_back() {
+    let latest_checkpoint = |more: &str| {
+        let mut session = file::open(&format!("protocol = 'raft'\nuntil = '30s'\n{more}")).unwrap();
+        Ledger::observing(&mut *session);
+        session.advance(millis(30_000), u32::MAX);
+        session.stretch(session.trace().len()).start
+    };
+    assert_eq!(latest_checkpoint(""), 0);
+    assert!(latest_checkpoint("[[expect]]\nrole = 'leader'\nat = '29s'") > 0);
+}
+
+#[test]
 fn a_deed_changes_what_is_measured() {
     let mut session = played(COMMITS);
     let calm = measure(&*session, LIMIT);

@@ -21,10 +21,21 @@ use netsplit_sim::{
 use serde::Serialize;
 use serde_json::{Error, Value};
 pub use shown::{Described, LastRequest, SeeSent};
+use std::cell::RefCell;
 use std::ops::{ControlFlow, Range};
+use std::rc::Rc;
 
 /// Makes a range of the requests of a closed loop, by the loop's number.
 type MoreRequests = Box<dyn Fn(usize, Range<usize>) -> Vec<Intervention<Value>>>;
+
+/// Sees the events of a recording of any protocol as they are recorded.
+#[doc(hidden)]
+pub trait AnyObserver {
+    /// A message was sent.
+    fn sent(&mut self, body: &dyn ErasedSerialize);
+    /// An event is over.
+    fn after(&mut self, event: EventId, trace: &Trace, world: &dyn AnyWorld);
+}
 
 /// A recording of any protocol.
 pub trait AnyRecording {
@@ -99,6 +110,12 @@ pub trait AnyRecording {
     fn continue_loops(&mut self, _more: MoreRequests) {}
     /// Turns off the sampling of metrics. Only the final values remain available.
     fn without_curves(&mut self);
+    /// Takes no more checkpoints, so every step back replays the run from its start.
+    #[doc(hidden)]
+    fn without_checkpoints(&mut self) {}
+    /// Shows each newly recorded event to an observer, until an intervention or an undo.
+    #[doc(hidden)]
+    fn observe(&mut self, _observer: Rc<RefCell<dyn AnyObserver>>) {}
     /// Plays up to a time, at most `budget` events.
     fn advance(&mut self, until: Time, budget: u32) -> Played;
     /// Plays to the moment after `events` events, at `time`, without stopping at violations. Stops early after `most`

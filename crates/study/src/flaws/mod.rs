@@ -10,7 +10,7 @@ use netsplit_run::model::Expectation;
 use netsplit_run::program;
 use netsplit_run::script;
 use netsplit_run::session::{NodeNow, OpNow, Outcome, Recorded, Session};
-use netsplit_run::transactions::{PROMISED, judge_transactions};
+use netsplit_run::transactions::{PROMISED, judge_transactions_of};
 use netsplit_run::verdicts::Judged;
 use netsplit_sim::{Condition, EventId, InterventionKind, Ratio, Time};
 use netsplit_text::{Bilingual, Localise, told};
@@ -141,7 +141,7 @@ pub(crate) fn broken_promise(session: &dyn Session, judged: &Judged) -> Option<(
 
 /// Whether transactions saw each other as they must not.
 pub(crate) fn broken_isolation(session: &dyn Session, budget: Budget) -> Option<(EventId, FlawKind)> {
-    let judged = judge_transactions(&session.history(), budget)?;
+    let judged = judge_transactions_of(session, budget)?;
     let promised = script::isolation(session.scenario()).unwrap_or(PROMISED);
     match (judged.holds(), judged.has(promised)) {
         (Some(false), _) => Some((judged.moment().unwrap_or(latest(session)), FlawKind::Isolation)),

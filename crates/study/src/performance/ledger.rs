@@ -1,15 +1,17 @@
 //! Collects the data that metrics need and the trace lacks: message sizes and leadership. It replays the run's events
-//! to get them.
+//! to get them, unless it has observed them as they were played.
 //!
 //! Recording them would slow down every run, so the replay happens in pieces, and only while somebody looks. A
 //! message's size is that of its encoding in links, which every type of message has already.
 
-use netsplit_protocols::any::{AnyWorld, Seen};
+use netsplit_protocols::any::{AnyObserver, AnyWorld, Seen};
 use netsplit_run::{Recorded, Session, Tree};
 use netsplit_sim::process::ErasedSerialize;
-use netsplit_sim::{Condition, EventId, MsgId, NodeId, Planned, Time};
+use netsplit_sim::{Condition, EventId, MsgId, NodeId, Planned, Time, Trace};
 use postcard::ser_flavors::Size;
+use std::cell::RefCell;
 use std::ops::ControlFlow;
+use std::rc::Rc;
 
 /// What is known of the first events of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -57,6 +59,14 @@ impl Ledger {
         ledger.go_on(session, u32::MAX);
         ledger
     }
+    /// A ledger that fills while a run is played [forward only](Session::forward_only). Call it only before playing, and
+    /// [`Ledger::go_on`] afterwards for any events that it has not seen.
+    #[doc(hidden)]
+    pub fn observing(session: &mut dyn Session) -> Rc<RefCell<Ledger>> {
+        let ledger = Rc::new(RefCell::new(Ledger { deeds: session.interventions().to_vec(), ..Ledger::default() }));
+        session.forward_only(ledger.clone());
+        ledger
+    }
     /// Goes through at most so many events more of a run, always the same one. A log says nothing of this.
     pub fn go_on(&mut self, session: &dyn Session, budget: u32) {
         let Recorded::Run(recording) = session.recorded() else { return };
@@ -69,21 +79,25 @@ impl Ledger {
         }
         recording.review(self.events..end, &mut |seen| {
             match seen {
-                Seen::Sent(body) => self.bytes.push(size(body)),
-                Seen::Over(event, world) => {
-                    if let Some((row, node)) =
-                        recording.trace().event(event).and_then(|row| Some((row, row.somewhere()?)))
-                    {
-                        self.look(event, row.at, node, world);
-                    }
-                }
+                Seen::Sent(body) => self.sent(body),
+                Seen::Over(event, world) => self.after(event, recording.trace(), world),
             }
             ControlFlow::Continue(())
         });
         self.events = end;
     }
+}
 
-    fn look(&mut self, event: EventId, at: Time, node: NodeId, world: &dyn AnyWorld) {
+#[doc(hidden)]
+impl AnyObserver for Ledger {
+    fn sent(&mut self, body: &dyn ErasedSerialize) {
+        self.bytes.push(size(body));
+    }
+
+    fn after(&mut self, event: EventId, trace: &Trace, world: &dyn AnyWorld) {
+        self.events = event.0 + 1;
+        let Some(row) = trace.event(event) else { return };
+        let Some(node) = row.somewhere() else { return };
         let place = self.leading.iter().position(|leading| *leading == node);
         match (place, world.condition(node) == Condition::Up && world.leads(node)) {
             (None, true) => {
@@ -93,7 +107,7 @@ impl Ledger {
             (Some(place), false) => drop(self.leading.swap_remove(place)),
             _ => return,
         }
-        self.changes.push(Change { event, at, leaders: self.leading.len() });
+        self.changes.push(Change { event, at: row.at, leaders: self.leading.len() });
     }
 }
 

@@ -35,7 +35,7 @@ use requests::{Request, Tally, service};
 use serde::Serialize;
 use series::Series;
 use std::collections::BTreeMap;
-use traffic::{Traffic, Volume, set_off};
+use traffic::{RequestEvents, Traffic, Volume, set_off_by};
 use uptime::Uptime;
 
 /// Within so long a request must be answered, unless somebody says otherwise.
@@ -105,9 +105,13 @@ pub fn measure(session: &dyn Session, limit: Span) -> Performance {
 /// The same with what is known of the run already, at least up to its cursor.
 pub fn measure_by(ledger: &Ledger, session: &dyn Session, limit: Span) -> Performance {
     let (events, until) = (session.cursor().events, session.cursor().time);
-    let (trace, history) = (session.trace(), session.history());
-    let requests: Vec<Request> = history.iter().map(|op| Request::of(op, until, limit)).collect();
-    let volumes = set_off(trace, ledger, events, &history);
+    let trace = session.trace();
+    let (mut requests, mut history) = (Vec::new(), Vec::new());
+    session.each_operation(&mut |op| {
+        requests.push(Request::of(&op, until, limit));
+        history.push(RequestEvents::of(&op));
+    });
+    let volumes = set_off_by(trace, ledger, events, &history);
     let pairs: Vec<(&Request, &Volume)> = requests.iter().zip(&volumes).collect();
     let mut kinds: BTreeMap<String, Vec<(&Request, &Volume)>> = BTreeMap::new();
     for pair in &pairs {

@@ -62,6 +62,23 @@ const NOBODY: u32 = u32::MAX;
 /// steps armed, for another round or another try, belongs to the request until that is answered; later it is housekeeping.
 /// What several requests share counts for the one that came first to send it.
 pub fn set_off(trace: &Trace, ledger: &Ledger, events: u32, history: &[OpNow]) -> Vec<Volume> {
+    set_off_by(trace, ledger, events, &Vec::from_iter(history.iter().map(RequestEvents::of)))
+}
+
+/// The events at which a request was made and answered.
+pub(super) struct RequestEvents {
+    invoked: EventId,
+    answered: Option<EventId>,
+}
+
+impl RequestEvents {
+    pub fn of(op: &OpNow) -> RequestEvents {
+        RequestEvents { invoked: op.invoked.0, answered: op.answer.as_ref().map(|(event, ..)| *event) }
+    }
+}
+
+/// [`set_off`] without the contents of the requests.
+pub(super) fn set_off_by(trace: &Trace, ledger: &Ledger, events: u32, history: &[RequestEvents]) -> Vec<Volume> {
     let mut volumes = vec![Volume::default(); history.len()];
     let mut owners: Vec<u32> = Vec::with_capacity(events as usize);
     let mut requests = history.iter().enumerate().peekable();
@@ -71,12 +88,12 @@ pub fn set_off(trace: &Trace, ledger: &Ledger, events: u32, history: &[OpNow]) -
             What::Deliver(message) => trace.message(message).map_or(NOBODY, |message| owner_of(message.cause)),
             What::Durable => row.cause.some().map_or(NOBODY, owner_of),
             What::Fault(_) => {
-                let made = requests.next_if(|(_, op)| op.invoked.0 == id);
+                let made = requests.next_if(|(_, op)| op.invoked == id);
                 made.map_or(NOBODY, |(request, _)| request as u32)
             }
             What::Timer(_) => {
                 let armed_for = row.cause.some().map_or(NOBODY, owner_of);
-                let waits = |op: &OpNow| op.answer.as_ref().is_none_or(|(answered, ..)| *answered >= id);
+                let waits = |op: &RequestEvents| op.answered.is_none_or(|answered| answered >= id);
                 if history.get(armed_for as usize).is_some_and(waits) { armed_for } else { NOBODY }
             }
             What::Boot => NOBODY,

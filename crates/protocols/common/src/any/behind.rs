@@ -2,21 +2,23 @@
 
 use super::begin::{Misunderstood, typed, typed_all};
 use super::shown::{ContentReader, Described, LastRequest, SeeSent, last_requests};
-use super::{AnyExcerpts, AnyRecording, AnyWorld, Invoked, MailNow, Seen};
+use super::{AnyExcerpts, AnyObserver, AnyRecording, AnyWorld, Invoked, MailNow, Seen};
 use crate::picture::internal::{Outgoing, Phases, Replayed};
 use crate::picture::{LatestRequest, Picture};
 use crate::{Entry, HashRing};
 use netsplit_sim::card::{Card, Content, Item, Quorum, Row};
+use netsplit_sim::internal::Observer;
 use netsplit_sim::process::ErasedSerialize;
 use netsplit_sim::trace::What;
 use netsplit_sim::{
     Clock, Condition, Effect, EventId, Excerpt, Excerpts, Face, Intervention, Mail, Manner, Moment, MsgId, MsgName,
-    Network, NodeId, OpId, Planned, Played, Recorder, Recording, Sample, Seed, Sent, Span, Time, Trace, Violation,
-    World,
+    Network, NodeId, OpId, Planned, Played, Recorder, Recording, Sample, Scene, Seed, Sent, Span, Time, Trace,
+    Violation, World,
 };
 use serde_json::{Error, Value};
 use std::cell::RefCell;
 use std::ops::{ControlFlow, Range};
+use std::rc::Rc;
 
 /// Passes every sent message to the callback. It ignores a `Break`: a review stops only at the end of an event.
 struct Reader<'a, 'b>(&'a RefCell<&'b mut See<'b>>);
@@ -26,6 +28,18 @@ type See<'a> = dyn FnMut(Seen) -> ControlFlow<()> + 'a;
 impl<P: Entry> Recorder<P> for Reader<'_, '_> {
     fn sent(&mut self, _sent: Sent, body: &P::Msg) {
         let _at_the_end_of_the_event = (self.0.borrow_mut())(Seen::Sent(body));
+    }
+}
+
+/// Hides the protocol's types from an observer.
+struct Erasing(Rc<RefCell<dyn AnyObserver>>);
+
+impl<P: Entry> Observer<P> for Erasing {
+    fn sent(&self, body: &P::Msg) {
+        self.0.borrow_mut().sent(body);
+    }
+    fn after(&self, scene: &Scene<'_, P>) {
+        self.0.borrow_mut().after(scene.event, scene.trace, scene.world);
     }
 }
 
@@ -155,7 +169,7 @@ impl<P: Entry> AnyRecording for Recording<P, P::Monitor> {
         self.set_sites(sites);
     }
     fn continue_loops(&mut self, more: super::MoreRequests) {
-        self.continue_loops(std::rc::Rc::new(move |at, range| {
+        self.continue_loops(Rc::new(move |at, range| {
             let read = |what| {
                 let depends = super::write_back::depends(&what);
                 Some((typed::<P>(what).ok()?, depends))
@@ -165,6 +179,12 @@ impl<P: Entry> AnyRecording for Recording<P, P::Monitor> {
     }
     fn without_curves(&mut self) {
         self.without_curves();
+    }
+    fn without_checkpoints(&mut self) {
+        self.without_checkpoints();
+    }
+    fn observe(&mut self, observer: Rc<RefCell<dyn AnyObserver>>) {
+        self.observe(Rc::new(Erasing(observer)));
     }
     fn advance(&mut self, until: Time, budget: u32) -> Played {
         self.advance(until, budget)

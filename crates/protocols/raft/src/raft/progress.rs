@@ -13,9 +13,10 @@ use netsplit_sim::digest::Added;
 use netsplit_sim::{Cx, NodeId};
 use serde::Serialize;
 use std::collections::VecDeque;
+use std::hash::{Hash, Hasher};
 
 /// What a leader knows of another server (Figure 2, Volatile state on leaders).
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Peer {
     /// The server.
@@ -38,6 +39,20 @@ pub struct Peer {
     /// The last index of each batch in flight, except the latest batch (pipelining).
     #[serde(skip_serializing_if = "Added::is_idle")]
     pub earlier: Added<VecDeque<Index>>,
+}
+
+/// Gives the derived hash. `Added` would compare `earlier` with an empty queue, and on some processors `memcmp` is so slow for
+/// unallocated buffers that this takes a quarter of an event's time.
+impl Hash for Peer {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Peer { server, next_index, match_index, sent_index, active, overdue, attempt, earlier } = self;
+        (server, next_index, match_index, sent_index, active, overdue, attempt).hash(state);
+        if earlier.is_empty() {
+            Added(()).hash(state);
+        } else {
+            earlier.hash(state);
+        }
+    }
 }
 
 impl Peer {
