@@ -5,7 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { DIST, becomes, changed, faster, lab, run, sample, settled, stands } from "./lab.mjs";
+import { DIST, becomes, faster, lab, run, sample, settled, stands } from "./lab.mjs";
 
 const { open, oneTab } = lab();
 

@@ -18,7 +18,6 @@ export const TYPES = {
   ".wasm": "application/wasm", // anything else, and browsers refuse to compile it while it streams in
   ".woff2": "font/woff2",
   ".webmanifest": "application/manifest+json",
-  ".woff2": "font/woff2",
 };
 
 /** The file that a request path names, or undefined when it is outside `root` or `base`, or absent. */
