@@ -2,6 +2,7 @@
 //! A lie that is not counted ends at a bar.
 
 use super::marks::{Boxes, DOT, phrase};
+use super::mesh::{followed, is_mesh};
 use super::{BAND, PLAIN, Panel, crosses, is_clear, write};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;
@@ -10,8 +11,7 @@ use crate::draw::scene::{Colour, OwnMessage, Pen, Scene, Setting, Shape};
 use crate::draw::surface::Align;
 use netsplit_protocols::picture::internal::{Column, PhaseArrow, Progress};
 use netsplit_sim::card::words;
-use netsplit_sim::{Manner, NodeId, told};
-use std::collections::BTreeSet;
+use netsplit_sim::{NodeId, told};
 
 /// More arrows in a column cannot be told apart, so an even share of them is drawn.
 const MOST: usize = 400;
@@ -75,25 +75,6 @@ pub(super) fn lay_out(panel: &Panel, boxes: &Boxes, behind_marks: usize, setting
         let places = [0.5, 1.2].map(|up| panel.area.at(0.5, 1.0).minus(point(0.0, up * BAND)));
         write(&note, Colour::Muted, places, panel.area, scene);
     }
-}
-
-/// Whether several nodes each tell several others, so that their arrows could not be told apart.
-pub(super) fn is_mesh(column: &Column) -> bool {
-    let links: BTreeSet<_> = column.arrows.iter().map(|it| (it.name.from, it.name.to)).collect();
-    let (senders, receivers): (BTreeSet<_>, BTreeSet<_>) = links.iter().copied().unzip();
-    links.len() > senders.len() + receivers.len()
-}
-
-/// The node whose part of each mesh is drawn: the selected one, or else an honest one that is up, if possible one that is lied to.
-pub(super) fn followed(columns: &[Column], setting: &Setting) -> Option<NodeId> {
-    let arrows = columns.iter().filter(|it| is_mesh(it)).flat_map(|it| &it.arrows);
-    let best = arrows.filter(|it| setting.shows(it.name.to)).min_by_key(|it| {
-        let node = it.name.to;
-        let is_faulty =
-            setting.is_down(node) || setting.nodes.get(node.index()).is_some_and(|it| it.manner != Manner::Honest);
-        (setting.selected != Some(node), is_faulty, !it.is_lie, node)
-    });
-    best.map(|it| it.name.to)
 }
 
 fn pen(arrow: &PhaseArrow, nth: usize, panel: &Panel, has_lies: bool) -> Pen {

@@ -1,7 +1,7 @@
 //! What each node has at the end of a phase: a count of answers, a value, a word.
 
-use super::arrows::{followed, is_mesh};
 use super::lanes::Lanes;
+use super::mesh::{followed, is_mesh};
 use super::{GAP, Panel, write};
 use crate::draw::geometry::{Point, Rect, point};
 use crate::draw::metrics::Font;

@@ -5,6 +5,7 @@ mod arrows;
 mod groups;
 mod lanes;
 mod marks;
+mod mesh;
 mod quorums;
 
 use super::{Colour, Pen, Scene, Setting, Shape};
