@@ -11,9 +11,11 @@ const TESTS: [&str; 4] = ["every_line_is_exercised", "golden::", "old_links::", 
 
 pub fn bless(project: &Project) -> Result<ExitCode, Failure> {
     report::heading("writing the recorded results");
-    let mut tests = builds::cargo_test(project, Engine::Interpreter);
-    let status = tests.args(["--tests", "--quiet", "--"]).args(TESTS).env("NETSPLIT_BLESS", "1").status();
-    let passed = status.map_err(|error| format!("cannot run cargo: {error}"))?.success();
+    let mut passed = true;
+    for mut tests in [builds::cargo_test(project, Engine::Interpreter), builds::cargo_test_of(project, ["netsplit-page"])] {
+        let status = tests.args(["--tests", "--quiet", "--"]).args(TESTS).env("NETSPLIT_BLESS", "1").status();
+        passed &= status.map_err(|error| format!("cannot run cargo: {error}"))?.success();
+    }
     let shapes = project.command("cargo", &["run", "-qp", "netsplit-shapes", "bless"]).status();
     let compatible = shapes.map_err(|error| format!("cannot run cargo: {error}"))?.success();
     bugs::add_missing(project)?;
