@@ -52,10 +52,9 @@ async function englishIn(addresses, use, locale = "zh-CN") {
   return found;
 }
 
-/** The protocol's page is left out: it is a part of the manual. */
 async function openEveryTab(page) {
   await page.evaluate(async () => {
-    const seen = new Set(["协议", "Protocol"]);
+    const seen = new Set();
     const name = (it) => it.ariaLabel ?? it.textContent;
     for (;;) {
       const all = document.querySelectorAll('.lab :is(.tab, .panel-switches [aria-pressed="false"])');

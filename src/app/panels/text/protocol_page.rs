@@ -10,13 +10,15 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-const ONLY_ENGLISH: Words = words("The manual is only in English.", "本页取自手册，手册只有英文版。");
+const ONLY_ENGLISH: Words =
+    words("Read the manual's page, which is only in English", "阅读手册中的这一页（只有英文版）");
 
 /// The protocol's own page, loaded when somebody opens it; parsed once, and once more when its pictures look otherwise.
 #[component]
 pub(in crate::app::panels) fn ProtocolPage() -> Html {
     let app = use_app();
     let about = app.state().lab.about();
+    let wants_english = use_state(|| false);
     let text = use_state(|| Rc::<str>::from(about.page));
     {
         let text = text.clone();
@@ -34,9 +36,16 @@ pub(in crate::app::panels) fn ProtocolPage() -> Html {
     }
     let looks = ((*text).clone(), app.state().ui.theme, app.language());
     let page = use_memo(looks, |(text, ..)| markdown(text, &|file, alt| figure(&app, file, alt)));
+    if app.language() == Language::Zh && !*wants_english {
+        return html! {
+            <div class="story">
+                <p>{ app.say(about.summary) }</p>
+                <button type="button" class="link" onclick={move |_| wants_english.set(true)}>{ app.say(ONLY_ENGLISH) }</button>
+            </div>
+        };
+    }
     html! {
         <>
-            if app.language() == Language::Zh { <p class="faint source">{ app.say(ONLY_ENGLISH) }</p> }
             <div lang="en">{ (*page).clone() }</div>
             <p class="faint source">{ about.source }</p>
         </>

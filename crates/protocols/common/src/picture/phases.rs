@@ -266,7 +266,7 @@ impl Column {
             parts.extend(is_lost.then(|| told!("lost from {from} to {to}", "{from} 发往 {to} 的消息丢失")));
             parts.extend(arrow.is_lie.then(|| told!("{from} lies to {to}", "{from} 对 {to} 说谎")));
         }
-        parts.extend(self.down.iter().map(|node| told!("{} is down", "{} 已宕机", name(*node))));
+        parts.extend(self.down.iter().map(|node| told!("{} is down", "{} 已崩溃", name(*node))));
         for (node, mark) in &self.marks {
             let count = mark.count.as_ref().map(|it| Item::word(it.text()));
             let items = [Item::Node(*node)].into_iter().chain(count).chain(mark.items.iter().cloned());

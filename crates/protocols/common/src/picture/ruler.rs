@@ -50,9 +50,10 @@ pub struct Lane {
     pub waits_for: Option<Time>,
     /// What holds for a while, such as a lease.
     pub bars: Vec<Interval>,
-    /// Each is a line through its points, in the order of time. Points after now say what comes if nothing happens.
+    /// Each is a line through its points, in the order of time. Points after now say what comes if nothing happens; a
+    /// [`Gauge::Limit`] leaves them out.
     pub curves: Vec<Vec<(Time, i64)>>,
-    /// What stands beside the present moment.
+    /// What stands beside the present moment. On a ruler without a gauge, a single note is the node's role.
     pub note: Vec<Item>,
     /// The messages whose arrivals are ticks: their sender (anybody if there is none), and their receiver.
     pub arrivals: Option<(Option<NodeId>, NodeId)>,
