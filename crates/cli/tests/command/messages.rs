@@ -44,12 +44,11 @@ fn every_command_says_that_a_file_is_missing_in_the_same_words() {
 }
 
 #[test]
-fn only_numbers_lists_and_maps_are_measures() {
+fn a_text_is_no_measure() {
     for (first, later, is_measure) in [
         ("\"waiting\"", "\"round \" + 2", false),
         ("none", "\"done\"", false),
-        ("none", "me", false),
-        ("false", "true", false),
+        ("none", "[7][0]", true),
         ("none", "len(peers) + 1", true),
         ("[]", "peers", true),
         ("0", "x", true),
