@@ -121,11 +121,6 @@ impl Command {
             Command::Events => arrange(app, |ui| ui.show(Detail::Events)),
             Command::Clients => arrange(app, |ui| ui.show(Detail::Clients)),
             Command::FoldLeft => arrange(app, Ui::fold_left),
-            Command::FoldRight if app.state().hides_run() => arrange(app, |ui| ui.show(Detail::Nodes)),
-            Command::FillCluster if app.state().hides_run() => arrange(app, |ui| {
-                ui.uncover_run();
-                ui.bring_diagram();
-            }),
             Command::FoldRight => {
                 app.change(State::fold_inspector);
                 link::save(app);
@@ -139,7 +134,6 @@ impl Command {
                 app.change(|state| state.lab.choose_picture(PictureKind::Cards));
                 arrange(app, |ui| ui.middle = Middle::Cluster);
             }
-            Command::FillCluster if app.state().story().is_some() => arrange(app, Ui::bring_diagram),
             Command::FillCluster => arrange(app, Ui::fold_diagram),
             Command::FillSpaceTime => arrange(app, |ui| ui.fill(Middle::SpaceTime)),
             Command::Operations => arrange(app, |ui| ui.turn_diagram(Diagram::Operations)),

@@ -90,7 +90,7 @@ const browser = await launch();
 try {
   for (const [name, begin] of Object.entries(CASES)) {
     if (ASKED.length > 0 && !ASKED.includes(name)) continue;
-    const { context, page, errors } = await openPage(browser, server.url);
+    const { context, page, errors } = await openPage(browser, `${server.url}#raft/calm`);
     await started(page);
     await begin(page);
     await page.waitForTimeout(2_000);

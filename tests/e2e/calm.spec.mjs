@@ -94,6 +94,16 @@ test("a protocol's name opens its first scenario, and Escape leads back from its
   await stands(page, { figureOnly: "" });
 });
 
+test("in a lab, the task gives way to a panel that is asked for", async () => {
+  const { page } = await open("#lab/echo", { reducedMotion: "reduce" });
+  for (const [name, panel] of [["diagram", "#space-time"], ["inspector", ".inspector"]]) {
+    await page.locator(".exercise").waitFor();
+    await page.locator(`[data-action="${name}"][aria-pressed="false"]`).click();
+    await page.locator(panel).waitFor();
+    await page.getByRole("button", { name: "Task and hints" }).click();
+  }
+});
+
 test("a seed can be typed while the run plays", async () => {
   const { page } = await open("#raft/calm");
   await page.locator("#more").click();

@@ -29,6 +29,7 @@ pub(crate) fn open(app: &App, page: &'static Page, variant: usize) -> Result<(),
         state.lab.set_playing(false);
         state.ui.menu = None;
         state.ui.trouble = None;
+        state.ui.welcome = false;
         opened.speed = state.theory.as_ref().map_or(opened.speed, |before| before.speed);
         state.theory = Some(opened);
     });

@@ -1,12 +1,12 @@
 //! The buttons that open the panels around the figure: switches on a large screen, and tabs on a small one.
 
-use super::controls::{Tab, act, icon_button, run, tabs};
+use super::controls::{Tab, act, icon_button, tabs};
 use crate::app::actions::{link, story};
 use crate::app::command::Command;
 use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::state::State;
-use crate::app::ui::{Middle, Small, Ui};
+use crate::app::ui::{Detail, Middle, Small, Ui};
 use crate::locale::word;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_text::{Words, words};
@@ -26,7 +26,7 @@ pub(super) fn switches(app: &App) -> Html {
     let shows_run = !state.hides_run();
     let switch = |command: Command, action: &'static str, sign: Icon, label: Words, is_open: bool| {
         html! {
-            <button type="button" class="button bare turn" onclick={run(app, command)} data-action={action}
+            <button type="button" class="button bare turn" onclick={act(app, move |app| press(app, command))} data-action={action}
                 aria-pressed={is_open.to_string()} aria-label={app.say(label)} title={command.title(app.language())}>
                 { icon(sign) }<span class="wide">{ app.say(label) }</span>
             </button>
@@ -43,6 +43,21 @@ pub(super) fn switches(app: &App) -> Html {
             { switch(Command::FoldRight, "inspector", Icon::PanelRight, word::INSPECTOR, shows_run && state.inspector().is_shown()) }
         </div>
     }
+}
+
+/// Does what the switch's key does, unless a task or a story has the panel's room: then that gives way.
+fn press(app: &App, command: Command) {
+    let hides_run = app.state().hides_run();
+    let has_story = app.state().story().is_some();
+    match command {
+        Command::FoldRight if hides_run => app.change_ui(|ui| ui.show(Detail::Nodes)),
+        Command::FillCluster if hides_run || has_story => app.change_ui(|ui| {
+            ui.uncover_run();
+            ui.bring_diagram();
+        }),
+        _ => return command.run(app),
+    }
+    link::save(app);
 }
 
 /// On a small screen: which panel stands between the figure and the time bar.
