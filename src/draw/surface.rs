@@ -2,7 +2,6 @@
 
 use super::geometry::{Point, Rect};
 use super::palette::Ink;
-use std::borrow::Cow;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::f64::consts::TAU;
@@ -190,7 +189,6 @@ impl Surface {
 
     /// Writes a text, its vertical middle at `y`.
     pub fn text(&self, text: &str, x: f64, y: f64, font: &str, ink: &Ink, align: Align) {
-        let text = &*legible(text);
         let left = match align {
             Align::Start => x,
             Align::Middle => x - self.width_of(text, font) / 2.0,
@@ -203,7 +201,6 @@ impl Surface {
     }
     /// Writes a text from `left` on, with a rim of `ground` that keeps lines behind it from crossing its letters.
     pub fn haloed(&self, text: &str, left: f64, y: f64, font: &str, ink: &Ink, ground: &Ink) {
-        let text = &*legible(text);
         self.set_font(font);
         self.context.set_stroke_style_str(ground.css());
         self.context.set_line_width(3.0);
@@ -246,24 +243,5 @@ impl Surface {
     }
     fn set_font(&self, font: &str) {
         self.context.set_font(font);
-    }
-}
-
-/// Writes a name such as `l1` with a looped letter. The typeface has only a bare stroke, which reads as 11.
-fn legible(text: &str) -> Cow<'_, str> {
-    let mut shown = Cow::Borrowed(text);
-    for (at, _) in text.rmatch_indices('l') {
-        if text[at + 1..].starts_with(char::is_numeric) && !text[..at].ends_with(char::is_alphanumeric) {
-            shown.to_mut().replace_range(at..=at, "ℓ");
-        }
-    }
-    shown
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn only_the_letter_of_a_name_is_looped() {
-        assert_eq!(super::legible("l1 tells l2 of level1"), "ℓ1 tells ℓ2 of level1");
     }
 }
