@@ -3,8 +3,6 @@
 #[path = "../../../crates/sim/tests/bounce/mod.rs"]
 pub mod bounce;
 pub mod crowd;
-// The file of trials is shared with the tests of Raft, and names it `crate::raft`.
-use netsplit_protocols::raft;
 #[path = "../../../crates/protocols/raft/src/raft/tests/figure16/trials.rs"]
 pub mod figure_16;
 pub mod figures;
