@@ -12,6 +12,7 @@ use netsplit_check::register::{Found, Held};
 use netsplit_check::verdict::{Budget, Level, Verdict};
 use netsplit_check::{Model, Operation, store};
 use netsplit_protocols::About;
+use netsplit_protocols::script::internal::Value;
 use netsplit_protocols::shared::kv::{OPS, Op, Ret};
 use netsplit_sim::EventId;
 use serde::{Deserialize, Serialize};
@@ -139,10 +140,20 @@ fn answered_at(event: EventId) -> u64 {
     2 * u64::from(event.0) + 1
 }
 
+/// A script's request whose key or values are numbers or lists. They become texts, as the answer of its `get` does.
+fn with_texts(request: &serde_json::Value) -> Option<Op> {
+    let mut request = request.clone();
+    let fields = request.as_object_mut()?.values_mut().next()?.as_object_mut()?;
+    for field in fields.values_mut().filter(|field| !field.is_null()) {
+        *field = Value::deserialize(&*field).ok()?.to_string().into();
+    }
+    Op::deserialize(&request).ok()
+}
+
 /// An operation as the checker knows it, without its client. Nothing if it is none on keys and values, or did
 /// nothing and says so.
 fn read(now: &OpNow) -> Option<StoreOperation> {
-    let (key, input) = match Op::deserialize(&now.op).ok()? {
+    let (key, input) = match Op::deserialize(&now.op).ok().or_else(|| with_texts(&now.op))? {
         Op::Put { key, value } => (key, Input::Put(value.to_string())),
         Op::Get { key } => (key, Input::Get),
         Op::Delete { key } => (key, Input::Delete),

@@ -10,6 +10,22 @@ fn scenario(name: &str, script: &str, rest: &str) -> String {
 const ALONE: &str = "[nodes]\nnode = 1\n";
 
 #[test]
+fn keys_and_values_that_are_no_texts_are_judged() {
+    for (key, value) in [("'k'", "7"), ("1", "'v'"), ("[1, 'a']", "['b', true]")] {
+        let ask = |at: u8, op: String| format!("[[timeline]]\nat = '{at}ms'\ninvoke = 'n1'\nop.{op}\n");
+        let requests =
+            ask(1, format!("put = {{ key = {key}, value = {value} }}")) + &ask(9, format!("get.key = {key}"));
+        for (answer, verdict) in [("store[key]", "history linearizable"), ("none", "history not linearizable")] {
+            let script = format!(
+                "disk store = {{}}\non request put(key, value) {{ store[key] = value\nreply }}\non request get(key) {{ reply {answer} }}"
+            );
+            let said = out(&run(&["run", &scenario("numbers.toml", &script, &format!("{ALONE}{requests}"))]));
+            assert!(said.contains(verdict), "{said}");
+        }
+    }
+}
+
+#[test]
 fn a_mistake_has_the_line_of_its_file_everywhere() {
     let path = scenario("one-line.toml", "memory x = 0\non start { x = 1 / x }", ALONE);
     let played = run(&["run", &path]);
