@@ -44,7 +44,7 @@ impl EventKind {
     /// The kind of a name.
     pub fn of(at: Position, value: &Value) -> Result<EventKind, Mistake> {
         match value {
-            Value::Name(name) | Value::Text(name) => match name.as_str() {
+            Value::Name(name) | Value::Text(name) => match name.trim().to_ascii_lowercase().as_str() {
                 "invoke" => Some(EventKind::Invoke),
                 "ok" => Some(EventKind::Ok),
                 "fail" => Some(EventKind::Fail),
@@ -119,6 +119,8 @@ pub struct Pairing {
     without_process: Option<Position>,
     /// Whether long reads are packed.
     packs: bool,
+    /// Whether ` WRITE` is read as `write`. Other people's models may have capitals in their operations' names.
+    ignores_case: bool,
     /// How many bytes of memory it takes at its peak, and may take.
     bytes: usize,
     most_bytes: usize,
@@ -128,6 +130,17 @@ impl Pairing {
     /// Nothing has been read yet.
     pub fn new(packs: bool, most_bytes: usize) -> Pairing {
         Pairing { packs, most_bytes, ..Pairing::default() }
+    }
+
+    /// The same for our own models, whose operations have names in small letters.
+    pub fn ignoring_case(self) -> Pairing {
+        Pairing { ignores_case: true, ..self }
+    }
+
+    fn normalise(&self, function: &mut String) {
+        if self.ignores_case {
+            *function = function.trim().to_ascii_lowercase();
+        }
     }
 
     /// Whether the file takes more memory than it may.
@@ -178,6 +191,7 @@ impl Pairing {
             return Err(too_many(at));
         }
         let Event { function, key, value, .. } = &mut event.event;
+        self.normalise(function);
         // An event takes room as itself, and later as half an operation.
         let entry = size_of::<Dated>() + size_of::<Timed>() / 2 + footprint::heap(function.len());
         self.keep(at, function, value, entry + key.as_ref().map_or(0, footprint::value))?;
@@ -194,6 +208,7 @@ impl Pairing {
             return Err(too_many(operation.call.at));
         }
         let Call { at, function, key, value, answer, .. } = &mut operation.call;
+        self.normalise(function);
         let entry = size_of::<Timed>() + size_of::<Call>() / 2 + footprint::heap(function.len());
         self.keep(*at, function, value, entry + key.as_ref().map_or(0, footprint::value))?;
         answer.iter_mut().try_for_each(|(_, said)| self.keep(*at, function, said, 0))?;

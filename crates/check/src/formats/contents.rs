@@ -70,10 +70,10 @@ impl Pairing {
     }
 }
 
-/// Whether a line is blank or a comment. In EDN, `#` also begins a tag before a map.
+/// Whether a line is blank, a comment or Markdown's fence. In EDN, `#` also begins a tag before a map.
 fn is_comment(line: &[u8]) -> bool {
     match line.trim_ascii() {
-        [] | [b';', ..] | [b'/', b'/', ..] | [b'#', b' ' | b'\t', ..] => true,
+        [] | [b';', ..] | [b'/', b'/', ..] | [b'`', b'`', b'`', ..] | [b'#', b' ' | b'\t', ..] => true,
         [b'#', rest @ ..] => !rest.contains(&b'{'),
         _ => false,
     }

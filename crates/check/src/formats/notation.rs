@@ -76,6 +76,12 @@ impl<R: BufRead> Reader<R> {
                         take(at, value)?;
                     }
                 }
+                Some(b'`') => {
+                    let fence = self.source.take_while(|byte| byte == b'`' || byte.is_ascii_alphanumeric())?;
+                    if !fence.starts_with("```") {
+                        return Err(Mistake::new(at, fence, "an operation"));
+                    }
+                }
                 Some(_) => take(at, self.form(0)?)?,
             }
         }

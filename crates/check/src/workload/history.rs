@@ -61,7 +61,7 @@ impl History {
         from: impl BufRead,
         bytes: usize,
     ) -> Result<History, Unread> {
-        let mut pairing = Pairing::new(workload.object() == Some(Object::Set), bytes);
+        let mut pairing = Pairing::new(workload.object() == Some(Object::Set), bytes).ignoring_case();
         let read = pairing.read(format, from);
         if pairing.is_full() {
             return Err(Unread::TooLarge(bytes));

@@ -5,17 +5,40 @@ use crate::{file, out, refused, run};
 #[test]
 fn a_pasted_character_is_named_only_where_it_is_the_cause() {
     for (line, words) in [
-        ("title =\u{a0}'a'", "column 8: this is a no-break space"),
-        ("title\u{a0}=\u{a0}'a'", "column 6: this is a no-break space"),
-        ("\u{a0}\u{a0}title = 'a'", "column 1: this is a no-break space"),
-        ("title = 'a\u{a0}b'\u{3000}", "column 14: this is a special space"),
         ("ti\u{200b}tle = 'a'", "invisible character here (U+200B)"),
         ("title = “a b”", "type \""),
         ("title ＝ 'a'", "type ="),
-        ("```toml", "Markdown"),
         ("title = 'a\u{a0}b' c # “d”", "this is not TOML"),
     ] {
         refused(&["run", &file("pasted.toml", format!("protocol = 'ping'\n{line}\n").as_bytes())], &["line 2", words]);
+    }
+}
+
+#[test]
+fn a_pasted_file_gives_the_run_of_its_original() {
+    let original = "# It's a test\nprotocol = 'ping'\nnodes.node = 3\nwatch = '''\n```\na\u{a0}b'''\n";
+    let link = |text: &str| out(&run(&["link", &file("mended.toml", text.as_bytes())]));
+    let expected = link(original);
+    for pasted in [
+        original.replace('\n', "\r"),
+        original.replace(" = ", "\u{a0}=\u{3000}"),
+        original.replace('3', "'3'"),
+        format!("```toml\n{original}```"),
+    ] {
+        assert_eq!(link(&pasted), expected, "{pasted}");
+    }
+    // Texts stay as they are.
+    assert_ne!(link(&original.replace('\u{a0}', "  ")), expected);
+    assert_ne!(link(&original.replace("```", "#``")), expected);
+}
+
+#[test]
+fn a_history_may_have_capitals_and_a_fence() {
+    for (read, verdict) in [(1, "true"), (2, "false")] {
+        let events = [("INVOKE", "WRITE", 1), ("Ok", " write ", 1), (" invoke", "Read", 0), ("OK", "READ", read)];
+        let lines = events.map(|(kind, f, value)| format!(r#"{{"type": "{kind}", "f": "{f}", "value": {value}}}"#));
+        let path = file("fenced.jsonl", format!("```json\n{}\n```", lines.join("\n")).as_bytes());
+        assert_eq!(out(&run(&["check", "--model=register", &path])).split('\t').nth(2), Some(verdict));
     }
 }
 

@@ -7,6 +7,7 @@ mod new_lesson;
 mod pasted;
 mod print;
 mod read;
+mod strings;
 mod value;
 
 pub use alter::{Unsettable, alter};
@@ -24,6 +25,7 @@ use crate::start::open as start;
 use misread::Misread;
 use netsplit_query::Mistake;
 use netsplit_sim::{Bilingual, Localise, Time, told};
+use pasted::mended;
 use read::Doubt;
 use std::ops::Range;
 use toml::Spanned;
@@ -64,6 +66,7 @@ impl FileError {
 /// Reads a scenario file. What only the protocol can judge (its settings, the fields of its operations) is left to
 /// [`open`].
 pub fn parse(text: &str) -> Result<Scenario, FileError> {
+    let text = &mended(text);
     read(text, Time::ZERO).map(|(_, reading)| reading.scenario)
 }
 
@@ -75,12 +78,14 @@ pub fn open(text: &str) -> Result<Box<dyn Session>, FileError> {
 /// As [`open`], for a run that will be played until a time of its own, if the file's is earlier: what comes between the two is
 /// not too late then.
 pub fn open_until(text: &str, until: Time) -> Result<Box<dyn Session>, FileError> {
+    let text = &mended(text);
     let (document, read::Reading { scenario, origins, .. }) = read(text, until)?;
     start(scenario).map_err(|error| misplaced(text, &document, &origins, error))
 }
 
 /// What in a scenario file can be played and is hardly meant, such as a fault that repeats beyond the end of the run.
 pub fn doubts(text: &str) -> Vec<FileError> {
+    let text = &mended(text);
     let odd = |doubt| match doubt {
         Doubt::Odd(bad) => Some(at(text, bad.span, *bad.misread)),
         Doubt::Late(..) => None,
@@ -94,6 +99,7 @@ pub fn doubts(text: &str) -> Vec<FileError> {
 /// The number of lines that a scenario file has above the first line of its script. Nothing if the script's lines are not
 /// lines of the file.
 pub fn lines_above_script(text: &str) -> Option<u32> {
+    let text = &mended(text);
     let document = document(text).ok()?;
     lines_above(text, document.get_ref().get("protocol")?.get_ref().get(SCRIPT)?.span())
 }
@@ -123,11 +129,13 @@ pub fn lesson(text: &str) -> Result<Lesson<Written>, FileError> {
 /// # Errors
 /// What is wrong with it, and where.
 pub fn lesson_with_aids(text: &str) -> Result<(Lesson<Written>, Vec<Aids>), FileError> {
+    let text = &mended(text);
     read::lesson(&document(text)?).map_err(|bad| in_file(Kind::Lesson, text, bad))
 }
 
 /// Reads the table `name` of a file as a lesson's `[show]` for a scenario.
 pub(crate) fn show_of(text: &str, name: &'static str, scenario: &Scenario) -> Result<Show, FileError> {
+    let text = &mended(text);
     read::show_of(&document(text)?, name, scenario).map_err(|bad| at(text, bad.span, *bad.misread))
 }
 
@@ -136,6 +144,7 @@ pub(crate) fn show_of(text: &str, name: &'static str, scenario: &Scenario) -> Re
 /// # Errors
 /// What is wrong with it, and where.
 pub fn course(text: &str) -> Result<Course, FileError> {
+    let text = &mended(text);
     read::course(&document(text)?).map_err(|bad| in_file(Kind::Course, text, bad))
 }
 
@@ -145,7 +154,7 @@ impl LabFile {
     /// # Errors
     /// What is wrong with it, and where.
     pub fn read(text: &str, address: Option<&str>) -> Result<LabFile, FileError> {
-        let text = &text.replace("\r\n", "\n");
+        let text = &mended(&text.replace("\r\n", "\n"));
         // A link must be able to hold it, and a line break.
         let most = LARGEST_SETTING - 2;
         if text.len() > most {
@@ -172,6 +181,7 @@ pub enum Kind {
 
 /// What a file is meant to be, whether it has mistakes or not.
 pub fn kind(text: &str) -> Kind {
+    let text = &mended(text);
     let document = document(text);
     let has = |key: &str| match &document {
         Ok(document) => document.get_ref().get(key).is_some(),
@@ -188,6 +198,7 @@ pub fn kind(text: &str) -> Kind {
 /// The script in a scenario file, or the name of its file ([`script_file`]). All else in the file may be wrong, as long as
 /// it is TOML.
 pub fn script_text(text: &str) -> Option<String> {
+    let text = &mended(text);
     let document = document(text).ok()?;
     let within = |table| document.get_ref().get(table)?.get_ref().get(SCRIPT)?.get_ref().as_str();
     within("protocol").or_else(|| within("config")).map(str::to_owned)
@@ -195,11 +206,13 @@ pub fn script_text(text: &str) -> Option<String> {
 
 /// Says what is wrong with a condition where it stands in a lesson's file.
 pub fn misread_condition(text: &str, written: Written, mistake: Mistake) -> FileError {
+    let text = &mended(text);
     at(text, written.span, Misread::Condition(mistake, written.text))
 }
 
 /// Where a scenario names the file that its script is in, and the name. A script has braces, and a name has none.
 pub fn script_file(text: &str) -> Option<(Range<usize>, String)> {
+    let text = &mended(text);
     let document = document(text).ok()?;
     let DeValue::Table(protocol) = document.get_ref().get("protocol")?.get_ref() else { return None };
     let script = protocol.get(SCRIPT)?;
@@ -216,6 +229,7 @@ fn read(text: &str, until: Time) -> Result<(Spanned<DeTable<'_>>, read::Reading)
     Ok((document, reading))
 }
 
+/// Parses a [`mended`] text.
 fn document(text: &str) -> Result<Spanned<DeTable<'_>>, FileError> {
     if text.len() > LONGEST_FILE {
         return Err(at(text, 0..0, Misread::TooLong { bytes: text.len(), most: LONGEST_FILE }));

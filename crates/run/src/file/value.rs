@@ -184,8 +184,13 @@ impl<'a, 't> Value<'a, 't> {
         N: TryFrom<i128> + PartialOrd + Display,
     {
         let wanted = || Wanted::Whole(bounds.start().to_string(), bounds.end().to_string());
-        let DeValue::Integer(number) = self.value.get_ref() else { return self.not(wanted()) };
-        let number = integer(number).and_then(|number| N::try_from(number).ok());
+        let number = match self.value.get_ref() {
+            DeValue::Integer(number) => integer(number),
+            // Times and ratios need quotes, so people put them around numbers too.
+            DeValue::String(text) => text.parse().ok(),
+            _ => None,
+        };
+        let number = number.and_then(|number| N::try_from(number).ok());
         number.filter(|number| bounds.contains(number)).map_or_else(|| self.not(wanted()), Ok)
     }
     /// A seed: TOML's own whole numbers end at half of what a seed can be, so a text will do too.

@@ -26,6 +26,7 @@ impl Document {
     /// # Errors
     /// It is not TOML, or too long.
     pub fn read(text: &str) -> Result<Document, FileError> {
+        let text = &super::pasted::mended(text);
         let top = table(super::document(text)?.get_ref());
         Ok(Document { text: text.to_owned(), top, statements: statements(text) })
     }

@@ -1,6 +1,7 @@
 //! Splits valid TOML into its headers and pairs, with their places in the text.
 
 use crate::check::Step;
+use crate::file::strings::after_string;
 use std::ops::Range;
 use toml::de::{DeTable, DeValue};
 
@@ -106,20 +107,4 @@ fn scan(text: &[u8], start: usize) -> Scanned {
         at = next;
     }
     found
-}
-
-/// Where the string ends that begins with the quote at `start`.
-fn after_string(text: &[u8], start: usize) -> usize {
-    let quote = text[start];
-    let quotes = |at: usize| text[at..].iter().take_while(|byte| **byte == quote).count();
-    let width = if quotes(start) >= 3 { 3 } else { 1 };
-    let mut at = start + width;
-    while at < text.len() {
-        match quotes(at) {
-            // A text in triple quotes may itself end with quotes.
-            count if count >= width => return at + if width == 3 { count } else { 1 },
-            _ => at += if text[at] == b'\\' && quote == b'"' { 2 } else { 1 },
-        }
-    }
-    text.len()
 }
