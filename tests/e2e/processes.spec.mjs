@@ -72,6 +72,7 @@ test("imports survive an upload, and a failure that may be ours gets no mark", (
     [{ "main.mjs": main("./part-1.mjs"), "part-1-1.mjs": util }, 1],
     [{ "main.mjs": main("./util.mjs"), "util.mjs": "export const same = () => 7;" }, 0],
     [{ "main.mjs": main("./util.mjs") }, /not among the student's files/],
+    [{ "echo.txt": main("./util.mjs"), "util.mjs": util }, 1],
     [{ "util.mjs": util }, /only a part/],
     [{ "main.mjs": main("./util.mjs"), "util.mjs": "", "util-1.mjs": util }, /different versions/],
     [{ "main.mjs": main("lodash") }, /the simulation lacks/],

@@ -12,6 +12,7 @@ pub(crate) mod assignment;
 pub(crate) mod lab;
 
 use crate::hunt::{Catch, Covered, FaultBudget, Hunter};
+use lab::{Played, too_hard};
 use netsplit_scenario::internal::exam;
 use netsplit_scenario::{Prose, Scenario, Unplayable, check::check, gallery, link, names, open_link, script};
 use netsplit_sim::NodeId;
@@ -237,25 +238,34 @@ impl From<Unplayable> for Failure {
 impl Solution {
     /// Plays a batch, counted from 0 through all levels. Nothing if all its runs are without fault.
     pub fn play(&self, batch: usize) -> Option<Finding> {
-        self.hunt(batch).transpose().map(Finding)
+        self.played(batch).finding
     }
 
-    fn hunt(&self, batch: usize) -> Result<Option<Box<Catch>>, Failure> {
+    fn played(&self, batch: usize) -> Played {
+        let (found, doubt) = match self.hunt(batch) {
+            Ok((Some(catch), _)) => (Some(Ok(Box::new(catch))), None),
+            Ok((None, covered)) => {
+                let is_too_hard = covered.without_verdict > covered.at_limit;
+                (Failure::of_missing_verdict(covered).map(Err), is_too_hard.then(too_hard))
+            }
+            Err(failure) => (Some(Err(failure)), None),
+        };
+        Played { finding: found.map(Finding), costs: None, doubt }
+    }
+
+    /// Plays a batch up to its first run that fails or has no verdict.
+    fn hunt(&self, batch: usize) -> Result<(Option<Catch>, Covered), Failure> {
         let Exercise { scenario, levels, seed } = &self.exercise;
         let budget = levels[batch / BATCHES].join(",").parse::<FaultBudget>();
         let budget = budget.map_err(|error| Failure::without_run(told!("the exam: {error}", "考题：{error}")))?;
         let exam = exam::design(scenario).unwrap_or_default();
         let first = u64::from(*seed) * RUNS + (batch % BATCHES) as u64;
         let mut hunter = Hunter::new(scenario.clone(), None, first, BATCHES as u64)?.grading(exam, budget);
-        while hunter.done.runs < RUNS / BATCHES as u64 {
-            if let Some(catch) = hunter.turn()? {
-                return Ok(Some(Box::new(catch)));
-            }
-            if let Some(failure) = Failure::of_missing_verdict(hunter.covered()) {
-                return Err(failure);
-            }
+        let mut catch = None;
+        while catch.is_none() && hunter.covered().without_verdict == 0 && hunter.done.runs < RUNS / BATCHES as u64 {
+            catch = hunter.turn()?;
         }
-        Ok(None)
+        Ok((catch, hunter.covered()))
     }
 
     /// The reason of a finding, with its run made small.

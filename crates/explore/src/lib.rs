@@ -15,7 +15,7 @@ pub mod unreached;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::grade::assignment::{Answer, Assignment, Candidate};
-    pub use crate::grade::lab::{LabSolution, Played, why_not_passed};
+    pub use crate::grade::lab::{LabSolution, Played, too_hard, why_not_passed};
     pub use crate::hunt::known_bug::{BugReport, hunt_bug, scenario_of_bug, without_bug};
     pub use crate::hunt::needed_faults::NeededFaults;
 }

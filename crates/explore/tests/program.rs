@@ -4,7 +4,9 @@
 mod switches;
 
 use netsplit_explore::hunt::{Hunter, Wanted};
+use netsplit_explore::internal::{Answer, Assignment};
 use netsplit_scenario::flaws::{Flaw, flaws};
+use netsplit_scenario::internal::lab::LabFile;
 use netsplit_scenario::program::maelstrom::{Test, Workload};
 use netsplit_scenario::program::{self, Digest, Instance, Interpreter, Loaded, Nemesis, Options, executions, wasi};
 use netsplit_scenario::sweep::{Sweep, link_to};
@@ -296,6 +298,22 @@ fn a_test_of_a_lab_loses_its_idle_clients_and_keeps_what_a_mended_program_needs(
         assert_eq!(wrong(small.clone()), [flaw]);
         let right = program::with_program(small, "node.wasm", add(workload, "any"));
         assert!(!wrong(right).iter().any(Flaw::is_failure));
+    }
+}
+
+#[test]
+fn a_grade_is_in_doubt_if_the_checker_gives_up() {
+    let test =
+        "workload = 'lin-kv', services = ['lin-kv'], node-count = 3, time-limit = '2s', recovery = '1s', rate = 50";
+    let text = format!("title = 'T'\nfirst-version = ''\ntest = {{ {test} }}\n[[level]]\ntitle = 'L'");
+    for (switch, steps, fails, is_doubted) in
+        [("lin-kv", None, false, false), ("lin-kv", Some(1), true, true), ("lin-kv alone", None, true, false)]
+    {
+        let mut lab = LabFile::read(&text, None).unwrap();
+        lab.levels[0].options.test.steps = steps;
+        let answer = Answer::Program { name: "node.wasm".into(), digest: add(switch, "any") };
+        let played = Assignment::Lab(Box::new(lab)).candidate(&answer).unwrap().play(0);
+        assert_eq!((played.finding.is_some(), played.doubt.is_some()), (fails, is_doubted), "{switch} {steps:?}");
     }
 }
 

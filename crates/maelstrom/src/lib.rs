@@ -66,7 +66,7 @@ pub use statistics::{Quantiles, Statistics, Traffic};
 #[doc(hidden)]
 pub mod internal {
     pub use crate::flood::Repeats;
-    pub use crate::judge::{BUDGET, finding, judge_excusing_outages};
+    pub use crate::judge::{BUDGET, finding, is_too_hard, judge_excusing_outages};
     pub use crate::op::as_received;
     pub use crate::record::clause;
 }

@@ -32,11 +32,28 @@ pub fn may_be_no_student(roster: &Roster, nth: usize, has_work: &[bool]) -> bool
     !have_logins && !is_among_students || record.written.len() == 1
 }
 
+/// Why the others in a student's team or section speak against a 0, as a clause.
+pub fn doubt_from_others(roster: &Roster, nth: usize, has_work: &[bool]) -> Option<&'static str> {
+    let records = &roster.layout.records;
+    let fellow_has_work = |headings: &[&str]| {
+        let column = *roster.layout.columns_about(headings).first()?;
+        let own = Some(records[nth].cell(column)).filter(|cell| !cell.is_empty())?;
+        Some(records.iter().zip(has_work).any(|(other, has)| *has && other.cell(column) == own))
+    };
+    if fellow_has_work(&["group", "team", "小组"]) == Some(true) {
+        return Some("but somebody in the same group has one");
+    }
+    (fellow_has_work(&["section", "班级"]) == Some(false)).then_some("here or in the rest of the section")
+}
+
 /// Whether the table itself says that there is work: Moodle's status, or Blackboard's grade.
 pub fn is_listed_as_submitted(record: &Record) -> bool {
-    let says_so =
-        |cell: &str| ["submitted", "needs grading", "zur bewertung", "已提交"].iter().any(|it| cell.starts_with(it));
-    record.written.iter().any(|cell| says_so(&cell.trim().to_lowercase()))
+    record.written.iter().any(|cell| says_submitted(cell))
+}
+
+pub fn says_submitted(cell: &str) -> bool {
+    let cell = cell.trim().to_lowercase();
+    ["submitted", "needs grading", "needs marking", "zur bewertung", "已提交"].iter().any(|it| cell.starts_with(it))
 }
 
 fn has_digit(text: &str) -> bool {

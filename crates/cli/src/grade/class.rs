@@ -15,6 +15,8 @@ use crate::args::GradeArgs;
 use crate::remark;
 use netsplit_scenario::internal::lab::LabFile;
 use netsplit_scenario::{file, gallery, link};
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 /// So many folders and zip files may lie around a class.
@@ -121,6 +123,7 @@ pub fn read_table(path: &str, how: &GradeArgs, reader: &Reader<'_>) -> Result<(T
     let (entries, stray) = entries_by_row(&folders, &roster.rows, &[given.as_str(), how.exercise.as_str()])?;
     let has_work: Vec<_> =
         roster.rows.iter().zip(&entries).map(|(row, own)| links::has_link(&row.link) || !own.is_empty()).collect();
+    let credits: Vec<_> = entries.iter().flatten().map(owner::Credits::of).collect();
     let (mut submissions, mut work) = (Vec::new(), Vec::new());
     for (nth, (row, entries)) in roster.rows.iter().zip(entries).enumerate() {
         let mut linked = of_row(source, row);
@@ -130,7 +133,8 @@ pub fn read_table(path: &str, how: &GradeArgs, reader: &Reader<'_>) -> Result<(T
             work.push(Work::HandedIn);
             continue;
         }
-        let mut kind = Work::Absent;
+        // A cell without a link may still hold a note about the work.
+        let mut kind = if row.link.is_empty() { Work::Absent } else { Work::HandedIn };
         if row.link.is_empty() {
             let ungraded = |why: &str| Content::Ungraded(format!("no solution was found, {why}"));
             if !has_work.contains(&true) {
@@ -142,6 +146,10 @@ pub fn read_table(path: &str, how: &GradeArgs, reader: &Reader<'_>) -> Result<(T
                 linked.content = ungraded(&format!("but {stray} may be this student's"));
             } else if absent::is_listed_as_submitted(&roster.layout.records[nth]) {
                 linked.content = ungraded("but the table says that one was submitted");
+            } else if let Some(partner) = credits.iter().find(|it| it.mention(row)) {
+                linked.content = ungraded(&format!("but {} names this student", partner.source));
+            } else if let Some(why) = absent::doubt_from_others(&roster, nth, &has_work) {
+                linked.content = ungraded(why);
             } else if !folders.is_empty() {
                 linked.content = Content::Missing("nothing was handed in".into());
             }
@@ -173,6 +181,7 @@ fn choose(name: String, entries: Vec<Entry>, linked: Option<Submission>, reader:
     // Moodle has a folder for each way to hand in. Loose files may be parts of one program.
     let (mut uploads, loose): (Vec<_>, Vec<_>) =
         entries.into_iter().partition(|entry| entry.is_folder || names::exported(&entry.name).is_some());
+    uploads.sort_by_cached_key(|entry| Reverse(names::upload_time(&entry.name)));
     if let Some(first) = loose.first() {
         uploads.push(Entry { files: loose.iter().flat_map(|entry| entry.files.clone()).collect(), ..first.clone() });
     }
@@ -200,7 +209,7 @@ fn choose(name: String, entries: Vec<Entry>, linked: Option<Submission>, reader:
     Submission { name, ..chosen }
 }
 
-/// Each row's entries, and one that may belong to a row without any. The teacher's `own_files` may lie among them.
+/// Each row's entries, and words for those that may belong to a row without any. The teacher's `own_files` may lie among them.
 fn entries_by_row(
     folders: &[&String],
     rows: &[Row],
@@ -208,33 +217,53 @@ fn entries_by_row(
 ) -> Result<(Vec<Vec<Entry>>, Option<String>), String> {
     let own_files: Vec<_> = own_files.iter().flat_map(std::fs::canonicalize).collect();
     let mut by_row = vec![Vec::new(); rows.len()];
-    let mut stray = None;
+    let mut strays = Vec::new();
     for given in folders {
         let whole = Entry::of(File::at(Path::new(given)));
-        let is_students = archive::is_zip(given) && owner::of(&whole, rows).is_some();
+        let is_students = archive::is_zip(given) && owner::of(&whole, &[], rows).is_some();
         let mut entries = if is_students {
             vec![whole]
         } else {
             folder::entries(Path::new(given)).map_err(|reason| format!("{given}: {reason}"))?
         };
         entries.retain(|entry| !std::fs::canonicalize(&entry.source).is_ok_and(|path| own_files.contains(&path)));
-        for entry in unwrapped(entries, |entry| owner::of(entry, rows).is_some()) {
-            let Some(row) = owner::of(&entry, rows) else {
+        let entries = unwrapped(entries, |entry| owner::of(entry, &[], rows).is_some());
+        for (entry, row) in with_owners(&entries, rows, MOST_WRAPPERS) {
+            let Some(row) = row else {
                 remark(&format!(
                     "warning: {} is not graded, because it fits no single row. Name it after a student's name or ID",
                     entry.source
                 ));
-                stray = Some(entry.source);
+                strays.push(entry.source);
                 continue;
             };
             if owner::may_be_shared(&entry, row, rows) {
                 remark(&format!("warning: {} may be a group's, and counts only for {}", entry.source, rows[row].name));
-                stray = Some(entry.source.clone());
+                strays.push(entry.source.clone());
             }
             by_row[row].push(entry);
         }
     }
+    let stray = if strays.len() > 1 { Some("one of the files named above".to_owned()) } else { strays.pop() };
     Ok((by_row, stray))
+}
+
+/// Each entry with its row. A folder with the work of several students, such as a section's, is opened, `depth` deep.
+fn with_owners(entries: &[Entry], rows: &[Row], depth: usize) -> Vec<(Entry, Option<usize>)> {
+    let mut owned = Vec::new();
+    // Brightspace adds a table of contents.
+    for entry in entries.iter().filter(|entry| entry.name != "index.html") {
+        let row = owner::of(entry, entries, rows);
+        if row.is_none() && entry.is_folder && depth > 0 && names::exported(&entry.name).is_none() {
+            let inner = with_owners(&entry.open().unwrap_or_default(), rows, depth - 1);
+            if inner.iter().filter_map(|(_, row)| *row).collect::<BTreeSet<_>>().len() > 1 {
+                owned.extend(inner);
+                continue;
+            }
+        }
+        owned.push((entry.clone(), row));
+    }
+    owned
 }
 
 fn roster(source: &str, bytes: &[u8], how: &GradeArgs, needs_links: bool) -> Result<(Roster, Encoding), String> {

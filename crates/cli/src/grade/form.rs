@@ -83,6 +83,15 @@ pub fn of(path: &str, bytes: &[u8]) -> Form {
     }
 }
 
+/// Whether the first line after any comments loads a module of JavaScript.
+pub fn begins_like_javascript(text: &str) -> bool {
+    let is_code = |line: &&str| !line.is_empty() && !line.starts_with(['/', '*']) && !line.contains("use strict");
+    let first = text.lines().map(str::trim).find(is_code).unwrap_or_default();
+    first.starts_with("import {")
+        || first.starts_with("import ") && first.contains(" from ")
+        || first.contains("require(")
+}
+
 /// Whether a text with links is a table, and not a letter.
 fn has_rows(text: &str) -> bool {
     let is_link = |cell: &str| !cell.trim().contains(' ') && has_link(cell);

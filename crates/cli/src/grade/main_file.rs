@@ -5,6 +5,7 @@ use super::form::{self, Form};
 use super::links::has_link;
 use super::schedule::Doubt;
 use super::{names, project};
+use crate::remark;
 use netsplit_scenario::program::internal::javascript::LIBRARY;
 use netsplit_text::words::listed;
 use std::collections::BTreeSet;
@@ -60,8 +61,8 @@ pub fn choose(files: &[File], takes_scripts: bool) -> Result<(&File, Vec<Doubt>)
     {
         return Ok((only, Vec::new()));
     }
-    let place =
-        |file: &&File| MAIN.iter().position(|main| stem(file).rsplit('_').next() == Some(main)).unwrap_or(MAIN.len());
+    // Folders below the solution hold examples and old versions.
+    let place = |file: &&File| (file.name.matches('/').count(), place_of_name(file).unwrap_or(MAIN.len()));
     let all = candidates(files, takes_scripts);
     let best = all.iter().map(place).min().ok_or("no file with a script, a program or a link was handed in")?;
     let (found, others): (Vec<_>, Vec<_>) = all.into_iter().partition(|file| place(file) == best);
@@ -76,7 +77,16 @@ pub fn choose(files: &[File], takes_scripts: bool) -> Result<(&File, Vec<Doubt>)
         let rank = rank(file, takes_scripts);
         // A scenario file usually names the script beside it.
         let is_link = rank == Some(Rank::Link) && !file.name.ends_with(".toml");
-        if is_link || others.iter().any(|other| other.name == file.name) {
+        let is_candidate = others.iter().any(|other| other.name == file.name);
+        if is_candidate {
+            remark(&format!("warning: {} is graded, and not {}", main.source, file.source));
+        }
+        let may_hold_code = match rank {
+            Some(Rank::Text) => file.text().contains('{'),
+            None => place_of_name(file).is_some() && form::of(&file.name, &file.bytes()?) == Form::Packed,
+            _ => false,
+        };
+        if is_link || is_candidate || may_hold_code {
             doubts.push(Doubt::AnyLevel(why));
         } else if matches!(rank, Some(Rank::Link | Rank::Accessory)) {
             doubts.push(Doubt::FirstLevel(why));
@@ -87,6 +97,11 @@ pub fn choose(files: &[File], takes_scripts: bool) -> Result<(&File, Vec<Doubt>)
 
 pub fn may_be_instead(other: &str, graded: &str) -> String {
     format!("the solution may be {other} instead of {graded}: remove one")
+}
+
+/// Which of the names of a main file it has.
+fn place_of_name(file: &File) -> Option<usize> {
+    MAIN.iter().position(|main| stem(file).rsplit('_').next() == Some(main))
 }
 
 fn stem(file: &File) -> String {

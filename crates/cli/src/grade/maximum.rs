@@ -3,6 +3,7 @@
 use super::roster::{Layout, Record};
 use crate::remark;
 use netsplit_text::words::quoted;
+use unicode_normalization::UnicodeNormalization;
 
 /// The most points, and the decimal sign if they are written with one.
 pub type Maximum = (f64, Option<char>);
@@ -76,7 +77,8 @@ fn in_heading(heading: &str) -> Option<&str> {
 
 /// Nothing for `1,000`, which may mean two numbers.
 fn read(written: &str) -> Option<Maximum> {
+    let written: &str = &written.nfkc().collect::<String>();
     let (whole, fraction) = written.rsplit_once(['.', ',']).unwrap_or((written, ""));
-    let value: f64 = format!("{}.{fraction}", whole.replace(['.', ',', ' ', '\u{a0}'], "")).parse().ok()?;
+    let value: f64 = format!("{}.{fraction}", whole.replace(['.', ',', ' '], "")).parse().ok()?;
     (value.is_finite() && value > 0.0 && fraction.len() != 3).then(|| (value, written[whole.len()..].chars().next()))
 }

@@ -5,6 +5,7 @@ mod archive;
 mod cells;
 mod class;
 mod encoding;
+mod feedback;
 mod file;
 mod folder;
 mod form;

@@ -9,7 +9,7 @@ const CODE_ENDINGS: [&str; 12] =
 pub struct Exported<'a> {
     /// The same for all files of one upload.
     pub prefix: &'a str,
-    /// The name or the login of the student or the group; empty if grading is anonymous.
+    /// The name of the student or the group; empty if grading is anonymous, and for an [`Attempt`].
     pub student: &'a str,
     /// The student's number in the platform's table; empty if the name has none.
     pub id: &'a str,
@@ -27,22 +27,30 @@ pub fn exported(name: &str) -> Option<Exported<'_>> {
 }
 
 /// `Ada Lovelace_17_assignsubmission_file_main.mjs`
-fn moodle(name: &str) -> Option<Exported<'_>> {
+pub fn moodle(name: &str) -> Option<Exported<'_>> {
     let (before, after) = name.split_once("_assignsubmission_")?;
     let (student, id) = before.rsplit_once('_')?;
     let own = after.split_once('_').map_or("", |(_, own)| own);
     Some(Exported { prefix: name.strip_suffix(own)?, student, id, own })
 }
 
-/// `Lab 2_alovelace_attempt_2026-01-05-09-00-00_main.mjs`
+/// A name from Blackboard: `Lab 2_alovelace_attempt_2026-01-05-09-00-00_main.mjs`.
+pub struct Attempt<'a> {
+    /// The assignment, an underscore and the login. Both may have underscores of their own.
+    pub title: &'a str,
+    time: &'a str,
+    rest: &'a str,
+}
+
+pub fn attempt(name: &str) -> Option<Attempt<'_>> {
+    let (title, after) = name.split_once("_attempt_")?;
+    let (time, rest) = after.split_at_checked("2026-01-05-09-00-00".len())?;
+    time.split('-').all(is_number).then_some(Attempt { title, time, rest })
+}
+
 fn blackboard(name: &str) -> Option<Exported<'_>> {
-    let (before, after) = name.split_once("_attempt_")?;
-    let (time, own) = after.split_at_checked("2026-01-05-09-00-00".len())?;
-    if !time.split('-').all(is_number) {
-        return None;
-    }
-    let (_, student) = before.rsplit_once('_')?;
-    Some(Exported { prefix: name.strip_suffix(own)?, student, id: "", own: own.strip_prefix('_').unwrap_or("") })
+    let rest = attempt(name)?.rest;
+    Some(Exported { prefix: name.strip_suffix(rest)?, student: "", id: "", own: rest.strip_prefix('_').unwrap_or("") })
 }
 
 /// `17-4711 - Ada Lovelace - Jan 5, 2026 900 AM - main.mjs`
@@ -55,6 +63,18 @@ fn brightspace(name: &str) -> Option<Exported<'_>> {
     let student = parts.next()?;
     let own = parts.nth(1).unwrap_or("");
     Some(Exported { prefix: name.strip_suffix(own)?, student, id: "", own })
+}
+
+/// When it was handed in, as a text that sorts by time. Only Blackboard and Brightspace export earlier uploads.
+pub fn upload_time(name: &str) -> Option<String> {
+    if let Some(attempt) = attempt(name) {
+        return Some(attempt.time.to_owned());
+    }
+    let parts: Vec<_> = brightspace(name)?.prefix.split(" - ").nth(2)?.split_whitespace().collect();
+    let [month, day, year, clock, half] = parts[..] else { return None };
+    let month = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".find(month.get(..3)?)?;
+    let clock: u32 = clock.parse().ok()?;
+    Some(format!("{year} {month:02} {day:0>3} {half} {:04}", clock % 1200))
 }
 
 /// `lovelaceada_LATE_17_90080_main.mjs`, `lovelaceada_17_link.html`

@@ -73,17 +73,15 @@ impl Process {
         let grade = Grade { skipped, is_real: true, ..Grade::default() };
         for level in played {
             for test in lab.first_test(level)..lab.first_test(level + 1) {
-                let LevelFailure { reason, folder, never_served } = match test_level(&self.words, lab, test) {
+                let LevelFailure { reason, folder, doubt } = match test_level(&self.words, lab, test) {
                     Ok(None) => continue,
                     Ok(Some(failure)) => failure,
                     Err(CommandError::Input(InputError::Unknown(reason))) if self.is_students => {
-                        LevelFailure { reason, folder: None, never_served: true }
+                        LevelFailure::at_start(reason, None)
                     }
                     Err(error) => return Err(error),
                 };
-                let ungraded =
-                    never_served.then(|| "it does not start, so this machine may lack what it needs".to_owned());
-                return Ok(Grade { reached: level, reason: Some(reason), folder, ungraded, ..grade });
+                return Ok(Grade { reached: level, reason: Some(reason), folder, ungraded: doubt, ..grade });
             }
         }
         let numbers: Vec<_> = grade.skipped.iter().map(|level| format!("level {}", level + 1)).collect();

@@ -1,7 +1,8 @@
 //! A student's files as they were before the upload: unpacked, and under their own names.
 
-use super::file::File;
+use super::file::{Data, File};
 use super::folder::Entry;
+use super::form::{self, Form};
 use super::{archive, names};
 use std::collections::BTreeSet;
 
@@ -31,10 +32,7 @@ impl Project {
             project.add(file, &mut usage, 0);
         }
         project.remove_copy_marks();
-        let is_in_place = |file: &File| {
-            let path = std::path::Path::new(&file.source);
-            path.ends_with(&file.name) && path.exists()
-        };
+        let is_in_place = |file: &File| matches!(&file.data, Data::Disk(path) if path.ends_with(&file.name));
         project.is_restored = !project.files.iter().all(is_in_place);
         project.files.sort_by(|one, other| one.name.cmp(&other.name));
         project.files.dedup_by(|one, other| one.name == other.name && one.bytes() == other.bytes());
@@ -60,6 +58,15 @@ impl Project {
             self.unopened = Some(format!("the archive {} is not opened: unpack it", file.source));
         }
         file.name = names::without_added_ending(&file.name).to_owned();
+        let bare = file.name.strip_suffix(".txt").unwrap_or(&file.name);
+        if !names::base(bare).contains('.') && form::begins_like_javascript(&file.text()) {
+            file.name = format!("{bare}.js");
+        }
+        // Notepad calls UTF-16 "Unicode", and no interpreter reads it.
+        let is_interpreted = matches!(form::of(&file.name, &[]), Form::Process(Some(_)));
+        if is_interpreted && file.bytes().is_ok_and(|it| matches!(it[..], [0xff, 0xfe, ..] | [0xfe, 0xff, ..])) {
+            file.data = Data::Memory(file.text().into_bytes().into());
+        }
         self.files.push(file);
     }
 

@@ -88,18 +88,24 @@ impl Reader<'_> {
 /// A file's text. Notes what an editor or an upload seems to have done to it.
 fn code(file: &File, doubts: &mut Vec<Doubt>) -> Result<String, String> {
     let text = netsplit_text::text(file.bytes()?);
-    let is_retyped = |line: &str| line.split("//").next().unwrap_or(line).contains(['“', '”', '‘', '\u{fffd}', '\0']);
     let damage = if text.trim().is_empty() {
         "is empty, so its upload may have failed"
     } else if text.starts_with("{\\rtf") || text.trim_start().starts_with(['<', '`']) {
         "was saved as rich text, a web page or Markdown"
     } else if text.lines().any(is_retyped) {
-        "has typographic quotes or is not UTF-8, so an editor may have changed it"
+        "has typographic quotes or other signs that are not code, so an editor may have changed it"
     } else {
         return Ok(text);
     };
     doubts.push(Doubt::FirstLevel(format!("the file {} {damage}", file.source)));
     Ok(text)
+}
+
+/// Whether a line's code has what word processors, web pages and wrong encodings put in the place of ASCII.
+fn is_retyped(line: &str) -> bool {
+    let code = line.split("//").next().unwrap_or(line);
+    let is_usual = |c: char| c.is_alphanumeric() || c.is_ascii_punctuation() || c.is_ascii_whitespace();
+    !code.chars().all(is_usual) || ["&gt;", "&lt;", "&amp;", "&quot;", "&nbsp;"].iter().any(|it| code.contains(it))
 }
 
 fn program(project: &Project, main: &File, mut bytes: Vec<u8>, doubts: &mut Vec<Doubt>) -> Result<Answer, String> {

@@ -1,6 +1,7 @@
 //! Prints grades: for people, for spreadsheets, or as JSON.
 
 use super::cells;
+use super::feedback::Mark;
 use super::points::{Scale, Score};
 use super::schedule::Grade;
 use super::solutions::Submission;
@@ -76,11 +77,11 @@ impl<'a> Report<'a> {
             Some(site) => format!("{}#{}", site.split('#').next().unwrap_or(site), run.link),
             None => run.link.clone(),
         });
-        let scored = if self.has_points { format!(", {points} of {maximum} points") } else { String::new() };
+        let score = self.has_points.then_some(Score { points, maximum });
         let real = if grade.is_real { ", as real processes" } else { "" };
         let explained = grade.explained(&self.levels);
         let ungraded = grade.ungraded.as_deref();
-        let mut summary = format!("{passed} of {levels} levels{scored}{real}");
+        let mut summary = Mark::write(passed, levels, score) + real;
         if let Some(why) = ungraded {
             "not graded".clone_into(&mut summary);
             self.ungraded.push(name.clone());
@@ -92,7 +93,10 @@ impl<'a> Report<'a> {
             let feedback = &explained.as_ref().map_or(summary.clone(), |why| format!("{summary}; {why}"));
             let reason = ungraded.or(reason).unwrap_or("");
             let has_mark = ungraded.is_none();
-            table.row(self.rows, &Entry { has_mark, passed, levels, reason, points, feedback, link: link.as_deref() });
+            table.row(
+                self.rows,
+                &Entry { name, has_mark, passed, levels, reason, points, feedback, link: link.as_deref() },
+            );
         }
         (self.rows, self.complete) = (self.rows + 1, self.complete + usize::from(passed == levels));
         let folder = grade.folder.as_ref().map(|folder| folder.display().to_string());
@@ -130,7 +134,7 @@ impl<'a> Report<'a> {
         self.table.iter().try_for_each(Table::save)?;
         if !self.ungraded.is_empty() && self.rows > 1 {
             remark(&format!(
-                "warning: {} of {} have no mark: {}",
+                "warning: {} of {} get no mark from this grading: {}",
                 self.ungraded.len(),
                 self.rows,
                 self.ungraded.join("; ")

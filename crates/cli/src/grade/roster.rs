@@ -1,7 +1,8 @@
 //! Reads a table of names and links, as forms and spreadsheets export it. It finds the separator, the headings and the
 //! columns by what the cells hold, and says what it has found.
 
-use super::cells::{SEPARATORS, without_feedback};
+use super::cells::SEPARATORS;
+use super::feedback::without_feedback;
 use super::links::has_link;
 use netsplit_text::words::{listed, quoted};
 use std::collections::BTreeMap;
@@ -77,6 +78,8 @@ const SUMMARIES: &[&str] = &[
     "平均分",
 ];
 const SUMMARIES_OR_NAMES: &[&str] = &["min", "max", "mean", "sum", "count", "std dev"];
+/// Brightspace puts this after the name of an assignment.
+const POINTS_GRADE: &str = " Points Grade";
 /// A larger table is no class.
 const MOST_COLUMNS: usize = 1_000;
 const MOST_LINES: usize = 100_000;
@@ -368,7 +371,23 @@ impl Layout {
     pub fn heading(&self, column: usize) -> &str {
         self.header.as_ref().map_or("", |header| header.cell(column))
     }
-    fn columns_about(&self, words: &[&str]) -> Vec<usize> {
+    /// A heading without what platforms add to an assignment's name, as in "Lab 1 (4711)".
+    fn assignment(&self, column: usize) -> &str {
+        let heading = self.heading(column);
+        heading
+            .rsplit_once(['(', '[', '<', '（'])
+            .map_or(heading, |(name, _)| name)
+            .trim()
+            .trim_end_matches(POINTS_GRADE)
+    }
+    /// That name, or the whole heading if another column has the same.
+    pub fn unique_name(&self, column: usize) -> &str {
+        let name = self.assignment(column);
+        let is_shared = (0..self.width).any(|other| other != column && self.assignment(other) == name);
+        if is_shared { self.heading(column) } else { name }
+    }
+    /// The columns whose heading has one of the words.
+    pub fn columns_about(&self, words: &[&str]) -> Vec<usize> {
         self.header.as_ref().map(|header| header.columns_about(words)).unwrap_or_default()
     }
     /// Some columns in words.
@@ -385,10 +404,8 @@ impl Layout {
         let by_heading = (0..self.width).find(|it| self.heading(*it).to_lowercase() == given.trim().to_lowercase());
         let by_number = given.parse::<usize>().ok().filter(|it| (1..=self.width).contains(it)).map(|it| it - 1);
         let all: Vec<usize> = (0..self.width).collect();
-        // Platforms add to an assignment's name, as in "Lab 1 (4711)".
-        let bare =
-            |column: &usize| Some(self.heading(*column).rsplit_once(['(', '[', '<', '（'])?.0.trim().to_lowercase());
-        let mut alike = (0..self.width).filter(|it| bare(it) == Some(given.trim().to_lowercase()));
+        let name = given.trim().trim_end_matches(POINTS_GRADE).to_lowercase();
+        let mut alike = (0..self.width).filter(|it| self.assignment(*it).to_lowercase() == name);
         let found = by_heading.or(by_number).or(alike.next().filter(|_| alike.next().is_none()));
         found.ok_or_else(|| format!("no column {}: there are {}", quoted(given), self.titles(&all)))
     }

@@ -1,8 +1,10 @@
 //! Writes the teacher's table again with the grades, so that it can go back to where it came from. It keeps the table's
 //! separator, line ends, encoding, titles and empty rows.
 
+use super::absent::says_submitted;
 use super::cells;
 use super::encoding::Encoding;
+use super::feedback::Feedback;
 use super::maximum::{self, Maximum};
 use super::roster::{Layout, Roster};
 use crate::args::GradeArgs;
@@ -23,11 +25,18 @@ enum Field {
 /// The columns that a table gets without `--grade-column`. The last is there only if points say more than levels.
 const OUR_COLUMNS: [(Field, &str); 4] =
     [(Field::Passed, "passed"), (Field::Levels, "levels"), (Field::Reason, "reason"), (Field::Points, "points")];
-/// What platforms and teachers write in the place of a grade that is not required.
-const EXCUSED: [&str; 4] = ["ex", "excused", "exempt", "免修"];
+
+/// What happens to the grade that a row has already.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Update {
+    Write,
+    Keep,
+    Clear,
+}
 
 /// A student's grade.
 pub struct Entry<'a> {
+    pub name: &'a str,
     /// Without one, only the reason counts.
     pub has_mark: bool,
     pub passed: usize,
@@ -54,6 +63,7 @@ pub struct Table {
     text: String,
     layout: Layout,
     encoding: Encoding,
+    feedback: Feedback,
     /// The table's own columns that are filled.
     filled: Vec<(Field, usize)>,
     /// The new columns, with their headings.
@@ -111,7 +121,8 @@ impl Table {
         let added = added.into_iter().map(|(field, heading)| (field, heading.to_owned())).collect();
         let path = PathBuf::from(path);
         output_file::check(&path).map_err(|error| error.to_string())?;
-        Ok(Table { path, text: String::new(), layout, encoding, filled, added, work, maxima })
+        let feedback = Feedback::new(grades.map_or("", |column| layout.unique_name(column)));
+        Ok(Table { path, text: String::new(), layout, encoding, feedback, filled, added, work, maxima })
     }
 
     /// The most points of a student's row, counted from 0. A row that names none has those of the others.
@@ -143,15 +154,17 @@ impl Table {
         // Spreadsheets put semicolons between cells where numbers have commas.
         let usual = if self.layout.separator == ';' { ',' } else { '.' };
         let sign = self.maxima[nth].and_then(|(_, sign)| sign).unwrap_or(usual);
-        let is_left_alone = self.work[nth] == Work::NoStudent || self.keeps_grade(nth, entry);
+        let update = self.update(nth, entry);
         let text = |field: Field, earlier: &str| match field {
-            _ if is_left_alone => earlier.to_owned(),
+            _ if update == Update::Keep => earlier.to_owned(),
+            Field::Passed | Field::Points if update == Update::Clear => String::new(),
+            Field::Feedback if update == Update::Clear => self.feedback.remove(earlier),
             Field::Passed | Field::Points | Field::Feedback if !entry.has_mark => earlier.to_owned(),
             Field::Passed => entry.passed.to_string(),
             Field::Levels => entry.levels.to_string(),
             Field::Reason => cells::guarded(entry.reason),
             Field::Points => entry.points.to_string().replace('.', &sign.to_string()),
-            Field::Feedback => cells::with_feedback(earlier, entry.feedback, entry.link),
+            Field::Feedback => self.feedback.write(earlier, entry.feedback, entry.link),
         };
         let mut cells: Vec<String> = self.padded(&record.written).into_iter().map(str::to_owned).collect();
         for &(field, column) in &self.filled {
@@ -162,32 +175,44 @@ impl Table {
         self.text.push_str(&self.between(record.span.end, self.start_of(nth + 1)));
     }
 
-    /// Whether a row has a grade that stays, because the teacher has graded or excused the student in another way. Warns
-    /// of every grade that differs from ours.
-    fn keeps_grade(&self, nth: usize, entry: &Entry<'_>) -> bool {
+    /// What happens to the grade that a row has. Warns if it differs from ours.
+    fn update(&self, nth: usize, entry: &Entry<'_>) -> Update {
+        if self.work[nth] == Work::NoStudent {
+            return Update::Keep;
+        }
         let record = &self.layout.records[nth];
-        let (column, ours) = match self.filled.first() {
-            Some((Field::Points, column)) => (*column, entry.points),
-            Some((Field::Passed, column)) => (*column, entry.passed as f64),
-            _ => return false,
+        let feedback = self.filled.iter().find(|(field, _)| *field == Field::Feedback);
+        let mark = feedback.and_then(|(_, column)| self.feedback.mark(record.written.get(*column)?));
+        let (column, ours, our_earlier) = match self.filled.first() {
+            Some((Field::Points, column)) => (*column, entry.points, mark.map(|it| it.points)),
+            Some((Field::Passed, column)) => (*column, entry.passed as f64, mark.map(|it| it.passed)),
+            _ => return Update::Write,
         };
         let earlier = record.cell(column);
-        if earlier.is_empty() || entry.has_mark && earlier.replace(',', ".").parse() == Ok(ours) {
-            return false;
+        let number: Option<f64> = earlier.replace(',', ".").parse().ok();
+        let is_empty = ["", "-"].contains(&earlier) || says_submitted(earlier);
+        if is_empty {
+            return Update::Write;
         }
-        let why_kept = if self.work[nth] == Work::Absent {
-            Some("the row has no solution")
+        let is_teachers = number.is_none() || our_earlier.is_some() && number != our_earlier;
+        if entry.has_mark && number == Some(ours) {
+            // Feedback would claim the mark as ours, or replace the reason for the 0 of an earlier batch.
+            return if is_teachers || self.work[nth] == Work::Absent { Update::Keep } else { Update::Write };
+        }
+        let (update, fate) = if self.work[nth] == Work::Absent {
+            (Update::Keep, "it stays, since the row has no solution".to_owned())
+        } else if !entry.has_mark && number == Some(0.0) && number == our_earlier {
+            (Update::Clear, "it is removed, since it was ours and the solution is not graded".to_owned())
         } else if !entry.has_mark {
-            Some("the solution is not graded")
-        } else if EXCUSED.contains(&&*earlier.to_lowercase()) {
-            Some("the student is excused")
+            (Update::Keep, "it stays, since the solution is not graded".to_owned())
+        } else if is_teachers {
+            (Update::Keep, format!("it stays, since it is not ours. Empty the cell to get {ours}"))
         } else {
-            None
+            (Update::Write, format!("it is replaced by {ours}"))
         };
-        let fate = why_kept.map_or(format!("it is replaced by {ours}"), |why| format!("it stays, since {why}"));
         let title = self.layout.titles(&[column]);
-        remark(&format!("warning: line {} has {} in {title}; {fate}", record.line, quoted(earlier)));
-        why_kept.is_some()
+        remark(&format!("warning: {}: line {} has {} in {title}; {fate}", entry.name, record.line, quoted(earlier)));
+        update
     }
 
     fn start_of(&self, nth: usize) -> usize {

@@ -5,7 +5,9 @@ use super::real::{self, Setup};
 use crate::CommandError;
 use crate::input::{InputError, LOG_ENDING};
 use crate::io_error::describe;
+use netsplit_explore::internal::too_hard;
 use netsplit_scenario::internal::lab::{Cost, LabFile};
+use netsplit_scenario::program::maelstrom::internal::is_too_hard;
 use std::path::PathBuf;
 
 /// Why a test has not passed.
@@ -14,8 +16,16 @@ pub struct LevelFailure {
     pub reason: String,
     /// Holds the recording, the history and the nodes' files.
     pub folder: Option<PathBuf>,
-    /// Whether a node has stopped before the first request.
-    pub never_served: bool,
+    /// Why that may not be the program's fault.
+    pub doubt: Option<String>,
+}
+
+impl LevelFailure {
+    /// The failure of a program that has not come as far as its first request.
+    pub fn at_start(reason: String, folder: Option<PathBuf>) -> LevelFailure {
+        let doubt = "it does not start: this machine may lack what it needs, or an editor may have damaged it";
+        LevelFailure { reason, folder, doubt: Some(doubt.to_owned()) }
+    }
 }
 
 /// Plays a test, counted from 0 through all levels. `command` is a program and its arguments.
@@ -53,6 +63,10 @@ pub fn test_level(command: &[String], lab: &LabFile, test: usize) -> Result<Opti
         folder.discard();
         return Ok(None);
     };
-    let never_served = !outcome.stopped.is_empty() && outcome.records.is_empty();
-    Ok(Some(LevelFailure { reason, never_served, folder: folder.complete(&outcome).ok() }))
+    let folder = folder.complete(&outcome).ok();
+    if !outcome.stopped.is_empty() && outcome.records.is_empty() {
+        return Ok(Some(LevelFailure::at_start(reason, folder)));
+    }
+    let doubt = (outcome.stopped.is_empty() && is_too_hard(&outcome.report)).then(|| too_hard().en);
+    Ok(Some(LevelFailure { reason, folder, doubt }))
 }

@@ -32,6 +32,8 @@ fn points_are_scaled_to_the_maximum_of_the_table() {
         ("Name,Lab,Bestwertung,Text\nAda,$,\"15,00\",@\n", "", "\"7,5\""),
         ("Name;Lab;Maximumcijfer;Tekst\nAda;$;25,00;@\n", "", "12,5"),
         ("Name;Link;Lab [Total Pts: 5 Score] |12\nAda;@;$\n", "", "2,5"),
+        ("Name,Link,Lab Points Grade <Numeric MaxPoints:6>\nAda,@,$\n", "", "3"),
+        ("Name,Link,Lab,满分\nAda,@,$,２０\n", "", "10"),
         ("Name,Link,Lab\nTotal,,\nAda,@,$\n\nAverage,,\n", "--out-of=8", "4"),
         ("Name,Link,Lab,Max points\nAda,@,$,pass\n", "--out-of=8", "4"),
     ] {
@@ -61,7 +63,8 @@ fn a_table_in_gbk_gets_feedback_and_can_be_graded_again() {
     let text = encoding_rs::GBK.decode(&written).0;
     let row = text.lines().nth(1).unwrap();
     assert!(
-        row.contains(",1,[Netsplit] 1 of 2 levels; level 2 (dropped messages): all_hear") && !row.contains("王芳"),
+        row.contains(",1,[Netsplit: 成绩] 1 of 2 levels; level 2 (dropped messages): all_hear")
+            && !row.contains("王芳"),
         "{row}"
     );
     assert!(row.contains("https://b.invalid/#") && text.ends_with("张伟,,免修,\r\n"), "{text}");
@@ -209,6 +212,73 @@ fn grading_again_replaces_only_our_part() {
 }
 
 #[test]
+fn grading_again_keeps_the_marks_that_the_teacher_has_entered() {
+    let [exercise, good, half] = class("entered");
+    let options = ["--grade-column=Lab", "--feedback-column=Note", "--out-of=5"];
+    let grade = |table: &str| String::from_utf8(graded(&exercise, table.as_bytes(), &options).0).unwrap();
+    let first = grade(&format!("Name,Link,Lab,Note\nBo,,,Ill\nAda,{half},Needs Grading,\n"));
+    assert!(first.contains("Bo,,0,") && first.contains(",2.5,"), "{first}");
+    let improved = first.replace(&half, &good);
+    for entered in [",1,", ",0 (copied),"] {
+        let table = improved.replace(",2.5,", entered);
+        assert_eq!(grade(&table), table);
+    }
+    // Our own marks follow the work, and our 0 goes when that cannot be read.
+    let second = grade(&improved.replace(",2.5,", ",2.50,").replace("Bo,,", "Bo,see my mail,"));
+    assert!(second.contains(&format!("Bo,see my mail,,Ill\nAda,{good},5,")), "{second}");
+}
+
+#[test]
+fn another_assignment_or_batch_leaves_our_earlier_feedback_alone() {
+    let [exercise, ..] = class("shared");
+    let grade = |table: &[u8], lab: &str, solution: (&str, &str)| {
+        let top = folder(&format!("shared-{lab}-{}", solution.0), &[solution]);
+        graded(&exercise, table, &[&top, "--grade-column", lab, "--feedback-column=Note"]).0
+    };
+    let ada = |table: &[u8]| String::from_utf8_lossy(table).lines().nth(1).unwrap().to_owned();
+    let first = grade(b"Name,One,Two,Note\nAda,,,\nBo,,,\n", "One", ("Ada.script", BAD));
+    assert_eq!(ada(&grade(&first, "One", ("Bo.script", BAD))), ada(&first));
+    let second = grade(&first, "Two", ("Ada.script", GOOD));
+    let notes = ["One", "Two"].map(|lab| format!("[Netsplit: {lab}] 2 of 2 levels [/Netsplit]"));
+    assert_eq!(ada(&grade(&second, "One", ("Ada.script", GOOD))), format!("Ada,2,2,{}", notes.join(" ")));
+}
+
+#[test]
+fn a_history_that_is_too_hard_to_check_gets_no_mark() {
+    let mut text = r#"title = "Hard"
+        nodes.node = 1
+        config.exam = "level\npromise linearizable"
+        protocol.script = """
+        disk waiting = []
+        on request put(key, value) { reply }
+        on request cas(key, expect, value) { waiting = waiting + [request] }
+        on request get(key) {
+            for cas in waiting { reply true to cas }
+            waiting = []
+            reply 1
+        }"""
+    "#
+    .to_owned();
+    // These overlap, and very many orders of them nearly explain the read.
+    let swaps = (0..49).map(|nth| format!("cas = {{ key = 'k', expect = {}, value = {} }}", nth / 7, nth % 7));
+    let all = ["put = { key = 'k', value = 0 }".to_owned()]
+        .into_iter()
+        .chain(swaps)
+        .chain(["get.key = 'k'"; 2].map(Into::into));
+    for (at, op) in (1..).zip(all) {
+        text += &format!("[[timeline]]\nat = '{at}ms'\ninvoke = 'n1'\nop.{op}\n");
+    }
+    let path = file("hard.toml", text.as_bytes());
+    let output = run(&["grade", &path, &path, "--json", "--threads=1"]);
+    assert!(
+        err(&output).contains("is not graded: the history of a run is too hard"),
+        "{}{}",
+        out(&output),
+        err(&output)
+    );
+}
+
+#[test]
 fn only_a_student_who_surely_has_nothing_gets_0() {
     let [exercise, good, _] = class("zero");
     // `+` stands for full marks, `!` for 0, and `%` for a link that a form has cut.
@@ -218,6 +288,8 @@ fn only_a_student_who_surely_has_nothing_gets_0() {
         "Name,ID,Link,Lab\nAda,1001,@,+\nBo,1002,,!\n\"Student, Test\",1003,,\nEnrolled,2,,\nPrinted on Monday,,,\n",
         "Name,Status,Link,Lab\nBo,No submission,,!\nCy,Submitted for grading,,\nAda,Submitted for grading,@,+\n",
         "Name,Link,Lab\nBo,,\nCy,,\n",
+        "Name,Section,Link,Lab\nBo,A,,!\nCy,B,,\nAda,A,@,+\n",
+        "Name,Team,Link,Lab\nBo,A,,\nCy,B,,!\nAda,A,@,+\n",
     ] {
         let table = table.replace('@', &good).replace('%', &good[..255]);
         let (written, said) = graded(&exercise, table.replace(['+', '!'], "").as_bytes(), &["--grade-column=Lab"]);

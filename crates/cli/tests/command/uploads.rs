@@ -76,15 +76,68 @@ fn work_that_cannot_be_read_for_sure_gets_no_mark() {
         (zip(&[("a.script", b"")]), "is empty"),
         (zip(&[("a.script", b"{\\rtf1 disk}")]), "rich text"),
         (zip(&[("a.script", "disk word = “a”".as_bytes())]), "typographic quotes"),
+        (zip(&[("a.script", "disk\u{200b} n = 2 — 1".as_bytes())]), "an editor"),
+        (zip(&[("a.script", b"disk is = 2 &gt; 1")]), "an editor"),
+        (zip(&[("a.script", WRONG), ("old/main.script", RIGHT)]), "old/main.script instead of"),
+        (zip(&[("a.script", WRONG), ("a.txt", b"on start { }")]), "a.txt instead of"),
+        (zip(&[("a.script", WRONG), ("solution.docx", &whole)]), "solution.docx instead of"),
         (zip(&[("a.docx", &whole)]), "a document"),
     ] {
         let (marks, said) = marks(&exercise, &[("Ada Love.zip", &content)]);
         assert!(marks == ["", "0"] && said.contains(words), "{words}: {said}");
     }
-    for name in ["redteam_1017_900_a.script", "alove_bli.script"] {
+    for name in ["redteam_1017_900_a.script", "loveli_1017_900_a.script", "alove_bli.script"] {
         let (marks, said) = marks(&exercise, &[(name, WRONG)]);
         assert!(marks == ["0", ""] && said.contains("a group's"), "{said}");
     }
+}
+
+#[test]
+fn the_latest_attempt_counts_for_the_student_with_exactly_its_login() {
+    let [exercise, ..] = class("attempts");
+    let name = |login: &str, day: u8| format!("Lab_2_{login}_attempt_2026-01-0{day}-09-00-00_a.script");
+    for (attempts, table) in [
+        (&[("j_li", 1, RIGHT)][..], "A,j_li,2\nB,li,0\nC,jli,0\n"),
+        (&[("j_li", 1, RIGHT), ("bo", 1, WRONG)], "B,li,\nC,jli,\nD,bo,0\n"),
+        (&[("li", 1, WRONG), ("li", 2, RIGHT), ("bo", 1, RIGHT), ("bo", 2, WRONG)], "B,li,2\nD,bo,\n"),
+    ] {
+        let names: Vec<_> = attempts.iter().map(|(login, day, _)| name(login, *day)).collect();
+        let files: Vec<_> = names.iter().zip(attempts).map(|(name, (.., code))| (name.as_str(), *code)).collect();
+        let table = format!("Name,Username,Lab\n{table}");
+        let options = [&file("attempts.zip", &zip(&files)), "--grade-column=Lab"];
+        let (written, said) = graded(&exercise, table.replace(['0', '2'], "").as_bytes(), &options);
+        assert_eq!(String::from_utf8(written).unwrap(), table, "{said}");
+    }
+}
+
+#[test]
+fn the_latest_upload_counts() {
+    let [exercise, ..] = class("latest");
+    for times in [["Dec 30, 2025 900 PM", "Jan 2, 2026 900 AM"], ["Oct 1, 2026 1210 PM", "Oct 1, 2026 130 PM"]] {
+        let [early, late] = times.map(|time| format!("55-4711 - Ada Love - {time}/a.script"));
+        assert_eq!(marks(&exercise, &[(&early, WRONG), (&late, RIGHT)]).0, ["2", "0"]);
+    }
+}
+
+#[test]
+fn a_partner_gets_no_0_and_a_stranger_no_points() {
+    let [exercise, ..] = class("partners");
+    let credited = format!("// Authors: Love, Ada; Li, Bo\n{BAD}");
+    for (name, content, expected) in [
+        ("loveada_1017_900_alove_bli.script", WRONG, ["0", ""]),
+        ("loveada_1017_900_a.script", credited.as_bytes(), ["0", ""]),
+        ("Team 1_1017_assignsubmission_file/a.script", RIGHT, ["", ""]),
+    ] {
+        assert_eq!(marks(&exercise, &[(name, content)]).0, expected, "{name}");
+    }
+}
+
+#[test]
+fn a_class_may_have_sections_and_a_table_of_contents() {
+    let [exercise, ..] = class("sections");
+    let files = [("Monday/Ada Love/a.script", RIGHT), ("Monday/Bo Li/a.script", WRONG), ("Friday/Cy/a.script", RIGHT)];
+    assert_eq!(marks(&exercise, &files).0, ["2", "0"]);
+    assert_eq!(marks(&exercise, &[("Ada Love.script", WRONG), ("index.html", b"<p>")]).0, ["0", "0"]);
 }
 
 #[test]

@@ -109,7 +109,7 @@ impl Candidate {
     /// Plays a batch, counted from 0 through all levels.
     pub fn play(&self, batch: usize) -> Played {
         match self {
-            Candidate::Script(solution) => Played { finding: solution.play(batch), costs: None, doubt: None },
+            Candidate::Script(solution) => solution.played(batch),
             Candidate::Program(solution) => solution.play(batch),
         }
     }

@@ -31,8 +31,13 @@ pub struct Played {
     pub finding: Option<Finding>,
     /// What a lab's test has cost, if it has held.
     pub costs: Option<Costs>,
-    /// Why the finding may be the fault of the simulation.
+    /// Why the finding may be the fault of the simulation or the checker.
     pub doubt: Option<Bilingual>,
+}
+
+/// The doubt about a run whose check has given up.
+pub fn too_hard() -> Bilingual {
+    told!("the history of a run is too hard to check: try another --seed", "某次运行的历史太难检查：请换一个 --seed")
 }
 
 impl LabSolution {
@@ -51,7 +56,10 @@ impl LabSolution {
             return Played { finding: Some(Finding(Ok(catch.into()))), costs: None, doubt };
         }
         if let Some(reason) = why_not_passed(&*session) {
-            return failed(with_run(scenario, Some(reason)), doubt);
+            let is_too_hard = program::report(&*session).is_some_and(|it| {
+                it.is_complete && it.stopped.is_empty() && maelstrom::internal::is_too_hard(&it.report)
+            });
+            return failed(with_run(scenario, Some(reason)), doubt.or(is_too_hard.then(too_hard)));
         }
         let costs = costs(&*session);
         let excess = costs.and_then(|costs| self.lab.level_of(test).0.excess(costs));

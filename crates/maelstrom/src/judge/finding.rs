@@ -16,15 +16,21 @@ pub struct Finding {
     pub sentence: Bilingual,
     /// The indexes of a few records that show the anomaly, or why the verdict is unknown, in ascending order.
     pub operations: Vec<usize>,
+    /// Whether the verdict is unknown only because the checker could not decide it.
+    pub(super) is_too_hard: bool,
 }
 
 impl Finding {
     pub(super) fn kept(property: &'static str, sentence: Bilingual) -> Finding {
-        Finding { property, holds: Some(true), anomaly: None, sentence, operations: Vec::new() }
+        Finding { property, holds: Some(true), anomaly: None, sentence, operations: Vec::new(), is_too_hard: false }
     }
 
     pub(super) fn unknown(property: &'static str, sentence: Bilingual) -> Finding {
         Finding { holds: None, ..Finding::kept(property, sentence) }
+    }
+
+    pub(super) fn too_hard(property: &'static str, sentence: Bilingual) -> Finding {
+        Finding { is_too_hard: true, ..Finding::unknown(property, sentence) }
     }
 
     pub(super) fn broken(
@@ -33,13 +39,18 @@ impl Finding {
         sentence: Bilingual,
         operations: Vec<usize>,
     ) -> Finding {
-        Finding { property, holds: Some(false), anomaly: Some(anomaly), sentence, operations }
+        Finding { property, holds: Some(false), anomaly: Some(anomaly), sentence, operations, is_too_hard: false }
     }
 }
 
 /// The verdict on a property that no client's operation shows.
 pub fn finding(property: &'static str, holds: bool, sentence: Bilingual) -> Finding {
     Finding { holds: Some(holds), ..Finding::kept(property, sentence) }
+}
+
+/// Whether nothing has failed, but the checker has given up. That is no fault of the program.
+pub fn is_too_hard(report: &Report) -> bool {
+    report.failure().is_none() && report.findings.iter().any(|finding| finding.is_too_hard)
 }
 
 /// The verdicts on a history.

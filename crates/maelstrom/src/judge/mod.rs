@@ -9,7 +9,7 @@ mod logs;
 mod promise;
 mod strict;
 
-pub use finding::{Finding, Report, finding};
+pub use finding::{Finding, Report, finding, is_too_hard};
 
 use crate::op::as_received;
 use crate::outcome::Outcome;

@@ -62,12 +62,12 @@ pub fn judge(test: &Test, records: &[Record], budget: Budget) -> (Finding, Vec<B
         }
         Ok(check::Finding::Verdict(Verdict::Unknown(why @ Unknown::Steps(_)), _)) => {
             let why = why.localise();
-            Finding::unknown(
+            Finding::too_hard(
                 property,
                 told!([why], "{why}. Raise --steps of `netsplit test`", "{why}。请调高 `netsplit test` 的 --steps"),
             )
         }
-        Ok(check::Finding::Verdict(Verdict::Unknown(why), _)) => Finding::unknown(property, why.localise()),
+        Ok(check::Finding::Verdict(Verdict::Unknown(why), _)) => Finding::too_hard(property, why.localise()),
         Ok(check::Finding::NothingJudged(why)) => Finding::unknown(property, why),
         // Only a file can plan an operation of another workload.
         Ok(_) | Err(_) => {
