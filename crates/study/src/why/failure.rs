@@ -226,9 +226,11 @@ impl Failure {
         // Requests that all fail are only examples. A right node, too, may refuse the first ones.
         match named.iter().map(|op| Outcome::of(op)).max() {
             Some(Outcome::Refused) if named.len() > 1 => {
-                named = Vec::from_iter(
-                    history.iter().rfind(|op| Outcome::of(op) == Outcome::Refused && op.invoked.0 < self.event),
-                );
+                let refused =
+                    history.iter().filter(|op| Outcome::of(op) == Outcome::Refused && op.invoked.0 < self.event);
+                // A busy client skips a request at once, and no node sees it.
+                let was_sent = |op: &&OpNow| op.answer.as_ref().is_some_and(|(ended, ..)| *ended != op.invoked.0);
+                named = Vec::from_iter(refused.max_by_key(|op| (was_sent(op), op.invoked.0)));
                 self.evidence.extend(named.iter().map(|op| dated(session, op)));
             }
             Some(Outcome::Unknown) => {
