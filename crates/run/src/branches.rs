@@ -7,6 +7,7 @@ use crate::problem::Problem;
 use crate::session::{Cursor, Session};
 use crate::start::open;
 use crate::tree::Tree;
+use netsplit_sim::internal::PlanPart;
 use netsplit_sim::{Moment, Planned, Time, Trace};
 use serde::{Deserialize, Serialize};
 
@@ -121,10 +122,17 @@ impl Branches {
     /// Somebody is about to intervene. If that is in the past of what is recorded, a branch begins here; answers whether it
     /// does.
     pub fn before_intervening(&mut self, session: &dyn Session) -> bool {
-        let here = session.cursor();
-        if here.events >= session.trace().len() {
-            return false;
+        let is_in_past = session.cursor().events < session.trace().len();
+        if is_in_past {
+            self.begin(session);
         }
+        is_in_past
+    }
+
+    /// Begins a branch at the cursor, even if nothing is recorded after it.
+    #[doc(hidden)]
+    pub fn begin(&mut self, session: &dyn Session) {
+        let here = session.cursor();
         self.note(session);
         let over = |deed: &&Planned<Tree>| begun(deed.when, session.trace()).events < here.events;
         let inherited = session.interventions().iter().take_while(over).count();
@@ -140,7 +148,6 @@ impl Branches {
         };
         self.all.push(branch);
         (self.current, self.next, self.undone) = (number, number + 1, None);
-        true
     }
 
     /// Adds a branch in which all this is done, in order, and which is recorded so far. It leaves the one that is played where
@@ -180,8 +187,10 @@ impl Branches {
     /// # Errors
     /// The branch that this one left cannot be played.
     pub fn undo(&mut self, session: &mut Box<dyn Session>) -> Result<bool, Unplayable> {
-        let Some(latest) = session.interventions().last() else { return Ok(false) };
-        let (current, before) = (self.current, session.interventions().len() - 1);
+        let Some((latest, earlier)) = session.interventions().split_last() else { return Ok(false) };
+        let cancellations = earlier.iter().rev().take_while(|deed| PlanPart::cancelled_by(&deed.what).is_some());
+        let before = earlier.len() - cancellations.count();
+        let current = self.current;
         let began = self.get(current).filter(|branch| branch.inherited == before).and_then(|branch| branch.parent);
         if let Some(parent) = began {
             *session = self.switch(parent, &**session)?;

@@ -1,15 +1,17 @@
 //! Validates a scenario's bounds and names. Files and links go through the same [`check`], so both accept the same
 //! scenarios.
 
+use crate::internal::Capabilities;
 use crate::model::{Expectation, Scenario, Workload};
 use crate::names;
 use crate::problem::Problem;
 use crate::tolerance::{self, TOLERATES};
 use crate::tree::Tree;
 use crate::{Link, catalogue};
-use netsplit_protocols::About;
 use netsplit_protocols::any::Obstacle;
+use netsplit_protocols::{About, Impossible, Words, words};
 use netsplit_query::words::Misspelt;
+use netsplit_sim::internal::Control;
 use netsplit_sim::{
     Bilingual, Clock, Intervention, Latency, Localise, MsgName, NodeId, Planned, Span, Target, Time, Timing, Topology,
     told,
@@ -293,7 +295,7 @@ impl Checker<'_> {
         planned.iter().enumerate().try_for_each(|(index, entry)| size.add(&entry.what, 1).within(index))?;
         each(planned, MOST_PLANNED, |entry| {
             moment(entry.when.at).within("at")?;
-            self.intervention(&entry.what).within(entry.what.name())
+            self.intervention(&entry.what).within(crate::faults::of(&entry.what).key)
         })
     }
 
@@ -330,6 +332,11 @@ impl Checker<'_> {
             }
             Intervention::Partition(groups) => self.partition(groups),
             Intervention::Heal => Ok(()),
+            Intervention::Network(_) if Control::of(what).is_some() => {
+                const REFUSAL: Words = words("a program cannot be played by hand", "程序不能手动运行");
+                let can_play = Capabilities::of(self.scenario).can_play_by_hand;
+                ensure(can_play, || Problem::Impossible(Impossible::new("timeline", REFUSAL)))
+            }
             Intervention::Network(behaviour) => link(behaviour),
             Intervention::Drop(message)
             | Intervention::Duplicate(message)

@@ -3,6 +3,7 @@
 
 use crate::tree::Tree;
 use netsplit_protocols::{Words, words};
+use netsplit_sim::internal::Control;
 use netsplit_sim::{Intervention, InterventionKind};
 
 /// A row of the table.
@@ -62,6 +63,7 @@ faults! {
     // These stand for several interventions.
     CUT_BOTH = "cut-both", words("Cut both ways", "双向切断"), Cut, Some(FaultKind::Cut), None;
     MEND_BOTH = "mend-both", words("Mend both ways", "双向修复"), Mend, None, None;
+    BY_HAND = "by-hand", words("By hand", "手动"), Pause, None, None;
 }
 
 /// The families: their spelling in budgets, and their name in lists, which is the plural of their rows' name.
@@ -83,7 +85,7 @@ const FAMILIES: [(FaultKind, &str, Words); 13] = [
 
 /// The row of an intervention.
 pub fn of(what: &Intervention<Tree>) -> &'static Fault {
-    of_kind(what.kind())
+    if Control::of(what).is_some() { BY_HAND } else { of_kind(what.kind()) }
 }
 
 /// The row of an intervention in a trace, which keeps only its kind.

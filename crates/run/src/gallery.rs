@@ -3,6 +3,7 @@
 use crate::catalogue;
 use crate::file;
 use crate::model::Scenario;
+use crate::sandbox::{SANDBOX, sandbox_like, sandbox_name};
 use netsplit_protocols::About;
 use netsplit_query::words;
 use std::sync::OnceLock;
@@ -73,16 +74,22 @@ pub fn first() -> String {
     entries().find(|entry| !INTROS.contains(&entry.name)).map_or_else(String::new, |entry| entry.full_name())
 }
 
-/// The scenario of that full name.
+/// The scenario of that full name. Besides its [entries], each protocol has a sandbox, such as `raft/sandbox`.
 pub fn find(full_name: &str) -> Option<Scenario> {
     let (protocol, name) = full_name.split_once('/')?;
+    if name == SANDBOX {
+        // The first scenario has the settings that make the clearest figure.
+        let first = entries().find(|entry| entry.about.name == protocol)?;
+        return Some(sandbox_like(first.scenario().ok()?, first.about));
+    }
     let entry = entries().find(|entry| entry.about.name == protocol && entry.name == name)?;
     entry.scenario().ok()
 }
 
 /// The full name that was probably meant by one that there is not.
 pub fn nearest(given: &str) -> Option<String> {
-    let names: Vec<_> = entries().map(|entry| entry.full_name()).collect();
+    let sandboxes = catalogue::protocols().iter().map(|about| sandbox_name(about.name));
+    let names: Vec<_> = entries().map(|entry| entry.full_name()).chain(sandboxes).collect();
     let names: Vec<_> = names.iter().map(String::as_str).collect();
     words::nearest(given, &names).map(str::to_owned)
 }

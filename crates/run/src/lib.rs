@@ -27,6 +27,7 @@ mod program_test;
 mod reserved;
 pub mod rules;
 mod run;
+mod sandbox;
 pub mod script;
 pub mod session;
 pub mod settings;
@@ -44,6 +45,7 @@ use netsplit_check::verdict::Budget;
 /// For Netsplit's own crates. It can change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub mod by_hand;
     mod capabilities;
     pub mod exam;
     pub mod lab;
@@ -52,6 +54,7 @@ pub mod internal {
     pub use crate::expectation::{expectation_text, model_in_sentence, model_title};
     pub use crate::program::kills::{unusual_crash, with_crash_modes};
     pub use crate::program::options::with_checks;
+    pub use crate::sandbox::{SANDBOX, is_sandbox, sandbox_like, sandbox_name};
     pub use capabilities::{Capabilities, LOG};
     pub use netsplit_protocols::script::internal::{NO_MISTAKES, RunMistake, has_exceeded_event_limit, mistake};
 

@@ -3,7 +3,8 @@
 use crate::catalogue::SCRIPT;
 use crate::tree::Tree;
 use netsplit_check::verdict::Level;
-use netsplit_sim::{Link, NodeId, Planned, Span, Target, Time, Timing, Topology};
+use netsplit_sim::internal::PlanPart;
+use netsplit_sim::{Link, Moment, NodeId, Planned, Span, Target, Time, Timing, Topology};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -106,8 +107,27 @@ impl Scenario {
     pub fn with_deeds(mut self, deeds: &[Planned<Tree>]) -> Scenario {
         let last = deeds.iter().map(|planned| planned.when.at).max();
         self.until = self.until.max(last.unwrap_or_default());
-        self.timeline.extend_from_slice(deeds);
+        for deed in deeds {
+            if let Some(part) = PlanPart::cancelled_by(&deed.what) {
+                self.cancel(part, deed.when);
+            }
+        }
+        self.timeline.extend(deeds.iter().filter(|deed| PlanPart::cancelled_by(&deed.what).is_none()).cloned());
         self
+    }
+
+    /// Removes what a part of the plan has after a moment.
+    fn cancel(&mut self, part: PlanPart, after: Moment) {
+        self.timeline.retain(|planned| planned.when <= after || PlanPart::of(&planned.what) != part);
+        if part == PlanPart::Requests {
+            for workload in &mut self.workload {
+                workload.until = workload.until.min(after.at + Span::nanos(1)).max(workload.from);
+            }
+            // A workload's place keys its draws, so only the last ones can go.
+            while self.workload.pop_if(|workload| workload.until == workload.from).is_some() {}
+        }
+        // They were about the plan. A promise of consistency holds for every run.
+        self.expect.retain(|expected| matches!(expected, Expectation::Consistent(_, true)));
     }
 }
 

@@ -517,6 +517,13 @@ impl Session for Run {
         }))
     }
 
+    fn validate(&self, what: &Intervention<Tree>) -> Result<(), Unplayable> {
+        let planned = Planned { when: self.world().moment(), what: what.clone() };
+        check_interventions(&self.scenario, self.about, std::slice::from_ref(&planned))?;
+        let read = cast::intervention(planned.what, self.about, &self.names);
+        self.recording.validate(read).map_err(|error| cast::misunderstood(self.about, &error))
+    }
+
     fn intervene(&mut self, what: Intervention<Tree>) -> Result<EventId, Refusal> {
         if self.world().events() >= LONGEST_RUN {
             return Err(Refusal::Full(LONGEST_RUN));
@@ -547,7 +554,7 @@ impl Session for Run {
     fn undo(&mut self) -> bool {
         let undone = self.undo_known();
         if undone {
-            self.interventions.pop();
+            self.interventions.truncate(self.recording.deeds());
             self.forget_known();
         }
         undone

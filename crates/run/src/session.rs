@@ -123,6 +123,11 @@ pub trait Session {
         None
     }
 
+    /// Checks an intervention, and does not carry it out.
+    #[doc(hidden)]
+    fn validate(&self, _what: &Intervention<Tree>) -> Result<(), Unplayable> {
+        Ok(())
+    }
     /// Intervenes at the cursor; the intervention's own event happens at once.
     fn intervene(&mut self, what: Intervention<Tree>) -> Result<EventId, Refusal>;
     /// What people did, in order (what the scenario plans is not among it).

@@ -84,6 +84,7 @@ pub mod card;
 pub mod causality;
 pub mod clock;
 pub mod closed_loop;
+mod control;
 mod crash;
 pub mod curves;
 pub mod digest;
@@ -148,6 +149,7 @@ pub type Bilingual = netsplit_text::Bilingual<String>;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::card::meaning::{Topic, term_of, with_term};
+    pub use crate::control::{Control, PlanPart};
     pub use crate::crash::CrashMode;
     pub use crate::observer::Observer;
 

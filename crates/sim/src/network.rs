@@ -94,6 +94,8 @@ pub(crate) struct Passage {
     /// The time that it needs from its sender's site to its receiver's.
     pub distance: Span,
     pub route: Route,
+    /// A person decides whether it is lost.
+    pub by_hand: bool,
 }
 
 impl Network {
@@ -164,7 +166,7 @@ impl Network {
 
     /// When, or whether, a copy of a message arrives.
     pub(crate) fn fate(&self, seed: Seed, way: Passage) -> Fate {
-        let Passage { from, to, nth, copy, sent, distance, route } = way;
+        let Passage { from, to, nth, copy, sent, distance, route, by_hand } = way;
         let bypass = self.bypass(route, from, to);
         let link = bypass.as_ref().unwrap_or_else(|| self.link(from, to));
         let mut latency = link.latency.sample(seed.draw_link(Purpose::Latency, from, to, nth, copy));
@@ -176,7 +178,7 @@ impl Network {
             }
         }
         let due = self.in_time(sent, sent + latency + distance);
-        let lossy = link.loss != Ratio::ZERO && !self.reliable_at(sent);
+        let lossy = link.loss != Ratio::ZERO && !by_hand && !self.reliable_at(sent);
         let is_lost = || lossy && link.loss.holds(seed.draw_link(Purpose::Loss, from, to, nth, copy));
         if self.blocks(route, from, to) || is_lost() {
             let way = due.since(sent);

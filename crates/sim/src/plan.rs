@@ -2,6 +2,7 @@
 //! Playing changes nothing that the [`Plan`] holds; [`Done`] holds the progress at one moment of the run.
 
 use crate::closed_loop::{ClosedLoop, Ears, MoreRequests, Turn, WriteBack};
+use crate::control::PlanPart;
 use crate::draw::Seed;
 use crate::ids::EventId;
 use crate::intervention::{Intervention, Moment, Planned, Target, in_order};
@@ -34,6 +35,8 @@ pub(crate) struct Done {
     timeline: usize,
     turns: Vec<Turn>,
     pub deeds: usize,
+    /// By [`PlanPart`]: whether a deed has cancelled the rest of it.
+    cancelled: [bool; 2],
 }
 
 /// The source of the next event.
@@ -97,12 +100,38 @@ impl<P: Protocol> Plan<P> {
     /// The scenario's next input and its moment. Within one moment, the timeline comes first, then the loops in order.
     fn of_the_scenario(&self, done: &Done) -> Option<(Moment, Next)> {
         let timeline = self.timeline.get(done.timeline).map(|planned| (planned.when, Next::Timeline));
+        if done.cancelled[PlanPart::Requests as usize] {
+            return timeline;
+        }
         let turns = self.loops.iter().zip(&done.turns).enumerate();
         turns.fold(timeline, |first, (at, (it, turn))| match (first, it.next(turn, self.depends(at))) {
             (Some((when, _)), Some(asks)) if when <= asks => first,
             (_, Some(asks)) => Some((asks, Next::Loop(at))),
             (_, None) => first,
         })
+    }
+
+    /// Whether anything of a part of the scenario's plan is still to come.
+    pub fn has_ahead(&self, done: &Done, part: PlanPart) -> bool {
+        let asks = |at: usize| self.loops[at].next(&done.turns[at], self.depends(at)).is_some();
+        let in_loops = part == PlanPart::Requests && (0..self.loops.len()).any(asks);
+        let in_timeline = || self.timeline[done.timeline..].iter().any(|planned| PlanPart::of(&planned.what) == part);
+        !done.cancelled[part as usize] && (in_loops || in_timeline())
+    }
+
+    /// The entry of the timeline or the deed that comes next.
+    pub fn peek(&self, done: &Done, next: Next) -> Option<&Planned<P::Op>> {
+        match next {
+            Next::Timeline => self.timeline.get(done.timeline),
+            Next::Deed => self.deeds.get(done.deeds).map(|(planned, _)| planned),
+            Next::Boot | Next::Loop(_) | Next::Queue => None,
+        }
+    }
+
+    fn skip_cancelled(&self, done: &mut Done) {
+        while self.timeline.get(done.timeline).is_some_and(|it| done.cancelled[PlanPart::of(&it.what) as usize]) {
+            done.timeline += 1;
+        }
     }
 
     /// Whether the scenario has a pending input at or before `now`.
@@ -167,6 +196,10 @@ impl<P: Protocol> Plan<P> {
                 &self.deeds[done.deeds - 1].0
             }
         };
+        if let Some(part) = PlanPart::cancelled_by(&planned.what) {
+            done.cancelled[part as usize] = true;
+        }
+        self.skip_cancelled(done);
         Some((planned.when.at, Cow::Borrowed(&planned.what)))
     }
 }
@@ -178,6 +211,7 @@ fn perform<P: Protocol>(
     mut record: &mut dyn Recorder<P>,
 ) {
     match (planned, next) {
+        (Some((_, what)), _) if PlanPart::cancelled_by(what).is_some() => {}
         (Some((when, what)), _) => {
             world.wait_until(when);
             world.apply(handed_on(world, what).as_ref().unwrap_or(what), &mut record);

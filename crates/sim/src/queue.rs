@@ -86,6 +86,24 @@ impl<T> Queue<T> {
         })
     }
 
+    /// The time of the earliest item that the predicate picks.
+    pub(crate) fn first_time(&self, pick: &dyn Fn(&T) -> bool) -> Option<Time> {
+        self.first_key(pick).map(|key| Time((key >> 64) as u64))
+    }
+
+    /// Takes the earliest item that the predicate picks.
+    pub(crate) fn pop_first(&mut self, pick: &dyn Fn(&T) -> bool) -> Option<(Time, T)> {
+        let key = self.first_key(pick)?;
+        remove_key(&mut self.heap, key);
+        self.free.push(key as u32);
+        Some((Time((key >> 64) as u64), self.slab[key as u32 as usize].take()?))
+    }
+
+    fn first_key(&self, pick: &dyn Fn(&T) -> bool) -> Option<u128> {
+        let keys = self.heap.iter().map(|Reverse(key)| *key);
+        keys.filter(|key| self.slab[*key as u32 as usize].as_ref().is_some_and(pick)).min()
+    }
+
     /// Takes every item that the predicate picks, in order of time.
     pub fn extract(&mut self, pick: &mut dyn FnMut(&T) -> bool) -> Vec<(Time, T)> {
         let mut keys: Vec<u128> = Vec::new();
@@ -105,6 +123,11 @@ impl<T> Queue<T> {
         };
         keys.into_iter().filter_map(take).collect()
     }
+}
+
+/// Not generic, so that rebuilding the heap is compiled once.
+fn remove_key(heap: &mut BinaryHeap<Reverse<u128>>, key: u128) {
+    heap.retain(|other| other.0 != key);
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 
 use crate::Bilingual;
 use crate::closed_loop::{ClosedLoop, MoreRequests, WriteBack};
+use crate::control::PlanPart;
 use crate::curves::{Curves, Sample};
 use crate::draw::Seed;
 use crate::history::History;
@@ -331,14 +332,28 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
     /// Intervenes at the cursor, and discards all later events and user interventions. First it starts the remaining
     /// nodes and finishes the scenario's inputs of this moment, because a replay runs those first.
     pub fn intervene(&mut self, what: Intervention<P::Op>) -> EventId {
+        self.catch_up();
+        self.forget_future();
+        self.plan.deeds.truncate(self.done.deeds);
+        if self.world.is_by_hand() && PlanPart::cancelled_by(&what).is_none() {
+            let time = self.world.time_of_move(&what);
+            while self.advance(time, u32::MAX) == Played::Violated {}
+        }
+        self.plan.deeds.push((Planned { when: self.world.moment(), what }, EventId::NONE));
+        self.perform(Next::Deed)
+    }
+
+    fn catch_up(&mut self) {
         while (self.world.events() as usize) < self.world.size() || self.plan.is_behind(&self.done, self.world.moment())
         {
             self.event_within(Time::NEVER);
         }
-        self.forget_future();
-        self.plan.deeds.truncate(self.done.deeds);
-        self.plan.deeds.push((Planned { when: self.world.moment(), what }, EventId::NONE));
-        self.perform(Next::Deed)
+    }
+
+    /// Whether anything of a part of the scenario's plan is still to come after the cursor.
+    #[doc(hidden)]
+    pub fn has_ahead(&self, part: PlanPart) -> bool {
+        self.plan.has_ahead(&self.done, part)
     }
 
     /// Undoes the user's last intervention; the cursor keeps its time. False if there is none.
@@ -352,6 +367,13 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
             self.forget_future();
         }
         self.plan.deeds.pop();
+        // What was cancelled for its sake is planned again.
+        while self.plan.deeds.pop_if(|(deed, _)| PlanPart::cancelled_by(&deed.what).is_some()).is_some() {}
+        if self.done.deeds > self.plan.deeds.len() {
+            // A cancellation has no event to go back to.
+            self.restore(0);
+            self.forget_future();
+        }
         if now < self.world.now() {
             self.seek_time(now);
         } else {
@@ -408,7 +430,7 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         while world.events() < events {
             let Some((_, next)) = self.plan.next(world, &done, Time::NEVER) else { break };
             let event = EventId(world.events());
-            let timer = world.next_timer();
+            let timer = world.next_timer(self.plan.peek(&done, next).map(|planned| &planned.what));
             self.plan.carry_out(world, &mut done, next, &mut *record);
             if world.events() > event.0 {
                 see(event, timer, record, world);
@@ -460,7 +482,7 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         }
         self.recorded_until = self.recorded_until.max(self.world.now());
         if self.world.events() == before {
-            return EventId(before); // a message came to nothing
+            return EventId(before); // a message came to nothing, or a plan was cancelled
         }
         if let Next::Deed = next {
             self.plan.deeds[self.done.deeds - 1].1 = EventId(before);
@@ -537,10 +559,15 @@ impl<P: Protocol, M: Monitor<P>> Recording<P, M> {
         let exact = self.world.events() < events || idle.is_none_or(|at| at == self.world.now());
         if !(near && exact) {
             self.sample(); // the end can only be measured while the world is there
-            let point = self.checkpoint_before(events);
-            let (world, done) = (point.world.clone(), point.done.clone());
-            (self.world, self.done) = (world, done);
+            self.restore(events);
         }
+    }
+
+    /// Moves the cursor to the latest checkpoint at or before `events`.
+    fn restore(&mut self, events: u32) {
+        let point = self.checkpoint_before(events);
+        let (world, done) = (point.world.clone(), point.done.clone());
+        (self.world, self.done) = (world, done);
     }
 
     /// Forgets what was recorded after the cursor.

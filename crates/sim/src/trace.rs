@@ -2,6 +2,7 @@
 //! later. Rows are plain numbers, so that a hundred thousand events fit in ten megabytes.
 
 use crate::Tag;
+use crate::control::Control;
 use crate::ids::{EventId, MsgId, MsgName, NodeId};
 use crate::intervention::InterventionKind;
 use crate::process::Protocol;
@@ -175,6 +176,8 @@ pub struct Trace {
     messages: Column<MessageRow>,
     lines: Column<u16>,
     faults: Vec<FaultRow>,
+    /// The events at which playing by hand began or ended.
+    switches: Vec<(EventId, bool)>,
     /// The forged messages, in order. They are few, so a separate list keeps the rows small.
     lies: Vec<MsgId>,
     /// Causes besides `cause` and `before`, as sorted (event, cause) pairs. In an imported log, one event can receive
@@ -262,6 +265,24 @@ impl Trace {
     pub fn faults(&self) -> &[FaultRow] {
         &self.faults
     }
+    /// The events at which playing by hand began (`true`) or ended, in order. Their kind is `Network`.
+    #[doc(hidden)]
+    pub fn switches(&self) -> &[(EventId, bool)] {
+        &self.switches
+    }
+
+    /// Whether playing by hand began or ended with this event, if it did either.
+    #[doc(hidden)]
+    pub fn switch_at(&self, event: EventId) -> Option<bool> {
+        self.switches.iter().find(|(at, _)| *at == event).map(|(_, by_hand)| *by_hand)
+    }
+
+    /// Whether the run is played by hand after its first `events` events.
+    #[doc(hidden)]
+    pub fn is_by_hand(&self, events: u32) -> bool {
+        self.switches.iter().rfind(|(event, _)| event.0 < events).is_some_and(|(_, by_hand)| *by_hand)
+    }
+
     /// The number of the first event after a time.
     pub fn first_after(&self, time: Time) -> u32 {
         let (mut low, mut high) = (0, self.len());
@@ -288,6 +309,7 @@ impl Trace {
             self.lines.truncate(row.first_line as usize);
         }
         self.faults.retain(|fault| fault.event.0 < events);
+        self.switches.retain(|(event, _)| event.0 < events);
         self.lies.retain(|lie| lie.0 < self.messages.len() as u32);
         self.joins.retain(|(event, _)| event.0 < events);
         self.forget_ends(events, now);
@@ -387,7 +409,12 @@ impl<P: Protocol> Recorder<P> for Tracer<'_, P> {
             Kind::Deliver(msg) => What::Deliver(msg),
             Kind::Timer(name) => What::Timer(name),
             Kind::Durable => What::Durable,
-            Kind::Fault(fault, aim) => What::Fault(self.trace.note(id, fault.kind(), aim)),
+            Kind::Fault(fault, aim) => {
+                if let Some(Control::ByHand(by_hand)) = Control::of(fault) {
+                    self.trace.switches.push((id, by_hand));
+                }
+                What::Fault(self.trace.note(id, fault.kind(), aim))
+            }
         };
         self.trace.begin(id, at, node.unwrap_or(EventRow::NOWHERE), cause, what);
     }

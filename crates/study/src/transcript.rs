@@ -219,6 +219,9 @@ fn brief(value: &Value) -> String {
 }
 
 fn deed(session: &dyn Session, fault: &FaultRow) -> String {
+    if let Some(by_hand) = session.trace().switch_at(fault.event) {
+        return if by_hand { "BY HAND" } else { "BY ITSELF" }.to_owned();
+    }
     let mut text = fault.name().to_uppercase();
     if let (InterventionKind::Cut | InterventionKind::Mend | InterventionKind::Relink, [_, to]) =
         (fault.kind, fault.aim.nodes.as_slice())

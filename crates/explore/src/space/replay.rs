@@ -1,16 +1,14 @@
-//! Replays an untimed order of events on the ordinary engine. Every message, timer and request is scheduled explicitly,
-//! in that order, and nothing else happens.
+//! Replays an untimed order of events on the ordinary engine, as a run that is played by hand.
 
 use super::Event;
 use super::steps::Steps;
 use netsplit_scenario::{Expectation, Prose, Scenario, Tree, Unplayable, open};
+use netsplit_sim::internal::Control;
 use netsplit_sim::locals::Act;
-use netsplit_sim::{Intervention, Latency, Link, Moment, MsgName, NodeId, Planned, Span, Time};
+use netsplit_sim::{Intervention, Link, Moment, MsgName, NodeId, Planned, Span, Time};
 use std::collections::BTreeMap;
 
-/// So late a message is that nobody delivers.
-const NEVER: Span = Span::secs(3_600);
-/// All happens within this time, so that no timer runs out by itself.
+/// All happens within this time, because the explored processes saw a clock that stands still.
 const SOON: Span = Span::millis(20);
 /// So many seeds are tried for one whose random choices come out as they did.
 const SEEDS: u64 = 2_000;
@@ -31,7 +29,7 @@ pub fn scenario(
     let pace = Span(SOON.0 / (way.len() as u64 + 1)).min(Span::millis(1));
     let mut names = Names::default();
     names.send(steps, first);
-    let mut timeline = Vec::new();
+    let mut timeline = vec![Planned { when: Moment::default(), what: Control::ByHand(true).intervention() }];
     let mut now = Time::ZERO;
     for event in way {
         now += pace;
@@ -40,7 +38,8 @@ pub fn scenario(
         names.send(steps, &event.sent);
     }
     let scenario = Scenario {
-        link: Link { latency: Latency::Constant(NEVER), fifo: base.link.fifo, ..Link::default() },
+        // The nodes start before the switch, and their first messages must not be lost.
+        link: Link { fifo: base.link.fifo, ..Link::default() },
         special: Vec::new(),
         disk: Span::ZERO,
         until: now + pace,

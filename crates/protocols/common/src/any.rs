@@ -129,6 +129,16 @@ pub trait AnyRecording {
     fn seek_time(&mut self, time: Time);
     /// Intervenes at the cursor. Returns the event and its moment.
     fn intervene(&mut self, what: Intervention<Value>) -> Result<(EventId, Moment), Error>;
+    /// Reads an intervention, and does not carry it out.
+    #[doc(hidden)]
+    fn validate(&self, _what: Intervention<Value>) -> Result<(), Error> {
+        Ok(())
+    }
+    /// Whether anything of a part of the scenario's plan is still to come after the cursor.
+    #[doc(hidden)]
+    fn has_ahead(&self, _part: netsplit_sim::internal::PlanPart) -> bool {
+        false
+    }
     /// The number of the user's interventions.
     fn deeds(&self) -> usize;
     /// Plans the user's interventions from a saved run.

@@ -4,7 +4,7 @@
 use crate::model::{Expectation, Prose, Scenario, Workload, repeats};
 use crate::tree::Tree;
 use crate::{catalogue, names, sites, tolerance};
-use netsplit_sim::internal::CrashMode;
+use netsplit_sim::internal::{Control, CrashMode};
 use netsplit_sim::{
     Intervention, Latency, Link, Moment, MsgName, NodeId, Planned, Span, Target, Time, Timing, Topology,
 };
@@ -196,7 +196,7 @@ impl Printer<'_> {
             self.pair("times", times);
         }
         let (value, more) = self.intervention(&planned.what);
-        self.pair(planned.what.name(), value);
+        self.pair(crate::faults::of(&planned.what).key, value);
         more.into_iter().for_each(|(key, value)| self.pair(key, value));
     }
 
@@ -246,7 +246,10 @@ impl Printer<'_> {
                 let ends = [("from", self.target(from)), ("to", self.target(to))];
                 table(ends.into_iter().chain(behaviour(link, &self.scenario.link)))
             }
-            Intervention::Network(link) => table(behaviour(link, &self.scenario.link)),
+            Intervention::Network(link) => match Control::of(what) {
+                Some(control) => (control == Control::ByHand(true)).to_string(),
+                None => table(behaviour(link, &self.scenario.link)),
+            },
             Intervention::Drop(name)
             | Intervention::Duplicate(name)
             | Intervention::Deliver(name)

@@ -14,6 +14,8 @@ pub const LOG: &str = "log";
 pub struct Capabilities {
     /// People can intervene, and so begin branches.
     pub can_branch: bool,
+    /// People can take it over from its scenario, and pick each delivery and timeout.
+    pub can_play_by_hand: bool,
     /// It follows from its scenario. So it has a link, and can be played again with changes or in part.
     pub can_replay: bool,
     /// Searches can play other runs of its scenario.
@@ -38,6 +40,7 @@ pub struct Capabilities {
 
 const OF_CATALOGUE: Capabilities = Capabilities {
     can_branch: true,
+    can_play_by_hand: true,
     can_replay: true,
     can_search: true,
     can_explore: true,
@@ -52,6 +55,7 @@ const OF_CATALOGUE: Capabilities = Capabilities {
 const OF_SCRIPT: Capabilities = Capabilities { can_edit_source: true, ..OF_CATALOGUE };
 
 const OF_PROGRAM: Capabilities = Capabilities {
+    can_play_by_hand: false,
     can_explore: false,
     has_coverage: false,
     needs_runtime: true,
@@ -61,6 +65,7 @@ const OF_PROGRAM: Capabilities = Capabilities {
 
 const OF_LOG: Capabilities = Capabilities {
     can_branch: false,
+    can_play_by_hand: false,
     can_replay: false,
     can_search: false,
     can_explore: false,

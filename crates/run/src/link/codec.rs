@@ -6,6 +6,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use base64::{DecodeError, Engine};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
+use netsplit_sim::internal::Control;
 use netsplit_sim::{Bilingual, Localise, told};
 use serde::de::DeserializeOwned;
 
@@ -44,9 +45,9 @@ impl Localise for LinkError {
                 "这里没有链接：链接是以 1 开头的文本，前面可以有页面地址和 #"
             ),
             LinkError::Newer(version) => told!(
-                "this link was made by a newer Netsplit (link version {version}; this one knows versions 1 and 2): \
+                "this link was made by a newer Netsplit (link version {version}; this one knows versions 1 to 3): \
                  reload the page, or update the command",
-                "此链接由更新的 Netsplit 生成（链接版本 {version}，此版本支持 1 和 2）：请重新加载页面"
+                "此链接由更新的 Netsplit 生成（链接版本 {version}，此版本支持 1 到 3）：请重新加载页面"
             ),
             LinkError::Foreign(first) => told!(
                 "this is not a link: links begin with 1, this begins with {first:?}",
@@ -119,10 +120,19 @@ impl Localise for Excess {
 /// The text of a link, without `#`.
 pub fn encode(link: &Link) -> String {
     let (version, content) = match link.branches.all() {
+        _ if has_controls(link) => ('3', postcard::to_allocvec(&v2::Link::from(link))),
         [] | [_] => ('1', postcard::to_allocvec(&v1::Link::from(link))),
         _ => ('2', postcard::to_allocvec(&v2::Link::from(link))),
     };
     format!("{version}{}", pack(&content.expect("plain data goes into memory")))
+}
+
+/// Whether somebody has taken the run over, or played it by hand. Such a link has version 3: the layout of version 2, with
+/// entries that earlier releases would take for damage.
+fn has_controls(link: &Link) -> bool {
+    let in_branches = link.branches.all().iter().flat_map(|branch| &branch.deeds);
+    let mut all = link.scenario.timeline.iter().chain(&link.interventions).chain(in_branches);
+    all.any(|planned| Control::of(&planned.what).is_some())
 }
 
 /// Bytes as a text that an address can hold: compressed, and with a checksum.
@@ -144,7 +154,7 @@ pub fn decode(text: &str) -> Result<Link, LinkError> {
     match rest.next() {
         None => Err(LinkError::Empty),
         Some('1') => read(rest.as_str(), v1::Link::unpack),
-        Some('2') => read(rest.as_str(), v2::Link::unpack),
+        Some('2' | '3') => read(rest.as_str(), v2::Link::unpack),
         Some(version) if version.is_ascii_digit() && version != '0' => Err(LinkError::Newer(version)),
         Some(other) => Err(LinkError::Foreign(other)),
     }

@@ -3,6 +3,7 @@
 
 use super::{Due, World};
 use crate::ids::{EventId, MsgName, NodeId};
+use crate::intervention::Intervention;
 use crate::network::Network;
 use crate::process::{Input, Protocol};
 use crate::ratio::Ratio;
@@ -14,8 +15,11 @@ use std::sync::Arc;
 const TIDY: u32 = 512;
 
 impl<P: Protocol> World<P> {
-    /// The timer at the head of the queue, if the head is a timer.
-    pub(crate) fn next_timer(&self) -> Option<P::Timer> {
+    /// The timer that expires next: the one that the next intervention picks, or else the head of the queue.
+    pub(crate) fn next_timer(&self, planned: Option<&Intervention<P::Op>>) -> Option<P::Timer> {
+        if let Some((node, place)) = planned.and_then(|what| self.picked_timer(what)) {
+            return Some(self.slots[node.index()].timers[place].timer);
+        }
         match self.queue.peek() {
             Some((_, Due::Timer { node, place, .. })) => Some(self.slots[node.index()].timers[*place as usize].timer),
             _ => None,

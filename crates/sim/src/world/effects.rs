@@ -51,7 +51,7 @@ impl<P: Protocol> World<P> {
         record: &mut impl Recorder<P>,
     ) {
         let nth = self.count_sent(from, to);
-        let copies = self.network.copies(self.seed, P::route(&body), from, to, nth);
+        let copies = if self.by_hand { 0 } else { self.network.copies(self.seed, P::route(&body), from, to, nth) };
         for copy in 1..=copies {
             self.dispatch(MsgName { from, to, nth, copy }, body.clone(), lie, cause, record);
         }
@@ -64,7 +64,8 @@ impl<P: Protocol> World<P> {
         self.messages += 1;
         let distance = self.sites().map_or(Span::ZERO, |sites| sites.between(from, to));
         let route = P::route(&body);
-        let fate = self.network.fate(self.seed, Passage { from, to, nth, copy, sent: self.now, distance, route });
+        let passage = Passage { from, to, nth, copy, sent: self.now, distance, route, by_hand: self.by_hand };
+        let fate = self.network.fate(self.seed, passage);
         let (due, doomed) = match fate {
             Fate::Arrives(due) => (self.in_order(from, to, due), false),
             Fate::LostAt(due) => (due, true),
@@ -92,7 +93,7 @@ impl<P: Protocol> World<P> {
     fn arm(&mut self, node: NodeId, timer: P::Timer, after: Range<Span>, cause: EventId) {
         let slot = &mut self.slots[node.index()];
         let place = slot.timers.iter().position(|armed| armed.timer == timer).unwrap_or_else(|| {
-            slot.timers.push(Armed { timer, count: 0, due: None, cause, turn: 0, queued: None });
+            slot.timers.push(Armed { timer, count: 0, due: None, timeout: Span::ZERO, cause, turn: 0, queued: None });
             slot.timers.len() - 1
         });
         let armed = &mut slot.timers[place];
@@ -103,7 +104,8 @@ impl<P: Protocol> World<P> {
             let draw = self.seed.draw(Purpose::Timer, u32::from(node.0), key, u64::from(armed.count));
             wait = wait + Span(below(draw, (after.end - after.start).0));
         }
-        let due = self.network.timer_due(self.now + slot.clock.world_span(wait));
+        armed.timeout = slot.clock.world_span(wait);
+        let due = self.network.timer_due(self.now + armed.timeout);
         armed.due = Some(due);
         armed.cause = cause;
         armed.turn = self.queue.turn();

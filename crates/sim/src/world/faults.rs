@@ -2,6 +2,7 @@
 
 use super::aim::{Aim, Nodes};
 use super::{Condition, Due, Mail, World};
+use crate::control::Control;
 use crate::crash::CrashMode;
 use crate::digest::digest;
 use crate::face::Face;
@@ -19,6 +20,11 @@ const ATTEMPTS: u64 = 16;
 impl<P: Protocol> World<P> {
     /// Applies an intervention at the current time, and returns its event.
     pub fn apply(&mut self, what: &Intervention<P::Op>, record: &mut impl Recorder<P>) -> EventId {
+        if self.by_hand
+            && let Some(event) = self.pick(what, record)
+        {
+            return event;
+        }
         let aim = <dyn Nodes>::aim(self, what.targets(), what.message());
         let first = aim.nodes.first().copied();
         if let (Intervention::Restart(_), Some(node)) = (what, first)
@@ -81,9 +87,19 @@ impl<P: Protocol> World<P> {
             Intervention::Relink(_, _, link) => {
                 pair.into_iter().for_each(|pair| self.network_mut().relink(pair, *link))
             }
-            Intervention::Network(link) => self.network_mut().link = *link,
+            Intervention::Network(link) => match Control::of(what) {
+                Some(Control::ByHand(by_hand)) => self.set_by_hand(by_hand, record),
+                Some(Control::Cancel(_)) => {} // a world has no plan
+                None => self.network_mut().link = *link,
+            },
             Intervention::Drop(name) => self.drop_message(*name, record),
             Intervention::Duplicate(name) => self.duplicate(*name, record),
+            // It cannot reach a handler, or it would have been picked.
+            Intervention::Deliver(name) if self.by_hand => {
+                for (_, mail) in self.take_mail(*name) {
+                    self.arrive(mail, record);
+                }
+            }
             Intervention::Deliver(name) => self.reschedule(*name, None, record),
             Intervention::Delay(name, by) => self.reschedule(*name, Some(*by), record),
             Intervention::Damage(name) => self.damage(*name),
@@ -149,17 +165,19 @@ impl<P: Protocol> World<P> {
     /// Timers run out by being rescheduled to now, so that the event that follows is an ordinary one, caused by
     /// whatever armed the timer.
     fn fire(&mut self, node: NodeId, name: Option<&str>) {
-        let now = self.now;
-        let armed = self.slots[node.index()].timers.iter_mut().enumerate().filter(|(_, armed)| armed.due.is_some());
-        let chosen = armed
-            .filter(|(_, armed)| name.is_none_or(|name| P::timer_name(armed.timer) == name))
-            .min_by_key(|(_, armed)| armed.due);
-        if let Some((place, armed)) = chosen {
-            armed.count += 1;
-            armed.due = Some(now);
-            armed.turn = self.queue.turn();
-            self.enqueue(node, place);
-        }
+        let Some(place) = self.first_timer(node, name) else { return };
+        let armed = &mut self.slots[node.index()].timers[place];
+        armed.count += 1;
+        armed.due = Some(self.now);
+        armed.turn = self.queue.turn();
+        self.enqueue(node, place);
+    }
+
+    /// The place of the armed timer that is due first, among those with this name if one is given.
+    pub(super) fn first_timer(&self, node: NodeId, name: Option<&str>) -> Option<usize> {
+        let armed = self.slots[node.index()].timers.iter().enumerate().filter(|(_, armed)| armed.due.is_some());
+        let named = armed.filter(|(_, armed)| name.is_none_or(|name| P::timer_name(armed.timer) == name));
+        named.min_by_key(|(_, armed)| armed.due).map(|(place, _)| place)
     }
 
     fn network_mut(&mut self) -> &mut Network {
@@ -226,7 +244,12 @@ impl<P: Protocol> World<P> {
     }
 
     pub(super) fn take_mail(&mut self, name: MsgName) -> Vec<(Time, Mail<P>)> {
-        let taken = self.queue.extract(&mut |due| matches!(due, Due::Mail(mail) if mail.name == name));
+        // Copies can share a name, and a person means one of them.
+        let taken = if self.by_hand {
+            self.queue.pop_first(&|due| due.is_mail(name)).into_iter().collect()
+        } else {
+            self.queue.extract(&mut |due| due.is_mail(name))
+        };
         let mail = |(at, due)| match due {
             Due::Mail(mail) => Some((at, mail)),
             _ => None,

@@ -4,6 +4,7 @@
 
 mod again;
 mod aim;
+mod by_hand;
 mod configuration;
 mod disk;
 mod effects;
@@ -44,6 +45,7 @@ pub struct World<P: Protocol> {
     network: Arc<Network>,
     sites: Option<Arc<Sites>>,
     queue: Queue<Due<P>>,
+    by_hand: bool,
     events: u32,
     messages: u32,
     ops: u32,
@@ -113,6 +115,8 @@ struct Armed<T> {
     /// How many times it has been armed: keys the draw, and tells the latest arming from stale ones in the queue.
     count: u32,
     due: Option<Time>,
+    /// How long it was armed for, in the world's time.
+    timeout: Span,
     cause: EventId,
     /// Its sequence number among queue items of the same time.
     turn: u32,
@@ -134,6 +138,12 @@ enum Due<P: Protocol> {
         node: NodeId,
         write: u32,
     },
+}
+
+impl<P: Protocol> Due<P> {
+    fn is_mail(&self, name: MsgName) -> bool {
+        matches!(self, Due::Mail(mail) if mail.name == name)
+    }
 }
 
 /// A message on its way.
@@ -179,6 +189,7 @@ impl<P: Protocol> World<P> {
             network: Arc::new(setup.network),
             sites: None,
             queue: Queue::default(),
+            by_hand: false,
             events: 0,
             messages: 0,
             ops: 0,
@@ -298,8 +309,8 @@ impl<P: Protocol> World<P> {
     }
     /// Lets time pass without an event, but not beyond the next one.
     pub fn wait_until(&mut self, time: Time) {
-        let limit = self.queue.peek().map_or(Time::NEVER, |(at, _)| at);
-        let time = time.min(limit);
+        let next = if self.by_hand { self.next_unattended() } else { self.queue.peek().map(|(at, _)| at) };
+        let time = time.min(next.unwrap_or(Time::NEVER));
         if time > self.now {
             self.now = time;
             self.of_instant = 0;

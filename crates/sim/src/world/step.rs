@@ -35,6 +35,9 @@ impl<P: Protocol> World<P> {
 
     /// The time of the next queued item. Stale timers at the head of the queue are removed first.
     pub fn next_due(&mut self) -> Option<Time> {
+        if self.by_hand {
+            return self.next_unattended();
+        }
         while let Some((at, due)) = self.queue.peek() {
             let &Due::Timer { node, place, count } = due else { return Some(at) };
             if self.is_armed(node, place, count) {
@@ -58,7 +61,8 @@ impl<P: Protocol> World<P> {
     /// Takes the next item from the queue and handles it.
     pub fn step(&mut self, record: &mut impl Recorder<P>) -> Step {
         let (at, due) = loop {
-            let Some((at, due)) = self.queue.pop() else { return Step::Idle };
+            let next = if self.by_hand { self.pop_unattended() } else { self.queue.pop() };
+            let Some((at, due)) = next else { return Step::Idle };
             match due {
                 Due::Timer { node, place, count } if !self.is_armed(node, place, count) => {
                     self.requeue(node, place, count);
@@ -102,7 +106,13 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn expire(&mut self, node: NodeId, place: u32, count: u32, record: &mut impl Recorder<P>) -> Option<EventId> {
+    pub(super) fn expire(
+        &mut self,
+        node: NodeId,
+        place: u32,
+        count: u32,
+        record: &mut impl Recorder<P>,
+    ) -> Option<EventId> {
         let slot = &mut self.slots[node.index()];
         let armed = &mut slot.timers[place as usize];
         armed.queued = None;

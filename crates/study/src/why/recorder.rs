@@ -165,7 +165,8 @@ impl Recorder<'_> {
         if fault.kind == InterventionKind::Partition && !fault.is_repair() {
             fault.sides.clone_from(&world.network().sides);
         }
-        if let Some(text) = effect_in_words(self.session, fault.kind, &fault.nodes, world) {
+        let is_switch = self.session.trace().switch_at(event).is_some();
+        if !is_switch && let Some(text) = effect_in_words(self.session, fault.kind, &fault.nodes, world) {
             fault.text = text;
         }
     }

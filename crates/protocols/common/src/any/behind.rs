@@ -7,7 +7,7 @@ use crate::picture::internal::{Outgoing, Phases, Replayed};
 use crate::picture::{LatestRequest, Picture};
 use crate::{Entry, HashRing};
 use netsplit_sim::card::{Card, Content, Item, Quorum, Row};
-use netsplit_sim::internal::Observer;
+use netsplit_sim::internal::{Observer, PlanPart};
 use netsplit_sim::process::ErasedSerialize;
 use netsplit_sim::trace::What;
 use netsplit_sim::{
@@ -207,6 +207,14 @@ impl<P: Entry> AnyRecording for Recording<P, P::Monitor> {
         let moment = self.deeds().next_back().map_or_else(|| self.world().moment(), |deed| deed.when);
         Ok((event, moment))
     }
+    fn validate(&self, what: Intervention<Value>) -> Result<(), Error> {
+        typed::<P>(what).map(drop)
+    }
+
+    fn has_ahead(&self, part: PlanPart) -> bool {
+        self.has_ahead(part)
+    }
+
     fn deeds(&self) -> usize {
         self.deeds().len()
     }

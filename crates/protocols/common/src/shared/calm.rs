@@ -75,8 +75,11 @@ impl Healed {
     }
 }
 
-/// Whether every node is up with a clock that does not drift, and no link is cut or lossy.
+/// Whether the run goes by itself, every node is up with a clock that does not drift, and no link is cut or lossy.
 fn works<P: Protocol>(world: &World<P>) -> bool {
+    if world.is_by_hand() {
+        return false;
+    }
     let Network { link, special, .. } = world.network();
     let mut links = std::iter::once(link).chain(special.values());
     let up = |node| world.condition(node) == Condition::Up && keeps_pace(world, node);
@@ -128,7 +131,7 @@ impl Calm {
             let (write, lies) = world.disk(node);
             world.condition(node) != Condition::Paused && keeps_pace(world, node) && write <= bound && !lies
         };
-        if now.0 < span.0 || self.since > start || !world.ids().all(sound) {
+        if world.is_by_hand() || now.0 < span.0 || self.since > start || !world.ids().all(sound) {
             return false;
         }
         let in_time = |mail: &MessageRow| match mail.fate {

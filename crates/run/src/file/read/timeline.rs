@@ -8,7 +8,7 @@ use crate::file::misread::Misread;
 use crate::file::value::{Fields, Read, Value};
 use crate::tree::Tree;
 use crate::workload::GAPS;
-use netsplit_sim::internal::CrashMode;
+use netsplit_sim::internal::{Control, CrashMode};
 use netsplit_sim::{Intervention, Manner, Moment, MsgName, Planned, Span, Target};
 
 /// Keys of an entry that say more about what happens there.
@@ -102,6 +102,7 @@ impl Reader<'_> {
                 }
                 Intervention::Heal
             }
+            "by-hand" => Control::ByHand(value.bool()?).intervention(),
             "link" => self.relink(value)?,
             "network" => {
                 let mut fields = value.table()?;

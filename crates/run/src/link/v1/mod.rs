@@ -9,6 +9,7 @@ mod primitives;
 mod unpack;
 
 use netsplit_check::verdict::Level;
+use netsplit_sim::internal::{Control, PlanPart};
 use netsplit_sim::{Latency, Link as Behaviour, Ratio, Span};
 pub(super) use pack::entries;
 use primitives::Json;
@@ -132,6 +133,10 @@ enum WireIntervention {
     Turn(WireTarget, WireManner),
     Wipe(WireTarget),
     Damage(WireMsg),
+    // Only links of version 3 have the rest.
+    ByHand(bool),
+    CancelFaults,
+    CancelRequests,
 }
 
 #[derive(Serialize, Deserialize)]

@@ -136,7 +136,12 @@ impl From<&Intervention<Tree>> for WireIntervention {
             }
             Intervention::Heal => Wire::Heal,
             Intervention::Relink(from, to, link) => Wire::Relink(from.into(), to.into(), link.into()),
-            Intervention::Network(link) => Wire::Network(link.into()),
+            Intervention::Network(link) => match Control::of(what) {
+                Some(Control::ByHand(by_hand)) => Wire::ByHand(by_hand),
+                Some(Control::Cancel(PlanPart::Faults)) => Wire::CancelFaults,
+                Some(Control::Cancel(PlanPart::Requests)) => Wire::CancelRequests,
+                None => Wire::Network(link.into()),
+            },
             Intervention::Drop(name) => Wire::Drop((*name).into()),
             Intervention::Duplicate(name) => Wire::Duplicate((*name).into()),
             Intervention::Deliver(name) => Wire::Deliver((*name).into()),

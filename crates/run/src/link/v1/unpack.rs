@@ -166,6 +166,9 @@ impl WireIntervention {
             Wire::Turn(target, manner) => Intervention::Turn(target.unpack(), manner.unpack()),
             Wire::Wipe(target) => Intervention::Wipe(target.unpack()),
             Wire::Damage(name) => Intervention::Damage(name.unpack()),
+            Wire::ByHand(by_hand) => Control::ByHand(by_hand).intervention(),
+            Wire::CancelFaults => Control::Cancel(PlanPart::Faults).intervention(),
+            Wire::CancelRequests => Control::Cancel(PlanPart::Requests).intervention(),
         })
     }
 }
