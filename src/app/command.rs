@@ -33,6 +33,9 @@ commands! {
     Slower = SLOWER, ["-"];
     Faster = FASTER, ["+", "="];
     Undo = UNDO, ["^z"];
+    ByHand = PLAY_BY_HAND, ["/"];
+    DeliverRound = DELIVER_ROUND, [";"];
+    Sandbox = OPEN_SANDBOX, [];
     CopyLink = COPY_LINK, ["l"];
     Gallery = OPEN_GALLERY, ["g"];
     Lessons = OPEN_LESSONS, ["5"];

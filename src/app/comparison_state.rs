@@ -238,7 +238,7 @@ mod tests {
         let mut lab = Lab::around(file::open("protocol = \"raft\"\nseed = 3\n").expect("it is a scenario"));
         lab.reach(Time(1_500_000_000), 100_000);
         lab.go_to_time(Time(600_000_000));
-        lab.intervene(Intervention::Crash(NodeId(0).into())).expect("it is up");
+        lab.intervene(Intervention::Crash(NodeId(0).into()), false).expect("it is up");
         let compared = ComparisonState::open(&mut lab, 0).expect("there is such a branch");
         (lab, compared)
     }
@@ -293,7 +293,7 @@ mod tests {
         let (mut lab, mut compared) = pair();
         let before = compared.comparison().differing(Side::Here).len();
         lab.go_to_time(Time(300_000_000));
-        lab.intervene(Intervention::Crash(NodeId(1).into())).expect("it is up");
+        lab.intervene(Intervention::Crash(NodeId(1).into()), false).expect("it is up");
         lab.reach(Time(1_500_000_000), 100_000);
         assert_eq!(compared.sync(&mut lab), Synced::Moved);
         assert_eq!(compared.comparison().parting().map(|it| it.at), Some(Time(300_000_000)));

@@ -162,7 +162,9 @@ fn of_node(actions: &mut ContextActions, node: NodeId) {
     let nodes = actions.lab.session().nodes();
     let Some(now) = nodes.get(node.index()) else { return };
     let target = || Target::Node(node);
-    match now.condition {
+    // A node that is about to start does so before any intervention.
+    let condition = if now.latest.is_none() { Condition::Up } else { now.condition };
+    match condition {
         Condition::Down => actions.offer(Intervention::Restart(target())),
         Condition::Paused => {
             actions.offer(Intervention::Resume(target()));
@@ -174,11 +176,12 @@ fn of_node(actions: &mut ContextActions, node: NodeId) {
         }
     }
     actions.put(word::CUT_OFF, Icon::Cut, Act::Do(Intervention::Partition(vec![vec![target()]])));
-    if now.condition == Condition::Up {
+    if condition == Condition::Up {
+        actions.list.extend(ready_requests(actions.lab, node, actions.language));
         if !requests_at(actions.lab, node).is_empty() {
             actions.ask(Form::Invoke(node));
         }
-        if !now.timers.is_empty() {
+        if !now.timers.is_empty() && !actions.lab.is_by_hand() {
             let ring = now.face.as_ref().and_then(|face| face.ring).map(str::to_owned);
             let armed = ring.filter(|name| now.timers.iter().any(|timer| timer.name == name));
             actions.offer(Intervention::Fire(target(), armed));
@@ -191,6 +194,17 @@ fn of_node(actions: &mut ContextActions, node: NodeId) {
         actions.offer(Intervention::Turn(target(), manner));
     }
     turn(actions, node);
+}
+
+/// A node's two most common requests, with their fields filled in.
+pub(crate) fn ready_requests(lab: &Lab, node: NodeId, language: Language) -> Vec<ContextAction> {
+    let ready = |op: &&OpForm| {
+        let fields = lab.sample_fields(node, op);
+        let (word, given) = (capitalised(language.of(op.word)), fields.join(" "));
+        let label = if given.is_empty() { word } else { language.pick(told!("{word}: {given}", "{word}：{given}")) };
+        ContextAction::labelled(label, Intervention::Invoke(node.into(), form::operation(op, &fields)))
+    };
+    lab.taken_requests(node).iter().take(2).map(ready).collect()
 }
 
 /// The requests that a node can take. In a script with kinds of nodes, those are the ones that its kind handles.
@@ -261,8 +275,8 @@ pub(crate) fn to_try(lab: &Lab, is_figure_only: bool, language: Language) -> Vec
     if !lab.capabilities().can_branch {
         return Vec::new();
     }
-    if lab.at_end() {
-        return what_next(lab, language);
+    if lab.at_end() && !lab.capabilities().can_play_by_hand {
+        return vec![command(Command::NewSeed, Icon::Die, language), command(Command::Break, Icon::Search, language)];
     }
     let nodes = lab.session().nodes();
     let mut list = Vec::new();
@@ -285,7 +299,10 @@ pub(crate) fn to_try(lab: &Lab, is_figure_only: bool, language: Language) -> Vec
     }
     list.push(cut_in_two(lab, language));
     list.extend(lab.about().ops.first().map(|op| send(lab, op, language)));
-    if is_figure_only && lab.capabilities().can_search {
+    if lab.at_end() {
+        list.push(command(Command::Break, Icon::Search, language));
+        list.extend(next_scenario(lab, language));
+    } else if is_figure_only && lab.capabilities().can_search {
         list.push(command(Command::Break, Icon::Search, language));
     } else if let Some(leader) = lab.leader().filter(|leader| has_role(lab, *leader)) {
         let role = nodes.get(leader.index()).and_then(|now| lab.role(now.face.as_ref()?.role));
@@ -337,17 +354,11 @@ fn command(command: Command, icon: Icon, language: Language) -> ContextAction {
     ContextAction { label: language.of(command.word()).to_owned(), icon, act: Act::Give(command) }
 }
 
-/// Where the run is over: the same with other luck, a search for trouble, and the scenario that comes next.
-fn what_next(lab: &Lab, language: Language) -> Vec<ContextAction> {
-    let mut list =
-        vec![command(Command::NewSeed, Icon::Die, language), command(Command::Break, Icon::Search, language)];
+fn next_scenario(lab: &Lab, language: Language) -> Option<ContextAction> {
     let here = &lab.session().scenario().name;
-    let next = gallery::entries().skip_while(|entry| entry.full_name() != *here).nth(1);
-    if let Some((name, scenario)) = next.and_then(|entry| Some((entry.full_name(), entry.scenario().ok()?))) {
-        let label = language.pick(word::next_scenario(describe::title(&scenario, language)));
-        list.push(ContextAction { label, icon: Icon::StepOn, act: Act::Open(name) });
-    }
-    list
+    let next = gallery::entries().skip_while(|entry| entry.full_name() != *here).nth(1)?;
+    let label = language.pick(word::next_scenario(describe::title(&next.scenario().ok()?, language)));
+    Some(ContextAction { label, icon: Icon::StepOn, act: Act::Open(next.full_name()) })
 }
 
 /// Whether a node's role is a part of its state, so that one can ask for its reasons.
@@ -403,9 +414,9 @@ fn send(lab: &Lab, op: &OpForm, language: Language) -> ContextAction {
     let candidates = preferred.chain(able.iter().copied()).filter(|node| able.contains(node));
     let is_down = |node: &NodeId| nodes.get(node.index()).is_some_and(|it| it.condition != Condition::Up);
     let node = candidates.min_by_key(is_down).unwrap_or(NodeId(0));
-    let values: Vec<String> = op.fields.iter().map(|field| field.sample.to_owned()).collect();
+
     let label = capitalised(language.of(op.word));
-    ContextAction::labelled(label, Intervention::Invoke(node.into(), form::operation(op, &values)))
+    ContextAction::labelled(label, Intervention::Invoke(node.into(), lab.sample_request(node, op)))
 }
 
 /// A form's fields as they are first shown: the word for each, and what stands in it.

@@ -2,8 +2,8 @@
 
 use super::actions::builder;
 use super::actions::{
-    break_rule, compare, dialog, edit, find, hunt, interventions, lesson, link, program, run, script, show, story,
-    theory, view,
+    break_rule, by_hand, compare, dialog, edit, find, hunt, interventions, lesson, link, program, run, sandbox, script,
+    show, story, theory, view,
 };
 use super::command::Command;
 use super::handle::App;
@@ -40,6 +40,9 @@ impl Command {
             | Command::End
             | Command::Slower
             | Command::Faster => self.run_transport(app),
+            Command::ByHand => by_hand::switch(app),
+            Command::DeliverRound => by_hand::deliver_all(app, None),
+            Command::Sandbox => sandbox::open(app),
             Command::Undo => interventions::undo(app),
             Command::CopyLink | Command::CopyEmbed => {
                 script::run_pending(app);
@@ -149,6 +152,12 @@ impl Command {
     fn run_transport(self, app: &App) {
         if matches!(self, Command::StepBack | Command::StepOn) && story::walk(app, self == Command::StepOn) {
             return;
+        }
+        let awaits_move = app.state().lab.awaits_move();
+        match self {
+            Command::PlayPause if awaits_move => return by_hand::switch(app),
+            Command::StepOn if awaits_move => return by_hand::step(app),
+            _ => {}
         }
         app.change(|state| match self {
             Command::PlayPause => {

@@ -129,7 +129,7 @@ impl State {
     pub fn notice_failure(&mut self, has_new_verdict: bool) -> bool {
         let State { lab, ui, .. } = &*self;
         // No event shows a deadlock or a wrong history, so nothing raises an alarm for them.
-        let is_judged = has_new_verdict && lab.at_end() && lab.session().violations().is_empty();
+        let is_judged = has_new_verdict && (lab.at_end() || lab.awaits_move()) && lab.session().violations().is_empty();
         let name = if is_judged { self.conclusion().failure_name() } else { lab.alarm().map(|it| it.invariant) };
         // The author of a lesson or of an embedded table has chosen what to show.
         let is_arranged = self.lesson.is_some() || ui.welcome || (ui.embedded && ui.diagram == Diagram::Replicas);
@@ -261,6 +261,14 @@ impl State {
     pub fn shows_failure(&self) -> bool {
         let has_callout = self.story().is_none() && self.lab.alarm().is_some() && !self.is_task_beside();
         has_callout || self.told_failure().is_some()
+    }
+    /// Whether the person decides who drives the run. In a lesson, its author does.
+    pub fn can_switch_by_hand(&self) -> bool {
+        self.lesson.is_none() && self.lab.capabilities().can_play_by_hand
+    }
+    /// Whether the figure has an inbox for each node.
+    pub fn has_inboxes(&self) -> bool {
+        self.lab.is_by_hand() && !self.lab.editing && self.story().is_none()
     }
     /// Whether a page of theory is open.
     pub fn has_theory(&self) -> bool {

@@ -11,7 +11,7 @@ use crate::app::state::State;
 use crate::app::ui::{Detail, Place};
 use crate::locale::word;
 use netsplit_scenario::state::TreeStep;
-use netsplit_scenario::{Scenario, Selection, Tree, Unplayable, gallery};
+use netsplit_scenario::{Refusal, Scenario, Selection, Tree, Unplayable, gallery};
 use netsplit_sim::{Intervention, NodeId};
 use netsplit_study::why::StateField;
 
@@ -83,36 +83,53 @@ pub(crate) fn act(app: &App, act: &Act) {
 
 /// Interferes with the run. What is wrong with that is told where it was done.
 pub(crate) fn intervene(app: &App, what: Intervention<Tree>) {
-    app.address().borrow_mut().expect(&app.state().lab, &what);
-    let refused = app.change(|state| {
-        state.ui.menu = None;
-        state.ui.trouble = None;
-        state.lab.hold(false);
-        let before = state.lab.branches().current();
-        let done = state.lab.intervene(what);
-        // A new branch is called after what it began with.
-        let branch = state.lab.branches().current();
-        if let (Ok(event), true) = (&done, branch != before) {
-            let name = describe::event(&state.lab, *event, state.ui.language);
-            state.lab.rename_branch(branch, &name);
-        }
-        done.err()
-    });
-    match refused {
-        Some(reason) => app.show_error(Place::Intervention, reason),
-        None => {
-            app.change(|state| {
-                state.ui.form = None;
+    intervene_all(app, vec![what]);
+}
 
-                // In a lesson, time stands still until somebody has done something, and predicted what comes of it.
-                if let Some(lesson) = &state.lesson {
-                    let waits = matches!(lesson.task(&state.lab), Task::Predict | Task::Act);
-                    state.lab.set_playing(!waits && !browser::wants_calm());
-                }
-            });
-            link::push(app);
+/// The same for several interventions, up to the first that is refused or breaks an invariant.
+pub(crate) fn intervene_all(app: &App, all: Vec<Intervention<Tree>>) {
+    let Some(first) = all.first() else { return };
+    app.address().borrow_mut().expect(&app.state().lab, first);
+    let done = app.change(|state| {
+        let takes_over = state.can_switch_by_hand() || state.lab.is_by_hand();
+        let State { lab, ui, lesson, .. } = state;
+        ui.menu = None;
+        ui.trouble = None;
+        lab.hold(false);
+        let was_at_end = lab.at_end();
+        let before = lab.branches().current();
+        let event = lab.intervene_all(all, takes_over)?;
+        // A new branch is called after what it began with.
+        let branch = lab.branches().current();
+        if branch != before {
+            let name = describe::event(lab, event, ui.language);
+            lab.rename_branch(branch, &name);
         }
+        ui.form = None;
+        if lab.is_by_hand() {
+            lab.set_playing(false);
+        } else if let Some(lesson) = lesson {
+            // In a lesson, time stands still until somebody has done something, and predicted what comes of it.
+            let waits = matches!(lesson.task(lab), Task::Predict | Task::Act);
+            lab.set_playing(!waits && !browser::wants_calm());
+        } else if was_at_end && takes_over {
+            // The run had stopped by itself, and the person wants to see more.
+            lab.set_playing(!browser::wants_calm());
+        }
+        Ok::<_, Refusal>(())
+    });
+    match done {
+        Ok(()) => link::push(app),
+        Err(reason) => app.show_error(Place::Intervention, reason),
     }
+}
+
+/// Plays the branch in which the scenario's plan goes on.
+pub(crate) fn restore_plan(app: &App) {
+    let was_playing = app.state().lab.playing();
+    let planned = app.change(|state| state.lab.planned_branch());
+    switch_branch(app, planned);
+    app.change(|state| state.lab.set_playing(was_playing));
 }
 
 /// Takes back the latest thing that was done; what it led to is kept as a branch.

@@ -2,6 +2,7 @@
 
 pub(crate) mod break_rule;
 pub(crate) mod builder;
+pub(crate) mod by_hand;
 pub(crate) mod compare;
 pub(crate) mod dialog;
 pub(crate) mod edit;
@@ -18,6 +19,7 @@ pub(crate) mod own_code;
 pub(crate) mod pointer;
 pub(crate) mod program;
 pub(crate) mod run;
+pub(crate) mod sandbox;
 pub(crate) mod script;
 pub(crate) mod script_file;
 pub(crate) mod show;

@@ -1,6 +1,6 @@
 //! Turns pointer gestures into actions: select, open the context menu, scrub, group nodes and link them.
 
-use super::{compare, edit, lesson, run};
+use super::{by_hand, compare, edit, interventions, lesson, run};
 use crate::app::handle::App;
 use crate::app::lesson_action;
 use crate::app::stage::{Board, Gesture};
@@ -9,6 +9,7 @@ use crate::draw::Thing;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_scenario::Selection;
 use netsplit_scenario::edit::Change;
+use netsplit_sim::NodeId;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, MouseEvent, PointerEvent, WheelEvent};
 
@@ -123,6 +124,12 @@ fn click(app: &App, board: Board, thing: Option<Thing>, event: &MouseEvent) {
             state.lab.hold(false);
         });
     }
+    if let (Board::Cluster, Some(Thing::Message(_, name))) = (board, thing) {
+        let delivery = by_hand::deliveries(&app.state().lab, |waiting| waiting == name).pop();
+        if let Some(delivery) = delivery {
+            return interventions::intervene(app, delivery);
+        }
+    }
     match (board, thing) {
         (Board::Cluster, Some(Thing::Node(node))) if picks(node) => lesson::pick(app, node),
         (Board::Cluster, Some(Thing::Node(node))) if shift || app.state().lab.gathering => {
@@ -157,6 +164,11 @@ fn click(app: &App, board: Board, thing: Option<Thing>, event: &MouseEvent) {
             }
         }
     }
+}
+
+/// Opens a node's menu at a button that stands for the node.
+pub(crate) fn open_node_menu(app: &App, node: NodeId, event: &MouseEvent) {
+    keep_picture_still(app, Board::Cluster, || open_menu(app, Thing::Node(node), event));
 }
 
 fn open_menu(app: &App, thing: Thing, event: &MouseEvent) {

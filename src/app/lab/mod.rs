@@ -1,7 +1,9 @@
 //! The current run: its session, the selection, and the playback state.
 
+mod moves;
 mod pictures;
 mod playing;
+mod requests;
 mod roles;
 mod start_time;
 
@@ -9,19 +11,20 @@ use super::breakpoints::Breakpoints;
 use super::run_code::RunCode;
 use crate::draw::{CutLine, Language, Showing};
 use netsplit_exchange::{Export, ExportFormat};
-use netsplit_protocols::{About, Role};
-use netsplit_scenario::branches::{self, Branches};
+use netsplit_protocols::{About, OpForm, Role};
+use netsplit_scenario::branches::Branches;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::link::{Link, Selection, View};
 use netsplit_scenario::open::{self, Verdict};
 use netsplit_scenario::program::internal::EventCode;
 use netsplit_scenario::session::{Cursor, NodeNow, Session};
-use netsplit_scenario::{Refusal, Scenario, Tree, Unplayable, file};
-use netsplit_sim::{EventId, Intervention, MsgId, MsgName, NodeId, Planned, Prominence, Span, Time, Violation};
+use netsplit_scenario::{Scenario, Tree, Unplayable, file};
+use netsplit_sim::{EventId, MsgId, MsgName, NodeId, Planned, Prominence, Span, Time, Violation};
 use netsplit_study::lesson::internal::Direction;
 use pictures::Pictures;
 use roles::Roles;
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
+use std::ops::Range;
 use std::rc::Rc;
 
 /// How fast runs can be played: a name, and how many times the scenario's own pace. The last one has no limit.
@@ -91,6 +94,12 @@ pub(crate) struct Lab {
     direction: Direction,
     names: Option<Vec<String>>,
     roles: RefCell<Roles>,
+    /// By part: the requests that its nodes act on.
+    taken_requests: OnceCell<Vec<Vec<&'static OpForm>>>,
+    /// The interventions that one action has made together, each with the time of the last. They are undone together.
+    batches: Vec<(Time, Range<usize>)>,
+    /// The event of the move that the person has just made.
+    pub latest_move: Option<EventId>,
     playing: bool,
     /// Time stands still while somebody chooses what to do.
     held: bool,
@@ -159,6 +168,9 @@ impl Lab {
             direction: Direction::default(),
             names: None,
             roles: RefCell::default(),
+            taken_requests: OnceCell::new(),
+            batches: Vec::new(),
+            latest_move: None,
             playing: false,
             held: false,
             dismissed: Vec::new(),
@@ -224,7 +236,7 @@ impl Lab {
         self.playing
     }
     /// Writes a stretch of the run in the format of another tool.
-    pub fn export(&mut self, format: ExportFormat, events: std::ops::Range<u32>) -> Export {
+    pub fn export(&mut self, format: ExportFormat, events: Range<u32>) -> Export {
         netsplit_exchange::export(&mut *self.session, format, events)
     }
     /// The run as a scenario file, with all that was done to it in its timeline.
@@ -334,33 +346,6 @@ impl Lab {
 
     // --- changing the course of things ---
 
-    /// Intervenes at the cursor; why not, if that makes no sense.
-    pub fn intervene(&mut self, what: Intervention<Tree>) -> Result<EventId, Refusal> {
-        let forks = self.branches.before_intervening(&*self.session);
-        self.breakpoints.before(&*self.session);
-        let done = self.session.intervene(what);
-        match &done {
-            Ok(_) => {
-                self.breakpoints.after_intervention(&*self.session);
-                self.after_change();
-            }
-            Err(_) if forks => self.branches.refused(),
-            Err(_) => {}
-        }
-        done
-    }
-    /// The event of the latest intervention.
-    pub fn latest_intervention(&self) -> Option<EventId> {
-        let latest = self.session.interventions().last()?;
-        Some(EventId(branches::begun(latest.when, self.session.trace()).events))
-    }
-    /// Takes the latest intervention back, and keeps what it led to as a branch. False if there is nothing to take back.
-    pub fn undo(&mut self) -> Result<bool, Unplayable> {
-        let undone = self.branches.undo(&mut self.session)?;
-        self.after_change();
-        Ok(undone)
-    }
-
     /// What the run could also have come to.
     pub fn branches(&self) -> &Branches {
         &self.branches
@@ -418,6 +403,7 @@ impl Lab {
     fn after_change(&mut self) {
         self.breakpoints.forget();
         self.roles.take();
+        self.latest_move = None;
         self.selection = self.selection.filter(|it| self.exists(*it));
         self.standing = Standing::Fresh;
         self.dismissed.retain(|name| self.session.violations().iter().any(|it| it.invariant == *name));

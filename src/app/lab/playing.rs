@@ -4,7 +4,7 @@ use super::{LONGEST_FRAME, Lab};
 use crate::app::breakpoints::Ending;
 use crate::locale::{Language, word};
 use netsplit_scenario::Selection;
-use netsplit_scenario::internal::is_intro;
+use netsplit_scenario::internal::{is_intro, is_sandbox};
 use netsplit_scenario::session::{Cursor, Progress};
 use netsplit_sim::{Span, Time};
 use netsplit_study::find::{Query, Way};
@@ -61,9 +61,13 @@ impl Lab {
     fn play_until(&mut self, until: Time, enough: &mut impl FnMut() -> bool) {
         let end = self.session.scenario().until;
         // The last moment of an intro is its point, also for somebody who watches it again.
-        let plays_on = self.past_end && !is_intro(self.session.scenario());
+        let plays_on = (self.past_end && !is_intro(self.session.scenario())) || !self.has_end();
         let stop = if plays_on || self.cursor().time >= end { Time::NEVER } else { end };
         loop {
+            if self.awaits_move() {
+                self.playing = false;
+                return;
+            }
             let due = self.breakpoints.due().unwrap_or(Time::NEVER);
             match self.advance(until.min(stop).min(due)) {
                 Progress::Reached => break,
@@ -156,7 +160,12 @@ impl Lab {
 
     /// Whether the run stands at the end that its scenario gives it.
     pub fn at_end(&self) -> bool {
-        self.cursor().time == self.session.scenario().until
+        self.cursor().time == self.session.scenario().until && !is_sandbox(self.session.scenario())
+    }
+
+    /// Whether playing stops at the scenario's end. That was chosen for its plan, and would cut a person's own experiment short.
+    fn has_end(&self) -> bool {
+        !is_sandbox(self.session.scenario()) && self.cancelled().is_empty()
     }
 
     /// One event forward.
@@ -195,7 +204,10 @@ impl Lab {
         if time > self.session.recorded_until() {
             let until = self.session.recorded_until();
             self.session.seek_time(until);
-            self.session.advance(time, most);
+            // By hand, only moves let time pass.
+            if !self.awaits_move() {
+                self.session.advance(time, most);
+            }
         } else {
             self.session.seek_time(time);
         }

@@ -3,13 +3,14 @@
 use super::controls::roving;
 use super::use_app;
 use crate::app::actions::interventions;
-use crate::app::context_actions::ContextAction;
+use crate::app::context_actions::{Act, ContextAction};
 use crate::app::icons::{Icon, icon};
 use crate::locale::word;
+use netsplit_sim::Intervention;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// So many actions are shown at first.
+/// So many actions are shown at first, besides requests that are ready to be sent.
 const FIRST: usize = 4;
 
 #[derive(Properties, PartialEq)]
@@ -39,10 +40,12 @@ pub(super) fn ActionList(props: &ActionListProps) -> Html {
             }
         }
     });
+    let is_request = |action: &&ContextAction| matches!(action.act, Act::Do(Intervention::Invoke(..)));
+    let at_first = FIRST + props.actions.iter().filter(is_request).count();
     // "More" for a single action would save nothing.
-    let has_more = !*shows_all && props.actions.len() > FIRST + 1;
-    let (first, rest) = props.actions.split_at(FIRST.min(props.actions.len()));
-    let revealed_from = FIRST + usize::from(props.extra.is_some());
+    let has_more = !*shows_all && props.actions.len() > at_first + 1;
+    let (first, rest) = props.actions.split_at(at_first.min(props.actions.len()));
+    let revealed_from = at_first + usize::from(props.extra.is_some());
     let actions: Vec<_> = first.iter().chain(&props.extra).chain(rest.iter().filter(|_| !has_more)).collect();
     let shown = actions.len();
     let (class, role) = if props.is_menu { ("menu-item", Some("menuitem")) } else { ("button act", None) };

@@ -7,7 +7,7 @@ use crate::app::describe;
 use crate::locale::{ErrorMessage, Language, Words, word};
 use netsplit_protocols::OpForm;
 use netsplit_scenario::Selection;
-use netsplit_sim::NodeId;
+
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -137,16 +137,9 @@ fn text_field(at: usize, label: String, values: &UseStateHandle<Vec<String>>, wr
     }
 }
 
-/// What stands in the fields of an operation at first. A node that is to reach another one does not begin with itself.
 fn samples(lab: &crate::app::lab::Lab, form: Form, op: &OpForm) -> Vec<String> {
-    let sample = |sample: &str| match form {
-        Form::Invoke(node) if lab.name(node) == sample => {
-            let next = NodeId(if node.0 == 0 { 1 } else { node.0 - 1 });
-            lab.session().names().get(next.index()).cloned().unwrap_or_default()
-        }
-        _ => sample.to_owned(),
-    };
-    op.fields.iter().map(|field| sample(field.sample)).collect()
+    let Form::Invoke(node) = form else { return Vec::new() };
+    lab.sample_fields(node, op)
 }
 
 fn first_values(app: &crate::app::handle::App, form: Form, op: Option<&OpForm>) -> Vec<String> {

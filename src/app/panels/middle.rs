@@ -54,7 +54,11 @@ pub(crate) fn middle(app: &App) -> Html {
             if filled != Middle::SpaceTime || is_diagram {
                 <section class="board cluster" aria-label={language.of(word::CLUSTER)}>
                     { narration(app) }
-                    if is_diagram { { below(app, lab, language) } } else { <Drawing board={Board::Cluster} /> }
+                    <div class="figure-row">
+                        if state.has_inboxes() { <super::inboxes::Inboxes /> }
+                        if is_diagram { { below(app, lab, language) } } else { <Drawing board={Board::Cluster} /> }
+                    </div>
+                    if !is_diagram { { super::move_result::move_result(app) } }
                     { picture_switch::twin(app) }
                     if picture_switch::is_shown(&state) { { picture_switch::switch(app) } }
                     if lab.editing {
@@ -62,6 +66,7 @@ pub(crate) fn middle(app: &App) -> Html {
                     } else {
                         { gathered(app, lab, language) }
                         if !state.ui.welcome { { to_try(app, lab, language) } }
+                        { super::own_run::line(app) }
                     }
                 </section>
             }

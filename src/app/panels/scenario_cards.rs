@@ -8,6 +8,7 @@ use crate::app::handle::App;
 use crate::app::ui::{Dialog, Place};
 use crate::locale::word;
 use netsplit_protocols::About;
+use netsplit_scenario::internal::sandbox_name;
 use netsplit_scenario::{Scenario, gallery};
 use netsplit_study::internal::Document;
 use netsplit_study::tag::Tag;
@@ -31,14 +32,22 @@ impl Entry {
     }
 }
 
-/// Reads all scenarios, so keep the result.
+/// Reads all scenarios and sandboxes, so keep the result.
 pub(super) fn entries() -> Vec<Entry> {
     let entry = |entry: gallery::Entry| {
         let scenario = entry.scenario().ok()?;
         let first = entry.about.scenarios.first().is_some_and(|(name, _)| *name == entry.name);
         Some(Entry { about: entry.about, tags: Tag::of(&scenario), scenario, first, document: OnceCell::new() })
     };
-    gallery::entries().filter_map(entry).collect()
+    let mut all = Vec::new();
+    for entry in gallery::entries().filter_map(entry) {
+        let (about, is_first) = (entry.about, entry.first);
+        all.push(entry);
+        if is_first && let Some(scenario) = gallery::find(&sandbox_name(about.name)) {
+            all.push(Entry { about, tags: Vec::new(), scenario, first: false, document: OnceCell::new() });
+        }
+    }
+    all
 }
 
 /// The cards of some scenarios of one protocol, under its title.

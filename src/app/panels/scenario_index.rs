@@ -7,6 +7,7 @@ use netsplit_protocols::internal::FEATURED;
 use netsplit_protocols::subjects::subjects;
 use netsplit_protocols::{About, Words, words};
 use netsplit_scenario::catalogue;
+use netsplit_scenario::internal::sandbox_name;
 use yew::prelude::*;
 
 const SCENARIOS: Words = words("scenarios", "个场景");
@@ -20,7 +21,7 @@ pub(super) fn index(app: &App, choose: &Callback<&'static str>) -> Html {
             <li><button type="button" class="index-entry" title={language.of(about.summary)} onclick={open_on_click(app, first_scenario(about))}>
                 <canvas class="thumbnail" aria-hidden="true" data-thumbnail={first_scenario(about)} />
                 <span class="card-title">{ language.of(about.title) }</span>
-            </button></li>
+            </button>{ sandbox(app, about) }</li>
         }
     };
     let protocol = |about: &&'static About| {
@@ -31,7 +32,7 @@ pub(super) fn index(app: &App, choose: &Callback<&'static str>) -> Html {
                 <canvas class="thumbnail" aria-hidden="true" data-thumbnail={first_scenario(about)} />
                 <span>{ language.of(about.title) }</span>
                 <span class="faint">{ about.scenarios.len() }<span class="hidden">{ " " }{ language.of(SCENARIOS) }</span></span>
-            </button></li>
+            </button>{ sandbox(app, about) }</li>
         }
     };
     let subject = |(title, mut all): (Words, Vec<&'static About>)| {
@@ -43,6 +44,14 @@ pub(super) fn index(app: &App, choose: &Callback<&'static str>) -> Html {
             <ul class="featured" aria-label={language.of(word::START_HERE)}>{ for FEATURED.into_iter().filter_map(catalogue::about).map(featured) }</ul>
             { for subjects().into_iter().map(subject) }
         </div>
+    }
+}
+
+/// It stands in a corner of the protocol's picture.
+fn sandbox(app: &App, about: &About) -> Html {
+    html! {
+        <button type="button" class="button index-sandbox" data-sandbox={about.name} onclick={open_on_click(app, sandbox_name(about.name))}
+            aria-label={format!("{}: {}", app.say(word::SANDBOX), app.say(about.title))}>{ app.say(word::SANDBOX) }</button>
     }
 }
 

@@ -5,6 +5,7 @@ use super::controls::{icon_button, run};
 use super::tools::Tools;
 use super::{panel_switches, welcome};
 use crate::app::actions::{edit, view};
+use crate::app::browser;
 use crate::app::command::Command;
 use crate::app::describe;
 use crate::app::handle::App;
@@ -30,6 +31,7 @@ pub(crate) fn top_bar(app: &App) -> Html {
             <h1 class="brand" aria-label="Netsplit">{ brand() }<span>{ "Netsplit" }</span></h1>
             if state.ui.welcome {
                 { welcome::contents(app) }
+                { super::own_run::sandbox_button(app) }
                 <span class="spacer" />
             } else {
                 <button type="button" class="button title" onclick={run(app, shelf)} data-action="gallery"
@@ -48,6 +50,7 @@ pub(crate) fn top_bar(app: &App) -> Html {
                     </button>
                 }
                 { panel_switches::switches(app) }
+                if !browser::is_small() { { super::own_run::sandbox_button(app) } }
                 <button type="button" class="button" onclick={run(app, Command::CopyLink)} data-action="copy-link"
                     title={Command::CopyLink.title(language)} aria-label={language.of(word::COPY_LINK)}>
                     { icon(Icon::Link) }<span class="wide">{ language.of(word::COPY_LINK) }</span>

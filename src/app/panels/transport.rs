@@ -31,6 +31,7 @@ pub(crate) fn transport(app: &App) -> Html {
         <footer class="transport" aria-label={language.of(word::TRANSPORT)}>
             <div class="controls">
             { buttons(app, lab.playing(), state.ui.presenting) }
+                { super::own_run::by_hand_switch(app) }
             if !state.is_figure_only() { { speed(app, lab, language) } }
             { position(app, lab, language) }
             </div>

@@ -1,5 +1,6 @@
 //! Owns the canvases. It paints them once per frame, independently of the panels, and handles the pointer on them.
 
+mod anchored;
 mod compared_diagram;
 mod pointing;
 
@@ -13,6 +14,7 @@ use crate::draw::{
     ClusterView, Glance, Kind, Language, Lit, MeasuresView, Now, OperationsView, Palette, Showing, SpaceTimeView,
     Surface, Thing, TimelineView,
 };
+pub(crate) use anchored::{INBOXES, MOVE_RESULT};
 use compared_diagram::ComparedDiagram;
 use netsplit_scenario::{Selection, Session, View};
 use netsplit_sim::{NodeId, Time};
@@ -289,6 +291,8 @@ impl Stage {
             }
             self.surfaces[board as usize] = Some(surface);
         }
+        self.place_inboxes();
+        self.place_move_result();
         if state.ui.dialog == Some(Dialog::Gallery) {
             thumbnails::frame(&palette, state.ui.language);
         }

@@ -5,8 +5,10 @@ use super::lanes::Lane;
 use crate::draw::Glance;
 use crate::draw::geometry::Point;
 use netsplit_scenario::MailNow;
+use netsplit_scenario::internal::by_hand::is_by_hand;
 use netsplit_sim::trace::{Fate, MessageRow, What};
 use netsplit_sim::{MsgId, MsgName, NodeId, Tag, Time};
+use netsplit_study::picture::internal::WAITS_AT;
 use std::collections::BTreeMap;
 
 /// A message in the picture.
@@ -117,10 +119,11 @@ impl MessageLayer {
         let spot = |mail: &MailNow, arrived_at: Option<f64>| {
             let lane = lane(mail.name.from, mail.name.to)?;
             let reach = if mail.doomed { barrier(lane).unwrap_or_else(|| doom(mail.id)) } else { 1.0 };
-            let share = arrived_at.unwrap_or_else(|| progress(mail, time) * reach);
+            let flown = if is_by_hand(glance.session) { WAITS_AT as f64 / 1000.0 } else { progress(mail, time) };
+            let share = arrived_at.unwrap_or(flown * reach);
             let (along, end) = (lane.along(share), lane.at(reach));
             // A copy runs beside its original, a little further out.
-            let at = lane.at(share).plus(along.right().times(7.0 * f64::from(mail.name.copy)));
+            let at = lane.at(share).plus(along.right().times(if mail.name.copy > 0 { 7.0 } else { 0.0 }));
             Some(Spot {
                 id: mail.id,
                 name: mail.name,
@@ -169,6 +172,10 @@ impl MessageLayer {
 /// and not its cause. Once time has passed, it gives way to messages in flight.
 pub fn just_arrived(glance: &Glance) -> Option<MailNow> {
     let (trace, cursor, direction) = (glance.session.trace(), glance.now.cursor(), glance.now.direction());
+    // It would look like one that still waits.
+    if is_by_hand(glance.session) {
+        return None;
+    }
     let event = trace.event(cursor.latest()?).filter(|it| it.at == cursor.time || glance.now.mail().is_empty())?;
     let What::Deliver(id) = event.what else { return None };
     let row = trace.message(id).filter(|row| glance.pace == 0.0 && direction.shows_type(row.tag.name))?;

@@ -13,6 +13,7 @@ mod crashed;
 mod current_request;
 mod diagram;
 mod history;
+mod inbox;
 mod labels;
 mod logs;
 mod own;
@@ -45,6 +46,7 @@ pub mod internal {
     pub use super::clients::{Clients, server_count};
     pub use super::crashed::BeforeCrashes;
     pub use super::history::{Throughput, previous_requests, throughput};
+    pub use super::inbox::{Stack, WAITS_AT, inboxes};
     pub use super::logs::{LogCell, LogRow, Logs};
     pub use super::own::{
         PictureHistory, Symbol, has_logs, named_kind, of_kind, opening, own, own_kind, own_with, symbols,

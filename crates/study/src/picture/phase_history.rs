@@ -1,6 +1,7 @@
 //! Fills the picture of phases from the recorded run: the protocol's rounds, how far each message is, and who was down.
 
 use super::diagram::is_client;
+use super::inbox::WAITS_AT;
 use netsplit_protocols::any::AnyRecording;
 use netsplit_protocols::picture::internal::{Column, PhaseArrow, Phases, Progress, Round};
 use netsplit_protocols::picture::{Body, Picture};
@@ -123,6 +124,7 @@ fn add_progress(rounds: &mut [Round], recording: &dyn AnyRecording, now: Time) {
     };
     for arrow in rounds.iter_mut().flat_map(|it| &mut it.columns).flat_map(|it| &mut it.arrows) {
         arrow.progress = match in_flight.get(&arrow.id) {
+            Some(_) if trace.is_by_hand(events) => Progress::InFlight(WAITS_AT),
             Some(mail) => Progress::InFlight(flown(mail)),
             // Without an ending, it waits at a paused node.
             None => trace.message(arrow.id).and_then(|it| ending(it.fate, events)).unwrap_or(Progress::InFlight(WAY)),

@@ -39,6 +39,10 @@ fn place(text: &str) -> u64 {
     let stem = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
     let number = text[stem.len()..].bytes().fold(0, |number, digit| (10 * number + u64::from(digit - b'0')) % HUES);
     let sum: u64 = stem.bytes().map(u64::from).sum();
+    // People try A, B and C beside 1, 2 and 3.
+    if text.len() == 1 && stem == text {
+        return (sum + HUES / 2) % HUES;
+    }
     // Writers count at about the same pace: `a3` meets `b3` and `b2`. So their series begin two tones apart.
     (number + if stem.len() < text.len() { 2 * sum } else { sum }) % HUES
 }
@@ -78,6 +82,7 @@ mod tests {
         }
         assert_eq!(tones('a'..='f'), (1..=6).collect());
         assert_eq!(tones(["a3", "a4", "b3", "b4", "c3", "c4"]).len(), 6);
+        assert_eq!(tones(["A", "B", "C", "1", "2", "3"]).len(), 6);
         assert_eq!(tones(["Red"]), [4].into());
         assert_eq!(tones(["9".repeat(99), "值".to_owned()]).intersection(&[0, 7].into()).count(), 0);
     }
