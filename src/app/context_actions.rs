@@ -196,7 +196,7 @@ fn of_node(actions: &mut ContextActions, node: NodeId) {
     turn(actions, node);
 }
 
-/// A node's two most common requests, with their fields filled in.
+/// A node's most common requests, with their fields filled in.
 pub(crate) fn ready_requests(lab: &Lab, node: NodeId, language: Language) -> Vec<ContextAction> {
     let ready = |op: &&OpForm| {
         let fields = lab.sample_fields(node, op);
@@ -204,7 +204,9 @@ pub(crate) fn ready_requests(lab: &Lab, node: NodeId, language: Language) -> Vec
         let label = if given.is_empty() { word } else { language.pick(told!("{word}: {given}", "{word}：{given}")) };
         ContextAction::labelled(label, Intervention::Invoke(node.into(), form::operation(op, &fields)))
     };
-    lab.taken_requests(node).iter().take(2).map(ready).collect()
+    let taken = lab.taken_requests(node);
+    let are_short = taken.iter().all(|op| op.fields.is_empty());
+    taken.iter().take(if are_short { 4 } else { 2 }).map(ready).collect()
 }
 
 /// The requests that a node can take. In a script with kinds of nodes, those are the ones that its kind handles.
@@ -381,7 +383,7 @@ fn crash(lab: &Lab, leader: Option<NodeId>, language: Language) -> Option<Contex
 }
 
 /// The fewer, with whoever leads among them: what follows is worth watching on both sides.
-fn cut_in_two(lab: &Lab, language: Language) -> ContextAction {
+pub(crate) fn cut_in_two(lab: &Lab, language: Language) -> ContextAction {
     let network = lab.session().network();
     if !network.sides.is_empty() || !network.cut.is_empty() {
         return ContextAction::of(faults::HEAL, Act::Do(Intervention::Heal), language);

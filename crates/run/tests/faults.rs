@@ -8,6 +8,8 @@ use netsplit_sim::DEEDS;
 use std::collections::BTreeSet;
 
 const EVERYTHING: &str = include_str!("files/everything.toml");
+/// What links of version 1 cannot hold.
+const BY_HAND: &str = include_str!("files/by-hand.toml");
 
 /// The words in backticks at the start of the cells that begin the table rows of a section.
 fn first_column(page: &str, heading: &str) -> BTreeSet<String> {
@@ -31,9 +33,9 @@ fn files_read_every_key_and_write_the_keys_of_its_parts() {
     let has = |text: &str, key: &str| text.lines().any(|line| line.starts_with(&format!("{key} = ")));
     let scenario = parse(EVERYTHING).unwrap();
     for fault in ALL {
-        assert!(has(EVERYTHING, fault.key), "everything.toml lacks {}", fault.key);
+        assert!(has(EVERYTHING, fault.key) || has(BY_HAND, fault.key), "no file has {}", fault.key);
     }
-    for planned in &scenario.timeline {
+    for planned in scenario.timeline.iter().chain(&parse(BY_HAND).unwrap().timeline) {
         let (mut alone, key) = (scenario.clone(), faults::of(&planned.what).key);
         alone.timeline = vec![planned.clone()];
         let text = print(&alone);

@@ -8,6 +8,7 @@ mod gallery;
 mod hostile;
 mod lab;
 mod link;
+mod moves;
 mod old_links;
 mod picture;
 mod ring_pictures;

@@ -10,8 +10,10 @@ use crate::app::lesson_state::Task;
 use crate::app::state::State;
 use crate::app::ui::{Detail, Place};
 use crate::locale::word;
+use netsplit_scenario::internal::is_sandbox;
 use netsplit_scenario::state::TreeStep;
 use netsplit_scenario::{Refusal, Scenario, Selection, Tree, Unplayable, gallery};
+use netsplit_sim::internal::Control;
 use netsplit_sim::{Intervention, NodeId};
 use netsplit_study::why::StateField;
 
@@ -34,7 +36,14 @@ pub(crate) fn restart_with(app: &App, change: impl FnOnce(&mut Scenario)) {
     let mut scenario = app.state().lab.session().scenario().clone();
     change(&mut scenario);
     match Lab::start(scenario) {
-        Ok(lab) => edit::begin_anew(app, lab, true, None),
+        Ok(mut lab) => {
+            // A scenario begins again with its plan. A sandbox has none.
+            let stays_by_hand = app.state().lab.is_by_hand() && is_sandbox(lab.session().scenario());
+            let is_by_hand = stays_by_hand
+                && lab.session().scenario().timeline.is_empty()
+                && lab.intervene(Control::ByHand(true).intervention(), true).is_ok();
+            edit::begin_anew(app, lab, !is_by_hand, None);
+        }
         Err(reason) => app.show_error(Place::Intervention, reason),
     }
 }

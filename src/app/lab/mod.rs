@@ -94,6 +94,8 @@ pub(crate) struct Lab {
     direction: Direction,
     names: Option<Vec<String>>,
     roles: RefCell<Roles>,
+    /// The first scenario of the protocol, whose requests serve as examples.
+    first_scenario: OnceCell<Option<Scenario>>,
     /// By part: the requests that its nodes act on.
     taken_requests: OnceCell<Vec<Vec<&'static OpForm>>>,
     /// The interventions that one action has made together, each with the time of the last. They are undone together.
@@ -168,6 +170,7 @@ impl Lab {
             direction: Direction::default(),
             names: None,
             roles: RefCell::default(),
+            first_scenario: OnceCell::new(),
             taken_requests: OnceCell::new(),
             batches: Vec::new(),
             latest_move: None,

@@ -1,12 +1,15 @@
 //! Requests that are ready to be sent with one click.
 
 use super::Lab;
-use netsplit_protocols::about::UNSUPPORTED;
+use netsplit_protocols::shared::kv::Ret;
 use netsplit_protocols::{Field, FieldKind, OpForm};
 use netsplit_scenario::internal::sandbox_like;
 use netsplit_scenario::names::{clients, handlers};
-use netsplit_scenario::{Recorded, Tree, form, open_unhashed};
+use netsplit_scenario::{Recorded, Tree, form, gallery, open_unhashed};
+use netsplit_sim::card::Item;
 use netsplit_sim::{Intervention, NodeId};
+use netsplit_study::picture;
+use serde::Deserialize;
 use serde_json::Value;
 
 /// The field that holds the data of a write or a proposal.
@@ -34,8 +37,16 @@ impl Lab {
             let Ok(event) = run.intervene(Intervention::Invoke(node.into(), self.sample_request(node, op))) else {
                 continue;
             };
-            let acts = match run.history().pop().and_then(|asked| asked.answer) {
-                Some((.., answer)) => answer != UNSUPPORTED,
+            let Some(asked) = run.history().pop() else { continue };
+            let shown = picture::operation(&*run, &asked).1.unwrap_or_default();
+            let is_refused = shown.iter().any(|item| matches!(item, Item::No(_) | Item::Refusal(_)));
+            let acts = match &asked.answer {
+                Some((.., answer)) => match Ret::deserialize(answer) {
+                    Ok(Ret::Unsupported | Ret::NotHere) => false,
+                    // It may lead later.
+                    Ok(Ret::NotLeader { .. }) => true,
+                    _ => is_client || !is_refused,
+                },
                 None => is_client || run.trace().sent_by(event).next().is_some(),
             };
             if acts {
@@ -61,7 +72,20 @@ impl Lab {
             }
             _ => None,
         };
-        op.fields.iter().map(|field| sample(field).unwrap_or_else(|| field.sample.to_owned())).collect()
+        let usual = |field: &Field| self.example(op, field).unwrap_or_else(|| field.sample.to_owned());
+        op.fields.iter().map(|field| sample(field).unwrap_or_else(|| usual(field))).collect()
+    }
+
+    /// What the protocol's first scenario puts into a field. A script's description knows no sensible values.
+    fn example(&self, op: &OpForm, field: &Field) -> Option<String> {
+        if matches!(field.kind, FieldKind::Node | FieldKind::Nodes) {
+            return None;
+        }
+        let first = self.first_scenario.get_or_init(|| gallery::of(self.about()).next()?.scenario().ok());
+        first.as_ref()?.timeline.iter().find_map(|planned| {
+            let Intervention::Invoke(_, asked) = &planned.what else { return None };
+            Value::from(asked.clone()).get(op.name)?.get(field.name).map(form::short)
+        })
     }
 
     fn latest_value(&self) -> Option<String> {

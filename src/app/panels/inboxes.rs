@@ -1,7 +1,7 @@
 //! The inboxes of a run by hand: for each node, its waiting messages, its timers and its requests, each one click away.
 //! They are buttons beside the canvas, so they are the same in every picture, cover nothing, and work by keyboard.
 
-use super::controls::{act, run, through};
+use super::controls::{act, icon_button, run, through};
 use super::items::Items;
 use super::use_app;
 use crate::app::actions::{by_hand, interventions, pointer};
@@ -49,11 +49,16 @@ pub(super) fn Inboxes() -> Html {
             lab.selection == Some(Selection::Node(node.id)) || (matters && room.next().is_some())
         });
     }
+    let partition = context_actions::cut_in_two(lab, language);
     let others = stacks.len() - nodes.len();
     html! {
         <section class="inboxes" aria-label={language.of(TITLE)} {onclick} onkeydown={through(".inboxes", MOVES)}>
             <div class="inboxes-head">
                 <p>{ language.of(if is_empty { PICK_OTHER } else { PICK_MESSAGE }) }</p>
+                // A small screen has no room for the things to try.
+                if browser::is_small() && state.can_switch_by_hand() {
+                    { icon_button(partition.icon, &partition.label, act(&app, move |app| interventions::act(app, &partition.act))) }
+                }
                 <button type="button" class="button" data-action="deliver-round" aria-disabled={is_empty.to_string()}
                     title={Command::DeliverRound.title(language)} onclick={run(&app, Command::DeliverRound)}>
                     { icon(Icon::Last) }<span>{ language.of(ROUND) }</span>
@@ -90,6 +95,10 @@ fn making(app: &App, what: Intervention<Tree>) -> Callback<MouseEvent> {
     act(app, move |app| interventions::intervene(app, what.clone()))
 }
 
+fn point_at(app: &App, thing: Option<Thing>) -> Callback<MouseEvent> {
+    act(app, move |app| app.stage().borrow_mut().point_at(thing))
+}
+
 fn inbox(app: &App, node: &NodeNow, stacks: &[Stack]) -> Html {
     let (state, id) = (app.state(), node.id);
     let (name, language) = (state.lab.name(id), state.ui.language);
@@ -111,9 +120,16 @@ fn inbox(app: &App, node: &NodeNow, stacks: &[Stack]) -> Html {
     });
     let more = stacks.len().saturating_sub(MOST_STACKS);
     html! {
-        <li key={id.0} class={classes!("inbox", (!is_up).then_some("stopped"))} data-inbox={name.to_owned()} data-at={id.0.to_string()}>
+        <li key={id.0} class={classes!("inbox", (!is_up).then_some("stopped"))} data-inbox={name.to_owned()} data-at={id.0.to_string()}
+            onmouseenter={point_at(app, Some(Thing::Node(id)))} onmouseleave={point_at(app, None)}>
             <div class="inbox-moves" role="group" aria-label={name.to_owned()}>
                 <div class="inbox-own">
+                    if count > 1 && node.condition != Condition::Paused {
+                        <button type="button" class="own-move" data-deliver-all="" title={all.clone()} aria-label={all}
+                            onclick={act(app, move |app| by_hand::deliver_all(app, Some(id)))}>
+                            { icon(Icon::Last) }{ language.pick(told!("all {count}", "全部 {count} 条")) }
+                        </button>
+                    }
                     if is_up { { timers(app, node) }{ requests(app, node) } }
                     <button type="button" class="own-move" data-power={fault.key} title={label.clone()} aria-label={label} onclick={making(app, power)}>
                         { icon(fault.icon.into()) }if !is_up { { language.of(fault.name) } }
@@ -122,11 +138,6 @@ fn inbox(app: &App, node: &NodeNow, stacks: &[Stack]) -> Html {
                 <div class="inbox-messages">
                     <>{ for stacks.iter().take(MOST_STACKS).map(|stack| message(app, stack, node.condition)) }</>
                     if more > 0 { <span class="faint">{ language.pick(told!("and {more} more", "另有 {more} 项")) }</span> }
-                    if count > 1 && node.condition != Condition::Paused {
-                        <button type="button" class="own-move" data-deliver-all="" onclick={act(app, move |app| by_hand::deliver_all(app, Some(id)))}>
-                            { icon(Icon::Last) }{ all }
-                        </button>
-                    }
                 </div>
             </div>
             <button type="button" class="inbox-name" aria-haspopup="menu" title={language.of(word::ACTIONS)} onclick={open_menu}>{ name }</button>
@@ -183,10 +194,10 @@ fn message(app: &App, stack: &Stack, receiver: Condition) -> Html {
     });
     let delivery = by_hand::delivery(mail.name, receiver);
     let label = |fault: &faults::Fault| format!("{} {described}", language.of(fault.name));
-    let point_at = |thing: Option<Thing>| act(app, move |app| app.stage().borrow_mut().point_at(thing));
+
     html! {
         <div class={classes!("waiting", mail.lie.then_some("lie"), stack.content.is_heartbeat.then_some("heartbeat"))} key={mail.id.0}
-            onmouseenter={point_at(Some(Thing::Message(mail.id, mail.name)))} onmouseleave={point_at(None)}>
+            onmouseenter={point_at(app, Some(Thing::Message(mail.id, mail.name)))} onmouseleave={point_at(app, Some(Thing::Node(mail.name.to)))}>
             <button type="button" data-deliver={described.clone()} {title} disabled={delivery.is_none()} onclick={delivery.map(|what| making(app, what))}>
                 <span class="item-note">{ from }{ ": " }</span><strong>{ mail.tag.name }</strong>{ " " }
                 { Items { names: lab.names(), language }.content(&stack.content) }

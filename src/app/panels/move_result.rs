@@ -6,6 +6,7 @@ use crate::app::describe;
 use crate::app::handle::App;
 use crate::app::lab::Lab;
 use crate::app::stage::MOVE_RESULT;
+use crate::draw::refusals::with_refusals;
 use crate::locale::Language;
 use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, InterventionKind, NodeId};
@@ -39,7 +40,7 @@ fn note(lab: &Lab, event: EventId, language: Language) -> Option<(NodeId, Html)>
     {
         let items = Items { names: lab.names(), language };
         let asked = html! { <>{ language.either(&request.asked.label) }{ " " }{ items.all(&request.asked.items) }</> };
-        return Some((row.node, html! { <>{ asked }{ "→ " }{ items.all(answer) }</> }));
+        return Some((row.node, html! { <>{ asked }{ "→ " }{ items.all(&with_refusals(answer)) }</> }));
     }
     let What::Fault(index) = row.what else { return None };
     let fault = session.trace().faults().get(index as usize).filter(|_| !lab.is_by_hand())?;

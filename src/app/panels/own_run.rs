@@ -26,7 +26,8 @@ pub(super) fn by_hand_switch(app: &App) -> Html {
     html! {
         if state.can_switch_by_hand() {
             <button type="button" role="switch" class="button by-hand" data-action="by-hand" aria-checked={state.lab.is_by_hand().to_string()}
-                title={Command::ByHand.title(state.ui.language)} aria-keyshortcuts={Command::ByHand.aria_keys()} onclick={run(app, Command::ByHand)}>
+                title={Command::ByHand.title(state.ui.language)} aria-label={app.say(faults::BY_HAND.name)}
+                aria-keyshortcuts={Command::ByHand.aria_keys()} onclick={run(app, Command::ByHand)}>
                 { icon(Icon::Hand) }<span>{ app.say(faults::BY_HAND.name) }</span>
             </button>
         }

@@ -33,7 +33,9 @@ impl Stage {
         let mut inboxes = Vec::new();
         for child in std::iter::successors(list.first_element_child(), |it| it.next_element_sibling()) {
             let inbox: HtmlElement = child.unchecked_into();
-            let wanted = self.anchor(&inbox).map_or(0.0, |(.., y)| y - frame.top() - FIRST_LINE);
+            // The lanes of a diagram are evenly spaced.
+            let even = frame.height() * (inboxes.len() as f64 + 0.5) / f64::from(list.child_element_count());
+            let wanted = self.anchor(&inbox).map_or(even, |(.., y)| y - frame.top()) - FIRST_LINE;
             inboxes.push((wanted as i32, inbox.offset_height(), inbox));
         }
         inboxes.shared_sort_by_key(|(wanted, ..)| *wanted);

@@ -1,0 +1,183 @@
+// Sandboxes, taking a scenario over, and playing by hand.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { violations } from "./axe.mjs";
+import { LONG, becomes, changed, faster, lab, run, stands } from "./lab.mjs";
+
+const { open } = lab();
+const STILL = { reducedMotion: "reduce" };
+const PHONE = { ...STILL, viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+
+/** Opens a run, and switches to playing by hand. Each move is one click or tap. */
+async function byHand(fragment, options = STILL) {
+  const opened = await open(fragment, options);
+  const { page } = opened;
+  const press = (selector) => changed(page, () => page.locator(selector).last()[options.hasTouch ? "tap" : "click"]());
+  await press('[data-action="by-hand"]');
+  return {
+    ...opened,
+    press,
+    deliver: (message) => press(`[data-deliver="${message}"]`),
+    deliverAll: (node) => press(`[data-inbox="${node}"] [data-deliver-all]`),
+    round: () => press('[data-action="deliver-round"]'),
+    expire: (node, timer) => press(`[data-inbox="${node}"] [data-timer="${timer}"]`),
+    ask: (node, request) => press(`[data-inbox="${node}"] [data-request="${request}"]`),
+    power: (node, what) => press(`[data-inbox="${node}"] [data-power="${what}"]`),
+  };
+}
+
+/** Waits until the figure's text matches all patterns. */
+async function shows(page, ...patterns) {
+  const text = async () => (await page.locator("[data-picture-text] li").allTextContents()).join("\n");
+  for (const pattern of patterns) await becomes(text, pattern);
+}
+
+const waiting = (page) => page.locator("[data-deliver]").evaluateAll((all) => all.map((it) => it.dataset.deliver));
+
+test("on a phone, two Raft leaders each take a write, and only the majority commits it", async () => {
+  const { page, errors, press, round, expire, ask } = await byHand("#raft/sandbox", PHONE);
+  await expire("n1", "election");
+  await round();
+  await round();
+  await press('[aria-label="Cut off n1, n2"]');
+  await expire("n4", "election");
+  await round();
+  await round();
+  await ask("n1", "put x 1");
+  await ask("n4", "put x 2");
+  await round();
+  await round();
+  await shows(page, /n1: leader; term 1.*committed up to 0; .* x=1/, /n4: leader; term 2.*committed up to 1; .* x=2/);
+  assert.equal((await run(page)).verdict, "holds");
+  assert.deepEqual(await violations(page), []);
+  assert.deepEqual(errors, []);
+});
+
+test("a Paxos duel takes one tap for each message, and its link gives the same run", async () => {
+  const { page, errors, deliver, ask } = await byHand("#paxos/sandbox", PHONE);
+  await ask("n1", "propose A");
+  await deliver("Prepare n1 → n2");
+  await deliver("Promise n2 → n1");
+  await ask("n3", "propose B");
+  await deliver("Prepare n3 → n2");
+  await deliver("Promise n2 → n3");
+  await deliver("Accept n1 → n2");
+  await deliver("Accept n3 → n2");
+  const { hash } = await deliver("Accepted n2 → n3");
+  await shows(page, /n2 no promised 1.3/, /B is chosen/);
+  const before = await waiting(page);
+  assert.match(page.url(), /#3/);
+  await page.reload();
+  await stands(page, { standing: "verified", hash });
+  assert.deepEqual(await waiting(page), before);
+  assert.deepEqual(errors, []);
+});
+
+test("Figure 8 of the Raft paper: an entry that a majority has stored is overwritten", LONG, async () => {
+  const { page, errors, deliver, deliverAll, round, expire, ask, power } = await byHand("#raft/sandbox");
+  const elect = async (node, ...voters) => {
+    await expire(node, "election");
+    for (const voter of voters) {
+      await deliver(`RequestVote ${node} → ${voter}`);
+      await deliver(`RequestVoteReply ${voter} → ${node}`);
+    }
+  };
+  await expire("n1", "election");
+  await round();
+  await round();
+  await ask("n1", "put x 1");
+  await deliverAll("n2");
+  await power("n1", "crash");
+  await elect("n5", "n3", "n4");
+  await ask("n5", "put x 2");
+  await power("n5", "crash");
+  await power("n1", "restart");
+  await expire("n1", "election");
+  await elect("n1", "n2", "n3");
+  await deliver("AppendEntries n1 → n3");
+  await deliver("AppendEntriesReply n3 → n1");
+  await deliver("AppendEntries n1 → n3");
+  await shows(page, /n1: leader; term 3.*committed up to 0/, /n2: .* x=1/, /n3: .* x=1/);
+  await power("n1", "crash");
+  await power("n5", "restart");
+  await expire("n5", "election");
+  await elect("n5", "n2", "n3");
+  await round();
+  await round();
+  await round();
+  await shows(page, /n2: .*deleted x=1.* x=2/, /n3: .*deleted x=1.* x=2/);
+  assert.equal((await run(page)).verdict, "holds");
+  assert.deepEqual(errors, []);
+});
+
+test("messages stack, and are dropped, duplicated, undone and delivered by keyboard", async () => {
+  const { page, errors, press, round, expire, ask } = await byHand("#raft/sandbox");
+  const asked = await expire("n1", "election");
+  await round();
+  await page.keyboard.press("Control+z");
+  await stands(page, { hash: asked.hash, time: asked.time });
+
+  await press('[data-duplicate="RequestVote n1 → n2"]');
+  assert.match(await page.locator('[data-deliver="RequestVote n1 → n2"]').innerText(), /×2/);
+  await press('[data-drop="RequestVote n1 → n2"]');
+  await press('[data-drop="RequestVote n1 → n3"]');
+  assert.deepEqual(await waiting(page), ["n2", "n4", "n5"].map((to) => `RequestVote n1 → ${to}`));
+  assert.deepEqual(await violations(page), []);
+
+  // The focus moves on to the next message.
+  await page.locator("[data-deliver]").first().focus();
+  while ((await waiting(page)).length > 0) await changed(page, () => page.keyboard.press("Enter"));
+  await ask("n2", "put x 1");
+  assert.match(await page.locator("#move-result").innerText(), /ask\s+n1/);
+
+  await page.locator('[data-action="play"]').click();
+  await page.locator(".inboxes").waitFor({ state: "detached" });
+  assert.deepEqual(errors, []);
+});
+
+test("a fault of one's own drops the planned ones, and one click brings the plan back", async () => {
+  const { page, errors } = await open("#raft", STILL);
+  while (Number((await run(page)).time) < 100e6) await changed(page, () => page.keyboard.press("ArrowRight"));
+  await page.getByRole("button", { name: "Cut off n1, n2" }).click();
+  await becomes(() => page.locator("[data-taken-over]").innerText(), /planned faults are dropped/);
+  await faster(page);
+  await page.keyboard.press("Space");
+  await becomes(() => run(page), (now) => Number(now.time) > 700e6, "it plays past the scenario's end");
+  await page.keyboard.press("Space");
+  await stands(page, { playing: "false" });
+  await shows(page, /n1: leader; term 1/, /n3: leader; term 2/);
+
+  await page.locator('[data-action="restore-plan"]').click();
+  await page.keyboard.press("Space");
+  await stands(page, { time: "585000000", playing: "false" });
+  await shows(page, /n1: down/);
+  assert.equal(await page.locator("[data-taken-over]").count(), 0);
+  await changed(page, () => page.getByRole("button", { name: "Send a write" }).click());
+  assert.deepEqual(errors, []);
+});
+
+test("the front page, the gallery and a scenario lead to a sandbox, whose nodes can be changed", async () => {
+  const { page, errors } = await open("", STILL);
+  await page.locator('[data-action="sandbox"]').click();
+  await stands(page, { scenario: "raft/sandbox", nodes: "6" });
+  await page.keyboard.press("/");
+  await page.getByRole("button", { name: "Remove n5" }).click();
+  await becomes(() => page.locator(".inbox").count(), 5);
+
+  await page.keyboard.press("g");
+  await page.locator('[data-sandbox="chord"]').click();
+  await stands(page, { scenario: "chord/sandbox" });
+  await page.keyboard.press("g");
+  await page.getByRole("searchbox").fill("paxos sandbox");
+  await page.locator('[data-scenario-card="paxos/sandbox"]').click();
+  await stands(page, { scenario: "paxos/sandbox" });
+
+  await page.evaluate(() => (location.hash = "two-phase-commit"));
+  await page.locator('[data-action="sandbox"]').click();
+  await stands(page, { scenario: "two-phase-commit/sandbox" });
+  await page.keyboard.press("/");
+  // Only the coordinator takes this request.
+  await becomes(() => page.locator('[data-request^="commit"]').count(), 1);
+  assert.deepEqual(errors, []);
+});
