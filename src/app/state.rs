@@ -24,6 +24,7 @@ use crate::locale::{Language, word};
 use netsplit_exchange::internal::Sequence;
 use netsplit_protocols::picture::PictureKind;
 use netsplit_scenario::Selection;
+use netsplit_scenario::internal::drawing::is_drawing;
 use netsplit_sim::{EventId, NodeId};
 use netsplit_study::internal::Conclusion;
 use netsplit_study::lesson::Picking;
@@ -153,6 +154,12 @@ impl State {
     pub fn picture(&self) -> PictureKind {
         if self.lab.editing { PictureKind::Cards } else { self.lab.picture() }
     }
+    /// Whether the figure is a diagram to draw in. It cannot show an intervention, such as a crash.
+    pub fn is_drawing(&self) -> bool {
+        let session = self.lab.session();
+        let is_untouched = session.interventions().is_empty() && self.lesson.is_none() && !self.is_comparing();
+        is_untouched && is_drawing(session.scenario()) && self.picture() == PictureKind::Diagram
+    }
     /// What fills the middle. For a room or in another page that is the cluster, with the diagram only if a lesson shows
     /// it, and with the table only if somebody has opened it.
     pub fn middle(&self) -> Middle {
@@ -264,11 +271,11 @@ impl State {
     }
     /// Whether the person decides who drives the run. In a lesson, its author does.
     pub fn can_switch_by_hand(&self) -> bool {
-        self.lesson.is_none() && self.lab.capabilities().can_play_by_hand
+        self.lesson.is_none() && self.lab.capabilities().can_play_by_hand && !self.is_drawing()
     }
     /// Whether the figure has an inbox for each node.
     pub fn has_inboxes(&self) -> bool {
-        self.lab.is_by_hand() && !self.lab.editing && self.story().is_none()
+        self.lab.is_by_hand() && !self.lab.editing && self.story().is_none() && !self.is_drawing()
     }
     /// Whether a page of theory is open.
     pub fn has_theory(&self) -> bool {

@@ -1,6 +1,7 @@
 //! Every protocol there is. Adding one is adding its line here, or in `netsplit_script::systems` if it is a script.
 //! A program that has protocols of its own adds them when it starts.
 
+use netsplit_clocks::internal::{Notation, TEXTBOOK};
 use netsplit_common::any::{self, AnyProtocol, Settings};
 use netsplit_common::{Listed, Words};
 use netsplit_script::systems;
@@ -29,7 +30,12 @@ pub fn label(en: &'static str) -> Words {
 
 /// All settings of a compiled protocol of Netsplit, with their defaults. A script declares its own.
 pub fn usual_settings(name: &str) -> Option<Settings> {
-    PROTOCOLS.iter().zip(SETTINGS).find(|(protocol, _)| protocol.about.name == name).map(|(_, usual)| usual())
+    let (_, usual) = PROTOCOLS.iter().zip(SETTINGS).find(|(protocol, _)| protocol.about.name == name)?;
+    let mut settings = usual();
+    if Notation::of(name).is_some() {
+        settings.insert(TEXTBOOK.to_owned(), false.into());
+    }
+    Some(settings)
 }
 
 macro_rules! catalogue {

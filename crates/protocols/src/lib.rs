@@ -19,6 +19,8 @@ pub mod subjects;
 /// For Netsplit's own crates. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use netsplit_clocks::internal::{DRAWING_SETTINGS, DiagramKind, Notation, TEXTBOOK};
+
     /// The best-known protocols, with which the gallery begins.
     pub const FEATURED: [&str; 4] = ["raft", "paxos", "vector-clock", "two-phase-commit"];
 }

@@ -2,6 +2,7 @@
 //! the scenario's references to them are updated.
 
 use crate::check::Unplayable;
+use crate::internal::drawing::{Annotations, Position};
 use crate::model::{Scenario, Workload};
 use crate::problem::Problem;
 use crate::tree::Tree;
@@ -147,6 +148,9 @@ pub(crate) fn carry_over(old: &Scenario, mut next: Scenario, moved: &Moved) -> E
     let left = next.timeline.len() + next.workload.iter().map(|workload| workload.ops.len()).sum::<usize>();
     let mut tolerance = old.tolerates();
     tolerance.reliable = tolerance.reliable.iter().filter_map(|node| moved.node(*node)).collect();
+    let Annotations { names, is_exercise } = Annotations::of(old);
+    let names = names.into_iter().filter_map(|(at, name)| Some((Position { node: moved.node(at.node)?, ..at }, name)));
+    Annotations { names: names.collect(), is_exercise }.store(&mut next);
     let mut sites = old.sites();
     sites.groups.iter_mut().for_each(|group| *group = group.iter().filter_map(|node| moved.node(*node)).collect());
     Edited { scenario: next.with_tolerance(&tolerance).with_sites(&sites), before, dropped: planned - left }

@@ -47,6 +47,7 @@ use netsplit_check::verdict::Budget;
 pub mod internal {
     pub mod by_hand;
     mod capabilities;
+    pub mod drawing;
     pub mod exam;
     pub mod lab;
     pub mod rival;

@@ -15,8 +15,10 @@ pub(crate) const TOLERATES: &str = "tolerates";
 pub(crate) const SITES: &str = "network.sites";
 /// The key of the picture that the scenario opens on.
 pub(crate) const PICTURE: &str = "view.picture";
+/// The key of a drawing's annotations.
+pub(crate) const DRAWING: &str = "view.drawing";
 /// The keys of [`Scenario::config`] that are no settings.
-pub(crate) const KEYS: &[&str] = &[TOLERATES, SITES, PICTURE];
+pub(crate) const KEYS: &[&str] = &[TOLERATES, SITES, PICTURE, DRAWING];
 
 impl Scenario {
     /// The settings that the protocol sees.

@@ -1,7 +1,11 @@
 //! A protocol's sandbox: its nodes on a plain network, with nothing planned.
 
+use crate::internal::drawing::is_textbook;
 use crate::model::{Prose, Scenario};
+use crate::reserved::PICTURE;
+use crate::tree::Tree;
 use netsplit_protocols::About;
+use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::{Link, told};
 
 /// A sandbox's name among the scenarios of its protocol.
@@ -18,13 +22,20 @@ pub fn is_sandbox(scenario: &Scenario) -> bool {
 }
 
 /// The sandbox with the nodes, settings, picture and pace of a scenario.
-pub fn sandbox_like(model: Scenario, about: &About) -> Scenario {
+pub fn sandbox_like(mut model: Scenario, about: &About) -> Scenario {
     let (en, zh) = (about.title.en, about.title.chinese());
     let title = told!("{en}: sandbox", "{zh}：沙盒");
-    let watch = told!(
+    let mut watch = told!(
         "Nothing is planned here. Send requests, crash nodes and cut links, or play by hand and deliver each message yourself.",
         "这里没有任何预定的安排。你可以发送请求、让节点崩溃、切断链路，也可以切换到手动，亲自送达每条消息。"
     );
+    if is_textbook(&model) {
+        model.config.insert(PICTURE.to_owned(), Tree::Text(PictureKind::Diagram.name().to_owned()));
+        watch = told!(
+            "Draw the diagram as you would on paper. The protocol runs on what you draw, and computes the numbers.",
+            "像在纸上一样画出时空图。协议会按你画的图运行，并算出各个数字。"
+        );
+    }
     Scenario {
         name: sandbox_name(&model.protocol),
         prose: Prose { title: title.en, watch: watch.en },

@@ -6,6 +6,7 @@ mod bug_rules;
 pub mod compare;
 mod conclusion;
 pub mod curve;
+mod drawing;
 mod dropped;
 pub mod find;
 pub mod flaws;
@@ -31,6 +32,9 @@ pub mod internal {
     pub use crate::bug_rules::{BugRule, bug_rules};
     pub use crate::compare::requests::{ComparedRequest, Noticed, compare_requests};
     pub use crate::conclusion::Conclusion;
+    pub use crate::drawing::{
+        Anchor, Drawing, DrawingEdit, DrawingError, DrawnArrow, DrawnCut, DrawnEvent, EventEffect,
+    };
     pub use crate::sweep::early_timeouts::early_timeouts;
     pub use crate::sweep::excess::{NetworkExcess, is_out_of_order};
     pub use crate::sweep::shrink::{Leeway, open_branch, shrink_within, shrinking_gave_up, smallest_within};

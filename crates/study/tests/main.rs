@@ -6,6 +6,7 @@ mod causality;
 mod compare;
 mod conclusion;
 mod current_request;
+mod drawing;
 mod explanations;
 mod find;
 mod golden;

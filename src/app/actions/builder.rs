@@ -86,9 +86,11 @@ pub(crate) fn change(app: &App, typed_in: Option<String>, how: impl FnOnce(&mut 
 pub(crate) fn set_protocol(app: &App, name: &str) {
     let (field, mut adapted) = (field_id(&path!["protocol"]), changes::Adapted::default());
     let before = app.state().builder.before_changes_in(&field);
+    let is_new = app.state().builder.is_new;
     change(app, Some(field), |document| {
         before.into_iter().for_each(|before| *document = before);
-        changes::set_protocol(document, name).map(|changed| adapted = changed)
+        adapted = changes::set_protocol(document, name)?;
+        if is_new { changes::begin_drawing(document, name) } else { Ok(()) }
     });
     app.change(|state| state.builder.adapted = adapted);
 }

@@ -9,6 +9,7 @@ use crate::locale::word;
 use netsplit_scenario::Selection;
 use netsplit_scenario::edit::{Change, Edited, edit};
 use netsplit_sim::{NodeId, Topology};
+use netsplit_study::internal::Drawing;
 
 /// To see whether a protocol keeps to the links, it is played for so many events.
 const PROBE: u32 = 2_000;
@@ -37,7 +38,7 @@ pub(crate) fn change(app: &App, change: &Change) {
         let lab = &state.lab;
         (lab.session().scenario().clone(), lab.session().interventions().len(), lab.selection)
     };
-    let edited = edit(&scenario, change);
+    let edited = edit(&scenario, change).map(with_all_arrows);
     let begun = edited.and_then(|edited| Ok((Lab::start(edited.scenario.clone())?, edited)));
     app.change_ui(|ui| (ui.menu, ui.form) = (None, None));
     let (mut lab, edited) = match begun {
@@ -58,6 +59,15 @@ pub(crate) fn change(app: &App, change: &Change) {
     }
     begin_anew(app, lab, false, Some(edited.before));
     app.change_ui(|ui| ui.edited = Some(said));
+}
+
+/// In a drawing, broadcasts and markers also reach a node that was added.
+fn with_all_arrows(edited: Edited) -> Edited {
+    let drawing = Drawing::of(&edited.scenario).filter(|drawing| !drawing.events.is_empty());
+    match drawing.map(|drawing| drawing.completed()) {
+        Some(Ok(scenario)) => Edited { scenario, ..edited },
+        _ => edited,
+    }
 }
 
 /// What the change has led to, in words.

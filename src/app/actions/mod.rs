@@ -5,6 +5,7 @@ pub(crate) mod builder;
 pub(crate) mod by_hand;
 pub(crate) mod compare;
 pub(crate) mod dialog;
+pub(crate) mod drawing;
 pub(crate) mod edit;
 pub(crate) mod editor;
 pub(crate) mod find;

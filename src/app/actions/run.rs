@@ -7,6 +7,7 @@ use crate::app::lab::{Lab, Standing};
 use crate::app::ui::{Detail, Diagram, Place, Text};
 use crate::app::{address, browser, settings};
 use crate::locale::{ErrorMessage, word};
+use netsplit_scenario::internal::drawing::is_drawing;
 use netsplit_scenario::internal::{is_intro, is_sandbox};
 use netsplit_scenario::{Link, Scenario, Selection, Session, Unplayable};
 use netsplit_sim::EventId;
@@ -20,7 +21,7 @@ pub(crate) fn put(app: &App, lab: Lab, playing: bool) {
     app.change_ui(|ui| ui.editor_fills &= lab.capabilities().can_edit_source);
     // Whoever has read one protocol's code does not get the next one's script in place of its story.
     app.change_ui(|ui| ui.text = ui.text.filter(|text| matches!(text, Text::Rules | Text::Page)));
-    let is_plain = |scenario: &Scenario| is_intro(scenario) || is_sandbox(scenario);
+    let is_plain = |scenario: &Scenario| is_intro(scenario) || is_sandbox(scenario) || is_drawing(scenario);
     let opens_on_figure = is_plain(lab.session().scenario());
     let was_on_figure = app.state().ui.welcome || is_plain(app.state().lab.session().scenario());
     replace(app, lab, playing);
@@ -54,6 +55,12 @@ pub(crate) fn replace(app: &App, lab: Lab, playing: bool) {
         state.programs.drop_pending();
         state.lab.speed = speed;
         state.lab.set_playing(playing && !browser::wants_calm());
+        if state.is_drawing() {
+            // The figure shows the whole run, so the verdict and the link must cover it.
+            state.lab.wake();
+            while state.lab.session_mut().step() {}
+            state.lab.set_playing(false);
+        }
         state.ui.menu = None;
         state.ui.form = None;
         state.ui.trouble = None;

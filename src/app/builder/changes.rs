@@ -2,6 +2,8 @@
 
 use super::outline::Outline;
 use super::path;
+use netsplit_protocols::internal::{DRAWING_SETTINGS, Notation};
+use netsplit_protocols::picture::PictureKind;
 use netsplit_protocols::{FieldKind, OpForm};
 use netsplit_scenario::check::{Step, prefix};
 use netsplit_scenario::file::document::{Document, value, written};
@@ -35,6 +37,18 @@ pub(crate) fn span_at(document: &Document, path: &[Step]) -> Option<Span> {
 /// How long the run is.
 pub(crate) fn length(document: &Document) -> Span {
     span_at(document, &path!["until"]).filter(|span| *span > Span::ZERO).unwrap_or(Span(Scenario::new("").until.0))
+}
+
+/// Makes a file that plans nothing an empty diagram, if its protocol can be drawn.
+pub(crate) fn begin_drawing(document: &mut Document, protocol: &str) -> Changed {
+    let has_plan = !document.list(&path!["timeline"]).is_empty() || !document.list(&path!["workload"]).is_empty();
+    if has_plan || Notation::of(protocol).is_none() {
+        return Ok(());
+    }
+    for (setting, value) in DRAWING_SETTINGS {
+        document.set(&path!["config", setting], Some(Tree::Bool(value)))?;
+    }
+    document.set(&path!["picture"], Some(text(PictureKind::Diagram.name())))
 }
 
 /// What another protocol has changed in a file.

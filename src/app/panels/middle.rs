@@ -53,13 +53,17 @@ pub(crate) fn middle(app: &App) -> Html {
             { super::program::notice(app) }
             if filled != Middle::SpaceTime || is_diagram {
                 <section class="board cluster" aria-label={language.of(word::CLUSTER)}>
-                    { narration(app) }
-                    <div class="figure-row">
-                        if state.has_inboxes() { <super::inboxes::Inboxes /> }
-                        if is_diagram { { below(app, lab, language) } } else { <Drawing board={Board::Cluster} /> }
-                    </div>
-                    if !is_diagram { { super::move_result::move_result(app) } }
-                    { picture_switch::twin(app) }
+                    if state.is_drawing() {
+                        <super::drawing::DrawingPanel />
+                    } else {
+                        { narration(app) }
+                        <div class="figure-row">
+                            if state.has_inboxes() { <super::inboxes::Inboxes /> }
+                            if is_diagram { { below(app, lab, language) } } else { <Drawing board={Board::Cluster} /> }
+                        </div>
+                        if !is_diagram { { super::move_result::move_result(app) } }
+                        { picture_switch::twin(app) }
+                    }
                     if picture_switch::is_shown(&state) { { picture_switch::switch(app) } }
                     if lab.editing {
                         { network(app) }
@@ -204,7 +208,7 @@ fn gathered(app: &App, lab: &Lab, language: Language) -> Html {
 
 /// Three things to try. A lesson has its own button.
 fn to_try(app: &App, lab: &Lab, language: Language) -> Html {
-    if app.state().lesson.is_some() {
+    if app.state().lesson.is_some() || app.state().is_drawing() {
         return Html::default();
     }
     let one = |action: context_actions::ContextAction| {

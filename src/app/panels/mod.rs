@@ -19,6 +19,7 @@ mod diagram;
 pub(crate) mod dialog;
 mod divider;
 mod drafts;
+mod drawing;
 mod events;
 mod explore;
 mod find;
@@ -196,7 +197,7 @@ fn frame(app: &App, onpointerdown: Callback<PointerEvent>) -> Html {
                 { measures::measures(app) }
                 { branches::branches(app) }
             }
-            { transport::transport(app) }
+            if !state.is_drawing() { { transport::transport(app) } }
         </div>
     }
 }
@@ -218,7 +219,7 @@ fn over(app: &App) -> Html {
             <program::OpenProgram />
             <save::Save />
             <div class="remarks" role="status">{ for remark }</div>
-            if state.theory.is_none() { <Herald /> }
+            if state.theory.is_none() && !state.is_drawing() { <Herald /> }
         </>
     }
 }

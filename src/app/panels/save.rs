@@ -112,6 +112,9 @@ pub(crate) fn Save() -> Html {
 
 /// Saves the large picture as it is shown, and says so.
 fn save_picture(app: &App) -> &'static str {
+    if super::drawing::save_png(app) {
+        return app.say(PICTURE_SAVED);
+    }
     let board = if app.state().middle() == Middle::SpaceTime { Board::SpaceTime } else { Board::Cluster };
     let name = format!("{}-picture.png", app.state().lab.file_name());
     app.say(if browser::save_canvas(&name, board.id(), Palette::read().surface.css()) {

@@ -415,3 +415,9 @@ impl SpaceTimeView {
 
 #[cfg(test)]
 mod tests;
+
+/// The tone of a lane. Neighbours differ clearly, and red is not among them.
+pub(crate) fn lane_tone(lane: usize) -> usize {
+    const TONES: [usize; 6] = [2, 3, 4, 5, 6, 1];
+    TONES[lane % TONES.len()]
+}

@@ -10,4 +10,11 @@ pub mod clock_sync;
 pub mod lamport_clock;
 pub mod ping;
 pub mod reliable_link;
+mod textbook;
 pub mod vector_clock;
+
+/// For Netsplit's own crates. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::textbook::{DRAWING_SETTINGS, DiagramKind, Notation, TEXTBOOK};
+}

@@ -1,6 +1,7 @@
 //! Writes a scenario as a file that parses back to the same scenario. Defaults are omitted. So is anything planned for
 //! after the end of the run: it never happens, and the parser would reject it.
 
+use crate::internal::drawing::Annotations;
 use crate::model::{Expectation, Prose, Scenario, Workload, repeats};
 use crate::tree::Tree;
 use crate::{catalogue, names, sites, tolerance};
@@ -30,6 +31,7 @@ fn up_to(scenario: &Scenario, end: Time) -> String {
     printer.network();
     printer.disk();
     printer.tolerance();
+    printer.annotations();
     printer.timeline(end);
     let asks = |workload: &&Workload| end == Time::NEVER || workload.from < workload.until.min(end);
     scenario.workload.iter().filter(asks).for_each(|workload| printer.workload(workload));
@@ -85,6 +87,20 @@ impl Printer<'_> {
         }
         if !prose.watch.is_empty() {
             self.pair("watch", text(&prose.watch));
+        }
+    }
+
+    fn annotations(&mut self) {
+        let Annotations { names, is_exercise } = Annotations::of(self.scenario);
+        if is_exercise {
+            self.heading("[drawing]");
+            self.pair("exercise", true);
+        }
+        for (at, name) in names {
+            self.heading("[[drawing.names]]");
+            self.pair("node", self.node(at.node));
+            self.pair("step", at.step);
+            self.pair("name", text(&name));
         }
     }
 

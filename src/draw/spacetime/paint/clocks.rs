@@ -7,13 +7,12 @@ use crate::draw::palette::Ink;
 use crate::draw::phrase::{HEIGHT, Look, Phrase};
 use crate::draw::signs;
 use crate::draw::spacetime::clocks::{Merge, Pair};
+use crate::draw::spacetime::lane_tone;
 use crate::draw::spacetime::{Topic, caption};
 use crate::draw::surface::Align;
 use netsplit_sim::{NodeId, told};
 use netsplit_text::words;
 
-/// The tones of the lanes. Neighbours differ clearly, and red is not among them.
-const TONES: [usize; 6] = [2, 3, 4, 5, 6, 1];
 /// Where the headings and the two stacked clocks are, from the middle of the caption, in pixels.
 const HEADING: f64 = -24.0;
 const ROWS: [f64; 2] = [-5.0, 18.0];
@@ -29,7 +28,7 @@ impl Painter<'_> {
     /// Where clocks are the topic, a lane and its entry of each vector have one colour.
     pub(super) fn node_ink(&self, node: usize) -> &Ink {
         if self.view.topic == Some(Topic::Clocks) {
-            self.palette.legible(&self.palette.tones[TONES[node % TONES.len()]])
+            self.palette.legible(&self.palette.tones[lane_tone(node)])
         } else {
             &self.palette.text
         }

@@ -7,8 +7,10 @@ use crate::draw::spacetime::flight::{End, Flight};
 use crate::draw::spacetime::rows::{Dot, HEADS, Sort};
 use crate::draw::surface::Align;
 use crate::draw::{marks, signs};
+use netsplit_scenario::internal::drawing::is_textbook;
 use netsplit_scenario::internal::faults::{self, FaultIcon};
 use netsplit_sim::Shape;
+use netsplit_sim::trace::What;
 
 /// How large the dot of a run of local events is: it holds their number.
 const COLLAPSED: f64 = 8.0;
@@ -109,7 +111,10 @@ impl Painter<'_> {
     }
 
     pub(super) fn dots(&self) {
-        let dots = &self.view.rows.dots;
+        // In a textbook starting is no event, so a lane begins with its numbers alone.
+        let hides_starts = is_textbook(self.glance.session.scenario());
+        let is_start = |dot: &Dot| self.field.trace.event(dot.id).is_some_and(|row| row.what == What::Boot);
+        let dots: Vec<&Dot> = self.view.rows.dots.iter().filter(|dot| !(hides_starts && is_start(dot))).collect();
         let size = self.dot_size();
         let ink = if self.is_figure() { &self.palette.text } else { &self.palette.plain };
         // In the large diagram, a request has a bar to tell it from other events.

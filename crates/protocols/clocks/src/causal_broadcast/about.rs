@@ -70,6 +70,7 @@ pub const ABOUT: About = About {
     liars: None,
     page: "",
     scenarios: &[
+        scenario!("overview"),
         scenario!("intro"),
         scenario!("calm"),
         scenario!("answer-overtakes"),

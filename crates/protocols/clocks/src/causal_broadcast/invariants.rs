@@ -2,6 +2,7 @@
 //! the order of posts and deliveries, not from the processes' vectors.
 
 use super::{CausalBroadcast, Delivered};
+use crate::textbook;
 use netsplit_common::shared::calm::{Healed, usual_latency};
 use netsplit_common::shared::channel;
 use netsplit_sim::ordered::{Map, Set};
@@ -168,6 +169,9 @@ impl Invariants {
         };
         let overdue = |(_, post): &(Key, &Posted)| now > since.max(post.at) + patience;
         let Some((key, post)) = world.ids().filter_map(missing).find(overdue) else { return Ok(()) };
+        if world.view(node).is_some_and(|it| textbook::is_assumption_broken(it.settings().bugs, scene.trace)) {
+            return Ok(());
+        }
         let evidence = vec![
             Evidence::new(key.0, post.event, told!("made post {}", "发布了第 {} 条消息", key.1)),
             Evidence::new(

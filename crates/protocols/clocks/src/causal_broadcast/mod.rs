@@ -142,7 +142,8 @@ pub struct Settings {
     pub bugs: Bugs,
 }
 
-netsplit_common::register!(CausalBroadcast);
+/// The protocol with its types erased, for the catalogue.
+pub static PROTOCOL: netsplit_common::any::AnyProtocol = crate::textbook::with_setting::<CausalBroadcast>();
 
 impl netsplit_common::Entry for CausalBroadcast {
     const ABOUT: &'static About = &ABOUT;

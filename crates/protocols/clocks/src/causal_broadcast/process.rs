@@ -1,6 +1,7 @@
 //! The process: broadcasts posts, and holds back received ones until their causes are delivered.
 
 use super::{Bug, CausalBroadcast, Line, Op, Post, Ret, Settings, Text, Timer, Vector};
+use crate::textbook;
 use netsplit_common::shared::channel::{Channels, Packet};
 use netsplit_sim::card::Card;
 use netsplit_sim::{Cell, Cx, Face, Fixed, Level, NodeId, OpId, Process, Span, Time, told};
@@ -64,11 +65,15 @@ impl Process<CausalBroadcast> for CausalProcess {
     fn on_msg(&mut self, from: NodeId, msg: Packet<Post>, cx: &mut Cx<CausalBroadcast>) {
         match msg {
             Packet::Data { seq, body } => {
-                cx.line(Line::Receipt);
+                if !self.is_textbook() {
+                    cx.line(Line::Receipt);
+                }
                 if let Some(post) = self.disk.channels.arrived_in_any_order(from, seq, body) {
                     self.receive(from, post, cx);
                 }
-                cx.send(from, self.disk.channels.receipt(from));
+                if !self.is_textbook() {
+                    cx.send(from, self.disk.channels.receipt(from));
+                }
             }
             Packet::Receipt { next } => self.disk.channels.confirmed(from, next),
         }
@@ -124,6 +129,10 @@ impl Process<CausalBroadcast> for CausalProcess {
 }
 
 impl CausalProcess {
+    fn is_textbook(&self) -> bool {
+        textbook::is_on(self.settings.bugs)
+    }
+
     fn is_broken(&self, bug: Bug) -> bool {
         self.settings.bugs.on(bug as usize)
     }
@@ -134,7 +143,7 @@ impl CausalProcess {
         *self.disk.vt.entry(me).or_default() += 1;
         let post = Post { stamp: self.disk.vt.clone(), text: text.clone() };
         self.disk.delivered.push(Delivered { from: me, nth: self.count(me), text });
-        if self.disk.channels.is_idle() {
+        if self.disk.channels.is_idle() && !self.is_textbook() {
             self.resend_later(cx);
         }
         for &to in cx.neighbours {
@@ -206,7 +215,7 @@ impl CausalProcess {
     }
 
     fn send_again(&self, cx: &mut Cx<CausalBroadcast>) {
-        if self.disk.channels.is_idle() {
+        if self.disk.channels.is_idle() || self.is_textbook() {
             return;
         }
         cx.line(Line::Resend);

@@ -96,6 +96,7 @@ pub const ABOUT: About = About {
     liars: None,
     page: "",
     scenarios: &[
+        scenario!("overview"),
         scenario!("intro"),
         scenario!("calm"),
         scenario!("on-its-way"),

@@ -1,6 +1,7 @@
 //! A branch of the bank: transfers money and takes part in snapshots.
 
 use super::{Body, Bug, ChandyLamport, Line, Money, Op, Ret, Settings, Snapshot, Timer};
+use crate::textbook;
 use netsplit_common::shared::channel::{Channels, Packet};
 use netsplit_sim::card::Card;
 use netsplit_sim::ordered::{Map, Set};
@@ -78,14 +79,18 @@ impl Process<ChandyLamport> for Branch {
     fn on_msg(&mut self, from: NodeId, msg: Packet<Body>, cx: &mut Cx<ChandyLamport>) {
         match msg {
             Packet::Data { seq, body } => {
-                cx.line(Line::Receipt);
+                if !self.is_textbook() {
+                    cx.line(Line::Receipt);
+                }
                 let bodies = if self.is_broken(Bug::NotFifo) {
                     self.disk.channels.arrived_in_any_order(from, seq, body).into_iter().collect()
                 } else {
                     self.disk.channels.arrived(from, seq, body)
                 };
                 bodies.into_iter().for_each(|body| self.receive(from, body, cx));
-                cx.send(from, self.disk.channels.receipt(from));
+                if !self.is_textbook() {
+                    cx.send(from, self.disk.channels.receipt(from));
+                }
             }
             Packet::Receipt { next } => self.disk.channels.confirmed(from, next),
         }
@@ -143,6 +148,10 @@ impl Process<ChandyLamport> for Branch {
 }
 
 impl Branch {
+    fn is_textbook(&self) -> bool {
+        textbook::is_on(self.settings.bugs)
+    }
+
     fn is_broken(&self, bug: Bug) -> bool {
         self.settings.bugs.on(bug as usize)
     }
@@ -255,14 +264,14 @@ impl Branch {
     }
 
     fn send(&mut self, to: NodeId, body: Body, cx: &mut Cx<ChandyLamport>) {
-        if self.disk.channels.is_idle() {
+        if self.disk.channels.is_idle() && !self.is_textbook() {
             self.resend_later(cx);
         }
         cx.send(to, self.disk.channels.send(to, body));
     }
 
     fn send_again(&self, cx: &mut Cx<ChandyLamport>) {
-        if self.disk.channels.is_idle() {
+        if self.disk.channels.is_idle() || self.is_textbook() {
             return;
         }
         cx.line(Line::Resend);

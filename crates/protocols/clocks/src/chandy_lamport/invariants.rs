@@ -1,6 +1,7 @@
 //! Checks that each snapshot is a consistent cut and accounts for all the money.
 
 use super::{Body, Branch, ChandyLamport, Money, Recording, Snapshot};
+use crate::textbook;
 use netsplit_common::shared::calm::{Healed, usual_latency};
 use netsplit_common::shared::channel;
 use netsplit_common::shared::ghost::fault;
@@ -233,6 +234,9 @@ impl Invariants {
             cuts.get(&node).is_some_and(open)
         };
         let Some((snapshot, cuts)) = self.cuts.iter().find(overdue) else { return Ok(()) };
+        if textbook::is_assumption_broken(branch.settings().bugs, scene.trace) {
+            return Ok(());
+        }
         let name = name(*snapshot);
         let recorded = told!([name], "recorded its state for {name}", "为 {name} 记录了状态");
         let evidence = vec![

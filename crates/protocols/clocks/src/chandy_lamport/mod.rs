@@ -172,7 +172,8 @@ pub struct Settings {
     pub bugs: Bugs,
 }
 
-netsplit_common::register!(ChandyLamport);
+/// The protocol with its types erased, for the catalogue.
+pub static PROTOCOL: netsplit_common::any::AnyProtocol = crate::textbook::with_setting::<ChandyLamport>();
 
 impl netsplit_common::Entry for ChandyLamport {
     const ABOUT: &'static About = &ABOUT;

@@ -88,6 +88,7 @@ pub const ABOUT: About = About {
     liars: None,
     page: "",
     scenarios: &[
+        scenario!("overview"),
         scenario!("intro"),
         scenario!("calm"),
         scenario!("figure-1"),

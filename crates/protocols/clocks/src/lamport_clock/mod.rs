@@ -204,7 +204,8 @@ pub struct Settings {
     pub bugs: Bugs,
 }
 
-netsplit_common::register!(LamportClock);
+/// The protocol with its types erased, for the catalogue.
+pub static PROTOCOL: netsplit_common::any::AnyProtocol = crate::textbook::with_setting::<LamportClock>();
 
 impl netsplit_common::Entry for LamportClock {
     const ABOUT: &'static About = &ABOUT;

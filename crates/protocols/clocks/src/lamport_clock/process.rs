@@ -1,6 +1,7 @@
 //! The process: keeps a Lamport clock, and delivers broadcasts in timestamp order.
 
 use super::{Body, Bug, Clock, LamportClock, Line, Msg, Op, Ret, Settings, Stamp, Text, Timer};
+use crate::textbook;
 use netsplit_common::shared::channel::{Channels, Packet};
 use netsplit_sim::card::Card;
 use netsplit_sim::ordered::Map;
@@ -51,7 +52,9 @@ impl Process<LamportClock> for LamportProcess {
             neighbours: cx.neighbours.to_vec(),
             asked: Map::new(),
         };
-        process.tick();
+        if !process.is_textbook() {
+            process.tick();
+        }
         process.act_later(cx);
         process.send_again(cx);
         process
@@ -87,12 +90,16 @@ impl Process<LamportClock> for LamportProcess {
         self.disk.clock += 1;
         match msg.packet {
             Packet::Data { seq, body } => {
-                cx.line(Line::Receipt);
+                if !self.is_textbook() {
+                    cx.line(Line::Receipt);
+                }
                 for body in self.disk.channels.arrived(from, seq, body) {
                     self.receive(from, body, cx);
                 }
-                let packet = self.disk.channels.receipt(from);
-                cx.send(from, Msg { clock: self.disk.clock, packet });
+                if !self.is_textbook() {
+                    let packet = self.disk.channels.receipt(from);
+                    cx.send(from, Msg { clock: self.disk.clock, packet });
+                }
             }
             Packet::Receipt { next } => self.disk.channels.confirmed(from, next),
         }
@@ -148,6 +155,10 @@ impl Process<LamportClock> for LamportProcess {
 }
 
 impl LamportProcess {
+    pub(super) fn is_textbook(&self) -> bool {
+        textbook::is_on(self.settings.bugs)
+    }
+
     fn is_broken(&self, bug: Bug) -> bool {
         self.settings.bugs.on(bug as usize)
     }
@@ -255,7 +266,7 @@ impl LamportProcess {
     }
 
     fn send(&mut self, to: NodeId, body: Body, cx: &mut Cx<LamportClock>) {
-        if self.disk.channels.is_idle() {
+        if self.disk.channels.is_idle() && !self.is_textbook() {
             self.resend_later(cx);
         }
         let packet = self.disk.channels.send(to, body);
@@ -269,7 +280,7 @@ impl LamportProcess {
     }
 
     fn send_again(&mut self, cx: &mut Cx<LamportClock>) {
-        if self.disk.channels.is_idle() {
+        if self.disk.channels.is_idle() || self.is_textbook() {
             return;
         }
         cx.line(Line::Resend);

@@ -1,6 +1,7 @@
 //! Checks against the true causal order that one event happened before another exactly when its vector is less.
 
 use super::{Order, Vector, VectorClock};
+use crate::textbook;
 use netsplit_common::shared::ghost::{Causes, Flow, fault};
 use netsplit_sim::{Bilingual, EventId, Evidence, Monitor, NodeId, Scene, Violation, told};
 use std::collections::VecDeque;
@@ -23,6 +24,7 @@ impl Monitor<VectorClock> for Invariants {
         let Some(node) = scene.node else { return Ok(()) };
         self.recent.resize(scene.world.size().max(self.recent.len()), VecDeque::new());
         match (causes, scene.world.view(node)) {
+            (Some(_), Some(process)) if process.is_textbook() && textbook::is_start(scene) => Ok(()),
             (Some(causes), Some(process)) => {
                 let judged = self.judge(scene.event, node, causes, process.clock(), |a, b| process.order(a, b));
                 let recent = &mut self.recent[node.index()];

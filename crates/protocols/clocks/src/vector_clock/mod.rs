@@ -151,7 +151,8 @@ pub struct Settings {
     pub bugs: Bugs,
 }
 
-netsplit_common::register!(VectorClock);
+/// The protocol with its types erased, for the catalogue.
+pub static PROTOCOL: netsplit_common::any::AnyProtocol = crate::textbook::with_setting::<VectorClock>();
 
 impl netsplit_common::Entry for VectorClock {
     const ABOUT: &'static About = &ABOUT;

@@ -1,6 +1,7 @@
 //! The process: keeps a vector clock, and attaches it to every message.
 
 use super::{Bug, Line, Missing, Note, Op, Order, Ret, Settings, Timer, Vector, VectorClock};
+use crate::textbook;
 use netsplit_sim::card::Card;
 use netsplit_sim::ordered::Map;
 use netsplit_sim::{Cx, Face, Fixed, Level, NodeId, OpId, Process, Span, Time, told};
@@ -30,7 +31,9 @@ impl Process<VectorClock> for VectorProcess {
     fn boot(settings: &Arc<Settings>, clock: Vector, cx: &mut Cx<VectorClock>) -> VectorProcess {
         let settings = Fixed::new(settings);
         let mut process = VectorProcess { settings, clock, me: cx.me, heard: Map::new(), verdict: None };
-        process.tick(cx);
+        if !process.is_textbook() {
+            process.tick(cx);
+        }
         process.act_later(cx);
         process
     }
@@ -103,6 +106,10 @@ impl Process<VectorClock> for VectorProcess {
 }
 
 impl VectorProcess {
+    pub(super) fn is_textbook(&self) -> bool {
+        textbook::is_on(self.settings.bugs)
+    }
+
     fn is_broken(&self, bug: Bug) -> bool {
         self.settings.bugs.on(bug as usize)
     }

@@ -3,6 +3,7 @@
 
 mod course;
 mod direction;
+mod drawing;
 mod lab;
 mod lesson;
 mod network;
@@ -100,7 +101,9 @@ pub(super) fn scenario(mut top: Fields<'_, '_>) -> Read<Reading> {
     let expect = top.read("expect", |value| each(value, |fields| reader.expectation(fields)))?;
     let links: Vec<_> = network.special.iter().map(|(.., link)| *link).chain([network.link]).collect();
     let tolerance = top.read(TOLERATES, |value| reader.tolerance(value, &links, &network.sites))?;
+    let annotations = top.read("drawing", |value| reader.annotations(value))?;
     top.done()?;
+    annotations.unwrap_or_default().store(&mut scenario);
     if let Some(tolerance) = tolerance {
         scenario = scenario.with_tolerance(&tolerance);
     }

@@ -1,0 +1,154 @@
+//! A space-time diagram that a person draws, and on which the real protocol runs.
+//!
+//! The scenario is the only state. `read.rs` plays it and finds the [`Drawing`] with its numbers, `edit.rs` changes the events, and
+//! `schedule.rs` makes a scenario of them again. Every arrow points to a later step, so there can be no cycle.
+
+mod edit;
+mod read;
+mod schedule;
+
+pub use edit::{Anchor, DrawingEdit, DrawingError};
+use netsplit_protocols::internal::Notation;
+use netsplit_run::internal::drawing::Position;
+use netsplit_run::{Scenario, Tree};
+use netsplit_sim::card::{Item, Value};
+use netsplit_sim::{MsgName, NodeId};
+
+/// A diagram, with what the protocol computed for it.
+#[derive(Clone, Debug)]
+pub struct Drawing {
+    scenario: Scenario,
+    /// What dots and arrows mean.
+    pub notation: Notation,
+    /// The names of the nodes.
+    pub lanes: Vec<String>,
+    /// The numbers with which each node begins.
+    pub initial: Vec<Vec<u64>>,
+    /// The events, in the order of the run.
+    pub events: Vec<DrawnEvent>,
+    /// The messages that arrive.
+    pub arrows: Vec<DrawnArrow>,
+    /// The latest snapshot of each initiator.
+    pub cuts: Vec<DrawnCut>,
+    /// Whether the numbers are hidden, for the reader to fill in.
+    pub is_exercise: bool,
+}
+
+/// A request or an arrival.
+#[derive(Clone, Debug)]
+pub struct DrawnEvent {
+    /// Its position.
+    pub at: Position,
+    /// Its name, which may be empty.
+    pub name: String,
+    /// The clock or the balance that it leaves. Empty for a marker that changes and records nothing.
+    pub numbers: Vec<u64>,
+    /// What else the protocol does in it.
+    pub effect: Option<EventEffect>,
+    cause: Cause,
+}
+
+/// What an event does besides changing numbers.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum EventEffect {
+    /// It delivers these broadcasts.
+    Delivers(Vec<Item>),
+    /// It holds the arriving broadcast back.
+    HoldsBack,
+    /// It records the node's state for a snapshot.
+    Records,
+}
+
+/// A message.
+#[derive(Clone, Debug)]
+pub struct DrawnArrow {
+    /// The event that sends it.
+    pub from: Position,
+    /// The event that receives it.
+    pub to: Position,
+    /// The money or the text that it carries.
+    pub value: Option<Value>,
+    /// Whether it is the marker of a snapshot.
+    pub is_marker: bool,
+}
+
+/// A snapshot.
+#[derive(Clone, Debug)]
+pub struct DrawnCut {
+    /// The events at which nodes recorded their states, by lane.
+    pub events: Vec<Position>,
+    /// The sum that it recorded.
+    pub summary: Vec<Item>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+enum Cause {
+    /// A request, with a number that is unique in the drawing.
+    Request(usize, Tree),
+    Arrival(MessageKey),
+}
+
+/// Identifies a message across edits. Its `MsgName` changes when another message is drawn before it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct MessageKey {
+    /// The request that led to it, directly or through other messages.
+    request: usize,
+    from: NodeId,
+    to: NodeId,
+    /// The number of earlier messages of that request on the same channel.
+    nth: usize,
+}
+
+impl MessageKey {
+    fn after(earlier: &[MessageKey], request: usize, MsgName { from, to, .. }: MsgName) -> MessageKey {
+        let nth = earlier.iter().filter(|key| key.request == request && key.from == from && key.to == to).count();
+        MessageKey { request, from, to, nth }
+    }
+}
+
+impl Drawing {
+    /// The event at a position.
+    pub fn event(&self, at: Position) -> Option<&DrawnEvent> {
+        self.events.iter().find(|event| event.at == at)
+    }
+
+    /// The last step that has an event, or 0.
+    pub fn last_step(&self) -> u32 {
+        self.events.iter().map(|event| event.at.step).max().unwrap_or(0)
+    }
+
+    /// The snapshot that goes through a position, or else the one that was begun last.
+    pub fn cut(&self, through: Option<Position>) -> Option<&DrawnCut> {
+        let is_chosen = |cut: &DrawnCut| through.is_some_and(|at| cut.events.contains(&at));
+        self.cuts.iter().max_by_key(|cut| (is_chosen(cut), cut.events.iter().min().copied()))
+    }
+}
+
+impl DrawnEvent {
+    fn new(at: Position, cause: Cause) -> DrawnEvent {
+        DrawnEvent { at, name: String::new(), numbers: Vec::new(), effect: None, cause }
+    }
+
+    fn request(&self) -> usize {
+        match self.cause {
+            Cause::Request(request, _) | Cause::Arrival(MessageKey { request, .. }) => request,
+        }
+    }
+
+    /// Whether a student's answer has its numbers: `1 2 0`, `[1,2,0]` or `(1, 2, 0)`. Single digits need no separator.
+    pub fn is_answered_by(&self, typed: &str) -> bool {
+        let is_separator = |letter: char| letter.is_whitespace() || ",;，、[]()<>⟨⟩（）【】".contains(letter);
+        let given: Vec<&str> = typed.split(is_separator).filter(|part| !part.is_empty()).collect();
+        let wanted: Vec<String> = self.numbers.iter().map(u64::to_string).collect();
+        given == wanted || (self.numbers.iter().all(|number| *number < 10) && given == [wanted.concat()])
+    }
+}
+
+impl DrawnCut {
+    /// Whether a message is sent before the cut and arrives after it.
+    pub fn has_in_transit(&self, arrow: &DrawnArrow) -> bool {
+        self.events.iter().any(|cut| cut.node == arrow.from.node && arrow.from.step < cut.step)
+            && self.events.iter().any(|cut| cut.node == arrow.to.node && arrow.to.step > cut.step)
+            && !arrow.is_marker
+    }
+}

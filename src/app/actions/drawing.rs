@@ -1,0 +1,18 @@
+//! Edits the drawn diagram. Each stroke replaces the run, and can be undone.
+
+use super::edit;
+use crate::app::handle::App;
+use crate::app::lab::Lab;
+use netsplit_scenario::Refusal;
+use netsplit_scenario::internal::drawing::Position;
+use netsplit_study::internal::{Drawing, DrawingEdit, DrawingError};
+
+/// Makes a stroke, and returns the position of the event that it has placed, if any.
+pub(crate) fn apply(app: &App, stroke: &DrawingEdit) -> Result<Option<Position>, DrawingError> {
+    let Some(drawing) = Drawing::of(app.state().lab.session().scenario()) else { return Ok(None) };
+    let (scenario, placed) = drawing.edited(stroke)?;
+    if scenario != *app.state().lab.session().scenario() {
+        edit::begin_anew(app, Lab::start(scenario).map_err(Refusal::from)?, false, None);
+    }
+    Ok(placed)
+}

@@ -1,0 +1,181 @@
+//! Turns pointer and keys into strokes, and shows the stroke that is being made.
+
+use super::figure::{arrow, circle, rectangle};
+use super::layout::LANE_REACH;
+use super::{AREA, Editor, NAME};
+use crate::app::browser;
+use crate::draw::geometry::{Point, point};
+use netsplit_scenario::internal::drawing::Position;
+use netsplit_sim::NodeId;
+use netsplit_study::internal::{Anchor, DrawingEdit};
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlInputElement};
+use yew::prelude::*;
+
+/// The free positions, the selection, the cursor and the line that is being drawn.
+pub(super) fn overlay(editor: &Editor) -> Html {
+    let Editor { drawing, layout, .. } = editor;
+    let interaction = editor.interaction.borrow();
+    let [start, target] = [interaction.start, interaction.target].map(|it| Some(layout.anchor_point(drawing, it?)));
+    let lane = |node: NodeId| {
+        let reach = layout.turned(0.0, LANE_REACH);
+        let corner = layout.on_lane(node, 0.4).minus(reach);
+        let size = layout.on_lane(node, f64::from(layout.steps) + 0.5).plus(reach).minus(corner);
+        let tick = |step: u32| {
+            let at = Position { step, node };
+            match drawing.event(at) {
+                Some(_) => circle("drawing-handle", layout.point(at), 16.0),
+                None => circle("drawing-tick", layout.point(at), 2.5),
+            }
+        };
+        html! {
+            <g data-lane={drawing.lanes[node.index()].clone()}>
+                { rectangle("drawing-reach", corner, size) }<g>{ for (1..=layout.steps).map(tick) }</g>
+            </g>
+        }
+    };
+    html! {
+        <g aria-hidden="true">
+            <g>{ for layout.nodes().map(lane) }</g>
+            <g class="drawing-preview">
+                if let Some(event) = editor.selected() { { circle("drawing-selected", layout.point(event.at), 11.0) } }
+                { for start.into_iter().chain(target).map(|at| circle("drawing-target", at, 8.0)) }
+                if let Some((from, to)) = start.zip(target).filter(|(from, to)| from != to) { { arrow(from, to) } }
+                { rectangle("drawing-cursor", layout.point(editor.cursor()).minus(point(14.0, 14.0)), point(28.0, 28.0)) }
+            </g>
+        </g>
+    }
+}
+
+/// The pointer's place in the figure, if it is in it.
+fn pointer(event: &PointerEvent) -> Option<Point> {
+    let bounds = browser::element(AREA)?.first_element_child()?.get_bounding_client_rect();
+    let at = point(f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top());
+    ((0.0..bounds.width()).contains(&at.x) && (0.0..bounds.height()).contains(&at.y)).then_some(at)
+}
+
+/// A line begins on a lane or on an event's numbers. It ends on the nearest lane, however far that is.
+fn target(editor: &Editor, event: &PointerEvent) -> Option<Anchor> {
+    let pointer = pointer(event)?;
+    if let Some(at) = editor.layout.label_at(&editor.drawing, pointer) {
+        return Some(Anchor::Event(at));
+    }
+    let (anchor, distance) = editor.layout.nearest(&editor.drawing, pointer);
+    (distance <= LANE_REACH || editor.interaction.borrow().start.is_some()).then_some(anchor)
+}
+
+pub(super) fn press(editor: &Editor, event: &PointerEvent) {
+    if event.button() != 0 || !event.is_primary() {
+        return;
+    }
+    // A name that is being typed is stored first.
+    if let Some(field) = browser::document().active_element().and_then(|it| it.dyn_into::<HtmlInputElement>().ok()) {
+        let _ = field.blur();
+    }
+    let target = target(editor, event);
+    editor.change(|it| {
+        it.start = it.start.or(target);
+        it.target = target;
+        if target.is_none() {
+            it.cursor = None;
+        }
+    });
+}
+
+pub(super) fn hover(editor: &Editor, event: &PointerEvent) {
+    let target = target(editor, event);
+    if target != editor.interaction.borrow().target {
+        editor.change(|it| it.target = target);
+    }
+}
+
+pub(super) fn release(editor: &Editor, event: &PointerEvent) {
+    let end = target(editor, event);
+    let is_first_click = editor.interaction.borrow().takes_two_clicks && editor.interaction.borrow().start == end;
+    if event.is_primary() && !is_first_click {
+        finish(editor, end);
+    }
+}
+
+pub(super) fn leave(editor: &Editor, _: &PointerEvent) {
+    editor.change(|it| {
+        it.target = None;
+        if !it.takes_two_clicks {
+            it.start = None;
+        }
+    });
+}
+
+/// Ends the line. One without a length is a click, and one without an end is dropped.
+fn finish(editor: &Editor, end: Option<Anchor>) {
+    let start = editor.interaction.borrow_mut().start.take();
+    editor.change(|it| {
+        it.target = None;
+        it.error = None;
+        it.takes_two_clicks = false;
+    });
+    match start.zip(end) {
+        Some((from, to)) if from != to => editor.apply(&DrawingEdit::Line(from, to)),
+        Some((Anchor::Gap(at), _)) => editor.apply(&DrawingEdit::Dot(at)),
+        Some((Anchor::Event(at), _)) => editor.change(|it| it.cursor = Some(at)),
+        None => {}
+    }
+}
+
+pub(super) fn key(editor: &Editor, event: &KeyboardEvent) {
+    if event.ctrl_key() || event.meta_key() || event.alt_key() {
+        return;
+    }
+    let at = editor.cursor();
+    let here = editor.drawing.anchor(at);
+    let is_drawing_line = editor.interaction.borrow().start.is_some();
+    match event.key().as_str() {
+        "ArrowLeft" => move_cursor(editor, -1, 0),
+        "ArrowRight" => move_cursor(editor, 1, 0),
+        "ArrowUp" => move_cursor(editor, 0, -1),
+        "ArrowDown" => move_cursor(editor, 0, 1),
+        " " | "Enter" if event.repeat() => {}
+        " " | "Enter" if is_drawing_line => finish(editor, Some(here)),
+        "Escape" if is_drawing_line => finish(editor, None),
+        " " => editor.change(|it| {
+            it.start = Some(here);
+            it.target = None;
+            it.error = None;
+        }),
+        "Enter" => editor.apply(&DrawingEdit::Dot(at)),
+        "Delete" | "Backspace" => editor.apply(&DrawingEdit::Delete(at)),
+        key if key.chars().count() == 1 && key.chars().all(char::is_alphanumeric) && editor.selected().is_some() => {
+            // The browser types the letter into the field, and the page's shortcuts do not see it.
+            browser::focus(NAME);
+            return event.stop_propagation();
+        }
+        _ => return,
+    }
+    event.prevent_default();
+}
+
+fn move_cursor(editor: &Editor, right: i16, down: i16) {
+    let (steps, lanes) = if editor.layout.is_vertical { (down, right) } else { (right, down) };
+    let Position { step, node } = editor.cursor();
+    let to = editor.layout.clamp(Position {
+        step: step.saturating_add_signed(steps.into()),
+        node: NodeId(node.0.saturating_add_signed(lanes)),
+    });
+    editor.change(|it| {
+        it.cursor = Some(to);
+        it.target = Some(editor.drawing.anchor(to));
+        it.has_cursor_moved = true;
+    });
+}
+
+/// Scrolls until the cursor is in view, with the labels around it.
+pub(super) fn reveal_cursor(area: &HtmlElement) {
+    const MARGIN: f64 = 56.0;
+    let Ok(Some(cursor)) = area.query_selector(".drawing-cursor") else { return };
+    let (inner, outer) = (cursor.get_bounding_client_rect(), area.get_bounding_client_rect());
+    let needed = |before: f64, after: f64| (before - MARGIN).min(0.0) + (after + MARGIN).max(0.0);
+    area.scroll_by_with_x_and_y(
+        needed(inner.left() - outer.left(), inner.right() - outer.right()),
+        needed(inner.top() - outer.top(), inner.bottom() - outer.bottom()),
+    );
+}

@@ -1,0 +1,158 @@
+//! Where lanes, steps and labels are, in pixels. Time runs to the right, or down in a narrow window.
+
+use crate::draw::geometry::{Point, point};
+use netsplit_protocols::internal::DiagramKind;
+use netsplit_scenario::internal::drawing::{MOST_STEPS, Position};
+use netsplit_sim::NodeId;
+use netsplit_study::internal::{Anchor, Drawing};
+
+/// The height of a row of numbers.
+pub(super) const ROW: f64 = 24.0;
+/// A press so near a lane is on it.
+pub(super) const LANE_REACH: f64 = 26.0;
+/// The same for an event, along its lane.
+const EVENT_REACH: f64 = 17.0;
+/// Where the lanes begin, and their names stand.
+const ORIGIN: f64 = 28.0;
+const NARROW: f64 = 600.0;
+const SCROLL_BAR: f64 = 16.0;
+/// The number of free steps after the last event, at least.
+const SPARE_STEPS: u32 = 4;
+
+#[derive(Clone, Copy)]
+pub(super) struct Layout {
+    pub is_vertical: bool,
+    /// The number of steps that are shown.
+    pub steps: u32,
+    /// The width of one number, and of an event's numbers.
+    pub cell: f64,
+    pub stamp: f64,
+    lanes: usize,
+    origin: f64,
+    step_length: f64,
+    first_lane: f64,
+    lane_gap: f64,
+    breadth: f64,
+}
+
+/// Where the labels of an event stand.
+pub(super) struct Labels {
+    /// The top left corner of its numbers.
+    pub numbers: Point,
+    pub name: Point,
+    pub effect: Point,
+}
+
+impl Layout {
+    pub fn new(drawing: &Drawing, width: f64, height: f64) -> Layout {
+        let is_vertical = width < NARROW;
+        let lanes = drawing.lanes.len();
+        let entries = drawing.initial.first().map_or(1, Vec::len);
+        let cell = if entries == 1 { 38.0 } else { 22.0 };
+        let stamp = cell * entries as f64;
+        let has_effects = drawing.notation.kind != DiagramKind::Clocks;
+        let gaps = lanes.saturating_sub(1) as f64;
+        let (length, room) = if is_vertical { (height, width) } else { (width, height) };
+        let (before, after) = if is_vertical { (36.0, stamp.max(66.0) + 20.0) } else { (84.0, 84.0) };
+        let least_gap = if is_vertical { stamp + 44.0 } else { 120.0 };
+        let lane_gap = ((room - SCROLL_BAR - before - after) / gaps.max(1.0)).min(200.0).max(least_gap).floor();
+        let step_length = match (is_vertical, has_effects) {
+            (true, false) => 52.0,
+            (true, true) => 68.0,
+            (false, false) => (stamp + 14.0).max(72.0),
+            (false, true) => (stamp + 14.0).max(96.0),
+        };
+        let origin = if is_vertical { ORIGIN } else { ORIGIN.max(stamp / 2.0 + 6.0) };
+        let fitting = ((length - SCROLL_BAR - origin) / step_length - 0.6) as u32;
+        let spare = if drawing.is_exercise { 0 } else { SPARE_STEPS };
+        let steps = fitting.max(drawing.last_step() + spare).clamp(1, MOST_STEPS);
+        let breadth = before + lane_gap * gaps + after;
+        Layout { is_vertical, steps, cell, stamp, lanes, origin, step_length, first_lane: before, lane_gap, breadth }
+    }
+
+    /// Turns (along the lanes, across them) into (x, y), and back.
+    pub fn turned(&self, along: f64, across: f64) -> Point {
+        if self.is_vertical { point(across, along) } else { point(along, across) }
+    }
+
+    /// The size of a figure with this number of steps.
+    pub fn size(&self, steps: u32) -> Point {
+        self.turned((self.origin + (f64::from(steps) + 0.6) * self.step_length).round(), self.breadth)
+    }
+
+    pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.lanes as u16).map(NodeId)
+    }
+
+    pub fn on_lane(&self, node: NodeId, step: f64) -> Point {
+        self.turned(self.origin + step * self.step_length, self.first_lane + f64::from(node.0) * self.lane_gap)
+    }
+
+    pub fn point(&self, at: Position) -> Point {
+        self.on_lane(at.node, at.step.into())
+    }
+
+    pub fn anchor_point(&self, drawing: &Drawing, anchor: Anchor) -> Point {
+        match anchor {
+            Anchor::Gap(at) if drawing.event(at).is_some() => self.on_lane(at.node, f64::from(at.step) - 0.5),
+            _ => self.point(anchor.position()),
+        }
+    }
+
+    pub fn clamp(&self, at: Position) -> Position {
+        let last = self.lanes.saturating_sub(1) as u16;
+        Position { step: at.step.clamp(1, self.steps), node: NodeId(at.node.0.min(last)) }
+    }
+
+    /// What is nearest to the pointer, and the distance to its lane.
+    pub fn nearest(&self, drawing: &Drawing, pointer: Point) -> (Anchor, f64) {
+        let Point { x: along, y: across } = self.turned(pointer.x, pointer.y);
+        let at = self.clamp(Position {
+            step: ((along - self.origin) / self.step_length).round() as u32,
+            node: NodeId(((across - self.first_lane) / self.lane_gap).round() as u16),
+        });
+        let offset = pointer.minus(self.point(at));
+        let Point { x: later, y: aside } = self.turned(offset.x, offset.y);
+        let previous = self.clamp(Position { step: at.step - 1, ..at });
+        let anchor = match drawing.event(at) {
+            None => Anchor::Gap(at),
+            Some(_) if later.abs() <= EVENT_REACH => Anchor::Event(at),
+            Some(_) if later > 0.0 => Anchor::Gap(Position { step: at.step + 1, ..at }),
+            Some(_) if drawing.event(previous).is_none() => Anchor::Gap(previous),
+            Some(_) => Anchor::Gap(at),
+        };
+        (anchor, aside.abs())
+    }
+
+    /// The labels stand on the side that the event's arrows leave free.
+    pub fn labels(&self, drawing: &Drawing, at: Position) -> Labels {
+        let dot = self.point(at);
+        let sender = drawing.arrows.iter().find(|arrow| arrow.to == at).map(|arrow| arrow.from.node);
+        let receiver = drawing.arrows.iter().find(|arrow| arrow.from == at).map(|arrow| arrow.to.node);
+        if self.is_vertical {
+            let side = match (sender, receiver) {
+                (Some(_), None) => 1.0,
+                (None, Some(_)) => -1.0,
+                _ => 0.0,
+            };
+            let numbers = dot.plus(point(14.0, side * 12.0 - ROW / 2.0));
+            let effect = numbers.plus(point(0.0, if side < 0.0 { -9.0 } else { ROW + 9.0 }));
+            return Labels { numbers, name: dot.plus(point(-12.0, side * 12.0)), effect };
+        }
+        let side = if sender.or(receiver).is_some_and(|other| other < at.node) { 1.0 } else { -1.0 };
+        let has_effect = drawing.event(at).is_some_and(|event| event.effect.is_some());
+        Labels {
+            numbers: dot.plus(point(-self.stamp / 2.0, side * 28.0 - ROW / 2.0)),
+            effect: dot.plus(point(0.0, side * 51.0)),
+            name: dot.plus(point(0.0, side * if has_effect { 70.0 } else { 54.0 })),
+        }
+    }
+
+    /// The event whose numbers are under the pointer.
+    pub fn label_at(&self, drawing: &Drawing, pointer: Point) -> Option<Position> {
+        drawing.events.iter().filter(|event| !event.numbers.is_empty()).map(|event| event.at).find(|at| {
+            let offset = pointer.minus(self.labels(drawing, *at).numbers);
+            (0.0..self.stamp).contains(&offset.x) && (0.0..ROW).contains(&offset.y)
+        })
+    }
+}

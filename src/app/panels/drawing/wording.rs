@@ -1,0 +1,107 @@
+//! The drawing in words: instructions, labels, and what screen readers say.
+
+use super::Editor;
+use netsplit_protocols::internal::DiagramKind;
+use netsplit_scenario::internal::drawing::Position;
+use netsplit_sim::card::{Item, text};
+use netsplit_study::internal::{Drawing, DrawnCut, DrawnEvent, EventEffect};
+use netsplit_text::{Bilingual, Localise, Words, told, words};
+use yew::prelude::*;
+
+pub(super) const DIAGRAM: Words = words("Your diagram", "你的时空图");
+pub(super) const MARKER: Words = words("marker", "标记");
+pub(super) const KEYS: Words = words(
+    "Arrow keys move. Enter adds an event. Space begins and ends a drag. Delete removes an event, and typing names it.",
+    "方向键移动。Enter 添加事件。空格键开始和结束拖动。Delete 删除事件，直接输入可为它命名。",
+);
+
+pub(super) fn instruction(editor: &Editor) -> Bilingual {
+    let interaction = editor.interaction.borrow();
+    match editor.drawing.notation.kind {
+        _ if interaction.takes_two_clicks && interaction.start.is_some() => told!("Click where it ends.", "点击终点。"),
+        _ if interaction.takes_two_clicks => {
+            told!("Click where the arrow begins, or an event to move.", "点击箭头的起点，或要移动的事件。")
+        }
+        DiagramKind::Clocks => told!(
+            "Click a line for an event. Drag from line to line for a message.",
+            "点击一条线添加事件。从一条线拖到另一条线发送消息。"
+        ),
+        DiagramKind::Broadcasts => told!(
+            "Click a line to broadcast. Drag an arrow's end to make it arrive later.",
+            "点击一条线发出广播。拖动箭头的终点，让它晚些到达。"
+        ),
+        DiagramKind::Snapshots => told!(
+            "Drag from line to line to send money. Click a line to start a snapshot.",
+            "从一条线拖到另一条线来转账。点击一条线发起快照。"
+        ),
+    }
+}
+
+pub(super) fn effect(effect: &EventEffect) -> Bilingual {
+    match effect {
+        EventEffect::Delivers(posts) => {
+            let posts = text(posts, &[]);
+            told!([posts], "delivers {posts}", "交付 {posts}")
+        }
+        EventEffect::HoldsBack => told!("holds back", "扣留"),
+        EventEffect::Records => told!("recorded", "已记录"),
+    }
+}
+
+pub(super) fn numbers(numbers: &[u64]) -> String {
+    numbers.iter().map(u64::to_string).collect::<Vec<_>>().join(" ")
+}
+
+pub(super) fn sum(drawing: &Drawing, cut: &DrawnCut) -> Bilingual {
+    text(&[Item::Group(cut.summary.iter().flat_map(Item::parts).cloned().collect())], &drawing.lanes)
+}
+
+fn position(drawing: &Drawing, at: Position) -> Bilingual {
+    told!("{}, step {}", "{} 第 {} 步", drawing.lanes[at.node.index()], at.step)
+}
+
+/// An event without its numbers.
+pub(super) fn event(drawing: &Drawing, event: &DrawnEvent) -> Bilingual {
+    let arrival = drawing.arrows.iter().find(|arrow| arrow.to == event.at);
+    let arrow = arrival.or_else(|| drawing.arrows.iter().find(|arrow| arrow.from == event.at));
+    let what = match arrow {
+        None => drawing.notation.dot.word.localise(),
+        Some(arrow) => {
+            let message = match &arrow.value {
+                Some(value) => told!("{}", "{}", value.text),
+                None if arrow.is_marker => told!("a marker", "标记"),
+                None => told!("a message", "消息"),
+            };
+            let from = position(drawing, arrow.from);
+            match arrival {
+                Some(_) => told!([message, from], "receives {message} from {from}", "收到来自 {from}的 {message}"),
+                None => told!([message], "sends {message}", "发送 {message}"),
+            }
+        }
+    };
+    let name = if event.name.is_empty() { String::new() } else { format!(" ({})", event.name) };
+    let at = position(drawing, event.at);
+    told!([at, what], "{at}{name}: {what}", "{at}{name}：{what}")
+}
+
+/// What is at the cursor, and all events as a list. In an exercise the fields' labels say it.
+pub(super) fn for_screen_readers(editor: &Editor) -> Html {
+    let Editor { drawing, language, .. } = editor;
+    if drawing.is_exercise {
+        return Html::default();
+    }
+    let in_full = |it: &DrawnEvent| {
+        let effect = it.effect.as_ref().map(|it| language.pick(effect(it))).unwrap_or_default();
+        format!("{}. {} {effect}", language.pick(event(drawing, it)), numbers(&it.numbers))
+    };
+    let at = editor.cursor();
+    let here = drawing.event(at).map_or_else(|| language.pick(position(drawing, at)), in_full);
+    html! {
+        <div class="hidden">
+            <p aria-live="polite">{ here }</p>
+            <ul aria-label={language.of(DIAGRAM)} data-picture-text="">
+                { for drawing.events.iter().map(|it| html! { <li>{ in_full(it) }</li> }) }
+            </ul>
+        </div>
+    }
+}
