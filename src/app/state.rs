@@ -271,7 +271,7 @@ impl State {
     }
     /// Whether the person decides who drives the run. In a lesson, its author does.
     pub fn can_switch_by_hand(&self) -> bool {
-        self.lesson.is_none() && self.lab.capabilities().can_play_by_hand && !self.is_drawing()
+        self.lesson.is_none() && self.lab.capabilities().can_play_by_hand
     }
     /// Whether the figure has an inbox for each node.
     pub fn has_inboxes(&self) -> bool {

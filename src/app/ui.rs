@@ -298,7 +298,8 @@ impl Ui {
         self.welcome = true;
         self.show_figure_only();
     }
-    fn show_figure_only(&mut self) {
+    /// Folds all panels.
+    pub fn show_figure_only(&mut self) {
         (self.left_open, self.right_pinned, self.measures_open, self.small_fills) = (false, false, false, false);
         (self.middle, self.small) = (Middle::Cluster, Small::SpaceTime);
     }

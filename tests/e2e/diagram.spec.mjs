@@ -235,5 +235,5 @@ test("a receive is told with its maximum, and the keyboard compares two events",
 
 test("a lesson on clocks compares the latest events of the two nodes that it marks", async () => {
   const { page } = await open("#lesson/who-knew-what/5");
-  await becomes(() => page.locator("[data-clocks]").textContent(), "A [2, 0, 0], B [2, 2, 0]: A happened before B");
+  await becomes(() => page.locator("[data-clocks]").textContent(), "A [1, 0, 0], B [1, 1, 0]: A happened before B");
 });

@@ -147,6 +147,7 @@ fn random_strokes_leave_a_right_run_in_which_every_message_is_drawn() {
     };
     for protocol in PROTOCOLS {
         let mut scenario = edit(&sandbox(protocol), &Change::Add { part: 0, beside: None }).unwrap().scenario;
+        let mut most_events = 0;
         for _ in 0..80 {
             let [from, to] = [(); 2].map(|()| at(1 + below(3) as u16, 1 + below(8)));
             let edits = [Dot(from), arrow(from, to), drag(from, to), Delete(from), Name(from, "e\"".into())];
@@ -156,10 +157,11 @@ fn random_strokes_leave_a_right_run_in_which_every_message_is_drawn() {
             assert!(session.violations().is_empty(), "{}", file::print(&scenario));
             assert_eq!(drawing.arrows.len(), session.trace().sent() as usize);
             assert!(drawing.arrows.iter().all(|arrow| arrow.from.step < arrow.to.step));
+            most_events = most_events.max(drawing.events.len());
             assert!(placed.is_none_or(|at| drawing.event(at).is_some()));
             assert_eq!(drawing.completed().as_ref(), Ok(&scenario));
         }
-        assert!(scenario.timeline.len() > 10);
+        assert!(most_events > 10, "{protocol}");
         let exercise = draw(&scenario, &[Exercise(true)]);
         assert_eq!(played(&exercise).hash(), played(&scenario).hash());
         assert_eq!(file::parse(&file::print(&exercise)), Ok(exercise));
@@ -181,6 +183,6 @@ fn textbook_counting_is_not_blamed_for_a_crash_and_still_shows_every_bug() {
             assert!(!session.violations().is_empty(), "{}", bug.name);
         }
         let error = file::open(&head.replace("true", "3")).err().unwrap().to_string();
-        assert!(error.contains("textbook"), "{error}");
+        assert!(error.starts_with("line 3") && error.contains("boolean"), "{error}");
     }
 }

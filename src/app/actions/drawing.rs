@@ -3,6 +3,7 @@
 use super::edit;
 use crate::app::handle::App;
 use crate::app::lab::Lab;
+use crate::app::ui::Ui;
 use netsplit_scenario::Refusal;
 use netsplit_scenario::internal::drawing::Position;
 use netsplit_study::internal::{Drawing, DrawingEdit, DrawingError};
@@ -11,6 +12,10 @@ use netsplit_study::internal::{Drawing, DrawingEdit, DrawingError};
 pub(crate) fn apply(app: &App, stroke: &DrawingEdit) -> Result<Option<Position>, DrawingError> {
     let Some(drawing) = Drawing::of(app.state().lab.session().scenario()) else { return Ok(None) };
     let (scenario, placed) = drawing.edited(stroke)?;
+    if *stroke == DrawingEdit::Exercise(true) {
+        // The link says which panels are open, and the inspector has the answers.
+        app.change_ui(Ui::show_figure_only);
+    }
     if scenario != *app.state().lab.session().scenario() {
         edit::begin_anew(app, Lab::start(scenario).map_err(Refusal::from)?, false, None);
     }

@@ -9,10 +9,9 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 
 /// A file has no style sheet, so these become attributes.
-const SHAPE_STYLES: [&str; 6] =
-    ["fill", "fill-opacity", "stroke", "stroke-opacity", "stroke-width", "stroke-dasharray"];
+const SHAPE_STYLES: &[&str] = &["fill", "fill-opacity", "stroke", "stroke-opacity", "stroke-width", "stroke-dasharray"];
 /// Without the halo, which some programs for slides would paint over the letters.
-const TEXT_STYLES: [&str; 6] = ["fill", "font-family", "font-size", "font-style", "font-weight", "text-anchor"];
+const TEXT_STYLES: &[&str] = &["fill", "font-size", "font-style", "font-weight", "text-anchor"];
 /// The longer side of the picture, in pixels. A PNG file has twice as many.
 const SIDE: f64 = 1920.0;
 const MARGIN: f64 = 24.0;
@@ -46,10 +45,11 @@ fn svg() -> Option<String> {
     let figure = with_styles(&shown)?.inner_html().replace("&nbsp;", "&#160;");
     let (left, middle) = ((width - figure_width) / 2.0, width / 2.0);
     Some(format!(
-        r#"<svg xmlns="http://www.w3.org/2000/svg" width="{outer_width}" height="{outer_height}" viewBox="0 0 {width} {height}">
+        r#"<svg xmlns="http://www.w3.org/2000/svg" width="{outer_width}" height="{outer_height}"
+ font-family="Arial, sans-serif" viewBox="0 0 {width} {height}">
 <rect width="{width}" height="{height}" fill="{background}"/>
 <svg x="{left}" y="{MARGIN}" width="{figure_width}" height="{figure_height}">{figure}</svg>
-<text x="{middle}" y="{baseline}" fill="{ink}" font-family="sans-serif" font-size="15" text-anchor="middle">{caption}</text>
+<text x="{middle}" y="{baseline}" fill="{ink}" font-size="15" text-anchor="middle">{caption}</text>
 </svg>
 "#
     ))

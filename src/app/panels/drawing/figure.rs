@@ -123,14 +123,16 @@ fn payload(editor: &Editor, message: &DrawnArrow, is_in_transit: bool) -> Html {
     let lanes = f64::from(message.from.node.0.abs_diff(message.to.node.0).max(1));
     let share = (lanes - if message.is_marker { 0.62 } else { 0.42 }) / lanes;
     let at = from.plus(layout.point(message.to).minus(from).times(share));
-    let Some(value) = &message.value else {
-        return html! { if message.is_marker { { label("drawn-marker-name", at, language.of(wording::MARKER)) } } };
+    let text = match &message.value {
+        Some(value) if is_in_transit => language.pick(told!("{} in transit", "{} 在途", value.text)),
+        Some(value) => value.text.clone(),
+        None if message.is_marker => language.of(wording::MARKER).to_owned(),
+        None => return Html::default(),
     };
-    let text = &value.text;
-    let text = if is_in_transit { language.pick(told!("{text} in transit", "{text} 在途")) } else { text.clone() };
-    let size = point(Font::Small.width(&text) * 1.2 + 12.0, 20.0);
+    let size = point(Font::Small.width(&text) * 1.2 + 8.0, 20.0);
     html! {
-        <g class="drawn-changed" data-tone={tone(value).to_string()}>
+        <g class={if message.is_marker { "drawn-marker-name" } else { "drawn-changed" }}
+            data-tone={message.value.as_ref().map(|value| tone(value).to_string())}>
             { rectangle("drawn-cell", at.minus(size.times(0.5)), size) }{ label("drawn-value", at, &text) }
         </g>
     }

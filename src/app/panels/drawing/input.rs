@@ -2,13 +2,16 @@
 
 use super::figure::{arrow, circle, rectangle};
 use super::layout::LANE_REACH;
-use super::{AREA, Editor, NAME};
+use super::{AREA, Editor, Interaction, NAME};
 use crate::app::browser;
 use crate::draw::geometry::{Point, point};
 use netsplit_scenario::internal::drawing::Position;
 use netsplit_sim::NodeId;
 use netsplit_study::internal::{Anchor, DrawingEdit};
+use std::cell::RefCell;
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
@@ -45,6 +48,31 @@ pub(super) fn overlay(editor: &Editor) -> Html {
             </g>
         </g>
     }
+}
+
+/// A finger draws on a lane, and scrolls between the lanes. Browsers ignore `touch-action` inside an SVG, and Yew's listeners for
+/// touches are passive. Returns the reference for the panel's element.
+#[hook]
+pub(super) fn use_touch_drawing(interaction: Rc<RefCell<Interaction>>) -> NodeRef {
+    let panel = use_node_ref();
+    use_effect_with(panel.clone(), move |panel| {
+        let moved = Closure::<dyn Fn(Event)>::new(move |event: Event| {
+            let interaction = interaction.borrow();
+            if interaction.start.is_some() && !interaction.takes_two_clicks && event.cancelable() {
+                event.prevent_default();
+            }
+        });
+        let panel = panel.get();
+        if let Some(panel) = &panel {
+            let _ = panel.add_event_listener_with_callback("touchmove", moved.as_ref().unchecked_ref());
+        }
+        move || {
+            if let Some(panel) = panel {
+                let _ = panel.remove_event_listener_with_callback("touchmove", moved.as_ref().unchecked_ref());
+            }
+        }
+    });
+    panel
 }
 
 /// The pointer's place in the figure, if it is in it.

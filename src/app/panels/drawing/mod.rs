@@ -100,6 +100,7 @@ impl Editor {
 pub(super) fn DrawingPanel() -> Html {
     let app = use_app();
     let interaction = use_mut_ref(Interaction::default);
+    let panel = input::use_touch_drawing(interaction.clone());
     let render = use_force_update();
     let scenario = app.state().lab.session().scenario().clone();
     let drawing = use_memo(scenario, |scenario| {
@@ -124,7 +125,7 @@ pub(super) fn DrawingPanel() -> Html {
     let layout = Layout::new(&drawing, size.0.into(), size.1.into());
     let editor = Editor { language: app.language(), app, drawing, layout, interaction, render };
     html! {
-        <div class="drawing" data-exercise={editor.drawing.is_exercise.then_some("")}>
+        <div class="drawing" ref={panel} data-exercise={editor.drawing.is_exercise.then_some("")}>
             { headline(&editor) }
             { area(&editor) }
             { summary(&editor) }

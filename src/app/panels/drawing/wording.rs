@@ -53,7 +53,11 @@ pub(super) fn numbers(numbers: &[u64]) -> String {
 }
 
 pub(super) fn sum(drawing: &Drawing, cut: &DrawnCut) -> Bilingual {
-    text(&[Item::Group(cut.summary.iter().flat_map(Item::parts).cloned().collect())], &drawing.lanes)
+    let plain = |item: &Item| match item {
+        Item::Yes(verdict) | Item::No(verdict) => Item::note(told!([verdict], "({verdict})", "（{verdict}）")),
+        _ => item.clone(),
+    };
+    text(&[Item::Group(cut.summary.iter().flat_map(Item::parts).map(plain).collect())], &drawing.lanes)
 }
 
 fn position(drawing: &Drawing, at: Position) -> Bilingual {

@@ -110,11 +110,14 @@ impl Painter<'_> {
         marks::lost(self.surface, self.palette, lost.map(|flight| flight.to), if headed { 3.5 } else { 2.0 });
     }
 
+    /// In a textbook starting is no event, so a lane begins with its numbers alone.
+    pub(super) fn is_counted(&self, dot: &Dot) -> bool {
+        let is_start = self.field.trace.event(dot.id).is_some_and(|row| row.what == What::Boot);
+        !(is_start && is_textbook(self.glance.session.scenario()))
+    }
+
     pub(super) fn dots(&self) {
-        // In a textbook starting is no event, so a lane begins with its numbers alone.
-        let hides_starts = is_textbook(self.glance.session.scenario());
-        let is_start = |dot: &Dot| self.field.trace.event(dot.id).is_some_and(|row| row.what == What::Boot);
-        let dots: Vec<&Dot> = self.view.rows.dots.iter().filter(|dot| !(hides_starts && is_start(dot))).collect();
+        let dots: Vec<&Dot> = self.view.rows.dots.iter().filter(|dot| self.is_counted(dot)).collect();
         let size = self.dot_size();
         let ink = if self.is_figure() { &self.palette.text } else { &self.palette.plain };
         // In the large diagram, a request has a bar to tell it from other events.

@@ -107,7 +107,7 @@ impl Painter<'_> {
     pub(super) fn ring_latest(&self) {
         let x = self.field.scale.x(self.view.cursor);
         let latest = self.view.rows.dots.iter().rfind(|dot| dot.id.0 < self.view.done && dot.at.x == x);
-        if let Some(dot) = latest.filter(|_| self.fades_future()) {
+        if let Some(dot) = latest.filter(|dot| self.fades_future() && self.is_counted(dot)) {
             self.surface.disc(dot.at.x, dot.at.y, self.dot_size() + 3.25);
             self.surface.stroke(&self.palette.text, 1.25);
         }

@@ -71,8 +71,8 @@ pub const ABOUT: About = About {
     page: "",
     scenarios: &[
         scenario!("overview"),
-        scenario!("intro"),
         scenario!("calm"),
+        scenario!("intro"),
         scenario!("answer-overtakes"),
         scenario!("no-order-needed"),
         scenario!("cut-off"),

@@ -97,8 +97,8 @@ pub const ABOUT: About = About {
     page: "",
     scenarios: &[
         scenario!("overview"),
-        scenario!("intro"),
         scenario!("calm"),
+        scenario!("intro"),
         scenario!("on-its-way"),
         scenario!("several-at-once"),
         scenario!("never-was"),

@@ -89,8 +89,8 @@ pub const ABOUT: About = About {
     page: "",
     scenarios: &[
         scenario!("overview"),
-        scenario!("intro"),
         scenario!("calm"),
+        scenario!("intro"),
         scenario!("figure-1"),
         scenario!("total-order"),
         scenario!("one-silent"),

@@ -77,8 +77,8 @@ pub const ABOUT: About = About {
     page: "",
     scenarios: &[
         scenario!("overview"),
-        scenario!("intro"),
         scenario!("calm"),
+        scenario!("intro"),
         scenario!("concurrent"),
         scenario!("hearsay"),
         scenario!("lost-and-late"),
