@@ -148,8 +148,9 @@ fn random_strokes_leave_a_right_run_in_which_every_message_is_drawn() {
     for protocol in PROTOCOLS {
         let mut scenario = edit(&sandbox(protocol), &Change::Add { part: 0, beside: None }).unwrap().scenario;
         let mut most_events = 0;
-        for _ in 0..80 {
+        for _ in 0..120 {
             let [from, to] = [(); 2].map(|()| at(1 + below(3) as u16, 1 + below(8)));
+            let to = Position { step: from.step + to.step - 1, ..to };
             let edits = [Dot(from), arrow(from, to), drag(from, to), Delete(from), Name(from, "e\"".into())];
             let Ok((next, placed)) = read(&scenario).edited(&edits[below(5) as usize]) else { continue };
             scenario = next;

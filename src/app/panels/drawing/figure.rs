@@ -123,10 +123,12 @@ fn payload(editor: &Editor, message: &DrawnArrow, is_in_transit: bool) -> Html {
     let lanes = f64::from(message.from.node.0.abs_diff(message.to.node.0).max(1));
     let share = (lanes - if message.is_marker { 0.62 } else { 0.42 }) / lanes;
     let at = from.plus(layout.point(message.to).minus(from).times(share));
+    // One name explains all dashed arrows.
+    let first_marker = editor.drawing.arrows.iter().find(|it| it.is_marker).map(|it| it.to);
     let text = match &message.value {
         Some(value) if is_in_transit => language.pick(told!("{} in transit", "{} 在途", value.text)),
         Some(value) => value.text.clone(),
-        None if message.is_marker => language.of(wording::MARKER).to_owned(),
+        None if first_marker == Some(message.to) => language.of(wording::MARKER).to_owned(),
         None => return Html::default(),
     };
     let size = point(Font::Small.width(&text) * 1.2 + 8.0, 20.0);

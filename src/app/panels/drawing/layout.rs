@@ -1,6 +1,8 @@
 //! Where lanes, steps and labels are, in pixels. Time runs to the right, or down in a narrow window.
 
+use crate::app::browser;
 use crate::draw::geometry::{Point, point};
+use crate::draw::metrics::Font;
 use netsplit_protocols::internal::DiagramKind;
 use netsplit_scenario::internal::drawing::{MOST_STEPS, Position};
 use netsplit_sim::NodeId;
@@ -45,7 +47,8 @@ pub(super) struct Labels {
 
 impl Layout {
     pub fn new(drawing: &Drawing, width: f64, height: f64) -> Layout {
-        let is_vertical = width < NARROW;
+        // The window decides, so that a panel which opens does not turn the figure.
+        let is_vertical = browser::width() < NARROW;
         let lanes = drawing.lanes.len();
         let entries = drawing.initial.first().map_or(1, Vec::len);
         let cell = if entries == 1 { 38.0 } else { 22.0 };
@@ -53,8 +56,9 @@ impl Layout {
         let has_effects = drawing.notation.kind != DiagramKind::Clocks;
         let gaps = lanes.saturating_sub(1) as f64;
         let (length, room) = if is_vertical { (height, width) } else { (width, height) };
-        let (before, after) = if is_vertical { (36.0, stamp.max(66.0) + 20.0) } else { (84.0, 84.0) };
-        let least_gap = if is_vertical { stamp + 44.0 } else { 120.0 };
+        let name = drawing.events.iter().map(|event| Font::Small.width(&event.name) * 1.3).fold(22.0, f64::max).ceil();
+        let (before, after) = if is_vertical { (name + 14.0, stamp.max(66.0) + 20.0) } else { (84.0, 84.0) };
+        let least_gap = if is_vertical { stamp + name + 22.0 } else { 120.0 };
         let lane_gap = ((room - SCROLL_BAR - before - after) / gaps.max(1.0)).min(200.0).max(least_gap).floor();
         let step_length = match (is_vertical, has_effects) {
             (true, false) => 52.0,
