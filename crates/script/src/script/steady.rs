@@ -41,5 +41,5 @@ fn works(world: &World<Script>) -> bool {
     let is_sound = |node| {
         world.condition(node) != Condition::Paused && world.clock(node).drift() == 0 && world.disk(node).0 <= SLOW_WRITE
     };
-    !is_cut && !is_lossy && world.ids().all(is_sound)
+    !world.is_by_hand() && !is_cut && !is_lossy && world.ids().all(is_sound)
 }

@@ -6,8 +6,8 @@ use netsplit_common::shared::calm::Calm;
 use netsplit_common::shared::commit::{Decision, Decisions};
 use netsplit_sim::digest::StateHasher;
 use netsplit_sim::ordered::Map;
-use netsplit_sim::trace::What;
-use netsplit_sim::{Evidence, Monitor, NodeId, Process, Reported, Scene, Time, Violation, told};
+use netsplit_sim::trace::{Fate, What};
+use netsplit_sim::{Condition, Evidence, Monitor, NodeId, Process, Protocol, Reported, Scene, Time, Violation, told};
 
 /// What has been seen so far.
 #[derive(Clone, Default)]
@@ -19,6 +19,8 @@ pub struct Invariants {
     calm: Calm,
     /// When the last of them did.
     crash: Time,
+    /// The latest timeout that came while something else was still to happen.
+    false_timeout: Option<Time>,
     reported: Reported,
 }
 
@@ -32,6 +34,9 @@ impl Monitor<ThreePhaseCommit> for Invariants {
         {
             self.crash = row.at;
         }
+        if is_false_timeout(scene) {
+            self.false_timeout = Some(scene.world.now());
+        }
         let decided = scene.node.map_or(Ok(()), |node| self.look(scene, node, settings));
         let verdict = decided.and(self.non_blocking(scene, settings));
         self.reported.first_new([verdict])
@@ -39,6 +44,26 @@ impl Monitor<ThreePhaseCommit> for Invariants {
     fn hash_memory(&self, hasher: &mut StateHasher) {
         self.decisions.hash_memory(hasher);
     }
+}
+
+/// Whether the event is a timeout that does not wait for a message, a write, a paused node or an overdue timer of another kind.
+fn is_false_timeout(scene: &Scene<ThreePhaseCommit>) -> bool {
+    let Scene { world, trace, event, .. } = *scene;
+    let Some(What::Timer(name)) = trace.event(event).map(|row| row.what) else { return false };
+    if name == "next" {
+        return false;
+    }
+    let is_behind = |node| {
+        world.condition(node) == Condition::Paused
+            || world.unsynced(node) > 0 && scene.node != Some(node)
+            || world
+                .timers(node)
+                .any(|(timer, _, due)| due < world.now() && ThreePhaseCommit::timer_name(timer) != name)
+    };
+    // Participants notice a crash at about the same time, and need not have heard that from each other.
+    let is_alike = |cause| trace.event(cause).is_some_and(|row| row.what == What::Timer(name));
+    let mut earlier = world.in_flight().filter(|(due, mail)| *due < world.now() || !is_alike(mail.cause));
+    earlier.any(|(_, mail)| world.condition(mail.name.to) != Condition::Down) || world.ids().any(is_behind)
 }
 
 impl Invariants {
@@ -80,7 +105,7 @@ impl Invariants {
             let decision = Decision { node, txn, outcome, event: scene.event };
             verdict = verdict.and(self.decisions.decided(scene, decision, &settings.participants));
             let agreed = self.decisions.agreed(decision);
-            if agreed.is_err() && self.kept_its_word(scene, txn, settings) {
+            if agreed.is_err() && (self.kept_its_word(scene, txn, settings) || self.is_fair_by_hand(scene, txn)) {
                 verdict = verdict.and(agreed);
             }
         }
@@ -91,6 +116,17 @@ impl Invariants {
     fn kept_its_word(&self, scene: &Scene<ThreePhaseCommit>, txn: Txn, settings: &Settings) -> bool {
         let began = self.began.get(&txn);
         began.is_some_and(|began| self.calm.holds(scene, scene.world.now().since(*began), settings.bound()))
+    }
+
+    /// The same premise for a run by hand, in which durations mean nothing: since the transaction began, no message was lost, and
+    /// every timeout meant a crash.
+    fn is_fair_by_hand(&self, scene: &Scene<ThreePhaseCommit>, txn: Txn) -> bool {
+        let Some(began) = self.began.get(&txn).copied() else { return false };
+        let sent = scene.trace.messages_in(0..scene.trace.sent_before(scene.event.0)).rev();
+        let mut since = sent.take_while(|(_, mail)| mail.sent >= began);
+        scene.world.is_by_hand()
+            && self.false_timeout.is_none_or(|at| at < began)
+            && !since.any(|(_, mail)| mail.fate == Fate::Lost && mail.ends <= scene.world.now())
     }
 
     /// Whoever was up all the time is not in doubt for long, whoever else is down. All are looked at, since nothing happens

@@ -37,10 +37,15 @@ struct Watch {
     /// ...and after this, too late.
     latest: Time,
     suspected: bool,
+    /// Whether a timer of the node was made to expire since then.
+    is_hurried: bool,
 }
 
 impl Monitor<FailureDetection> for Invariants {
     fn after(&mut self, scene: &Scene<FailureDetection>) -> Result<(), Violation> {
+        if scene.trace.switch_at(scene.event) == Some(false) {
+            self.extend_deadlines(scene.world);
+        }
         let Some(node) = scene.node else { return Ok(()) };
         let (Some(view), Some(row)) = (scene.world.view(node), scene.trace.event(scene.event)) else {
             self.watches.remove(&node);
@@ -61,6 +66,16 @@ impl Invariants {
     /// How long it took until everybody who is up suspected the one who crashed, the last time.
     pub(super) fn detection(&self) -> Span {
         self.detection
+    }
+
+    /// After playing by hand, the timers that are overdue start again.
+    fn extend_deadlines(&mut self, world: &World<FailureDetection>) {
+        for node in world.ids() {
+            let last = world.timers(node).map(|(.., due)| due).fold(world.now(), Time::max);
+            for (_, watch) in self.watches.get_mut(&node).into_iter().flatten() {
+                watch.latest = watch.latest.max(last);
+            }
+        }
     }
 
     fn detect(&mut self, world: &World<FailureDetection>) {
@@ -105,8 +120,12 @@ impl Invariants {
                 if watch.suspected && trusted { Err(revived(scene, node, from, mail.cause)) } else { Ok(()) }
             }
             What::Timer(_) => {
-                let by_hand = ghost::fired_by_hand(scene);
-                watches.iter().try_for_each(|(peer, watch)| watch.in_time(scene, node, *peer, view, by_hand))
+                let is_fired = ghost::fired_by_hand(scene);
+                // By hand, a timer that was made due can still wait for any time.
+                let may_wait = scene.trace.switches().first().is_some_and(|(first, _)| *first < scene.event);
+                watches.iter().try_for_each(|(peer, watch)| {
+                    watch.in_time(scene, node, *peer, view, is_fired || may_wait && watch.is_hurried)
+                })
             }
             What::Durable => {
                 watches.values_mut().for_each(|watch| watch.rearm(scene.world, node, view));
@@ -115,6 +134,10 @@ impl Invariants {
             What::Fault(_) if fault == Some("resume") => {
                 let now = scene.world.now();
                 watches.values_mut().for_each(|watch| watch.latest = watch.latest.max(now));
+                Ok(())
+            }
+            What::Fault(_) if fault == Some("fire") => {
+                watches.values_mut().for_each(|watch| watch.is_hurried = true);
                 Ok(())
             }
             What::Boot | What::Fault(_) => Ok(()),
@@ -127,7 +150,8 @@ fn begin(scene: &Scene<FailureDetection>, node: NodeId, view: &FailureDetector) 
     let Scene { world, event, .. } = *scene;
     let arrivals = Arrivals::since(world.clock(node).read(world.now()));
     let due = world.now() + patience(world, node, &arrivals, view);
-    let watch = Watch { arrivals, newest: None, since: event, earliest: due, latest: due, suspected: false };
+    let watch =
+        Watch { arrivals, newest: None, since: event, earliest: due, latest: due, suspected: false, is_hurried: false };
     world.neighbours(node).iter().map(|peer| (*peer, watch.clone())).collect()
 }
 
@@ -140,6 +164,7 @@ impl Watch {
     fn hear(&mut self, scene: &Scene<FailureDetection>, node: NodeId, view: &FailureDetector, same_life: bool) {
         let Scene { world, event, .. } = *scene;
         self.since = event;
+        self.is_hurried = false;
         let clock = world.clock(node).read(world.now());
         self.arrivals.heard(clock, same_life, &view.settings().config);
         let due = world.now() + patience(world, node, &self.arrivals, view);
@@ -158,17 +183,17 @@ impl Watch {
         node: NodeId,
         peer: NodeId,
         view: &FailureDetector,
-        by_hand: bool,
+        is_fired: bool,
     ) -> Result<(), Violation> {
         let Scene { world, event, .. } = *scene;
         let now = world.now();
         let suspected = view.peers().get(&peer).is_some_and(|peer| peer.suspected);
-        if suspected && !self.suspected && now < self.earliest && !by_hand {
+        if suspected && !self.suspected && now < self.earliest && !is_fired {
             let text =
                 told!("suspects n{}, which was not silent for long enough", "怀疑 n{}，而它沉默得还不够久", peer.0 + 1);
             return Err(self.violation("accuracy", node, peer, event, text));
         }
-        if !suspected && now > self.latest + slack(world) && world.unsynced(node) == 0 {
+        if !suspected && now > self.latest + slack(world) && world.unsynced(node) == 0 && !world.is_by_hand() {
             let text =
                 told!("has trusted n{} for {} too long", "对 n{} 多信任了 {}", peer.0 + 1, now.since(self.latest));
             return Err(self.violation("completeness", node, peer, event, text));
