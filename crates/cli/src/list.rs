@@ -4,7 +4,7 @@ use crate::input::{InputError, labs};
 use crate::{CommandError, ExitStatus};
 use netsplit_explore::grade::Exercise;
 use netsplit_protocols::About;
-use netsplit_scenario::internal::lab;
+use netsplit_scenario::internal::{lab, sandbox_name};
 use netsplit_scenario::{catalogue, gallery};
 use netsplit_study::lesson;
 use netsplit_text::words::{nearest, quoted};
@@ -93,7 +93,8 @@ fn scenarios(about: &About) -> Vec<(String, String)> {
 
 fn as_text(about: &About, out: &mut impl Write) -> Result<(), CommandError> {
     writeln!(out, "{}: {}", about.name, about.summary.en)?;
-    let scenarios = scenarios(about);
+    let mut scenarios = scenarios(about);
+    scenarios.push((sandbox_name(about.name), "Nothing is planned: play it yourself with `netsplit open`".to_owned()));
     let scenarios = scenarios.iter().map(|(name, title)| (name.as_str(), title.clone())).collect();
     let invariants = about.invariants.iter().map(|known| (known.name, known.statement.en.to_owned())).collect();
     let bug = |bug: &netsplit_protocols::Bug| (bug.name, format!("{} Breaks {}.", bug.what.en, bug.breaks));
@@ -146,6 +147,7 @@ fn as_json(about: &About) -> Value {
         "summary": about.summary.en,
         "source": about.source,
         "scenarios": scenarios(about).into_iter().map(scenario).collect::<Vec<_>>(),
+        "sandbox": sandbox_name(about.name),
         "invariants": invariants.map(invariant).collect::<Vec<_>>(),
         "bugs": about.bugs.iter().map(bug).collect::<Vec<_>>(),
         "parts": about.parts.iter().map(part).collect::<Vec<_>>(),

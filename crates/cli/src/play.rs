@@ -8,7 +8,7 @@ use netsplit_scenario::internal::NO_MISTAKES;
 use netsplit_scenario::{Cursor, Link, Progress, Session, View, file, link as codec, script};
 use netsplit_sim::{EventId, Time};
 use netsplit_study::flaws::{Flaw, flaws, unfinished};
-use netsplit_study::internal::Conclusion;
+use netsplit_study::internal::{Conclusion, is_taken_over};
 use netsplit_study::performance::ledger::Ledger;
 use netsplit_study::performance::{Performance, measure_by, report};
 use netsplit_study::transcript::{self, Summary, Violated};
@@ -108,10 +108,11 @@ fn measures(
     }
 }
 
-/// A link is played to its cursor at least.
+/// A link is played to its cursor at least. A run that a person has taken over has no end before the last move.
 pub fn end(input: &Input) -> Time {
     let played = input.claim.map_or(Time::ZERO, |(cursor, _)| cursor.time);
-    input.scenario.until.max(played)
+    let moves = if is_taken_over(&input.scenario, &input.interventions) { &input.interventions[..] } else { &[] };
+    moves.iter().map(|deed| deed.when.at).fold(input.scenario.until.max(played), Time::max)
 }
 
 /// Whether the run is the one that the link was made of; says so on standard error.

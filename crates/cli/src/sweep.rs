@@ -11,6 +11,7 @@ use netsplit_scenario::check::check;
 use netsplit_scenario::link::{Link, decode, encode};
 use netsplit_scenario::tolerance::Tolerance;
 use netsplit_study::flaws::Flaw;
+use netsplit_study::internal::is_taken_over;
 use netsplit_study::internal::{NetworkExcess, shrinking_gave_up};
 use netsplit_study::sweep::{self, Failure, Report, Sweep, Tried};
 use netsplit_text::{Localise, line};
@@ -28,7 +29,9 @@ const NAMED: usize = 1_000;
 pub fn sweep(how: &SweepArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
     let mut input = input::read(&how.run)?;
     input.add_bugs(&how.bug);
-    let mut base = input.scenario;
+    // Without a person's moves, a run that was taken over would be the plan that they have cancelled.
+    let has_moves = how.as_written && is_taken_over(&input.scenario, &input.interventions);
+    let mut base = if has_moves { input.scenario.with_deeds(&input.interventions) } else { input.scenario };
     check(&base).map_err(InputError::Unplayable)?;
     let stated = base.tolerates();
     if let Some(asked) = how.only {

@@ -89,7 +89,8 @@ impl Tolerance {
 }
 
 /// The longest time that a message takes on a link; nothing if there is no bound.
-fn slowest(link: &Link) -> Option<Span> {
+#[doc(hidden)]
+pub fn slowest(link: &Link) -> Option<Span> {
     let latency = match link.latency {
         Latency::Constant(most) | Latency::Uniform(_, most) | Latency::HeavyTail(_, most) => most,
         Latency::Normal(..) | Latency::Exponential(..) => return None,

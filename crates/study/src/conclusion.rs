@@ -1,6 +1,7 @@
 //! The verdict on a run: whether it holds, and if not, why. The page's badge, the last line of `netsplit run`, its exit
 //! code, its JSON and the exports all show this one value.
 
+use crate::assumptions::{Breach, breaches, is_taken_over};
 use crate::flaws::{self, Flaw, FlawKind};
 use crate::{dropped, why};
 use netsplit_check::verdict::{Budget, Level};
@@ -24,6 +25,10 @@ pub struct Conclusion {
     so_far: Option<Time>,
     /// A remark on requests that no node ever got.
     dropped: Option<String>,
+    /// The assumptions that a person has broken, each with its move and its sentence.
+    broken: Vec<(EventId, Bilingual)>,
+    /// Whether the run has failures, and all of them come after such a move.
+    is_excused: bool,
 }
 
 impl Conclusion {
@@ -47,7 +52,29 @@ impl Conclusion {
     fn of_kinds(session: &dyn Session, flaws: Vec<(EventId, FlawKind)>) -> Conclusion {
         let is_open = session.expectations().iter().any(|outcome| outcome.met.is_none());
         let (so_far, dropped) = (is_open.then_some(session.cursor().time), dropped::at_paused_nodes(session));
-        Conclusion { so_far, dropped, ..Conclusion::new(session, flaws) }
+        Conclusion { so_far, dropped, ..Conclusion::new(session, flaws) }.given(session, &breaches(session))
+    }
+
+    /// The verdict after the run's [`breaches`]. Finding them takes a replay, so the two quick verdicts leave that to their caller.
+    /// A protocol with a rule switched off is not excused, nor is the failure that a scenario is there to show.
+    #[must_use]
+    pub fn given(self, session: &dyn Session, breaches: &[Breach]) -> Conclusion {
+        let failed = self.flaws.iter().filter(|(_, flaw)| flaw.is_refutation()).map(|(event, _)| *event).min();
+        let is_taken_over = is_taken_over(session.scenario(), session.interventions());
+        let earlier = breaches.iter().filter(|breach| failed.map_or(is_taken_over, |failed| breach.event <= failed));
+        let broken: Vec<_> = earlier.map(|breach| (breach.event, breach.sentence(session.names(), None))).collect();
+        let may_be_right = is_taken_over && session.scenario().bugs.is_empty() && !self.expected;
+        Conclusion { is_excused: may_be_right && self.failure_name().is_some() && !broken.is_empty(), broken, ..self }
+    }
+
+    /// The assumptions that a person has broken, before the first failure if there is one: each with its move and its sentence.
+    pub fn broken_assumptions(&self) -> &[(EventId, Bilingual)] {
+        &self.broken
+    }
+
+    /// Whether the run has a failure for which the protocol is not blamed, because an assumption was broken first.
+    pub fn is_excused(&self) -> bool {
+        self.is_excused
     }
 
     /// What is known of a run without any search, so that it can be shown while the run plays. `promise` is the latest
@@ -71,7 +98,15 @@ impl Conclusion {
     fn new(session: &dyn Session, flaws: Vec<(EventId, FlawKind)>) -> Conclusion {
         let expect = &session.scenario().expect;
         let expected = flaws.first().is_some_and(|(_, flaw)| expect.iter().any(|it| announces(it, flaw)));
-        Conclusion { flaws, expected, verified: true, so_far: None, dropped: None }
+        Conclusion {
+            flaws,
+            expected,
+            verified: true,
+            so_far: None,
+            dropped: None,
+            broken: Vec::new(),
+            is_excused: false,
+        }
     }
 
     /// Notes whether the run is the one that its link was made of.
@@ -82,7 +117,11 @@ impl Conclusion {
 
     /// Whether the run holds; nothing if that is unknown.
     pub fn holds(&self) -> Option<bool> {
-        if self.failures().next().is_some() { Some(false) } else { self.flaws.is_empty().then_some(true) }
+        if self.failures().next().is_some() && !self.is_excused {
+            Some(false)
+        } else {
+            self.flaws.is_empty().then_some(true)
+        }
     }
 
     /// Whether the run holds, and does not differ from its link. Only then is the exit code 0.
@@ -124,12 +163,17 @@ impl Conclusion {
         }
     }
 
-    /// Adds the keys `verdict` and `flaws` to a JSON object, and `remark` if requests were dropped at a paused node.
+    /// Adds the keys `verdict` and `flaws` to a JSON object, `remark` if requests were dropped at a paused node, and
+    /// `broken_assumptions` if there are any.
     pub fn added_to(&self, mut object: Value) -> Value {
         let one = |(event, flaw): &(EventId, FlawKind)| json!({ "kind": Flaw::from(flaw.clone()).kind(), "event": event, "text": flaw.localise().en });
         object["verdict"] = self.word().into();
         object["flaws"] = self.flaws.iter().map(one).collect();
         self.dropped.iter().for_each(|said| object["remark"] = said.as_str().into());
+        if !self.broken.is_empty() {
+            let all = self.broken.iter().map(|(event, text)| json!({ "event": event, "text": text.en }));
+            object["broken_assumptions"] = all.collect();
+        }
         object
     }
 }
@@ -157,6 +201,10 @@ impl Display for Conclusion {
             (word, _) => write!(f, "{word}{}: ", if self.expected { ", as the scenario expects" } else { "" })?,
         }
         f.write_str(&self.reasons().en)?;
-        self.dropped.iter().filter(|_| self.flaws.is_empty()).try_for_each(|said| write!(f, "; {}", line(said)))
+        self.dropped.iter().filter(|_| self.flaws.is_empty()).try_for_each(|said| write!(f, "; {}", line(said)))?;
+        if !self.broken.is_empty() {
+            f.write_str(if self.is_excused { ", but only after a move broke an assumption." } else { "." })?;
+        }
+        self.broken.iter().try_for_each(|(_, text)| write!(f, " {}", line(&text.en)))
     }
 }

@@ -2,6 +2,7 @@
 //! module sees a run through [`netsplit_run::Session`], and reaches further details only through
 //! [`recorded`](netsplit_run::Session::recorded).
 
+mod assumptions;
 mod bug_rules;
 pub mod compare;
 mod conclusion;
@@ -29,6 +30,7 @@ pub use synonyms as search;
 /// For Netsplit's own crates. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::assumptions::{Assumption, Breach, breaches, is_taken_over};
     pub use crate::bug_rules::{BugRule, bug_rules};
     pub use crate::compare::requests::{ComparedRequest, Noticed, compare_requests};
     pub use crate::conclusion::Conclusion;
@@ -37,6 +39,7 @@ pub mod internal {
     };
     pub use crate::sweep::early_timeouts::early_timeouts;
     pub use crate::sweep::excess::{NetworkExcess, is_out_of_order};
+    pub use crate::sweep::hand_back::hand_back;
     pub use crate::sweep::shrink::{Leeway, open_branch, shrink_within, shrinking_gave_up, smallest_within};
     pub use crate::sweep::storm::unused_values;
     pub use crate::synonyms::documents::Document;

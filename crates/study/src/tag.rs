@@ -2,6 +2,7 @@
 
 use netsplit_protocols::{Words, about::words};
 use netsplit_run::{Expectation, Scenario};
+use netsplit_sim::internal::Control;
 use netsplit_sim::{InterventionKind, Ratio};
 use netsplit_text::internal::SharedSort;
 
@@ -47,8 +48,8 @@ impl Tag {
 
     /// What a scenario is about; there is always something.
     pub fn of(scenario: &Scenario) -> Vec<Tag> {
-        let mut tags: Vec<Tag> =
-            scenario.timeline.iter().filter_map(|planned| Tag::of_kind(planned.what.kind())).collect();
+        let faults = scenario.timeline.iter().filter(|planned| Control::of(&planned.what).is_none());
+        let mut tags: Vec<Tag> = faults.filter_map(|planned| Tag::of_kind(planned.what.kind())).collect();
         let link = &scenario.link;
         if [link.loss, link.duplicate, link.reorder].iter().any(|share| *share != Ratio::ZERO) {
             tags.push(Tag::BadNetwork);

@@ -2,6 +2,7 @@
 
 mod bodies;
 mod branches;
+mod by_hand;
 mod causality;
 mod compare;
 mod conclusion;

@@ -47,6 +47,8 @@ pub use catch::{Catch, Small, Wanted};
 pub use coverage::Covered;
 pub use effort::{Effort, TRIES, effort_to_find, turns_to_find};
 pub use netsplit_scenario::fault_budget::{BudgetError, FaultBudget, FaultKind};
+use netsplit_sim::internal::Control;
+use netsplit_study::internal::{Conclusion, hand_back};
 pub use netsplit_study::sweep::Shrinking;
 pub use points::{PointCoverage, RunCount};
 
@@ -129,6 +131,8 @@ impl Hunter {
     /// # Errors
     /// The scenario cannot be played.
     pub fn new(base: Scenario, wanted: Option<Wanted>, part: u64, of: u64) -> Result<Hunter, Unplayable> {
+        let switch = hand_back(&base);
+        let base = base.with_deeds(switch.as_slice());
         let about = check(&base)?;
         let is_test = Capabilities::of(&base).is_maelstrom_test;
         let mut hunt = Hunter {
@@ -337,6 +341,13 @@ impl Hunter {
     /// The catch of a run, if it is one. The error says why nobody knows.
     fn verdict(&self, number: u64, session: &dyn Session, matched: Option<EventId>) -> Result<Option<Catch>, String> {
         let flaws = if self.wanted.is_some() { Vec::new() } else { flaws(session) };
+        // The moves of a person may have left what the protocol tolerates.
+        if !flaws.is_empty() && self.base.timeline.iter().any(|planned| Control::of(&planned.what).is_some()) {
+            let conclusion = Conclusion::of_flaws(session, flaws.clone());
+            if conclusion.is_excused() {
+                return Err(conclusion.broken_assumptions()[0].1.en.trim_end_matches('.').to_owned());
+            }
+        }
         let (failures, unknown): (Vec<_>, Vec<_>) = flaws.into_iter().map(|(_, it)| it).partition(Flaw::is_failure);
         if failures.is_empty() && matched.is_none() {
             let limit = session.limit_reached().map(|limit| limit.en);

@@ -4,6 +4,7 @@ use netsplit_scenario::fault_budget::FaultKind;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::internal::faults::plural_of;
 use netsplit_scenario::{Scenario, open_to_judge};
+use netsplit_sim::internal::Control;
 use netsplit_sim::{Intervention, Ratio};
 use netsplit_study::internal::{NetworkExcess, early_timeouts};
 use serde::{Deserialize, Serialize};
@@ -44,10 +45,15 @@ impl NeededFaults {
 fn has(run: &Scenario, kind: FaultKind, base: &Scenario) -> bool {
     let is_planned = run.timeline.iter().any(|planned| FaultKind::of(&planned.what) == Some(kind));
     let mut links = std::iter::once(run.link).chain(run.timeline.iter().filter_map(|planned| match planned.what {
+        _ if Control::of(&planned.what).is_some() => None,
         Intervention::Network(link) | Intervention::Relink(_, _, link) => Some(link),
         _ => None,
     }));
+    let is_by_hand = run.timeline.iter().any(|planned| Control::of(&planned.what) == Some(Control::ByHand(true)));
     match kind {
+        // By hand, whatever is not picked is late, and a picked timer is no intervention of the trace.
+        FaultKind::Hold if is_by_hand => true,
+        FaultKind::Fire if is_by_hand => is_planned,
         FaultKind::Fire => is_planned && has_early_timeouts(run),
         FaultKind::Lose => is_planned || links.any(|link| link.loss != Ratio::ZERO),
         FaultKind::Again => is_planned || links.any(|link| link.duplicate != Ratio::ZERO),

@@ -200,7 +200,8 @@ pub(crate) fn deadlock(session: &dyn Session) -> Option<(EventId, FlawKind)> {
     let (trace, last) = (session.trace(), latest(session));
     let is_known =
         session.violations().iter().any(|it| ["every-request-answered", "no-mistakes"].contains(&it.invariant));
-    let stands_still = session.recorded_until().since(trace.event(last)?.at) > within;
+    // By hand, the person may only be slow to send the request that ends the wait.
+    let stands_still = !trace.is_by_hand(trace.len()) && session.recorded_until().since(trace.event(last)?.at) > within;
     if is_known || !stands_still || session.cursor().events < trace.len() || !session.in_flight().is_empty() {
         return None;
     }

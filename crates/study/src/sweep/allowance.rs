@@ -71,6 +71,10 @@ impl Allowance {
     pub fn allows(&self, kind: FaultKind) -> bool {
         self.budget.allows(kind)
     }
+    /// How many faults of a kind are left; nothing if there is no limit.
+    pub(crate) fn most(&self, kind: FaultKind) -> Option<u32> {
+        self.budget.most(kind)
+    }
     /// The nodes that were allowed to lie.
     pub fn liars(&self) -> &[NodeId] {
         &self.liars

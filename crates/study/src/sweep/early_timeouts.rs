@@ -1,27 +1,48 @@
 //! Tells early timeouts from late ones. A `fire` makes a timer expire now. For a timer that came due during a pause, that only
 //! puts it behind the messages that wait, and is no fault of its own.
 
-use netsplit_run::session::Session;
-use netsplit_sim::{Intervention, InterventionKind, in_order};
+use netsplit_run::{Recorded, Session, Tree};
+use netsplit_sim::trace::FaultRow;
+use netsplit_sim::{Intervention, Planned, in_order};
 
 /// How many timers a run that has been played makes expire before their time. This moves its cursor.
 pub fn early_timeouts(session: &mut dyn Session) -> usize {
-    let planned = in_order([&session.scenario().timeline[..], session.interventions()].concat());
-    let names = planned.into_iter().filter(|it| it.what.kind() == InterventionKind::Fire).filter_map(|planned| {
-        match planned.what {
-            Intervention::Fire(_, name) => Some(name),
-            _ => None,
-        }
-    });
-    let fired = session.trace().faults().iter().filter(|fault| fault.kind == InterventionKind::Fire);
-    let fired: Vec<_> = fired.map(|fault| (fault.event, fault.aim.nodes.first().copied())).collect();
+    let all: Vec<_> = planned_faults(session).into_iter().map(|(fault, planned)| (fault.clone(), planned)).collect();
     let mut early = 0;
-    for ((event, node), name) in fired.into_iter().zip(names) {
-        let Some((node, at)) = node.zip(session.trace().event(event).map(|row| row.at)) else { continue };
-        session.seek(event.0);
-        let timers = session.nodes().swap_remove(node.index()).timers;
-        let meant = timers.iter().filter(|timer| name.as_ref().is_none_or(|name| *name == timer.name));
-        early += usize::from(meant.map(|timer| timer.due).min().is_some_and(|due| due > at));
+    for (fault, planned) in all.iter().filter(|(_, planned)| matches!(planned.what, Intervention::Fire(..))) {
+        // The cursor goes along, so that the run is replayed only once.
+        session.seek(fault.event.0);
+        early += usize::from(early_timer(session, fault, planned).is_some());
     }
     early
+}
+
+/// The name of the timer that an intervention has made expire before its time, if it has.
+pub(crate) fn early_timer(session: &dyn Session, fault: &FaultRow, planned: &Planned<Tree>) -> Option<&'static str> {
+    let (Intervention::Fire(_, wanted), Recorded::Run(run)) = (&planned.what, session.recorded()) else { return None };
+    let node = *fault.aim.nodes.first()?;
+    let is_at_cursor = session.cursor().events == fault.event.0;
+    let mut timers = if is_at_cursor { run.world().timers(node) } else { run.world_after(fault.event.0).timers(node) };
+    timers.retain(|(name, ..)| wanted.as_ref().is_none_or(|wanted| wanted == name));
+    let (name, _, due) = timers.into_iter().min_by_key(|(.., due)| *due)?;
+    (due > planned.when.at).then_some(name)
+}
+
+/// The interventions of the trace, each as it was planned. The requests of workloads are left out. So is a delivery or timeout
+/// that was picked by hand, which is an ordinary event.
+pub(crate) fn planned_faults(session: &dyn Session) -> Vec<(&FaultRow, Planned<Tree>)> {
+    let trace = session.trace();
+    let plan = in_order(session.scenario().clone().with_deeds(session.interventions()).timeline);
+    let mut rest = &plan[..];
+    let mut all = Vec::new();
+    for fault in trace.faults() {
+        let Some(row) = trace.event(fault.event) else { continue };
+        rest = &rest[rest.partition_point(|it| it.when.at < row.at)..];
+        let mut of_instant = rest.iter().take_while(|it| it.when.at == row.at);
+        if let Some(place) = of_instant.position(|it| it.what.kind() == fault.kind) {
+            all.push((fault, rest[place].clone()));
+            rest = &rest[place + 1..];
+        }
+    }
+    all
 }

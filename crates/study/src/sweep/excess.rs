@@ -2,6 +2,7 @@
 
 use netsplit_run::model::Scenario;
 use netsplit_run::open::open_to_judge;
+use netsplit_sim::internal::Control;
 use netsplit_sim::trace::What;
 use netsplit_sim::{Intervention, Link, Trace};
 use netsplit_text::{Bilingual, Localise, told};
@@ -65,8 +66,9 @@ impl Localise for NetworkExcess {
 }
 
 /// All that the links of a scenario are ever set to.
-fn links(scenario: &Scenario) -> Vec<Link> {
+pub(crate) fn links(scenario: &Scenario) -> Vec<Link> {
     let planned = scenario.timeline.iter().filter_map(|planned| match planned.what {
+        _ if Control::of(&planned.what).is_some() => None,
         Intervention::Network(link) | Intervention::Relink(_, _, link) => Some(link),
         _ => None,
     });

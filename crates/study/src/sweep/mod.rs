@@ -7,6 +7,7 @@ mod bug_rates;
 mod draw;
 pub(crate) mod early_timeouts;
 pub(crate) mod excess;
+pub(crate) mod hand_back;
 mod replay;
 mod request_rate;
 pub(crate) mod shrink;
@@ -16,10 +17,13 @@ pub use allowance::Allowance;
 pub use anything::random_scenario;
 pub use bug_rates::{BugRate, BugRate as Hunt, bug_rate, bug_rate as hunt};
 pub use draw::{ANOTHER_KEY, Draw, requests};
+pub(crate) use replay::track_down;
 pub use replay::{Replay, fails_at, work};
 pub use shrink::{SHRINK_BUDGET, Shrinking, shrink, shrink_with, smallest, smallest_with};
 pub use storm::{filled_in, generate};
 
+use crate::assumptions::is_taken_over;
+use crate::conclusion::Conclusion;
 use crate::flaws::{Flaw, flaws, unfinished};
 use netsplit_protocols::About;
 use netsplit_run::branches::Branches;
@@ -119,6 +123,11 @@ fn play(base: &Scenario, seed: u64, as_written: bool, judge: Judge) -> Result<(T
         // One run among many is judged in a hurry. The few that are too hard for that get the time that a single run gets.
         session = open(scenario)?;
         (flaw, undecided) = first_flaw(&mut *session, u32::MAX, judge);
+    }
+    if let Some(found) = flaw.as_ref().filter(|_| is_taken_over(session.scenario(), &[]))
+        && Conclusion::of_flaws(&*session, vec![found.clone()]).is_excused()
+    {
+        (flaw, undecided) = (None, true);
     }
     let failure = flaw.map(|(event, flaw)| {
         let invariant = if let Flaw::Invariant(name) = flaw { name } else { "" };

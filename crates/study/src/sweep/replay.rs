@@ -4,7 +4,8 @@ use super::excess::is_out_of_order;
 use super::{Judge, first_flaw};
 use crate::flaws::Flaw;
 use netsplit_run::session::{Recorded, Session};
-use netsplit_sim::{InterventionKind, Time, Trace};
+use netsplit_sim::trace::FaultRow;
+use netsplit_sim::{InterventionKind, NodeId, Time, Trace};
 use std::collections::BTreeMap;
 
 /// So many steps of a script take about as long as a plain event.
@@ -55,18 +56,22 @@ impl Replay {
     }
 }
 
+/// Updates the nodes that are crashed or paused. Each has the intervention that brings it back.
+pub(crate) fn track_down(down: &mut BTreeMap<NodeId, InterventionKind>, fault: &FaultRow) {
+    for node in &fault.aim.nodes {
+        match fault.kind {
+            InterventionKind::Crash | InterventionKind::Wipe => _ = down.insert(*node, InterventionKind::Restart),
+            InterventionKind::Pause => _ = down.entry(*node).or_insert(InterventionKind::Resume),
+            kind if down.get(node) == Some(&kind) => _ = down.remove(node),
+            _ => {}
+        }
+    }
+}
+
 fn most_down(trace: &Trace) -> usize {
-    // Each node that is down, with the intervention that brings it back.
     let (mut down, mut most) = (BTreeMap::new(), 0);
     for fault in trace.faults() {
-        for node in &fault.aim.nodes {
-            match fault.kind {
-                InterventionKind::Crash | InterventionKind::Wipe => _ = down.insert(node, InterventionKind::Restart),
-                InterventionKind::Pause => _ = down.entry(node).or_insert(InterventionKind::Resume),
-                kind if down.get(node) == Some(&kind) => _ = down.remove(node),
-                _ => {}
-            }
-        }
+        track_down(&mut down, fault);
         most = most.max(down.len());
     }
     most

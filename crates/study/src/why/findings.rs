@@ -16,6 +16,7 @@ use super::telling::remarks::{awaited_text, origin_text, sums_text, waits_text};
 use super::telling::steps::{arrows, story_steps};
 use super::text::Sentence;
 use super::value::path_text;
+use crate::assumptions::{Breach, breaches};
 use netsplit_protocols::Bug;
 use netsplit_run::Session;
 use netsplit_run::internal::Capabilities;
@@ -24,6 +25,8 @@ use std::collections::BTreeSet;
 
 /// In a run with more triggers, any change shifts what comes after it. Then they stay in view only if they explain a step.
 const MOST_TRIGGERS: usize = 4;
+/// More broken assumptions would crowd out the contradiction.
+const MOST_BREACHES: usize = 2;
 
 /// All that is found out about a failure, before it is put into words.
 pub(super) struct Findings<'a> {
@@ -39,6 +42,8 @@ pub(super) struct Findings<'a> {
     pub bug: Option<Divergence>,
     origin: Option<(EventId, Origin<'a>)>,
     triggers: Triggers,
+    /// The assumptions that a person has broken before the failure.
+    breaches: Vec<Breach>,
 }
 
 impl<'a> Findings<'a> {
@@ -67,6 +72,7 @@ impl<'a> Findings<'a> {
             bug: None,
             origin: None,
             triggers: Triggers::default(),
+            breaches: Vec::new(),
         };
         let is_wait = !is_served && (is_timing || failure.is_liveness || !findings.requests.is_empty());
         findings.add_contradiction();
@@ -75,6 +81,7 @@ impl<'a> Findings<'a> {
         } else {
             findings.add_causes(is_wait);
             findings.add_triggers(is_timing);
+            findings.add_breaches();
         }
         findings.outline.close_gaps();
         findings
@@ -186,6 +193,25 @@ impl<'a> Findings<'a> {
         }
     }
 
+    fn add_breaches(&mut self) {
+        let record = self.outline.record;
+        self.breaches = breaches(self.session);
+        self.breaches.retain(|breach| breach.event <= self.outline.end);
+        self.breaches.truncate(MOST_BREACHES);
+        for breach in &self.breaches {
+            if let Some(fault) = record.fault(breach.event) {
+                self.outline.add_fault(fault, REQUIRED);
+            } else if record[breach.event].input != Input::Outside {
+                self.outline.add(breach.event, None, REQUIRED);
+            }
+        }
+    }
+
+    fn broken_assumptions(&self) -> Option<Bilingual> {
+        let all = self.breaches.iter().map(|it| it.sentence(self.session.names(), self.outline.number(it.event)));
+        all.reduce(|first, second| told!([first, second], "{first} {second}", "{first}{second}"))
+    }
+
     pub fn neighbour(&self) -> Option<Neighbour> {
         self.triggers.neighbour(&self.outline)
     }
@@ -212,12 +238,13 @@ impl<'a> Findings<'a> {
             step.is_decisive = decisive == Some(step.number);
             step.is_trigger = triggers.contains(&step.number);
         }
+        let culprit = bug.map(|bug| bug.what.localise()).or_else(|| self.broken_assumptions());
         Story {
             name: failure.name.to_owned(),
             contradiction: failure.sentence(&|event| self.step_of_fact(event)),
             conflicts: self.conflicts(),
             bug: bug.map(|bug| bug.name.to_owned()),
-            cause: bug.map(|bug| bug.what.localise()).or(wait).or_else(|| sums_text(outline)).unwrap_or_default(),
+            cause: culprit.or(wait).or_else(|| sums_text(outline)).unwrap_or_default(),
             steps,
             arrows: arrows(outline),
             origin: self.origin().unwrap_or_default(),

@@ -15,6 +15,7 @@ use netsplit_run::branches::Branches;
 use netsplit_run::link::encode;
 use netsplit_run::tree::Tree;
 use netsplit_run::{Link, Recorded, Scenario, Session, View, open, open_to_judge};
+use netsplit_sim::internal::Control;
 use netsplit_sim::trace::{Fate, MessageRow};
 use netsplit_sim::{
     Bilingual, EventId, Intervention, InterventionKind, Moment, MsgId, MsgName, Network, NodeId, Planned, Ratio,
@@ -273,7 +274,11 @@ impl<'a> Search<'a> {
             let is_other = |(target, node): (&&Target, &NodeId)| matches!(target, Target::Node(named) if named != node);
             let is_aimed = !fault.sides.is_empty() || !it.what.targets().iter().zip(&fault.nodes).any(is_other);
             let has_message = message.is_none() || it.what.message() == message;
-            it.when.at == at && it.what.kind() == fault.kind && has_message && is_aimed
+            it.when.at == at
+                && it.what.kind() == fault.kind
+                && has_message
+                && is_aimed
+                && Control::of(&it.what).is_none()
         })
     }
 
@@ -286,7 +291,16 @@ impl<'a> Search<'a> {
         }
         let before = |event: EventId, what| vec![planned(just_before(record[event].at), what)];
         let (removed, added) = match edit {
-            Edit::Without(event) => (Some(self.entry(record.fault(event)?)?), Vec::new()),
+            Edit::Without(event) => {
+                let entry = self.entry(record.fault(event)?)?;
+                match entry.what {
+                    // By hand, a message that is only spared would wait for ever.
+                    Intervention::Drop(name) if trace.is_by_hand(event.0) => {
+                        (Some(entry), vec![Planned { when: entry.when, what: Intervention::Deliver(name) }])
+                    }
+                    _ => (Some(entry), Vec::new()),
+                }
+            }
             Edit::Arrives(id) => (None, self.passage(trace.message(id).filter(|mail| is_dropped(mail))?)?),
             Edit::Sooner(id, event) => (None, before(event, Intervention::Deliver(trace.message(id)?.name))),
             Edit::TimerFirst(_, due, event) => {

@@ -134,6 +134,9 @@ impl Recorder<'_> {
                 .binary_search_by_key(&event, |it| it.invoked)
                 .map_or(Input::Outside, Input::Request);
         }
+        if self.session.trace().switch_at(event).is_some() {
+            return Input::Outside;
+        }
         // A node that is down cannot crash, and one that runs cannot restart.
         let mut own = self.record.faults.iter().filter(|it| it.nodes == fault.aim.nodes);
         let is_down =
@@ -165,8 +168,7 @@ impl Recorder<'_> {
         if fault.kind == InterventionKind::Partition && !fault.is_repair() {
             fault.sides.clone_from(&world.network().sides);
         }
-        let is_switch = self.session.trace().switch_at(event).is_some();
-        if !is_switch && let Some(text) = effect_in_words(self.session, fault.kind, &fault.nodes, world) {
+        if let Some(text) = effect_in_words(self.session, fault.kind, &fault.nodes, world) {
             fault.text = text;
         }
     }

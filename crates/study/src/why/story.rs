@@ -19,7 +19,7 @@ pub struct Story {
     pub conflicts: Vec<Conflict>,
     /// The name of the bug that is switched on and causes the failure.
     pub bug: Option<String>,
-    /// What that bug does, or who waits for what.
+    /// What that bug does, which assumption a person has broken, or who waits for what.
     #[serde(with = "Sides")]
     pub cause: Bilingual,
     /// In the order of the run, with the folded ones.

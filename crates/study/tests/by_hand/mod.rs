@@ -1,0 +1,5 @@
+//! Runs that a person plays: verdicts, links, files and stories.
+
+mod assumptions;
+mod player;
+mod random;

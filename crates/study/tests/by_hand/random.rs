@@ -1,0 +1,81 @@
+//! Random moves in every sandbox.
+
+use super::player::Player;
+use netsplit_run::internal::sandbox_name;
+use netsplit_run::open::{Verdict, open_link};
+use netsplit_run::{Scenario, Session, catalogue, file, gallery, link, open};
+use netsplit_sample::sample;
+use netsplit_sim::Intervention;
+use netsplit_study::internal::Conclusion;
+use netsplit_study::picture;
+use netsplit_study::picture::internal::{BeforeCrashes, Logs};
+
+const MOVES: u32 = 80;
+
+/// Computes all that the figure can show.
+fn draw(session: &dyn Session) {
+    picture::cards(session);
+    picture::requests(session);
+    picture::quorums(session);
+    picture::in_flight(session, &|_| true);
+    picture::arrows(session, None);
+    picture::replicas(session);
+    picture::internal::own(session);
+    Logs::of(session, session.names(), &mut BeforeCrashes::default());
+}
+
+/// Checks that the link and the saved file give the same run, and that the protocol is not blamed.
+fn check(player: &Player) -> Result<(), String> {
+    let session = &*player.session;
+    let text = link::encode(&player.link());
+    let fail = |what: &str| Err(format!("{what}\n{text}"));
+    let linked = link::decode(&text).map_err(|error| error.to_string())?;
+    if open_link(&linked).expect("it was played").verdict != Verdict::Verified {
+        return fail("the link differs");
+    }
+    let saved = file::print(&linked.scenario.with_deeds(&linked.interventions));
+    let mut again = open(file::parse(&saved).map_err(|error| error.to_string())?).expect("it was played");
+    again.fast_forward(session.cursor());
+    if again.hash() != session.hash() {
+        return fail("the file differs");
+    }
+    let conclusion = Conclusion::of(session);
+    if conclusion.holds() == Some(false) {
+        return fail(&conclusion.to_string());
+    }
+    Ok(())
+}
+
+pub fn play(scenario: Scenario, seed: u64) -> Result<(), String> {
+    let mut player = Player::new(scenario, seed);
+    for nth in 0..MOVES {
+        player.play();
+        if nth % 8 == 0 {
+            draw(&*player.session);
+        }
+    }
+    // After a step back, this brings the cursor to the end of its branch.
+    player.make(Intervention::Heal);
+    check(&player)?;
+    player.finish();
+    draw(&*player.session);
+    check(&player)
+}
+
+#[test]
+fn random_moves_in_every_sandbox_are_replayed_and_blame_no_protocol() {
+    for (nth, about) in (0..).zip(catalogue::protocols()) {
+        let sandbox = gallery::find(&sandbox_name(about.name)).expect("every protocol has a sandbox");
+        for seed in sample(nth..nth + 11) {
+            play(sandbox.clone(), seed).unwrap_or_else(|why| panic!("{}, seed {seed}: {why}", about.name));
+        }
+    }
+}
+
+#[test]
+fn random_moves_that_take_a_scenario_over_are_replayed_and_blame_no_protocol() {
+    for (seed, about) in sample((0..).zip(catalogue::protocols())) {
+        let calm = netsplit_study::sweep::base(about);
+        play(calm, seed).unwrap_or_else(|why| panic!("{}: {why}", about.name));
+    }
+}
