@@ -1,4 +1,4 @@
-// What people stored with releases a5d4e88 and d882ccc5, and needs the page or the site's JavaScript runtime.
+// What people stored with releases a5d4e88, d882ccc5 and cc23103b, and needs the page or the site's JavaScript runtime.
 // The files are frozen: if a test fails, mend the product.
 
 import assert from "node:assert/strict";
@@ -43,6 +43,8 @@ function checkLabLinks(release) {
 test("the links of the site's ten labs of a5d4e88 keep their hashes and verdicts", () => checkLabLinks("a5d4e88"));
 
 test("the links of the site's ten labs of d882ccc5 keep their hashes and verdicts", LONG, () => checkLabLinks("d882ccc5"));
+
+test("the links of the site's ten labs of cc23103b keep their hashes and verdicts", LONG, () => checkLabLinks("cc23103b"));
 
 test("a lab file grades the code in a student's link", () => {
   const { passed, levels, reason } = JSON.parse(netsplit("grade", "--json", path("lab.toml"), text("solution.link")));
@@ -131,4 +133,11 @@ test("a link that carries a comparison opens it, with the branch that it names",
   const comparison = () => page.locator("[data-compare]").evaluate(({ dataset }) => [dataset.compare, dataset.parting]);
   await becomes(comparison, ["1", "1000000000"]);
   assert.deepEqual(errors, []);
+});
+
+// The node answers with what its environment, its arguments and its files hold, so the hash covers them.
+test("a run with a kill within a handler and with power cuts keeps its hash as a scenario file and a link", () => {
+  for (const stored of [path("kills.toml", "cc23103b"), text("kills.link", "cc23103b")]) {
+    assert.match(netsplit("run", stored), /before it wrote count[^]*count is gone[^]*count is empty[^]*hash b4ee9d19f53e9297 /);
+  }
 });

@@ -4,6 +4,7 @@ mod hashes;
 mod release_3d5d598;
 mod release_98cb9a3;
 mod release_a5d4e88;
+mod release_cc23103b;
 mod release_d882ccc5;
 
 #[test]

@@ -21,7 +21,7 @@ const VERSION_2: [(&str, u64, &[usize]); 10] = [
 ];
 
 /// The lab that the site has at an address.
-fn of_site(address: &str) -> LabFile {
+pub fn of_site(address: &str) -> LabFile {
     let paths = SiteLab::at(address).unwrap_or_else(|| panic!("the site lacks {address}")).paths();
     let read = |path: &String| {
         fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../www").join(path)).expect(path)

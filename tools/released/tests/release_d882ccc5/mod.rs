@@ -3,7 +3,7 @@
 //! `tests/e2e/stored.spec.mjs` tests what needs the page, or the site's runtime of JavaScript.
 
 mod comparison;
-mod lab;
+pub mod lab;
 
 #[test]
 fn its_links_keep_their_hashes() {

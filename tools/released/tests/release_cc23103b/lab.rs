@@ -1,0 +1,32 @@
+//! `lab.toml` has every key and aim that the release added to a lab. The site's labs had version 3.
+
+use crate::release_d882ccc5::lab::of_site;
+use netsplit_scenario::internal::lab::{LabFile, Origin, origin};
+use netsplit_scenario::link;
+
+/// Each link of `labs.tsv` holds the whole file of its lab. Browsers keep passed levels under its digest.
+#[test]
+fn the_labs_of_version_3_keep_their_levels() {
+    let rows: Vec<&str> = include_str!("labs.tsv").lines().collect();
+    assert_eq!(rows.len(), 10);
+    for row in rows {
+        let columns: Vec<&str> = row.split('\t').collect();
+        let [name, _hash, _exit_status, text] = columns[..] else { panic!("four columns: {row}") };
+        let link = link::decode(text).unwrap_or_else(|error| panic!("{name}: {error}"));
+        let Some(Origin::Text(written)) = origin(&link.scenario) else { panic!("{name} holds no lab") };
+        assert_eq!(
+            of_site(&format!("{name}@3")).exam_digest(),
+            LabFile::read(written, None).expect("a lab").exam_digest(),
+            "{name}@3 has other levels: see `VERSION` in crates/run/src/internal/lab/origin.rs"
+        );
+    }
+}
+
+#[test]
+fn its_lab_file_keeps_its_levels() {
+    let lab = LabFile::read(include_str!("lab.toml"), None).expect("a lab");
+    let [early_end, aimed] = &lab.levels[..] else { panic!("{} levels", lab.levels.len()) };
+    assert!(early_end.options.test.strict);
+    assert_eq!(early_end.options.test.requests_until, Some(1_000_000));
+    assert_eq!(Vec::from_iter(aimed.aims.iter().map(|aim| aim.name())), ["points", "handovers", "races"]);
+}

@@ -1,0 +1,10 @@
+//! The sixth release, commit cc23103b. Its links and files here are frozen: if a test fails, mend the crates.
+//!
+//! `tests/e2e/stored.spec.mjs` tests what needs the site's runtime of JavaScript.
+
+mod lab;
+
+#[test]
+fn its_links_keep_their_hashes() {
+    crate::hashes::check("cc23103b");
+}
