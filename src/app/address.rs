@@ -91,9 +91,10 @@ fn file_at(path: &str) -> Result<Route, ErrorMessage> {
 /// The lesson and the step that a fragment names.
 fn lesson_at(path: &str) -> Result<Route, ErrorMessage> {
     let (name, step) = path.split_once('/').unwrap_or((path, "1"));
-    let found = lesson::NAMES.iter().find(|known| **known == name);
+    let found = lesson::internal::built_in(name);
     let step = step.parse::<usize>().unwrap_or(1).saturating_sub(1);
-    let unknown = || ErrorMessage::from(word::no_lesson(name, lesson::NAMES.join(", ")));
+    let unknown =
+        || ErrorMessage::from(word::no_lesson(name, [lesson::NAMES, lesson::internal::PUZZLES].concat().join(", ")));
     found.map(|name| Route::Lesson(name, step)).ok_or_else(unknown)
 }
 

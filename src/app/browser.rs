@@ -351,5 +351,6 @@ pub fn is_field(target: Option<EventTarget>) -> bool {
 
 /// The file of a lesson that comes with Netsplit. The page loads it when somebody wants it.
 pub async fn fetch_lesson(name: &str) -> Option<String> {
-    fetch(&format!("lessons/{name}.toml")).await
+    let folder = if netsplit_study::lesson::internal::PUZZLES.contains(&name) { "puzzles" } else { "lessons" };
+    fetch(&format!("{folder}/{name}.toml")).await
 }

@@ -1,13 +1,16 @@
 //! The progress of a lesson: the current step, the user's prediction, and the outcome.
 
 use super::lab::Lab;
+use super::progress;
+use super::puzzle_state::PuzzleState;
 use crate::draw::LessonStep;
 use crate::locale::Language;
 use netsplit_scenario::file::FileError;
 use netsplit_scenario::{Refusal, Session, link};
 use netsplit_sim::card::Quorum;
 use netsplit_sim::{EventId, Manner, NodeId};
-use netsplit_study::lesson::internal::Direction;
+use netsplit_study::lesson::internal::puzzle::Puzzle;
+use netsplit_study::lesson::internal::{Direction, built_in};
 use netsplit_study::lesson::{self, Aids, Attempt, Bilingual, Lesson, Picking, Step};
 use netsplit_text::{Words, words};
 use std::rc::Rc;
@@ -38,7 +41,7 @@ impl LessonFile {
     /// Its name, if it is one of those that come with Netsplit.
     pub fn name(&self) -> Option<&'static str> {
         let name = self.address.strip_prefix(link::lesson::PREFIX)?;
-        lesson::NAMES.iter().copied().find(|known| *known == name)
+        built_in(name)
     }
     /// What it is called.
     pub fn title(&self) -> &Bilingual {
@@ -54,6 +57,8 @@ impl LessonFile {
 pub(crate) struct LessonState {
     pub file: Rc<LessonFile>,
     attempt: Attempt,
+    /// Set if the lesson is a puzzle.
+    pub puzzle: Option<PuzzleState>,
     /// The quorums that the reader picks, if the step asks for that.
     pub picking: Option<Picking>,
     /// Those of the step before, which this step may explain.
@@ -116,6 +121,7 @@ impl LessonState {
         let (attempt, session) = Attempt::begin_with_aids(file.lesson.clone(), &file.aids, place)?;
         let mut lab = Lab::around(session);
         let mut state = LessonState {
+            puzzle: Puzzle::of(&file.aids).cloned().map(PuzzleState::new),
             file,
             attempt,
             picking: None,
@@ -154,9 +160,17 @@ impl LessonState {
     pub fn aids(&self) -> &Aids {
         &self.file.aids[self.place()]
     }
-    /// Whether it is the last step.
+    /// Whether it is the last step of a lesson. A puzzle is finished by its verdict.
     pub fn is_finished(&self) -> bool {
-        self.attempt.is_finished()
+        self.attempt.is_finished() && self.puzzle.is_none()
+    }
+    /// Judges a puzzle's run, and lets the browser remember that it is solved.
+    pub fn judge(&mut self, lab: &Lab) {
+        if let Some(puzzle) = &mut self.puzzle
+            && puzzle.follow(lab.session())
+        {
+            progress::take(&self.file.address);
+        }
     }
     /// What the step says.
     pub fn text(&self) -> &Bilingual {
@@ -180,6 +194,9 @@ impl LessonState {
         if !self.wrong.is_empty() && self.is_on_course(lab) {
             return self.wrong.iter().map(|(node, word)| (*node, language.either(word).to_owned())).collect();
         }
+        if self.puzzle.is_some() {
+            return Vec::new(); // Another invariant may break first, and its mark would look like the solution.
+        }
         let blamed = || {
             let event = lab.alarm()?.event;
             let node = lab.session().trace().event(event)?.somewhere()?;
@@ -189,6 +206,9 @@ impl LessonState {
     }
     /// Whether the run is at a moment that the step speaks of.
     fn is_on_course(&self, lab: &Lab) -> bool {
+        if self.puzzle.is_some() {
+            return false;
+        }
         let (here, start) = (lab.cursor(), self.attempt.start());
         if self.step().is_read() { here == start } else { here.events >= start.events && self.detour(lab).is_none() }
     }

@@ -38,6 +38,7 @@ mod open_lab;
 mod panels;
 mod programs;
 mod progress;
+mod puzzle_state;
 mod releases;
 mod replaced_run;
 mod rule_trial;

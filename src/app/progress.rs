@@ -4,7 +4,7 @@ use super::site_files::SitePath;
 use super::{browser, releases};
 use netsplit_scenario::link::lesson::PREFIX;
 use netsplit_sim::digest::digest;
-use netsplit_study::lesson::NAMES;
+use netsplit_study::lesson::internal::built_in;
 
 /// The lessons that were taken to their end, and the items of courses that were opened.
 const TAKEN: &str = "lessons";
@@ -12,7 +12,7 @@ const OPENED: &str = "opened";
 
 /// What a list has for an address: the name of a built-in lesson, or else a digest, because a link can be long.
 fn entry(address: &str) -> String {
-    let name = address.strip_prefix(PREFIX).filter(|name| NAMES.contains(name));
+    let name = address.strip_prefix(PREFIX).and_then(built_in);
     name.map_or_else(|| format!("{:x}", digest(address)), str::to_owned)
 }
 

@@ -321,6 +321,9 @@ impl State {
             *compared = None;
             ui.leave_comparison();
         }
+        if let Some(lesson) = &mut self.lesson {
+            lesson.judge(&self.lab);
+        }
         self.lesson_end.follow(self.lesson.as_ref().map(|open| (&**open.lesson(), open.file.aids())));
         let direction = match &self.lesson {
             Some(lesson) => lesson.direction().clone(),

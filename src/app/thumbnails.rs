@@ -7,6 +7,7 @@ use crate::draw::{Language, Palette, Surface};
 use netsplit_scenario::{Session, gallery, open_unhashed};
 use netsplit_study::lesson;
 use netsplit_study::lesson::internal::Direction;
+use netsplit_study::lesson::internal::puzzle::{Puzzle, play_start};
 use netsplit_study::picture::internal::{go_to_telling_moment, opening};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -66,6 +67,9 @@ fn of_lesson(text: &str) -> Option<Subject> {
     let (read, aids) = lesson::read_with_aids(text).ok()?;
     let shown = aids.len() / 2;
     let mut run = lesson::begin(&read).ok()?;
+    if let Some(puzzle) = Puzzle::of(&aids) {
+        play_start(puzzle, &mut *run);
+    }
     for (step, aids) in read.steps.iter().zip(&aids).take(shown) {
         lesson::play_with_aids(step, aids, &mut run, read.scenario.until).ok()?;
     }

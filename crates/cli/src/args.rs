@@ -513,7 +513,7 @@ pub struct VaryArgs {
 /// Which lesson to play.
 #[derive(Debug, Args)]
 pub struct LessonArgs {
-    /// The name of a lesson, its file, or its link
+    /// The name of a lesson or puzzle, its file, or its link
     pub lesson: Option<String>,
     /// Print the Chinese texts
     #[arg(long)]

@@ -38,7 +38,7 @@ type Item = (String, String);
 
 fn lessons() -> Vec<Item> {
     let item = |name: &&str| Some((format!("lesson/{name}"), lesson::read(lesson::text(name)?).ok()?.title.en));
-    lesson::NAMES.iter().filter_map(item).collect()
+    lesson::NAMES.iter().chain(lesson::internal::PUZZLES).filter_map(item).collect()
 }
 
 /// The gallery's exercises.

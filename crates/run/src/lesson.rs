@@ -1,5 +1,6 @@
 //! A lesson as data: a run, and steps that ask the learner to watch, act or predict (`docs/lessons.md`).
 
+use crate::internal::puzzle::Puzzle;
 use crate::model::Scenario;
 use crate::tree::Tree;
 use netsplit_protocols::picture::PictureKind;
@@ -79,6 +80,8 @@ pub struct Aids {
     pub wrong: Vec<(Target, Bilingual)>,
     /// The run that the next step goes on with, if that is another one.
     pub rerun: Option<Rerun>,
+    /// The puzzle, if the step is one.
+    pub(crate) puzzle: Option<Puzzle>,
 }
 
 /// What the picture of a step shows. The default is the cards, with nothing left out.

@@ -50,6 +50,7 @@ pub mod internal {
     pub mod drawing;
     pub mod exam;
     pub mod lab;
+    pub mod puzzle;
     pub mod rival;
 
     pub use crate::expectation::{expectation_text, model_in_sentence, model_title};

@@ -21,6 +21,7 @@ mod logs;
 mod performance;
 mod phases;
 mod pipelines;
+mod puzzles;
 mod ruler;
 mod search;
 mod sweep;

@@ -81,7 +81,7 @@ pub(crate) fn edit(app: &App) {
     dialog::open(app, Dialog::Gallery);
 }
 
-fn show(app: &App, (lesson, lab): (LessonState, Lab)) {
+pub(super) fn show(app: &App, (lesson, lab): (LessonState, Lab)) {
     run::put(app, lab, false);
     app.change(|state| {
         state.lesson = Some(lesson);

@@ -19,6 +19,7 @@ pub(crate) mod open_lab;
 pub(crate) mod own_code;
 pub(crate) mod pointer;
 pub(crate) mod program;
+pub(crate) mod puzzle;
 pub(crate) mod run;
 pub(crate) mod sandbox;
 pub(crate) mod script;

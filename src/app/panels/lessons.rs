@@ -1,4 +1,4 @@
-//! The list of lessons. Their files load when the list is shown.
+//! The list of lessons and puzzles. Their files load when the list is shown.
 
 use super::controls::button;
 use super::use_app;
@@ -13,11 +13,16 @@ use netsplit_scenario::file;
 use netsplit_scenario::lesson::{Lesson, Written};
 use netsplit_study::internal::Document;
 use netsplit_study::lesson::NAMES;
+use netsplit_study::lesson::internal::PUZZLES;
+use netsplit_text::{Words, words};
 use std::cell::OnceCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
 use yew::prelude::*;
+
+pub(super) const PUZZLES_TITLE: Words = words("Puzzles: break it yourself", "谜题：亲手破坏它");
+const SOLVED: Words = words("Solved", "已解开");
 
 /// A lesson that comes with Netsplit.
 pub(super) struct Listed {
@@ -27,9 +32,20 @@ pub(super) struct Listed {
 }
 
 impl Listed {
+    pub fn is_puzzle(&self) -> bool {
+        PUZZLES.contains(&self.name)
+    }
+
     /// What a search looks at. It is prepared at the first search.
     pub fn document(&self) -> &Document {
-        self.document.get_or_init(|| Document::of_lesson(self.name, &self.lesson))
+        self.document.get_or_init(|| {
+            let name = if self.is_puzzle() {
+                &format!("{} {} {}", self.name, PUZZLES_TITLE.en, PUZZLES_TITLE.zh)
+            } else {
+                self.name
+            };
+            Document::of_lesson(name, &self.lesson)
+        })
     }
 }
 
@@ -62,13 +78,25 @@ pub(super) fn Lessons() -> Html {
                 { button(Some(Icon::Restart), language.of(word::TRY_AGAIN), again) }
             </div>
         },
-        Some(all) => html! { <ol class="cards">{ for (0..all.len()).map(|place| card(&app, &all, place)) }</ol> },
+        Some(all) => {
+            let lessons = all.partition_point(|it| !it.is_puzzle());
+            html! {
+                <>
+                    <ol class="cards">{ for (0..lessons).map(|place| card(&app, &all, place)) }</ol>
+                    <section class="gallery-group puzzles">
+                        <h3>{ language.of(PUZZLES_TITLE) }</h3>
+                        <ol class="cards">{ for (lessons..all.len()).map(|place| card(&app, &all, place)) }</ol>
+                    </section>
+                </>
+            }
+        }
     }
 }
 
 /// The card of one of `all`.
 pub(super) fn card(app: &App, all: &[Listed], place: usize) -> Html {
     let (language, name, of) = (app.language(), all[place].name, &all[place].lesson);
+    let number = PUZZLES.iter().position(|puzzle| *puzzle == name).unwrap_or(place) + 1;
     let onclick = {
         let app = app.clone();
         Callback::from(move |_: MouseEvent| {
@@ -80,23 +108,25 @@ pub(super) fn card(app: &App, all: &[Listed], place: usize) -> Html {
         <li key={name}><button type="button" class="card pictured" {onclick} data-lesson-card={name}>
             <canvas class="thumbnail" aria-hidden="true" data-thumbnail={format!("lesson/{name}")} />
             <span class="card-text">
-                <span class="card-title">{ format!("{}. {}", place + 1, language.either(&of.title)) }</span>
+                <span class="card-title">{ format!("{number}. {}", language.either(&of.title)) }</span>
                 <span class="card-watch">{ language.either(&of.about) }</span>
-                { note(of, all, progress::is_taken(&address::of_built_in(name)), language) }
+                { note(&all[place], all, language) }
             </span>
         </button></li>
     }
 }
 
 /// How long a lesson takes, what should come before it, and whether somebody has taken it.
-fn note(of: &Lesson<Written>, all: &[Listed], taken: bool, language: Language) -> Html {
+fn note(listed: &Listed, all: &[Listed], language: Language) -> Html {
+    let of = &listed.lesson;
+    let taken = progress::is_taken(&address::of_built_in(listed.name));
     let minutes = language.pick(word::minutes(of.minutes));
     let before = all.iter().enumerate().filter(|(_, other)| of.after.iter().any(|it| it == other.name));
     let before: Vec<String> = before.map(|(place, _)| (place + 1).to_string()).collect();
     let after = (!before.is_empty()).then(|| language.pick(word::after_lesson(before.join(", "))));
     html! {
         <span class="card-note">
-            if taken { { icon(Icon::Check) }{ language.of(word::TAKEN) }{ " · " } }
+            if taken { { icon(Icon::Check) }{ language.of(if listed.is_puzzle() { SOLVED } else { word::TAKEN }) }{ " · " } }
             { minutes }{ for after.map(|after| format!(" · {after}")) }
         </span>
     }
@@ -106,7 +136,7 @@ async fn load() -> Vec<Listed> {
     // A promise starts at once, so all files load together.
     let start =
         |name: &'static str| future_to_promise(async move { Ok(JsValue::from(browser::fetch_lesson(name).await)) });
-    let loading: Vec<_> = NAMES.iter().copied().map(|name| (name, start(name))).collect();
+    let loading: Vec<_> = NAMES.iter().chain(PUZZLES).copied().map(|name| (name, start(name))).collect();
     let mut shelf = Vec::new();
     for (name, file) in loading {
         let text = JsFuture::from(file).await.ok().and_then(|text| text.as_string());

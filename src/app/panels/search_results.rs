@@ -14,6 +14,7 @@ use yew::prelude::*;
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Group {
     Lessons,
+    Puzzles,
     Theory,
     Protocol(&'static str),
 }
@@ -24,7 +25,9 @@ pub(super) fn results(app: &App, search: &Search, scenarios: &[&Entry], lessons:
     let pages: Vec<Document> = PAGES.iter().map(Document::of_theory).collect();
     // Each with its group, and its place in its own list.
     let mut all: Vec<(Group, usize, &Document)> = Vec::new();
-    all.extend(lessons.iter().enumerate().map(|(place, it)| (Group::Lessons, place, it.document())));
+    for (place, it) in lessons.iter().enumerate() {
+        all.push((if it.is_puzzle() { Group::Puzzles } else { Group::Lessons }, place, it.document()));
+    }
     all.extend(pages.iter().enumerate().map(|(place, it)| (Group::Theory, place, it)));
     all.extend(scenarios.iter().enumerate().map(|(place, it)| (Group::Protocol(it.about.name), place, it.document())));
     let mut groups: Vec<(Group, Vec<usize>)> = Vec::new();
@@ -42,6 +45,9 @@ pub(super) fn results(app: &App, search: &Search, scenarios: &[&Entry], lessons:
         let places = places.into_iter();
         match group {
             Group::Lessons => section(app, word::LESSONS, places.map(|at| lessons::card(app, lessons, at)).collect()),
+            Group::Puzzles => {
+                section(app, lessons::PUZZLES_TITLE, places.map(|at| lessons::card(app, lessons, at)).collect())
+            }
             Group::Theory => section(app, word::THEORY, places.map(|at| theory_cards::card(app, &PAGES[at])).collect()),
             Group::Protocol(_) => scenario_cards::group(app, &places.map(|at| scenarios[at]).collect::<Vec<_>>()),
         }

@@ -8,6 +8,7 @@ use netsplit_protocols::picture::PictureKind;
 use netsplit_scenario::Session;
 use netsplit_sim::{NodeId, Span, Time};
 use netsplit_study::lesson::internal::Direction;
+use netsplit_study::lesson::internal::puzzle::{Puzzle, play_solution};
 use netsplit_study::lesson::{self, Aids, Lesson};
 use netsplit_study::picture;
 
@@ -41,6 +42,7 @@ impl LessonLayout {
             lead_ups: Vec::new(),
         };
         let Ok(mut session) = lesson::begin(lesson) else { return layout };
+        let puzzle = Puzzle::of(aids);
         let (mut view, mut now, mut lead_up) = (ClusterView::new(), Now::default(), Span::ZERO);
         for (place, (step, aids)) in lesson.steps.iter().zip(aids).enumerate() {
             let (start, direction) = (session.cursor(), Direction::of(aids, &*session));
@@ -56,6 +58,9 @@ impl LessonLayout {
                 view.cards = CardLayer::default();
                 view.find_nodes(&*session);
                 layout.measure(&mut view, &mut now, &*session, 0.0);
+            }
+            if let Some(puzzle) = puzzle {
+                play_solution(puzzle, &mut *session);
             }
             if lesson::play_with_aids(step, aids, &mut session, LATEST).is_err() {
                 break;

@@ -35,7 +35,11 @@ pub fn open(written: &str, course: &str, files: &[Source]) -> Result<Item, Strin
         return own.map(|(text, _)| Item::Lesson(text)).map_err(|error| error.to_string());
     }
     if let Some(name) = address.strip_prefix(link::lesson::PREFIX) {
-        return known("lesson", name.split('/').next().unwrap_or(name), lesson::NAMES);
+        return known(
+            "lesson",
+            name.split('/').next().unwrap_or(name),
+            &[lesson::NAMES, lesson::internal::PUZZLES].concat(),
+        );
     }
     if let Some(name) = address.strip_prefix("theory/") {
         return known("page of theory", name, &theory::PAGES.iter().map(|page| page.name).collect::<Vec<_>>());

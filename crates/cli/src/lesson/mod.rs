@@ -1,6 +1,7 @@
 //! `netsplit lesson`: plays a lesson as intended, so that its author can check it.
 
 mod misses;
+mod puzzle;
 
 use crate::args::LessonArgs;
 use crate::input::{self, InputError};
@@ -8,7 +9,8 @@ use crate::{CommandError, ExitStatus};
 use misses::Before;
 use netsplit_scenario::{Refusal, Session};
 use netsplit_sim::{EventId, Span, Target, Time};
-use netsplit_study::lesson::internal::{Direction, unseen};
+use netsplit_study::lesson::internal::puzzle::{Puzzle, play_start};
+use netsplit_study::lesson::internal::{Direction, PUZZLES, unseen};
 use netsplit_study::lesson::{self, Aids, Bilingual, Lesson, NAMES, Picking, Step};
 use netsplit_study::transcript::Transcript;
 use std::io::Write;
@@ -20,7 +22,7 @@ const LONGEST: Span = Span::secs(60);
 pub fn lesson(how: &LessonArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
     let say = |text: &Bilingual| lesson::plain(if how.chinese { &text.zh } else { &text.en });
     let Some(name) = &how.lesson else {
-        for name in NAMES {
+        for name in NAMES.iter().chain(PUZZLES) {
             let (lesson, _) = read(name, lesson::text(name).unwrap_or_default())?;
             writeln!(out, "{name}: {} ({} min)", say(&lesson.title), lesson.minutes)?;
         }
@@ -55,15 +57,22 @@ fn play(
     writeln!(out, "{}: {}", say(&lesson.title), say(&lesson.about))?;
     let mut session = lesson::begin(lesson).map_err(InputError::from)?;
     let mut mistakes = Vec::new();
-    for (number, (step, aids)) in (1..).zip(lesson.steps.iter().zip(aids)) {
-        let direction = Direction::of(aids, &*session);
-        writeln!(out, "\n{number}. at {}: {}", session.cursor().time, say(&direction.say(&step.text, &*session)))?;
-        if let Some(caption) = &aids.caption {
-            writeln!(out, "   caption: {}", say(&direction.say(caption, &*session)))?;
-        }
-        for mistake in take(step, aids, &mut session, say, out)? {
-            writeln!(out, "   {mistake}")?;
-            mistakes.push(format!("step {number}: {mistake}"));
+    if let Some(puzzle) = Puzzle::of(aids) {
+        play_start(puzzle, &mut *session);
+        let direction = Direction::of(&aids[0], &*session);
+        writeln!(out, "\n{}", say(&direction.say(&lesson.steps[0].text, &*session)))?;
+        mistakes.extend(puzzle::solve(puzzle, &mut *session, say, out)?);
+    } else {
+        for (number, (step, aids)) in (1..).zip(lesson.steps.iter().zip(aids)) {
+            let direction = Direction::of(aids, &*session);
+            writeln!(out, "\n{number}. at {}: {}", session.cursor().time, say(&direction.say(&step.text, &*session)))?;
+            if let Some(caption) = &aids.caption {
+                writeln!(out, "   caption: {}", say(&direction.say(caption, &*session)))?;
+            }
+            for mistake in take(step, aids, &mut session, say, out)? {
+                writeln!(out, "   {mistake}")?;
+                mistakes.push(format!("step {number}: {mistake}"));
+            }
         }
     }
     for it in unseen(lesson, aids).map_err(failed)? {

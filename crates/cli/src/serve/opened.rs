@@ -36,7 +36,7 @@ pub fn read(run: &str) -> Result<Opened, CommandError> {
     if gallery::find(run).is_some() {
         return without_program(at(run.to_owned()));
     }
-    if lesson::NAMES.contains(&run) {
+    if lesson::internal::built_in(run).is_some() {
         return without_program(at(format!("lesson/{run}")));
     }
     let path = Path::new(run);

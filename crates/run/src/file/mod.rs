@@ -171,7 +171,7 @@ impl LabFile {
 pub enum Kind {
     /// A scenario, which may be an exercise.
     Scenario,
-    /// A lesson: it has steps.
+    /// A lesson: it has steps, or a puzzle.
     Lesson,
     /// A course: it has sections.
     Course,
@@ -185,10 +185,12 @@ pub fn kind(text: &str) -> Kind {
     let document = document(text);
     let has = |key: &str| match &document {
         Ok(document) => document.get_ref().get(key).is_some(),
-        Err(_) => text.lines().any(|line| line.replace([' ', '\t'], "").starts_with(&format!("[[{key}]]"))),
+        Err(_) => {
+            text.lines().any(|line| line.replace([' ', '\t'], "").replace("[[", "[").starts_with(&format!("[{key}]")))
+        }
     };
     match () {
-        () if has("step") => Kind::Lesson,
+        () if has("step") || has("puzzle") => Kind::Lesson,
         () if has("section") => Kind::Course,
         () if has("level") || has("first-version") => Kind::Lab,
         () => Kind::Scenario,

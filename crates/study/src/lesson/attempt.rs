@@ -4,6 +4,7 @@
 //! reports actions that no step asked for, and steps that take too long. [`Attempt::begin`] is the way back from both:
 //! it replays the lesson as it is meant, whatever the reader did.
 
+use super::puzzle::{Puzzle, play_start};
 use super::{Aids, Lesson, Step, begin, hit, nodes, play_with_aids};
 use netsplit_run::branches::begun;
 use netsplit_run::{Cursor, Refusal, Session, Tree};
@@ -53,6 +54,9 @@ impl Attempt {
         let mut aids = aids.to_vec();
         aids.resize(lesson.steps.len(), Aids::default());
         let mut session = begin(&lesson)?;
+        if let Some(puzzle) = Puzzle::of(&aids) {
+            play_start(puzzle, &mut *session);
+        }
         for (step, aids) in lesson.steps[..place].iter().zip(&aids) {
             play_with_aids(step, aids, &mut session, LATEST)?;
         }

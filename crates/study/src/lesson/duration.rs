@@ -1,5 +1,6 @@
 //! How much simulated time a lesson takes.
 
+use super::puzzle::Puzzle;
 use super::{Aids, Lesson, begin, play_with_aids};
 use netsplit_sim::{Span, Time};
 
@@ -8,8 +9,11 @@ pub fn end(lesson: &Lesson) -> Option<Time> {
     end_with_aids(lesson, &[])
 }
 
-/// As [`end`], for the longest run of a lesson that has reruns.
+/// As [`end`], for the longest run of a lesson that has reruns. A puzzle has no end.
 pub fn end_with_aids(lesson: &Lesson, aids: &[Aids]) -> Option<Time> {
+    if Puzzle::of(aids).is_some() {
+        return None;
+    }
     let (mut session, mut latest) = (begin(lesson).ok()?, Time::ZERO);
     for (place, step) in lesson.steps.iter().enumerate() {
         let aids = aids.get(place).cloned().unwrap_or_default();

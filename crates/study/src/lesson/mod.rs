@@ -15,6 +15,7 @@ mod direction;
 mod duration;
 mod markup;
 mod picking;
+mod puzzle;
 mod rerun;
 mod shelf;
 mod unseen;
@@ -32,7 +33,13 @@ pub use shelf::{NAMES, nearest, text};
 pub mod internal {
     pub use super::direction::Direction;
     pub use super::duration::end_with_aids;
+    pub use super::shelf::{PUZZLES, built_in, puzzle_of_bug};
     pub use super::unseen::unseen;
+
+    /// Judges puzzles, and gives hints.
+    pub mod puzzle {
+        pub use crate::lesson::puzzle::*;
+    }
 }
 
 use crate::find::{Lexicon, Pursued, Pursuit, Query, Way, sight};

@@ -1,22 +1,39 @@
-//! The built-in lessons, in course order.
+//! The built-in lessons, in course order, and the puzzles, from easy to hard.
 
 use netsplit_query::words;
 
 /// The name that was probably meant by one that there is not.
 pub fn nearest(given: &str) -> Option<&'static str> {
-    words::nearest(given, NAMES)
+    words::nearest(given, &[NAMES, PUZZLES].concat())
+}
+
+/// The lesson or puzzle of this name, if Netsplit has one.
+pub fn built_in(name: &str) -> Option<&'static str> {
+    NAMES.iter().chain(PUZZLES).copied().find(|known| *known == name)
 }
 
 /// Names the lessons and their files. The page needs only the names: it loads a lesson when somebody opens it.
 macro_rules! shelf {
-    ($($name:literal)*) => {
+    ($($name:literal)*; $($puzzle:literal: $protocol:literal $bug:literal)*) => {
         /// The names of the lessons.
         pub const NAMES: &[&str] = &[$($name),*];
 
-        /// The file of a lesson.
+        /// The names of the puzzles.
+        pub const PUZZLES: &[&str] = &[$($puzzle),*];
+
+        /// The name of the puzzle about a bug.
+        pub fn puzzle_of_bug(protocol: &str, bug: &str) -> Option<&'static str> {
+            match (protocol, bug) {
+                $(($protocol, $bug) => Some($puzzle),)*
+                _ => None,
+            }
+        }
+
+        /// The file of a lesson or puzzle.
         pub fn text(name: &str) -> Option<&'static str> {
             match name {
                 $($name => Some(include_str!(concat!("../../lessons/", $name, ".toml"))),)*
+                $($puzzle => Some(include_str!(concat!("../../puzzles/", $puzzle, ".toml"))),)*
                 _ => None,
             }
         }
@@ -41,5 +58,18 @@ shelf! {
     "a-consistent-snapshot"
     "the-write-that-a-failover-loses"
     "the-cache-that-stays-wrong"
-    "why-spanner-waits"
+    "why-spanner-waits";
+
+    "deliver-twice": "reliable-link" "no-deduplication"
+    "answer-before-question": "causal-broadcast" "deliver-on-receipt"
+    "impatient-participant": "two-phase-commit" "presumes-abort"
+    "two-halves": "paxos" "quorum-of-half"
+    "two-leaders": "raft" "vote-not-durable"
+    "second-value": "paxos" "own-value"
+    "leader-without-entry": "raft" "no-up-to-date-check"
+    "old-leader-answers": "raft-kv" "stale-read"
+    "forgotten-decision": "two-phase-commit" "decision-not-forced"
+    "new-then-old": "abd" "no-write-back"
+    "forgotten-promise": "paxos" "promise-not-durable"
+    "figure-8": "raft" "commit-older-terms"
 }

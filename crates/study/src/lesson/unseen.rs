@@ -1,6 +1,7 @@
 //! Finds the pictures, rows, message types and quorums that a lesson's `show` names, and that its runs never have.
 
 use super::direction::{REQUEST, quorum_words};
+use super::puzzle::{Puzzle, play_solution};
 use super::{Aids, Lesson, begin, play_with_aids};
 use crate::picture;
 use netsplit_protocols::picture::PictureKind;
@@ -34,6 +35,9 @@ struct Seen {
 pub fn unseen(lesson: &Lesson, aids: &[Aids]) -> Result<Vec<Unseen>, Refusal> {
     let (mut session, mut seen) = (begin(lesson)?, Seen::default());
     seen.rows.insert(REQUEST.to_owned());
+    if let Some(puzzle) = Puzzle::of(aids) {
+        play_solution(puzzle, &mut *session);
+    }
     for (step, aids) in lesson.steps.iter().zip(aids) {
         if aids.rerun.is_some() {
             seen.add(&*session);

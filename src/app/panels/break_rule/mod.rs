@@ -4,18 +4,20 @@ mod outcome;
 
 use super::controls::{icon_button, run};
 use super::use_app;
-use crate::app::actions::break_rule;
+use crate::app::actions::{break_rule, lesson};
 use crate::app::browser;
 use crate::app::command::Command;
 use crate::app::handle::App;
 use crate::app::icons::Icon;
 use crate::locale::word;
 use netsplit_study::internal::{BugRule, bug_rules};
+use netsplit_study::lesson::internal::puzzle_of_bug;
 use netsplit_text::{Words, told, words};
 use yew::prelude::*;
 
 const HEADING: &str = "break-heading";
 const HUNT_AS_IT_IS: Words = words("Search this scenario as it is", "按原样搜索此场景");
+const PUZZLE: Words = words("Puzzle: break it yourself", "谜题：亲手破坏它");
 const DEEPER: Words =
     words("Search for a condition, or try every order of events", "搜索某个条件，或尝试事件的所有顺序");
 
@@ -71,6 +73,11 @@ fn rule(app: &App, rule: &'static BugRule) -> Html {
         <li class="break-rule" data-rule={rule.bug}>
             <button type="button" role="switch" id={switch_id(rule)} aria-checked={(!is_off).to_string()}
                 onclick={act(app, move |app| switch(app, rule))}>{ language.of(rule.text) }</button>
+            // It is there while the rule is on, too: the search would give the solution away.
+            if let Some(name) = puzzle_of_bug(lab.about().name, rule.bug) {
+                <button type="button" class="link break-puzzle" aria-describedby={switch_id(rule)} data-action="puzzle"
+                    onclick={act(app, move |app| lesson::open(app, name, 0))}>{ language.of(PUZZLE) }</button>
+            }
             if let Some(bug) = bug { <p class="faint">{ language.of(bug.what) }</p> }
             { outcome::outcome(app, trial.filter(|trial| trial.rule == rule)) }
         </li>

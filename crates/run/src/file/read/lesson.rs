@@ -33,34 +33,24 @@ pub(in crate::file) fn lesson(document: &Spanned<DeTable<'_>>) -> Read<(Lesson<W
     let (title_zh, about_zh) = top.read("zh", translated)?.unwrap_or_default();
     let minutes = top.need("minutes")?.whole(1..=60)?;
     let after = top.read("after", |value| value.list()?.into_iter().map(Value::string).collect())?;
-    let scenario = scenario(top.need("scenario")?)?;
+    let mut scenario = scenario(top.need("scenario")?)?;
     let show = top.get("show");
-    let steps = top.need("step")?;
+    let is_puzzle = top.get("puzzle").is_some();
+    let steps = if is_puzzle { top.one_of(&["puzzle", "step"])?.1 } else { top.need("step")? };
     top.done()?;
     let Ok(protocol) = crate::check::protocol(&scenario) else {
         return steps.bad(catalogue::unknown(&scenario.protocol));
     };
     let doubts = RefCell::default();
     let reader = Reader { about: protocol, scenario: &scenario, doubts: &doubts };
-    let tables = steps.clone().tables()?;
-    if tables.is_empty() {
-        return steps.bad(Misread::Missing { key: "step", table: Table::Top });
-    }
     let show = show.map(|value| reader.show(value, &Show::default())).transpose()?.unwrap_or_default();
-    let (mut list, mut aids) = (Vec::new(), Vec::<Aids>::new());
-    for fields in tables {
-        let rerun = aids.iter().rev().find_map(|earlier| earlier.rerun.as_ref());
-        let reader = Reader { scenario: rerun.map_or(&scenario, |rerun| &rerun.scenario), ..reader };
-        let (step, its_aids) = reader.step(fields, &show)?;
-        list.push(step);
-        aids.push(its_aids);
-    }
-    if list.last().is_some_and(|last| !last.is_read()) {
-        return steps.bad(Misread::OpenEnd);
-    }
-    if aids.last().is_some_and(|last| last.rerun.is_some()) {
-        return steps.bad(Problem::Impossible(Impossible::new("rerun", RERUN_AT_END)));
-    }
+    let (list, aids) = if is_puzzle {
+        let (puzzle, text, started) = reader.puzzle(&steps)?;
+        scenario = started;
+        (vec![only_text(text)], vec![Aids { show, puzzle: Some(puzzle), ..Aids::default() }])
+    } else {
+        reader.steps(&steps, &show)?
+    };
     let lesson = Lesson {
         title: bilingual(title, title_zh),
         about: bilingual(about, about_zh),
@@ -70,6 +60,10 @@ pub(in crate::file) fn lesson(document: &Spanned<DeTable<'_>>) -> Read<(Lesson<W
         steps: list,
     };
     Ok((lesson, aids))
+}
+
+fn only_text(text: Bilingual) -> Step<Written> {
+    Step { text, look: Vec::new(), diagram: false, deeds: Vec::new(), answers: Vec::new(), until: None, lasts: None }
 }
 
 pub(super) fn bilingual(en: String, zh: Option<String>) -> Bilingual {
@@ -107,6 +101,28 @@ pub(in crate::file) fn show_of(document: &Spanned<DeTable<'_>>, name: &'static s
 }
 
 impl Reader<'_> {
+    fn steps(&self, steps: &Value<'_, '_>, show: &Show) -> Read<(Vec<Step<Written>>, Vec<Aids>)> {
+        let tables = steps.clone().tables()?;
+        if tables.is_empty() {
+            return steps.bad(Misread::Missing { key: "step", table: Table::Top });
+        }
+        let (mut list, mut aids) = (Vec::new(), Vec::<Aids>::new());
+        for fields in tables {
+            let rerun = aids.iter().rev().find_map(|earlier| earlier.rerun.as_ref());
+            let reader = Reader { scenario: rerun.map_or(self.scenario, |rerun| &rerun.scenario), ..*self };
+            let (step, its_aids) = reader.step(fields, show)?;
+            list.push(step);
+            aids.push(its_aids);
+        }
+        if list.last().is_some_and(|last| !last.is_read()) {
+            return steps.bad(Misread::OpenEnd);
+        }
+        if aids.last().is_some_and(|last| last.rerun.is_some()) {
+            return steps.bad(Problem::Impossible(Impossible::new("rerun", RERUN_AT_END)));
+        }
+        Ok((list, aids))
+    }
+
     fn step(&self, mut fields: Fields<'_, '_>, usual: &Show) -> Read<(Step<Written>, Aids)> {
         let text = text(&mut fields)?;
         let caption = pair(&mut fields, "caption", "caption-zh")?;
@@ -133,7 +149,7 @@ impl Reader<'_> {
         fields.done()?;
         let (look, deeds) = (look.unwrap_or_default(), deeds.unwrap_or_default());
         let (answers, explanations) = answers.into_iter().flatten().unzip();
-        let aids = Aids { explanations, table, pick, show, caption, wrong, rerun };
+        let aids = Aids { explanations, table, pick, show, caption, wrong, rerun, puzzle: None };
         Ok((Step { text, look, diagram, deeds, answers, until, lasts }, aids))
     }
 
@@ -185,7 +201,7 @@ fn answer(value: Value<'_, '_>) -> Read<Explained> {
 }
 
 /// A text that may be missing, under one key for each language.
-fn pair(fields: &mut Fields<'_, '_>, en: &'static str, zh: &'static str) -> Read<Option<Bilingual>> {
+pub(super) fn pair(fields: &mut Fields<'_, '_>, en: &'static str, zh: &'static str) -> Read<Option<Bilingual>> {
     let zh = fields.read(zh, Value::string)?;
     let en = if zh.is_some() { Some(fields.need(en)?.string()?) } else { fields.read(en, Value::string)? };
     Ok(en.map(|en| bilingual(en, zh)))

@@ -7,6 +7,7 @@ mod drawing;
 mod lab;
 mod lesson;
 mod network;
+mod puzzle;
 mod sites;
 mod timeline;
 mod tolerance;

@@ -1,5 +1,7 @@
 //! The lesson panel: the text and the task of the current step.
 
+mod puzzle;
+
 use super::controls::{button, icon_button};
 use super::items::Items;
 use super::markdown::{inline, paragraphs};
@@ -32,9 +34,9 @@ pub(super) fn LessonPanel() -> Html {
     let Some(lesson) = &state.lesson else { return Html::default() };
     let (lab, language) = (&state.lab, state.ui.language);
     let (title, task) = (language.either(&lesson.lesson().title).to_owned(), lesson.task(lab));
-    let place = word::step_of(lesson.place() + 1, lesson.lesson().steps.len());
+    let verdict = lesson.puzzle.as_ref().map(|open| open.verdict);
     // Whoever goes through a lesson by keyboard finds the next thing to press under the same key.
-    use_effect_with((lesson.place(), task), |_| {
+    use_effect_with((lesson.place(), task, verdict), |_| {
         browser::focus(LEAD);
     });
     html! {
@@ -47,6 +49,19 @@ pub(super) fn LessonPanel() -> Html {
                 }
                 { icon_button(Icon::Close, language.of(word::LEAVE_LESSON), on(&app, lesson::leave)) }
             </div>
+            if let Some(open) = &lesson.puzzle {
+                { puzzle::body(&app, lesson, open, lab, language) }
+            } else {
+                { step(&app, lesson, lab, task, language) }
+            }
+        </aside>
+    }
+}
+
+fn step(app: &App, lesson: &LessonState, lab: &Lab, task: Task, language: Language) -> Html {
+    let place = word::step_of(lesson.place() + 1, lesson.lesson().steps.len());
+    html! {
+        <>
             <p class="lesson-place">{ language.pick(place) }</p>
             <div class="lesson-said" aria-live="polite">
                 { for lesson.outcome().map(|outcome| told(outcome, language)) }
@@ -55,18 +70,18 @@ pub(super) fn LessonPanel() -> Html {
             { for lesson.guess(lab).map(|guess| html! {
                 <p class="faint">{ language.pick(word::your_guess(in_words(&guess, language))) }</p>
             }) }
-            { for lesson.picking.as_ref().map(|picking| picker(&app, picking, lab, language)) }
-            { to_do(&app, lesson, lab, task, language) }
-            { detour(&app, lesson, lab, language) }
+            { for lesson.picking.as_ref().map(|picking| picker(app, picking, lab, language)) }
+            { to_do(app, lesson, lab, task, language) }
+            { detour(app, lesson, lab, language) }
             <div class="lesson-foot">
                 if lesson.place() > 0 {
-                    { button(Some(Icon::StepBack), language.of(word::STEP_BEFORE), on(&app, lesson::back)) }
+                    { button(Some(Icon::StepBack), language.of(word::STEP_BEFORE), on(app, lesson::back)) }
                 }
                 if matches!(task, Task::Act | Task::Watch) {
-                    { button(Some(Icon::Restart), language.of(word::STEP_AGAIN), on(&app, lesson::again)) }
+                    { button(Some(Icon::Restart), language.of(word::STEP_AGAIN), on(app, lesson::again)) }
                 }
             </div>
-        </aside>
+        </>
     }
 }
 

@@ -1,0 +1,40 @@
+//! Prints a puzzle, and judges its recorded solution.
+
+use crate::CommandError;
+use netsplit_scenario::Session;
+use netsplit_sim::Localise;
+use netsplit_study::lesson::Bilingual;
+use netsplit_study::lesson::internal::puzzle::{self, Puzzle, PuzzleVerdict};
+use std::io::Write;
+
+/// Plays the solution from the puzzle's start. Returns the mistake, if it does not solve the puzzle.
+pub fn solve(
+    puzzle: &Puzzle,
+    session: &mut dyn Session,
+    say: &impl Fn(&Bilingual) -> String,
+    out: &mut impl Write,
+) -> Result<Option<String>, CommandError> {
+    writeln!(out, "   rule off: {}", say(&puzzle::rule_text(puzzle, session.about().name)))?;
+    writeln!(out, "   invariant: {}: {}", puzzle.breaks.name, say(&puzzle.breaks.statement.localise()))?;
+    if let Some(hint) = &puzzle.hint {
+        writeln!(out, "   hint: {}", say(hint))?;
+    }
+    writeln!(out)?;
+    for (number, next) in (1..).zip(&puzzle.solution) {
+        writeln!(out, "{number}. {}", say(&puzzle::instruction(next, session)))?;
+        next.make(session);
+    }
+    let verdict = puzzle::judge(puzzle, session);
+    if verdict != PuzzleVerdict::Solved {
+        let mistake = format!("NOT SOLVED: {}", verdict.localise().en);
+        writeln!(out, "\n{mistake}")?;
+        return Ok(Some(mistake));
+    }
+    writeln!(out, "\nsolved at move {}", puzzle::counted_moves(puzzle, session).len())?;
+    let replay = puzzle::with_rule(puzzle, session).map_err(super::failed)?;
+    writeln!(out, "with the rule on, {} holds. {}", puzzle.breaks.name, say(&replay.skipped_text()))?;
+    if let Some(why) = &puzzle.why {
+        writeln!(out, "   {}", say(why))?;
+    }
+    Ok(None)
+}

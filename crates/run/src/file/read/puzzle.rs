@@ -1,0 +1,154 @@
+//! Parses the `[puzzle]` of a lesson file. It plays the moves, so that an impossible one is reported at its line.
+
+use super::Reader;
+use super::lesson::{pair, text};
+use crate::file::value::{Read, Value};
+use crate::internal::Capabilities;
+use crate::internal::by_hand::waiting;
+use crate::internal::puzzle::{MessageAction, Move, Puzzle, WaitingMessage, open_by_hand};
+use crate::lesson::Bilingual;
+use crate::model::Scenario;
+use crate::names;
+use crate::problem::Problem;
+use crate::session::Session;
+use netsplit_protocols::{Bug, Impossible, Invariant, words};
+use netsplit_query::words::Misspelt;
+use netsplit_sim::internal::Control;
+use netsplit_sim::{Localise, told};
+
+/// A hint replays the solution many times, and somebody waits for it.
+const MOST_MOVES: usize = 40;
+const MOST_NODES: usize = 12;
+/// An error lists at most so many messages.
+const MOST_LISTED: usize = 20;
+
+const ON_MESSAGES: [(&str, MessageAction); 3] =
+    [("deliver", MessageAction::Deliver), ("drop", MessageAction::Drop), ("duplicate", MessageAction::Duplicate)];
+
+impl Reader<'_> {
+    /// The puzzle, its text, and the scenario with its bug and its start.
+    pub(super) fn puzzle(&self, value: &Value<'_, '_>) -> Read<(Puzzle, Bilingual, Scenario)> {
+        let mut fields = value.clone().table()?;
+        let text = text(&mut fields)?;
+        let hint = pair(&mut fields, "hint", "hint-zh")?;
+        let why = pair(&mut fields, "why", "why-zh")?;
+        let bug = self.bug(&fields.need("bug")?)?;
+        let breaks = match fields.get("breaks") {
+            Some(given) => self.invariant(given.text()?, &given)?,
+            None => self.invariant(bug.breaks, value)?,
+        };
+        let start = fields.get("start");
+        let solution = fields.need("solution")?;
+        fields.done()?;
+
+        let mut session = self.open_with(bug).or_else(|reason| value.bad(problem(reason)))?;
+        let start = start.map(|list| self.moves(&list, &mut *session)).transpose()?.unwrap_or_default();
+        if session.violations().iter().any(|it| it.invariant == breaks.name) {
+            return value.bad(problem(told!(
+                "the start already violates the invariant: move its last moves to `solution`",
+                "开局已经违反了不变式：请把它的最后几步移到 `solution`"
+            )));
+        }
+        let scenario = session.scenario().clone().with_deeds(session.interventions());
+        let start_events = session.cursor().events;
+        let solution = self.moves(&solution, &mut *session)?;
+        Ok((Puzzle { bug, breaks, start, start_events, solution, hint, why }, text, scenario))
+    }
+
+    fn bug(&self, value: &Value<'_, '_>) -> Read<&'static Bug> {
+        let name = value.text()?;
+        if let Some(bug) = self.about.bugs.iter().find(|bug| bug.name == name) {
+            return Ok(bug);
+        }
+        let known: Vec<_> = self.about.bugs.iter().map(|bug| bug.name).collect();
+        value.bad(Problem::NoBug { protocol: self.about.name, bug: Misspelt::new(name, &known) })
+    }
+
+    fn invariant(&self, name: &str, place: &Value<'_, '_>) -> Read<&'static Invariant> {
+        if let Some(invariant) = self.about.invariants.iter().find(|it| it.name == name) {
+            return Ok(invariant);
+        }
+        let known: Vec<_> = self.about.invariants.iter().map(|it| it.name).collect();
+        place.bad(Problem::NoInvariant { protocol: self.about.name, invariant: Misspelt::new(name, &known) })
+    }
+
+    fn open_with(&self, bug: &Bug) -> Result<Box<dyn Session>, Bilingual> {
+        let mut scenario = self.scenario.clone();
+        if !Capabilities::of(&scenario).can_play_by_hand || names::size(&scenario) > MOST_NODES {
+            return Err(told!(
+                "a puzzle needs a protocol or a script, with at most {MOST_NODES} nodes",
+                "谜题需要一个协议或脚本，且最多 {MOST_NODES} 个节点"
+            ));
+        }
+        if !scenario.timeline.is_empty() || !scenario.workload.is_empty() {
+            return Err(told!(
+                "a puzzle's scenario cannot have a timeline or a workload: write the first moves in `start`",
+                "谜题的场景不能有时间线或工作负载：请把开头的几步写在 `start` 中"
+            ));
+        }
+        scenario.bugs.retain(|name| name != bug.name);
+        scenario.bugs.push(bug.name.to_owned());
+        open_by_hand(scenario).map_err(|refusal| refusal.localise())
+    }
+
+    /// Reads a list of moves, and makes them.
+    fn moves(&self, list: &Value<'_, '_>, session: &mut dyn Session) -> Read<Vec<Move>> {
+        let entries = list.clone().list()?;
+        if entries.len() > MOST_MOVES {
+            return list.bad(problem(told!("write at most {MOST_MOVES} moves", "最多只能写 {MOST_MOVES} 步")));
+        }
+        let mut moves = Vec::new();
+        for entry in entries {
+            for next in self.entry(&entry, session)? {
+                if !next.make(session) {
+                    return entry.bad(problem(impossible_here(session)));
+                }
+                moves.push(next);
+            }
+        }
+        Ok(moves)
+    }
+
+    /// One move, or two for both directions of a link.
+    fn entry(&self, entry: &Value<'_, '_>, session: &dyn Session) -> Read<Vec<Move>> {
+        let mut fields = entry.clone().table()?;
+        for (key, action) in ON_MESSAGES {
+            let Some(tag) = fields.read(key, Value::string)? else { continue };
+            let [from, to] = self.ends(&mut fields)?;
+            let skip = fields.read("skip", |value| value.whole(0..=MOST_MOVES))?.unwrap_or(0);
+            fields.done()?;
+            return Ok(vec![Move::Message(action, WaitingMessage { tag, from, to, skip })]);
+        }
+        let interventions = self.interventions(&mut fields)?;
+        fields.done()?;
+        for what in &interventions {
+            if Control::of(what).is_some() {
+                return entry.bad(problem(told!("a puzzle is always played by hand", "谜题始终是手动进行的")));
+            }
+            session.validate(what).or_else(|error| entry.bad(*error.problem))?;
+        }
+        Ok(interventions.into_iter().map(Move::Other).collect())
+    }
+}
+
+fn impossible_here(session: &dyn Session) -> Bilingual {
+    let names = session.names();
+    let mut messages = Vec::new();
+    for mail in waiting(session).iter().take(MOST_LISTED) {
+        messages.push(format!("{} {} → {}", mail.tag.name, names[mail.name.from.index()], names[mail.name.to.index()]));
+    }
+    let mut timers = Vec::new();
+    for (node, name) in session.nodes().iter().zip(names) {
+        timers.extend(node.timers.iter().map(|timer| format!("{name} {}", timer.name)));
+    }
+    told!(
+        "this move is not possible here. Waiting messages: [{}]. Timers: [{}]",
+        "此时无法走这一步。等待中的消息：[{}]。定时器：[{}]",
+        messages.join(", "),
+        timers.join(", ")
+    )
+}
+
+fn problem(reason: Bilingual) -> Problem {
+    Problem::Impossible(Impossible::new("puzzle", words("{en}", "{zh}")).with("zh", reason.zh).with("en", reason.en))
+}

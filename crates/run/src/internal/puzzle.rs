@@ -1,0 +1,143 @@
+//! A puzzle as data: a lesson whose one step is to violate an invariant by hand, while a rule is off (`docs/puzzles.md`).
+//!
+//! Its moves name a message by type, sender and receiver, and not by number. So people can write them, and they keep their
+//! meaning in a run that went a little differently, such as the one with the rule on.
+
+use super::by_hand::{make_move, waiting};
+use crate::lesson::{Aids, Bilingual};
+use crate::model::Scenario;
+use crate::open::open;
+use crate::session::{Refusal, Session};
+use crate::tree::Tree;
+use netsplit_protocols::{Bug, Invariant};
+use netsplit_sim::internal::Control;
+use netsplit_sim::{Condition, Intervention, Moment, MsgName, NodeId, Planned, Target, Time};
+
+/// A puzzle. Its lesson's scenario has the bug, and the start as its timeline.
+#[derive(Clone, Debug)]
+pub struct Puzzle {
+    /// The bug that switches the rule off.
+    pub bug: &'static Bug,
+    /// The invariant to violate.
+    pub breaks: &'static Invariant,
+    /// The moves that are made before the player's.
+    pub start: Vec<Move>,
+    /// The number of events before the player's first move.
+    pub start_events: u32,
+    /// One solution.
+    pub solution: Vec<Move>,
+    /// The first hint: an idea, and no move.
+    pub hint: Option<Bilingual>,
+    /// Why the rule prevents the violation.
+    pub why: Option<Bilingual>,
+}
+
+impl Puzzle {
+    /// The puzzle of a lesson with these steps, if it is one.
+    pub fn of(aids: &[Aids]) -> Option<&Puzzle> {
+        aids.first()?.puzzle.as_ref()
+    }
+}
+
+/// Opens a scenario by hand and without its timeline, with all nodes started.
+///
+/// # Errors
+/// It cannot be played.
+pub fn open_by_hand(scenario: Scenario) -> Result<Box<dyn Session>, Refusal> {
+    let timeline = vec![Planned { when: Moment::default(), what: Control::ByHand(true).intervention() }];
+    let mut session = open(Scenario { timeline, ..scenario })?;
+    session.advance(Time::ZERO, u32::MAX);
+    Ok(session)
+}
+
+/// A move in a run by hand.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Move {
+    /// Does something to a waiting message.
+    Message(MessageAction, WaitingMessage),
+    /// A timeout, a request or a fault.
+    Other(Intervention<Tree>),
+}
+
+/// What a move does to a message.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum MessageAction {
+    /// It arrives.
+    Deliver,
+    /// It is lost.
+    Drop,
+    /// A copy waits with it.
+    Duplicate,
+}
+
+/// Names one of the waiting messages.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct WaitingMessage {
+    /// Its type.
+    pub tag: String,
+    /// Its sender.
+    pub from: NodeId,
+    /// Its receiver.
+    pub to: NodeId,
+    /// The number of older ones that wait with the same type, sender and receiver.
+    pub skip: usize,
+}
+
+impl WaitingMessage {
+    /// The waiting messages with its type, sender and receiver, the oldest first.
+    pub fn candidates(&self, session: &dyn Session) -> Vec<MsgName> {
+        let mut all = waiting(session);
+        all.retain(|mail| mail.tag.name == self.tag && mail.name.from == self.from && mail.name.to == self.to);
+        all.into_iter().map(|mail| mail.name).collect()
+    }
+}
+
+impl Move {
+    /// The move that an intervention is at the cursor.
+    pub fn of(what: &Intervention<Tree>, session: &dyn Session) -> Move {
+        let (action, name) = match *what {
+            Intervention::Deliver(name) => (MessageAction::Deliver, name),
+            Intervention::Drop(name) => (MessageAction::Drop, name),
+            Intervention::Duplicate(name) => (MessageAction::Duplicate, name),
+            _ => return Move::Other(what.clone()),
+        };
+        let Some(mail) = waiting(session).into_iter().find(|mail| mail.name == name) else {
+            return Move::Other(what.clone());
+        };
+        let mut message = WaitingMessage { tag: mail.tag.name.to_owned(), from: name.from, to: name.to, skip: 0 };
+        message.skip = message.candidates(session).into_iter().take_while(|older| *older != name).count();
+        Move::Message(action, message)
+    }
+
+    /// The intervention that it is at the cursor. Nothing if its message or timer is missing, or its node is in no state for it.
+    pub fn intervention(&self, session: &dyn Session) -> Option<Intervention<Tree>> {
+        match self {
+            Move::Message(action, message) => {
+                let name = *message.candidates(session).get(message.skip)?;
+                Some(match action {
+                    MessageAction::Deliver => Intervention::Deliver(name),
+                    MessageAction::Drop => Intervention::Drop(name),
+                    MessageAction::Duplicate => Intervention::Duplicate(name),
+                })
+            }
+            Move::Other(what) => has_effect(what, session).then(|| what.clone()),
+        }
+    }
+
+    /// Makes the move, and returns whether that was possible.
+    pub fn make(&self, session: &mut dyn Session) -> bool {
+        self.intervention(session).is_some_and(|what| make_move(session, what).is_ok())
+    }
+}
+
+fn has_effect(what: &Intervention<Tree>, session: &dyn Session) -> bool {
+    let [Target::Node(node)] = what.targets()[..] else { return true };
+    let Some(node) = session.nodes().into_iter().nth(node.index()) else { return false };
+    match what {
+        Intervention::Fire(_, None) => !node.timers.is_empty(),
+        Intervention::Fire(_, Some(name)) => node.timers.iter().any(|timer| timer.name == name),
+        Intervention::Crash(_) => node.condition != Condition::Down,
+        Intervention::Restart(_) => node.condition == Condition::Down,
+        _ => true,
+    }
+}

@@ -1,0 +1,75 @@
+// Puzzles: solved by hand and by hints, refused for a cheat, and handed out by a teacher.
+
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import { violations } from "./axe.mjs";
+import { netsplit } from "./command.mjs";
+import { DIST, becomes, changed, lab, run, stands, useTool } from "./lab.mjs";
+
+const { open } = lab();
+const CALM = { reducedMotion: "reduce" };
+
+const verdict = (page) => () => page.locator("[data-puzzle]").getAttribute("data-puzzle");
+const status = (page) => () => page.locator(".puzzle-status").innerText();
+const lead = (page) => page.locator("#lesson-lead");
+const move = (page, selector) => changed(page, () => page.locator(selector).click());
+
+async function elect(page, candidate, voter) {
+  await move(page, `[data-inbox=${candidate}] [data-timer=election]`);
+  await move(page, `[data-deliver="RequestVote ${candidate} → ${voter}"]`);
+  await move(page, `[data-deliver="RequestVoteReply ${voter} → ${candidate}"]`);
+}
+
+test("a rule offers its puzzle; a solution with other nodes counts, is remembered, and does no harm with the rule on", async () => {
+  const { page, errors } = await open("#raft/calm", CALM);
+  await useTool(page, "break");
+  await page.locator("[data-rule=vote-not-durable] [data-action=puzzle]").click();
+  await becomes(verdict(page), "Open");
+  await elect(page, "n2", "n3");
+  await move(page, "[data-inbox=n3] [data-power=crash]");
+  await move(page, "[data-inbox=n3] [data-power=restart]");
+  await elect(page, "n1", "n3");
+  await becomes(status(page), /Solved[^]*n2[^]*n1/);
+  const { hash } = await run(page);
+  await changed(page, () => lead(page).click());
+  await becomes(status(page), /do no harm/);
+  await lead(page).click();
+  await stands(page, { hash });
+  await page.keyboard.press("5");
+  await becomes(() => page.locator("[data-lesson-card=two-leaders]").innerText(), /Solved/);
+  assert.deepEqual(errors, []);
+});
+
+test("two leaders after a wiped disk solve nothing, and the hint leads back", async () => {
+  const { page, errors } = await open("#lesson/two-leaders", CALM);
+  await becomes(verdict(page), "Open");
+  await elect(page, "n1", "n2");
+  await page.locator("[data-inbox=n2] .inbox-name").click();
+  await page.getByRole("menuitem", { name: /More/ }).click();
+  await page.getByRole("menuitem", { name: "Lose the disk" }).click();
+  await move(page, "[data-inbox=n2] [data-power=restart]");
+  await elect(page, "n3", "n2");
+  await lead(page).click();
+  await becomes(status(page), /does not count[^]*5 moves ago/);
+  assert.equal(await page.evaluate(() => localStorage.getItem("netsplit.lessons")), null);
+  await lead(page).click();
+  await becomes(verdict(page), "Open");
+  assert.deepEqual(errors, []);
+});
+
+test("a teacher's link opens a puzzle, whose hints solve it by keyboard on a small screen", async () => {
+  const link = netsplit("link", join(DIST, "puzzles/deliver-twice.toml")).trim();
+  const { page, errors } = await open(`#${link}`, { ...CALM, viewport: { width: 390, height: 844 }, locale: "zh-CN" });
+  await becomes(verdict(page), "Open");
+  await page.keyboard.press("Enter");
+  await becomes(status(page), /s1 会怎么做/);
+  assert.deepEqual(await violations(page), []);
+  for (let moves = 0; moves < 3; moves++) {
+    await page.keyboard.press("Enter");
+    await becomes(() => lead(page).innerText(), "就走这一步");
+    await changed(page, () => page.keyboard.press("Enter"));
+  }
+  await becomes(verdict(page), "Solved");
+  assert.deepEqual(errors, []);
+});
