@@ -63,7 +63,7 @@ test("a replay that fails for another bug says so", async () => {
   await page.getByRole("tab", { name: "Rules" }).click();
   await page.locator('[data-bug="single-step-change"]').click();
   await useTool(page, "break");
-  await becomes(() => page.getByRole("switch", { checked: false }).count(), 2);
+  await becomes(() => page.locator(".break").getByRole("switch", { checked: false }).count(), 2);
   await rule(page, "single-step-change").click();
   assert.match(await outcome(page, "fails"), /election-safety/);
   await rule(page, "vote-not-durable").click();
