@@ -254,7 +254,7 @@ test("the gallery opens on an index, from which a protocol, a search or one butt
 test("the gallery begins with four pictures that start a run, and filters come with the list of all scenarios", async () => {
   const { page } = await open("#ping/hello", CALM);
   await page.keyboard.press("g");
-  const buttons = page.locator("#gallery-page button");
+  const buttons = page.locator("#gallery-page button:not([data-sandbox])");
   const pictured = (all) => all.slice(0, 4).map((it) => it.querySelector("canvas")?.dataset.thumbnail.split("/")[0]);
   await becomes(() => buttons.evaluateAll(pictured), ["raft", "paxos", "vector-clock", "two-phase-commit"]);
   await buttons.nth(1).click();

@@ -12,8 +12,8 @@ use yew::prelude::*;
 
 const SCENARIOS: Words = words("scenarios", "个场景");
 
-/// `choose` gets a protocol's name.
-pub(super) fn index(app: &App, choose: &Callback<&'static str>) -> Html {
+/// `choose` gets a protocol's name. `actions` stand below the featured protocols, where they are in view.
+pub(super) fn index(app: &App, choose: &Callback<&'static str>, actions: Html) -> Html {
     let language = app.language();
     let current = app.state().lab.about().name;
     let featured = |about: &About| {
@@ -42,6 +42,7 @@ pub(super) fn index(app: &App, choose: &Callback<&'static str>) -> Html {
     html! {
         <div class="index">
             <ul class="featured" aria-label={language.of(word::START_HERE)}>{ for FEATURED.into_iter().filter_map(catalogue::about).map(featured) }</ul>
+            { actions }
             { for subjects().into_iter().map(subject) }
         </div>
     }

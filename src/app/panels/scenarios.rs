@@ -97,8 +97,7 @@ pub(super) fn Scenarios() -> Html {
             if asked {
                 { results(&app, &Search::new(&query), &shown, lessons.as_deref()) }
             } else if is_index {
-                { actions(&app, show.reform(|_| Showing::All)) }
-                { index(&app, &show.reform(Showing::Protocol)) }
+                { index(&app, &show.reform(Showing::Protocol), actions(&app, show.reform(|_| Showing::All))) }
             } else {
                 { for shown.chunk_by(|one, other| one.about.name == other.about.name).map(|of_one| group(&app, of_one)) }
             }
