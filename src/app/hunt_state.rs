@@ -9,8 +9,9 @@ use crate::worker::{Exploration, FoundRun, Limits, Task};
 use netsplit_explore::hunt::{FaultBudget, PointCoverage};
 use netsplit_explore::unreached::Unreached;
 use netsplit_scenario::link::Link;
-use netsplit_scenario::{Cursor, Scenario, Tree};
+use netsplit_scenario::{Cursor, Scenario, Tree, file};
 use netsplit_sim::intervention::{Planned, in_order};
+use netsplit_study::internal::hand_back;
 
 /// The state of a hunt or an exploration, and its findings.
 #[derive(Default)]
@@ -107,14 +108,16 @@ impl HuntState {
             lab.set_playing(false);
         }
         let session = lab.session();
-        let scenario = lab.scenario_file();
+        let played = session.scenario().clone().with_deeds(session.interventions());
+        let switch = hand_back(&played);
         self.finds.clear();
         (self.unreached, self.points, self.without_verdict) = Default::default();
         (self.begun, self.took) = (browser::now(), 0.0);
         self.of = Some(session.scenario().clone());
         self.origin = lab.branches().current();
         self.interventions = session.interventions().to_vec();
-        scenario
+        self.interventions.extend(switch.clone());
+        file::print(&played.with_deeds(switch.as_slice()))
     }
     /// All that is done in a find, if this is still the scenario that it is a branch of.
     pub fn branch(&self, find: &Link, scenario: &Scenario) -> Option<Vec<Planned<Tree>>> {

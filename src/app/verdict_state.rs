@@ -5,7 +5,8 @@ use super::consistency_state::ConsistencyState;
 use super::lab::Lab;
 use netsplit_check::verdict::Budget;
 use netsplit_scenario::Cursor;
-use netsplit_study::internal::Conclusion;
+use netsplit_study::internal::{Breach, Conclusion, breaches};
+use std::cell::RefCell;
 
 /// A history of up to so many requests is judged in the frame in which it grows. A worker may take a second to start.
 const SHORT_HISTORY: usize = 200;
@@ -18,6 +19,16 @@ pub(crate) struct VerdictState {
     judged: Option<(Recorded, Conclusion)>,
     /// What a quick look at the answers has found wrong.
     refuted: Option<(Recorded, Conclusion)>,
+    /// Finding them takes a replay, and the verdict is asked for several times in a frame.
+    breaches: RefCell<Option<Breaches>>,
+}
+
+/// The assumptions that a person has broken.
+struct Breaches {
+    of: Recorded,
+    /// Whether the run was known to fail then.
+    has_failed: bool,
+    all: Vec<Breach>,
 }
 
 /// What a verdict is about.
@@ -39,6 +50,16 @@ impl Recorded {
 impl VerdictState {
     /// The verdict on all that is recorded, wherever the cursor is.
     pub fn conclusion(&self, lab: &Lab, consistency: &ConsistencyState) -> Conclusion {
+        let found = self.latest(lab, consistency);
+        let now = Recorded::of(lab);
+        let has_failed = found.failure_name().is_some();
+        let mut kept = self.breaches.borrow_mut();
+        kept.take_if(|it| it.of.version != now.version || it.has_failed != has_failed || it.of != now && !lab.moving());
+        let kept = kept.get_or_insert_with(|| Breaches { of: now, has_failed, all: breaches(lab.session()) });
+        found.given(lab.session(), &kept.all)
+    }
+
+    fn latest(&self, lab: &Lab, consistency: &ConsistencyState) -> Conclusion {
         let (now, provisional) = (Recorded::of(lab), Conclusion::provisional(lab.session(), consistency.promised()));
         match self.refuted.as_ref().or(self.judged.as_ref()) {
             Some((then, judged)) if *then == now && self.refuted.is_none() => judged.clone(),

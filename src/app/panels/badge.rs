@@ -1,5 +1,6 @@
 //! The verdict in the top bar: green if the run holds, red if it fails, and amber if that is unknown.
 
+use super::assumptions::ASSUMPTION_BROKEN;
 use super::controls::run;
 use super::why::open_why;
 use crate::app::actions::run::go_to;
@@ -22,7 +23,9 @@ const CHECKING: Words = words("Checking the answers…", "正在检查响应…"
 pub(super) fn badge(app: &App) -> Html {
     let state = app.state();
     let (lab, language, conclusion) = (&state.lab, state.ui.language, state.conclusion());
+    let is_outside = !conclusion.broken_assumptions().is_empty();
     let (class, sign, text) = match conclusion.holds() {
+        Some(true) | None if is_outside => ("chip warn", Icon::Help, language.of(ASSUMPTION_BROKEN).to_owned()),
         Some(true) if lab.about().invariants.is_empty() => return Html::default(),
         // The answers may break a promise, so green would be a guess.
         Some(true) if !lab.moving() && state.verdict.awaits_worker(lab, &state.consistency) => {
@@ -40,6 +43,7 @@ pub(super) fn badge(app: &App) -> Html {
     let asked = state.why_state.why().and_then(|why| why.failure()).or(conclusion.failure_name());
     let reopen = asked.filter(|_| lab.alarm().is_none() && lab.capabilities().can_replay);
     let title = match language {
+        _ if is_outside => conclusion.broken_assumptions().first().map(|(_, text)| language.either(text).to_owned()),
         _ if conclusion.holds() == Some(true) => None,
         Language::En => Some(conclusion.to_string()),
         Language::Zh => Some(conclusion.reasons().zh),

@@ -1,5 +1,6 @@
 //! The centre of the page: the narration, the cluster, and the space-time diagram.
 
+use super::assumptions;
 use super::controls::{button, icon_button, run};
 use super::diagram;
 use super::divider::{Divider, Split};
@@ -254,6 +255,8 @@ pub(super) fn alarm(app: &App, lab: &Lab, language: Language) -> Html {
                     <p class="alarm-title">{ title }</p>{ " " }
                     if let Some(statement) = statement { <p class="alarm-statement">{ statement }</p> }
                 </div>
+                { for assumptions::excuse(app) }
+                { for assumptions::first(app) }
                 { evidence(app, lab, violation, language) }
                 if lab.capabilities().can_replay {
                     <button type="button" class="button alarm-why" id={story::SHOW_WHY} onclick={open_why(app, invariant)}>

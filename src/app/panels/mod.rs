@@ -1,6 +1,7 @@
 //! The page's root component, and the panels around the drawings.
 
 mod action_list;
+mod assumptions;
 mod badge;
 mod bands;
 mod branches;

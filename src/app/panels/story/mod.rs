@@ -2,6 +2,7 @@
 
 mod diagram;
 
+use super::assumptions;
 use super::controls::{act, button, icon_button};
 use super::why::evidence;
 use crate::app::actions::{break_rule, compare, story};
@@ -50,6 +51,7 @@ pub(super) fn story(app: &App) -> Html {
                 <div class="story-said" role="alert">
                     <h2>{ title }</h2>
                     <code class="large-only">{ for sequence.map(Sequence::values) }</code>
+                    { for assumptions::excuse(app) }
                     if let Some(cause) = cause { <p data-story-cause="">{ cause }</p> }
                 </div>
                 <div class="story-actions">

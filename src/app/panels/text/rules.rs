@@ -7,7 +7,7 @@ use crate::app::handle::App;
 use crate::app::icons::{Icon, icon};
 use crate::app::lab::Lab;
 use crate::app::panels::script_settings::settings;
-use crate::app::panels::use_app;
+use crate::app::panels::{assumptions, use_app};
 use crate::locale::{Language, word};
 use netsplit_explore::internal::{scenario_of_bug, without_bug};
 use netsplit_protocols::{Bug, Invariant};
@@ -24,6 +24,7 @@ pub(in crate::app::panels) fn rules(app: &App, lab: &Lab, language: Language) ->
     let texts = lab.session().scenario().expect.iter().map(|it| language.pick(expectation_text(it, about.roles)));
     html! {
         <>
+            { assumptions::section(app) }
             if !expectations.is_empty() {
                 <section class="part"><h3>{ language.of(word::EXPECTED) }</h3>
                     <ul class="verdicts">{ for expectations.iter().zip(texts).map(|(it, text)| expectation(it, text, language)) }</ul>
