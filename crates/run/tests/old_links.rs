@@ -2,8 +2,10 @@
 //! appended by `NETSPLIT_BLESS=1 cargo test -p netsplit-run-tests old_links`; what stands there is never changed.
 
 use netsplit_run::branches::Branches;
+use netsplit_run::internal::by_hand::{make_move, possible_moves};
 use netsplit_run::link::{decode, encode};
 use netsplit_run::{Link, Scenario, Selection, Session, Tree, Verdict, View, file, gallery, open, open_link};
+use netsplit_sim::internal::Control;
 use netsplit_sim::{EventId, Intervention, NodeId, Span, Target, Time};
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -30,6 +32,7 @@ fn kinds() -> BTreeMap<String, Link> {
     }
     kinds.insert("clicks".to_owned(), clicks());
     kinds.insert("disk-lost".to_owned(), disk_lost());
+    kinds.insert("by-hand".to_owned(), by_hand());
     kinds.insert("view".to_owned(), with_view());
     // What a sweep drew is taken from where it is stored: nothing here can draw it.
     let (_, drawn) = stored().into_iter().find(|(name, _)| name == "generated").expect("it is stored");
@@ -85,6 +88,20 @@ fn clicks() -> Link {
         session.intervene(Intervention::Drop(mail.name)).unwrap();
     }
     session.advance(Time::ZERO + Span::secs(2), u32::MAX);
+    of(&*session, View::default())
+}
+
+/// A link of version 3, with each of its entries.
+fn by_hand() -> Link {
+    let mut session = open(gallery::find("raft/intro").unwrap()).unwrap();
+    session.advance(Time::ZERO + Span::millis(173), u32::MAX);
+    make_move(&mut *session, Control::ByHand(true).intervention()).unwrap();
+    for nth in [4, 1, 3, 0, 0] {
+        let picked = possible_moves(&*session).swap_remove(nth);
+        make_move(&mut *session, picked).unwrap();
+    }
+    make_move(&mut *session, Control::ByHand(false).intervention()).unwrap();
+    session.advance(Time::ZERO + Span::secs(1), u32::MAX);
     of(&*session, View::default())
 }
 
