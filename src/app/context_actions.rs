@@ -205,7 +205,7 @@ pub(crate) fn ready_requests(lab: &Lab, node: NodeId, language: Language) -> Vec
         ContextAction::labelled(label, Intervention::Invoke(node.into(), form::operation(op, &fields)))
     };
     let taken = lab.taken_requests(node);
-    let are_short = taken.iter().all(|op| op.fields.is_empty());
+    let are_short = taken.iter().map(|op| op.fields.len()).sum::<usize>() <= 1;
     taken.iter().take(if are_short { 4 } else { 2 }).map(ready).collect()
 }
 

@@ -1,4 +1,4 @@
-// Records the README's moving picture from a real run of the page in dist/.
+// Records the README's moving pictures from real runs of the page in dist/.
 //
 //     cargo xtask dist
 //     node tests/e2e/animation.mjs
@@ -9,10 +9,9 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import sharp from "sharp";
 import { launch } from "./browser.mjs";
-import { DIST, ROOT, becomes, faster, openPage, painted, started } from "./lab.mjs";
+import { DIST, ROOT, becomes, changed, faster, openPage, painted, started } from "./lab.mjs";
 import { serve } from "./server.mjs";
 
-const FILE = "docs/pictures/break-a-rule.gif";
 const VIEWPORT = { width: 1360, height: 780 };
 const FRAME_MS = 100;
 /** While a run plays, the panels that tell its time wait up to 400 ms between two looks (src/app/frames.rs). */
@@ -38,7 +37,7 @@ async function holdClock(page) {
 }
 
 /** Goes through the front page's three steps. Resolves with its frames: a picture, and for how many milliseconds it is shown. */
-async function record(page) {
+async function breakRule(page) {
   const frames = [];
   const tick = await holdClock(page);
   const shoot = async (delay) => {
@@ -78,6 +77,35 @@ async function record(page) {
   return frames;
 }
 
+/** Plays a duel of two Paxos proposers by hand. Each frame shows the move that comes next. */
+async function playDuel(page) {
+  const frames = [];
+  const propose = (node) => `[data-inbox="${node}"] [data-request^="propose"]`;
+  const deliver = (...messages) => messages.map((message) => `[data-deliver="${message}"]`);
+  await page.keyboard.press("/");
+  for (const move of [
+    propose("n1"),
+    ...deliver("Prepare n1 → n2", "Promise n2 → n1"),
+    propose("n3"),
+    ...deliver("Prepare n3 → n2", "Accept n1 → n2", "Promise n2 → n3", "Accept n3 → n2", "Accepted n2 → n3"),
+  ]) {
+    await page.locator(move).focus();
+    await painted(page);
+    await page.locator(move).hover();
+    await painted(page);
+    frames.push({ picture: await page.screenshot(), delay: 1300 });
+    await changed(page, () => page.keyboard.press("Enter"));
+  }
+  await page.mouse.click(1, 1);
+  await painted(page);
+  return [...frames, { picture: await page.screenshot(), delay: 3500 }];
+}
+
+const FILMS = [
+  ["docs/pictures/by-hand.gif", "#paxos/sandbox", playDuel],
+  ["docs/pictures/break-a-rule.gif", "", breakRule],
+];
+
 if (!existsSync(join(DIST, "index.html"))) {
   console.error("There is no page in dist/. Run `cargo xtask dist` first.");
   process.exit(2);
@@ -86,16 +114,18 @@ if (!existsSync(join(DIST, "index.html"))) {
 const server = await serve(DIST);
 const browser = await launch();
 try {
-  const { page, errors } = await openPage(browser, server.url, { viewport: VIEWPORT, locale: "en", colorScheme: "light", reducedMotion: "reduce" });
-  await started(page);
-  const frames = await record(page);
-  const delay = frames.map((frame) => frame.delay);
-  const { size } = await sharp(frames.map((frame) => frame.picture), { join: { animated: true } })
-    .gif({ delay, dither: 0, interFrameMaxError: 2, interPaletteMaxError: 0 })
-    .toFile(join(ROOT, FILE));
-  const seconds = delay.reduce((sum, each) => sum + each) / 1000;
-  console.log([`${FILE}: ${frames.length} frames, ${seconds} s, ${size} bytes`, ...errors].join("\n  "));
-  if (size > LARGEST_BYTES) throw new Error(`${FILE} must have at most ${LARGEST_BYTES} bytes`);
+  for (const [file, fragment, record] of FILMS) {
+    const { page, errors } = await openPage(browser, server.url + fragment, { viewport: VIEWPORT, locale: "en", colorScheme: "light", reducedMotion: "reduce" });
+    await started(page);
+    const frames = await record(page);
+    const delay = frames.map((frame) => frame.delay);
+    const { size } = await sharp(frames.map((frame) => frame.picture), { join: { animated: true } })
+      .gif({ delay, dither: 0, interFrameMaxError: 2, interPaletteMaxError: 0 })
+      .toFile(join(ROOT, file));
+    const seconds = delay.reduce((sum, each) => sum + each) / 1000;
+    console.log([`${file}: ${frames.length} frames, ${seconds} s, ${size} bytes`, ...errors].join("\n  "));
+    if (size > LARGEST_BYTES) throw new Error(`${file} must have at most ${LARGEST_BYTES} bytes`);
+  }
 } finally {
   await browser.close();
   await server.close();

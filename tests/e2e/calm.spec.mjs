@@ -39,19 +39,19 @@ async function clickNode(page) {
 
 const boxes = (page) => Promise.all(["#cluster", "#space-time"].map((id) => page.locator(id).boundingBox()));
 
-test("the laboratory opens with at most 35 controls, and a click on a node makes them at most 45", async () => {
+test("the laboratory opens with at most 35 controls, and a click on a node makes them at most 47", async () => {
   const { page, errors } = await open("#raft/calm");
   await play(page, 150);
   await atMost(page, 35);
   await clickNode(page);
-  await atMost(page, 45);
+  await atMost(page, 47);
   await page.getByRole("menuitem", { name: "Inspect" }).click();
   await page.locator(".actions").waitFor();
-  await atMost(page, 45);
+  await atMost(page, 47);
   assert.deepEqual(errors, []);
 });
 
-test("a first scenario opens with one sentence and at most 15 controls, and the page remembers what was opened", async () => {
+test("a first scenario opens with one sentence and at most 17 controls, and the page remembers what was opened", async () => {
   const { page, errors, url } = await open("", { reducedMotion: "reduce" });
   const visit = async (scenario, wanted) => {
     await page.goto(`${url}?${scenario}#${scenario}`);
@@ -62,7 +62,7 @@ test("a first scenario opens with one sentence and at most 15 controls, and the 
   for (const [scenario, lines] of [["vector-clock/intro", 1], ["paxos/intro", 0]]) {
     await visit(scenario, { figureOnly: "" });
     const names = await controls(page);
-    assert.ok(names.includes("Try to break it") && names.length <= 15, names.join(" | "));
+    assert.ok(names.includes("Try to break it") && names.length <= 17, names.join(" | "));
     assert.equal(await page.locator("[data-narration]").count(), lines);
   }
   assert.deepEqual(await violations(page), []);
@@ -125,13 +125,13 @@ test("the picture has the room, a click in it moves nothing, and its menu leads 
   assert.deepEqual(await boxes(page), before);
   const items = page.getByRole("menuitem");
   const first = await items.allInnerTexts();
-  assert.deepEqual([first[0], first.slice(4), await page.locator(".actions").count()], ["Crash", ["Inspect", "More"], 0]);
+  assert.deepEqual([first[0], first.slice(6), await page.locator(".actions").count()], ["Crash", ["Inspect", "More"], 0]);
   await page.keyboard.press("ArrowUp");
   await page.keyboard.press("Enter");
-  await becomes(() => items.count(), 15);
-  await becomes(() => items.nth(5).evaluate((it) => it === document.activeElement), true);
+  await becomes(() => items.count(), 17);
+  await becomes(() => items.nth(7).evaluate((it) => it === document.activeElement), true);
   assert.deepEqual(await violations(page), []);
-  await items.nth(4).click();
+  await items.nth(6).click();
   await page.locator('[data-state="durable"]').waitFor();
   await becomes(() => page.locator(".actions button").allInnerTexts(), first.toSpliced(4, 1));
   await page.keyboard.press("Escape");

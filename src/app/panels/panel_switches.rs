@@ -95,7 +95,7 @@ pub(super) fn small_tabs(app: &App) -> Html {
     html! {
         <nav class="small-tabs" aria-label={name}>
             { tabs(name, &choices, current, choose) }
-            if crate::app::browser::is_small() { { super::own_run::sandbox_button(app) } }
+            if crate::app::browser::is_small() && current.is_none() { { super::own_run::sandbox_button(app) } }
             if current.is_some() {
                 <button type="button" class="button bare" data-action="grow-panel" aria-pressed={fills.to_string()}
                     onclick={act(app, |app| app.change_ui(|ui| ui.small_fills ^= true))} title={grow} aria-label={grow}>

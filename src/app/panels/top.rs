@@ -50,7 +50,8 @@ pub(crate) fn top_bar(app: &App) -> Html {
                     </button>
                 }
                 { panel_switches::switches(app) }
-                if !browser::is_small() { { super::own_run::sandbox_button(app) } }
+                // On a small screen, it stands beside the tabs while they leave room.
+                if !browser::is_small() || state.small_panel().is_some() { { super::own_run::sandbox_button(app) } }
                 <button type="button" class="button" onclick={run(app, Command::CopyLink)} data-action="copy-link"
                     title={Command::CopyLink.title(language)} aria-label={language.of(word::COPY_LINK)}>
                     { icon(Icon::Link) }<span class="wide">{ language.of(word::COPY_LINK) }</span>

@@ -166,10 +166,10 @@ fn marks(session: &dyn Session, scale: Scale) -> Vec<Mark> {
     let trace = session.trace();
     let mark = |event: EventId, sort: Sort| Some(Mark { event, x: scale.x(trace.event(event)?.at), sort });
     let mut marks: Vec<Mark> = Vec::new();
-    let done = trace
-        .faults()
-        .iter()
-        .map(|fault| (fault.event, if fault.kind == InterventionKind::Invoke { Sort::Client } else { Sort::Fault }));
+    let done =
+        trace.faults().iter().filter(|fault| trace.switch_at(fault.event).is_none()).map(|fault| {
+            (fault.event, if fault.kind == InterventionKind::Invoke { Sort::Client } else { Sort::Fault })
+        });
     let violated = session.violations().iter().map(|violation| (violation.event, Sort::Violation));
     let mut last = [f64::MIN; 3];
     for (event, sort) in done.chain(violated) {
