@@ -388,7 +388,10 @@ pub(crate) fn cut_in_two(lab: &Lab, language: Language) -> ContextAction {
     if !network.sides.is_empty() || !network.cut.is_empty() {
         return ContextAction::of(faults::HEAL, Act::Do(Intervention::Heal), language);
     }
-    let count = server_count(lab.session()).unwrap_or(lab.session().names().len());
+    let servers = lab.session().parts().iter().take_while(|part| **part == 0).count();
+    // Clients do not count towards a leader's majority.
+    let is_led = servers >= 3 && lab.leader().is_some_and(|leader| leader.index() < servers);
+    let count = server_count(lab.session()).unwrap_or(if is_led { servers } else { lab.session().names().len() });
     let first = lab.leader().map_or(0, NodeId::index);
     let fewer = count.saturating_sub(1).max(2) / 2;
     let group: Vec<_> = (0..fewer).map(|step| NodeId(((first + step) % count.max(1)) as u16)).collect();

@@ -228,6 +228,9 @@ impl Command {
             ),
             Command::Gallery | Command::Lessons | Command::Labs => {
                 let shelf = match self {
+                    Command::Lessons if app.state().lesson.as_ref().is_some_and(|it| it.puzzle.is_some()) => {
+                        Shelf::Puzzles
+                    }
                     Command::Lessons => Shelf::Lessons,
                     Command::Labs => Shelf::Labs,
                     _ if app.state().open_lab.key().is_some() => Shelf::Labs,

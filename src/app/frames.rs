@@ -64,6 +64,9 @@ impl Frames {
         if stopped && let Some(text) = state.lab.limit_here(state.ui.language) {
             state.ui.remark(text, begun);
         }
+        if stopped && state.lab.awaits_move() && state.can_switch_by_hand() && state.has_inboxes() {
+            state.tell_last_move(begun);
+        }
         let moved = moved || state.lab.breakpoints.underway().is_some();
         let pursued = state.lab.pursue(|| browser::now() - begun > BUDGET);
         state.tell_break(begun);

@@ -331,6 +331,15 @@ impl State {
         };
         self.lab.direct(direction, self.ui.language);
     }
+    /// Playing has come to the last move by hand: says how to go on.
+    pub fn tell_last_move(&mut self, now: f64) {
+        let text = told!(
+            "That was the last move. Make the next, or press play to let the run go on by itself.",
+            "这是最后一步。请走下一步，或按播放恢复自动运行。"
+        );
+        self.ui.remark(self.ui.language.pick(text), now);
+    }
+
     /// A break point has stopped the run: says which.
     pub fn tell_break(&mut self, now: f64) {
         let Some(of) = self.lab.breakpoints.take_stopped() else { return };

@@ -134,6 +134,7 @@ fn remember_panel(panel: &str, is_open: bool) {
 pub(crate) enum Shelf {
     Course,
     Lessons,
+    Puzzles,
     Labs,
     Scenarios,
     Theory,

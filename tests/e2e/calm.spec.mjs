@@ -133,7 +133,7 @@ test("the picture has the room, a click in it moves nothing, and its menu leads 
   assert.deepEqual(await violations(page), []);
   await items.nth(6).click();
   await page.locator('[data-state="durable"]').waitFor();
-  await becomes(() => page.locator(".actions button").allInnerTexts(), first.toSpliced(4, 1));
+  await becomes(() => page.locator(".actions button").allInnerTexts(), first.toSpliced(6, 1));
   await page.keyboard.press("Escape");
   await page.locator(".inspector").waitFor({ state: "detached" });
   assert.deepEqual([await boxes(page), errors], [before, []]);

@@ -37,6 +37,7 @@ test("a rule offers its puzzle; a solution with other nodes counts, is remembere
   await lead(page).click();
   await stands(page, { hash });
   await page.keyboard.press("5");
+  await page.getByRole("tab", { name: "Puzzles" }).click();
   await becomes(() => page.locator("[data-lesson-card=two-leaders]").innerText(), /Solved/);
   assert.deepEqual(errors, []);
 });

@@ -150,10 +150,10 @@ test("for a room, an alarm and the table leave the cluster its room, and an embe
   assert.deepEqual(errors, []);
 });
 
-test("a telephone has three controls and a menu above the cluster", async () => {
+test("a telephone has four controls and a menu above the cluster", async () => {
   const { page, errors } = await open("#raft/calm", PHONE);
   await stop(page);
-  assert.equal(await page.locator(".top :is(button, input, select):visible").count(), 4);
+  assert.equal(await page.locator(".top :is(button, input, select):visible").count(), 5);
   await page.locator("#more").tap();
   await page.getByRole("slider", { name: "Speed" }).waitFor();
   assert.deepEqual([await flaws(page, ".top, .transport"), await violations(page)], [[], []]);

@@ -8,7 +8,7 @@ use crate::app::rule_trial::{Phase, RuleTrial, Source};
 use crate::app::state::State;
 use crate::app::ui::{Detail, Place, Small, Text, was_open};
 use netsplit_explore::internal::{scenario_of_bug, without_bug};
-use netsplit_scenario::internal::is_intro;
+use netsplit_scenario::internal::{is_intro, is_sandbox};
 use netsplit_scenario::{Prose, Scenario};
 use netsplit_sim::{EventId, Span, Time};
 use netsplit_study::internal::{BugRule, Conclusion, bug_rules};
@@ -45,7 +45,7 @@ pub(crate) fn open(app: &App) {
 pub(crate) fn close(app: &App) {
     app.change(|State { lab, ui, .. }| {
         ui.text = None;
-        ui.left_open = was_open("left", !is_intro(lab.session().scenario()));
+        ui.left_open = was_open("left", !is_intro(lab.session().scenario()) && !is_sandbox(lab.session().scenario()));
     });
     // The menu Tools opens it again, on every screen.
     browser::focus("more");

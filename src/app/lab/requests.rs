@@ -12,8 +12,8 @@ use netsplit_study::picture;
 use serde::Deserialize;
 use serde_json::Value;
 
-/// The field that holds the data of a write or a proposal.
-const VALUE: &str = "value";
+/// The fields that hold the data of a write, a proposal or a post.
+const DATA_FIELDS: [&str; 2] = ["value", "text"];
 /// So many of the latest requests are searched for the latest value.
 const RECENT: usize = 50;
 
@@ -64,31 +64,37 @@ impl Lab {
     /// What stands in the fields of a request at first. Its value follows the latest one, so that two writes can be told apart.
     /// A node that is to reach another one does not begin with itself.
     pub fn sample_fields(&self, node: NodeId, op: &OpForm) -> Vec<String> {
-        let names = self.session.names();
-        let sample = |field: &Field| match field.kind {
-            FieldKind::Text | FieldKind::Number if field.name == VALUE => successor(&self.latest_value()?),
-            _ if names.get(node.index())? == field.sample => {
-                names.get(node.index().checked_sub(1).unwrap_or(1)).cloned()
-            }
-            _ => None,
-        };
-        let usual = |field: &Field| self.example(op, field).unwrap_or_else(|| field.sample.to_owned());
-        op.fields.iter().map(|field| sample(field).unwrap_or_else(|| usual(field))).collect()
+        op.fields.iter().map(|field| self.sample(node, op, field).unwrap_or_else(|| field.sample.to_owned())).collect()
+    }
+
+    fn sample(&self, node: NodeId, op: &OpForm, field: &Field) -> Option<String> {
+        if matches!(field.kind, FieldKind::Node | FieldKind::Nodes) {
+            let names = self.session.names();
+            let other = names.get(node.index().checked_sub(1).unwrap_or(1))?;
+            return (names.get(node.index())? == field.sample).then(|| other.clone());
+        }
+        let mut examples = self.examples(op, field).into_iter();
+        if DATA_FIELDS.contains(&field.name)
+            && let Some(latest) = self.latest_value(field)
+        {
+            return successor(&latest).or_else(|| examples.find(|example| *example != latest));
+        }
+        examples.next()
     }
 
     /// What the protocol's first scenario puts into a field. A script's description knows no sensible values.
-    fn example(&self, op: &OpForm, field: &Field) -> Option<String> {
-        if matches!(field.kind, FieldKind::Node | FieldKind::Nodes) {
-            return None;
-        }
+    fn examples(&self, op: &OpForm, field: &Field) -> Vec<String> {
         let first = self.first_scenario.get_or_init(|| gallery::of(self.about()).next()?.scenario().ok());
-        first.as_ref()?.timeline.iter().find_map(|planned| {
-            let Intervention::Invoke(_, asked) = &planned.what else { return None };
-            Value::from(asked.clone()).get(op.name)?.get(field.name).map(form::short)
-        })
+        let mut examples = Vec::new();
+        for planned in first.iter().flat_map(|scenario| &scenario.timeline) {
+            if let Intervention::Invoke(_, asked) = &planned.what {
+                examples.extend(Value::from(asked.clone())[op.name].get(field.name).map(form::short));
+            }
+        }
+        examples
     }
 
-    fn latest_value(&self) -> Option<String> {
+    fn latest_value(&self, field: &Field) -> Option<String> {
         let Recorded::Run(recording) = self.session.recorded() else { return None };
         let events = self.cursor().events;
         let mut count = 0;
@@ -97,7 +103,7 @@ impl Lab {
         recording.operations(&mut |asked| {
             if (count.saturating_sub(RECENT)..count).contains(&(asked.id.0 as usize))
                 && let Ok(Value::Object(op)) = serde_json::to_value(asked.op)
-                && let Some(value) = op.values().find_map(|fields| fields.get(VALUE))
+                && let Some(value) = op.values().find_map(|fields| fields.get(field.name))
             {
                 latest = Some(form::short(value));
             }

@@ -13,6 +13,7 @@ use crate::locale::word;
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 
+const PUZZLES: Words = words("Puzzles", "谜题");
 const LABS: Words = words("Labs", "实验");
 /// The site's labs are listed like any course.
 const LIST_OF_LABS: &str = "labs/course.toml";
@@ -28,6 +29,7 @@ pub(crate) fn Gallery() -> Html {
         Tab { id: Shelf::Course, label: language.of(COURSE).into(), panel: "gallery-page" },
         Tab { id: Shelf::Scenarios, label: language.of(word::SCENARIOS).into(), panel: "gallery-page" },
         Tab { id: Shelf::Lessons, label: language.of(word::LESSONS).into(), panel: "gallery-page" },
+        Tab { id: Shelf::Puzzles, label: language.of(PUZZLES).into(), panel: "gallery-page" },
         Tab { id: Shelf::Labs, label: language.of(LABS).into(), panel: "gallery-page" },
         Tab { id: Shelf::Theory, label: language.of(word::THEORY).into(), panel: "gallery-page" },
         Tab { id: Shelf::File, label: language.of(word::SCENARIO_FILE).into(), panel: "gallery-page" },
@@ -42,11 +44,11 @@ pub(crate) fn Gallery() -> Html {
             <div class="dialog-body" id="gallery-page" role="tabpanel" aria-labelledby="gallery-title">
                 { match shelf {
                     // Lessons are loaded when somebody looks.
-                    Shelf::Lessons if open => html! { <Lessons /> },
+                    Shelf::Lessons | Shelf::Puzzles if open => html! { <Lessons are_puzzles={shelf == Shelf::Puzzles} /> },
                     Shelf::File if open => html! { <Writing /> },
                     Shelf::Course if open => html! { if let Some(path) = course { <CourseList {path} /> } },
                     Shelf::Labs if open => html! { if let Ok(path) = SitePath::new(LIST_OF_LABS) { <CourseList key="labs" {path} /> } },
-                    Shelf::Course | Shelf::Lessons | Shelf::Labs | Shelf::File => Html::default(),
+                    Shelf::Course | Shelf::Lessons | Shelf::Puzzles | Shelf::Labs | Shelf::File => Html::default(),
                     Shelf::Scenarios => html! { <Scenarios /> },
                     Shelf::Theory => theory_cards::all(&app),
                 } }

@@ -23,9 +23,9 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 const TITLE: Words = words("Inboxes", "收件箱");
-const PICK_MESSAGE: Words = words("Click a message to deliver it.", "点击消息即可送达。");
-const PICK_OTHER: Words =
-    words("No message waits. Click a timer or a request.", "没有等待的消息。请点击定时器或请求。");
+const PICK_MESSAGE: Words =
+    words("Pick a message to deliver, or a timer to expire.", "点消息即可送达，点定时器即可让它到期。");
+const PICK_OTHER: Words = words("No message waits. Pick a timer or a request.", "没有等待的消息。请点击定时器或请求。");
 const ROUND: Words = words("Deliver all", "全部送达");
 /// Of a large run, so many inboxes are shown, and so many stacks of each.
 const MOST_INBOXES: usize = 24;
@@ -124,12 +124,6 @@ fn inbox(app: &App, node: &NodeNow, stacks: &[Stack]) -> Html {
             onmouseenter={point_at(app, Some(Thing::Node(id)))} onmouseleave={point_at(app, None)}>
             <div class="inbox-moves" role="group" aria-label={name.to_owned()}>
                 <div class="inbox-own">
-                    if count > 1 && node.condition != Condition::Paused {
-                        <button type="button" class="own-move" data-deliver-all="" title={all.clone()} aria-label={all}
-                            onclick={act(app, move |app| by_hand::deliver_all(app, Some(id)))}>
-                            { icon(Icon::Last) }{ language.pick(told!("all {count}", "全部 {count} 条")) }
-                        </button>
-                    }
                     if is_up { { timers(app, node) }{ requests(app, node) } }
                     <button type="button" class="own-move" data-power={fault.key} title={label.clone()} aria-label={label} onclick={making(app, power)}>
                         { icon(fault.icon.into()) }if !is_up { { language.of(fault.name) } }
@@ -140,7 +134,15 @@ fn inbox(app: &App, node: &NodeNow, stacks: &[Stack]) -> Html {
                     if more > 0 { <span class="faint">{ language.pick(told!("and {more} more", "另有 {more} 项")) }</span> }
                 </div>
             </div>
-            <button type="button" class="inbox-name" aria-haspopup="menu" title={language.of(word::ACTIONS)} onclick={open_menu}>{ name }</button>
+            <div class="inbox-node">
+                <button type="button" class="inbox-name" aria-haspopup="menu" title={language.of(word::ACTIONS)} onclick={open_menu}>{ name }</button>
+                if count > 1 && node.condition != Condition::Paused {
+                    <button type="button" data-deliver-all="" title={all.clone()} aria-label={all}
+                        onclick={act(app, move |app| by_hand::deliver_all(app, Some(id)))}>
+                        { language.pick(told!("all {count}", "全部 {count}")) }
+                    </button>
+                }
+            </div>
         </li>
     }
 }
@@ -158,10 +160,12 @@ fn timers(app: &App, node: &NodeNow) -> Html {
         let (owner, timer) =
             (state.lab.name(node.id), describe::armed_timer(&state.lab, node.id, name, state.ui.language));
         let label =
-            state.ui.language.pick(told!("Let {owner}'s timer “{timer}” expire", "让 {owner} 的定时器“{timer}”到期"));
+            state.ui.language.pick(told!("Let {owner}'s {timer} timer expire", "让 {owner} 的{timer}定时器到期"));
         html! {
             <button type="button" class="own-move" key={name} data-timer={name} title={label.clone()} aria-label={label}
-                onclick={making(app, Intervention::Fire(node.id.into(), Some(name.to_owned())))}>{ icon(Icon::Clock) }{ timer }</button>
+                onclick={making(app, Intervention::Fire(node.id.into(), Some(name.to_owned())))}>
+                { icon(Icon::Clock) }{ state.ui.language.pick(told!("{timer} timer", "{timer}定时器")) }
+            </button>
         }
     };
     names.into_iter().map(button).collect()

@@ -65,8 +65,13 @@ pub(super) fn use_lessons(needed: bool) -> (Option<Rc<[Listed]>>, Callback<Mouse
     ((*all).clone(), Callback::from(move |_| tries.set(*tries + 1)))
 }
 
+#[derive(Properties, PartialEq)]
+pub(super) struct LessonsProps {
+    pub are_puzzles: bool,
+}
+
 #[component]
-pub(super) fn Lessons() -> Html {
+pub(super) fn Lessons(props: &LessonsProps) -> Html {
     let app = use_app();
     let language = app.language();
     let (all, again) = use_lessons(true);
@@ -79,16 +84,8 @@ pub(super) fn Lessons() -> Html {
             </div>
         },
         Some(all) => {
-            let lessons = all.partition_point(|it| !it.is_puzzle());
-            html! {
-                <>
-                    <ol class="cards">{ for (0..lessons).map(|place| card(&app, &all, place)) }</ol>
-                    <section class="gallery-group puzzles">
-                        <h3>{ language.of(PUZZLES_TITLE) }</h3>
-                        <ol class="cards">{ for (lessons..all.len()).map(|place| card(&app, &all, place)) }</ol>
-                    </section>
-                </>
-            }
+            let places = (0..all.len()).filter(|place| all[*place].is_puzzle() == props.are_puzzles);
+            html! { <ol class="cards">{ for places.map(|place| card(&app, &all, place)) }</ol> }
         }
     }
 }

@@ -8,6 +8,7 @@ use crate::app::lab::Lab;
 use crate::app::stage::MOVE_RESULT;
 use crate::draw::refusals::with_refusals;
 use crate::locale::Language;
+use netsplit_protocols::picture::PictureKind;
 use netsplit_sim::trace::What;
 use netsplit_sim::{EventId, InterventionKind, NodeId};
 use netsplit_study::picture::{self, internal::diagram::is_client};
@@ -32,9 +33,10 @@ fn note(lab: &Lab, event: EventId, language: Language) -> Option<(NodeId, Html)>
     if event.0 >= cursor.events || cursor.time.since(row.at) > lab.pace()?.scale(SECONDS, 1) {
         return None;
     }
-    // The pictures show what clients are told, but not what a server answers when it is asked itself.
+    // All pictures show what clients are told, but only cards what a server answers when it is asked itself.
     let request = picture::requests(session).into_iter().find(|it| it.node == row.node && !is_client(session, it.node));
-    if let Some(request) = request
+    if lab.picture() != PictureKind::Cards
+        && let Some(request) = request
         && let Some((answer, took)) = &request.answer
         && request.invoked + *took >= row.at
     {

@@ -22,8 +22,9 @@ impl Stage {
         self.stale = true;
     }
 
-    fn anchor(&self, element: &HtmlElement) -> Option<(f64, f64, f64)> {
-        self.place_of(NodeId(element.get_attribute("data-at")?.parse().ok()?))
+    fn seat_height(&self, inbox: &HtmlElement) -> Option<f64> {
+        let canvas = browser::element(Board::Cluster.id())?.get_bounding_client_rect();
+        Some(canvas.top() + self.cluster.seat_height(node_of(inbox)?)? * self.larger())
     }
 
     /// Brings each inbox to the height of its node, as far as the others leave room.
@@ -35,7 +36,7 @@ impl Stage {
             let inbox: HtmlElement = child.unchecked_into();
             // The lanes of a diagram are evenly spaced.
             let even = frame.height() * (inboxes.len() as f64 + 0.5) / f64::from(list.child_element_count());
-            let wanted = self.anchor(&inbox).map_or(even, |(.., y)| y - frame.top()) - FIRST_LINE;
+            let wanted = self.seat_height(&inbox).map_or(even, |y| y - frame.top()) - FIRST_LINE;
             inboxes.push((wanted as i32, inbox.offset_height(), inbox));
         }
         inboxes.shared_sort_by_key(|(wanted, ..)| *wanted);
@@ -53,10 +54,18 @@ impl Stage {
     /// Puts the result of a move above its node.
     pub(super) fn place_move_result(&self) {
         let Some(note) = browser::element(MOVE_RESULT) else { return };
-        let (Some((left, right, y)), Some(board)) = (self.anchor(&note), note.offset_parent()) else { return };
+        let (Some((left, right, y)), Some(board)) =
+            (node_of(&note).and_then(|node| self.place_of(node)), note.offset_parent())
+        else {
+            return;
+        };
         let board = board.get_bounding_client_rect();
         let x = (left - board.left()).min(board.width() - f64::from(note.offset_width())).max(0.0);
         let y = (y - board.top() - ((right - left) / 2.0).min(40.0) - f64::from(note.offset_height()) - 4.0).max(0.0);
         let _ = note.style().set_property("translate", &format!("{x:.0}px {y:.0}px"));
     }
+}
+
+fn node_of(element: &HtmlElement) -> Option<NodeId> {
+    element.get_attribute("data-at")?.parse().ok().map(NodeId)
 }

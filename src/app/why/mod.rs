@@ -141,13 +141,19 @@ impl WhyState {
 
     /// Looks further, for as long as there is time; true if there is something new to see.
     pub fn frame(&mut self, lab: &Lab, enough: impl Fn() -> bool) -> bool {
-        let (mut stale, branch) = (false, self.of.1);
+        let mut stale = false;
+        let (moves, branch) = self.of;
         if std::mem::replace(&mut self.of, version(lab)) != self.of {
             // A story does not come back after each intervention, but a failure on another branch is news.
             stale = self.put_away();
             self.rewound = None;
             let violations = lab.session().violations();
-            self.put_away.retain(|name| branch == self.of.1 && violations.iter().any(|it| it.invariant == *name));
+            let shared = shared_events(lab, branch);
+            self.put_away.retain(|name| match violations.iter().find(|it| it.invariant == *name) {
+                Some(violation) => violation.event.0 < shared,
+                // By hand, the history is judged again after each move.
+                None => lab.is_by_hand() && branch == self.of.1 && self.of.0 > moves,
+            });
         }
         // Whoever plays on beyond a failure wants to see the run.
         if lab.moving() && self.why().is_some_and(|why| why.failure().is_some() && lab.cursor() > why.at) {
@@ -156,6 +162,16 @@ impl WhyState {
         let session = lab.session();
         stale | self.hear(session) | self.why.as_mut().is_some_and(|why| why.work(session, enough))
     }
+}
+
+/// How many events the current branch is known to have in common with another.
+fn shared_events(lab: &Lab, other: u32) -> u32 {
+    let current = lab.branches().current();
+    if current == other {
+        return u32::MAX;
+    }
+    let child = lab.branches().get(current.max(other)).filter(|it| it.parent == Some(current.min(other)));
+    child.map_or(0, |it| it.forked.events)
 }
 
 /// What makes a run another one than it was.

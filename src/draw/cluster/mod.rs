@@ -401,6 +401,15 @@ impl ClusterView {
         let Point { x, y } = self.rect(node).map_or(self.size.times(0.5), |rect| rect.middle);
         (x, y)
     }
+    /// How far down the canvas a node has its seat. Unlike the middle of its card, that does not change with its data.
+    pub(crate) fn seat_height(&self, node: NodeId) -> Option<f64> {
+        let seat = match &self.scene {
+            Some(scene) => scene.rect(node)?.middle,
+            None => self.nodes.get(node.index())?.to,
+        };
+        Some(self.on_canvas(seat.x, seat.y).1)
+    }
+
     /// Half the width of a node, in CSS pixels.
     pub fn radius(&self) -> f64 {
         self.scene.as_ref().map_or(self.node_size.x, |_| SEAT) / 2.0
