@@ -162,3 +162,10 @@ impl<C> Lesson<C> {
         Ok(Lesson { title, about, minutes, after, scenario, steps })
     }
 }
+
+impl Puzzle {
+    /// The puzzle of a lesson with these steps, if it is one.
+    pub fn of(aids: &[Aids]) -> Option<&Puzzle> {
+        aids.first()?.puzzle.as_ref()
+    }
+}

@@ -115,7 +115,7 @@ impl Lab {
 /// The next number, or the next letter.
 fn successor(value: &str) -> Option<String> {
     match value.as_bytes() {
-        [letter @ (b'a'..b'z' | b'A'..b'Z')] => Some(char::from(letter + 1).to_string()),
+        [letter @ (b'a'..=b'y' | b'A'..=b'Y')] => Some(char::from(letter + 1).to_string()),
         _ => Some(value.parse::<i64>().ok()?.checked_add(1)?.to_string()),
     }
 }

@@ -345,7 +345,9 @@ impl Hunter {
         if !flaws.is_empty() && self.base.timeline.iter().any(|planned| Control::of(&planned.what).is_some()) {
             let conclusion = Conclusion::of_flaws(session, flaws.clone());
             if conclusion.is_excused() {
-                return Err(conclusion.broken_assumptions()[0].1.en.trim_end_matches('.').to_owned());
+                return Err(
+                    "the run's own moves break an assumption of the protocol, which `netsplit run` names".to_owned()
+                );
             }
         }
         let (failures, unknown): (Vec<_>, Vec<_>) = flaws.into_iter().map(|(_, it)| it).partition(Flaw::is_failure);

@@ -4,14 +4,14 @@
 //! meaning in a run that went a little differently, such as the one with the rule on.
 
 use super::by_hand::{make_move, waiting};
-use crate::lesson::{Aids, Bilingual};
 use crate::model::Scenario;
-use crate::open::open;
 use crate::session::{Refusal, Session};
+use crate::start::open;
 use crate::tree::Tree;
 use netsplit_protocols::{Bug, Invariant};
 use netsplit_sim::internal::Control;
 use netsplit_sim::{Condition, Intervention, Moment, MsgName, NodeId, Planned, Target, Time};
+use netsplit_text::Bilingual;
 
 /// A puzzle. Its lesson's scenario has the bug, and the start as its timeline.
 #[derive(Clone, Debug)]
@@ -30,13 +30,6 @@ pub struct Puzzle {
     pub hint: Option<Bilingual>,
     /// Why the rule prevents the violation.
     pub why: Option<Bilingual>,
-}
-
-impl Puzzle {
-    /// The puzzle of a lesson with these steps, if it is one.
-    pub fn of(aids: &[Aids]) -> Option<&Puzzle> {
-        aids.first()?.puzzle.as_ref()
-    }
 }
 
 /// Opens a scenario by hand and without its timeline, with all nodes started.
