@@ -4,6 +4,7 @@ use super::interventions::{intervene, intervene_all};
 use crate::app::browser;
 use crate::app::handle::App;
 use crate::app::lab::Lab;
+use crate::app::ui::Ui;
 use netsplit_scenario::Tree;
 use netsplit_scenario::internal::by_hand::{possible_moves, waiting};
 use netsplit_sim::internal::Control;
@@ -19,6 +20,10 @@ pub(crate) fn switch(app: &App) {
     let was_by_hand = app.state().lab.is_by_hand();
     if !app.state().can_switch_by_hand() {
         return app.remark(if was_by_hand { YOUR_MOVE } else { NOT_BY_HAND });
+    }
+    // A small screen has no room for inboxes and a panel.
+    if !was_by_hand && browser::is_small() {
+        app.change_ui(Ui::show_figure_only);
     }
     intervene(app, Control::ByHand(!was_by_hand).intervention());
     app.change(|state| state.lab.set_playing(was_by_hand && !browser::wants_calm()));

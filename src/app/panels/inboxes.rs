@@ -96,6 +96,8 @@ fn making(app: &App, what: Intervention<Tree>) -> Callback<MouseEvent> {
 }
 
 fn point_at(app: &App, thing: Option<Thing>) -> Callback<MouseEvent> {
+    // On a small screen, the label of a message would cover the nodes.
+    let thing = if browser::is_small() { None } else { thing };
     act(app, move |app| app.stage().borrow_mut().point_at(thing))
 }
 

@@ -50,6 +50,7 @@ use links::Links;
 use losses::Losses;
 use messages::MessageLayer;
 use netsplit_protocols::Arrows;
+use netsplit_scenario::internal::by_hand::is_by_hand;
 use netsplit_scenario::{Cursor, Selection};
 use netsplit_sim::card::Quorum;
 use netsplit_sim::{NodeId, Topology};
@@ -247,6 +248,8 @@ impl ClusterView {
         self.place_tags(&obstacles);
         obstacles.extend(self.tags.iter().flatten());
         let labelled = match self.detail {
+            // The inboxes name them all.
+            _ if is_by_hand(glance.session) && self.mail.spots.len() > self.nodes.len() => Labelled::Chosen,
             _ if self.scene.as_ref().is_some_and(|scene| scene.has_pills && scene.has_short_pills) => Labelled::Values,
             _ if self.scene.as_ref().is_some_and(|scene| scene.has_pills) => Labelled::Samples,
             _ if self.scene.is_some() => Labelled::Chosen,

@@ -141,6 +141,10 @@ impl Field<'_> {
         Some(match end {
             // All messages in flight end beside each other, so that one sees which is ahead.
             End::Open if self.has_steps => Flight { to: point(ends.x, from.toward(ends, self.gone(row)).y), ..flight },
+            // A message that waits for a person has not reached the lane, however late it is.
+            End::Open if self.axis == Axis::Physical && self.now >= row.ends && self.trace.is_by_hand(u32::MAX) => {
+                Flight { to: point(self.scale.x(self.now), lost.y), ..flight }
+            }
             End::Open => Flight { to: from.toward(ends, self.gone(row)), ..flight },
             _ => flight,
         })
