@@ -87,6 +87,7 @@ pub mod closed_loop;
 mod control;
 mod crash;
 pub mod curves;
+mod decoded;
 pub mod digest;
 pub mod draw;
 pub mod excerpt;
@@ -151,6 +152,7 @@ pub mod internal {
     pub use crate::card::meaning::{Topic, term_of, with_term};
     pub use crate::control::{Control, PlanPart};
     pub use crate::crash::CrashMode;
+    pub use crate::decoded::Decoded;
     pub use crate::observer::Observer;
 
     /// How long a message on [`Route::Local`](crate::Route::Local) takes.

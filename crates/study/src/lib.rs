@@ -16,6 +16,7 @@ pub mod moments;
 pub mod performance;
 pub mod picture;
 pub mod plain_narration;
+mod retest;
 pub mod sweep;
 pub mod synonyms;
 pub mod tag;
@@ -37,6 +38,7 @@ pub mod internal {
     pub use crate::drawing::{
         Anchor, Drawing, DrawingEdit, DrawingError, DrawnArrow, DrawnCut, DrawnEvent, EventEffect,
     };
+    pub use crate::retest::{Answer, Difference, Retest, RetestError, retest};
     pub use crate::sweep::early_timeouts::early_timeouts;
     pub use crate::sweep::excess::{NetworkExcess, is_out_of_order};
     pub use crate::sweep::hand_back::hand_back;

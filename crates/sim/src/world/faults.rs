@@ -4,6 +4,7 @@ use super::aim::{Aim, Nodes};
 use super::{Condition, Due, Mail, World};
 use crate::control::Control;
 use crate::crash::CrashMode;
+use crate::decoded::Decoded;
 use crate::digest::digest;
 use crate::face::Face;
 use crate::ids::{EventId, MsgId, MsgName, NodeId};
@@ -60,51 +61,47 @@ impl<P: Protocol> World<P> {
     fn alter(&mut self, what: &Intervention<P::Op>, aim: &Aim, record: &mut impl Recorder<P>) {
         let node = aim.nodes.first().copied();
         let pair = (aim.nodes.len() == 2).then(|| (aim.nodes[0], aim.nodes[1]));
-        match what {
-            Intervention::Crash(_) => node.into_iter().for_each(|node| self.crash(node, record)),
-            Intervention::Wipe(_) => node.into_iter().for_each(|node| self.wipe(node, record)),
-            Intervention::Pause(_) => node.into_iter().for_each(|node| self.pause(node)),
-            Intervention::Resume(_) => node.into_iter().for_each(|node| self.resume(node)),
-            Intervention::Fire(_, name) => match (node, CrashMode::of(what)) {
-                (Some(node), Some(mode)) => self.crash_in_mode(node, mode, record),
-                (Some(node), None) => self.fire(node, name.as_deref()),
-                (None, _) => {}
-            },
-            Intervention::Clock(_, offset, drift) => {
+        match Decoded::of(what) {
+            // A stored kill without a mode leaves another hash than an ordinary crash.
+            Decoded::Crash(..) if matches!(what, Intervention::Crash(_)) => {
+                node.into_iter().for_each(|node| self.crash(node, record))
+            }
+            Decoded::Crash(_, mode) => node.into_iter().for_each(|node| self.crash_in_mode(node, mode, record)),
+            Decoded::Wipe(_) => node.into_iter().for_each(|node| self.wipe(node, record)),
+            Decoded::Pause(_) => node.into_iter().for_each(|node| self.pause(node)),
+            Decoded::Resume(_) => node.into_iter().for_each(|node| self.resume(node)),
+            Decoded::Fire(_, name) => node.into_iter().for_each(|node| self.fire(node, name)),
+            Decoded::Clock(_, offset, drift) => {
                 let now = self.now;
-                node.into_iter().for_each(|node| self.slots[node.index()].clock.adjust(now, *offset, *drift));
+                node.into_iter().for_each(|node| self.slots[node.index()].clock.adjust(now, offset, drift));
             }
-            Intervention::Disk(_, latency, lying) => {
-                node.into_iter().for_each(|node| self.slots[node.index()].disk.set_manner(*latency, *lying));
+            Decoded::Disk(_, latency, lying) => {
+                node.into_iter().for_each(|node| self.slots[node.index()].disk.set_manner(latency, lying));
             }
-            Intervention::Cut(..) => pair.into_iter().for_each(|pair| self.network_mut().set_cut(pair, true)),
-            Intervention::Mend(..) => pair.into_iter().for_each(|pair| self.network_mut().set_cut(pair, false)),
-            Intervention::Partition(groups) => {
+            Decoded::Cut(..) => pair.into_iter().for_each(|pair| self.network_mut().set_cut(pair, true)),
+            Decoded::Mend(..) => pair.into_iter().for_each(|pair| self.network_mut().set_cut(pair, false)),
+            Decoded::Partition(groups) => {
                 let sides = <dyn Nodes>::sides(self, groups);
                 self.network_mut().sides = sides;
             }
-            Intervention::Heal => self.network_mut().heal(),
-            Intervention::Relink(_, _, link) => {
-                pair.into_iter().for_each(|pair| self.network_mut().relink(pair, *link))
-            }
-            Intervention::Network(link) => match Control::of(what) {
-                Some(Control::ByHand(by_hand)) => self.set_by_hand(by_hand, record),
-                Some(Control::Cancel(_)) => {} // a world has no plan
-                None => self.network_mut().link = *link,
-            },
-            Intervention::Drop(name) => self.drop_message(*name, record),
-            Intervention::Duplicate(name) => self.duplicate(*name, record),
+            Decoded::Heal => self.network_mut().heal(),
+            Decoded::Relink(_, _, link) => pair.into_iter().for_each(|pair| self.network_mut().relink(pair, link)),
+            Decoded::Network(link) => self.network_mut().link = link,
+            Decoded::Control(Control::ByHand(by_hand)) => self.set_by_hand(by_hand, record),
+            Decoded::Control(Control::Cancel(_)) => {} // a world has no plan
+            Decoded::Drop(name) => self.drop_message(name, record),
+            Decoded::Duplicate(name) => self.duplicate(name, record),
             // It cannot reach a handler, or it would have been picked.
-            Intervention::Deliver(name) if self.by_hand => {
-                for (_, mail) in self.take_mail(*name) {
+            Decoded::Deliver(name) if self.by_hand => {
+                for (_, mail) in self.take_mail(name) {
                     self.arrive(mail, record);
                 }
             }
-            Intervention::Deliver(name) => self.reschedule(*name, None, record),
-            Intervention::Delay(name, by) => self.reschedule(*name, Some(*by), record),
-            Intervention::Damage(name) => self.damage(*name),
-            Intervention::Turn(_, manner) => node.into_iter().for_each(|node| self.turn(node, *manner)),
-            Intervention::Restart(_) | Intervention::Invoke(..) => {} // no such node, or it is up already
+            Decoded::Deliver(name) => self.reschedule(name, None, record),
+            Decoded::Delay(name, by) => self.reschedule(name, Some(by), record),
+            Decoded::Damage(name) => self.damage(name),
+            Decoded::Turn(_, manner) => node.into_iter().for_each(|node| self.turn(node, manner)),
+            Decoded::Restart(_) | Decoded::Invoke(..) => {} // no such node, or it is up already
         }
     }
 

@@ -24,7 +24,7 @@ pub use storm::{filled_in, generate};
 
 use crate::assumptions::is_taken_over;
 use crate::conclusion::Conclusion;
-use crate::flaws::{Flaw, flaws, unfinished};
+use crate::flaws::{Flaw, FlawKind, kinds, unfinished};
 use netsplit_protocols::About;
 use netsplit_run::branches::Branches;
 use netsplit_run::check::Unplayable;
@@ -139,16 +139,30 @@ fn play(base: &Scenario, seed: u64, as_written: bool, judge: Judge) -> Result<(T
 /// Plays a run to its end or its first violation, at most so many events, and says what is wrong with it; or else, whether
 /// nobody knows.
 pub fn first_flaw(session: &mut dyn Session, budget: u32, judge: Judge) -> (Option<(EventId, Flaw)>, bool) {
+    let (first, undecided) = first_flaw_kind(session, budget, judge);
+    (first.map(|(event, kind)| (event, kind.into())), undecided)
+}
+
+/// [`first_flaw`] as data.
+pub(crate) fn first_flaw_kind(
+    session: &mut dyn Session,
+    budget: u32,
+    judge: Judge,
+) -> (Option<(EventId, FlawKind)>, bool) {
     let until = session.scenario().until;
     match session.advance(until, budget) {
         Progress::Violated if crate::flaws::doubt(session).is_some() => (None, true),
         Progress::Violated => {
             let first = session.violations().first();
-            (first.map(|violation| (violation.event, Flaw::Invariant(violation.invariant))), false)
+            (first.map(|violation| (violation.event, FlawKind::Invariant(violation.invariant))), false)
         }
-        Progress::Full => (unfinished(session, until), false),
+        Progress::Full => {
+            let kind = FlawKind::Unfinished(session.recorded_until(), until);
+            (unfinished(session, until).map(|(event, _)| (event, kind)), false)
+        }
         Progress::Reached if judge == Judge::Everything => {
-            let (failures, unknown): (Vec<_>, Vec<_>) = flaws(session).into_iter().partition(|(_, it)| it.is_failure());
+            let (failures, unknown): (Vec<_>, Vec<_>) =
+                kinds(session, None).into_iter().partition(|(_, it)| it.is_refutation());
             let undecided = failures.is_empty() && !unknown.is_empty();
             (failures.into_iter().next(), undecided)
         }
