@@ -2,6 +2,7 @@
 
 mod grade;
 mod help;
+mod retest;
 mod serve;
 mod test;
 mod values;
@@ -14,6 +15,7 @@ use netsplit_explore::hunt::FaultBudget;
 use netsplit_sim::{Span, Time};
 use netsplit_study::find::Pattern;
 use netsplit_study::why::StateField;
+pub use retest::RetestArgs;
 pub use serve::{CourseArgs, OpenArgs, ServeArgs, SiteArgs};
 use std::ops::Range;
 use std::path::PathBuf;
@@ -30,8 +32,8 @@ pub struct Arguments {
     /// What to do.
     #[command(subcommand)]
     pub command: Command,
-    /// The WebAssembly or JavaScript file for a run of `netsplit test`. It replaces the run's program, or supplies the one
-    /// that a link only names
+    /// The code to play in place of the run's own: a script, a WebAssembly or JavaScript file, or a scenario with its bugs
+    /// and settings. It also supplies the program that a link only names
     #[arg(long, value_name = "FILE", global = true, display_order = 900)]
     pub program: Option<PathBuf>,
 }
@@ -126,6 +128,12 @@ pub enum Command {
     ///
     /// Each find is printed as a link to a small run. The manual describes the search and its answer.
     Hunt(HuntArgs),
+    /// Check whether finds still fail after you have changed the code
+    ///
+    /// It follows the steps of each find with the code of --program, and searches near that run. Exits with 0 if every find is
+    /// gone, and with 1 if one still fails, fails in another way, or cannot be followed.
+    #[command(override_usage = "netsplit retest [OPTIONS] <FIND>... --program <FILE>")]
+    Retest(RetestArgs),
     /// Check the invariants in every state that some order of events can reach
     ///
     /// The events are messages, timeouts, requests and crashes, up to the limits. The manual says what the result means.

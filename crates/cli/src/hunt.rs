@@ -4,13 +4,13 @@ use crate::args::{HuntArgs, Part};
 use crate::hunt_summary::{Summary, tell};
 use crate::input::{self, InputError};
 use crate::patience::{self, Patience};
-use crate::progress::{self, ShrinkingReport};
+use crate::progress::{self, Status};
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, hunt_save, only, remark};
+use crate::{CommandError, ExitStatus, find_file, only, remark, shell};
 use netsplit_explore::hunt::{Catch, Covered, FaultBudget, Hunter, Shrinking, Small, Tally, Wanted};
 use netsplit_explore::internal::NeededFaults;
 use netsplit_explore::space::MOST_NODES;
-use netsplit_scenario::internal::with_checks;
+use netsplit_scenario::internal::{Capabilities, with_checks};
 use netsplit_scenario::{Scenario, Unplayable, check::check, names, program};
 use netsplit_study::sweep::link_to;
 use serde_json::json;
@@ -51,7 +51,7 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
     }
     // A mistake in it is told before anything else happens.
     how.find.as_deref().map(|text| condition(text, &base)).transpose()?;
-    how.save.iter().try_for_each(|path| hunt_save::check(path, run, &base))?;
+    how.save.iter().try_for_each(|path| find_file::check(path, run, &base))?;
     let only = how.only.map(|asked| only::tolerated(asked, &base));
     let (started, patience) = (Instant::now(), patience::until_interrupted(how.duration()));
     let (tell, news) = channel();
@@ -81,9 +81,24 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
         heard => heard?,
     }
     summary.seconds = started.elapsed().as_secs_f64();
+    if !summary.finds.is_empty() && how.find.is_none() && !how.json {
+        suggest_retest(how, &base);
+    }
     summary.scenario = Some(base);
     summary.tell(how.json, out)?;
     Ok(summary.verdict())
+}
+
+/// Names the next step, if the code is the user's own.
+fn suggest_retest(how: &HuntArgs, base: &Scenario) {
+    let can = Capabilities::of(base);
+    let find = match &how.save {
+        _ if !can.can_edit_source && !can.needs_runtime => return,
+        Some(path) => shell::word(path),
+        None if can.can_edit_source => "LINK".to_owned(),
+        None => return remark("to check a fix with `netsplit retest`, keep the find with --save NAME.netsplit"),
+    };
+    remark(&format!("after you have changed the code: netsplit retest {find} --program FILE"));
 }
 
 fn condition(text: &str, base: &Scenario) -> Result<Wanted, CommandError> {
@@ -147,7 +162,7 @@ fn hear(
 ) -> Result<(), CommandError> {
     // Of each kind that was announced, the events of the shortest run that was printed.
     let mut shortest = BTreeMap::new();
-    let mut report = ShrinkingReport::also_in_logs();
+    let mut report = Status::also_in_logs();
     // What was printed first. Only a shorter run of the same replaces it in the saved file.
     let mut first = None;
     for news in news {
@@ -161,9 +176,11 @@ fn hear(
                     seconds(started.elapsed())
                 ));
                 shortest.insert(what, u32::MAX);
-                report = ShrinkingReport::also_in_logs();
+                report = Status::also_in_logs();
             }
-            News::Shrinking(what, shrinking) if shortest.get(&what) == Some(&u32::MAX) => report.show(shrinking),
+            News::Shrinking(what, shrinking) if shortest.get(&what) == Some(&u32::MAX) => {
+                report.show_shrinking(shrinking)
+            }
             News::First(..) | News::Shrinking(..) => {}
             News::Caught(caught) => {
                 let (caught, small, gave_up) = *caught;
@@ -183,8 +200,10 @@ fn hear(
                     needed.as_object().into_iter().flatten().for_each(|(key, faults)| find[key] = faults.clone());
                     progress::clear();
                     tell(&find, how.json, out)?;
-                    if *first.get_or_insert_with(|| what.clone()) == what {
-                        how.save.iter().try_for_each(|path| hunt_save::write(path, &small.scenario, &small.link))?;
+                    if *first.get_or_insert_with(|| what.clone()) == what
+                        && let Some(path) = &how.save
+                    {
+                        find_file::write_within(path, &small.scenario, &small.link, how.only)?;
                     }
                     if how.first {
                         patience.end();

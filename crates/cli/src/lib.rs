@@ -10,11 +10,11 @@ mod exchange;
 mod explain;
 mod explore;
 mod find;
+mod find_file;
 mod grade;
 mod hints;
 mod history_file;
 mod hunt;
-mod hunt_save;
 mod hunt_summary;
 mod input;
 mod io_error;
@@ -35,7 +35,9 @@ mod programs;
 mod progress;
 mod published;
 mod recorded;
+mod retest;
 mod serve;
+mod shell;
 mod site;
 mod site_copy;
 mod sweep;
@@ -83,7 +85,7 @@ pub enum CommandError {
         /// With this.
         text: String,
     },
-    /// Some files are no histories, which was said.
+    /// Some files are no histories or finds, which was said.
     #[error("{refused} of {files} files cannot be judged")]
     Refused {
         /// So many.
@@ -159,6 +161,7 @@ fn carry_out(command: Command, out: &mut impl Write) -> Result<ExitStatus, Comma
         Command::Sweep(how) => sweep::sweep(&how, out),
         Command::Hunt(how) if !how.merge.is_empty() => merge::merge(&how, out),
         Command::Hunt(how) => hunt::hunt(&how, out),
+        Command::Retest(how) => retest::retest(&how, out),
         Command::Explore(how) => explore::explore(&how, out),
         Command::Test(how) => test::test(&how, out),
         Command::Vary(how) => vary::vary(&how, out),

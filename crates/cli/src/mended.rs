@@ -25,5 +25,5 @@ pub fn comparison(input: &Input, mended: &dyn Session, until: Time) -> Option<St
     } else {
         format!("{failure} is no longer violated, but only {served}")
     };
-    Some(format!("{outcome}. A shrunk run is too short to show more, so test the program again"))
+    Some(format!("{outcome}. A shrunk run is too short to show more, so ask `netsplit retest`"))
 }

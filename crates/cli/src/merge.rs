@@ -3,7 +3,7 @@
 use crate::args::{HuntArgs, Part};
 use crate::hunt_summary::{Summary, tell};
 use crate::input::{self, InputError};
-use crate::{CommandError, ExitStatus, hunt_save, remark};
+use crate::{CommandError, ExitStatus, find_file, remark};
 use netsplit_explore::hunt::Covered;
 use netsplit_scenario::link::decode;
 use netsplit_scenario::program;
@@ -54,8 +54,9 @@ impl Merged {
             let why = "this find's link does not hold its program: use --save in the parts";
             return Err(InputError::Unknown(format!("--save {}: {why}", path.display())).into());
         }
-        hunt_save::check(path, link, &found)?;
-        hunt_save::write(path, &found, link)
+        find_file::check(path, link, &found)?;
+        let only = self.summary.only.as_deref().and_then(|only| only.parse().ok());
+        find_file::write_within(path, &found, link, only)
     }
 
     /// Adds what a file has.

@@ -20,6 +20,11 @@ pub fn write(path: &Path, bytes: &[u8]) -> Result<(), CommandError> {
     written.map_err(|error| CommandError::File(path.display().to_string(), error))
 }
 
+/// Whether two paths lead to one file or folder that exists.
+pub fn is_same_file(one: &Path, other: &Path) -> bool {
+    one.canonicalize().is_ok_and(|one| other.canonicalize().is_ok_and(|other| one == other))
+}
+
 /// A pipe or a device cannot be replaced, nor can the file behind `/dev/stdout`.
 fn is_stream(path: &Path) -> bool {
     path.starts_with("/dev") || path.exists() && !path.is_file() && !path.is_dir()

@@ -183,7 +183,11 @@ pub fn link(run: &str, seed: Option<u64>, out: &mut impl Write) -> Result<ExitSt
 
 /// The link, without `#`, to a lesson, or to a run that is played to the first violation or else to its end.
 pub fn fragment(run: &str, seed: Option<u64>) -> Result<String, CommandError> {
-    let mut input = input::read(run)?;
+    fragment_of(input::read(run)?, seed)
+}
+
+/// The same for a run that has been read.
+pub fn fragment_of(mut input: Input, seed: Option<u64>) -> Result<String, CommandError> {
     match (&input.lesson, seed) {
         (Some(_), Some(_)) => {
             return Err(InputError::Unknown("a lesson takes no --seed: write it in its scenario".to_owned()).into());

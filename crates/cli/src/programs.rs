@@ -44,8 +44,17 @@ pub enum ProgramError {
     #[error("this run needs the program {0:?}, which a link does not hold. Name the file: --program FILE")]
     Missing(String),
     /// `--program` has no use.
-    #[error("--program is for runs of a WebAssembly program, and this is a run of {0}")]
+    #[error("--program is for runs that have code, and {0} has none to replace")]
     Unwanted(String),
+    /// The file that `--program` names is of another kind than the run needs, which the second text describes.
+    #[error("--program is for code of the run's own kind, and {0} is not: this run takes {1}")]
+    Misfit(String, String),
+    /// A find only names the program that it was made with, and that is not there any more.
+    #[error(
+        "this find does not hold the program {0:?} as it was when it failed, and a retest needs that. Use the file \
+         NAME.netsplit that `netsplit test --save` or `netsplit hunt --save` writes"
+    )]
+    Lost(String),
 }
 
 struct Wasi(Engine);
@@ -127,39 +136,37 @@ pub fn given() -> Option<&'static Path> {
     GIVEN.get().map(PathBuf::as_path)
 }
 
-/// The file of a scenario's program: the one that is given, or else the one that its scenario file names and does not hold.
+/// The file of the program that a scenario file names and does not hold.
 pub fn path(scenario: &Scenario, scenario_file: Option<&str>) -> Option<PathBuf> {
     let name = program::named(scenario)?.name;
     let scenario_file = scenario_file.filter(|_| held::source(scenario).is_none());
-    let beside = || Some(Path::new(scenario_file?).parent().unwrap_or(Path::new("")).join(name));
-    given().map(Path::to_owned).or_else(beside)
+    Some(Path::new(scenario_file?).parent().unwrap_or(Path::new("")).join(name))
 }
 
-/// Loads the program of a scenario, if it has one, and puts its digest there. Returns whether the scenario was made with
+/// Loads the program of a scenario, if it has one, and puts its digest there. Returns its file if the scenario was made with
 /// another program. Only a scenario file can name a file: the name in a link is never opened.
-pub fn provide(scenario: &mut Scenario, scenario_file: Option<&str>) -> Result<bool, ProgramError> {
-    let Some(named) = program::named(scenario) else {
-        return given().map_or(Ok(false), |_| Err(ProgramError::Unwanted(scenario.protocol.clone())));
-    };
+pub fn provide(scenario: &mut Scenario, scenario_file: Option<&str>) -> Result<Option<PathBuf>, ProgramError> {
+    let Some(named) = program::named(scenario) else { return Ok(None) };
     let Some(path) = path(scenario, scenario_file) else {
         if let Some(bundle) = held::bundle_of(scenario) {
             let digest = add(&named.name, bundle)?;
             *scenario = program::with_program(scenario.clone(), &named.name, digest);
-            return Ok(false);
+            return Ok(None);
         }
         let is_loaded = named.digest.and_then(program::program_bytes).is_some();
-        return if is_loaded { Ok(false) } else { Err(ProgramError::Missing(named.name)) };
+        return if is_loaded { Ok(None) } else { Err(ProgramError::Missing(named.name)) };
     };
     let digest = load(&path)?;
-    let differs = named.digest.is_some_and(|own| own != digest);
-    if differs {
-        remark(&format!("{} is not the program that this run was made with, so the run may differ", path.display()));
-    }
+    *scenario = with_file(scenario, &named, &path, digest);
+    Ok(named.digest.is_some_and(|own| own != digest).then_some(path))
+}
+
+/// The same scenario with the program that was loaded from a file, in place of its `own`.
+pub fn with_file(scenario: &Scenario, own: &program::Named, path: &Path, digest: Digest) -> Scenario {
     // The name of a main file is part of its bundle.
     let is_source = program::program_bytes(digest).is_some_and(|bytes| is_bundle(&bytes));
-    let name = path.file_name().filter(|_| is_source).map_or(named.name, |name| name.to_string_lossy().into_owned());
-    *scenario = program::with_program(scenario.clone(), &name, digest);
-    Ok(differs)
+    let name = if is_source { &*path.file_name().unwrap_or_default().to_string_lossy() } else { &own.name };
+    program::with_program(scenario.clone(), name, digest)
 }
 
 /// Reads and loads a program.

@@ -1,4 +1,4 @@
-//! Progress on standard error: a bar for seeds, solutions or simulated time, and a line while a find is shrunk.
+//! Progress on standard error: a bar for seeds, solutions or simulated time, and a line while a find is shrunk or retested.
 
 use crate::remark;
 use netsplit_study::sweep::Shrinking;
@@ -67,32 +67,37 @@ impl Bar {
     }
 }
 
-/// How far the shrinking of a find has come.
-pub struct ShrinkingReport {
+/// A line that says how far work of unknown length has come.
+pub struct Status {
     told: Instant,
     is_terminal: bool,
     in_logs: bool,
 }
 
-impl ShrinkingReport {
+impl Status {
     /// A report that only a terminal shows.
-    pub fn on_a_terminal() -> ShrinkingReport {
-        ShrinkingReport { told: Instant::now(), is_terminal: std::io::stderr().is_terminal(), in_logs: false }
+    pub fn on_a_terminal() -> Status {
+        Status { told: Instant::now(), is_terminal: std::io::stderr().is_terminal(), in_logs: false }
     }
     /// A report that adds a line to a log now and then.
-    pub fn also_in_logs() -> ShrinkingReport {
-        ShrinkingReport { in_logs: true, ..ShrinkingReport::on_a_terminal() }
+    pub fn also_in_logs() -> Status {
+        Status { in_logs: true, ..Status::on_a_terminal() }
     }
 
     /// Shows the smallest run so far, if it is time.
-    pub fn show(&mut self, Shrinking { events, entries, spent, budget, .. }: Shrinking) {
+    pub fn show_shrinking(&mut self, Shrinking { events, entries, spent, budget, .. }: Shrinking) {
+        let share = (100 * spent / budget.max(1)).min(100);
+        self.show(format_args!("shrinking: {events} events, {entries} timeline entries, {share}% of the budget"));
+    }
+
+    /// Shows these words, if it is time.
+    pub fn show(&mut self, words: impl std::fmt::Display) {
         let every = if self.is_terminal { EVERY } else { EVERY_IN_LOGS };
         if self.told.elapsed() < every {
             return;
         }
         self.told = Instant::now();
-        let share = (100 * spent / budget.max(1)).min(100);
-        let line = format!("shrinking: {events} events, {entries} timeline entries, {share}% of the budget");
+        let line = netsplit_text::line(&words.to_string()).to_string();
         if self.is_terminal {
             draw(&format!("{line}; Ctrl-C stops"));
         } else if self.in_logs {

@@ -42,6 +42,7 @@ pub fn files(folder: &Path) -> Result<Vec<Source>, String> {
     Ok(found)
 }
 
-fn is_hidden(path: &Path) -> bool {
+/// Whether the name begins with a dot.
+pub fn is_hidden(path: &Path) -> bool {
     path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"."))
 }

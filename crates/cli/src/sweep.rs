@@ -3,7 +3,7 @@
 use crate::args::SweepArgs;
 use crate::input::{self, InputError};
 use crate::patience::Patience;
-use crate::progress::{self, Bar, ShrinkingReport};
+use crate::progress::{self, Bar, Status};
 use crate::threads::threads;
 use crate::{CommandError, ExitStatus, never_ran, only, patience};
 use netsplit_explore::unreached::Reached;
@@ -117,10 +117,10 @@ impl InOrder {
 
 /// The link to a seed's run. Ctrl-C ends its shrinking, with the smallest run so far.
 fn link(sweep: &Sweep, stated: &Tolerance, seed: u64, patience: &Patience) -> Result<String, InputError> {
-    let mut report = ShrinkingReport::on_a_terminal();
+    let mut report = Status::on_a_terminal();
     let mut gave_up = false;
     let link = sweep::link_with(&sweep.base, seed, sweep.as_written, &mut |shrinking| {
-        report.show(shrinking);
+        report.show_shrinking(shrinking);
         gave_up = shrinking.gave_up || patience.is_interrupted();
         !patience.is_interrupted()
     });

@@ -31,7 +31,7 @@ impl Version {
 }
 
 /// The versions of a file, and of the script or the program that it names.
-fn poll(path: &str) -> Option<(Version, Option<Version>)> {
+fn versions(path: &str) -> Option<(Version, Option<Version>)> {
     let file = Version::of(path)?;
     let script = file.text.as_deref().and_then(|text| input::script_path(path, text));
     let scenario = file.text.as_deref().and_then(|text| file::parse(text).ok());
@@ -39,6 +39,11 @@ fn poll(path: &str) -> Option<(Version, Option<Version>)> {
     let built = program.and_then(|program| std::fs::metadata(program).ok());
     let built = built.map(|metadata| Version { modified: metadata.modified().ok(), text: None });
     Some((file, script.and_then(|(_, script)| Version::of(&script)).or(built)))
+}
+
+/// The versions of a run's files, and of those that `--program` names. Nothing if the run's own file is gone.
+fn poll(path: &str) -> Option<impl PartialEq> {
+    Some((versions(path)?, programs::given().and_then(|given| versions(&given.to_string_lossy()))))
 }
 
 /// Plays until Ctrl-C ends the program, or nobody reads its output.

@@ -12,7 +12,7 @@ const COLUMNS: usize = 100;
 const GROUPS: [(&str, &[&str]); 7] = [
     ("Play and share runs", &["list", "run", "open", "show", "link"]),
     ("Ask about a run", &["why", "find", "vary"]),
-    ("Search for a run that fails", &["hunt", "sweep", "explore", "bugs"]),
+    ("Search for a run that fails", &["hunt", "retest", "sweep", "explore", "bugs"]),
     ("Test your own program or system", &["test", "check"]),
     ("Learn and teach", &["lesson", "new", "course", "serve", "site", "grade"]),
     ("Exchange runs with other tools", &["export", "import-shiviz"]),
@@ -23,7 +23,7 @@ const NOTES: &str = "\
 Exit codes:
   0  everything holds; a search has found no failure
   1  something is violated or unknown, or the run stopped early; for `find` and `hunt --find`, there
-     is no match; for `grade`, a solution fails a level
+     is no match; for `grade`, a solution fails a level; for `retest`, a find is not gone
   2  the input is wrong, or the output cannot be written
 
 The manual is part of the site: run `netsplit serve`, and add read/#manual to its address.";

@@ -1,5 +1,6 @@
 //! Resolves the RUN argument: a scenario's name, a file or a link. A lesson stands for its run, and a lab for its first test.
 
+mod code;
 mod error;
 mod files;
 pub mod labs;
@@ -7,6 +8,7 @@ mod links;
 mod script_file;
 mod suggestion;
 
+pub use code::{Code, is_run_file};
 pub use error::InputError;
 pub use files::file_text;
 pub use links::lesson_link;
@@ -19,10 +21,11 @@ use links::as_link;
 use netsplit_scenario::check::check;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::internal::lab::LabFile;
-use netsplit_scenario::{Cursor, Scenario, Session, Tree, file, gallery, open, program};
+use netsplit_scenario::{Cursor, Expectation, Scenario, Session, Tree, file, gallery, open, program};
 use netsplit_sim::{Planned, Span, Time};
 use netsplit_study::lesson;
 use script_file::{scenario_of_script, with_script};
+use std::path::Path;
 
 /// The ending of a log, which the page reads itself. `netsplit test` records real processes in one.
 pub const LOG_ENDING: &str = ".log";
@@ -56,15 +59,26 @@ pub fn read_until(run: &str, until: Option<Time>) -> Result<Input, InputError> {
     let until = until.unwrap_or_default();
     let mut input = find(run, until)?;
     input.scenario.until = input.scenario.until.max(until);
-    input.load_program()?;
+    input.load_code()?;
     Ok(input)
 }
 
 /// The same for a run that is not played, so that a link needs no program.
 pub fn read_to_print(run: &str) -> Result<Input, InputError> {
     let mut input = find(run, Time::ZERO)?;
-    match input.load_program() {
-        Ok(()) | Err(ProgramError::Missing(_)) => Ok(input),
+    match input.load_code() {
+        Ok(()) | Err(InputError::Program(ProgramError::Missing(_))) => Ok(input),
+        Err(error) => Err(error),
+    }
+}
+
+/// Reads a run with the code that it was made with, whatever `--program` names.
+pub fn read_with_own_code(run: &str) -> Result<Input, InputError> {
+    let mut input = find(run, Time::ZERO)?;
+    match programs::provide(&mut input.scenario, input.names_program.as_deref()) {
+        Ok(None) => Ok(input),
+        Ok(Some(edited)) => Err(ProgramError::Lost(edited.display().to_string()).into()),
+        Err(ProgramError::Missing(name)) => Err(ProgramError::Lost(name).into()),
         Err(error) => Err(error.into()),
     }
 }
@@ -169,19 +183,55 @@ impl From<Scenario> for Input {
 }
 
 impl Input {
-    /// Loads the program, if the run has one. With another program than its own, what a link claims is void.
-    fn load_program(&mut self) -> Result<(), ProgramError> {
+    /// Loads the code that `--program` names, or else the run's own program if it has one.
+    fn load_code(&mut self) -> Result<(), InputError> {
         let own = self.scenario.clone();
-        if programs::provide(&mut self.scenario, self.names_program.as_deref())? {
-            self.claim = None;
-            // A shrunk find has all its requests on the timeline. It ends at its failure, and a mended program needs the rest.
-            if let Some(test) = program::test_of(&own).filter(|test| test.period.is_none()) {
-                let whole = program::with_time_limit(own.clone(), Span::micros(test.time_limit));
-                self.scenario.until = own.until.max(whole.until);
-                self.replaced_find = Some(own);
+        let Some(path) = programs::given() else {
+            if let Some(edited) = programs::provide(&mut self.scenario, self.names_program.as_deref())? {
+                self.note_other_program(own, &edited);
             }
+            return Ok(());
+        };
+        let code = Code::read(path)?;
+        if let Some(named) = program::named(&own) {
+            self.scenario = code.put_into(&own)?;
+            if named.digest.is_some() && named.digest != program::named(&self.scenario).and_then(|it| it.digest) {
+                self.note_other_program(own, path);
+            }
+            return Ok(());
+        }
+        // Another script may have no place for what people did, either.
+        self.plan_interventions();
+        self.scenario = code.put_into(&self.scenario)?;
+        self.script_in = code.script_in();
+        if self.scenario != own {
+            if let Some((cursor, _)) = self.claim.take() {
+                self.scenario.until = self.scenario.until.max(cursor.time);
+            }
+            self.lesson = None;
         }
         Ok(())
+    }
+
+    /// With another program than its `own`, what a link claims is void.
+    fn note_other_program(&mut self, own: Scenario, path: &Path) {
+        remark(&format!("{} is not the program that this run was made with, so the run may differ", path.display()));
+        self.claim = None;
+        // A shrunk find has all its requests on the timeline. It ends at its failure, and a mended program needs the rest.
+        if let Some(test) = program::test_of(&own).filter(|test| test.period.is_none()) {
+            let whole = program::with_time_limit(own.clone(), Span::micros(test.time_limit));
+            self.scenario.until = own.until.max(whole.until);
+            self.replaced_find = Some(own);
+        }
+    }
+
+    /// Makes what people did a part of the timeline.
+    pub fn plan_interventions(&mut self) {
+        if !self.interventions.is_empty() {
+            self.scenario = self.scenario.clone().with_deeds(&std::mem::take(&mut self.interventions));
+            // No other expectation binds a run in which somebody has intervened.
+            self.scenario.expect.retain(|it| matches!(it, Expectation::Consistent(_, true)));
+        }
     }
 
     /// The same with another seed; what a link claims is then void.

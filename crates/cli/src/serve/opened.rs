@@ -33,8 +33,8 @@ pub fn read(run: &str) -> Result<Opened, CommandError> {
     if lab::SiteLab::at(run).is_some() && !is_program_given {
         return at(run.to_owned());
     }
-    if gallery::find(run).is_some() {
-        return without_program(at(run.to_owned()));
+    if gallery::find(run).is_some() && !is_program_given {
+        return at(run.to_owned());
     }
     if lesson::internal::built_in(run).is_some() {
         return without_program(at(format!("lesson/{run}")));
@@ -54,9 +54,12 @@ pub fn read(run: &str) -> Result<Opened, CommandError> {
         play::fragment(run, None)?
     } else if let Ok(sent) = link::decode(written) {
         // With its own hash, so that the page shows what its sender saw, or says that the run differs.
-        let scenario = input::read(run)?.scenario;
+        let input = input::read(run)?;
+        let scenario = input.scenario.clone();
         let digest = |scenario| program::named(scenario).and_then(|named| named.digest);
-        if digest(&scenario) == digest(&sent.scenario) {
+        if is_program_given && digest(&scenario).is_none() {
+            play::fragment_of(input, None)?
+        } else if digest(&scenario) == digest(&sent.scenario) {
             written.to_owned()
         } else {
             link::encode(&Link { scenario, ..sent })

@@ -8,7 +8,6 @@ mod next;
 mod outcome;
 mod real;
 mod save;
-mod shell;
 mod simulated;
 mod stderr;
 

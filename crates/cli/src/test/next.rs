@@ -1,8 +1,8 @@
 //! The commands that lead on from a test.
 
 use super::outcome::Outcome;
-use super::shell;
 use crate::args::TestArgs;
+use crate::shell;
 use netsplit_scenario::program::internal::javascript::is_javascript;
 use netsplit_scenario::program::maelstrom::Workload;
 use std::path::Path;
@@ -21,6 +21,9 @@ pub fn commands(how: &TestArgs, outcome: &Outcome) -> Vec<(&'static str, String)
     }
     if let Some(file) = saved.as_ref().filter(|_| outcome.holds() == Some(false)) {
         next.push(("to explain the failure", format!("netsplit why {file}")));
+        if link.is_some() {
+            next.push(("to check a fix", format!("netsplit retest {file} --program {}", shell::word(&how.bin))));
+        }
         next.extend(check(outcome).map(|command| ("to judge the history again", command)));
     }
     let has_unserved = outcome.holds().is_none() && outcome.report.findings.iter().any(|it| !it.operations.is_empty());

@@ -1,7 +1,7 @@
 //! Finds the program that `--bin` names, and says why it cannot be started.
 
 use super::setup::Setup;
-use crate::test::shell;
+use crate::shell;
 use netsplit_scenario::program::internal::javascript::{is_javascript, typescript_advice};
 use std::io::{self, ErrorKind};
 use std::path::Path;
