@@ -13,7 +13,7 @@ use netsplit_scenario::sweep::{Sweep, link_to};
 use netsplit_scenario::{Progress, Scenario, Session, Verdict, file, link, open, open_link, script};
 use netsplit_sim::trace::{Fate, What};
 use netsplit_sim::{EventId, Intervention, NodeId, Shape, Span, Time};
-use netsplit_study::internal::{Leeway, shrink_within};
+use netsplit_study::internal::{Scope, shrink_within};
 
 struct Wasi;
 struct Module(netsplit_wasi::Program);
@@ -291,7 +291,7 @@ fn single_faults_at_points_break_a_program_that_never_retries_and_no_right_one()
 fn a_test_of_a_lab_loses_its_idle_clients_and_keeps_what_a_mended_program_needs() {
     for (workload, flaw) in [("lin-kv", "linearizable"), ("g-set", "convergent")] {
         let (whole, flaw) = (written(&format!("{workload} alone"), "client = 15"), Flaw::Invariant(flaw));
-        let small = shrink_within(whole, &flaw, Leeway::Lab, &mut |_| true);
+        let small = shrink_within(whole, &flaw, Scope::default(), &mut |_| true);
         let test = program::test_of(&small).expect("a test");
         assert!(test.nodes == 3 && test.concurrency <= 3 && small.timeline.len() <= 2, "{}", file::print(&small));
         assert_eq!(test.recovery > 0, workload == "g-set", "only a set needs time to converge");

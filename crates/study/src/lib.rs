@@ -42,7 +42,7 @@ pub mod internal {
     pub use crate::sweep::early_timeouts::early_timeouts;
     pub use crate::sweep::excess::{NetworkExcess, is_out_of_order};
     pub use crate::sweep::hand_back::hand_back;
-    pub use crate::sweep::shrink::{Leeway, open_branch, shrink_within, shrinking_gave_up, smallest_within};
+    pub use crate::sweep::shrink::{Scope, open_branch, shrink_within, shrinking_gave_up, smallest_within};
     pub use crate::sweep::storm::unused_values;
     pub use crate::synonyms::documents::Document;
     pub use crate::synonyms::rank::ranked;

@@ -8,7 +8,7 @@ use netsplit_scenario::program::{self, Digest, maelstrom};
 use netsplit_scenario::{Link, Recorded, Scenario, Session, View, link, open, open_to_judge};
 use netsplit_sim::Span;
 use netsplit_study::flaws::Flaw;
-use netsplit_study::internal::{Leeway, shrink_within};
+use netsplit_study::internal::{Scope, shrink_within};
 use netsplit_text::{Bilingual, Localise, told};
 
 /// A reason names so many operations at most.
@@ -86,7 +86,7 @@ impl LabSolution {
         };
         let mut gave_up = false;
         let shrunk = |flaw| {
-            shrink_within(scenario.clone(), &flaw, Leeway::Lab, &mut |state| {
+            shrink_within(scenario.clone(), &flaw, Scope::default(), &mut |state| {
                 gave_up = state.gave_up;
                 true
             })

@@ -9,7 +9,7 @@ use netsplit_scenario::{Progress, Prose, Scenario, Session, Unplayable, open, op
 use netsplit_sim::{Localise, Time};
 use netsplit_study::find::{Lexicon, Pursued, Pursuit, Way};
 use netsplit_study::flaws::Flaw;
-use netsplit_study::internal::{Leeway, NetworkExcess, open_branch, shrink_within, shrinking_gave_up, smallest_within};
+use netsplit_study::internal::{NetworkExcess, Scope, open_branch, shrink_within, shrinking_gave_up, smallest_within};
 use netsplit_study::sweep::{Replay, SHRINK_BUDGET, Shrinking, fails_at, link_to};
 
 /// A condition that is looked for.
@@ -114,9 +114,10 @@ impl Catch {
             gave_up = state.gave_up || !goes_on;
             goes_on
         };
+        let scope = Scope { searched: Some(base), ..Scope::default() };
         let mut scenario = match &self.flaw {
-            Some(flaw) => shrink_within(whole, flaw, Leeway::Any(base), progress),
-            None => smallest_within(whole, true, Leeway::Any(base), &mut replay, progress),
+            Some(flaw) => shrink_within(whole, flaw, Scope { removes_nodes: true, ..scope }, progress),
+            None => smallest_within(whole, true, scope, &mut replay, progress),
         };
         if gave_up && self.flaw.is_none() {
             scenario.prose.watch = shrinking_gave_up().en;
@@ -137,8 +138,8 @@ impl Catch {
         let timeline = self.scenario.timeline.get(trunk.timeline.len()..)?.to_vec();
         let added = Scenario { timeline, workload: Vec::new(), ..self.scenario.clone() };
         let settled = self.flaw.as_ref().is_none_or(Flaw::is_final);
-        let added =
-            smallest_within(added, settled, Leeway::Branch(trunk), &mut |added| self.replay(branch(added)), progress);
+        let scope = Scope { trunk: Some(trunk), ..Scope::default() };
+        let added = smallest_within(added, settled, scope, &mut |added| self.replay(branch(added)), progress);
         let moment = self.shows_at(&mut *branch(&added)?)?;
         let mut session = open(trunk.clone()).ok()?;
         session.plan(&added.timeline).ok()?;

@@ -20,8 +20,7 @@
 //! partitions. They find the known bugs that they aim at, and no others.
 //!
 //! Points, storms and tactics ask one `Allowance` whether a fault is tolerated. Every find goes through the shrinker of sweeps.
-//! Two steps come before it, because they do not work on a timeline: a walk loses needless events before it gets times,
-//! and the last phase of a long run is tried again alone (`shorten.rs`).
+//! A walk loses its needless events before that, because a long one seldom survives its replay on the engine.
 //!
 //! A branch shares the scenario's seed, timeline and workloads. So a hunt in the page changes even the network by
 //! interventions (`Hunter::among_branches`), and links need no format for branches of different scenarios.
@@ -38,7 +37,6 @@ mod network_profile;
 mod novelty;
 mod points;
 mod program;
-mod shorten;
 mod strategy;
 mod turns;
 mod walk_room;
@@ -53,7 +51,6 @@ pub use netsplit_study::sweep::Shrinking;
 pub use points::{PointCoverage, RunCount};
 
 use crate::space::{MOST_NODES, Walker, any_requests};
-use attack::Phase;
 use coverage::Coverage;
 use netsplit_protocols::About;
 use netsplit_scenario::internal::Capabilities;
@@ -97,8 +94,6 @@ pub struct Hunter {
     walker: Option<Walker>,
     /// How many local states and messages the walker may keep.
     room: usize,
-    /// The network of the latest long run, and its latest phase.
-    latest: Option<(Scenario, Phase)>,
     /// What was told, each with the events of its shortest catch and of its smallest run.
     told: BTreeMap<String, (u32, u32)>,
     next: u64,
@@ -153,7 +148,6 @@ impl Hunter {
             short_work: (0, 0),
             walker: None,
             room: 0,
-            latest: None,
             told: BTreeMap::new(),
             next: part,
             step: of.max(1),
@@ -235,7 +229,6 @@ impl Hunter {
     pub fn turn(&mut self) -> Result<Option<Catch>, Unplayable> {
         let turn = self.next;
         self.next += self.step;
-        self.latest = None;
         Ok(self.play(turn)?.map(|catch| Catch { number: turn, ..catch }))
     }
 
@@ -317,7 +310,7 @@ impl Hunter {
         if smallest <= SHORT || catch.events >= shortest - shortest / 4 {
             return Ok(None);
         }
-        let small = self.smallest(catch, progress)?;
+        let small = catch.shrink_towards(&self.base, progress)?;
         let is_news = small.events < smallest / 2;
         self.told.insert(catch.subject(), (catch.events, if is_news { small.events } else { smallest }));
         Ok(is_news.then_some(small))

@@ -142,7 +142,6 @@ impl Hunter {
                 attack.repair(&scenario);
             }
             let phase = attack.phase(theme.tactic(nth, &mut draw));
-            self.latest = Some((scenario.clone(), phase.clone()));
             attack.play(phase, (draw.between(500, 2_500) as u32).min(length / 2));
         }
         self.heal(&mut attack);

@@ -1,12 +1,23 @@
-//! Asks whether a find still fails after its code has changed.
+//! Asks whether a find still fails after its code has changed (docs/retest.md).
+//!
+//! Playing the find's timeline with the changed code answers that wrongly: one more message or another timer, and its faults hit
+//! something else. So the changed code follows the find's steps, and then steps near them (`search.rs`). If no run fails, that means
+//! something only if the code still has what the steps name (`mismatch.rs`). `difference.rs` says where it first acts differently.
 
 mod answer;
+mod difference;
+mod mismatch;
+mod search;
 
 pub use answer::{Answer, Difference, Retest, RetestError};
 
+use crate::flaws::FlawKind;
+use crate::sweep::steps::{Steps, with_listed_requests};
 use crate::sweep::{Judge, first_flaw_kind};
-use netsplit_run::{Scenario, open_to_judge};
+use netsplit_run::{Expectation, Scenario, Session, open_to_judge, program};
+use netsplit_sim::Span;
 use netsplit_text::Localise;
+use search::Search;
 
 /// Retests a find. `changed` is the same scenario with other code. `progress` gets the number of runs so far, and says whether to
 /// go on.
@@ -18,16 +29,71 @@ pub fn retest(
     changed: &Scenario,
     progress: &mut dyn FnMut(u32) -> bool,
 ) -> Result<Retest, RetestError> {
-    let mut old = open_to_judge(find.clone()).map_err(RetestError::Find)?;
-    let (_, flaw) = first_flaw_kind(&mut *old, u32::MAX, Judge::Everything).0.ok_or(RetestError::Holds)?;
-    let mut new = open_to_judge(changed.clone()).map_err(RetestError::Changed)?;
-    if !progress(0) {
-        return Err(RetestError::Stopped);
+    let (old, flaw) = failing_run(find)?;
+    let mut changed = changed.clone();
+    // A scenario that shows a bug expects it, and mended code must not fail for that.
+    changed.expect.retain(|it| !matches!(it, Expectation::Violated(_) | Expectation::Consistent(_, false)));
+    let new = open_to_judge(changed.clone()).map_err(RetestError::Changed)?;
+    let mut search = Search::new(&*old, &flaw, new.about(), progress);
+    search.judge(changed.clone());
+
+    let old = with_requests_as_steps(old, &flaw);
+    let steps = steps_for(&*old, &changed, &flaw);
+    let followed = search.follow_first(&steps);
+    // Such an expectation is about the run as it is written.
+    if !matches!(flaw, FlawKind::Expectation(_)) || !steps.scenario.expect.is_empty() {
+        search.try_neighbours(&steps);
     }
-    let answer = match first_flaw_kind(&mut *new, u32::MAX, Judge::Everything).0 {
-        Some((_, other)) if other == flaw => Answer::StillFails,
-        Some((_, other)) => Answer::OtherFailure(other.localise()),
-        None => Answer::Gone,
-    };
-    Ok(Retest { failure: flaw.localise(), answer, difference: None, runs: 1, run: changed.clone() })
+    let outcome = search.finish()?;
+    let retest =
+        |answer, difference, run| Retest { failure: flaw.localise(), answer, difference, runs: outcome.runs, run };
+    if let Some((other, run)) = outcome.failure.clone() {
+        let answer = if other == flaw { Answer::StillFails } else { Answer::OtherFailure(other.localise()) };
+        return Ok(retest(answer, None, run));
+    }
+    let mismatch = mismatch::find(&*old, &*new, &steps, &flaw, &outcome);
+    let answer = if mismatch.is_some() { Answer::CannotFollow } else { Answer::Gone };
+    let place = mismatch.or_else(|| difference::first(&*old, &steps, followed.as_ref()?));
+    let difference = place.map(|(index, text)| Difference {
+        step: steps.list[index].event,
+        event: followed.as_ref().and_then(|it| difference::event_near(it, index)).unwrap_or(netsplit_sim::EventId(0)),
+        text,
+    });
+    Ok(retest(answer, difference, followed.map_or(changed, |it| it.scenario)))
+}
+
+fn failing_run(find: &Scenario) -> Result<(Box<dyn Session>, FlawKind), RetestError> {
+    let mut session = open_to_judge(find.clone()).map_err(RetestError::Find)?;
+    let (_, flaw) = first_flaw_kind(&mut *session, u32::MAX, Judge::Everything).0.ok_or(RetestError::Holds)?;
+    Ok((session, flaw))
+}
+
+/// The same run with the requests of its workloads on the timeline, if it then fails in the same way.
+fn with_requests_as_steps(run: Box<dyn Session>, flaw: &FlawKind) -> Box<dyn Session> {
+    match with_listed_requests(&*run).map(|listed| failing_run(&listed)) {
+        Some(Ok((listed, same))) if same == *flaw => listed,
+        _ => run,
+    }
+}
+
+/// The steps of a find, in the scenario of the changed code.
+fn steps_for(old: &dyn Session, changed: &Scenario, flaw: &FlawKind) -> Steps {
+    let mut steps = Steps::read(old.scenario(), old);
+    let Scenario { link, special, workload, .. } = steps.scenario.clone();
+    let workload = if workload.is_empty() { workload } else { changed.workload.clone() };
+    let is_listed = program::test_of(&steps.scenario).map(|test| test.period.is_none());
+    steps.scenario = Scenario { timeline: Vec::new(), link, special, workload, ..changed.clone() };
+    steps.scenario.expect.retain(|it| matches!(it, Expectation::Consistent(_, true)));
+    if is_listed == Some(true) {
+        steps.scenario = program::with_requests(steps.scenario, 0);
+        steps.scenario.config.remove("repairs");
+    }
+    // A find ends right after its failure, and slower code needs longer.
+    let end = steps.end();
+    if is_listed.is_none()
+        || flaw.is_refutation() && old.cursor().time.0 < steps.list[..=end].iter().map(|it| it.gap.0).sum()
+    {
+        steps.list[end].gap = steps.list[end].gap + Span(old.cursor().time.0 / 2);
+    }
+    steps
 }

@@ -11,6 +11,7 @@ pub(crate) mod hand_back;
 mod replay;
 mod request_rate;
 pub(crate) mod shrink;
+pub(crate) mod steps;
 pub(crate) mod storm;
 
 pub use allowance::Allowance;
@@ -217,7 +218,7 @@ pub fn link_to(scenario: Scenario) -> Result<String, Unplayable> {
 }
 
 /// Ends a scenario soon after a moment, without what it plans for later.
-fn cut_short(scenario: &mut Scenario, end: Time) {
+pub(crate) fn cut_short(scenario: &mut Scenario, end: Time) {
     scenario.timeline.retain(|planned| planned.when.at <= end);
     scenario.until = scenario.until.min(end + Span::millis(100));
 }

@@ -1,8 +1,8 @@
 //! Replays a run for the shrinker, and measures the work that a run takes.
 
 use super::excess::is_out_of_order;
-use super::{Judge, first_flaw};
-use crate::flaws::Flaw;
+use super::{Judge, first_flaw_kind};
+use crate::flaws::{Flaw, FlawKind};
 use netsplit_run::session::{Recorded, Session};
 use netsplit_sim::trace::FaultRow;
 use netsplit_sim::{InterventionKind, NodeId, Time, Trace};
@@ -79,9 +79,15 @@ fn most_down(trace: &Trace) -> usize {
 
 /// Plays a run, and says when it has this flaw, if that is its first. The events are taken from `budget`.
 pub fn fails_at(session: &mut dyn Session, flaw: &Flaw, budget: &mut u32) -> Option<Time> {
-    let judge = if flaw.is_final() { Judge::Invariants } else { Judge::Everything };
-    let (found, _) = first_flaw(session, *budget, judge);
+    let failure = failure_of(session, flaw, *budget);
     *budget = budget.saturating_sub(session.cursor().events);
-    let (event, _) = found.filter(|(_, it)| it == flaw)?;
-    session.trace().event(event).map(|row| row.at)
+    failure.map(|(at, _)| at)
+}
+
+/// Like [`fails_at`], with the flaw's kind.
+pub(super) fn failure_of(session: &mut dyn Session, flaw: &Flaw, budget: u32) -> Option<(Time, FlawKind)> {
+    let judge = if flaw.is_final() { Judge::Invariants } else { Judge::Everything };
+    let (event, kind) = first_flaw_kind(session, budget, judge).0?;
+    let at = session.trace().event(event)?.at;
+    (Flaw::from(kind.clone()) == *flaw).then_some((at, kind))
 }

@@ -33,7 +33,7 @@ mod step;
 pub(crate) mod story;
 mod telling;
 mod text;
-mod value;
+pub(crate) mod value;
 mod writes;
 
 pub use contradiction::{contradiction_in_words, edge_in_words};

@@ -90,7 +90,7 @@ pub(super) fn shortened(text: &str, room: usize) -> String {
 
 /// Prints values. Texts are in quotes, unless they are among these names of nodes.
 #[derive(Clone, Copy)]
-pub(super) struct Printer<'a>(pub &'a [String]);
+pub(crate) struct Printer<'a>(pub &'a [String]);
 
 impl Printer<'_> {
     /// The characters that a value may take, roughly.

@@ -1,42 +1,91 @@
-//! Leaves out the nodes that a failure does not need. A protocol may rely on their number, and a smaller system may fail for
-//! another reason. So a node goes only if the same promise breaks at the same nanosecond without it, and still needs the faults.
+//! The passes that remove clients and nodes.
+//!
+//! A protocol may rely on the number of its nodes, and a smaller system may fail for another reason. So a node goes only if the
+//! others take all their steps without it, and the failure still needs the faults.
 
-use super::Smaller;
-use super::steps::with_message;
+use super::settings::is_store;
+use super::shrinker::Shrinker;
+use crate::sweep::steps::{Action, Steps};
 use netsplit_protocols::About;
 use netsplit_run::check::protocol;
-use netsplit_run::model::Scenario;
-use netsplit_run::names;
-use netsplit_run::tree::Tree;
-use netsplit_sim::{Intervention, MsgName, NodeId, Planned, Target, Topology};
+use netsplit_run::program::{self, CLIENT};
+use netsplit_run::{Scenario, names};
+use netsplit_sim::{Intervention, NodeId, Target, Topology};
 
-impl Smaller<'_> {
-    /// Nothing may be shrunk after this: the faults could go, and leave a failure of the smaller system.
-    pub(super) fn drop_nodes(&mut self) {
-        let Some(about) = protocol(&self.scenario).ok().filter(|_| can_lose_nodes(&self.scenario)) else { return };
-        for part in (0..about.parts.len()).rev() {
-            while let Some(other) = without_last(about, part, &self.scenario)
-                && let Some((end, events)) = self.admitted(&other).filter(|(end, _)| *end == self.end)
-                && self.needs_faults(&other)
-            {
-                self.accept(other, end, events);
+/// Hands the requests for each node of a program's test to as few clients as will do.
+pub(super) fn remove_clients(shrinker: &mut Shrinker) {
+    let Some(steps) = shrinker.steps() else { return };
+    for per_node in [1, 2, u16::MAX] {
+        let Some(fewer) = with_fewer_clients(&steps, per_node) else { return };
+        // Services get other numbers, and so their messages get other latencies.
+        for steps in [fewer.clone(), fewer.with_ordered_arrivals()] {
+            if shrinker.try_steps(&steps) {
+                return;
             }
         }
     }
+}
 
-    /// Whether a run holds without its faults, if it has any.
-    fn needs_faults(&mut self, scenario: &Scenario) -> bool {
-        let mut calm = scenario.clone();
-        calm.timeline.retain(is_request);
-        self.scenario.timeline.iter().all(is_request) || !self.is_over() && self.happens(&calm).is_none()
+/// A client's number decides its node, so the idle ones before the last busy one stay. Nothing if none can go.
+fn with_fewer_clients(steps: &Steps, per_node: u16) -> Option<Steps> {
+    let test = program::test_of(&steps.scenario).filter(|test| test.period.is_none())?;
+    let nodes = test.nodes as u16;
+    // Every node keeps a client for its final read.
+    let mut count = if test.has_final_reads() && !is_store(test.workload) { nodes } else { 1 };
+    let mut takers = vec![None; test.concurrency as usize];
+    let mut busy = vec![0; nodes.into()];
+    for step in &steps.list {
+        let Action::Intervention(Intervention::Invoke(Target::Node(id), _), _) = &step.action else { continue };
+        let client = id.0.checked_sub(nodes)?;
+        let node = test.node_of(client.into()) as u16;
+        if let taker @ None = takers.get_mut(usize::from(client))? {
+            let number = node + nodes * (busy[usize::from(node)] % per_node);
+            *taker = Some(NodeId(nodes + number));
+            busy[usize::from(node)] += 1;
+            count = count.max(number + 1);
+        }
+    }
+    let removed = (test.concurrency as u16).checked_sub(count).filter(|removed| *removed > 0)?;
+    let mut fewer = steps.renamed(&|id| match id.0.checked_sub(nodes) {
+        None => Some(id),
+        Some(client) => takers.get(usize::from(client)).copied().unwrap_or_else(|| Some(NodeId(id.0 - removed))),
+    });
+    fewer.scenario.nodes.insert(CLIENT.to_owned(), count);
+    Some(fewer)
+}
+
+pub(super) fn remove_nodes(shrinker: &mut Shrinker) {
+    let Ok(about) = protocol(&shrinker.scenario) else { return };
+    if !shrinker.scope.removes_nodes || !can_lose_nodes(&shrinker.scenario) {
+        return;
+    }
+    for node in (0..names::total(about, &shrinker.scenario) as u16).rev() {
+        let Some(steps) = shrinker.steps() else { return };
+        let Some(fewer) = without_node(about, &steps, NodeId(node)) else { continue };
+        let Some(followed) = shrinker.follow(&fewer) else { continue };
+        let keeps_its_steps = (0..fewer.end()).all(|index| {
+            let is_needed = fewer.list[index].entry().is_some();
+            !followed.has_missed(index)
+                && (followed.event_of(index).is_some() || !is_needed || !fewer.list[index].is_barrier())
+        });
+        if let Some(replay) = shrinker.fails(&followed.scenario)
+            && keeps_its_steps
+            && needs_faults(shrinker, &followed.scenario)
+        {
+            shrinker.accept(followed.scenario, replay);
+        }
     }
 }
 
-pub(super) fn is_request(planned: &Planned<Tree>) -> bool {
-    matches!(planned.what, Intervention::Invoke(..))
+/// Whether a run holds without its faults, if the smallest run has any.
+fn needs_faults(shrinker: &mut Shrinker, scenario: &Scenario) -> bool {
+    let mut calm = scenario.clone();
+    calm.timeline.retain(|planned| matches!(planned.what, Intervention::Invoke(..)));
+    let has_faults = shrinker.scenario.timeline.iter().any(|planned| !matches!(planned.what, Intervention::Invoke(..)));
+    !has_faults || shrinker.fails(&calm).is_none() && !shrinker.is_over()
 }
 
-/// An exercise has its number of nodes, and only the timeline is renumbered.
+/// An exercise has its number of nodes, and only the steps are renumbered.
 fn can_lose_nodes(scenario: &Scenario) -> bool {
     scenario.exam().is_none()
         && scenario.workload.is_empty()
@@ -46,33 +95,21 @@ fn can_lose_nodes(scenario: &Scenario) -> bool {
         && !matches!(scenario.topology, Topology::Edges(_))
 }
 
-/// The scenario without the last node of a part, and without the entries about it.
-pub(super) fn without_last(about: &About, part: usize, scenario: &Scenario) -> Option<Scenario> {
-    let counts: Vec<u16> = about.parts.iter().map(|part| names::count(scenario, part)).collect();
-    let left = counts[part].checked_sub(1).filter(|left| *left >= about.parts[part].least)?;
-    let gone = NodeId(counts[..part].iter().sum::<u16>() + left);
-    let mut other = scenario.clone();
-    other.nodes.extend(about.parts.iter().map(|part| part.name.to_owned()).zip(counts));
-    other.nodes.insert(about.parts[part].name.to_owned(), left);
-    let entry = |planned: &Planned<Tree>| Some(Planned { when: planned.when, what: without(gone, &planned.what)? });
-    other.timeline = scenario.timeline.iter().filter_map(entry).collect();
-    (names::liars(about, &other) == names::liars(about, scenario)).then_some(other)
-}
-
-/// The same intervention after a node has gone; nothing if it is about that node.
-fn without(gone: NodeId, what: &Intervention<Tree>) -> Option<Intervention<Tree>> {
-    let renumbered = |node: NodeId| (node != gone).then(|| NodeId(node.0 - u16::from(node.0 > gone.0)));
-    let mut what = what.clone();
-    if let Intervention::Partition(groups) = &mut what {
-        groups.iter_mut().for_each(|group| group.retain(|target| *target != Target::Node(gone)));
-        groups.retain(|group| !group.is_empty());
+/// Nothing if the node's part cannot be smaller, or the node gets a request.
+fn without_node(about: &About, steps: &Steps, gone: NodeId) -> Option<Steps> {
+    let mut fewer = steps.renamed(&|node| (node != gone).then(|| NodeId(node.0 - u16::from(node.0 > gone.0))));
+    fewer.may_swap = false;
+    let mut first = 0;
+    for part in about.parts {
+        let count = names::count(&steps.scenario, part);
+        let left = count - u16::from((first..first + count).contains(&gone.0));
+        if left < part.least {
+            return None;
+        }
+        fewer.scenario.nodes.insert(part.name.to_owned(), left);
+        first += count;
     }
-    if let Some(name) = what.message() {
-        return Some(with_message(what, MsgName { from: renumbered(name.from)?, to: renumbered(name.to)?, ..name }));
-    }
-    let named = what.targets().into_iter().filter_map(|target| match target {
-        Target::Node(node) => Some(renumbered(*node)),
-        Target::Role(_) => None,
-    });
-    Some(what.aimed(&named.collect::<Option<Vec<_>>>()?))
+    let requests = |steps: &Steps| steps.places(|step| step.request().is_some()).len();
+    let has_same_liars = names::liars(about, &fewer.scenario) == names::liars(about, &steps.scenario);
+    (has_same_liars && requests(&fewer) == requests(steps)).then_some(fewer)
 }

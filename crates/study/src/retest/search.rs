@@ -1,0 +1,174 @@
+//! Plays the runs of a retest: the find's steps, and then steps near them, for a fixed amount of work.
+//!
+//! Most runs leave the steps by bad luck: another node times out first. A find with several elections needs luck at each. So the
+//! search keeps the variant that has come furthest, and changes it shortly before the step at which it left.
+
+use super::answer::RetestError;
+use crate::flaws::FlawKind;
+use crate::sweep::steps::{Action, Bounds, Followed, Step, Steps, follow};
+use crate::sweep::{Draw, Judge, Replay, cut_short, first_flaw_kind, work};
+use netsplit_protocols::About;
+use netsplit_run::internal::lab;
+use netsplit_run::{Scenario, Session, open_to_judge};
+use netsplit_sim::Span;
+use std::collections::BTreeSet;
+
+/// The search ends after this many runs.
+const MOST_RUNS: u32 = 300;
+/// It also ends after this much [work].
+const MOST_WORK: u64 = 4_000_000;
+/// A run may have this many times the events of the find, and [`MORE_EVENTS`].
+const GROWTH: u32 = 20;
+const MORE_EVENTS: u32 = 20_000;
+
+/// What the runs of a retest have shown.
+#[derive(Default)]
+pub(super) struct Outcome {
+    pub runs: u32,
+    /// The run with the find's flaw, or else the first with another.
+    pub failure: Option<(FlawKind, Scenario)>,
+    /// The types of all their messages.
+    pub tags: BTreeSet<&'static str>,
+    /// Whether any of them has come to its end.
+    pub has_ended: bool,
+}
+
+pub(super) struct Search<'a> {
+    flaw: &'a FlawKind,
+    about: &'static About,
+    bounds: Bounds,
+    most_events: u32,
+    outcome: Outcome,
+    work: u64,
+    is_stopped: bool,
+    progress: &'a mut dyn FnMut(u32) -> bool,
+}
+
+fn open(scenario: &Scenario) -> Option<Box<dyn Session>> {
+    open_to_judge(scenario.clone()).ok()
+}
+
+impl<'a> Search<'a> {
+    pub fn new(
+        find: &dyn Session,
+        flaw: &'a FlawKind,
+        about: &'static About,
+        progress: &'a mut dyn FnMut(u32) -> bool,
+    ) -> Search<'a> {
+        let bounds = Bounds::of(find.scenario(), &Replay::of(find, Some(find.cursor().time)), &open);
+        let most_events = find.cursor().events * GROWTH + MORE_EVENTS;
+        Search { flaw, about, bounds, most_events, outcome: Outcome::default(), work: 0, is_stopped: false, progress }
+    }
+
+    pub fn finish(self) -> Result<Outcome, RetestError> {
+        if self.is_stopped && !self.has_found() { Err(RetestError::Stopped) } else { Ok(self.outcome) }
+    }
+
+    fn has_found(&self) -> bool {
+        self.outcome.failure.as_ref().is_some_and(|(flaw, _)| flaw == self.flaw)
+    }
+
+    fn is_over(&self) -> bool {
+        self.is_stopped || self.has_found() || self.outcome.runs >= MOST_RUNS || self.work >= MOST_WORK
+    }
+
+    /// Plays a run, and notes what is wrong with it.
+    pub fn judge(&mut self, mut run: Scenario) {
+        self.outcome.runs += 1;
+        let Some(mut session) = open(&run) else { return };
+        let (failure, _) = first_flaw_kind(&mut *session, self.most_events, Judge::Everything);
+        self.work += work(&*session);
+        self.outcome.has_ended |= session.cursor().time >= run.until;
+        self.outcome.tags.extend(session.trace().messages_in(0..u32::MAX).map(|(_, message)| message.tag.name));
+        let end = session.cursor().time;
+        if let Some((_, flaw)) = failure
+            && (flaw == *self.flaw || self.outcome.failure.is_none())
+            && self.bounds.admit(&run, &Replay::of(&*session, Some(end)), &open)
+        {
+            if netsplit_run::program::test_of(&run).is_none() {
+                cut_short(&mut run, end);
+            }
+            self.outcome.failure = Some((flaw, run));
+        }
+        self.is_stopped |= !(self.progress)(self.outcome.runs);
+    }
+
+    /// Follows the steps as they are, with each node in its own place.
+    pub fn follow_first(&mut self, steps: &Steps) -> Option<Followed> {
+        if self.is_stopped || self.has_found() {
+            return None;
+        }
+        self.follow(&Steps { may_swap: false, ..steps.clone() })
+    }
+
+    fn follow(&mut self, steps: &Steps) -> Option<Followed> {
+        // A level of an exercise or a lab has its own faults, and a find does not name its level.
+        let only_own_kinds = steps.scenario.exam().is_some() || lab::origin(&steps.scenario).is_some();
+        let followed = follow(steps, &open, steps.allowance(self.about, only_own_kinds), self.most_events)?;
+        self.judge(followed.scenario.clone());
+        Some(followed)
+    }
+
+    pub fn try_neighbours(&mut self, steps: &Steps) {
+        let mut draw = Draw::new(steps.scenario.seed);
+        let mut best = (0, steps.clone());
+        let mut nth = 0;
+        while !self.is_over() {
+            let variant = match nth {
+                0 => steps.clone(),
+                1 => steps.clone().with_ordered_arrivals(),
+                2 => steps.clone().with_ordered_arrivals().with_ordered_timeouts(),
+                _ if draw.one_in(2) => with_other_luck(steps, &mut draw),
+                _ => with_other_wait(&best.1, best.0, &mut draw),
+            };
+            nth += 1;
+            let Some(followed) = self.follow(&variant) else { return };
+            let reached = reached(&variant, &followed);
+            // A tie goes to the later one only now and then, or changes would pile up.
+            if reached > best.0 || reached == best.0 && draw.one_in(4) {
+                best = (reached, variant);
+            }
+        }
+    }
+}
+
+/// The event of the find at which a run has first missed the beginning of something.
+fn reached(steps: &Steps, followed: &Followed) -> u32 {
+    let first = (0..steps.end()).find(|index| steps.list[*index].is_beginning() && followed.has_missed(*index));
+    steps.list[first.unwrap_or(steps.end())].event.0
+}
+
+/// The same steps with another seed, and perhaps another pace.
+fn with_other_luck(steps: &Steps, draw: &mut Draw) -> Steps {
+    let mut other = if draw.one_in(3) { steps.without_repeats() } else { steps.clone() };
+    other.scenario.seed = draw.0.below(10_000);
+    other.may_swap = !draw.one_in(4);
+    if draw.one_in(3) {
+        let eighths = draw.between(4, 24);
+        for step in &mut other.list {
+            step.gap = step.gap.scale(eighths, 8);
+        }
+    }
+    match draw.0.below(4) {
+        0 => other.with_ordered_arrivals(),
+        1 => other.with_ordered_arrivals().with_ordered_timeouts(),
+        _ => other,
+    }
+}
+
+/// The same steps with another wait before one request or fault. Those shortly before the event `reached` are the likeliest.
+fn with_other_wait(steps: &Steps, reached: u32, draw: &mut Draw) -> Steps {
+    let mut other = steps.clone();
+    let places = steps.places(|step| step.entry().is_some() && step.event.0 <= reached);
+    let Some(doublings) = places.len().checked_ilog2() else { return with_other_luck(steps, draw) };
+    let among = places.len().min(2 << draw.0.below(u64::from(doublings) + 1));
+    let place = places[places.len() - 1 - draw.0.below(among as u64) as usize];
+    let longest = steps.list.iter().map(waited).max().unwrap_or_default().0 / 1_000_000;
+    let gap = &mut other.list[place].gap;
+    *gap = if draw.one_in(4) { gap.scale(draw.0.below(8), 8) } else { *gap + draw.any_millis(1, 2 * longest.max(1)) };
+    other
+}
+
+fn waited(step: &Step) -> Span {
+    if let Action::Timeout(timeout) = &step.action { timeout.waited } else { step.gap }
+}

@@ -1,0 +1,189 @@
+//! The passes that remove steps. They go from large parts to small ones, as delta debugging does (Zeller, Hildebrandt: Simplifying
+//! and Isolating Failure-Inducing Input, 2002). And they go from the end to the start, because what comes before a change stays as
+//! it is.
+
+use super::shrinker::Shrinker;
+use crate::sweep::steps::{Action, Step, Steps};
+use crate::why::Needs;
+use netsplit_run::fault_budget::FaultKind;
+use netsplit_run::internal::Capabilities;
+use netsplit_run::{Session, Tree};
+use netsplit_sim::{EventId, Intervention, InterventionKind, Span, Target};
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+/// The search for the events that a failure needs plays at most this many.
+const MOST_EVENTS: u64 = 200_000;
+
+/// Tries only the requests that the failure is about.
+pub(super) fn keep_needed(shrinker: &mut Shrinker) {
+    let Some((session, steps)) = shrinker.played().zip(shrinker.steps()) else { return };
+    let needed = needed_events(shrinker, &*session);
+    let others = steps.places(|step| step.request().is_some() && !needed.contains(&step.event));
+    if !others.is_empty() {
+        shrinker.try_steps(&steps.without_entries(&others));
+    }
+}
+
+/// The events of the failure's story. That would execute a program many times, so there they are the requests of the evidence.
+pub(super) fn needed_events(shrinker: &mut Shrinker, session: &dyn Session) -> BTreeSet<EventId> {
+    let mut needed = BTreeSet::new();
+    if Capabilities::of(session.scenario()).needs_runtime {
+        let evidence = session.violations().first().map_or(&[][..], |violation| &violation.evidence);
+        for op in session.history() {
+            let ended = op.answer.map_or(op.invoked.0, |(event, ..)| event);
+            if evidence.iter().any(|fact| fact.event == ended) {
+                needed.insert(op.invoked.0);
+            }
+        }
+    } else if let Some(needs) = Needs::of_first_failure(session) {
+        let mut needs = needs.within(MOST_EVENTS);
+        while !needs.go_on() {}
+        shrinker.spend(MOST_EVENTS - needs.budget_left());
+        needed.extend(needs.answer().into_iter().flat_map(|answer| answer.events));
+    }
+    needed
+}
+
+/// Steps that can go together.
+#[derive(PartialEq)]
+enum Group {
+    /// The faults of a kind, with their repairs.
+    Fault(FaultKind),
+    Key(Tree),
+    Client(Target),
+}
+
+fn groups_of(step: &Step) -> Vec<Group> {
+    let mut groups = Vec::new();
+    groups.extend(step.fault().or(repaired_by(step)).map(Group::Fault));
+    if let Action::Intervention(Intervention::Invoke(client, op), _) = &step.action {
+        groups.extend(key_of(op).cloned().map(Group::Key));
+        groups.push(Group::Client(client.clone()));
+    }
+    groups
+}
+
+fn repaired_by(step: &Step) -> Option<FaultKind> {
+    match step.entry()? {
+        InterventionKind::Restart => Some(FaultKind::Crash),
+        InterventionKind::Resume => Some(FaultKind::Pause),
+        InterventionKind::Mend => Some(FaultKind::Cut),
+        _ => None,
+    }
+}
+
+fn key_of(op: &Tree) -> Option<&Tree> {
+    let Tree::Map(named) = op else { return None };
+    let Tree::Map(fields) = named.values().next()? else { return None };
+    fields.get("key")
+}
+
+/// Removes all faults of a kind at once, and all requests for a key or of a client.
+pub(super) fn remove_groups(shrinker: &mut Shrinker) {
+    let mut tried = Vec::new();
+    while let Some(steps) = shrinker.steps()
+        && let Some(group) = steps.list.iter().flat_map(groups_of).find(|group| !tried.contains(group))
+    {
+        let places = steps.places(|step| groups_of(step).contains(&group));
+        if places.len() > 1 {
+            shrinker.try_steps(&steps.without_entries(&places));
+        }
+        tried.push(group);
+    }
+}
+
+/// What a range is made of.
+#[derive(Clone, Copy)]
+pub(super) enum Unit {
+    /// The steps from one beginning up to the next. Their time goes with them.
+    Phase,
+    Request,
+    /// Faults and repairs.
+    Fault,
+}
+
+impl Unit {
+    pub const ALL: [Unit; 3] = [Unit::Phase, Unit::Request, Unit::Fault];
+
+    pub fn places(self, steps: &Steps) -> Vec<usize> {
+        match self {
+            Unit::Phase => steps.places(Step::is_beginning),
+            Unit::Request => steps.places(|step| step.request().is_some()),
+            Unit::Fault => steps.places(|step| step.entry().is_some() && step.request().is_none()),
+        }
+    }
+
+    pub fn remove(self, steps: &Steps, range: Range<usize>) -> Steps {
+        let places = self.places(steps);
+        match self {
+            Unit::Phase => steps.cut(places[range.start]..places.get(range.end).copied().unwrap_or(steps.end())),
+            Unit::Request | Unit::Fault => steps.without_entries(&places[range]),
+        }
+    }
+}
+
+/// Removes halves of the phases, requests and faults, then quarters, down to single ones.
+pub(super) fn remove_ranges(shrinker: &mut Shrinker) {
+    let count = |shrinker: &mut Shrinker, unit: Unit| shrinker.steps().map_or(0, |steps| unit.places(&steps).len());
+    let mut lengths = Unit::ALL.map(|unit| count(shrinker, unit).div_ceil(2));
+    while lengths != [0; 3] {
+        for (unit, length) in Unit::ALL.into_iter().zip(&mut lengths) {
+            *length = count(shrinker, unit).div_ceil(2).min(*length);
+            let mut end = if *length == 0 { 0 } else { count(shrinker, unit) };
+            while end > 0
+                && let Some(steps) = shrinker.steps()
+            {
+                let start = end.saturating_sub(*length);
+                shrinker.try_steps(&unit.remove(&steps, start..end));
+                end = start.min(count(shrinker, unit));
+            }
+            *length /= 2;
+        }
+    }
+}
+
+/// Removes the wait before each intervention and before the end, or else the later half of it while that works.
+pub(super) fn shorten_waits(shrinker: &mut Shrinker) {
+    let mut nth = usize::MAX;
+    while nth > 0
+        && let Some(steps) = shrinker.steps()
+    {
+        let ends = steps.places(|step| step.entry().is_some() || matches!(step.action, Action::End));
+        nth = nth.min(ends.len()) - 1;
+        let start = if nth == 0 { 0 } else { ends[nth - 1] + 1 };
+        let end = ends[nth];
+        let from = |first: usize| {
+            let mut shorter = steps.cut(first..end);
+            shorter.list[first].gap = shorter.list[first].gap.min(Span::millis(1));
+            shorter
+        };
+        // Only timers make events while a run waits.
+        let has_timeouts =
+            |first: usize| steps.list[first..end].iter().position(|step| matches!(step.action, Action::Timeout(_)));
+        let Some(first) = has_timeouts(start).map(|offset| start + offset) else { continue };
+        let half = (first + end).div_ceil(2);
+        if !shrinker.try_steps(&from(first))
+            && has_timeouts(half).is_some_and(|offset| shrinker.try_steps(&from(half + offset)))
+        {
+            nth += 1;
+        }
+    }
+}
+
+/// Removes entries of the timeline as they stand, until each is known to be needed.
+pub(super) fn remove_entries(shrinker: &mut Shrinker) {
+    let mut length = shrinker.scenario.timeline.len().div_ceil(16);
+    while length > 0 && !shrinker.is_over() {
+        let before = shrinker.scenario.timeline.len();
+        let mut end = before;
+        while end > 0 && !shrinker.is_over() {
+            let start = end.saturating_sub(length);
+            shrinker.try_change(|scenario| drop(scenario.timeline.drain(start..end)));
+            end = start.min(shrinker.scenario.timeline.len());
+        }
+        if length > 1 || shrinker.scenario.timeline.len() == before {
+            length /= 2;
+        }
+    }
+}

@@ -1,0 +1,105 @@
+//! Changes of steps. Each gives steps that can be followed; whether that run still fails is for the caller to try.
+
+use super::{Action, Delivery, Expiry, Step, Steps};
+use netsplit_sim::{EventId, Span};
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+impl Steps {
+    /// The places of the steps that have a property.
+    pub fn places(&self, has: impl Fn(&Step) -> bool) -> Vec<usize> {
+        (0..self.list.len()).filter(|index| has(&self.list[*index])).collect()
+    }
+
+    /// The place of the step that ends the run.
+    pub fn end(&self) -> usize {
+        self.list.iter().rposition(|step| matches!(step.action, Action::End)).unwrap_or(self.list.len())
+    }
+
+    /// Replaces or removes each step. Those that are left keep their times.
+    pub fn filter_map(&self, change: &mut dyn FnMut(usize, &Step) -> Option<Step>) -> Steps {
+        let mut list = Vec::new();
+        let mut passed = Span::ZERO;
+        for (index, step) in self.list.iter().enumerate() {
+            match change(index, step) {
+                Some(step) => list.push(Step { gap: step.gap + std::mem::take(&mut passed), ..step }),
+                None => passed = passed + step.gap,
+            }
+        }
+        Steps { scenario: self.scenario.clone(), list, ..*self }
+    }
+
+    /// Without the requests and faults at some places, which are sorted. The other steps keep their times.
+    pub fn without_entries(&self, places: &[usize]) -> Steps {
+        self.without(&|index, _| places.binary_search(&index).is_ok())
+    }
+
+    /// Without the repeated timeouts. They still happen, but nothing waits for them.
+    pub fn without_repeats(&self) -> Steps {
+        self.without(&|_, step| matches!(step.action, Action::Timeout(it) if it.is_repeat && it.expiry == Expiry::Free))
+    }
+
+    /// Without some steps, and without the arrivals that follow from them. A delay or an early timeout leaves its step behind.
+    fn without(&self, is_removed: &dyn Fn(usize, &Step) -> bool) -> Steps {
+        let mut removed: BTreeSet<EventId> = BTreeSet::new();
+        self.filter_map(&mut |index, step| {
+            let mut step = step.clone();
+            let is_named = is_removed(index, &step);
+            let goes = match &mut step.action {
+                Action::Arrival(message, Delivery::Free) => removed.contains(&message.cause),
+                Action::Arrival(_, delivery) if is_named => {
+                    *delivery = Delivery::Free;
+                    false
+                }
+                Action::Timeout(timeout) if is_named && timeout.expiry == Expiry::Early => {
+                    timeout.expiry = Expiry::Free;
+                    timeout.waited = Span::secs(1).max(timeout.waited);
+                    false
+                }
+                _ => is_named,
+            };
+            if goes {
+                removed.extend(step.sent.first().map(|_| step.event));
+            }
+            (!goes).then_some(step)
+        })
+    }
+
+    /// Without a range of steps and their time.
+    pub fn cut(&self, range: Range<usize>) -> Steps {
+        let mut steps = self.clone();
+        steps.list.drain(range);
+        steps
+    }
+
+    /// Without the time of a range of steps. Only its requests and faults stay.
+    pub fn hurried(&self, range: Range<usize>) -> Steps {
+        let mut steps = self.clone();
+        let kept = self.list[range.clone()].iter().filter(|step| step.entry().is_some());
+        steps.list.splice(range, kept.map(|step| Step { gap: step.gap.min(Span::millis(1)), ..step.clone() }));
+        steps
+    }
+
+    /// The same steps, which may add delays to keep their order.
+    pub fn with_ordered_arrivals(mut self) -> Steps {
+        for step in &mut self.list {
+            if let Action::Arrival(_, delivery @ Delivery::Free) = &mut step.action {
+                *delivery = Delivery::InOrder;
+            }
+        }
+        self
+    }
+
+    /// The same steps, which may add early timeouts to keep their order.
+    pub fn with_ordered_timeouts(mut self) -> Steps {
+        for step in &mut self.list {
+            if let Action::Timeout(timeout) = &mut step.action
+                && timeout.expiry == Expiry::Free
+                && !timeout.is_repeat
+            {
+                timeout.expiry = Expiry::InOrder;
+            }
+        }
+        self
+    }
+}

@@ -1,0 +1,400 @@
+//! Steers a run along steps.
+//!
+//! The run plays on its own clock, and takes the steps in turn. It waits for an arrival or a timeout while that can still come.
+//! Otherwise it lets the step's time pass, so a run that has left the steps still gets their faults at about the same times. An
+//! intervention is made when its time has passed, or sooner if a later step is about to happen.
+//!
+//! A run that is played by hand waits for nothing. There each step is a move.
+
+use super::injector::Injector;
+use super::matching::{Matching, Status};
+use super::rename::renamed;
+use super::{Action, Delivery, Expiry, Step, Steps, Timeout};
+use crate::sweep::Allowance;
+use netsplit_run::internal::by_hand::{is_by_hand, make_move, waiting};
+use netsplit_run::{Progress, Recorded, Scenario, Session, Tree, check, program};
+use netsplit_sim::trace::{Fate, MessageRow};
+use netsplit_sim::{Condition, EventId, Intervention, MsgId, MsgName, NodeId, Span, Time};
+use std::collections::BTreeSet;
+
+/// "Just before" an event is this much before it.
+const MARGIN: Span = Span::micros(1);
+/// A timeout may come later than its step, by this many times as long as its node had waited for it.
+const PATIENCE: u64 = 3;
+
+/// A run that has followed steps.
+pub(crate) struct Followed {
+    /// The same run as an ordinary scenario.
+    pub scenario: Scenario,
+    /// The run as it was steered. It has further interventions, and may end sooner, so it is not the one to judge.
+    pub session: Box<dyn Session>,
+    /// Whether it has come to the last step or to a violation, within the events that it may have.
+    pub is_complete: bool,
+    status: Vec<Status>,
+}
+
+impl Followed {
+    /// The event of [`Followed::session`] that stands for a step.
+    pub fn event_of(&self, index: usize) -> Option<EventId> {
+        if let Status::Done(event) = self.status[index] { Some(event) } else { None }
+    }
+
+    pub fn has_missed(&self, index: usize) -> bool {
+        self.status[index] == Status::Missed
+    }
+}
+
+/// Steers a run along steps, for at most `most_events`. `open` starts the run of a scenario. The run gets the faults of the steps,
+/// and others only within `allowance`.
+pub(crate) fn follow(
+    steps: &Steps,
+    open: &dyn Fn(&Scenario) -> Option<Box<dyn Session>>,
+    allowance: Allowance,
+    most_events: u32,
+) -> Option<Followed> {
+    let test = program::test_of(&steps.scenario);
+    let mut stage = steps.scenario.clone();
+    if test.as_ref().is_some_and(|test| test.period.is_none()) {
+        // The final reads must not come before the last step.
+        stage = program::with_time_limit(stage, check::LONGEST.scale(1, 2));
+    }
+    let session = open(&stage)?;
+    let mut follower = Follower {
+        steps: &steps.list,
+        matching: Matching::new(steps, &*session),
+        run: Injector::new(session, allowance),
+        begun: Time::ZERO,
+        most_events,
+        missed_timers: BTreeSet::new(),
+        decided: BTreeSet::new(),
+    };
+    let is_complete = follower.take_steps().is_some() || !follower.run.session.violations().is_empty();
+    follower.end_holds();
+    let end = Span(follower.now().0.max(1).next_multiple_of(Span::millis(1).0));
+    let mut scenario =
+        Scenario { timeline: follower.run.timeline(), until: Time::ZERO + end, ..steps.scenario.clone() };
+    if test.is_some() {
+        scenario = program::with_time_limit(scenario, end);
+    }
+    Some(Followed { scenario, session: follower.run.session, is_complete, status: follower.matching.status })
+}
+
+struct Follower<'a> {
+    steps: &'a [Step],
+    matching: Matching<'a>,
+    run: Injector,
+    /// When the wait for the next step began.
+    begun: Time,
+    most_events: u32,
+    /// The timers whose last step did not come. Their repeats are not waited for.
+    missed_timers: BTreeSet<(NodeId, &'static str)>,
+    /// The messages for which a delay was made or refused.
+    decided: BTreeSet<MsgId>,
+}
+
+/// A method that returns nothing means that the run cannot go on.
+impl Follower<'_> {
+    fn take_steps(&mut self) -> Option<()> {
+        let nodes = self.run.session.names().len() as u32;
+        self.play(Time::ZERO, nodes)?;
+        for (index, step) in self.steps.iter().enumerate() {
+            self.matching.next = index;
+            self.begun = self.now();
+            if is_by_hand(&*self.run.session) {
+                self.take_by_hand(index)?;
+            } else {
+                self.take(index)?;
+            }
+            if self.matching.is_open(index) {
+                self.matching.close(index, Status::Missed);
+            }
+            if let Action::End = step.action {
+                break;
+            }
+        }
+        Some(())
+    }
+
+    fn take(&mut self, index: usize) -> Option<()> {
+        let step = &self.steps[index];
+        if step.gap > Span::ZERO || !step.is_barrier() {
+            self.wait(index, &Self::time_of_step)?;
+        }
+        match &step.action {
+            Action::Intervention(..) if self.matching.is_open(index) => self.intervene(index),
+            Action::Intervention(..) | Action::End => {}
+            Action::Arrival(..) => self.wait(index, &Self::time_of_arrival)?,
+            Action::Write(node) => self.wait(index, &|it| it.time_of_write(*node))?,
+            Action::Timeout(timeout) => self.take_timeout(index, timeout)?,
+        }
+        self.goes_on()
+    }
+
+    fn take_timeout(&mut self, index: usize, timeout: &Timeout) -> Option<()> {
+        let is_running = self.timer_due(timeout).is_some_and(|due| due > self.now());
+        if self.matching.is_open(index) && timeout.expiry != Expiry::Free && is_running {
+            self.run.inject(self.expiry(timeout), timeout.expiry == Expiry::InOrder);
+        }
+        self.wait(index, &|it| it.time_of_timeout(timeout))?;
+        if self.matching.is_open(index) {
+            self.missed_timers.insert((timeout.node, timeout.name));
+        } else if !self.steps[index].sent.is_empty() {
+            self.missed_timers.remove(&(timeout.node, timeout.name));
+        }
+        Some(())
+    }
+
+    fn take_by_hand(&mut self, index: usize) -> Option<()> {
+        // Nobody would ever deliver the types of message that changed code adds.
+        let steps = self.steps;
+        let is_known = |tag| steps.iter().flat_map(|step| &*step.sent).any(|message| message.kind.tag == tag);
+        while let Some(mail) =
+            waiting(&*self.run.session).iter().find(|it| it.sent > Time::ZERO && !is_known(it.tag.name))
+        {
+            make_move(&mut *self.run.session, Intervention::Deliver(mail.name)).ok()?;
+            self.matching.update(&*self.run.session, None);
+            self.goes_on()?;
+        }
+        let pick = match &steps[index].action {
+            _ if !self.matching.is_open(index) => None,
+            Action::Arrival(..) => self.message_of(index).map(|(_, message)| Intervention::Deliver(message.name)),
+            Action::Timeout(timeout) => self.timer_due(timeout).map(|_| self.expiry(timeout)),
+            Action::Intervention(..) => self.intervention(index),
+            Action::Write(_) | Action::End => None,
+        };
+        let event = pick.and_then(|what| make_move(&mut *self.run.session, what).ok());
+        self.matching.update(&*self.run.session, event.map(|event| (index, event)));
+        self.goes_on()
+    }
+
+    /// Plays until a step has happened, or until a deadline. Each event can move the deadline.
+    fn wait(&mut self, index: usize, deadline: &dyn Fn(&Self) -> Time) -> Option<()> {
+        while self.matching.is_open(index) {
+            let wake = self.steer_messages();
+            if !self.matching.is_open(index) {
+                break;
+            }
+            let deadline = deadline(self).max(self.now());
+            if self.play(deadline.min(wake), 1)? == Progress::Reached && deadline < wake {
+                break;
+            }
+            self.intervene_right_after();
+        }
+        Some(())
+    }
+
+    fn play(&mut self, until: Time, events: u32) -> Option<Progress> {
+        self.goes_on()?;
+        let progress = self.run.session.advance(until, events);
+        self.matching.update(&*self.run.session, None);
+        matches!(progress, Progress::Reached | Progress::Paused).then_some(progress)
+    }
+
+    fn goes_on(&self) -> Option<()> {
+        let session = &self.run.session;
+        (session.violations().is_empty() && session.cursor().events < self.most_events).then_some(())
+    }
+
+    /// When the gap of the next step has passed, or just before a step happens that belongs after an open intervention.
+    fn time_of_step(&self) -> Time {
+        let next = self.matching.next;
+        if next < self.matching.ahead {
+            return self.begun;
+        }
+        let gap = self.steps[next].gap;
+        let mut time = (self.begun + gap).min(self.latest_for_barrier());
+        if self.steps[next].is_barrier()
+            && let Some(Action::Timeout(timeout)) = self.steps.get(next + 1).map(|step| &step.action)
+            && let Some(due) = self.timer_due(timeout).filter(|due| *due > self.begun + gap.scale(1, 2))
+        {
+            time = time.min(just_before(due));
+        }
+        time
+    }
+
+    /// Just before the first message arrives that belongs after an open intervention.
+    fn latest_for_barrier(&self) -> Time {
+        let mut latest = Time::NEVER;
+        for &(index, id) in &self.matching.pending {
+            if index >= self.matching.barrier()
+                && let Some(message) = self.run.session.trace().message(id)
+                && message.fate == Fate::InFlight
+                && self.condition(message.name.to) != Some(Condition::Paused)
+            {
+                latest = latest.min(just_before(message.ends));
+            }
+        }
+        latest
+    }
+
+    fn time_of_arrival(&self) -> Time {
+        self.message_of(self.matching.next).map_or(Time::ZERO, |(_, message)| message.ends)
+    }
+
+    fn time_of_write(&self, node: NodeId) -> Time {
+        let node = self.matching.places.in_run(node);
+        match self.run.session.recorded() {
+            Recorded::Run(run) if self.condition(node) == Some(Condition::Up) && run.world().unsynced(node) > 0 => {
+                self.begun + run.world().disk(node).0
+            }
+            _ => Time::ZERO,
+        }
+    }
+
+    fn time_of_timeout(&self, timeout: &Timeout) -> Time {
+        let next = self.matching.next;
+        let mut latest = self.begun + self.steps[next].gap + timeout.waited.scale(PATIENCE, 1);
+        if timeout.is_repeat {
+            if next < self.matching.ahead || self.missed_timers.contains(&(timeout.node, timeout.name)) {
+                return Time::ZERO;
+            }
+            latest = latest.min(self.latest_for_barrier());
+        }
+        self.timer_due(timeout).filter(|due| *due <= latest).unwrap_or_default()
+    }
+
+    /// Drops, holds and releases the messages that are on their way. Returns when that must be done again.
+    fn steer_messages(&mut self) -> Time {
+        let steps = self.steps;
+        let is_fault =
+            |index: &usize| matches!(steps[*index].action, Action::Intervention(..)) && !steps[*index].is_barrier();
+        while let Some(index) = self.matching.pending.iter().map(|(index, _)| *index).filter(is_fault).min() {
+            self.intervene(index);
+        }
+        let mut wake = Time::NEVER;
+        for place in 0..self.matching.pending.len() {
+            let (index, id) = self.matching.pending[place];
+            if let Action::Arrival(_, delivery @ (Delivery::InOrder | Delivery::Late)) = steps[index].action {
+                wake = wake.min(self.steer_arrival(index, id, delivery).unwrap_or(Time::NEVER));
+            }
+        }
+        wake
+    }
+
+    /// Holds or releases one message. Returns when to look at it again, if time alone can change anything.
+    fn steer_arrival(&mut self, index: usize, id: MsgId, delivery: Delivery) -> Option<Time> {
+        let message = *self.run.session.trace().message(id).filter(|message| message.fate == Fate::InFlight)?;
+        let now = self.now();
+        if !self.decided.contains(&id) {
+            if delivery == Delivery::InOrder && now < just_before(message.ends) {
+                return Some(just_before(message.ends));
+            }
+            self.decided.insert(id);
+            if delivery == Delivery::Late || !self.is_in_order(index) {
+                self.run.hold(id, &message, delivery == Delivery::InOrder);
+            }
+        }
+        let due = self.run.held(id)?;
+        let earliest = match delivery {
+            Delivery::Late if index == self.matching.next => self.time_of_step().max(self.begun + MARGIN),
+            Delivery::InOrder if self.is_in_order(index) => self.latest_event() + MARGIN,
+            _ => return None,
+        };
+        let release = due + Span(earliest.since(due).0.next_multiple_of(MARGIN.0));
+        if now < release {
+            return Some(release);
+        }
+        self.run.release(id);
+        None
+    }
+
+    fn is_in_order(&self, index: usize) -> bool {
+        let Action::Arrival(message, _) = &self.steps[index].action else { return true };
+        index < self.matching.barrier() && !self.matching.has_earlier_step(message.kind.to, index)
+    }
+
+    /// Lets the messages that are still held arrive when their steps would have come.
+    fn end_holds(&mut self) {
+        let mut time = self.now() + MARGIN;
+        for index in self.matching.next..self.steps.len() {
+            if self.matching.is_open(index) {
+                time += self.steps[index].gap;
+            }
+            if let Some(id) = self.matching.message_of(index) {
+                let due = self.run.held(id).unwrap_or_default();
+                self.run.end_hold(id, due + Span(time.since(due).0.next_multiple_of(Span::millis(1).0)));
+            }
+        }
+    }
+
+    /// Makes the interventions that came in the instant of the latest step, such as a crash before its messages have left.
+    fn intervene_right_after(&mut self) {
+        loop {
+            let index = self.matching.barrier();
+            let latest = self.run.session.cursor().latest().map(Status::Done);
+            let follows_latest =
+                index.checked_sub(1).is_some_and(|before| Some(self.matching.status[before]) == latest);
+            if !follows_latest || self.steps.get(index).is_none_or(|step| step.gap > Span::ZERO) {
+                return;
+            }
+            self.intervene(index);
+        }
+    }
+
+    fn intervene(&mut self, index: usize) {
+        match self.intervention(index).and_then(|what| self.run.inject(what, false)) {
+            Some(event) => self.matching.update(&*self.run.session, Some((index, event))),
+            None => self.matching.close(index, Status::Missed),
+        }
+    }
+
+    /// The intervention of a step, with this run's nodes and message.
+    fn intervention(&self, index: usize) -> Option<Intervention<Tree>> {
+        match &self.steps[index].action {
+            Action::Intervention(what, None) => renamed(what, &|node| Some(self.matching.places.in_run(node))),
+            Action::Intervention(what, Some(_)) => {
+                let (_, message) = self.message_of(index).filter(|(_, message)| message.fate == Fate::InFlight)?;
+                with_message(what, message.name)
+            }
+            _ => None,
+        }
+    }
+
+    fn expiry(&self, timeout: &Timeout) -> Intervention<Tree> {
+        Intervention::Fire(self.matching.places.in_run(timeout.node).into(), Some(timeout.name.to_owned()))
+    }
+
+    fn message_of(&self, index: usize) -> Option<(MsgId, &MessageRow)> {
+        let id = self.matching.message_of(index)?;
+        Some((id, self.run.session.trace().message(id)?))
+    }
+
+    /// Nothing if the timer does not run.
+    fn timer_due(&self, timeout: &Timeout) -> Option<Time> {
+        let node = self.matching.places.in_run(timeout.node);
+        let Recorded::Run(run) = self.run.session.recorded() else { return None };
+        if self.condition(node)? != Condition::Up {
+            return None;
+        }
+        run.world().timers(node).into_iter().filter(|(name, ..)| *name == timeout.name).map(|(.., due)| due).min()
+    }
+
+    /// Nothing if changed code has no such node.
+    fn condition(&self, node: NodeId) -> Option<Condition> {
+        let Recorded::Run(run) = self.run.session.recorded() else { return None };
+        (node.index() < run.world().size()).then(|| run.world().condition(node))
+    }
+
+    fn latest_event(&self) -> Time {
+        self.run.session.trace().events().next_back().map_or(Time::ZERO, |(_, row)| row.at)
+    }
+
+    fn now(&self) -> Time {
+        self.run.session.cursor().time
+    }
+}
+
+fn just_before(time: Time) -> Time {
+    Time(time.0.saturating_sub(MARGIN.0))
+}
+
+/// The same intervention on another message.
+fn with_message(what: &Intervention<Tree>, name: MsgName) -> Option<Intervention<Tree>> {
+    match what {
+        Intervention::Drop(_) => Some(Intervention::Drop(name)),
+        Intervention::Duplicate(_) => Some(Intervention::Duplicate(name)),
+        Intervention::Deliver(_) => Some(Intervention::Deliver(name)),
+        Intervention::Damage(_) => Some(Intervention::Damage(name)),
+        _ => None,
+    }
+}

@@ -1,0 +1,149 @@
+//! A run as steps that name what happened: "n2 gets n1's `vote`", "n3's timer `election` expires", "n1 crashes".
+//!
+//! A timeline has clock times and numbers of messages. They mean nothing once the code has changed, an earlier entry is gone, or
+//! the seed is another. Steps keep their meaning (Scott et al.: Minimizing Faulty Executions of Distributed Systems, 2016).
+//!
+//! `read.rs` gets the steps from a run, `edit.rs` changes them, and `follow.rs` steers another run along them. The result is an
+//! ordinary timeline again, so nothing stores steps. Shrinking and retests both work this way.
+
+mod bounds;
+mod edit;
+mod follow;
+mod injector;
+mod matching;
+mod read;
+mod rename;
+
+pub(crate) use bounds::Bounds;
+pub(crate) use follow::{Followed, follow};
+pub(crate) use read::with_listed_requests;
+
+use netsplit_run::fault_budget::FaultKind;
+use netsplit_run::{Scenario, Tree};
+use netsplit_sim::{EventId, Intervention, InterventionKind, MsgId, NodeId, Span};
+use std::rc::Rc;
+
+/// A run as steps.
+#[derive(Clone, Debug)]
+pub(crate) struct Steps {
+    /// Its scenario, without the timeline.
+    pub scenario: Scenario,
+    pub list: Vec<Step>,
+    /// Whether a node may take the place of another, if it is the first to time out.
+    pub may_swap: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Step {
+    pub action: Action,
+    /// The time since the step before.
+    pub gap: Span,
+    /// Its event in the run that was read. A step without one has the next event.
+    pub event: EventId,
+    /// The messages that it has sent.
+    pub sent: Rc<[Message]>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Action {
+    /// A message reaches its receiver, or a partition or crash stops it.
+    Arrival(Message, Delivery),
+    Timeout(Timeout),
+    /// A node's write becomes durable.
+    Write(NodeId),
+    /// A request, a fault or a repair, with the message that it applies to.
+    Intervention(Intervention<Tree>, Option<Message>),
+    /// The end of the run, or the time limit of a program's test. Only arrivals come after it.
+    End,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Message {
+    /// Its number in the run that was read.
+    pub id: MsgId,
+    /// The event that has sent it there.
+    pub cause: EventId,
+    pub kind: MessageKind,
+}
+
+/// Messages of one kind can stand for each other.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) struct MessageKind {
+    pub from: NodeId,
+    pub to: NodeId,
+    pub tag: &'static str,
+}
+
+/// When a message may arrive.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Delivery {
+    /// Whenever the network brings it.
+    Free,
+    /// After the earlier steps of its receiver, and the earlier interventions. That may take a delay which the run did not have.
+    InOrder,
+    /// At its step, because the run has delayed it.
+    Late,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Timeout {
+    pub node: NodeId,
+    pub name: &'static str,
+    /// How long the node had waited for it.
+    pub waited: Span,
+    /// Whether it sends what the node's last timeout of this name sent, as a heartbeat does. Nothing waits long for it.
+    pub is_repeat: bool,
+    pub expiry: Expiry,
+}
+
+/// When a timer expires.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Expiry {
+    /// When it is due.
+    Free,
+    /// At its step at the latest. That may take an early timeout which the run did not have.
+    InOrder,
+    /// At its step, because the run has made it expire.
+    Early,
+}
+
+impl Step {
+    pub fn request(&self) -> Option<&Tree> {
+        match &self.action {
+            Action::Intervention(Intervention::Invoke(_, op), _) => Some(op),
+            _ => None,
+        }
+    }
+
+    /// The kind of the entry that it takes on a timeline, if any.
+    pub fn entry(&self) -> Option<InterventionKind> {
+        match &self.action {
+            Action::Intervention(what, _) => Some(what.kind()),
+            Action::Arrival(_, Delivery::Late) => Some(InterventionKind::Delay),
+            Action::Timeout(Timeout { expiry: Expiry::Early, .. }) => Some(InterventionKind::Fire),
+            _ => None,
+        }
+    }
+
+    /// The kind of fault that it begins, if any.
+    pub fn fault(&self) -> Option<FaultKind> {
+        match &self.action {
+            Action::Intervention(what, _) => FaultKind::of(what),
+            _ => netsplit_run::internal::faults::of_kind(self.entry()?).family,
+        }
+    }
+
+    /// Whether it is an intervention that keeps its place among the steps. A message is dropped, duplicated or damaged as soon as
+    /// it is sent.
+    pub fn is_barrier(&self) -> bool {
+        matches!(self.action, Action::Intervention(_, None) | Action::Intervention(Intervention::Deliver(_), _))
+    }
+
+    /// Whether something begins with it: an intervention, or a timeout that is no repeat.
+    pub fn is_beginning(&self) -> bool {
+        match &self.action {
+            Action::Timeout(timeout) => timeout.expiry == Expiry::Early || !timeout.is_repeat && !self.sent.is_empty(),
+            _ => self.is_barrier(),
+        }
+    }
+}

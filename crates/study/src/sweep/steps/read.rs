@@ -1,0 +1,258 @@
+//! Reads the steps of a run from its trace.
+
+use super::{Action, Delivery, Expiry, Message, MessageKind, Step, Steps, Timeout};
+use crate::sweep::early_timeouts::planned_faults;
+use crate::sweep::excess::links;
+use netsplit_run::{Recorded, Scenario, Session, Tree, program};
+use netsplit_sim::internal::Decoded;
+use netsplit_sim::trace::{EventRow, Fate, MessageRow, What};
+use netsplit_sim::{
+    EventId, Intervention, Link, Moment, MsgId, MsgName, NodeId, Planned, Ratio, Span, Time, Trace, in_order,
+};
+use netsplit_text::internal::SharedSort;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// More requests than this are not put on the timeline.
+const MOST_REQUESTS: usize = 10_000;
+
+/// The scenario of a played run, with the requests of its workloads or its test on the timeline. There they become steps. Nothing
+/// if it has no such requests, or too many.
+pub(crate) fn with_listed_requests(session: &dyn Session) -> Option<Scenario> {
+    let scenario = session.scenario();
+    if scenario.workload.is_empty() {
+        return program::with_listed_requests(scenario, MOST_REQUESTS);
+    }
+    let planned: BTreeSet<EventId> = planned_faults(session).iter().map(|(fault, _)| fault.event).collect();
+    let mut history = session.history();
+    history.retain(|op| !planned.contains(&op.invoked.0));
+    if history.len() > MOST_REQUESTS {
+        return None;
+    }
+    let mut timeline = scenario.timeline.clone();
+    for op in history {
+        let what = Intervention::Invoke(op.node.into(), Tree::try_from(op.op).ok()?);
+        timeline.push(Planned { when: Moment { at: op.invoked.1, after: 0 }, what });
+    }
+    Some(Scenario { timeline: in_order(timeline), workload: Vec::new(), ..scenario.clone() })
+}
+
+impl Steps {
+    /// The steps of a played run. Of its interventions, only those on the timeline of `scenario` become steps. So a branch keeps
+    /// the plan of its trunk.
+    ///
+    /// Random losses and duplicates become steps too, and links stop making them: they would hit other messages in another run.
+    pub fn read(scenario: &Scenario, session: &dyn Session) -> Steps {
+        let mut reader = Reader::new(scenario, session);
+        let end = end_of(scenario);
+        let trace = session.trace();
+        for (event, row) in trace.events_in(0..trace.first_after(end)) {
+            reader.read_event(event, row);
+        }
+        reader.add(end, EventId(trace.first_after(end)), Action::End, Vec::new());
+        reader.read_undelivered(end);
+        reader.steps.shared_sort_by_key(|(at, _)| *at);
+        let mut list = Vec::new();
+        let mut before = Time::ZERO;
+        for (at, step) in reader.steps {
+            list.push(Step { gap: at.since(before), ..step });
+            before = at;
+        }
+        let mut scenario = Scenario { timeline: Vec::new(), link: reliable(scenario.link), ..scenario.clone() };
+        for (.., link) in &mut scenario.special {
+            *link = reliable(*link);
+        }
+        Steps { scenario, list, may_swap: true }
+    }
+}
+
+fn end_of(scenario: &Scenario) -> Time {
+    let Some(test) = program::test_of(scenario) else { return scenario.until };
+    let limit = Time::ZERO + Span::micros(test.time_limit);
+    scenario.timeline.iter().map(|planned| planned.when.at).fold(limit, Time::max).min(scenario.until)
+}
+
+/// A link that loses everything is not random, and stays.
+fn reliable(link: Link) -> Link {
+    Link { loss: if link.loss == Ratio::ONE { link.loss } else { Ratio::ZERO }, duplicate: Ratio::ZERO, ..link }
+}
+
+fn message((id, row): (MsgId, &MessageRow)) -> Message {
+    Message { id, cause: row.cause, kind: MessageKind { from: row.name.from, to: row.name.to, tag: row.tag.name } }
+}
+
+/// The messages that links have lost at random.
+fn random_losses(scenario: &Scenario, session: &dyn Session) -> BTreeSet<MsgId> {
+    let mut lost = BTreeSet::new();
+    let is_lossy = |link: &Link| link.loss != reliable(*link).loss;
+    if let Recorded::Run(run) = session.recorded()
+        && links(scenario).iter().any(is_lossy)
+    {
+        run.watch(0..run.trace().len(), &mut |event, world| {
+            for (id, row) in run.trace().sent_by(event) {
+                let MsgName { from, to, .. } = row.name;
+                let network = world.network();
+                if matches!(row.fate, Fate::Lost | Fate::Doomed)
+                    && is_lossy(network.link(from, to))
+                    && !network.severed(from, to)
+                {
+                    lost.insert(id);
+                }
+            }
+        });
+    }
+    lost
+}
+
+struct Reader<'a> {
+    trace: &'a Trace,
+    entries: BTreeMap<EventId, Intervention<Tree>>,
+    steps: Vec<(Time, Step)>,
+    sent: BTreeMap<MsgName, Message>,
+    dropped: BTreeSet<MsgId>,
+    delayed: BTreeSet<MsgId>,
+    /// The timeouts that an entry has brought about.
+    early: BTreeSet<EventId>,
+    /// When each node last resumed.
+    resumed: BTreeMap<NodeId, Time>,
+    /// When each node last got or sent a message.
+    active: BTreeMap<NodeId, Time>,
+    /// For each timer: the type of the message that it last sent, since its node last crashed.
+    last_sent: BTreeMap<(NodeId, &'static str), Option<&'static str>>,
+}
+
+impl<'a> Reader<'a> {
+    fn new(scenario: &Scenario, session: &'a dyn Session) -> Reader<'a> {
+        let moments: BTreeSet<Moment> = scenario.timeline.iter().map(|planned| planned.when).collect();
+        let mut entries = BTreeMap::new();
+        for (fault, Planned { when, what }) in planned_faults(session) {
+            // The groups of a partition resolve their roles in a way of their own.
+            let what = if matches!(what, Intervention::Partition(_)) { what } else { what.aimed(&fault.aim.nodes) };
+            if moments.contains(&when) {
+                entries.insert(fault.event, what);
+            }
+        }
+        Reader {
+            trace: session.trace(),
+            entries,
+            steps: Vec::new(),
+            sent: BTreeMap::new(),
+            dropped: random_losses(scenario, session),
+            delayed: BTreeSet::new(),
+            early: BTreeSet::new(),
+            resumed: BTreeMap::new(),
+            active: BTreeMap::new(),
+            last_sent: BTreeMap::new(),
+        }
+    }
+
+    fn add(&mut self, at: Time, event: EventId, action: Action, sent: Vec<Message>) {
+        self.steps.push((at, Step { action, gap: Span::ZERO, event, sent: sent.into() }));
+    }
+
+    fn read_event(&mut self, event: EventId, row: &EventRow) {
+        let trace = self.trace;
+        let is_random_copy = |name: MsgName| name.copy > 0 && !name.is_duplicated();
+        self.sent.extend(trace.sent_by(event).map(|it| (it.1.name, message(it))));
+        let sent: Vec<Message> = trace.sent_by(event).filter(|it| !is_random_copy(it.1.name)).map(message).collect();
+        let action = match row.what {
+            What::Boot => None,
+            What::Deliver(id) => trace.message(id).map(|it| self.arrival(message((id, it)))),
+            What::Timer(name) => Some(self.timeout(event, row, name, &sent)),
+            What::Durable => Some(Action::Write(row.node)),
+            What::Fault(_) => self.intervention(event, row),
+        };
+        if !sent.is_empty() || !matches!(row.what, What::Timer(_)) {
+            self.active.insert(row.node, row.at);
+        }
+        if let Some(action) = action {
+            self.add(row.at, event, action, sent);
+        }
+        for (id, mail) in trace.sent_by(event) {
+            let this = message((id, mail));
+            if is_random_copy(mail.name) {
+                let original = self.sent.get(&MsgName { copy: 0, ..mail.name }).copied();
+                self.add(row.at, event, Action::Intervention(Intervention::Duplicate(mail.name), original), vec![this]);
+                self.delayed.insert(id);
+            }
+            if self.dropped.contains(&id) {
+                self.add(row.at, event, Action::Intervention(Intervention::Drop(mail.name), Some(this)), Vec::new());
+            }
+        }
+    }
+
+    /// Adds the arrivals that are no event up to the end.
+    fn read_undelivered(&mut self, end: Time) {
+        let trace = self.trace;
+        let last = trace.events().next_back().map_or(Time::ZERO, |(_, row)| row.at);
+        for (id, row) in trace.messages_in(0..trace.sent_before(trace.first_after(end))) {
+            let is_missing = match row.fate {
+                Fate::Delivered(_) => row.ends > end,
+                // Otherwise it waits for a person, or for a paused node.
+                Fate::InFlight => row.ends >= last && !trace.is_by_hand(trace.len()),
+                Fate::Doomed | Fate::Lost | Fate::NobodyThere => !self.dropped.contains(&id),
+            };
+            if is_missing {
+                self.add(row.ends, EventId(trace.first_after(row.ends)), self.arrival(message((id, row))), Vec::new());
+            }
+        }
+    }
+
+    fn arrival(&self, message: Message) -> Action {
+        Action::Arrival(message, if self.delayed.contains(&message.id) { Delivery::Late } else { Delivery::Free })
+    }
+
+    fn timeout(&mut self, event: EventId, row: &EventRow, name: &'static str, sent: &[Message]) -> Action {
+        let mut since = self.trace.event(row.cause).map_or(Time::ZERO, |cause| cause.at);
+        let tag = sent.first().map(|message| message.kind.tag);
+        let before = self.last_sent.get(&(row.node, name)).copied();
+        let active = self.active.get(&row.node).copied().unwrap_or_default();
+        if tag.is_some() {
+            // A program may poll its clock, and so wait for longer than any one timer.
+            since = since.min(active);
+        }
+        if tag.is_some() || before.is_none() {
+            self.last_sent.insert((row.node, name), tag);
+        }
+        let is_repeat = before.is_some_and(|before| tag.is_none() || tag == before);
+        let expiry = if self.early.contains(&event) { Expiry::Early } else { Expiry::Free };
+        Action::Timeout(Timeout { node: row.node, name, waited: row.at.since(since), is_repeat, expiry })
+    }
+
+    /// Nothing for a delay or an early timeout. They belong to the step of their arrival or their timeout.
+    fn intervention(&mut self, event: EventId, row: &EventRow) -> Option<Action> {
+        let mut what = self.entries.remove(&event)?;
+        let message = match what.message() {
+            Some(name) => Some(*self.sent.get(&name)?),
+            None => None,
+        };
+        match Decoded::of(&what) {
+            Decoded::Delay(..) => {
+                self.delayed.insert(message?.id);
+                return None;
+            }
+            Decoded::Deliver(_) if self.delayed.contains(&message?.id) => return None,
+            Decoded::Drop(_) if matches!(self.trace.message(message?.id)?.fate, Fate::Delivered(_)) => return None,
+            Decoded::Drop(_) => _ = self.dropped.insert(message?.id),
+            // At a node that resumes, it only puts an overdue timer behind the messages.
+            Decoded::Fire(_, name) if self.resumed.get(&row.node) != Some(&row.at) => {
+                if let Some(timeout) = self.fired(event, row, name) {
+                    self.early.insert(timeout);
+                    return None;
+                }
+            }
+            Decoded::Resume(_) => _ = self.resumed.insert(row.node, row.at),
+            Decoded::Crash(..) | Decoded::Wipe(_) => self.last_sent.retain(|(node, _), _| *node != row.node),
+            Decoded::Network(link) => what = Intervention::Network(reliable(link)),
+            Decoded::Relink(from, to, link) => what = Intervention::Relink(from.clone(), to.clone(), reliable(link)),
+            _ => {}
+        }
+        Some(Action::Intervention(what, message))
+    }
+
+    /// The timeout that the intervention of an event has brought about.
+    fn fired(&self, event: EventId, row: &EventRow, name: Option<&str>) -> Option<EventId> {
+        let is_named = |what| matches!(what, What::Timer(timer) if name.is_none_or(|name| name == timer));
+        let mut later = self.trace.events_in(event.0..self.trace.first_after(row.at));
+        later.find(|(id, it)| it.node == row.node && is_named(it.what) && !self.early.contains(id)).map(|(id, _)| id)
+    }
+}
