@@ -26,8 +26,8 @@ fn names_in(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// The operation with nodes by their numbers instead of their names, and numbers that stand in texts as numbers, since
-/// a gap such as `{n}` is filled in with text. What is neither stays as it is.
-pub(crate) fn with_numbers(op: Tree, forms: &[OpForm], names: &[String]) -> Tree {
+/// a gap such as `{n}` is filled in with text. What is neither stays as it is. Without `names`, so do nodes.
+pub(crate) fn with_numbers(op: Tree, forms: &[OpForm], names: Option<&[String]>) -> Tree {
     let Tree::Map(mut variant) = op else { return op };
     for form in forms {
         let Some(Tree::Map(values)) = variant.get_mut(form.name) else { continue };
@@ -42,12 +42,14 @@ pub(crate) fn with_numbers(op: Tree, forms: &[OpForm], names: &[String]) -> Tree
     Tree::Map(variant)
 }
 
-fn number(value: &mut Tree, kind: FieldKind, names: &[String]) {
+fn number(value: &mut Tree, kind: FieldKind, names: Option<&[String]>) {
     let Tree::Text(text) = value else { return };
-    let number = match kind {
-        FieldKind::Node | FieldKind::Nodes => names.iter().position(|name| name == text).map(|number| number as i64),
-        FieldKind::Number => text.trim().parse().ok(),
-        FieldKind::Text => None,
+    let number = match (kind, names) {
+        (FieldKind::Node | FieldKind::Nodes, Some(names)) => {
+            names.iter().position(|name| name == text).map(|number| number as i64)
+        }
+        (FieldKind::Text, _) => None,
+        _ => text.trim().parse().ok(),
     };
     if let Some(number) = number {
         *value = Tree::Int(number);
@@ -114,6 +116,6 @@ mod tests {
         ];
         let fields = fields.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
         let expected = Tree::Map([("move".to_owned(), Tree::Map(fields))].into());
-        assert_eq!(with_numbers(op, &[FORM], &names), expected);
+        assert_eq!(with_numbers(op, &[FORM], Some(&names)), expected);
     }
 }

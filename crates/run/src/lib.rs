@@ -50,6 +50,7 @@ pub mod internal {
     pub mod drawing;
     pub mod exam;
     pub mod lab;
+    pub mod node_arguments;
     pub mod puzzle;
     pub mod rival;
 
@@ -58,7 +59,9 @@ pub mod internal {
     pub use crate::program::options::with_checks;
     pub use crate::sandbox::{SANDBOX, is_sandbox, sandbox_like, sandbox_name};
     pub use capabilities::{Capabilities, LOG};
-    pub use netsplit_protocols::script::internal::{NO_MISTAKES, RunMistake, has_exceeded_event_limit, mistake};
+    pub use netsplit_protocols::script::internal::{
+        NO_MISTAKES, RunMistake, has_exceeded_event_limit, is_recovering, mistake,
+    };
 
     /// Whether a scenario is a short one that introduces its protocol.
     pub fn is_intro(scenario: &crate::Scenario) -> bool {

@@ -156,6 +156,7 @@ pub struct Workload {
     pub patience: Option<Span>,
     /// The operations, one drawn for each turn. In their texts `{n}` becomes the turn's number, `{k}` a key of
     /// `keys`, `{last}` the latest turn before whose text had `{n}` and the same key, and `{node}` the name of some node.
+    /// A value that is `{nodes}` becomes a list of some nodes.
     pub ops: Vec<Tree>,
     /// How many keys there are to draw from.
     pub keys: u32,

@@ -5,6 +5,7 @@ mod awaited;
 use crate::check::{MOST_PLANNED, Unplayable, check_interventions};
 use crate::expectation::{self, Known};
 use crate::internal::Capabilities;
+use crate::internal::node_arguments::NodeArguments;
 use crate::model::{Expectation, Scenario, Workload};
 use crate::problem::Problem;
 use crate::session::{
@@ -217,7 +218,8 @@ fn play(
     cast: &Cast,
     hashing: bool,
 ) -> Result<Begun, Unplayable> {
-    let plan = Plan { scenario, names };
+    let arguments = NodeArguments::of(about, scenario);
+    let plan = Plan { scenario, names, arguments: &arguments };
     let outset = Outset {
         seed: Seed(scenario.seed),
         settings: cast::settings(scenario),
@@ -234,8 +236,9 @@ fn play(
     let mut begun = (protocol.start)(outset).map_err(|obstacle| refused(scenario, protocol, obstacle, blame))?;
     let loops: Vec<_> = scenario.workload.iter().cloned().enumerate().filter(|(_, it)| it.patience.is_some()).collect();
     let (seed, names) = (Seed(scenario.seed), names.to_vec());
+    let arguments = arguments.clone();
     begun.recording.continue_loops(Box::new(move |at, range| {
-        let turns = Turns { workload: &loops[at].1, number: loops[at].0, seed, names: &names };
+        let turns = Turns { workload: &loops[at].1, number: loops[at].0, seed, names: &names, arguments: &arguments };
         let asked = turns.operations(range.start as u64..range.end as u64);
         asked.map(|planned| cast::intervention(planned.what, about, &names)).collect()
     }));
@@ -263,6 +266,7 @@ fn refused(
 struct Plan<'a> {
     scenario: &'a Scenario,
     names: &'a [String],
+    arguments: &'a NodeArguments,
 }
 
 impl<'a> Plan<'a> {
@@ -277,9 +281,9 @@ impl<'a> Plan<'a> {
     }
 
     fn workloads(self) -> impl Iterator<Item = Turns<'a>> {
-        let Plan { scenario, names } = self;
+        let Plan { scenario, names, arguments } = self;
         let seed = Seed(scenario.seed);
-        let turns = move |(number, workload)| Turns { workload, number, seed, names };
+        let turns = move |(number, workload)| Turns { workload, number, seed, names, arguments };
         scenario.workload.iter().enumerate().map(turns)
     }
 

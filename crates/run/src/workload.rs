@@ -1,22 +1,24 @@
 //! Generates client operations from a scenario's workload, one at a time.
 
 use crate::check::{first_turns, turns};
+use crate::internal::node_arguments::{NodeArguments, SOME_NODES};
 use crate::model::Workload;
 use crate::tree::Tree;
 use netsplit_protocols::any::write_back::ONE_LESS;
 use netsplit_protocols::{Words, about::words};
 use netsplit_sim::draw::{Purpose, below};
-use netsplit_sim::{Intervention, Moment, Planned, Seed, Span};
+use netsplit_sim::{Dice, Intervention, Moment, Planned, Seed, Span};
 use netsplit_text::internal::CollectMap;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// What an operation's texts can leave open, and what is put there at each turn.
-pub(crate) const GAPS: [(&str, Words); 5] = [
+pub(crate) const GAPS: [(&str, Words); 6] = [
     ("{k}", words("a key", "键")),
     ("{n}", words("the number of the turn", "轮次")),
     ("{last}", words("the latest turn that wrote this key", "最近写入此键的轮次")),
     ("{node}", words("the name of some node", "某个节点的名称")),
+    (SOME_NODES, words("a list of some nodes", "若干节点的列表")),
     (ONE_LESS, words("the number that the client has just read, minus 1", "客户端刚读到的数减 1")),
 ];
 
@@ -40,6 +42,7 @@ pub(crate) struct Turns<'a> {
     pub number: usize,
     pub seed: Seed,
     pub names: &'a [String],
+    pub arguments: &'a NodeArguments,
 }
 
 impl<'a> Turns<'a> {
@@ -73,7 +76,9 @@ impl<'a> Turns<'a> {
         if has_gap(form, "{n}") {
             last.insert(key, turn);
         }
-        let op = Filling { turn, last: before, key, node: &node }.fill_in(form, 0);
+        let mut form = form.clone();
+        self.arguments.fill_in(&mut form, &mut Dice::new(Seed(self.draw(2, turn))));
+        let op = Filling { turn, last: before, key, node: &node }.fill_in(&form, 0);
         let at = workload.from + Span(workload.every.0.saturating_mul(turn));
         Planned { when: Moment { at, after: 0 }, what: Intervention::Invoke(workload.at.clone(), op) }
     }

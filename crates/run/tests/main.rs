@@ -9,6 +9,7 @@ mod hostile;
 mod lab;
 mod link;
 mod moves;
+mod node_arguments;
 mod old_links;
 mod picture;
 mod ring_pictures;

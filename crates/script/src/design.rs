@@ -2,6 +2,7 @@
 //! the conditions whose outcomes a run records.
 
 use crate::exam::ExamRequest;
+use crate::parameter::NodeParameter;
 use crate::program::{Handler, Message, Program, Shown};
 use crate::value::Value;
 use netsplit_common::picture::PictureKind;
@@ -36,6 +37,10 @@ pub struct Design {
     pub(crate) ring: Option<(&'static str, i64)>,
     /// Its own picture, with the steps that draw it.
     pub(crate) picture: Option<(PictureKind, Handler)>,
+    /// The parameters of requests that take nodes.
+    pub(crate) node_parameters: Vec<NodeParameter>,
+    /// The parameters with a declared type, each after the name of its request.
+    pub(crate) typed_parameters: Vec<(&'static str, &'static str)>,
     /// The requests that it declares, as an exam.
     pub(crate) exam_requests: Vec<ExamRequest>,
     /// The roles that it asks for, as an exam. A solution may compute them, and then does not list them itself.
@@ -149,6 +154,9 @@ impl Design {
     /// Whether the nodes of a kind have a handler for a request.
     pub fn handles(&self, kind: usize, request: &str) -> bool {
         self.kinds.get(kind).is_some_and(|kind| handler(&kind.requests, request, &self.program.requests).is_some())
+    }
+    pub(crate) fn node_parameter(&self, request: &str, name: &str) -> Option<&NodeParameter> {
+        self.node_parameters.iter().find(|it| it.request == request && it.name == name)
     }
     /// The names of the bugs, as scenarios write them.
     pub fn bugs(&self) -> impl Iterator<Item = &'static str> {

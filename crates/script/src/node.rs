@@ -15,7 +15,7 @@ use crate::cost::Cost;
 use crate::design::{NodeKind, handler};
 use crate::machine::{Machine, State};
 use crate::mistake::{Mistake, Wrong};
-use crate::program::{Expr, Handler, Message, Program, Variable};
+use crate::program::{Expr, Handler, Program, Variable};
 use crate::value::sealed::seal;
 use crate::value::{HEAVIEST, Size, Value};
 use host::Here;
@@ -119,17 +119,21 @@ impl Process<Script> for ScriptNode {
             let names = [Some(known.fields), declared.filter(|fields| fields.len() == known.fields.len())];
             Some((known, names.into_iter().flatten().find(|fields| request.carries(fields))?))
         });
-        let Some((Message { name, handler, .. }, fields)) = asked else { return cx.reply(id, Answer::Unsupported) };
+        let Some((known, fields)) = asked else { return cx.reply(id, Answer::Unsupported) };
+        let mut arguments = Vec::new();
+        for (field, parameter) in fields.iter().zip(known.fields) {
+            let given = request.given.iter().find(|(name, _)| name == field).map_or(&Value::None, |(_, value)| value);
+            match self.deployment.argument(known.name, parameter, given) {
+                Ok(argument) => arguments.push(argument),
+                Err(reason) => return cx.reply(id, Answer::Refused { reason: reason.into() }),
+            }
+        }
         // Stored runs keep their hashes: none of them has an exam that declares requests.
         if self.seal.is_none() && !self.deployment.exam_requests().is_empty() {
             self.seal = Fixed::new(&Arc::new(Some(seal(id))));
         }
         let id = OpId(id.0 | self.seal.unwrap_or(0));
-        let value = |field: &&str| {
-            let given = request.given.iter().find(|(name, _)| name == field);
-            given.map_or(Value::None, |(_, value)| value.clone())
-        };
-        self.handle(handler, fields.iter().map(value), Some(Value::Request(id, name, self.me)), cx);
+        self.handle(&known.handler, arguments, Some(Value::Request(id, known.name, self.me)), cx);
     }
 
     fn view(&self) -> &ScriptNode {

@@ -2,6 +2,7 @@
 
 mod cards;
 mod editing;
+mod fields;
 mod floods;
 mod invariants;
 mod lab;

@@ -31,6 +31,7 @@ use netsplit_protocols::About;
 use netsplit_protocols::any::AnyWorld;
 use netsplit_query::Watch;
 use netsplit_scenario::check::TimelineSize;
+use netsplit_scenario::internal::node_arguments::NodeArguments;
 use netsplit_scenario::session::Recorded;
 use netsplit_scenario::{Progress, Scenario, Session, Tree, names, script};
 use netsplit_sim::trace::Fate;
@@ -84,6 +85,7 @@ pub struct Attack {
     /// What each node shows; nothing while it is down.
     shown: Vec<Option<Shown>>,
     clients: Vec<NodeId>,
+    node_arguments: NodeArguments,
     /// So many nodes play the protocol's first part. In a script, the order of the parts says nothing, so all nodes count.
     servers: u64,
     /// Messages that were made late, and may still be on their way.
@@ -129,6 +131,7 @@ impl Attack {
             about: session.about(),
             shown: vec![None; nodes],
             clients: names::clients(session.about(), session.scenario()).collect(),
+            node_arguments: NodeArguments::of(session.about(), session.scenario()),
             servers: match script::design(session.scenario()) {
                 Some(_) => nodes as u64,
                 None => names::count(session.scenario(), &session.about().parts[0]).into(),
@@ -179,6 +182,7 @@ impl Attack {
             agenda: self.agenda.clone(),
             shown: self.shown.clone(),
             clients: self.clients.clone(),
+            node_arguments: self.node_arguments.clone(),
             late: self.late.clone(),
             written: self.written.clone(),
             entries: self.entries.clone(),

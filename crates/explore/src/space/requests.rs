@@ -1,6 +1,7 @@
 //! The client requests of an exploration.
 
 use netsplit_protocols::About;
+use netsplit_scenario::internal::node_arguments::NodeArguments;
 use netsplit_scenario::{Scenario, Tree, names};
 use netsplit_sim::{Intervention, Moment, NodeId, Planned, Target};
 use netsplit_study::sweep::{self, Draw, filled_in};
@@ -54,9 +55,10 @@ fn invoke(
     about: &'static About,
     scenario: &Scenario,
     at: &Target,
-    op: Tree,
+    mut op: Tree,
     nth: u32,
 ) -> Intervention<Tree> {
+    NodeArguments::of(about, scenario).fill_in(&mut op, &mut draw.0);
     let called = names::names(about, scenario);
     let mut name = || draw.0.pick(&called).cloned().unwrap_or_default();
     let first = name();

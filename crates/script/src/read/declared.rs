@@ -80,7 +80,9 @@ pub(super) fn scan<'a>(text: &'a str, tokens: &[Token]) -> (Declared<'a>, Outlin
         let is_count =
             |further: usize| name(further) || tokens.get(at + further).is_some_and(|token| token.kind == Kind::Number);
         let signature = |further: usize| {
-            let takes = tokens[at + further + 1..].iter().take_while(|token| token.of(text) != ")");
+            let pairs = tokens[at + further..].windows(2).take_while(|pair| pair[1].of(text) != ")");
+            // A word after one of these signs is a type.
+            let takes = pairs.filter(|pair| !matches!(pair[0].of(text), ":" | "[" | "{")).map(|pair| pair[1]);
             let takes =
                 takes.filter(|token| matches!(token.kind, Kind::Name | Kind::Keyword)).map(|token| token.of(text));
             let has_some = word(further + 1) == "(";

@@ -80,11 +80,14 @@ pub(super) fn misleading(text: &str) -> Vec<Mistake> {
 }
 
 /// What in a script can run and is hardly meant, in the order of the text: a `//` that was meant to divide, a comment that
-/// seems to end before its line does, and an invariant that cannot fail.
+/// seems to end before its line does, an invariant that cannot fail, and a check of a field that nothing writes.
 pub fn warnings(text: &str) -> Vec<Mistake> {
     let code: Vec<Token> = tokens(text).into_iter().filter(|token| token.kind != Kind::Comment).collect();
     let mut found = false_comments(text);
     found.extend((0..code.len()).filter_map(|at| invariant_without_fail(&code[at..], text)));
+    if let Ok(design) = super::design(text) {
+        found.extend(crate::inference::unwritten_fields(&design));
+    }
     found.shared_sort_by_key(|mistake| mistake.span.start);
     found
 }

@@ -14,7 +14,7 @@ pub(super) const ITEMS: &[&str] =
     &["disk", "memory", "ghost", "show", "on", "function", "invariant", "promise", "level"];
 
 /// The operations of a store of keys and values: with these names for what they carry, their histories are judged.
-const STORE: &[(&str, &[&str])] =
+pub(super) const STORE: &[(&str, &[&str])] =
     &[("put", &["key", "value"]), ("get", &["key"]), ("delete", &["key"]), ("cas", &["key", "expect", "value"])];
 
 impl Reader<'_> {
@@ -53,7 +53,10 @@ impl Reader<'_> {
         (self.shared_line, self.coverage.line, self.drawing) = (None, None, None);
         let from = self.span().start;
         let rest = self.text.get(from as usize..).unwrap_or("");
-        let head = rest.lines().next().unwrap_or("").split('{').next().unwrap_or("");
+        let line = rest.lines().next().unwrap_or("");
+        // A brace after a colon belongs to the type of a parameter.
+        let block = line.match_indices('{').find(|(at, _)| !line[..*at].trim_end().ends_with(':'));
+        let head = block.map_or(line, |(at, _)| &line[..at]);
         self.head = head.split("//").next().unwrap_or("").trim().to_owned();
         if let Some(kind) = self.owner {
             self.head = format!("{}: {}", self.outline.kinds[usize::from(kind)].name, self.head);
@@ -197,8 +200,8 @@ impl Reader<'_> {
         Ok(())
     }
 
-    /// The names between brackets, each with its place.
-    fn parameters(&mut self) -> Read<&'static [&'static str]> {
+    /// The names between brackets, each with its place. `owner` is the name before them.
+    fn parameters(&mut self, owner: &str) -> Read<&'static [&'static str]> {
         let mut names = Vec::new();
         if self.took("(") {
             while !self.took(")") {
@@ -212,6 +215,9 @@ impl Reader<'_> {
                 }
                 self.place(name)?;
                 names.push(name);
+                if self.next() == ":" {
+                    self.parameter_type(owner, name)?;
+                }
             }
         }
         Ok(lasting_list(&names.iter().map(|name| lasting(name)).collect::<Vec<_>>()))
@@ -244,7 +250,7 @@ impl Reader<'_> {
         if self.took("timer") {
             self.once("timer")?;
             let name = self.name(("the timer's name", "定时器名"))?;
-            self.parameters()?;
+            self.parameters(name)?;
             self.line(from);
             self.tell(told!("the timer {name} of {{node}} runs out", "{{node}} 的定时器 {name} 到期"));
             let handler = self.body(from)?;
@@ -261,7 +267,7 @@ impl Reader<'_> {
         self.agrees(&self.declared.messages, false)?;
         let name = self
             .name(("`start`, `timer`, `request` or the name of a message", "`start`、`timer`、`request` 或消息名"))?;
-        let fields = self.parameters()?;
+        let fields = self.parameters(name)?;
         if self.took("from") {
             let sender = self.name(("a name for the sender", "发送者的名称"))?;
             self.place(sender)?;
@@ -276,7 +282,7 @@ impl Reader<'_> {
     fn request(&mut self, from: u32) -> Read<()> {
         let span = self.span();
         let name = self.name(("the request's name", "请求名"))?;
-        let mut fields = self.parameters()?;
+        let mut fields = self.parameters(name)?;
         let usual = STORE.iter().find(|(known, _)| *known == name).map_or(fields, |(_, usual)| *usual);
         // Inside the handler, the parameters can have other names.
         let is_in_place = |(own, known): (&&str, &&str)| own == known || !usual.contains(own);
@@ -301,8 +307,8 @@ impl Reader<'_> {
         self.at += 1;
         self.scope = Scope::Function;
         self.once("function")?;
-        self.name(("the function's name", "函数名"))?;
-        self.parameters()?;
+        let name = self.name(("the function's name", "函数名"))?;
+        self.parameters(name)?;
         self.needs = Needs::default();
         let handler = self.body(from)?;
         self.program.functions_need_time |= self.needs.time;

@@ -140,6 +140,8 @@ impl Reader<'_> {
         }
         let starts: Vec<_> = design.kinds.iter().flat_map(|kind| &kind.start).collect();
         design.measured = crate::measured::names(&design.program, &starts);
+        let inferred = crate::inference::node_parameters(&design);
+        design.node_parameters.extend(inferred);
         design
     }
 }

@@ -11,6 +11,7 @@ mod items;
 mod kinds;
 mod names;
 mod options;
+mod parameter_types;
 mod picture;
 mod steps;
 

@@ -3,6 +3,7 @@
 
 use super::judge::NO_MISTAKES;
 use crate::intern::translated;
+use crate::parameter::{Container, NodeParameter};
 use crate::{Design, NODE, lasting};
 use netsplit_common::about::{
     About, Bug, Field, FieldKind, Invariant, Line, Measure, OpForm, Part, Role, Words, words,
@@ -106,7 +107,7 @@ fn described(design: &Design, exam: Option<&Design>) -> About {
         roles: lasting_slice(kinds.chain(roles.map(role))),
         invariants: lasting_slice(invariants),
         lines: lasting_slice(program.lines.iter().map(line)),
-        ops: lasting_slice(requests.map(|(_, (name, fields))| op(name, fields))),
+        ops: lasting_slice(requests.map(|(_, (name, fields))| op(name, fields, design, exam))),
         measures: lasting_slice(design.measured.iter().copied().map(measure)),
         scenarios: &[],
         ..ABOUT
@@ -122,9 +123,13 @@ fn weight(line: &crate::program::Line) -> u8 {
     }
 }
 
-/// A request as a form. Those of stores are the usual ones; others take numbers or texts.
-fn op(name: &'static str, fields: &'static [&'static str]) -> OpForm {
-    let field = |name: &&'static str| Field { name, sample: "1", kind: FieldKind::Number };
+/// A request as a form. Those of stores are the usual ones; others take nodes, numbers or texts.
+fn op(name: &'static str, fields: &'static [&'static str], design: &Design, exam: Option<&Design>) -> OpForm {
+    // What an exercise sends must not depend on the solution.
+    let field = |field: &&'static str| match (design.node_parameter(name, field), exam) {
+        (Some(parameter), None) => node_field(parameter, design),
+        _ => Field { name: field, sample: "1", kind: FieldKind::Number },
+    };
     let usual = |form: &OpForm| OpForm { name: form.name, word: form.word, fields: form.fields, cluster: form.cluster };
     kv::OPS.iter().find(|form| form.name == name).map_or_else(
         || OpForm {
@@ -135,6 +140,17 @@ fn op(name: &'static str, fields: &'static [&'static str]) -> OpForm {
         },
         usual,
     )
+}
+
+fn node_field(parameter: &NodeParameter, design: &Design) -> Field {
+    let first = (0..design.kinds.len()).find(|kind| parameter.takes(*kind)).unwrap_or(0);
+    let prefix = design.kinds[first].prefix;
+    let (sample, kind) = match parameter.container {
+        Container::One => (format!("{prefix}1"), FieldKind::Node),
+        _ if design.kinds[first].usual < 2 => (format!("{prefix}1"), FieldKind::Nodes),
+        _ => (format!("{prefix}1 {prefix}2"), FieldKind::Nodes),
+    };
+    Field { name: parameter.name, sample: lasting(&sample), kind }
 }
 
 /// Words of the script's author, the same in every language.

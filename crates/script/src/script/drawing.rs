@@ -42,7 +42,7 @@ fn millis(time: Time) -> i64 {
 }
 
 /// The latest request, with the messages that it has set off.
-fn request(latest: &LatestRequest<Script>) -> Value {
+fn request(latest: &LatestRequest<Script>, deployment: &Deployment) -> Value {
     let message = |row: &MessageRow| {
         let fields = [
             ("name", Value::text(row.tag.name)),
@@ -51,7 +51,7 @@ fn request(latest: &LatestRequest<Script>) -> Value {
         ];
         Value::map(fields.into_iter().map(|(name, value)| (Value::text(name), value)).collect())
     };
-    let mut fields = request_fields(latest.op, latest.node, latest.answer);
+    let mut fields = request_fields(&deployment.observed(latest.op), latest.node, latest.answer);
     fields.insert(Value::text("messages"), Value::list(latest.messages().into_iter().map(message).collect()));
     Value::map(fields)
 }
@@ -77,10 +77,14 @@ impl Host for Drawing<'_> {
     fn known(&self, known: Known) -> Value {
         match known {
             Known::Nodes => list_of(self.world.ids()),
-            Known::Asked => Value::list(self.latest.map(request).into_iter().collect()),
-            Known::Answered => {
-                Value::list(self.latest.filter(|it| it.answer.is_some()).map(request).into_iter().collect())
-            }
+            Known::Asked => Value::list(self.latest.map(|it| request(it, self.deployment)).into_iter().collect()),
+            Known::Answered => Value::list(
+                self.latest
+                    .filter(|it| it.answer.is_some())
+                    .map(|it| request(it, self.deployment))
+                    .into_iter()
+                    .collect(),
+            ),
             Known::Calm | Known::Me | Known::Peers | Known::Request => Value::None,
         }
     }

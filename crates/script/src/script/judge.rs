@@ -252,6 +252,13 @@ pub fn has_exceeded_event_limit(recording: &dyn AnyRecording) -> bool {
     judge.is_some_and(|judge| judge.usage.has_exceeded_event_limit)
 }
 
+/// Whether an `eventually` fails at the end of a recording, although it may have time left. `None` if there is no such check.
+pub fn is_recovering(recording: &dyn AnyRecording) -> Option<bool> {
+    let judge = recording.monitor()?.downcast_ref::<Judge>()?;
+    let checks = judge.observers.iter().flat_map(|observed| &observed.checks);
+    checks.filter(|check| check.deadline.is_some()).map(|check| check.fails_since.is_some()).max()
+}
+
 /// A mistake that a script or its exam made while it ran.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RunMistake {

@@ -24,12 +24,13 @@ pub use settings::{PROTOCOL, answers_within};
 /// What the grader and explanations need. It can change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use super::judge::{NO_MISTAKES, RunMistake, has_exceeded_event_limit, mistake};
+    pub use super::judge::{NO_MISTAKES, RunMistake, has_exceeded_event_limit, is_recovering, mistake};
     pub use super::reads::{EvidenceKind, Reads, ghost, line_prints, lines_that_set, reads, running_design};
     pub use crate::Value;
     pub use crate::exam::{Domain, ExamRequest, computes_with, mentions, recovery, requests};
     pub use crate::flow::{Effect, Flow, Output, Source, flow};
     pub use crate::node::ABANDONED;
+    pub use crate::parameter::{NodeParameter, node_parameters};
 }
 
 use crate::node::{Deployed, Deployment};

@@ -90,7 +90,7 @@ impl<'a, 's> Observer<'a, 's> {
 
     fn operation(&self, operation: &Operation<Script>, answered: bool) -> Value {
         let answer = operation.answer.as_ref().filter(|_| answered).map(|(.., answer)| answer);
-        Value::map(request_fields(&operation.op, operation.node, answer))
+        Value::map(request_fields(&self.deployment.observed(&operation.op), operation.node, answer))
     }
 }
 

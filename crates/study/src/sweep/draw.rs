@@ -1,6 +1,7 @@
 //! Draws the fault-free part of a scenario from a seed: protocol, network and workload.
 
 use netsplit_protocols::{About, FieldKind, OpForm};
+use netsplit_run::internal::{Capabilities, node_arguments};
 use netsplit_run::model::{Scenario, Workload};
 use netsplit_run::names;
 use netsplit_run::tree::Tree;
@@ -79,7 +80,7 @@ impl Draw {
 
     fn op_of(&mut self, about: &About, cluster: bool) -> Option<Tree> {
         let ops: Vec<&OpForm> = about.ops.iter().filter(|op| op.cluster == cluster).collect();
-        self.0.pick(&ops).map(|op| form(op))
+        self.0.pick(&ops).map(|op| form(about, op))
     }
 
     /// Clients that ask now and then.
@@ -119,7 +120,7 @@ impl Draw {
 
 /// What clients ask all day, with its gaps still in it, in the order in which the protocol names it.
 pub fn requests(about: &About) -> Vec<Tree> {
-    about.ops.iter().filter(|op| !op.cluster).map(form).collect()
+    about.ops.iter().filter(|op| !op.cluster).map(|op| form(about, op)).collect()
 }
 
 /// Once in so many times it is something about the cluster itself that is asked for.
@@ -130,7 +131,7 @@ pub(super) const SOME_NODES: usize = 3;
 
 /// An operation's form as a template: keys from a few, values all different. Where an operation takes more than one key, the
 /// others are always the same, and so are amounts: what is moved from one key to another must be there.
-fn form(op: &OpForm) -> Tree {
+fn form(about: &About, op: &OpForm) -> Tree {
     let mut keys = 0;
     let mut word = |word: &str| match word.parse::<i64>() {
         Ok(_) if keys > 1 => word.to_owned(),
@@ -141,6 +142,10 @@ fn form(op: &OpForm) -> Tree {
         }
     };
     let mut field = |field: &netsplit_protocols::Field| {
+        // The seeds of the catalogue's protocols are released with lists of a fixed length.
+        if field.kind == FieldKind::Nodes && Capabilities::of_protocol(about.name).can_edit_source {
+            return (field.name.to_owned(), Tree::Text(node_arguments::SOME_NODES.to_owned()));
+        }
         let gap = match field.kind {
             FieldKind::Node | FieldKind::Nodes => "{node}".to_owned(),
             _ => field.sample.split_whitespace().map(&mut word).collect::<Vec<_>>().join(" "),

@@ -76,6 +76,8 @@ impl Attack {
             (Some(load), Tree::Text(name)) => load.request(name, &mut self.draw),
             _ => None,
         };
-        self.filled_in(declared.unwrap_or(op))
+        let mut op = declared.unwrap_or(op);
+        self.node_arguments.fill_in(&mut op, &mut self.draw.0);
+        self.filled_in(op)
     }
 }

@@ -15,6 +15,7 @@ use super::draw::Draw;
 use netsplit_protocols::About;
 use netsplit_run::check;
 use netsplit_run::internal::Capabilities;
+use netsplit_run::internal::node_arguments::{NodeArguments, SOME_NODES};
 use netsplit_run::model::{Expectation, Prose, Scenario};
 use netsplit_run::names;
 use netsplit_run::open::open_to_judge;
@@ -222,7 +223,8 @@ impl<'s> Storm<'s> {
         names::total(self.about, self.scenario) as u16
     }
     /// An operation for once.
-    fn filled_in(&mut self, op: Tree, now: Time) -> Tree {
+    fn filled_in(&mut self, mut op: Tree, now: Time) -> Tree {
+        NodeArguments::of(self.about, self.scenario).fill_in(&mut op, &mut self.draw.0);
         let names = names::names(self.about, self.scenario);
         let value = self.unused_values.as_mut().and_then(Iterator::next).unwrap_or(now.0 / 1_000);
         let mut node = || names.get(self.node().index()).cloned().unwrap_or_default();
@@ -320,6 +322,7 @@ impl<'s> Storm<'s> {
 /// The gaps of a workload's form, filled in with this value and one key; each of a list with another node.
 pub fn filled_in(op: Tree, value: &str, node: &str, more: &mut impl FnMut() -> String) -> Tree {
     match op {
+        Tree::Text(text) if text == SOME_NODES => Tree::List(vec![Tree::Text(node.to_owned())]),
         Tree::Text(text) => Tree::Text(text.replace("{k}", "k0").replace("{n}", value).replace("{node}", node)),
         Tree::List(items) => Tree::List(items.into_iter().map(|item| filled_in(item, value, &more(), more)).collect()),
         Tree::Map(fields) => {
