@@ -24,6 +24,7 @@ mod list;
 mod log_file;
 mod mended;
 mod merge;
+mod misses;
 mod models;
 mod never_ran;
 mod new;

@@ -2,12 +2,12 @@
 
 use crate::args::{OutputForm, RunArgs};
 use crate::input::{self, Input, InputError};
-use crate::{CommandError, ExitStatus, mended, remark};
+use crate::{CommandError, ExitStatus, mended, misses, remark};
 use netsplit_scenario::branches::Branches;
 use netsplit_scenario::internal::NO_MISTAKES;
 use netsplit_scenario::{Cursor, Link, Progress, Session, View, file, link as codec, script};
 use netsplit_sim::{EventId, Time};
-use netsplit_study::flaws::{Flaw, flaws, unfinished};
+use netsplit_study::flaws::{Flaw, unfinished};
 use netsplit_study::internal::{Conclusion, is_taken_over};
 use netsplit_study::performance::ledger::Ledger;
 use netsplit_study::performance::{Performance, measure_by, report};
@@ -23,7 +23,9 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
     let mut session = input.start()?;
     let ledger = Ledger::observing(&mut *session);
     let verified = verify(&input, &mut *session);
-    let unfinished = play(&mut *session, how.until.unwrap_or_else(|| end(&input)));
+    let until = how.until.unwrap_or_else(|| end(&input));
+    play(&mut *session, until);
+    misses::warn(&*session);
     input.locate_mistake(&*session);
     if input.lesson.is_some() {
         remark("this is the run of a lesson. `netsplit lesson` prints its steps");
@@ -32,9 +34,7 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
             "this is an exercise, and one run says little. `netsplit grade EXERCISE SOLUTION` checks all its levels",
         );
     }
-    let conclude = |session: &dyn Session, flaws: Vec<_>| {
-        Conclusion::of_flaws(session, flaws.into_iter().chain(unfinished).collect()).verified(verified)
-    };
+    let conclusion = Conclusion::until(&*session, until).verified(verified);
     let measure = |session: &dyn Session| {
         let mut ledger = ledger.take();
         ledger.go_on(session, u32::MAX);
@@ -42,7 +42,6 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
     };
     if let Some(form) = how.measures {
         measures(&measure(&*session), session.names(), form, out)?;
-        let conclusion = conclude(&*session, flaws(&*session));
         if !conclusion.is_well() {
             out.flush()?;
             remark(&conclusion.to_string());
@@ -61,8 +60,7 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
             writeln!(out, "{}", told.text())
         })?;
     }
-    let mut summary = transcript::summary(&*session);
-    let conclusion = conclude(&*session, summary.flaws.clone());
+    let mut summary = conclusion.summary(&*session);
     let comparison = conclusion.holds().is_none().then(|| mended::comparison(&input, &*session, end(&input))).flatten();
     if how.json {
         comparison.iter().for_each(|said| remark(said));

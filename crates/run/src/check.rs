@@ -11,7 +11,7 @@ use crate::{Link, catalogue};
 use netsplit_protocols::any::Obstacle;
 use netsplit_protocols::{About, Impossible, Words, words};
 use netsplit_query::words::Misspelt;
-use netsplit_sim::internal::Control;
+use netsplit_sim::internal::Decoded;
 use netsplit_sim::{
     Bilingual, Clock, Intervention, Latency, Localise, MsgName, NodeId, Planned, Span, Target, Time, Timing, Topology,
     told,
@@ -300,51 +300,51 @@ impl Checker<'_> {
     }
 
     fn intervention(&self, what: &Intervention<Tree>) -> Verdict {
-        match what {
-            Intervention::Crash(target)
-            | Intervention::Restart(target)
-            | Intervention::Pause(target)
-            | Intervention::Resume(target)
-            | Intervention::Wipe(target)
-            | Intervention::Turn(target, _) => self.target(target),
-            Intervention::Fire(target, timer) => {
+        match Decoded::of(what) {
+            Decoded::Crash(target, _)
+            | Decoded::Restart(target)
+            | Decoded::Pause(target)
+            | Decoded::Resume(target)
+            | Decoded::Wipe(target)
+            | Decoded::Turn(target, _) => self.target(target),
+            Decoded::Fire(target, timer) => {
                 self.target(target)?;
-                timer.as_ref().map_or(Ok(()), |name| short(name, LONGEST_NAME))
+                timer.map_or(Ok(()), |name| short(name, LONGEST_NAME))
             }
-            Intervention::Clock(target, offset, drift) => {
+            Decoded::Clock(target, offset, drift) => {
                 self.target(target)?;
                 duration(Span(offset.unsigned_abs()))?;
                 let most = Clock::MAX_DRIFT;
-                ensure((-most..=most).contains(drift), || Problem::Drift { given: *drift, most })
+                ensure((-most..=most).contains(&drift), || Problem::Drift { given: drift, most })
             }
-            Intervention::Disk(target, write, _) => {
+            Decoded::Disk(target, write, _) => {
                 self.target(target)?;
-                duration(*write)
+                duration(write)
             }
-            Intervention::Invoke(target, op) => {
+            Decoded::Invoke(target, op) => {
                 self.target(target)?;
                 self.op(op)
             }
-            Intervention::Cut(from, to) | Intervention::Mend(from, to) => self.target_pair(from, to),
-            Intervention::Relink(from, to, behaviour) => {
+            Decoded::Cut(from, to) | Decoded::Mend(from, to) => self.target_pair(from, to),
+            Decoded::Relink(from, to, behaviour) => {
                 self.target_pair(from, to)?;
-                link(behaviour)
+                link(&behaviour)
             }
-            Intervention::Partition(groups) => self.partition(groups),
-            Intervention::Heal => Ok(()),
-            Intervention::Network(_) if Control::of(what).is_some() => {
+            Decoded::Partition(groups) => self.partition(groups),
+            Decoded::Heal => Ok(()),
+            Decoded::Control(_) => {
                 const REFUSAL: Words = words("a program cannot be played by hand", "程序不能手动运行");
                 let can_play = Capabilities::of(self.scenario).can_play_by_hand;
                 ensure(can_play, || Problem::Impossible(Impossible::new("timeline", REFUSAL)))
             }
-            Intervention::Network(behaviour) => link(behaviour),
-            Intervention::Drop(message)
-            | Intervention::Duplicate(message)
-            | Intervention::Deliver(message)
-            | Intervention::Damage(message) => self.message(message),
-            Intervention::Delay(message, by) => {
-                self.message(message)?;
-                duration(*by).within("by")
+            Decoded::Network(behaviour) => link(&behaviour),
+            Decoded::Drop(message)
+            | Decoded::Duplicate(message)
+            | Decoded::Deliver(message)
+            | Decoded::Damage(message) => self.message(&message),
+            Decoded::Delay(message, by) => {
+                self.message(&message)?;
+                duration(by).within("by")
             }
         }
     }

@@ -2,7 +2,8 @@
 //! code, its JSON and the exports all show this one value.
 
 use crate::assumptions::{Breach, breaches, is_taken_over};
-use crate::flaws::{self, Flaw, FlawKind};
+use crate::flaws::{self, FlawKind};
+use crate::transcript::{Summary, summary_with};
 use crate::{dropped, why};
 use netsplit_check::verdict::{Budget, Level};
 use netsplit_run::transactions::PROMISED;
@@ -39,17 +40,18 @@ impl Conclusion {
 
     /// The same. `promise` is the verdict on the [promised model](flaws::binding_promise), if the caller has it already.
     pub fn with_promise(session: &dyn Session, promise: Option<&Judged>) -> Conclusion {
-        let unfinished =
-            flaws::unfinished(session, session.scenario().until).map(|(event, flaw)| (event, (&flaw).into()));
-        Conclusion::of_kinds(session, flaws::kinds(session, promise).into_iter().chain(unfinished).collect())
+        let unfinished = flaws::unfinished_kind(session, session.scenario().until);
+        Conclusion::of_flaws(session, flaws::kinds(session, promise).into_iter().chain(unfinished).collect())
+    }
+
+    /// Judges a run that was to be played until a time, which need not be the end of its scenario.
+    pub fn until(session: &dyn Session, until: Time) -> Conclusion {
+        let unfinished = flaws::unfinished_kind(session, until);
+        Conclusion::of_flaws(session, flaws::kinds(session, None).into_iter().chain(unfinished).collect())
     }
 
     /// From all flaws of a run that was played as far as it should, or could.
-    pub fn of_flaws(session: &dyn Session, flaws: Vec<(EventId, Flaw)>) -> Conclusion {
-        Conclusion::of_kinds(session, flaws.iter().map(|(event, flaw)| (*event, flaw.into())).collect())
-    }
-
-    fn of_kinds(session: &dyn Session, flaws: Vec<(EventId, FlawKind)>) -> Conclusion {
+    pub fn of_flaws(session: &dyn Session, flaws: Vec<(EventId, FlawKind)>) -> Conclusion {
         let is_open = session.expectations().iter().any(|outcome| outcome.met.is_none());
         let (so_far, dropped) = (is_open.then_some(session.cursor().time), dropped::at_paused_nodes(session));
         Conclusion { so_far, dropped, ..Conclusion::new(session, flaws) }.given(session, &breaches(session))
@@ -115,6 +117,11 @@ impl Conclusion {
         Conclusion { verified, ..self }
     }
 
+    /// The summary of the run that was judged. It does not look for the flaws again, which can take long.
+    pub fn summary(&self, session: &dyn Session) -> Summary {
+        summary_with(session, self.flaws.iter().map(|(event, kind)| (*event, kind.clone().into())).collect())
+    }
+
     /// Whether the run holds; nothing if that is unknown.
     pub fn holds(&self) -> Option<bool> {
         if self.failures().next().is_some() && !self.is_excused {
@@ -166,7 +173,7 @@ impl Conclusion {
     /// Adds the keys `verdict` and `flaws` to a JSON object, `remark` if requests were dropped at a paused node, and
     /// `broken_assumptions` if there are any.
     pub fn added_to(&self, mut object: Value) -> Value {
-        let one = |(event, flaw): &(EventId, FlawKind)| json!({ "kind": Flaw::from(flaw.clone()).kind(), "event": event, "text": flaw.localise().en });
+        let one = |(event, flaw): &(EventId, FlawKind)| json!({ "kind": flaw.name(), "event": event, "text": flaw.localise().en });
         object["verdict"] = self.word().into();
         object["flaws"] = self.flaws.iter().map(one).collect();
         self.dropped.iter().for_each(|said| object["remark"] = said.as_str().into());

@@ -12,6 +12,7 @@ mod dropped;
 pub mod find;
 pub mod flaws;
 pub mod lesson;
+mod misses;
 pub mod moments;
 pub mod performance;
 pub mod picture;
@@ -38,6 +39,8 @@ pub mod internal {
     pub use crate::drawing::{
         Anchor, Drawing, DrawingEdit, DrawingError, DrawnArrow, DrawnCut, DrawnEvent, EventEffect,
     };
+    pub use crate::flaws::kind::FlawKind;
+    pub use crate::misses::{Miss, misses};
     pub use crate::retest::{Answer, Difference, Retest, RetestError, retest};
     pub use crate::sweep::early_timeouts::early_timeouts;
     pub use crate::sweep::excess::{NetworkExcess, is_out_of_order};

@@ -326,6 +326,11 @@ fn violated(session: &dyn Session, violation: &Violation) -> Violated {
 
 /// How a run ended.
 pub fn summary(session: &dyn Session) -> Summary {
+    summary_with(session, flaws(session))
+}
+
+/// The same with flaws that are known already.
+pub(crate) fn summary_with(session: &dyn Session, flaws: Vec<(EventId, Flaw)>) -> Summary {
     let cursor = session.cursor();
     let found = |name| session.violations().iter().find(|violation| violation.invariant == name);
     let invariants = session
@@ -341,7 +346,7 @@ pub fn summary(session: &dyn Session) -> Summary {
         expectations: session.expectations(),
         history: judged(session),
         invariants: invariants.collect(),
-        flaws: flaws(session),
+        flaws,
     }
 }
 

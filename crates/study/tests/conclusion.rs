@@ -3,7 +3,7 @@
 use netsplit_run::{Progress, Scenario, Session, file, gallery, open};
 use netsplit_sim::{EventId, Intervention, NodeId, Span, Time};
 use netsplit_study::flaws::{DEADLOCK, Flaw, binding_promise};
-use netsplit_study::internal::Conclusion;
+use netsplit_study::internal::{Conclusion, FlawKind};
 use netsplit_study::why::Failure;
 
 fn played(scenario: Scenario) -> Box<dyn Session> {
@@ -65,10 +65,10 @@ fn a_broken_promise_is_told_as_broken() {
 #[test]
 fn what_is_undecided_neither_holds_nor_fails_and_hides_no_failure() {
     let session = played(file::parse("protocol = 'ping'\nuntil = '1ms'").expect("a scenario"));
-    let undecided = (EventId(0), Flaw::Undecided("what clients saw is causal".to_owned()));
+    let undecided = (EventId(0), FlawKind::UndecidedConsistency(netsplit_check::verdict::Level::Causal));
     let unknown = Conclusion::of_flaws(&*session, vec![undecided.clone()]);
     assert_eq!((unknown.holds(), unknown.word(), unknown.is_well()), (None, "unknown", false));
-    let failed = Conclusion::of_flaws(&*session, vec![undecided, (EventId(0), Flaw::Isolation)]);
+    let failed = Conclusion::of_flaws(&*session, vec![undecided, (EventId(0), FlawKind::Isolation)]);
     assert_eq!((failed.holds(), failed.failure_name()), (Some(false), Some("snapshot-isolation")));
 }
 

@@ -13,7 +13,7 @@ use crate::locale::{Language, word};
 use crate::worker::FoundRun;
 use netsplit_explore::unreached::{Place, Unreached};
 use netsplit_sim::{Localise, Span};
-use netsplit_study::internal::NetworkExcess;
+use netsplit_study::internal::{FlawKind, NetworkExcess};
 use netsplit_text::grouped;
 use yew::prelude::*;
 
@@ -161,6 +161,7 @@ fn what(found: &FoundRun, language: Language) -> String {
         None => word::found_condition(&found.subject),
         Some("invariant") => word::found_invariant(&found.subject),
         Some("consistency") => word::found_consistency(&found.subject),
+        Some("deadlock") => FlawKind::Deadlock.localise(),
         Some(_) => word::found_expectation(&found.subject),
     })
 }

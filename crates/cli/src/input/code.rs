@@ -143,8 +143,10 @@ fn changed_settings(own: &Scenario, changed: &Scenario) -> Vec<String> {
             clauses.push(format!("the bug {bug} is {state}"));
         }
     }
-    for name in BTreeSet::from_iter(own.config.keys().chain(changed.config.keys())) {
-        if name != SCRIPT && own.config.get(name) != changed.config.get(name) {
+    let mut settings = BTreeSet::from_iter(own.config.keys().chain(changed.config.keys()).map(String::as_str));
+    settings.remove(SCRIPT);
+    for name in settings {
+        if own.config.get(name) != changed.config.get(name) {
             clauses.push(format!("the setting {name} differs"));
         }
     }

@@ -126,6 +126,7 @@ fn understand(name: &str, text: &str, until: Time) -> Result<Input, InputError> 
         _ => {}
     }
     if let Some(scenario) = file::parse(text).ok().filter(needs_only_its_program) {
+        file::doubts(text).into_iter().for_each(|doubt| remark(&format!("warning: {name}: {doubt}")));
         return Ok(Input { names_program: Some(name.to_owned()), ..Input::from(scenario) });
     }
     let (text, script) = &with_script(name, text)?;

@@ -1,8 +1,9 @@
 //! Finds the actions of a step that hit nobody, and what it looks at in vain.
 
-use netsplit_scenario::{NodeNow, Session, Tree};
-use netsplit_sim::trace::Fate;
-use netsplit_sim::{Condition, EventId, Intervention, InterventionKind, Target};
+use crate::misses::reason;
+use netsplit_scenario::{NodeNow, Session};
+use netsplit_sim::{EventId, Target};
+use netsplit_study::internal::{Miss, misses};
 use netsplit_study::lesson::{self, Step};
 
 /// A hint names at most so many nodes.
@@ -26,18 +27,19 @@ impl Before {
 
     /// A sentence for each miss of the step, which has been played since.
     pub fn misses(&self, step: &Step, session: &dyn Session) -> Vec<String> {
-        let (mut found, mut touched) = (Vec::new(), Vec::new());
+        let missed = misses(session, EventId(self.events));
+        let mut found = Vec::new();
         let mut faults = session.trace().faults().iter().filter(|fault| fault.event.0 >= self.events);
         for deed in &step.deeds {
             let Some(fault) = faults.find(|fault| fault.kind == deed.kind()) else { break };
-            let why = match fault.aim.nodes[..] {
-                ref hit if hit.len() < deed.targets().len() => Some(self.lacking_role(&deed.targets(), session)),
-                [node] if !touched.contains(&node) => without_effect(deed, &self.nodes[node.index()])
-                    .map(|why| format!("{} {why}", session.names()[node.index()])),
-                _ => lacking_message(deed, fault.event, session),
+            let Some(&(_, miss)) = missed.get(&fault.event) else { continue };
+            let why = match miss {
+                Miss::Role => self.lacking_role(&deed.targets(), session),
+                Miss::Message(_) => "its message is not in flight. End the step before when that is sent".to_owned(),
+                Miss::NotDown(_) => format!("{}. Crash it first", reason(miss, deed, session.names())),
+                _ => reason(miss, deed, session.names()),
             };
-            touched.extend(fault.aim.nodes.iter().copied());
-            found.extend(why.map(|why| format!("`{}` HITS NOBODY: {why}", fault.name())));
+            found.push(format!("`{}` HITS NOBODY: {why}", fault.name()));
         }
         let unseen = step.look.iter().filter(|it| self.vacant(it).is_some() && lesson::nodes(it, session).is_empty());
         found.extend(unseen.map(|it| format!("`look` HITS NOBODY: {}", self.lacking_role(&[it], session))));
@@ -59,27 +61,4 @@ impl Before {
         let nodes: Vec<_> = nodes.map(|(node, name)| format!("{name} ({})", role_of(node))).collect();
         format!("{lack}. Name a node or its role: {}", nodes.join(", "))
     }
-}
-
-fn without_effect(deed: &Intervention<Tree>, node: &NodeNow) -> Option<&'static str> {
-    let is_armed =
-        |name: &Option<String>| node.timers.iter().any(|it| name.as_ref().is_none_or(|name| name == it.name));
-    match (deed, node.condition) {
-        (Intervention::Crash(_) | Intervention::Pause(_), Condition::Down) => Some("is down already"),
-        (Intervention::Restart(_), Condition::Up | Condition::Paused) => Some("is not down. Crash it first"),
-        (Intervention::Resume(_), Condition::Up | Condition::Down) => Some("is not paused"),
-        (Intervention::Fire(_, name), _) if deed.kind() == InterventionKind::Fire && !is_armed(name) => {
-            Some("has no such timer running")
-        }
-        _ => None,
-    }
-}
-
-fn lacking_message(deed: &Intervention<Tree>, event: EventId, session: &dyn Session) -> Option<String> {
-    let (name, trace) = (deed.message()?, session.trace());
-    let now = trace.event(event)?.at;
-    let arrived_before = |fate| matches!(fate, Fate::Delivered(arrival) if arrival < event);
-    let mut sent = trace.messages_in(0..trace.sent_before(event.0));
-    let is_in_flight = sent.any(|(_, it)| it.name == name && it.ends >= now && !arrived_before(it.fate));
-    (!is_in_flight).then(|| "its message is not in flight. End the step before when that is sent".to_owned())
 }

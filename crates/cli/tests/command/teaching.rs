@@ -174,6 +174,10 @@ fn a_step_that_hits_nobody_is_a_mistake() {
             "no node has the role leader at this moment. Name a node or its role: n1 (follower)",
         ),
         ("do = { partition = [['n1', 'leader']] }", "no node has the role leader"),
+        (
+            "do = { crash = 'n2' }\n[[step]]\ntext = 'c'\nfor = '1ms'\ndo = { crash = 'n2', effects = 1 }",
+            "n2 is down already",
+        ),
         ("do = { restart = 'n2' }", "n2 is not down"),
         ("do = { drop = { from = 'n1', to = 'n2', nth = 1 } }", "its message is not in flight"),
         ("look = ['leader']", "no node has the role leader"),

@@ -1,6 +1,6 @@
 //! The last line of `netsplit run`, its exit code, its JSON and the exports give the same verdict.
 
-use super::{code, file, last_line, out, run};
+use super::{code, file, last_line, out, run, run_with};
 use serde_json::Value;
 
 fn last_object(arguments: &[&str]) -> Value {
@@ -35,4 +35,14 @@ fn every_form_of_the_verdict_agrees() {
 fn a_part_of_a_run_has_no_verdict() {
     let end = last_object(&["export", "abd/minority-quorum", "--to", "jsonl", "--events", "0..3"]);
     assert_eq!((&end["end"], end.get("verdict")), (&true.into(), None));
+}
+
+#[test]
+fn a_deadlock_is_called_a_deadlock() {
+    let text = "timeline = [{ at = '1ms', invoke = 'n2', op = { wait = {} } }]
+        protocol.script = '''memory kept = none\non request wait() { kept = request }'''";
+    for command in [&["run", "-", "--json"][..], &["sweep", "-", "--json", "--as-written", "--seeds", "0..1"]] {
+        let said = last_line(&run_with(command, text.as_bytes()));
+        assert!(said.contains("\"kind\":\"deadlock\""), "{said}");
+    }
 }

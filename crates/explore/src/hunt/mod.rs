@@ -336,7 +336,7 @@ impl Hunter {
         let flaws = if self.wanted.is_some() { Vec::new() } else { flaws(session) };
         // The moves of a person may have left what the protocol tolerates.
         if !flaws.is_empty() && self.base.timeline.iter().any(|planned| Control::of(&planned.what).is_some()) {
-            let conclusion = Conclusion::of_flaws(session, flaws.clone());
+            let conclusion = Conclusion::of(session);
             if conclusion.is_excused() {
                 return Err(
                     "the run's own moves break an assumption of the protocol, which `netsplit run` names".to_owned()

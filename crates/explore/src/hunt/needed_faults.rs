@@ -4,8 +4,8 @@ use netsplit_scenario::fault_budget::FaultKind;
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::internal::faults::plural_of;
 use netsplit_scenario::{Scenario, open_to_judge};
-use netsplit_sim::internal::Control;
-use netsplit_sim::{Intervention, Ratio};
+use netsplit_sim::Ratio;
+use netsplit_sim::internal::{Control, Decoded};
 use netsplit_study::internal::{NetworkExcess, early_timeouts};
 use serde::{Deserialize, Serialize};
 use std::fmt::{self, Display, Formatter};
@@ -44,11 +44,11 @@ impl NeededFaults {
 /// Whether a run has faults of a kind. A network or a disk counts as slow if it differs from that of `base`.
 fn has(run: &Scenario, kind: FaultKind, base: &Scenario) -> bool {
     let is_planned = run.timeline.iter().any(|planned| FaultKind::of(&planned.what) == Some(kind));
-    let mut links = std::iter::once(run.link).chain(run.timeline.iter().filter_map(|planned| match planned.what {
-        _ if Control::of(&planned.what).is_some() => None,
-        Intervention::Network(link) | Intervention::Relink(_, _, link) => Some(link),
-        _ => None,
-    }));
+    let mut links =
+        std::iter::once(run.link).chain(run.timeline.iter().filter_map(|planned| match Decoded::of(&planned.what) {
+            Decoded::Network(link) | Decoded::Relink(_, _, link) => Some(link),
+            _ => None,
+        }));
     let is_by_hand = run.timeline.iter().any(|planned| Control::of(&planned.what) == Some(Control::ByHand(true)));
     match kind {
         // By hand, whatever is not picked is late, and a picked timer is no intervention of the trace.

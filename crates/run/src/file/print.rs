@@ -5,7 +5,7 @@ use crate::internal::drawing::Annotations;
 use crate::model::{Expectation, Prose, Scenario, Workload, repeats};
 use crate::tree::Tree;
 use crate::{catalogue, names, sites, tolerance};
-use netsplit_sim::internal::{Control, CrashMode};
+use netsplit_sim::internal::{Control, CrashMode, Decoded};
 use netsplit_sim::{
     Intervention, Latency, Link, Moment, MsgName, NodeId, Planned, Span, Target, Time, Timing, Topology,
 };
@@ -218,59 +218,54 @@ impl Printer<'_> {
 
     fn intervention(&self, what: &Intervention<Tree>) -> (String, Vec<(&'static str, String)>) {
         let mut more = Vec::new();
-        let value = match what {
-            Intervention::Crash(target)
-            | Intervention::Restart(target)
-            | Intervention::Pause(target)
-            | Intervention::Resume(target)
-            | Intervention::Wipe(target)
-            | Intervention::Turn(target, _) => self.target(target),
-            Intervention::Fire(target, timer) => {
-                if let Some(CrashMode { effects, power_cut }) = CrashMode::of(what) {
-                    more.extend(effects.map(|count| ("effects", count.to_string())));
-                    more.extend(
-                        power_cut
-                            .map(|seed| ("power-cut", if seed == 0 { true.to_string() } else { seed.to_string() })),
-                    );
-                } else {
-                    more.extend(timer.as_ref().map(|timer| ("timer", text(timer))));
-                }
+        let value = match Decoded::of(what) {
+            Decoded::Restart(target)
+            | Decoded::Pause(target)
+            | Decoded::Resume(target)
+            | Decoded::Wipe(target)
+            | Decoded::Turn(target, _) => self.target(target),
+            Decoded::Crash(target, CrashMode { effects, power_cut }) => {
+                more.extend(effects.map(|count| ("effects", count.to_string())));
+                more.extend(
+                    power_cut.map(|seed| ("power-cut", if seed == 0 { true.to_string() } else { seed.to_string() })),
+                );
                 self.target(target)
             }
-            Intervention::Clock(target, offset, drift) => {
-                let sign = if *offset < 0 { "-" } else { "" };
+            Decoded::Fire(target, timer) => {
+                more.extend(timer.map(|timer| ("timer", text(timer))));
+                self.target(target)
+            }
+            Decoded::Clock(target, offset, drift) => {
+                let sign = if offset < 0 { "-" } else { "" };
                 let length = span(Span(offset.unsigned_abs()));
                 more.push(("offset", format!("\"{sign}{}", length.trim_start_matches('"'))));
                 more.push(("drift", format!("\"{drift}ppm\"")));
                 self.target(target)
             }
-            Intervention::Disk(target, write, lies) => {
-                more.extend([("write", span(*write)), ("lies", lies.to_string())]);
+            Decoded::Disk(target, write, lies) => {
+                more.extend([("write", span(write)), ("lies", lies.to_string())]);
                 self.target(target)
             }
-            Intervention::Invoke(target, op) => {
+            Decoded::Invoke(target, op) => {
                 more.push(("op", tree(op)));
                 self.target(target)
             }
-            Intervention::Cut(from, to) | Intervention::Mend(from, to) => list([self.target(from), self.target(to)]),
-            Intervention::Partition(groups) => {
+            Decoded::Cut(from, to) | Decoded::Mend(from, to) => list([self.target(from), self.target(to)]),
+            Decoded::Partition(groups) => {
                 let group = |group: &Vec<Target>| list(group.iter().map(|target| self.target(target)));
                 list(groups.iter().map(group))
             }
-            Intervention::Heal => "true".to_owned(),
-            Intervention::Relink(from, to, link) => {
+            Decoded::Heal => "true".to_owned(),
+            Decoded::Relink(from, to, link) => {
                 let ends = [("from", self.target(from)), ("to", self.target(to))];
-                table(ends.into_iter().chain(behaviour(link, &self.scenario.link)))
+                table(ends.into_iter().chain(behaviour(&link, &self.scenario.link)))
             }
-            Intervention::Network(link) => match Control::of(what) {
-                Some(control) => (control == Control::ByHand(true)).to_string(),
-                None => table(behaviour(link, &self.scenario.link)),
-            },
-            Intervention::Drop(name)
-            | Intervention::Duplicate(name)
-            | Intervention::Deliver(name)
-            | Intervention::Damage(name) => table(self.message(name)),
-            Intervention::Delay(name, by) => table(self.message(name).into_iter().chain([("by", span(*by))])),
+            Decoded::Control(control) => (control == Control::ByHand(true)).to_string(),
+            Decoded::Network(link) => table(behaviour(&link, &self.scenario.link)),
+            Decoded::Drop(name) | Decoded::Duplicate(name) | Decoded::Deliver(name) | Decoded::Damage(name) => {
+                table(self.message(&name))
+            }
+            Decoded::Delay(name, by) => table(self.message(&name).into_iter().chain([("by", span(by))])),
         };
         (value, more)
     }

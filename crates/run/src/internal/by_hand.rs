@@ -3,7 +3,7 @@
 
 use crate::session::{MailNow, Recorded, Refusal, Session};
 use crate::tree::Tree;
-use netsplit_sim::internal::{Control, PlanPart};
+use netsplit_sim::internal::{Control, Decoded, PlanPart};
 use netsplit_sim::{Condition, EventId, Intervention};
 
 /// Links without latency can make the events of one instant endless.
@@ -31,7 +31,7 @@ pub fn make_move(session: &mut dyn Session, what: Intervention<Tree>) -> Result<
     for part in cancelled_by(session, &what) {
         session.intervene(Control::Cancel(part).intervention())?;
     }
-    let only_makes_due = matches!(what, Intervention::Deliver(_) | Intervention::Fire(..) | Intervention::Resume(_));
+    let only_makes_due = matches!(Decoded::of(&what), Decoded::Deliver(_) | Decoded::Fire(..) | Decoded::Resume(_));
     let event = session.intervene(what)?;
     if is_by_hand(session) {
         // Only writes and losses are left to happen by themselves.

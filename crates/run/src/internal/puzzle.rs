@@ -9,7 +9,7 @@ use crate::session::{Refusal, Session};
 use crate::start::open;
 use crate::tree::Tree;
 use netsplit_protocols::{Bug, Invariant};
-use netsplit_sim::internal::Control;
+use netsplit_sim::internal::{Control, Decoded};
 use netsplit_sim::{Condition, Intervention, Moment, MsgName, NodeId, Planned, Target, Time};
 use netsplit_text::Bilingual;
 
@@ -126,11 +126,11 @@ impl Move {
 fn has_effect(what: &Intervention<Tree>, session: &dyn Session) -> bool {
     let [Target::Node(node)] = what.targets()[..] else { return true };
     let Some(node) = session.nodes().into_iter().nth(node.index()) else { return false };
-    match what {
-        Intervention::Fire(_, None) => !node.timers.is_empty(),
-        Intervention::Fire(_, Some(name)) => node.timers.iter().any(|timer| timer.name == name),
-        Intervention::Crash(_) => node.condition != Condition::Down,
-        Intervention::Restart(_) => node.condition == Condition::Down,
+    match Decoded::of(what) {
+        Decoded::Fire(_, None) => !node.timers.is_empty(),
+        Decoded::Fire(_, Some(name)) => node.timers.iter().any(|timer| timer.name == name),
+        Decoded::Crash(..) => node.condition != Condition::Down,
+        Decoded::Restart(_) => node.condition == Condition::Down,
         _ => true,
     }
 }

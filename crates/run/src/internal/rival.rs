@@ -4,7 +4,7 @@ use crate::check::check_interventions;
 use crate::edit::{Moved, carry_over};
 use crate::{Scenario, Session, Tree, faults, names};
 use netsplit_protocols::About;
-use netsplit_sim::internal::CrashMode;
+use netsplit_sim::internal::Decoded;
 use netsplit_sim::{Intervention, Target};
 use netsplit_text::{Bilingual, Localise, told};
 use std::collections::BTreeMap;
@@ -75,10 +75,9 @@ impl Rival {
 
 /// Another protocol has other messages and timers, and a partition that lacks a node is another partition.
 fn means_the_same(own: &Intervention<Tree>, carried: &Intervention<Tree>) -> bool {
-    use Intervention::{Damage, Delay, Deliver, Drop, Duplicate, Fire};
-    match own {
-        Drop(_) | Duplicate(_) | Deliver(_) | Delay(..) | Damage(_) => false,
-        Fire(_, Some(_)) => CrashMode::of(own).is_some(),
+    use Decoded::{Damage, Delay, Deliver, Drop, Duplicate, Fire};
+    match Decoded::of(own) {
+        Drop(_) | Duplicate(_) | Deliver(_) | Delay(..) | Damage(_) | Fire(_, Some(_)) => false,
         _ => own.targets().len() == carried.targets().len(),
     }
 }

@@ -7,7 +7,7 @@ use crate::session::{Recorded, Session};
 use crate::tree::Tree;
 use netsplit_maelstrom::Op;
 use netsplit_program::internal::loss_in;
-use netsplit_sim::internal::{CrashMode, LOCAL_LATENCY};
+use netsplit_sim::internal::{CrashMode, Decoded, LOCAL_LATENCY};
 use netsplit_sim::trace::FaultRow;
 use netsplit_sim::{Bilingual, Dice, Intervention, Moment, NodeId, Seed, Span, Target, Time, in_order};
 
@@ -28,7 +28,7 @@ pub fn unusual_crash(session: &dyn Session, fault: &FaultRow) -> Option<Bilingua
 #[must_use]
 pub fn with_crash_modes(mut scenario: Scenario, interrupts: bool) -> Scenario {
     let cuts_power = scenario.config.get(POWER_CUTS) == Some(&Tree::Bool(true));
-    let has_crashes = scenario.timeline.iter().any(|it| matches!(it.what, Intervention::Crash(_)));
+    let has_crashes = scenario.timeline.iter().any(|it| ordinary_crash(&it.what).is_some());
     if !has_crashes || !(interrupts || cuts_power) {
         return scenario;
     }
@@ -36,7 +36,7 @@ pub fn with_crash_modes(mut scenario: Scenario, interrupts: bool) -> Scenario {
     let mut dice = Dice::new(Seed(scenario.seed ^ KILLS));
     let mut timeline = in_order(scenario.timeline);
     for index in 0..timeline.len() {
-        let Intervention::Crash(target) = timeline[index].what.clone() else { continue };
+        let Some(target) = ordinary_crash(&timeline[index].what).cloned() else { continue };
         let restart = timeline[index..].iter().find(|it| it.what == Intervention::Restart(target.clone()));
         let ends = restart.map_or(Time::ZERO, |it| it.when.at);
         let crash = &mut timeline[index];
@@ -59,6 +59,14 @@ pub fn with_crash_modes(mut scenario: Scenario, interrupts: bool) -> Scenario {
     }
     scenario.timeline = in_order(timeline);
     scenario
+}
+
+/// The target of a crash that has no mode yet.
+fn ordinary_crash(what: &Intervention<Tree>) -> Option<&Target> {
+    match Decoded::of(what) {
+        Decoded::Crash(target, mode) if mode == CrashMode::default() => Some(target),
+        _ => None,
+    }
 }
 
 /// When and where the requests arrive that may change something.

@@ -13,7 +13,8 @@ use netsplit_text::{Bilingual, Localise, told};
 
 /// What is wrong with a run, or not known of it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) enum FlawKind {
+pub enum FlawKind {
+    /// This invariant is violated.
     Invariant(&'static str),
     /// Clients saw less than the store promises.
     Consistency(Level),
@@ -21,6 +22,7 @@ pub(crate) enum FlawKind {
     Isolation,
     /// Transactions lacked the isolation that a script promises.
     ScriptIsolation(Isolation),
+    /// A request waits, and nothing is left to happen.
     Deadlock,
     /// The scenario expects this, and it is not so.
     Expectation(Bilingual),
@@ -37,6 +39,19 @@ pub(crate) enum FlawKind {
 }
 
 impl FlawKind {
+    /// The kind in a word, for programs that read our output.
+    pub fn name(&self) -> &'static str {
+        use FlawKind::*;
+        match self {
+            Invariant(_) => "invariant",
+            Consistency(_) | Isolation | ScriptIsolation(_) => "consistency",
+            Deadlock => "deadlock",
+            Expectation(_) => "expectation",
+            UndecidedConsistency(_) | UndecidedIsolation(_) | UndecidedExpectation(_) | NoVerdict(_) => "undecided",
+            Unfinished(..) => "unfinished",
+        }
+    }
+
     /// Whether the run is known to break a promise or an expectation.
     pub fn is_refutation(&self) -> bool {
         use FlawKind::*;

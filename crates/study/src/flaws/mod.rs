@@ -1,6 +1,6 @@
 //! Lists the failures of a run. Single runs, sweeps and hunts are all judged by this list, so their verdicts agree.
 
-mod kind;
+pub(crate) mod kind;
 
 pub(crate) use kind::FlawKind;
 use netsplit_check::verdict::{Budget, Level};
@@ -20,6 +20,9 @@ use std::fmt::{Display, Formatter, Result};
 
 /// The invariant of a recording of real processes that stands for its test.
 pub(crate) const TEST_PASSES: &str = "test-passes";
+
+/// The invariant of scripts that a deadlock would violate, if another event came.
+const ANSWERED: &str = "every-request-answered";
 
 /// Something that keeps people from saying that all is well.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -41,13 +44,7 @@ pub enum Flaw {
 impl Flaw {
     /// What kind it is, in a word.
     pub fn kind(&self) -> &'static str {
-        match self {
-            Flaw::Invariant(_) => "invariant",
-            Flaw::Consistency(_) | Flaw::Isolation => "consistency",
-            Flaw::Expectation(_) => "expectation",
-            Flaw::Undecided(_) => "undecided",
-            Flaw::Unfinished(..) => "unfinished",
-        }
+        FlawKind::from(self).name()
     }
     /// What it is about, in a word if there is one.
     pub fn subject(&self) -> String {
@@ -55,7 +52,11 @@ impl Flaw {
             Flaw::Invariant(name) => (*name).to_owned(),
             Flaw::Consistency(level) => level.name().to_owned(),
             Flaw::Isolation => PROMISED.name().to_owned(),
-            Flaw::Expectation(text) | Flaw::Undecided(text) => format!("{text:?}"),
+            Flaw::Expectation(text) | Flaw::Undecided(text) => match FlawKind::from(self) {
+                FlawKind::ScriptIsolation(isolation) => isolation.name().to_owned(),
+                FlawKind::Deadlock => ANSWERED.to_owned(),
+                _ => format!("{text:?}"),
+            },
             Flaw::Unfinished(at, _) => at.to_string(),
         }
     }
@@ -100,9 +101,14 @@ pub(crate) fn kinds(session: &dyn Session, promise: Option<&Judged>) -> Vec<(Eve
 
 /// A run that was to go on until a time and has no room left for it.
 pub fn unfinished(session: &dyn Session, until: Time) -> Option<(EventId, Flaw)> {
+    unfinished_kind(session, until).map(|(event, kind)| (event, kind.into()))
+}
+
+/// The same as data.
+pub(crate) fn unfinished_kind(session: &dyn Session, until: Time) -> Option<(EventId, FlawKind)> {
     let at = session.recorded_until();
     let latest = EventId(session.trace().len().checked_sub(1)?);
-    (session.limit_reached().is_some() && at < until).then_some((latest, Flaw::Unfinished(at, until)))
+    (session.limit_reached().is_some() && at < until).then_some((latest, FlawKind::Unfinished(at, until)))
 }
 
 /// The consistency model that a run must keep, even if its scenario is there to show an anomaly. None if the store only
@@ -198,8 +204,7 @@ pub(crate) fn deadlock(session: &dyn Session) -> Option<(EventId, FlawKind)> {
     let design = script::design(session.scenario())?;
     let within = script::answers_within(session.scenario())?;
     let (trace, last) = (session.trace(), latest(session));
-    let is_known =
-        session.violations().iter().any(|it| ["every-request-answered", "no-mistakes"].contains(&it.invariant));
+    let is_known = session.violations().iter().any(|it| [ANSWERED, "no-mistakes"].contains(&it.invariant));
     // By hand, the person may only be slow to send the request that ends the wait.
     let stands_still = !trace.is_by_hand(trace.len()) && session.recorded_until().since(trace.event(last)?.at) > within;
     if is_known || !stands_still || session.cursor().events < trace.len() || !session.in_flight().is_empty() {

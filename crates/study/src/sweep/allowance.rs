@@ -10,6 +10,7 @@ use netsplit_run::names;
 use netsplit_run::program;
 use netsplit_run::tolerance::Tolerance;
 use netsplit_run::tree::Tree;
+use netsplit_sim::internal::Decoded;
 use netsplit_sim::{Intervention, Link, Moment, NodeId, Planned, Span, Target, Time};
 use std::collections::BTreeMap;
 
@@ -147,10 +148,10 @@ impl Allowance {
             Target::Node(node) => Some(*node),
             Target::Role(_) => None,
         });
-        let tolerated = match what {
+        let tolerated = match Decoded::of(what) {
             _ if !self.is_networked(what) => false,
-            Intervention::Network(link) => return self.allows_link(link),
-            Intervention::Relink(_, _, link) => self.of_links.allows_link(link),
+            Decoded::Network(link) => return self.allows_link(&link),
+            Decoded::Relink(_, _, link) => self.of_links.allows_link(&link),
             _ if kind.strikes_node() && node.is_some_and(|node| !self.tolerance.may_fail(node)) => false,
             _ if matches!(kind, FaultKind::Crash | FaultKind::Wipe | FaultKind::Pause) => {
                 let others = down.iter().filter(|other| Some(**other) != node).count();

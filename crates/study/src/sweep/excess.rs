@@ -2,9 +2,9 @@
 
 use netsplit_run::model::Scenario;
 use netsplit_run::open::open_to_judge;
-use netsplit_sim::internal::Control;
+use netsplit_sim::internal::Decoded;
 use netsplit_sim::trace::What;
-use netsplit_sim::{Intervention, Link, Trace};
+use netsplit_sim::{Link, Trace};
 use netsplit_text::{Bilingual, Localise, told};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -67,9 +67,8 @@ impl Localise for NetworkExcess {
 
 /// All that the links of a scenario are ever set to.
 pub(crate) fn links(scenario: &Scenario) -> Vec<Link> {
-    let planned = scenario.timeline.iter().filter_map(|planned| match planned.what {
-        _ if Control::of(&planned.what).is_some() => None,
-        Intervention::Network(link) | Intervention::Relink(_, _, link) => Some(link),
+    let planned = scenario.timeline.iter().filter_map(|planned| match Decoded::of(&planned.what) {
+        Decoded::Network(link) | Decoded::Relink(_, _, link) => Some(link),
         _ => None,
     });
     [scenario.link].into_iter().chain(scenario.special.iter().map(|(.., link)| *link)).chain(planned).collect()

@@ -25,7 +25,7 @@ pub use storm::{filled_in, generate};
 
 use crate::assumptions::is_taken_over;
 use crate::conclusion::Conclusion;
-use crate::flaws::{Flaw, FlawKind, kinds, unfinished};
+use crate::flaws::{Flaw, FlawKind, kinds, unfinished_kind};
 use netsplit_protocols::About;
 use netsplit_run::branches::Branches;
 use netsplit_run::check::Unplayable;
@@ -119,11 +119,11 @@ pub enum Judge {
 fn play(base: &Scenario, seed: u64, as_written: bool, judge: Judge) -> Result<(Tried, bool), Unplayable> {
     let scenario = if as_written { Scenario { seed, ..base.clone() } } else { generate(base, seed) };
     let mut session = open_to_judge(scenario.clone())?;
-    let (mut flaw, mut undecided) = first_flaw(&mut *session, u32::MAX, judge);
+    let (mut flaw, mut undecided) = first_flaw_kind(&mut *session, u32::MAX, judge);
     if undecided {
         // One run among many is judged in a hurry. The few that are too hard for that get the time that a single run gets.
         session = open(scenario)?;
-        (flaw, undecided) = first_flaw(&mut *session, u32::MAX, judge);
+        (flaw, undecided) = first_flaw_kind(&mut *session, u32::MAX, judge);
     }
     if let Some(found) = flaw.as_ref().filter(|_| is_taken_over(session.scenario(), &[]))
         && Conclusion::of_flaws(&*session, vec![found.clone()]).is_excused()
@@ -131,8 +131,8 @@ fn play(base: &Scenario, seed: u64, as_written: bool, judge: Judge) -> Result<(T
         (flaw, undecided) = (None, true);
     }
     let failure = flaw.map(|(event, flaw)| {
-        let invariant = if let Flaw::Invariant(name) = flaw { name } else { "" };
-        Failure { seed, invariant, event: event.0, flaw }
+        let invariant = if let FlawKind::Invariant(name) = flaw { name } else { "" };
+        Failure { seed, invariant, event: event.0, flaw: flaw.into() }
     });
     Ok((Tried { session, failure }, undecided))
 }
@@ -157,10 +157,7 @@ pub(crate) fn first_flaw_kind(
             let first = session.violations().first();
             (first.map(|violation| (violation.event, FlawKind::Invariant(violation.invariant))), false)
         }
-        Progress::Full => {
-            let kind = FlawKind::Unfinished(session.recorded_until(), until);
-            (unfinished(session, until).map(|(event, _)| (event, kind)), false)
-        }
+        Progress::Full => (unfinished_kind(session, until), false),
         Progress::Reached if judge == Judge::Everything => {
             let (failures, unknown): (Vec<_>, Vec<_>) =
                 kinds(session, None).into_iter().partition(|(_, it)| it.is_refutation());

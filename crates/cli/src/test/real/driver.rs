@@ -10,6 +10,7 @@ use netsplit_scenario::Tree;
 use netsplit_scenario::program::maelstrom::internal::Repeats;
 use netsplit_scenario::program::maelstrom::{Address, Message, Op, Service, Step, Test};
 use netsplit_scenario::program::{self, Options};
+use netsplit_sim::internal::Decoded;
 use netsplit_sim::{Dice, Intervention, Seed, Target};
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -274,31 +275,31 @@ impl<'a> Driver<'a> {
     fn inject(&mut self, fault: &Intervention<Tree>) -> Result<(), Early> {
         let now = self.now();
         let number = |target: &Target| if let Target::Node(node) = target { Some(u32::from(node.0)) } else { None };
-        match fault {
-            Intervention::Partition(groups) => {
+        match Decoded::of(fault) {
+            Decoded::Partition(groups) => {
                 let side = |node| groups.iter().position(|group| group.iter().any(|it| number(it) == Some(node)));
                 self.network.sides = (0..self.test.nodes).map(|node| side(node).unwrap_or(groups.len())).collect();
                 self.at_every_node(&format!("partition: {}", self.network.partition()));
             }
-            Intervention::Cut(Target::Node(from), Target::Node(to)) => {
+            Decoded::Cut(Target::Node(from), Target::Node(to)) => {
                 let [from, to] = [from, to].map(|node| Address::Node(node.0.into()));
                 self.network.cuts.insert((from, to));
                 self.network.event(now, to, &format!("partition: does not hear {from}"));
             }
-            Intervention::Heal => {
+            Decoded::Heal => {
                 self.network.sides.clear();
                 self.network.cuts.clear();
                 self.at_every_node("the partition ends");
             }
-            Intervention::Restart(Target::Node(node)) if self.cluster.is_down(node.0.into()) => {
+            Decoded::Restart(Target::Node(node)) if self.cluster.is_down(node.0.into()) => {
                 self.network.event(now, Address::Node(node.0.into()), "starts again");
                 self.start(node.0.into())?;
             }
-            Intervention::Crash(Target::Node(node)) => {
+            Decoded::Crash(Target::Node(node), _) => {
                 self.cluster.kill(node.0.into());
                 self.network.event(now, Address::Node(node.0.into()), "is killed");
             }
-            Intervention::Pause(Target::Node(node)) | Intervention::Resume(Target::Node(node)) => {
+            Decoded::Pause(Target::Node(node)) | Decoded::Resume(Target::Node(node)) => {
                 let is_paused = matches!(fault, Intervention::Pause(_));
                 self.cluster.pause(node.0.into(), is_paused);
                 self.network.event(now, Address::Node(node.0.into()), if is_paused { "is paused" } else { "goes on" });

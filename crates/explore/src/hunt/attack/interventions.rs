@@ -6,6 +6,7 @@ use crate::hunt::fault_rule::{Action, Lengths, Selector, Share};
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::session::MailNow;
 use netsplit_scenario::{Tree, names};
+use netsplit_sim::internal::Decoded;
 use netsplit_sim::ordered::Set;
 use netsplit_sim::trace::{MessageRow, What};
 use netsplit_sim::{
@@ -68,7 +69,9 @@ impl Attack {
     /// Whether a crash of a graded node would lose a write to a disk that was made slow. Nothing that depends on that write has
     /// left the node. But the exam has seen the variables, and would blame the solution for forgetting them.
     fn misleads_exam(&self, what: &Intervention<Tree>) -> bool {
-        let (Intervention::Crash(Target::Node(node)), Some(world)) = (what, self.world()) else { return false };
+        let (Decoded::Crash(Target::Node(node), _), Some(world)) = (Decoded::of(what), self.world()) else {
+            return false;
+        };
         let (write, lies) = world.disk(*node);
         self.exam_load.is_some() && write > self.session.scenario().disk && !lies && world.unsynced(*node) > 0
     }

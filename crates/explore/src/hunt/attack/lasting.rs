@@ -3,6 +3,7 @@
 
 use super::Attack;
 use netsplit_scenario::Tree;
+use netsplit_sim::internal::Decoded;
 use netsplit_sim::{Intervention, Latency, Link, NodeId};
 
 /// The link is that of one of so many latest messages: in most systems, most links are never used.
@@ -51,11 +52,11 @@ impl Attack {
 
     /// Whether an intervention would do nothing but end the lasting fault.
     pub(super) fn ends_lasting_fault(&self, what: &Intervention<Tree>) -> bool {
-        use Intervention::{Crash, Cut, Mend, Pause, Relink, Restart, Resume};
+        use Decoded::{Crash, Cut, Mend, Pause, Relink, Restart, Resume};
         self.lasting.iter().any(|fault| {
             let undoes = matches!(
-                (fault, what),
-                (Crash(_), Restart(_)) | (Pause(_), Resume(_)) | (Cut(..), Mend(..)) | (Relink(..), Relink(..))
+                (Decoded::of(fault), Decoded::of(what)),
+                (Crash(..), Restart(_)) | (Pause(_), Resume(_)) | (Cut(..), Mend(..)) | (Relink(..), Relink(..))
             );
             undoes && fault.targets() == what.targets()
         })

@@ -6,9 +6,12 @@ use crate::check::TimelineSize;
 use crate::faults;
 use crate::file::misread::Misread;
 use crate::file::value::{Fields, Read, Value};
+use crate::internal::Capabilities;
+use crate::problem::Problem;
 use crate::tree::Tree;
 use crate::workload::GAPS;
-use netsplit_sim::internal::{Control, CrashMode};
+use netsplit_protocols::{Impossible, Words, words};
+use netsplit_sim::internal::{Control, CrashMode, Decoded};
 use netsplit_sim::{Intervention, Manner, Moment, MsgName, Planned, Span, Target};
 
 /// Keys of an entry that say more about what happens there.
@@ -66,16 +69,12 @@ impl Reader<'_> {
             return Ok(vec![Intervention::Turn(self.target(value)?, manner)]);
         }
         let one = match key {
-            "crash" => {
-                let effects = fields.read("effects", |value| value.whole(0..=u16::MAX))?;
-                let power_cut = fields.read("power-cut", power_cut)?.flatten();
-                CrashMode { effects, power_cut }.at(self.target(value)?)
-            }
+            "crash" => self.crash(value, fields)?,
             "restart" => Intervention::Restart(self.target(value)?),
             "wipe" => Intervention::Wipe(self.target(value)?),
             "pause" => Intervention::Pause(self.target(value)?),
             "resume" => Intervention::Resume(self.target(value)?),
-            "fire" => Intervention::Fire(self.target(value)?, fields.read("timer", Value::string)?),
+            "fire" => self.fire(value, fields)?,
             "clock" => {
                 let offset = fields.read("offset", Value::offset)?.unwrap_or(0);
                 let drift = fields.read("drift", Value::drift)?.unwrap_or(0);
@@ -113,6 +112,37 @@ impl Reader<'_> {
             _ => self.on_message(key, value)?,
         };
         Ok(vec![one])
+    }
+
+    fn crash(&self, node: Value<'_, '_>, fields: &mut Fields<'_, '_>) -> Read<Intervention<Tree>> {
+        const IGNORED: Words = words(
+            "`power-cut` and `effects` apply only to programs, so this is an ordinary crash. To lose writes, make the `disk` slow",
+            "`power-cut` 和 `effects` 只适用于程序，因此这是一次普通崩溃。若要丢失写入，请用 `disk` 让磁盘变慢",
+        );
+        let effects = fields.read("effects", |value| value.whole(0..=u16::MAX))?;
+        let power_cut = fields.read("power-cut", power_cut)?.flatten();
+        let mode = CrashMode { effects, power_cut };
+        if mode != CrashMode::default() && !Capabilities::of_protocol(&self.scenario.protocol).needs_runtime {
+            self.warn(&node, IGNORED);
+        }
+        Ok(mode.at(self.target(node)?))
+    }
+
+    fn fire(&self, node: Value<'_, '_>, fields: &mut Fields<'_, '_>) -> Read<Intervention<Tree>> {
+        const RESERVED: Words = words(
+            "this `fire` crashes the node, because the name of its timer is reserved for crashes. Write `crash`, or name another timer",
+            "这个 `fire` 会让节点崩溃，因为该定时器名称保留给崩溃使用。请改写为 `crash`，或指定其他定时器",
+        );
+        let what = Intervention::Fire(self.target(node.clone())?, fields.read("timer", Value::string)?);
+        if let Decoded::Crash(..) = Decoded::of(&what) {
+            self.warn(&node, RESERVED);
+        }
+        Ok(what)
+    }
+
+    fn warn(&self, place: &Value<'_, '_>, words: Words) {
+        let problem = Problem::Impossible(Impossible::new("timeline", words));
+        self.doubt(Doubt::Odd(place.wrong(Misread::Problem(problem))));
     }
 
     /// An operation for once: nothing in it is drawn.

@@ -7,7 +7,8 @@ use netsplit_protocols::label;
 use netsplit_run::internal::faults;
 use netsplit_run::internal::puzzle::{MessageAction, WaitingMessage};
 use netsplit_run::{Session, Tree};
-use netsplit_sim::{Bilingual, Intervention, Localise, told};
+use netsplit_sim::internal::Decoded;
+use netsplit_sim::{Bilingual, Localise, told};
 
 /// The rule that is off. A script has no words for its rules, so its bug's name stands for it.
 pub fn rule_text(puzzle: &Puzzle, protocol: &str) -> Bilingual {
@@ -25,13 +26,13 @@ pub fn instruction(next: &Move, session: &dyn Session) -> Bilingual {
     };
     let nodes = what.targets().into_iter().filter_map(|target| hit(target, session));
     let who = Vec::from_iter(nodes.map(|node| session.names()[node.index()].as_str())).join(", ");
-    match what {
-        Intervention::Crash(_) => told!("Crash {who}.", "让 {who} 崩溃。"),
-        Intervention::Restart(_) => told!("Restart {who}.", "重启 {who}。"),
-        Intervention::Invoke(_, op) => told!("Give {who} the request `{}`.", "向 {who} 发出请求 `{}`。", request(op)),
-        Intervention::Fire(_, name) => {
+    match Decoded::of(what) {
+        Decoded::Crash(..) => told!("Crash {who}.", "让 {who} 崩溃。"),
+        Decoded::Restart(_) => told!("Restart {who}.", "重启 {who}。"),
+        Decoded::Invoke(_, op) => told!("Give {who} the request `{}`.", "向 {who} 发出请求 `{}`。", request(op)),
+        Decoded::Fire(_, name) => {
             let mut timers = session.nodes().into_iter().flat_map(|node| node.timers);
-            let Some(timer) = timers.find(|timer| Some(timer.name) == name.as_deref()) else {
+            let Some(timer) = timers.find(|timer| Some(timer.name) == name) else {
                 return told!("Let {who}'s next timer expire.", "让 {who} 的下一个定时器到期。");
             };
             let timer = label(timer.name).localise();

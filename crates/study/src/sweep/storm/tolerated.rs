@@ -3,6 +3,7 @@
 use super::Storm;
 use crate::sweep::allowance::Allowance;
 use netsplit_run::tree::Tree;
+use netsplit_sim::internal::Decoded;
 use netsplit_sim::{Intervention, NodeId, Planned, Span, Target, Time, in_order};
 
 impl Storm<'_> {
@@ -16,17 +17,17 @@ impl Storm<'_> {
                 self.name_victim(&mut what, &crashed);
             }
             allowance.bound_clock(&mut what);
-            match &mut what {
-                Intervention::Network(link) => *link = allowance.in_order(*link),
+            match Decoded::of(&what) {
+                Decoded::Network(link) => what = Intervention::Network(allowance.in_order(link)),
                 // A message that arrives in the instant of a resume would overtake those that have waited.
-                Intervention::Resume(_) if allowance.tolerance().fifo => when.at += Span(1),
+                Decoded::Resume(_) if allowance.tolerance().fifo => when.at += Span(1),
                 _ => {}
             }
-            let keep = match &what {
-                Intervention::Invoke(..) => allowance.admit_request(&what, when.at, self.scenario),
-                Intervention::Network(link) if when.at >= ends && *link != self.scenario.link => true,
-                Intervention::Network(link) if *link == self.scenario.link => self.has_fault_like(&what),
-                Intervention::Clock(..) | Intervention::Disk(..) if when.at >= ends => {
+            let keep = match Decoded::of(&what) {
+                Decoded::Invoke(..) => allowance.admit_request(&what, when.at, self.scenario),
+                Decoded::Network(link) if when.at >= ends && link != self.scenario.link => true,
+                Decoded::Network(link) if link == self.scenario.link => self.has_fault_like(&what),
+                Decoded::Clock(..) | Decoded::Disk(..) if when.at >= ends => {
                     self.has_fault_like(&what)
                         || matches!(what, Intervention::Disk(_, it, _) if it != self.scenario.disk)
                 }
@@ -35,16 +36,16 @@ impl Storm<'_> {
             if !keep {
                 continue;
             }
-            match what {
-                Intervention::Crash(Target::Node(node)) if !crashed.contains(&node) => {
+            match Decoded::of(&what) {
+                Decoded::Crash(&Target::Node(node), _) if !crashed.contains(&node) => {
                     paused.retain(|other| *other != node);
                     crashed.push(node);
                 }
-                Intervention::Pause(Target::Node(node)) if !crashed.contains(&node) && !paused.contains(&node) => {
+                Decoded::Pause(&Target::Node(node)) if !crashed.contains(&node) && !paused.contains(&node) => {
                     paused.push(node);
                 }
-                Intervention::Restart(Target::Node(node)) => crashed.retain(|other| *other != node),
-                Intervention::Resume(Target::Node(node)) => paused.retain(|other| *other != node),
+                Decoded::Restart(&Target::Node(node)) => crashed.retain(|other| *other != node),
+                Decoded::Resume(&Target::Node(node)) => paused.retain(|other| *other != node),
                 _ => {}
             }
             self.timeline.push(Planned { when, what });
@@ -60,13 +61,17 @@ impl Storm<'_> {
 
     /// Puts a node in place of a role: who will have the role is not known before the run is played.
     fn name_victim(&mut self, what: &mut Intervention<Tree>, crashed: &[NodeId]) {
-        use Intervention::{Clock, Crash, Disk, Fire, Pause, Restart};
-        let back = crashed.first().copied().filter(|_| matches!(what, Restart(_)));
-        if let Crash(target) | Restart(target) | Pause(target) | Fire(target, _) | Clock(target, ..) | Disk(target, ..) =
-            what
+        use Decoded::{Clock, Crash, Disk, Fire, Pause, Restart};
+        let back = crashed.first().copied().filter(|_| matches!(Decoded::of(what), Restart(_)));
+        if let Crash(target, _)
+        | Restart(target)
+        | Pause(target)
+        | Fire(target, _)
+        | Clock(target, ..)
+        | Disk(target, ..) = Decoded::of(what)
             && matches!(target, Target::Role(_))
         {
-            *target = back.unwrap_or_else(|| self.chief()).into();
+            *what = what.aimed(&[back.unwrap_or_else(|| self.chief())]);
         }
     }
 }
