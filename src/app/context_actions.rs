@@ -12,6 +12,7 @@ use netsplit_scenario::edit::Change;
 use netsplit_scenario::internal::faults::{self, Fault};
 use netsplit_scenario::names::handlers;
 use netsplit_scenario::{Problem, Selection, Tree, form, gallery};
+use netsplit_sim::internal::Decoded;
 use netsplit_sim::time::NotASpan;
 use netsplit_sim::{Condition, Intervention, Manner, MsgName, NodeId, Prominence, Ratio, Span, Target};
 use netsplit_study::lesson;
@@ -322,13 +323,13 @@ pub(crate) fn asked(lab: &Lab, what: &Intervention<Tree>, language: Language) ->
         nodes.map(|node| lab.name(node).to_owned()).collect::<Vec<_>>().join(", ")
     };
     let one = |target: &Target| names(std::slice::from_ref(target));
-    match what {
-        Intervention::Crash(target) => language.pick(word::try_crash_node(one(target))),
-        Intervention::Restart(target) => language.pick(word::try_restart(one(target))),
-        Intervention::Partition(groups) => language.pick(word::try_cut_off(names(&groups.concat()))),
-        Intervention::Drop(_) => language.pick(told!("Drop the message", "丢弃这条消息")),
-        Intervention::Wipe(target) => language.pick(told!("Wipe {}'s disk", "清空 {} 的磁盘", one(target))),
-        Intervention::Invoke(target, Tree::Map(op)) => {
+    match Decoded::of(what) {
+        Decoded::Crash(target, _) => language.pick(word::try_crash_node(one(target))),
+        Decoded::Restart(target) => language.pick(word::try_restart(one(target))),
+        Decoded::Partition(groups) => language.pick(word::try_cut_off(names(&groups.concat()))),
+        Decoded::Drop(_) => language.pick(told!("Drop the message", "丢弃这条消息")),
+        Decoded::Wipe(target) => language.pick(told!("Wipe {}'s disk", "清空 {} 的磁盘", one(target))),
+        Decoded::Invoke(target, Tree::Map(op)) => {
             let form = op
                 .iter()
                 .next()

@@ -5,7 +5,7 @@ use super::icons::Icon;
 use super::lesson_state::Task;
 use super::state::State;
 use netsplit_scenario::{Selection, Tree};
-use netsplit_sim::{Intervention, NodeId, Target};
+use netsplit_sim::Intervention;
 use netsplit_study::lesson;
 
 /// What the step asks for, if it waits for that. Where any node of a role will do, it is done to the one that was clicked.
@@ -13,7 +13,9 @@ pub(crate) fn awaited(state: &State, clicked: Selection) -> Option<ContextAction
     let lab = &state.lab;
     let step = state.lesson.as_ref().filter(|lesson| lesson.task(lab) == Task::Act)?.step();
     let aimed = |what: &Intervention<Tree>| match (clicked, &what.targets()[..]) {
-        (Selection::Node(node), [target]) if lesson::nodes(target, lab.session()).contains(&node) => aim(what, node),
+        (Selection::Node(node), [target]) if lesson::nodes(target, lab.session()).contains(&node) => {
+            what.aimed(&[node])
+        }
         _ => what.clone(),
     };
     let (first, second) = (aimed(step.deeds.first()?), step.deeds.get(1).cloned());
@@ -23,19 +25,4 @@ pub(crate) fn awaited(state: &State, clicked: Selection) -> Option<ContextAction
         None => Act::Do(first),
     };
     Some(ContextAction { label, icon: Icon::Target, act })
-}
-
-fn aim(what: &Intervention<Tree>, node: NodeId) -> Intervention<Tree> {
-    let mut what = what.clone();
-    if let Intervention::Crash(target)
-    | Intervention::Restart(target)
-    | Intervention::Pause(target)
-    | Intervention::Resume(target)
-    | Intervention::Wipe(target)
-    | Intervention::Turn(target, _)
-    | Intervention::Invoke(target, _) = &mut what
-    {
-        *target = Target::Node(node);
-    }
-    what
 }
