@@ -73,14 +73,15 @@ impl CheckResults {
     pub fn failed_batch(&self) -> Option<usize> {
         self.next_report().map(|graded| graded.batch)
     }
-    /// Its level and its reason, once its run is shrunk.
+    /// Its level and its reason. The shrunk run takes the place of the first one.
     pub fn failure(&self) -> Option<(usize, &Failure)> {
-        let Graded { batch, result: BatchResult::Failed(failure), .. } = self.next_report()? else { return None };
+        let Graded { batch, result, .. } = self.next_report()?;
+        let (BatchResult::Shrinking(failure) | BatchResult::Failed(failure)) = result else { return None };
         Some((self.levels.partition_point(|level| level.end <= *batch), failure))
     }
     /// Whether the latest check needs no more reports.
     pub fn is_over(&self) -> bool {
-        self.plan.is_empty() || self.failure().is_some()
+        self.plan.is_empty() || self.next_report().is_some_and(|it| matches!(it.result, BatchResult::Failed(_)))
     }
 
     /// How a level stands. `is_busy` says whether workers are playing the plan.
@@ -132,7 +133,9 @@ mod tests {
         let mut results = three_levels();
         assert_eq!(results.plan(None, Some(5)), [5, 0, 1, 2, 3, 4]);
         assert_eq!(report(&mut results, &[0, 1], BatchResult::Passed), [Open, Open, Checking(0)]);
-        assert_eq!(report(&mut results, &[5], BatchResult::Shrinking), [Open, Open, Failed]);
+        let failure: Failure = serde_json::from_str(r#"{ "reason": "wrong", "reason_zh": "" }"#).unwrap();
+        assert_eq!(report(&mut results, &[5], BatchResult::Shrinking(failure.clone())), [Open, Open, Failed]);
+        assert_eq!(results.failure(), Some((2, &failure)));
         assert!(!results.is_over());
         assert_eq!(results.plan(None, Some(5)), [0, 1, 2, 3, 4, 5]);
     }

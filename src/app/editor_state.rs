@@ -11,6 +11,7 @@ use netsplit_scenario::script::{levels, with_other_script};
 use netsplit_scenario::{Scenario, gallery};
 use netsplit_script::{LONGEST, Mistake, read, warnings};
 use netsplit_sim::digest::digest;
+use netsplit_text::{Bilingual, Localise};
 use std::ops::Range;
 
 /// The editor in the page.
@@ -230,18 +231,28 @@ impl EditorState {
     pub fn is_due(&self, now: f64) -> bool {
         self.typed.is_some_and(|typed| now - typed > if self.is_javascript { JAVASCRIPT_PAUSE } else { PAUSE })
     }
-    /// What is to run, if it can and does not run already.
-    pub fn submit(&mut self) -> Option<Result<Scenario, ErrorMessage>> {
+    /// What is to run, if it can and does not run already. `run` takes the place of the scenario as it was opened.
+    pub fn submit(&mut self, run: Option<&Scenario>) -> Option<Result<Scenario, ErrorMessage>> {
         self.typed = None;
         let runs = self.mistakes.is_empty() && self.is_ahead();
-        runs.then(|| self.scenario())?
+        let run = run.or(self.base.as_ref())?;
+        runs.then(|| self.with_text(run).map_err(ErrorMessage::from))
     }
     /// The scenario as it was opened, with the text.
     pub fn scenario(&self) -> Option<Result<Scenario, ErrorMessage>> {
-        Some(match self.base.as_ref()? {
-            base if self.is_javascript => held::with_source(base, &self.text).map_err(ErrorMessage::from),
-            base => with_other_script(base, &self.text).map_err(ErrorMessage::from),
-        })
+        Some(self.with_text(self.base.as_ref()?).map_err(ErrorMessage::from))
+    }
+    /// A scenario with the text as its code.
+    pub fn with_text(&self, scenario: &Scenario) -> Result<Scenario, Bilingual> {
+        if self.is_javascript {
+            held::with_source(scenario, &self.text)
+        } else {
+            with_other_script(scenario, &self.text).map_err(|error| error.localise())
+        }
+    }
+    /// Whether the run has this code.
+    pub fn runs(&self, code: &str) -> bool {
+        self.running == Some(with_line_feeds(code))
     }
     /// The current run is about to be that of what was typed.
     pub fn expect(&mut self) {

@@ -195,13 +195,13 @@ impl ExerciseRunner {
     pub fn has_failed(&self, text: &str) -> bool {
         self.failure().is_some() && !self.is_outdated(text)
     }
-    /// Whether a check is running.
+    /// Whether a check is running, and has no result yet.
     pub fn is_busy(&self) -> bool {
-        self.pool.is_active()
+        self.pool.is_active() && self.failure().is_none()
     }
     /// Whether it has found a failure, and is shrinking its run.
     pub fn is_shrinking(&self) -> bool {
-        self.is_busy() && self.checked.as_ref().is_some_and(|checked| checked.failed_batch().is_some())
+        self.pool.is_active() && self.failure().is_some()
     }
 
     /// Checks the answer that is this text, at `only` one level or at all.
@@ -236,6 +236,8 @@ impl ExerciseRunner {
         self.pool.graded.drain(..).for_each(|graded| checked.record(graded));
         if checked.is_over() {
             self.pool.stop();
+        } else if let Some(batch) = checked.failed_batch() {
+            self.pool.keep_worker_of_batch(batch);
         }
         true
     }

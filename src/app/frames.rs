@@ -1,6 +1,6 @@
 //! The frame loop. Each frame advances, draws and measures the run. Some frames also update the panels and the address.
 
-use super::actions::{break_rule, lesson, link, program, script, story};
+use super::actions::{break_rule, lesson, link, program, retest, script, story};
 use super::comparison_state::name_of_number;
 use super::handle::App;
 use super::lesson_state::StepEnd;
@@ -105,6 +105,7 @@ impl Frames {
             script::show_failure(&self.app);
         }
         story::frame(&self.app);
+        retest::go_on(&self.app);
         self.pace_panels(wall);
         self.breathed = moved && self.app.since_notified() > self.breath;
         let measured = measure(&self.app);

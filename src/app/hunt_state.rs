@@ -37,6 +37,8 @@ pub(crate) struct HuntState {
     /// The number of the branch that the search started from.
     pub origin: u32,
     pool: WorkerPool,
+    /// The find that somebody has opened. The search ends when it is shrunk.
+    opened: Option<FoundRun>,
     /// The scenario that the search varies.
     of: Option<Scenario>,
     /// The run's interventions when the search started.
@@ -52,6 +54,10 @@ impl HuntState {
     /// Whether a search is running.
     pub fn is_running(&self) -> bool {
         self.pool.is_active()
+    }
+    /// Whether it still looks for more finds.
+    pub fn is_searching(&self) -> bool {
+        self.is_running() && self.opened.is_none()
     }
     /// Whether the latest search was of this protocol, with these nodes and settings.
     pub fn is_about(&self, it: &Scenario) -> bool {
@@ -111,6 +117,7 @@ impl HuntState {
         let played = session.scenario().clone().with_deeds(session.interventions());
         let switch = hand_back(&played);
         self.finds.clear();
+        self.opened = None;
         (self.unreached, self.points, self.without_verdict) = Default::default();
         (self.begun, self.took) = (browser::now(), 0.0);
         self.of = Some(session.scenario().clone());
@@ -123,6 +130,16 @@ impl HuntState {
     pub fn branch(&self, find: &Link, scenario: &Scenario) -> Option<Vec<Planned<Tree>>> {
         let fits = self.of.as_ref() == Some(scenario);
         fits.then(|| in_order([&self.interventions[..], &find.interventions].concat()))
+    }
+    /// Ends the search, because whoever opens a find has what they wanted. Only the shrinking of that find goes on.
+    pub fn finish_with(&mut self, found: &FoundRun) {
+        self.pool.keep_worker_of_find(found);
+        self.opened = Some(found.clone());
+    }
+    /// The shortest known run of the find that was opened.
+    pub fn shortest_of_opened(&self) -> Option<&FoundRun> {
+        let opened = self.opened.as_ref()?;
+        self.finds.iter().find(|known| is_same_kind(known, opened))
     }
     /// Terminates all workers.
     pub fn stop(&mut self) {
@@ -149,16 +166,24 @@ impl HuntState {
         self.took = now - self.begun;
         let is_late = self.seconds.is_some_and(|seconds| self.took >= 1_000.0 * f64::from(seconds));
         // A find is shrunk to its end, even after the time limit.
-        if self.pool.is_done() || is_late && self.finds.iter().all(|found| self.shrinking(found).is_none()) {
+        let is_opened_shrunk = self.opened.as_ref().is_some_and(|opened| self.shrinking(opened).is_none());
+        if self.pool.is_done()
+            || is_opened_shrunk
+            || is_late && self.finds.iter().all(|found| self.shrinking(found).is_none())
+        {
             self.stop();
         }
         true
     }
 }
 
+fn is_same_kind(one: &FoundRun, other: &FoundRun) -> bool {
+    one.kind == other.kind && one.subject == other.subject
+}
+
 /// Keeps the shortest run of each kind.
 fn keep(finds: &mut Vec<FoundRun>, found: FoundRun) {
-    match finds.iter_mut().find(|known| (&known.kind, &known.subject) == (&found.kind, &found.subject)) {
+    match finds.iter_mut().find(|known| is_same_kind(known, &found)) {
         Some(known) if (known.events, known.gave_up) <= (found.events, found.gave_up) => {}
         Some(known) => *known = found,
         None => finds.push(found),

@@ -13,7 +13,9 @@ use super::lab::Lab;
 use super::lesson_end::LessonEnd;
 use super::lesson_state::{LessonState, StepEnd, Task};
 use super::open_lab::OpenLab;
+use super::opened_find::OpenedFind;
 use super::programs::ProgramState;
+use super::retest_state::RetestState;
 use super::rule_trial::RuleTrial;
 use super::theory::Theory;
 use super::ui::{Detail, Diagram, Inspector, Middle, Place, Small, Text, Ui};
@@ -42,6 +44,10 @@ pub(crate) struct State {
     pub finder: Finder,
     /// The search for other runs.
     pub hunt: HuntState,
+    /// The find whose shorter run is offered.
+    pub opened_find: Option<OpenedFind>,
+    /// Whether a failure survives the edits of its code.
+    pub retest: RetestState,
     /// The rule that was switched last in "Try to break it".
     pub rule_trial: Option<RuleTrial>,
     /// The script in the editor, if the run is of one.
@@ -76,6 +82,8 @@ impl State {
             why_state: WhyState::default(),
             finder: Finder::default(),
             hunt: HuntState::default(),
+            opened_find: None,
+            retest: RetestState::default(),
             rule_trial: None,
             editor: EditorState::default(),
             builder: BuilderState::default(),

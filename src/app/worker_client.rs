@@ -1,7 +1,7 @@
 //! The page's handle to one web worker (`www/worker.js`), which runs one task at a time.
 
 use super::browser;
-use crate::worker::{BugTask, ExplainTask, GradeTask, Order, Task};
+use crate::worker::{BugTask, ExplainTask, GradeTask, Order, RetestTask, Task};
 use js_sys::{Object, Reflect, Uint8Array};
 use netsplit_explore::internal::Answer;
 use netsplit_scenario::file;
@@ -130,6 +130,12 @@ impl WorkerTask for GradeTask {
 impl WorkerTask for ExplainTask {
     fn program(&self) -> Option<Digest> {
         named(&self.link.scenario)?.digest
+    }
+}
+
+impl WorkerTask for RetestTask {
+    fn program(&self) -> Option<Digest> {
+        named(&self.changed)?.digest
     }
 }
 

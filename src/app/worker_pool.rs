@@ -11,13 +11,16 @@ const MOST: u64 = 8;
 /// The workers of one search.
 #[derive(Default)]
 pub(crate) struct WorkerPool {
-    clients: Vec<WorkerClient>,
+    /// Those that are still there, each with its index in the lists below.
+    clients: Vec<(usize, WorkerClient)>,
     /// What each has played: runs, events, different situations.
     pub done: Vec<[u64; 3]>,
     /// The lines that ran in each, and its runs without a verdict.
     covered: Vec<Covered>,
     /// The find that each is shrinking, with the events of its smallest run so far.
     shrinking: Vec<Option<(FoundRun, u64)>>,
+    /// The batch of a grade that each has reported last.
+    batches: Vec<Option<usize>>,
     /// What an exploration has gone through.
     pub coverage: Option<Exploration>,
     /// The batches of a grade that have ended, until somebody takes them.
@@ -41,10 +44,11 @@ impl WorkerPool {
             done: vec![[0; 3]; clients.len()],
             covered: vec![Covered::default(); clients.len()],
             shrinking: vec![None; clients.len()],
+            batches: vec![None; clients.len()],
             coverage: None,
             graded: Vec::new(),
             failed: clients.is_empty().then(String::new),
-            clients,
+            clients: clients.into_iter().enumerate().collect(),
         }
     }
     /// Whether the pool has workers.
@@ -53,7 +57,7 @@ impl WorkerPool {
     }
     /// Whether all have come to the end of their tasks.
     pub fn is_done(&self) -> bool {
-        self.is_active() && self.clients.iter().all(|client| !client.is_busy())
+        self.is_active() && self.clients.iter().all(|(_, client)| !client.is_busy())
     }
     /// What all have covered together.
     pub fn covered(&self) -> Covered {
@@ -65,6 +69,17 @@ impl WorkerPool {
     pub fn shrinking(&self) -> impl Iterator<Item = &(FoundRun, u64)> {
         self.shrinking.iter().flatten()
     }
+    /// Terminates all workers but the one that shrinks this find.
+    pub fn keep_worker_of_find(&mut self, found: &FoundRun) {
+        for shrinking in &mut self.shrinking {
+            shrinking.take_if(|(other, _)| other != found);
+        }
+        self.clients.retain(|(nth, _)| self.shrinking[*nth].is_some());
+    }
+    /// Terminates all workers but the one that shrinks the run of this batch.
+    pub fn keep_worker_of_batch(&mut self, batch: usize) {
+        self.clients.retain(|(nth, _)| self.batches[*nth] == Some(batch));
+    }
     /// Terminates all workers.
     pub fn stop(&mut self) {
         self.clients.clear();
@@ -73,7 +88,8 @@ impl WorkerPool {
     /// Takes the unread findings; `None` if no worker has sent a message.
     pub fn listen(&mut self) -> Option<Vec<FoundRun>> {
         let mut finds = None;
-        for (nth, client) in self.clients.iter_mut().enumerate() {
+        for (nth, client) in &mut self.clients {
+            let nth = *nth;
             for message in client.listen() {
                 let finds = finds.get_or_insert_with(Vec::new);
                 match message {
@@ -93,8 +109,11 @@ impl WorkerPool {
                             self.shrinking[nth] = None;
                             finds.push(found);
                         }
-                        Err(error) => match serde_json::from_str(&text) {
-                            Ok(graded) => self.graded.push(graded),
+                        Err(error) => match serde_json::from_str::<Graded>(&text) {
+                            Ok(graded) => {
+                                self.batches[nth] = Some(graded.batch);
+                                self.graded.push(graded);
+                            }
                             Err(_) => self.failed = Some(error.to_string()),
                         },
                     },

@@ -53,7 +53,7 @@ pub struct Graded {
 pub enum BatchResult {
     Passed,
     /// It has failed, and `Failed` follows when its run is shrunk.
-    Shrinking,
+    Shrinking(Failure),
     Failed(Failure),
 }
 
@@ -73,7 +73,9 @@ pub(super) fn grade(GradeTask { assignment, answer, batches }: GradeTask, say: &
                 continue;
             }
             Ok((candidate, Played { finding: Some(finding), costs, .. })) => {
-                report(BatchResult::Shrinking, costs);
+                if let Some(first) = candidate.unshrunk(&finding) {
+                    report(BatchResult::Shrinking(first), costs);
+                }
                 (candidate.explain(finding), costs)
             }
             Err(failure) => (failure.clone(), None),

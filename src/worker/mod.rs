@@ -9,6 +9,7 @@ mod grade;
 mod known_bug;
 mod news;
 mod released;
+mod retest;
 mod test_outcome;
 
 pub(crate) use execute::{ExecutionNews, Goal, Order};
@@ -18,6 +19,7 @@ pub(crate) use known_bug::BugTask;
 pub(crate) use news::{Exploration, FoundRun, Scope, SearchReport};
 pub use news::{Extent, Limits};
 pub use released::{Coverage, Found, SearchNews};
+pub(crate) use retest::{RetestAnswer, RetestNews, RetestTask, RetestVerdict};
 pub(crate) use test_outcome::TestOutcome;
 
 /// For the page's `main` and `www/worker.js`. It may change in any release.
@@ -95,6 +97,10 @@ pub fn work(task: &str, say: &Function) -> Result<(), JsError> {
     }
     if let Ok(task) = serde_json::from_str::<GradeTask>(task) {
         return grade::grade(task, say);
+    }
+    if let Ok(task) = serde_json::from_str::<RetestTask>(task) {
+        retest::work(task, say);
+        return Ok(());
     }
     if let Ok(ExplainTask { link, name }) = serde_json::from_str(task) {
         if let Some(explanation) = explain_link(&link, &name, &mut |news| tell(say, &news)) {

@@ -16,3 +16,14 @@ export async function setCode(page, text, field = SOURCE) {
   await editor(page, field).focus();
   await page.locator(field).evaluate((field, text) => (field.value = text), text);
 }
+
+/** Waits until the failing run of a check is shrunk, and opens the shorter run if there is one. */
+export async function showShorter(page) {
+  await page.locator(".failure-story").waitFor();
+  await page.locator('[data-shorter="shrinking"]').waitFor({ state: "detached" });
+  const show = page.locator('[data-action="show-shorter"]');
+  if ((await show.count()) === 0) return;
+  await show.click();
+  await show.waitFor({ state: "detached" });
+  await page.locator('.lab:not([data-program="waiting"]) .story-steps').waitFor();
+}

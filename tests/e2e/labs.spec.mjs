@@ -6,7 +6,7 @@ import { basename, join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { netsplit } from "./command.mjs";
-import { codeOf, setCode } from "./editor.mjs";
+import { codeOf, setCode, showShorter } from "./editor.mjs";
 import { DIST, LONG, ROOT, becomes, lab, run, sample, stands } from "./lab.mjs";
 import { NAMES, SOLUTIONS, fileOf, graded, solutionIn, temporary, text, written } from "./solutions.mjs";
 
@@ -71,12 +71,12 @@ test("a solution that wastes work fails for its budget, and another seed gives o
 
 const click = (page, action) => page.locator(`[data-action="${action}"]`).click();
 
-/** Types a node, and waits for the outcome of its test. */
+/** Types a node, and waits for the outcome of its test or retest. */
 async function type(page, source, outcome) {
   const before = page.url();
   await setCode(page, source);
   await becomes(() => page.url(), (url) => url !== before);
-  await page.locator(`[data-outcome="${outcome}"]`).waitFor();
+  await page.locator(`[data-outcome="${outcome}"], [data-retest="${outcome}"]`).waitFor();
 }
 
 /** Why the test fails. That stands below the code until the run comes to the failure, and then in its story. */
@@ -95,6 +95,7 @@ test("a student reads the task, fails, mends the node, and takes it to the next 
   // The page and the command find the same shrunk run.
   const [{ link }] = graded("lab/broadcast", page.url());
   await click(page, "examine");
+  await showShorter(page);
   await stands(page, { standing: "verified", verdict: "violated" });
   await page.locator(".story-steps").waitFor();
   assert.doesNotMatch(await page.locator(".text-panel").innerText(), /is violated/, "only the story gives the reason");
@@ -108,9 +109,9 @@ test("a student reads the task, fails, mends the node, and takes it to the next 
   await becomes(() => reason(page), /threw an exception at node\.mjs:3: TypeError/);
   assert.equal(await page.locator(".cm-line.thrown").innerText(), "null.x;");
   assert.deepEqual(await violations(page), []);
-  await type(page, "for (;;);", "fails");
+  await type(page, "for (;;);", "other-failure");
   await becomes(() => reason(page), /never gives control back/);
-  await type(page, solution, "passes");
+  await type(page, solution, "gone");
   await page.reload();
   await click(page, "examine");
   await page.locator('[data-action="next-lab"]').waitFor();

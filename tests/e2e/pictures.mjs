@@ -8,7 +8,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { launch } from "./browser.mjs";
-import { setCode } from "./editor.mjs";
+import { setCode, showShorter } from "./editor.mjs";
 import { DIST, ROOT, becomes, changed, faster, openPage, play, run, settled, stands, started, stop } from "./lab.mjs";
 import { serve } from "./server.mjs";
 
@@ -88,6 +88,7 @@ const PICTURES = {
       const solution = readFileSync(join(ROOT, "tests/labs/raft/solution.mjs"), "utf8");
       await setCode(page, solution.replace("log[prevLogIndex]?.term !== prevLogTerm", "!log[prevLogIndex]"));
       await page.locator("[data-action=examine]").click();
+      await showShorter(page);
       await page.locator(".story-steps").waitFor();
     },
   },

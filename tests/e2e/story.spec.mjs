@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { setCode } from "./editor.mjs";
+import { setCode, showShorter } from "./editor.mjs";
 import { becomes, copyLink, faster, lab, painted, run, sample, stands } from "./lab.mjs";
 
 const { open } = lab();
@@ -105,6 +105,7 @@ test("a lab's story fits beside the code, and the run stands at its last step un
   await setCode(page, code);
   await page.locator(".level").nth(1).press("Enter");
   await page.locator('[data-action="check-level"]').click();
+  await showShorter(page);
   await isAt(page, -1);
   await becomes(() => isInView(page), true);
   await setCode(page, `// An edit moves the handlers down.\n${code}`);

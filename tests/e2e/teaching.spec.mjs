@@ -9,7 +9,7 @@ import { violations } from "./axe.mjs";
 import { launch } from "./browser.mjs";
 import { buildScenario } from "./builder.mjs";
 import { netsplit } from "./command.mjs";
-import { GALLERY_FILE, codeOf, setCode } from "./editor.mjs";
+import { GALLERY_FILE, codeOf, setCode, showShorter } from "./editor.mjs";
 import { DIST, becomes, copyLink, faster, openPage, run, stands, started } from "./lab.mjs";
 import { serve } from "./server.mjs";
 
@@ -172,6 +172,7 @@ test("three students solve an exercise, and the command gives the grades and the
   const bo = await visit(t, address);
   await bo.page.locator(".exercise").waitFor();
   assert.equal(await solve(bo.page, `// Once is enough.\n${FIRST}`), 1);
+  await showShorter(bo.page);
   links.Bo = await copyLink(bo.page);
   const failing = await stands(bo.page, { verdict: "violated" });
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { setCode } from "./editor.mjs";
+import { setCode, showShorter } from "./editor.mjs";
 import { becomes, changed, lab, run, stands } from "./lab.mjs";
 
 const { open } = lab();
@@ -36,6 +36,8 @@ test("a failed level opens its story, a step marks its lines, and added output a
   await setCode(page, TELLS_ONCE);
   await page.locator(".level").nth(1).press("Enter");
   await click(page, "check-level");
+  await page.locator('.failure-story [data-shorter="ready"]').waitFor();
+  await showShorter(page);
   await stands(page, { standing: "verified", middle: "story" });
   assert.deepEqual(await page.locator(".levels > li").evaluateAll((all) => all.map((it) => it.className)), ["open", "bad", "open"]);
   await page.getByRole("option", { name: /on broadcast, line 4/ }).first().click();
@@ -48,6 +50,7 @@ test("a failed level opens its story, a step marks its lines, and added output a
   await page.locator(".story-said", { hasText: "SyntaxError" }).waitFor();
   await setCode(page, TELLS_ONCE.replace("all.add(message);", 'all.add(message); console.error("has", all.size);'));
   await becomes(() => output(page), ["has 1"]);
+  await page.locator('[data-retest="still-fails"]').waitFor();
   await page.getByRole("option", { name: /on broadcast/, selected: true }).waitFor();
   assert.notEqual((await run(page)).hash, hash);
   assert.ok((await page.locator(".editor").boundingBox()).height >= 25 * 19);
@@ -67,19 +70,22 @@ test("a failed level opens its story, a step marks its lines, and added output a
 test("a check that is stopped after a level has failed says so, and not that a test passes", async () => {
   const { page } = await open("#lab/partitions", LAPTOP);
   await setCode(page, TELLS_ONCE);
-  // Only the page itself is sure to press Stop before the run is shrunk.
+  await page.locator(".level").nth(1).click();
+  await click(page, "check-level");
+  await page.locator(".levels > .bad").waitFor();
+  // Only the page itself is sure to press Stop before the next level has failed, too.
   await page.locator(".exercise").evaluate((strip) => {
     new MutationObserver((_, observer) => {
-      if (!strip.querySelector(".bad")) return;
+      if (!strip.querySelector(".checking")) return;
       observer.disconnect();
       strip.querySelector('[data-action="stop-check"]').click();
     }).observe(strip, { subtree: true, attributes: true });
   });
-  await page.locator(".level").nth(1).click();
+  await page.locator(".level").nth(2).click();
   await click(page, "check-level");
   await becomes(() => page.locator("#script-said").innerText(), "Level 2 is not passed. Find out why");
   await click(page, "check-again");
-  await stands(page, { middle: "story" });
+  await page.locator("[data-shorter]").waitFor();
 });
 
 test("a script's handler is followed at any node or at one, and the output ends at the cursor", async () => {

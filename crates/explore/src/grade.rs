@@ -270,17 +270,17 @@ impl Solution {
 
     /// The reason of a finding, with its run made small.
     pub fn explain(&self, Finding(found): Finding) -> Failure {
-        found.and_then(|catch| Ok(self.shrink(*catch)?)).unwrap_or_else(|failure| failure)
+        found.and_then(|catch| Ok(self.failure(*catch, true)?)).unwrap_or_else(|failure| failure)
     }
 
-    fn shrink(&self, mut catch: Catch) -> Result<Failure, Unplayable> {
+    fn failure(&self, mut catch: Catch, shrinks: bool) -> Result<Failure, Unplayable> {
         let own = &self.exercise.scenario;
         // The page finds the gallery's exercises by their name. The link to any other must hold all of it.
         catch.trunk = (!self.in_gallery).then(|| Scenario { seed: catch.scenario.seed, ..own.clone() });
         let mut gave_up = false;
         let small = catch.shrink_with(&mut |state| {
-            gave_up = state.gave_up;
-            true
+            gave_up = shrinks && state.gave_up;
+            shrinks
         })?;
         let subject = catch.flaw.as_ref().map(|flaw| flaw.subject()).unwrap_or_default();
         let mut run = FailingRun { subject, events: small.events, link: small.link };

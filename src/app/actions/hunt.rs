@@ -1,8 +1,9 @@
 //! Starts a hunt through other runs of the scenario, and opens the runs it finds.
 
-use super::{edit, find, link, run};
+use super::{edit, find, link, run, script};
 use crate::app::handle::App;
 use crate::app::lab::Lab;
+use crate::app::opened_find::{OpenedFind, Search};
 use crate::app::programs::{Pending, digest};
 use crate::app::state::State;
 use crate::app::ui::{Detail, Place};
@@ -56,19 +57,20 @@ pub(crate) fn stop(app: &App) {
 
 /// Opens a run that was found, as a branch of this name.
 pub(crate) fn show_find(app: &App, found: &FoundRun, name: &str) {
+    script::run_pending(app); // Or it would replace the find a moment later.
+    app.change(|state| {
+        state.hunt.finish_with(found);
+        state.opened_find = Some(OpenedFind { search: Search::Hunt, events: found.events });
+        state.retest.forget();
+        state.retest.begun_with = None;
+    });
     if let Ok(find) = link_of(app, found)
         && let Some(program) = digest(&find.scenario)
     {
-        return app.change(|state| {
-            state.hunt.stop();
-            state.programs.after_link(program, find, Pending::ShowFind);
-        });
+        return app.change(|state| state.programs.after_link(program, find, Pending::ShowFind));
     }
     match open_find(app, found, name) {
-        Ok(()) => app.change(|state| {
-            state.hunt.stop(); // whoever looks at a find has what they wanted
-            state.ui.show(Detail::Thing);
-        }),
+        Ok(()) => app.change(|state| state.ui.show(Detail::Thing)),
         Err(reason) => app.show_error(Place::Intervention, reason),
     }
 }

@@ -20,6 +20,7 @@ pub(crate) mod own_code;
 pub(crate) mod pointer;
 pub(crate) mod program;
 pub(crate) mod puzzle;
+pub(crate) mod retest;
 pub(crate) mod run;
 pub(crate) mod sandbox;
 pub(crate) mod script;

@@ -268,6 +268,7 @@ pub(crate) fn go_on(app: &App) {
             app.change_ui(|ui| ui.show(Detail::Thing));
             Ok(())
         }
+        Pending::ShowRetest(link) => super::retest::open(app, &link),
         Pending::ShowNeighbour(link) => super::compare::show_neighbour(app, &link),
         Pending::End => {
             app.change(|state| state.lab.go_to_end());

@@ -15,7 +15,10 @@ use netsplit_sim::EventId;
 /// Makes another run the current one.
 pub(crate) fn put(app: &App, lab: Lab, playing: bool) {
     app.earlier().borrow_mut().clear();
-    app.change(|state| state.hunt = HuntState::default());
+    app.change(|state| {
+        state.hunt = HuntState::default();
+        state.opened_find = None;
+    });
     // Before the run changes, so that the draft of the old one is not taken for an edit of the new one.
     app.change(|state| state.editor.open(&lab, &state.drafts));
     app.change_ui(|ui| ui.editor_fills &= lab.capabilities().can_edit_source);
@@ -50,6 +53,7 @@ pub(crate) fn replace(app: &App, lab: Lab, playing: bool) {
         state.lab.showing = settings::showing(state.lab.session());
         state.consistency.dismiss();
         state.verdict = Default::default();
+        state.retest = Default::default();
         state.why_state.forget();
         state.rule_trial.take_if(|trial| trial.is_searching());
         state.programs.drop_pending();

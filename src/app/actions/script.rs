@@ -1,11 +1,12 @@
 //! Actions of the script editor: run the script, and test it as the solution of an exercise or a lab.
 
-use super::{edit, editor, link, run, story, view};
+use super::{edit, editor, link, retest, run, story, view};
 use crate::app::browser;
 use crate::app::editor_state::FIELD;
 use crate::app::exercise_origin::Origin;
 use crate::app::handle::App;
 use crate::app::lab::{Lab, MOST_AT_ONCE};
+use crate::app::opened_find::{OpenedFind, Search};
 use crate::app::programs::{Pending, digest};
 use crate::app::state::State;
 use crate::app::ui::{Place, Small, Text};
@@ -75,7 +76,7 @@ pub(crate) fn fill_window(app: &App) {
 
 /// Runs what stands in the editor, at the moment that is shown and with all that was done to the run.
 pub(crate) fn rerun(app: &App) {
-    let Some(scenario) = app.change(|state| state.editor.submit()) else { return };
+    let Some(scenario) = app.change(|state| state.editor.submit(state.retest.opened.as_ref())) else { return };
     // Lessons and embedded runs have no editor: a draft must not replace their run.
     if app.state().lesson.is_some() || app.state().ui.embedded {
         return;
@@ -87,11 +88,8 @@ pub(crate) fn rerun(app: &App) {
     match scenario.and_then(|scenario| Ok(begun(app, scenario)?)) {
         Ok(lab) => {
             let playing = app.state().lab.playing();
-            if let Some(mut state) = app.borrow_mut() {
-                state.editor.expect();
-            }
             let nodes = lab.capabilities().needs_runtime.then(|| edit::same(lab.session().names().len()));
-            story::keep_open(app, || run::replace(app, lab, playing));
+            retest::after_edit(app, || story::keep_open(app, || run::replace(app, lab, playing)));
             // Or the cards would keep the room that an exception in half a line has taken.
             nodes.iter().for_each(|nodes| app.stage().borrow_mut().renumber(nodes));
             link::save(app); // A reload finds the draft by the script in the address.
@@ -138,7 +136,8 @@ pub(crate) fn judge_level(app: &App, level: usize) {
 }
 
 fn check(app: &App, only: Option<usize>) {
-    app.change(|State { editor, exercise_runner, lab, .. }| {
+    app.change(|State { editor, exercise_runner, lab, opened_find, .. }| {
+        *opened_find = None;
         lab.set_playing(false);
         let answer = match editor.scenario().filter(|_| editor.is_javascript) {
             Some(Ok(scenario)) => {
@@ -162,6 +161,7 @@ pub(crate) fn show_failure(app: &App) {
     let Some(run) = app.state().exercise_runner.failure().and_then(|(_, failure)| failure.run.clone()) else { return };
     run_pending(app); // Or it would replace the failing run a moment later.
     view::uncover_picture(app);
+    app.change(|state| state.opened_find = Some(OpenedFind { search: Search::Check, events: run.events }));
     let shown = decode(&run.link).map_err(ErrorMessage::from).and_then(|link| {
         match digest(&link.scenario) {
             Some(program) => app.change(|state| state.programs.after_link(program, link, Pending::ShowFind)),

@@ -60,7 +60,7 @@ pub(crate) fn show_whole_run(app: &App) {
 }
 
 /// The button that was pressed leaves the page, and its successor is not rendered yet.
-fn focus_later(id: &'static str) {
+pub(crate) fn focus_later(id: &'static str) {
     wasm_bindgen_futures::spawn_local(async move {
         browser::after_painting().await;
         browser::focus(id);

@@ -12,12 +12,14 @@ use crate::app::lab::Lab;
 use crate::app::state::State;
 use crate::app::ui::{Small, Text};
 use crate::locale::{Language, word};
+use crate::worker::RetestVerdict;
 use netsplit_study::internal::{Conclusion, TEST_PASSES};
 use netsplit_study::why::DEADLOCK;
 use netsplit_text::{Words, words};
 use yew::prelude::*;
 
 const CHECKING: Words = words("Checking the answers…", "正在检查响应…");
+const RETESTING: Words = words("Retesting…", "正在重测…");
 
 /// The badge, and the link beside it.
 pub(super) fn badge(app: &App) -> Html {
@@ -27,6 +29,10 @@ pub(super) fn badge(app: &App) -> Html {
     let (class, sign, text) = match conclusion.holds() {
         Some(true) | None if is_outside => ("chip warn", Icon::Help, language.of(ASSUMPTION_BROKEN).to_owned()),
         Some(true) if lab.about().invariants.is_empty() => return Html::default(),
+        // After an edit, this run may hold by luck.
+        Some(true) | None if state.retest.is_waiting() => {
+            ("chip plain", Icon::Clock, language.of(RETESTING).to_owned())
+        }
         // The answers may break a promise, so green would be a guess.
         Some(true) if !lab.moving() && state.verdict.awaits_worker(lab, &state.consistency) => {
             ("chip plain", Icon::Clock, language.of(CHECKING).to_owned())
@@ -71,9 +77,11 @@ pub(super) fn badge(app: &App) -> Html {
 /// Whether the workbench gives a verdict of its own. The badge knows only the run so far, and might contradict that.
 fn is_said_elsewhere(state: &State) -> bool {
     let State { editor, exercise_runner, .. } = state;
-    let has_failed = exercise_runner.has_failed(&editor.text);
+    let may_still_fail = state.retest.answer.as_ref().is_some_and(|it| it.verdict != RetestVerdict::Gone);
+    let has_failed = exercise_runner.has_failed(&editor.text) || may_still_fail;
     let cannot_run = !editor.mistakes.is_empty() || editor.refused.is_some();
-    state.is_workbench() && (editor.is_javascript || has_failed || cannot_run || state.shows_failure())
+    let has_outcome = editor.is_javascript && !state.retest.is_waiting();
+    state.is_workbench() && (has_outcome || has_failed || cannot_run || state.shows_failure())
 }
 
 fn holding(lab: &Lab, language: Language) -> String {

@@ -156,7 +156,7 @@ fn beyond_network(excess: &NetworkExcess, language: Language) -> Html {
     html! { <p class="faint hunt-beyond">{ for inline(&language.pick(excess.localise())) }</p> }
 }
 
-fn what(found: &FoundRun, language: Language) -> String {
+pub(super) fn what(found: &FoundRun, language: Language) -> String {
     language.pick(match found.kind.as_deref() {
         None => word::found_condition(&found.subject),
         Some("invariant") => word::found_invariant(&found.subject),

@@ -72,6 +72,7 @@ pub(crate) fn middle(app: &App) -> Html {
                         { gathered(app, lab, language) }
                         if !state.ui.welcome { { to_try(app, lab, language) } }
                         { super::own_run::line(app) }
+                        if state.story().is_none() { { super::shorter_run::offer(app) } }
                     }
                 </section>
             }

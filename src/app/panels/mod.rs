@@ -61,6 +61,7 @@ mod script_source;
 mod search_results;
 mod selection;
 mod shape;
+mod shorter_run;
 mod story;
 mod text;
 mod theory;

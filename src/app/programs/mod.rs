@@ -65,6 +65,8 @@ pub(crate) enum Pending {
     Follow(Box<Link>),
     /// Opens the find of a hunt, in a way that can be undone.
     ShowFind(Box<Link>),
+    /// Opens the run that a retest has answered with.
+    ShowRetest(Box<Link>),
     /// Compares the current run with the neighbour that its explanation has found.
     ShowNeighbour(Box<Link>),
     /// Goes to the end of the current run.

@@ -114,6 +114,15 @@ impl Candidate {
         }
     }
 
+    /// The reason of a finding, with its run as it was found. Nothing if [`Candidate::explain`] has no run to shrink.
+    pub fn unshrunk(&self, Finding(found): &Finding) -> Option<Failure> {
+        let catch = found.as_deref().ok()?;
+        match self {
+            Candidate::Script(solution) => solution.failure(catch.clone(), false).ok(),
+            Candidate::Program(solution) => Some(solution.unshrunk(catch)),
+        }
+    }
+
     /// The reason of a finding, with its run made small.
     pub fn explain(&self, finding: Finding) -> Failure {
         match self {

@@ -67,6 +67,10 @@ impl LabSolution {
         Played { finding, costs, doubt: None }
     }
 
+    pub(super) fn unshrunk(&self, catch: &Catch) -> Failure {
+        with_run(self.lab.with_prose(catch.scenario.clone()), None)
+    }
+
     /// A test, played to its first violation or to its end.
     fn played(&self, test: usize) -> Result<Box<dyn Session>, Bilingual> {
         let (level, nth) = self.lab.level_of(test);

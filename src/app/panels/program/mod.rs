@@ -34,7 +34,7 @@ pub(super) fn standing(state: &State) -> Option<&'static str> {
 
 fn waits(state: &State) -> bool {
     match state.programs.pending() {
-        Some(Pending::End | Pending::ShowFind(_) | Pending::ShowNeighbour(_)) => true,
+        Some(Pending::End | Pending::ShowFind(_) | Pending::ShowRetest(_) | Pending::ShowNeighbour(_)) => true,
         // The dialog says so itself.
         Some(Pending::Follow(_)) if state.ui.dialog != Some(Dialog::Program) => true,
         _ => state.lab.session().awaited().is_some(),

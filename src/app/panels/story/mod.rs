@@ -4,6 +4,7 @@ mod diagram;
 
 use super::assumptions;
 use super::controls::{act, button, icon_button};
+use super::shorter_run;
 use super::why::evidence;
 use crate::app::actions::{break_rule, compare, story};
 use crate::app::browser;
@@ -60,6 +61,7 @@ pub(super) fn story(app: &App) -> Html {
                 </div>
                 { icon_button(Icon::Close, language.of(CLOSE), act(app, story::close)) }
             </div>
+            { shorter_run::offer(app) }
             <div class="story-body" id={story::BODY}>
                 if let Some(sequence) = sequence {
                     if !sequence.story.steps.is_empty() { <diagram::Diagram /> }

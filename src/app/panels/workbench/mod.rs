@@ -6,6 +6,7 @@ mod imports;
 mod levels;
 mod origin;
 mod output;
+mod retest;
 mod sequence;
 mod status;
 mod step;

@@ -1,9 +1,10 @@
-//! The verdict below the code. It says one thing: why the code cannot run, how the check has ended, or how the current test ends.
-//! It leaves a failure to the story, if that is in view.
+//! The verdict below the code. It says one thing: why the code cannot run, how the check has ended, whether a failure has
+//! survived the edit, or how the current test ends. It leaves a failure to the story, if that is in view.
 
 use super::origin::origin;
-use super::toolbar::keep_focus;
-use crate::app::actions::{editor, program, script};
+use super::retest::answer;
+use super::toolbar::link;
+use crate::app::actions::{editor, program, retest, script};
 use crate::app::check_results::LevelResult;
 use crate::app::exercise_origin::Origin;
 use crate::app::handle::App;
@@ -25,14 +26,9 @@ const RUNNING: Words = words("Your code is running…", "你的代码正在运�
 const PASSES: Words = words("The test in the picture passes.", "图中的这次测试通过。");
 const SAME_FAULTS: Words =
     words("What you type runs with the same requests and faults.", "你输入的代码会在同样的请求和故障下运行。");
-const SHRINKING: Words = words(
-    "A test has failed. Looking for a shorter run that shows it…",
-    "有一次测试未通过。正在寻找能重现它的更短的运行…",
-);
-const SHORT_RUN: Words = words(
-    "Nothing fails in this short run. A whole test says more.",
-    "这次简短的运行没有出错。完整的测试才能说明更多。",
-);
+const WILL_RETEST: Words = words("After each edit, this failure is retested.", "每次修改后，都会重测这个问题。");
+const SHORT_RUN: Words =
+    words("This run is too short for a verdict on your code.", "这次运行太短，无法判断你的代码是否正确。");
 const LATER: Words = words("Later in this run: ", "这次运行稍后：");
 const GO_THERE: Words = words("Show how it happens", "查看经过");
 const CHECK_AGAIN: Words = words("Find out why", "查找原因");
@@ -44,7 +40,8 @@ const CHANGED_PASSED: Words = words(
 
 pub(super) fn status(app: &App, state: &State) -> Html {
     let language = state.ui.language;
-    let verdict = cannot_run(app, state).or_else(|| of_check(app, state)).unwrap_or_else(|| of_run(app, state));
+    let verdict = cannot_run(app, state).or_else(|| of_check(app, state));
+    let verdict = verdict.unwrap_or_else(|| of_edit(app, state));
     let errors = state.editor.file_error.iter().chain(state.open_lab.error());
     html! {
         <div class="editor-foot" tabindex="0" role="group" aria-label={language.of(word::RESULT)}>
@@ -59,10 +56,6 @@ pub(super) fn status(app: &App, state: &State) -> Html {
 /// How the test of the code in the editor ends, if that is known.
 pub(super) fn outcome(state: &State) -> Option<&TestOutcome> {
     state.programs.outcome(&state.lab).filter(|_| !state.editor.is_ahead())
-}
-
-fn link(name: &'static str, label: &str, onclick: Callback<MouseEvent>) -> Html {
-    html! { <>{ " " }<button type="button" class="link" {onclick} onmousedown={keep_focus()} data-action={name}>{ label }</button></> }
 }
 
 fn cannot_run(app: &App, State { editor, .. }: &State) -> Option<Html> {
@@ -97,9 +90,6 @@ fn mistake(app: &App, mistake: &Mistake) -> Html {
 fn of_check(app: &App, state: &State) -> Option<Html> {
     let (runner, language) = (&state.exercise_runner, state.ui.language);
     let results: Vec<_> = (0..runner.levels().len()).map(|level| runner.result(level)).collect();
-    if runner.is_shrinking() {
-        return Some(html! { <p>{ language.of(SHRINKING) }</p> });
-    }
     if let Some(level) = results.iter().position(|it| matches!(it, LevelResult::Checking(_))).map(|index| index + 1) {
         return Some(html! { <p>{ language.pick(told!("Checking level {level}…", "正在检验第 {level} 级…")) }</p> });
     }
@@ -110,7 +100,7 @@ fn of_check(app: &App, state: &State) -> Option<Html> {
         return None;
     }
     let Some((index, failure)) = runner.failure() else {
-        // The check was stopped before it had the reason, or another level was checked since.
+        // Another level was checked since.
         if let Some(index) = results.iter().position(|it| *it == LevelResult::Failed) {
             let text = told!("Level {} is not passed.", "第 {} 级未通过。", index + 1);
             let again =
@@ -135,11 +125,29 @@ fn of_check(app: &App, state: &State) -> Option<Html> {
     Some(html! { <p class="wrong">{ language.pick(text) }{ for failure.run.as_ref().map(show) }</p> })
 }
 
+/// The answer of the retest, if there is one. An exception in the current run is told too, because it names a line.
+fn of_edit(app: &App, state: &State) -> Html {
+    let Some(answer) = answer(app, state) else { return of_run(app, state) };
+    let exception = outcome(state).and_then(|it| it.reason.as_ref()).zip(to_line(app, state));
+    html! {
+        <>
+            { answer }
+            if let Some(((en, zh), to_line)) = exception {
+                <p class="wrong" data-outcome="fails">
+                    if !state.shows_failure() { { state.ui.language.told(en, zh) } }
+                    { to_line }
+                </p>
+            }
+        </>
+    }
+}
+
 /// How the current run ends. For JavaScript, that is known long before the picture comes to it.
 fn of_run(app: &App, state: &State) -> Html {
     let (language, scenario) = (state.ui.language, state.lab.session().scenario());
+    let next_edit = || if retest::is_find(app) { WILL_RETEST } else { SAME_FAULTS };
     if !state.editor.is_javascript {
-        let text = if state.shows_failure() { SAME_FAULTS } else { word::SCRIPT_RUNS };
+        let text = if state.shows_failure() { next_edit() } else { word::SCRIPT_RUNS };
         return html! { <p class="faint" data-outcome="runs">{ language.of(text) }</p> };
     }
     let Some(outcome) = outcome(state) else {
@@ -158,12 +166,9 @@ fn of_run(app: &App, state: &State) -> Html {
     {
         return html! { <p data-outcome="unknown">{ language.of(SHORT_RUN) }</p> };
     }
-    let to_line = outcome.line.map(|line| {
-        let label = told!("Go to line {line}", "前往第 {line} 行");
-        link("to-line", &language.pick(label), act(app, move |app| editor::select_line(app, line)))
-    });
+    let to_line = to_line(app, state);
     if outcome.is_violated && state.shows_failure() {
-        return html! { <p class="faint" data-outcome="fails">{ language.of(SAME_FAULTS) }{ for to_line }</p> };
+        return html! { <p class="faint" data-outcome="fails">{ language.of(next_edit()) }{ for to_line }</p> };
     }
     html! {
         <p class="wrong" data-outcome="fails">
@@ -173,6 +178,13 @@ fn of_run(app: &App, state: &State) -> Html {
             if outcome.is_violated { { link("to-failure", language.of(GO_THERE), act(app, program::go_to_outcome)) } }
         </p>
     }
+}
+
+/// The link to the line that has thrown an exception.
+fn to_line(app: &App, state: &State) -> Option<Html> {
+    let line = outcome(state)?.line?;
+    let label = told!("Go to line {line}", "前往第 {line} 行");
+    Some(link("to-line", &state.ui.language.pick(label), act(app, move |app| editor::select_line(app, line))))
 }
 
 /// What earlier checks have reached, and what follows a pass.

@@ -14,6 +14,11 @@ pub(super) fn keep_focus() -> Callback<MouseEvent> {
     Callback::from(|event: MouseEvent| event.prevent_default())
 }
 
+/// An action within a sentence below the code.
+pub(super) fn link(name: &'static str, label: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! { <>{ " " }<button type="button" class="link" {onclick} onmousedown={keep_focus()} data-action={name}>{ label }</button></> }
+}
+
 fn command(run: fn(&Editor)) {
     codemirror::find(FIELD).iter().for_each(run);
 }

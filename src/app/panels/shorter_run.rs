@@ -1,0 +1,63 @@
+//! The line that offers the shrunk run of a find. Only a click opens it, because somebody may be reading the first one.
+
+use super::controls::{act, icon_button};
+use super::hunt::what;
+use crate::app::actions::{hunt, script, story};
+use crate::app::handle::App;
+use crate::app::icons::Icon;
+use crate::app::opened_find::{OpenedFind, Search};
+use crate::app::state::State;
+use crate::locale::word;
+use netsplit_text::{Words, grouped, told, words};
+use yew::prelude::*;
+
+const SHRINKING: Words = words("Looking for a shorter run…", "正在寻找更短的运行…");
+const SHOW: Words = words("Show it", "查看");
+
+pub(super) fn offer(app: &App) -> Html {
+    let State { opened_find, hunt, exercise_runner, ui, .. } = &*app.state();
+    let Some(OpenedFind { search, events }) = *opened_find else { return Html::default() };
+    let (shortest, is_shrinking) = match search {
+        Search::Hunt => (hunt.shortest_of_opened().map(|run| run.events), hunt.is_running()),
+        Search::Check => {
+            let run = exercise_runner.failure().and_then(|(_, failure)| failure.run.as_ref());
+            (run.map(|run| run.events), exercise_runner.is_shrinking())
+        }
+    };
+    let Some(shortest) = shortest else { return Html::default() };
+    let is_ready = shortest < events;
+    let text = if is_ready {
+        let after = grouped(shortest.into());
+        let before = grouped(events.into());
+        ui.language.pick(told!(
+            "A shorter run is ready: {after} events instead of {before}.",
+            "已找到更短的运行：{after} 个事件，原为 {before} 个。"
+        ))
+    } else if is_shrinking {
+        ui.language.of(SHRINKING).to_owned()
+    } else {
+        return Html::default();
+    };
+    let close = act(app, |app| app.change(|state| state.opened_find = None));
+    html! {
+        <div class="shorter-run" data-shorter={if is_ready { "ready" } else { "shrinking" }}>
+            <p role="status">{ text }</p>
+            if is_ready {
+                <button type="button" class="button primary" onclick={act(app, move |app| show(app, search))}
+                    data-action="show-shorter">{ ui.language.of(SHOW) }</button>
+            }
+            { icon_button(Icon::Close, ui.language.of(word::CLOSE), close) }
+        </div>
+    }
+}
+
+fn show(app: &App, search: Search) {
+    match search {
+        Search::Check => script::show_failure(app),
+        Search::Hunt => {
+            let Some(found) = app.state().hunt.shortest_of_opened().cloned() else { return };
+            hunt::show_find(app, &found, &what(&found, app.language()));
+        }
+    }
+    story::focus_later(story::PANEL);
+}

@@ -1,0 +1,105 @@
+// After a find: its shorter run, and whether it survives an edit of the code.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { violations } from "./axe.mjs";
+import { netsplit } from "./command.mjs";
+import { setCode } from "./editor.mjs";
+import { becomes, changed, lab, run, stands } from "./lab.mjs";
+import { written } from "./solutions.mjs";
+
+const { open } = lab();
+const click = (page, action) => page.locator(`[data-action="${action}"]`).click();
+
+/** A lost item leaves a gap. */
+const GAP = `memory sent = 0
+memory got = []
+on start { if me == nodes[0] { start timer next in 100ms } }
+on timer next { sent += 1  send item(sent) to peers  if sent < 9 { start timer next in 100ms } }
+on item(number) { got += [number] }
+invariant no_gap { for node in nodes { for number in node.got { if number > len(node.got) { fail "has a gap" at node } } } }
+`;
+const MENDED = GAP.replace("got += [number]", "if number == len(got) + 1 { got += [number] }");
+
+function openGap(more = "") {
+  const file = `until = "1s"\nnodes = { node = 2 }\n[protocol]\nscript = '''\n${GAP}'''\n[network]\nfifo = true\n[tolerates]\nfaults = "lost"\nfifo = true\n${more}`;
+  return open(`#${netsplit("link", written("gap.toml", file)).trim()}`, { reducedMotion: "reduce" });
+}
+
+/** Workers that start from here on keep the first report with this text, and all later ones, until `release` is called. */
+function holdReports(page, text) {
+  return page.evaluate((text) => {
+    const { set } = Object.getOwnPropertyDescriptor(Worker.prototype, "onmessage");
+    const released = new Promise((release) => (window.release = release));
+    Object.defineProperty(Worker.prototype, "onmessage", {
+      set(hear) {
+        let isHeld = false;
+        const hold = async (event) => {
+          isHeld ||= event.data.part?.includes(text);
+          window.holds ||= isHeld;
+          if (isHeld) await released;
+          if (this.onmessage) hear(event);
+        };
+        set.call(this, hear && hold);
+      },
+    });
+  }, text);
+}
+
+/** Edits the code, and resolves with the text of the answer. */
+async function edit(page, code, answer) {
+  const before = page.url();
+  await setCode(page, code);
+  await becomes(() => page.url(), (url) => url !== before);
+  return page.locator(`[data-retest="${answer}"]`).innerText();
+}
+
+test("a hunt's find opens before it is shrunk, the shorter run waits for a click, and an edit retests it", async () => {
+  const { page, errors } = await openGap();
+  await holdReports(page, '{"found"');
+  await page.keyboard.press("4");
+  await page.locator(".hunt-find[data-shrinking]").click();
+  await page.locator('[data-shorter="shrinking"]').waitFor();
+  const first = await stands(page, { middle: "story" });
+  await page.evaluate(() => window.release());
+  await page.locator('[data-shorter="ready"]').waitFor();
+  assert.equal((await run(page)).hash, first.hash);
+  assert.deepEqual(await violations(page), []);
+  await changed(page, () => click(page, "show-shorter"));
+  assert.ok(Number((await stands(page, { middle: "story" })).events) < Number(first.events));
+  assert.equal(await page.locator("[data-shorter]").count(), 0);
+  await edit(page, MENDED, "gone");
+  assert.deepEqual(errors, []);
+});
+
+test("each edit is tested against the first failure, and nothing is green before the answer", async () => {
+  const { page, errors } = await openGap('[[timeline]]\nat = "90ms"\ncut = ["n1", "n2"]\n[[timeline]]\nat = "150ms"\nheal = true');
+  await stands(page, { middle: "story" });
+  await holdReports(page, "Answered");
+  await edit(page, MENDED, "waiting");
+  await becomes(() => page.evaluate(() => window.holds), true);
+
+  // With this timer, the cut hits nothing. The answer for the mended code comes too late to count.
+  await edit(page, GAP.replace("100ms", "160ms"), "waiting");
+  await stands(page, { verdict: "holds" });
+  assert.equal(await page.locator(".chip.ok, .editor-foot .good").count(), 0);
+  await page.evaluate(() => window.release());
+  assert.match(await page.locator('[data-retest]:not([data-retest="waiting"])').innerText(), /still fails: no_gap/);
+  await stands(page, { verdict: "violated", middle: "story" });
+  assert.equal(await page.evaluate(() => document.activeElement.id), "script-editor");
+
+  assert.match(await edit(page, MENDED, "gone"), /n2[^]*Runs tried: \d/);
+  await click(page, "show-retest");
+  await stands(page, { standing: "verified", verdict: "holds" });
+  await becomes(() => page.locator(".step-places").innerText(), /on item/);
+  assert.deepEqual(await violations(page), []);
+
+  await edit(page, MENDED.replace("sent += 1", "assert sent > 0"), "other-failure");
+  await edit(page, GAP, "still-fails");
+  await stands(page, { verdict: "violated" });
+  assert.match(await edit(page, MENDED.replaceAll("item", "entry").replaceAll("next", "tick"), "unknown"), /cannot be followed/);
+  assert.equal(await page.locator(".chip.ok").count(), 0);
+  await click(page, "stop-retesting");
+  await page.locator('[data-outcome="runs"]').waitFor();
+  assert.deepEqual(errors, []);
+});
