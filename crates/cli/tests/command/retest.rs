@@ -157,5 +157,6 @@ fn run_takes_another_script_and_warns_of_what_that_has_no_place_for() {
         ["script", "toml"].map(|it| here.expect(&format!("run found.toml --program fixed.{it}"), 0, ""));
     assert_eq!((hash(&bare), err(&bare)), (hash(&in_file), String::new()));
     here.write("renamed.script", FORGETS.replace("request get", "request look").replace("promise linearizable", ""));
+    here.expect("retest found.toml --program renamed.script", 1, "It cannot be followed");
     here.expect("run found.toml --program renamed.script", 0, "has no place for the timeline's `invoke` at 40ms");
 }
