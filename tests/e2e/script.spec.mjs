@@ -302,3 +302,27 @@ test("a script's settings and bugs are in the tab Rules, its output is at its ev
   assert.doesNotMatch(await page.locator(".thing").innerText(), /print output/);
   assert.deepEqual([...errors, ...(await violations(page))], []);
 });
+
+test("the form of a request offers nodes, and the script gets them", async () => {
+  const { page, errors } = await open("#script/echo", { reducedMotion: "reduce" });
+  const script = [
+    "kind server = 3 { }",
+    "kind client { on request move(who: server, group: [server]) { print who == server, group == servers[1..]; reply } }",
+  ];
+  await setCode(page, script.join("\n"));
+  await stands(page, { nodes: "4" });
+  await page.locator(".narration").click();
+  await press(page, "ArrowRight", "ArrowRight", "ArrowRight", "ArrowRight");
+  await stands(page, { events: "4" });
+  await press(page, "ControlOrMeta+K");
+  await page.keyboard.type("send a request");
+  await becomes(() => page.locator(".palette-row").allInnerTexts(), (all) => all.length === 1 && all[0].startsWith("c1"));
+  await press(page, "Enter");
+  const form = page.locator("[data-form]");
+  await becomes(() => form.locator("input").evaluateAll((all) => all.map((it) => it.value)), ["s1", "s1 s2"]);
+  await form.getByLabel("group").fill("s2, s3");
+  await form.locator('[type="submit"]').click();
+  await openInspector(page, "Events");
+  await becomes(() => page.locator(".rows .printed").allInnerTexts(), ["true true"]);
+  assert.deepEqual(errors, []);
+});

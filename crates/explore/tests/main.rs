@@ -2,6 +2,7 @@
 
 mod exercises;
 mod hunt;
+mod members;
 mod points;
 mod program;
 mod space;

@@ -188,6 +188,7 @@ pub(crate) fn set_sites(document: &mut Document, count: usize) -> Changed {
 pub(crate) fn request(form: &OpForm, is_drawn: bool) -> Tree {
     let drawn = |field: &netsplit_protocols::Field| match (field.kind, field.name) {
         (FieldKind::Node, _) if is_drawn => "{node}",
+        (FieldKind::Nodes, _) if is_drawn => "{nodes}",
         (FieldKind::Text, "key") if is_drawn => "{k}",
         (FieldKind::Text, "value") if is_drawn => "{n}",
         _ => field.sample,

@@ -6,6 +6,7 @@ mod every_point;
 mod exam_load;
 mod exam_steps;
 mod handovers;
+mod interruption;
 mod interventions;
 mod kills;
 mod lasting;
@@ -16,6 +17,7 @@ mod resume;
 mod rounds;
 mod swarm;
 mod test_clients;
+mod transitions;
 mod triggers;
 
 pub use exam_load::ExamLoad;
@@ -111,6 +113,8 @@ pub struct Attack {
 
 /// Interventions are possible for an hour of simulated time. Some of it is left for the quiet at the end.
 const LATEST: Time = Time(Span::secs(3_000).0);
+/// Nothing waits for a transition or a recovery for more events than this, times the nodes.
+const EVENTS_PER_NODE: u32 = 64;
 /// Copying a run and judging it take about as long as so many events.
 const FORK: u64 = 100;
 

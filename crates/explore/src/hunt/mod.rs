@@ -8,18 +8,19 @@
 //! only what every protocol has: lines and branches, types of messages, and roles. It keeps the scenario's number of
 //! nodes, because a script may rely on it, and a find would be about another system.
 //!
-//! There are four generators of faults, and each can do what the others cannot. Points (`points.rs`) try few faults
+//! There are five generators of faults, and each can do what the others cannot. Points (`points.rs`) try few faults
 //! exhaustively, so only they can say what is covered. Storms are the runs of a sweep
 //! (`netsplit_study::sweep`). They are drawn before the run, so they cannot react to events, and a seed's run is
 //! released and must stay the same. Tactics (`attack.rs`) react to events, and draw many faults of random lengths. One stays only
 //! while it finds some bugs at least twice as soon as the points, the storms and the general tactic `Swarm` do. Walks
-//! (`space/walk.rs`) have no clock, so they reach orders that no latency gives.
+//! (`space/walk.rs`) have no clock, so they reach orders that no latency gives. Transitions (`transitions.rs`) let a script
+//! settle between faults, so they reach what it does only then, such as a change of its members.
 //!
 //! Random runs do not go on from checkpoints of runs that reached an unusual state: that finds no more bugs, and finds
-//! the common ones later. Nor are there tactics for stalled transactions, late duplicates, changes of members or growing
+//! the common ones later. Nor are there tactics for stalled transactions, late duplicates or growing
 //! partitions. They find the known bugs that they aim at, and no others.
 //!
-//! Points, storms and tactics ask one `Allowance` whether a fault is tolerated. Every find goes through the shrinker of sweeps.
+//! All but walks ask one `Allowance` whether a fault is tolerated. Every find goes through the shrinker of sweeps.
 //! A walk loses its needless events before that, because a long one seldom survives its replay on the engine.
 //!
 //! A branch shares the scenario's seed, timeline and workloads. So a hunt in the page changes even the network by
@@ -38,6 +39,7 @@ mod novelty;
 mod points;
 mod program;
 mod strategy;
+mod transitions;
 mod turns;
 mod walk_room;
 
@@ -64,6 +66,7 @@ use points::PointSearch;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use strategy::{Shares, Strategy};
+use transitions::TransitionSearch;
 
 /// A hunt, to be gone on with turn by turn.
 pub struct Hunter {
@@ -83,6 +86,7 @@ pub struct Hunter {
     coverage: Coverage,
     shares: Shares,
     points: PointSearch,
+    transitions: TransitionSearch,
     /// What is added to every seed that the hunt uses.
     seed_offset: u64,
     /// The [work](netsplit_study::sweep::work) so far.
@@ -143,6 +147,7 @@ impl Hunter {
             coverage: Coverage::default(),
             shares: if is_test { Shares::of_program() } else { Shares::new() },
             points: PointSearch::new(part, of.max(1)),
+            transitions: TransitionSearch::default(),
             seed_offset: 0,
             work: 0,
             short_work: (0, 0),
@@ -164,6 +169,13 @@ impl Hunter {
         }
         if names::size(&hunt.base) > MOST_NODES {
             hunt.shares.remove(Strategy::Points);
+        }
+        // The catalogue's protocols say which requests change the cluster, so tactics aim at those.
+        if !Capabilities::of(&hunt.base).can_edit_source
+            || hunt.base.exam().is_some()
+            || names::size(&hunt.base) > MOST_NODES
+        {
+            hunt.shares.remove(Strategy::Transitions);
         }
         Ok(hunt)
     }
@@ -233,8 +245,8 @@ impl Hunter {
     }
 
     fn play(&mut self, turn: u64) -> Result<Option<Catch>, Unplayable> {
-        // Runs at points leave the others as they would be without them.
-        let number = turn - self.points.spent.turns * self.step + self.seed_offset;
+        // Runs at points and transitions leave the others as they would be without them.
+        let number = turn - (self.points.spent.turns + self.transitions.spent.turns) * self.step + self.seed_offset;
         let draw = Draw::new(number ^ HUNTING);
         let is_test = Capabilities::of(&self.base).is_maelstrom_test;
         let is_first =
@@ -251,6 +263,7 @@ impl Hunter {
         // No turn of a program is cheap, so none has to wait for the others.
         let (strategy, nth) = self.shares.next(if is_test { u64::MAX } else { self.random_events() });
         let (work, news) = (self.work, self.coverage.news);
+        let nth_seed = nth * self.step + turn % self.step + self.seed_offset;
         let caught = match strategy {
             Strategy::Repeat => self.own_test(draw, number, nth),
             Strategy::Short if is_test => self.short_test(draw, number),
@@ -258,10 +271,11 @@ impl Hunter {
             Strategy::Long if is_test => self.long_test(draw, number),
             Strategy::Short => self.short(draw, number),
             Strategy::Swarm => self.swarm(draw, number),
-            Strategy::Sweep => self.sweep(draw, number, nth * self.step + turn % self.step + self.seed_offset),
+            Strategy::Sweep => self.sweep(draw, number, nth_seed),
             Strategy::Long if self.only => self.trial(draw, number),
             Strategy::Long => self.long(draw, number, nth),
             Strategy::Walk => self.walk(draw, number),
+            Strategy::Transitions => self.at_transitions(nth_seed),
             Strategy::Points => self.at_point(number),
         };
         if self.points.is_done() {
@@ -271,15 +285,16 @@ impl Hunter {
         caught
     }
 
-    /// The events of all runs but those at points.
+    /// The events of all runs but those at points and transitions.
     fn random_events(&self) -> u64 {
-        self.done.events - self.points.spent.events
+        self.done.events - self.points.spent.events - self.transitions.spent.events
     }
 
     /// How far the hunt has looked. Walks do not count.
     pub fn covered(&self) -> Covered {
         let mut covered = self.coverage.covered.clone();
         covered.add(&self.points.covered());
+        covered.add(&self.transitions.reached.covered);
         covered
     }
 

@@ -21,6 +21,8 @@ pub enum Strategy {
     Repeat,
     /// The next fault at the next point.
     Points,
+    /// A calm run with faults in the middle of its elections and requests.
+    Transitions,
 }
 
 impl Strategy {
@@ -34,6 +36,7 @@ impl Strategy {
             Strategy::Walk => (1, 16_000),
             Strategy::Repeat => (4, 0),
             Strategy::Points => (7, 64_000),
+            Strategy::Transitions => (16, 16_000),
         }
     }
 }
@@ -56,7 +59,15 @@ impl Account {
 
 impl Shares {
     pub fn new() -> Shares {
-        let all = [Strategy::Short, Strategy::Swarm, Strategy::Sweep, Strategy::Long, Strategy::Walk, Strategy::Points];
+        let all = [
+            Strategy::Short,
+            Strategy::Swarm,
+            Strategy::Sweep,
+            Strategy::Long,
+            Strategy::Walk,
+            Strategy::Points,
+            Strategy::Transitions,
+        ];
         Shares(all.map(Account::new).into())
     }
 
@@ -154,7 +165,7 @@ mod tests {
 
     #[test]
     fn work_is_shared_whatever_a_turn_costs_and_news_double_a_share() {
-        let (mut shares, mut work) = (Shares::new(), [0u64; 7]);
+        let (mut shares, mut work) = (Shares::new(), [0u64; 8]);
         for _ in 0..20_000 {
             let (strategy, _) = shares.next(u64::MAX);
             let cost = if strategy == Strategy::Long { 20_000 } else { 500 };

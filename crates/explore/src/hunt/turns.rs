@@ -233,7 +233,9 @@ impl Hunter {
         }
         self.done.events += events as u64;
         // The work of an event in the other runs is the best guess for what a script's handlers take here.
-        let usual = (self.work - self.points.spent.work) / (self.done.events - self.points.spent.events).max(1);
+        let (points, transitions) = (&self.points.spent, &self.transitions.spent);
+        let usual = (self.work - points.work - transitions.work)
+            / (self.done.events - points.events - transitions.events).max(1);
         self.work += events as u64 * usual.max(WALKED_EVENT);
         let Some(found) = found else { return Ok(None) };
         let shortest = walker.shorten(found);
