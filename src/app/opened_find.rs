@@ -1,11 +1,11 @@
 //! The find that was opened last. It opens before it is shrunk, and the page offers the shorter run later.
 
 /// A run that a search has found, and somebody has opened.
-#[derive(Clone, Copy)]
 pub(crate) struct OpenedFind {
     pub search: Search,
     /// The number of its events.
     pub events: u32,
+    pub link: String,
 }
 
 /// The search that has found a run, and shrinks it.

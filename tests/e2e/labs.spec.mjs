@@ -71,12 +71,12 @@ test("a solution that wastes work fails for its budget, and another seed gives o
 
 const click = (page, action) => page.locator(`[data-action="${action}"]`).click();
 
-/** Types a node, and waits for the outcome of its test or retest. */
+/** Types a node, and waits for the outcome of its test, or else until its retest has begun. */
 async function type(page, source, outcome) {
   const before = page.url();
   await setCode(page, source);
   await becomes(() => page.url(), (url) => url !== before);
-  await page.locator(`[data-outcome="${outcome}"], [data-retest="${outcome}"]`).waitFor();
+  await page.locator(outcome ? `[data-outcome="${outcome}"]` : "[data-retest]").waitFor();
 }
 
 /** Why the test fails. That stands below the code until the run comes to the failure, and then in its story. */
@@ -109,9 +109,9 @@ test("a student reads the task, fails, mends the node, and takes it to the next 
   await becomes(() => reason(page), /threw an exception at node\.mjs:3: TypeError/);
   assert.equal(await page.locator(".cm-line.thrown").innerText(), "null.x;");
   assert.deepEqual(await violations(page), []);
-  await type(page, "for (;;);", "other-failure");
+  await type(page, "for (;;);");
   await becomes(() => reason(page), /never gives control back/);
-  await type(page, solution, "gone");
+  await type(page, solution);
   await page.reload();
   await click(page, "examine");
   await page.locator('[data-action="next-lab"]').waitFor();

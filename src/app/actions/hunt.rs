@@ -60,7 +60,7 @@ pub(crate) fn show_find(app: &App, found: &FoundRun, name: &str) {
     script::run_pending(app); // Or it would replace the find a moment later.
     app.change(|state| {
         state.hunt.finish_with(found);
-        state.opened_find = Some(OpenedFind { search: Search::Hunt, events: found.events });
+        state.opened_find = Some(OpenedFind { search: Search::Hunt, events: found.events, link: found.link.clone() });
         state.retest.forget();
         state.retest.begun_with = None;
     });

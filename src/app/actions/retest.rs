@@ -9,14 +9,14 @@ use crate::app::ui::Place;
 use crate::locale::ErrorMessage;
 use crate::worker::RetestAnswer;
 use netsplit_scenario::link::decode;
-use netsplit_scenario::{Expectation, Link, Scenario};
+use netsplit_scenario::{Link, Scenario};
 use netsplit_sim::Time;
 
-/// Whether the open run is known to fail.
-fn fails(state: &State) -> bool {
+/// Whether the open run has a failure with a story. A missed expectation has none, and may only say that a bug did not show.
+fn has_story(state: &State) -> bool {
     match state.programs.outcome(&state.lab) {
         Some(outcome) => outcome.is_violated,
-        None => state.conclusion().holds() == Some(false),
+        None => state.conclusion().failure_name().is_some(),
     }
 }
 
@@ -30,7 +30,8 @@ fn is_untouched(state: &State) -> bool {
 pub(crate) fn is_find(app: &App) -> bool {
     let state = app.state();
     let does_not_start = state.programs.outcome(&state.lab).is_some_and(|outcome| outcome.at.time == Time::ZERO);
-    !is_untouched(&state) && !does_not_start && !is_opening_run(app) && fails(&state)
+    let fails = has_story(&state) || state.conclusion().holds() == Some(false);
+    fails && !is_untouched(&state) && !does_not_start && !is_opening_run(app)
 }
 
 fn is_opening_run(app: &App) -> bool {
@@ -47,8 +48,6 @@ fn find_of(lab: &Lab) -> Scenario {
     let session = lab.session();
     let mut find = session.scenario().clone().with_deeds(session.interventions());
     find.until = find.until.max(session.recorded_until());
-    // Or mended code would fail for not showing the bug.
-    find.expect.retain(|it| !matches!(it, Expectation::Violated(_) | Expectation::Consistent(_, false)));
     find
 }
 
@@ -94,7 +93,7 @@ pub(crate) fn go_on(app: &App) {
     let is_executing = programs.pending().is_some() || programs.progress().is_some() && programs.outcome(lab).is_none();
     let is_due = !is_executing && std::mem::take(&mut retest.is_answer_new);
     let has_failing_run = is_due && retest.answer.as_ref().is_some_and(RetestAnswer::fails);
-    let opens = has_failing_run && !is_own_run(&state) && !fails(&state);
+    let opens = has_failing_run && !is_own_run(&state) && !has_story(&state);
     drop(state);
     if opens {
         prepare(app);

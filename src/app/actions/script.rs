@@ -161,7 +161,8 @@ pub(crate) fn show_failure(app: &App) {
     let Some(run) = app.state().exercise_runner.failure().and_then(|(_, failure)| failure.run.clone()) else { return };
     run_pending(app); // Or it would replace the failing run a moment later.
     view::uncover_picture(app);
-    app.change(|state| state.opened_find = Some(OpenedFind { search: Search::Check, events: run.events }));
+    let opened = OpenedFind { search: Search::Check, events: run.events, link: run.link.clone() };
+    app.change(|state| state.opened_find = Some(opened));
     let shown = decode(&run.link).map_err(ErrorMessage::from).and_then(|link| {
         match digest(&link.scenario) {
             Some(program) => app.change(|state| state.programs.after_link(program, link, Pending::ShowFind)),

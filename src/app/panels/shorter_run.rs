@@ -12,27 +12,31 @@ use netsplit_text::{Words, grouped, told, words};
 use yew::prelude::*;
 
 const SHRINKING: Words = words("Looking for a shorter run…", "正在寻找更短的运行…");
+const SIMPLER: Words = words("A simpler run is ready.", "已找到更简单的运行。");
 const SHOW: Words = words("Show it", "查看");
 
 pub(super) fn offer(app: &App) -> Html {
     let State { opened_find, hunt, exercise_runner, ui, .. } = &*app.state();
-    let Some(OpenedFind { search, events }) = *opened_find else { return Html::default() };
+    let Some(OpenedFind { search, events, ref link }) = *opened_find else { return Html::default() };
     let (shortest, is_shrinking) = match search {
-        Search::Hunt => (hunt.shortest_of_opened().map(|run| run.events), hunt.is_running()),
+        Search::Hunt => (hunt.shortest_of_opened().map(|run| (run.events, &run.link)), hunt.is_running()),
         Search::Check => {
             let run = exercise_runner.failure().and_then(|(_, failure)| failure.run.as_ref());
-            (run.map(|run| run.events), exercise_runner.is_shrinking())
+            (run.map(|run| (run.events, &run.link)), exercise_runner.is_shrinking())
         }
     };
-    let Some(shortest) = shortest else { return Html::default() };
-    let is_ready = shortest < events;
-    let text = if is_ready {
+    let Some((shortest, latest)) = shortest else { return Html::default() };
+    let is_ready = latest != link;
+    let text = if shortest < events {
         let after = grouped(shortest.into());
         let before = grouped(events.into());
         ui.language.pick(told!(
             "A shorter run is ready: {after} events instead of {before}.",
             "已找到更短的运行：{after} 个事件，原为 {before} 个。"
         ))
+    } else if is_ready {
+        // A dropped message is an event like a delivered one, so fewer faults need not be fewer events.
+        ui.language.of(SIMPLER).to_owned()
     } else if is_shrinking {
         ui.language.of(SHRINKING).to_owned()
     } else {
