@@ -57,7 +57,7 @@ fn missed(step: &Step, names: &[String]) -> Option<Bilingual> {
                 Some(tag) => {
                     Some(told!("{node} no longer sends `{tag}` at a timeout", "{node} 不再在超时时发送 `{tag}`"))
                 }
-                None if name == program::internal::WAKE_TIMER => None,
+
                 None => Some(told!("{node}'s timer `{name}` no longer expires", "{node} 的定时器 `{name}` 不再到期")),
             }
         }

@@ -5,7 +5,7 @@ use super::search::Outcome;
 use crate::flaws::FlawKind;
 use crate::sweep::steps::{Action, Steps};
 use netsplit_run::internal::held;
-use netsplit_run::{Scenario, Session, open_to_judge, program, script};
+use netsplit_run::{Scenario, Session, names, open_to_judge, program, script};
 use netsplit_sim::{Bilingual, Intervention, Shape, Span, told};
 use std::collections::BTreeSet;
 
@@ -36,7 +36,7 @@ pub(super) fn find(
     for (index, step) in steps.list.iter().enumerate() {
         let text = match &step.action {
             Action::Intervention(what, None) if new.validate(what).is_err() => {
-                let name = step.request().map_or(what.name(), request_name);
+                let name = step.request().map_or(what.name(), names::name_of);
                 told!("the changed code does not take this `{name}`", "修改后的代码不接受这个 `{name}`")
             }
             Action::Arrival(message, _) | Action::Intervention(_, Some(message)) => {
@@ -91,14 +91,6 @@ pub(super) fn find(
             ),
         )
     })
-}
-
-fn request_name(op: &netsplit_run::Tree) -> &str {
-    match op {
-        netsplit_run::Tree::Map(named) => named.keys().next().map_or("", String::as_str),
-        netsplit_run::Tree::Text(name) => name,
-        _ => "",
-    }
 }
 
 fn still_promises(old: &dyn Session, new: &dyn Session, flaw: &FlawKind) -> bool {

@@ -93,7 +93,7 @@ fn steps_for(old: &dyn Session, changed: &Scenario, flaw: &FlawKind) -> Steps {
     if is_listed.is_none()
         || flaw.is_refutation() && old.cursor().time.0 < steps.list[..=end].iter().map(|it| it.gap.0).sum()
     {
-        steps.list[end].gap = steps.list[end].gap + Span(old.cursor().time.0 / 2);
+        steps.extend(Span(old.cursor().time.0 / 2));
     }
     steps
 }

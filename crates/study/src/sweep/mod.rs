@@ -214,10 +214,13 @@ pub fn link_to(scenario: Scenario) -> Result<String, Unplayable> {
     }))
 }
 
+/// A find goes on for this long after its failure.
+const AFTER_FAILURE: Span = Span::millis(100);
+
 /// Ends a scenario soon after a moment, without what it plans for later.
 pub(crate) fn cut_short(scenario: &mut Scenario, end: Time) {
     scenario.timeline.retain(|planned| planned.when.at <= end);
-    scenario.until = scenario.until.min(end + Span::millis(100));
+    scenario.until = scenario.until.min(end + AFTER_FAILURE);
 }
 
 impl Sweep {

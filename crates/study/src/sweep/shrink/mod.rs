@@ -22,17 +22,21 @@ use shrinker::Shrinker;
 
 fn pipeline(shrinker: &mut Shrinker) {
     settings::list_requests(shrinker);
+    // Cheap tries come first: a large run is cut into few parts, and a gain makes every later try cheaper.
+    let mut most_parts = 8;
     loop {
         let before = shrinker.size();
         passes::keep_needed(shrinker);
+        passes::begin_later(shrinker);
         passes::remove_groups(shrinker);
-        passes::remove_ranges(shrinker);
-        passes::shorten_waits(shrinker);
+        passes::remove_ranges(shrinker, most_parts);
+        passes::shorten_waits(shrinker, most_parts);
         settings::simplify_network(shrinker);
         variants::try_variants(shrinker);
-        if shrinker.size() >= before {
+        if most_parts >= shrinker.scenario.timeline.len() && !shrinker.has_gained_since(before) {
             break;
         }
+        most_parts = most_parts.saturating_mul(4);
     }
     shrinker.begin_clean_up();
     passes::remove_entries(shrinker);

@@ -7,6 +7,7 @@ use crate::sweep::steps::{Action, Step, Steps};
 use crate::why::Needs;
 use netsplit_run::fault_budget::FaultKind;
 use netsplit_run::internal::Capabilities;
+use netsplit_run::names::name_of;
 use netsplit_run::{Session, Tree};
 use netsplit_sim::{EventId, Intervention, InterventionKind, Span, Target};
 use std::collections::BTreeSet;
@@ -25,8 +26,18 @@ pub(super) fn keep_needed(shrinker: &mut Shrinker) {
     }
 }
 
+/// Tries the last phase alone, then the last two, three, four, six, and so on. Such runs are short, and so are cheap to try.
+pub(super) fn begin_later(shrinker: &mut Shrinker) {
+    let Some(steps) = shrinker.steps() else { return };
+    let starts = steps.places(|step| step.is_beginning() && step.request().is_none());
+    let mut count = 1;
+    while count < starts.len() && !shrinker.try_steps(&steps.cut(0..starts[starts.len() - count])) {
+        count += count.div_ceil(4);
+    }
+}
+
 /// The events of the failure's story. That would execute a program many times, so there they are the requests of the evidence.
-pub(super) fn needed_events(shrinker: &mut Shrinker, session: &dyn Session) -> BTreeSet<EventId> {
+fn needed_events(shrinker: &mut Shrinker, session: &dyn Session) -> BTreeSet<EventId> {
     let mut needed = BTreeSet::new();
     if Capabilities::of(session.scenario()).needs_runtime {
         let evidence = session.violations().first().map_or(&[][..], |violation| &violation.evidence);
@@ -50,6 +61,8 @@ pub(super) fn needed_events(shrinker: &mut Shrinker, session: &dyn Session) -> B
 enum Group {
     /// The faults of a kind, with their repairs.
     Fault(FaultKind),
+    /// The requests of a name.
+    Operation(String),
     Key(Tree),
     Client(Target),
 }
@@ -59,6 +72,7 @@ fn groups_of(step: &Step) -> Vec<Group> {
     groups.extend(step.fault().or(repaired_by(step)).map(Group::Fault));
     if let Action::Intervention(Intervention::Invoke(client, op), _) = &step.action {
         groups.extend(key_of(op).cloned().map(Group::Key));
+        groups.push(Group::Operation(name_of(op).to_owned()));
         groups.push(Group::Client(client.clone()));
     }
     groups
@@ -79,14 +93,15 @@ fn key_of(op: &Tree) -> Option<&Tree> {
     fields.get("key")
 }
 
-/// Removes all faults of a kind at once, and all requests for a key or of a client.
+/// Removes all faults of a kind at once, and all requests of a name, for a key or of a client.
 pub(super) fn remove_groups(shrinker: &mut Shrinker) {
     let mut tried = Vec::new();
     while let Some(steps) = shrinker.steps()
         && let Some(group) = steps.list.iter().flat_map(groups_of).find(|group| !tried.contains(group))
     {
         let places = steps.places(|step| groups_of(step).contains(&group));
-        if places.len() > 1 {
+        // Ranges remove a small group with fewer tries.
+        if places.len() > 1 + shrinker.scenario.timeline.len() / 10 {
             shrinker.try_steps(&steps.without_entries(&places));
         }
         tried.push(group);
@@ -123,14 +138,17 @@ impl Unit {
     }
 }
 
-/// Removes halves of the phases, requests and faults, then quarters, down to single ones.
-pub(super) fn remove_ranges(shrinker: &mut Shrinker) {
+/// Removes halves of the phases, requests and faults, then quarters, down to single ones or to one of `most_parts`.
+pub(super) fn remove_ranges(shrinker: &mut Shrinker, most_parts: usize) {
     let count = |shrinker: &mut Shrinker, unit: Unit| shrinker.steps().map_or(0, |steps| unit.places(&steps).len());
     let mut lengths = Unit::ALL.map(|unit| count(shrinker, unit).div_ceil(2));
     while lengths != [0; 3] {
         for (unit, length) in Unit::ALL.into_iter().zip(&mut lengths) {
             *length = count(shrinker, unit).div_ceil(2).min(*length);
-            let mut end = if *length == 0 { 0 } else { count(shrinker, unit) };
+            let mut end = count(shrinker, unit);
+            if end > length.saturating_mul(most_parts) {
+                end = 0;
+            }
             while end > 0
                 && let Some(steps) = shrinker.steps()
             {
@@ -138,13 +156,16 @@ pub(super) fn remove_ranges(shrinker: &mut Shrinker) {
                 shrinker.try_steps(&unit.remove(&steps, start..end));
                 end = start.min(count(shrinker, unit));
             }
-            *length /= 2;
+            *length = if *length == 1 { 0 } else { length.div_ceil(2) };
         }
     }
 }
 
-/// Removes the wait before each intervention and before the end, or else the later half of it while that works.
-pub(super) fn shorten_waits(shrinker: &mut Shrinker) {
+/// Removes the wait before each entry and before the end, or else the later half of it while that works.
+pub(super) fn shorten_waits(shrinker: &mut Shrinker, most_parts: usize) {
+    if shrinker.scenario.timeline.len() > most_parts {
+        return;
+    }
     let mut nth = usize::MAX;
     while nth > 0
         && let Some(steps) = shrinker.steps()
@@ -153,18 +174,13 @@ pub(super) fn shorten_waits(shrinker: &mut Shrinker) {
         nth = nth.min(ends.len()) - 1;
         let start = if nth == 0 { 0 } else { ends[nth - 1] + 1 };
         let end = ends[nth];
-        let from = |first: usize| {
-            let mut shorter = steps.cut(first..end);
-            shorter.list[first].gap = shorter.list[first].gap.min(Span::millis(1));
-            shorter
-        };
-        // Only timers make events while a run waits.
-        let has_timeouts =
-            |first: usize| steps.list[first..end].iter().position(|step| matches!(step.action, Action::Timeout(_)));
-        let Some(first) = has_timeouts(start).map(|offset| start + offset) else { continue };
-        let half = (first + end).div_ceil(2);
-        if !shrinker.try_steps(&from(first))
-            && has_timeouts(half).is_some_and(|offset| shrinker.try_steps(&from(half + offset)))
+        // The wait begins when the messages of the entry before have arrived, or a timer expires.
+        let first = (start..end).find(|index| matches!(steps.list[*index].action, Action::Timeout(_))).unwrap_or(end);
+        let wait = steps.list[first..=end].iter().fold(Span::ZERO, |sum, step| sum + step.gap);
+        let has_events = first < end || first > 0 && steps.list[end].event.0 > steps.list[first - 1].event.0 + 1;
+        if has_events
+            && !shrinker.try_steps(&steps.with_wait(first..end, wait.min(Span::millis(1))))
+            && shrinker.try_steps(&steps.with_wait(first..end, wait.scale(1, 2)))
         {
             nth += 1;
         }

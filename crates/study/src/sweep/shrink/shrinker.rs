@@ -5,7 +5,8 @@
 
 use crate::sweep::replay::Replay;
 use crate::sweep::steps::{Bounds, Followed, Steps, follow};
-use crate::sweep::{Allowance, cut_short};
+use crate::sweep::{Allowance, cut_short, work};
+use netsplit_run::internal::Capabilities;
 use netsplit_run::{Scenario, Session, open_to_judge};
 use netsplit_sim::Time;
 use netsplit_sim::digest::digest;
@@ -15,7 +16,9 @@ use std::rc::Rc;
 /// How much [work](crate::sweep::work) the replays may take without any progress: some seconds.
 pub const SHRINK_BUDGET: u32 = 4_000_000;
 /// An entry of the timeline is as much to read as this many events.
-const ENTRY: u64 = 4;
+const ENTRY: u64 = 6;
+/// Starting a program's nodes takes about this much work.
+const PROGRAM_START: u64 = 5_000;
 
 /// What shrinking may change, besides the timeline, the workloads and the end.
 #[derive(Clone, Copy, Debug, Default)]
@@ -80,7 +83,9 @@ pub(super) struct Shrinker<'a> {
     /// Its steps and the faults that they may add, once they are read.
     steps: Option<(Rc<Steps>, Allowance)>,
     bounds: Bounds,
-    /// The digests of the followed runs that were no gain.
+    /// The least size so far. A simpler run can be larger, and must not earn the same budget again.
+    least_size: u64,
+    /// The digests of the runs that were followed.
     tried: BTreeSet<u64>,
     is_stopped: bool,
     replay: &'a mut dyn FnMut(&Scenario) -> Replay,
@@ -107,12 +112,14 @@ impl<'a> Shrinker<'a> {
             is_settled,
             scope,
             steps: None,
+            least_size: 0,
             tried: BTreeSet::new(),
             is_stopped: false,
             replay,
             progress,
         };
         shrinker.accept(scenario, first);
+        shrinker.least_size = shrinker.size();
         shrinker.spend(first.work);
         passes(&mut shrinker);
         shrinker.spend(0);
@@ -144,6 +151,11 @@ impl<'a> Shrinker<'a> {
         self.size_of(&self.scenario, self.state.events)
     }
 
+    /// Whether the smallest run has lost a twentieth of an earlier size. Less than that is no reason to search on.
+    pub fn has_gained_since(&self, size: u64) -> bool {
+        self.size() < size - size / 20
+    }
+
     /// Another network than the searched one adds a quarter.
     fn size_of(&self, scenario: &Scenario, events: u64) -> u64 {
         let size = events + ENTRY * scenario.timeline.len() as u64;
@@ -167,43 +179,38 @@ impl<'a> Shrinker<'a> {
     pub fn steps(&mut self) -> Option<Rc<Steps>> {
         if self.steps.is_none() || self.is_over() {
             let session = self.played()?;
-            let steps = Steps::read(&self.scenario, &*session);
+            let mut steps = Steps::read(&self.scenario, &*session);
+            // A smaller run may fail later. One that is judged at its end would only grow.
+            if self.is_settled && !Capabilities::of(&self.scenario).is_maelstrom_test {
+                steps.extend(self.failure.since(Time::ZERO));
+            }
             let allowance = steps.allowance(session.about(), true);
             self.steps = Some((Rc::new(steps), allowance));
         }
         self.steps.as_ref().map(|(steps, _)| steps.clone())
     }
 
-    /// Follows steps, unless that run grows larger than the smallest.
+    /// Follows steps, until that run is larger than the smallest. Nothing if it was tried before.
     pub fn follow(&mut self, steps: &Steps) -> Option<Followed> {
         self.steps()?;
         let allowance = self.steps.as_ref()?.1.clone();
-        let most_events = (self.size() + self.size() / 4) as u32;
-        let followed = follow(steps, &|it| self.scope.open(it), allowance, most_events)?;
-        let new_run = digest(&(
-            &followed.scenario.timeline,
-            followed.scenario.until,
-            steps.scenario.seed,
-            steps.scenario.link,
-            steps.scenario.disk,
-            &steps.scenario.nodes,
-        ));
-        if !followed.is_complete || !self.tried.insert(new_run) {
-            self.spend(Replay::of(&*followed.session, None).work);
-            return None;
-        }
-        Some(followed)
+        let followed = follow(steps, &|it| self.scope.open(it), allowance, self.size() as u32)?;
+        let start = if Capabilities::of(&self.scenario).needs_runtime { PROGRAM_START } else { 0 };
+        self.spend(start + work(&*followed.session));
+        let Scenario { timeline, until, seed, link, disk, nodes, .. } = &followed.scenario;
+        self.tried.insert(digest(&(timeline, until, seed, link, disk, nodes))).then_some(followed)
     }
 
-    /// Takes the run that follows some steps, if it fails and is smaller. Returns whether it did.
+    /// Takes the run that follows some steps, if it fails and is no larger. Returns whether it is smaller.
     pub fn try_steps(&mut self, steps: &Steps) -> bool {
-        let Some(Followed { scenario, .. }) = self.follow(steps) else { return false };
-        let Some(replay) = self.fails(&scenario) else { return false };
-        let is_smaller = self.size_of(&scenario, replay.events.into()) < self.size();
-        if is_smaller {
+        let before = self.size();
+        if let Some(Followed { scenario, .. }) = self.follow(steps)
+            && let Some(replay) = self.fails(&scenario)
+            && self.size_of(&scenario, replay.events.into()) <= before
+        {
             self.accept(scenario, replay);
         }
-        is_smaller
+        self.size() < before
     }
 
     /// Keeps a change that makes the scenario simpler, if the run still fails. Returns whether it did.
@@ -232,7 +239,6 @@ impl<'a> Shrinker<'a> {
 
     /// Takes a failing run, up to its failure if that is enough.
     pub fn accept(&mut self, other: Scenario, replay: Replay) {
-        let before = self.size();
         let mut shorter = other.clone();
         cut_short(&mut shorter, replay.at.unwrap_or(other.until));
         let of_shorter = if self.is_settled || shorter == other { Some(replay) } else { self.fails(&shorter) };
@@ -241,7 +247,9 @@ impl<'a> Shrinker<'a> {
         self.failure = replay.at.unwrap_or_default();
         self.state.events = replay.events.into();
         self.state.entries = self.scenario.timeline.len() as u64;
-        self.state.budget += u64::from(SHRINK_BUDGET) * before.saturating_sub(self.size()) / before.max(1);
+        let least = self.least_size.min(self.size());
+        self.state.budget += u64::from(SHRINK_BUDGET) * (self.least_size - least) / self.least_size.max(1);
+        self.least_size = least;
         self.steps = None;
     }
 }

@@ -8,7 +8,7 @@ use crate::sweep::steps::Steps;
 use netsplit_sim::Span;
 use std::ops::Range;
 
-/// The search ends after this many variants without a gain. A smaller run has fewer variants, and gets as many as its size.
+/// The search ends after this many variants without a gain. A smaller run has fewer variants, and gets fewer.
 const MOST_MISSES: u64 = 600;
 /// It also ends after this much work without a gain.
 const MOST_WORK: u64 = 750_000;
@@ -16,14 +16,15 @@ const MOST_WORK: u64 = 750_000;
 pub(super) fn try_variants(shrinker: &mut Shrinker) {
     let mut draw = Draw::new(shrinker.state.spent);
     let mut misses = 0;
+    let mut size = shrinker.size();
     let mut last_gain = shrinker.state.spent;
-    while misses < MOST_MISSES.min(shrinker.size())
+    while misses < MOST_MISSES.min(8 * shrinker.size())
         && shrinker.state.spent - last_gain < MOST_WORK
         && let Some(steps) = shrinker.steps()
     {
         misses += 1;
         let mut variant = changed(&steps, &mut draw);
-        if draw.one_in(3) {
+        while draw.one_in(2) {
             variant = changed(&variant, &mut draw);
         }
         if let Some(searched) = shrinker.scope.searched {
@@ -41,7 +42,8 @@ pub(super) fn try_variants(shrinker: &mut Shrinker) {
             2 | 3 => variant.without_repeats(),
             _ => variant,
         };
-        if shrinker.try_steps(&variant) {
+        if shrinker.try_steps(&variant) && shrinker.has_gained_since(size) {
+            size = shrinker.size();
             misses = 0;
             last_gain = shrinker.state.spent;
         }
@@ -51,9 +53,13 @@ pub(super) fn try_variants(shrinker: &mut Shrinker) {
 /// Removes some steps, or shortens the time between them.
 fn changed(steps: &Steps, draw: &mut Draw) -> Steps {
     let unit = Unit::ALL[draw.0.below(3) as usize];
-    match draw.0.below(8) {
+    match draw.0.below(10) {
+        8 => draw.0.pick(&steps.places(|step| step.entry().is_some())).map(|from| {
+            let by = some_of(steps.end(), draw).map_or(0, |range| range.len());
+            steps.moved(*from, if draw.one_in(4) { from + by } else { from.saturating_sub(by) })
+        }),
         0 => some_of(Unit::Phase.places(steps).len(), draw).map(|range| Unit::Phase.remove(steps, 0..range.end)),
-        1 | 2 => some_of(steps.end(), draw).map(|range| steps.hurried(range)),
+        1 | 2 | 9 => some_of(steps.end(), draw).map(|range| steps.hurried(range)),
         3 => {
             let mut steps = steps.without_repeats();
             let longest = steps.list.iter().map(|step| step.gap).max().unwrap_or(Span::ZERO);

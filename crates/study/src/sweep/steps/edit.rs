@@ -16,6 +16,22 @@ impl Steps {
         self.list.iter().rposition(|step| matches!(step.action, Action::End)).unwrap_or(self.list.len())
     }
 
+    /// Lets the run end later.
+    pub fn extend(&mut self, by: Span) {
+        let end = self.end();
+        self.list[end].gap = self.list[end].gap + by;
+    }
+
+    /// With one step in another place. The others keep their times.
+    pub fn moved(&self, from: usize, to: usize) -> Steps {
+        let mut steps = self.filter_map(&mut |index, step| (index != from).then(|| step.clone()));
+        let to = to.min(steps.end());
+        let gap = steps.list[to].gap.scale(1, 2);
+        steps.list[to].gap = steps.list[to].gap - gap;
+        steps.list.insert(to, Step { gap, event: steps.list[to].event, ..self.list[from].clone() });
+        steps
+    }
+
     /// Replaces or removes each step. Those that are left keep their times.
     pub fn filter_map(&self, change: &mut dyn FnMut(usize, &Step) -> Option<Step>) -> Steps {
         let mut list = Vec::new();
@@ -69,6 +85,18 @@ impl Steps {
     pub fn cut(&self, range: Range<usize>) -> Steps {
         let mut steps = self.clone();
         steps.list.drain(range);
+        steps
+    }
+
+    /// With a shorter time from the start of a range to the step after it. The steps that no longer fit go.
+    pub fn with_wait(&self, range: Range<usize>, mut wait: Span) -> Steps {
+        let mut first = range.start;
+        while first < range.end && self.list[first].gap < wait {
+            wait = wait - self.list[first].gap;
+            first += 1;
+        }
+        let mut steps = self.cut(first..range.end);
+        steps.list[first].gap = wait;
         steps
     }
 

@@ -10,7 +10,7 @@ use super::injector::Injector;
 use super::matching::{Matching, Status};
 use super::rename::renamed;
 use super::{Action, Delivery, Expiry, Step, Steps, Timeout};
-use crate::sweep::Allowance;
+use crate::sweep::{AFTER_FAILURE, Allowance};
 use netsplit_run::internal::by_hand::{is_by_hand, make_move, waiting};
 use netsplit_run::{Progress, Recorded, Scenario, Session, Tree, check, program};
 use netsplit_sim::trace::{Fate, MessageRow};
@@ -28,8 +28,7 @@ pub(crate) struct Followed {
     pub scenario: Scenario,
     /// The run as it was steered. It has further interventions, and may end sooner, so it is not the one to judge.
     pub session: Box<dyn Session>,
-    /// Whether it has come to the last step or to a violation, within the events that it may have.
-    pub is_complete: bool,
+
     status: Vec<Status>,
 }
 
@@ -68,15 +67,17 @@ pub(crate) fn follow(
         missed_timers: BTreeSet::new(),
         decided: BTreeSet::new(),
     };
-    let is_complete = follower.take_steps().is_some() || !follower.run.session.violations().is_empty();
+    follower.take_steps();
     follower.end_holds();
     let end = Span(follower.now().0.max(1).next_multiple_of(Span::millis(1).0));
     let mut scenario =
         Scenario { timeline: follower.run.timeline(), until: Time::ZERO + end, ..steps.scenario.clone() };
     if test.is_some() {
         scenario = program::with_time_limit(scenario, end);
+    } else if !follower.run.session.violations().is_empty() {
+        scenario.until += AFTER_FAILURE;
     }
-    Some(Followed { scenario, session: follower.run.session, is_complete, status: follower.matching.status })
+    Some(Followed { scenario, session: follower.run.session, status: follower.matching.status })
 }
 
 struct Follower<'a> {

@@ -3,11 +3,13 @@
 use super::{Action, Delivery, Expiry, Message, MessageKind, Step, Steps, Timeout};
 use crate::sweep::early_timeouts::planned_faults;
 use crate::sweep::excess::links;
+use netsplit_run::internal::Capabilities;
+use netsplit_run::program::internal::WAKE_TIMER;
 use netsplit_run::{Recorded, Scenario, Session, Tree, program};
 use netsplit_sim::internal::Decoded;
 use netsplit_sim::trace::{EventRow, Fate, MessageRow, What};
 use netsplit_sim::{
-    EventId, Intervention, Link, Moment, MsgId, MsgName, NodeId, Planned, Ratio, Span, Time, Trace, in_order,
+    EventId, Intervention, Link, Moment, MsgId, MsgName, NodeId, Planned, Ratio, Shape, Span, Time, Trace, in_order,
 };
 use netsplit_text::internal::SharedSort;
 use std::collections::{BTreeMap, BTreeSet};
@@ -105,6 +107,7 @@ fn random_losses(scenario: &Scenario, session: &dyn Session) -> BTreeSet<MsgId> 
 
 struct Reader<'a> {
     trace: &'a Trace,
+    is_program: bool,
     entries: BTreeMap<EventId, Intervention<Tree>>,
     steps: Vec<(Time, Step)>,
     sent: BTreeMap<MsgName, Message>,
@@ -116,8 +119,8 @@ struct Reader<'a> {
     resumed: BTreeMap<NodeId, Time>,
     /// When each node last got or sent a message.
     active: BTreeMap<NodeId, Time>,
-    /// For each timer: the type of the message that it last sent, since its node last crashed.
-    last_sent: BTreeMap<(NodeId, &'static str), Option<&'static str>>,
+    /// For each timer of a node: the type of the message that it last sent to another node.
+    last_sent: BTreeMap<NodeId, BTreeMap<&'static str, Option<&'static str>>>,
 }
 
 impl<'a> Reader<'a> {
@@ -133,6 +136,7 @@ impl<'a> Reader<'a> {
         }
         Reader {
             trace: session.trace(),
+            is_program: Capabilities::of(scenario).needs_runtime,
             entries,
             steps: Vec::new(),
             sent: BTreeMap::new(),
@@ -156,7 +160,9 @@ impl<'a> Reader<'a> {
         let sent: Vec<Message> = trace.sent_by(event).filter(|it| !is_random_copy(it.1.name)).map(message).collect();
         let action = match row.what {
             What::Boot => None,
-            What::Deliver(id) => trace.message(id).map(|it| self.arrival(message((id, it)))),
+            What::Deliver(id) => trace.message(id).map(|it| self.delivery(message((id, it)))),
+            // All timers of a program have one name, so only their messages tell them apart.
+            What::Timer(WAKE_TIMER) if self.is_program && sent.is_empty() => None,
             What::Timer(name) => Some(self.timeout(event, row, name, &sent)),
             What::Durable => Some(Action::Write(row.node)),
             What::Fault(_) => self.intervention(event, row),
@@ -197,23 +203,35 @@ impl<'a> Reader<'a> {
         }
     }
 
+    fn delivery(&mut self, message: Message) -> Action {
+        let MessageKind { to, tag, .. } = message.kind;
+        let is_of_timeout = self.trace.event(message.cause).is_some_and(|cause| matches!(cause.what, What::Timer(_)));
+        // A candidate that hears a leader has given up. Its next timeout begins another election.
+        if is_of_timeout && self.last_sent.get(&to).is_some_and(|timers| timers.values().all(|own| *own != Some(tag))) {
+            self.last_sent.entry(to).or_default().retain(|_, own| own.is_none());
+        }
+        self.arrival(message)
+    }
+
     fn arrival(&self, message: Message) -> Action {
         Action::Arrival(message, if self.delayed.contains(&message.id) { Delivery::Late } else { Delivery::Free })
     }
 
     fn timeout(&mut self, event: EventId, row: &EventRow, name: &'static str, sent: &[Message]) -> Action {
         let mut since = self.trace.event(row.cause).map_or(Time::ZERO, |cause| cause.at);
-        let tag = sent.first().map(|message| message.kind.tag);
-        let before = self.last_sent.get(&(row.node, name)).copied();
+        let mut tags = self.trace.sent_by(event).map(|(_, message)| message.tag);
+        let tag = tags.find(|tag| tag.shape != Shape::Client).map(|tag| tag.name);
+        let timers = self.last_sent.entry(row.node).or_default();
+        let before = timers.get(name).copied();
         let active = self.active.get(&row.node).copied().unwrap_or_default();
         if tag.is_some() {
             // A program may poll its clock, and so wait for longer than any one timer.
             since = since.min(active);
         }
         if tag.is_some() || before.is_none() {
-            self.last_sent.insert((row.node, name), tag);
+            timers.insert(name, tag);
         }
-        let is_repeat = before.is_some_and(|before| tag.is_none() || tag == before);
+        let is_repeat = if tag.is_some() { before == Some(tag) } else { before.is_some() || !sent.is_empty() };
         let expiry = if self.early.contains(&event) { Expiry::Early } else { Expiry::Free };
         Action::Timeout(Timeout { node: row.node, name, waited: row.at.since(since), is_repeat, expiry })
     }
@@ -241,7 +259,7 @@ impl<'a> Reader<'a> {
                 }
             }
             Decoded::Resume(_) => _ = self.resumed.insert(row.node, row.at),
-            Decoded::Crash(..) | Decoded::Wipe(_) => self.last_sent.retain(|(node, _), _| *node != row.node),
+            Decoded::Crash(..) | Decoded::Wipe(_) => _ = self.last_sent.remove(&row.node),
             Decoded::Network(link) => what = Intervention::Network(reliable(link)),
             Decoded::Relink(from, to, link) => what = Intervention::Relink(from.clone(), to.clone(), reliable(link)),
             _ => {}
