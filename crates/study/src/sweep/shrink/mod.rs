@@ -4,6 +4,7 @@
 //! first if it is smaller and fails in the same way. [`pipeline`] lists the passes, and `shrinker.rs` keeps the smallest run and the
 //! budget. Protocols, scripts and programs all go this way.
 
+mod needed;
 mod nodes;
 mod passes;
 mod settings;
@@ -26,7 +27,7 @@ fn pipeline(shrinker: &mut Shrinker) {
     let mut most_parts = 8;
     loop {
         let before = shrinker.size();
-        passes::keep_needed(shrinker);
+        needed::keep_needed(shrinker);
         passes::begin_later(shrinker);
         passes::remove_groups(shrinker);
         passes::remove_ranges(shrinker, most_parts);

@@ -1,7 +1,7 @@
 //! The passes that remove clients and nodes.
 //!
 //! A protocol may rely on the number of its nodes, and a smaller system may fail for another reason. So a node goes only if the
-//! others take all their steps without it, and the failure still needs the faults.
+//! others exchange the same messages without it, and the failure still needs the faults.
 
 use super::settings::is_store;
 use super::shrinker::Shrinker;
@@ -63,13 +63,10 @@ pub(super) fn remove_nodes(shrinker: &mut Shrinker) {
         let Some(steps) = shrinker.steps() else { return };
         let Some(fewer) = without_node(about, &steps, NodeId(node)) else { continue };
         let Some(followed) = shrinker.follow(&fewer) else { continue };
-        let keeps_its_steps = (0..fewer.end()).all(|index| {
-            let is_needed = fewer.list[index].entry().is_some();
-            !followed.has_missed(index)
-                && (followed.event_of(index).is_some() || !is_needed || !fewer.list[index].is_barrier())
-        });
-        if let Some(replay) = shrinker.fails(&followed.scenario)
-            && keeps_its_steps
+        let arrivals = fewer.places(|step| matches!(step.action, Action::Arrival(..)));
+        let keeps_its_messages = !arrivals.into_iter().any(|index| followed.has_missed(index));
+        if keeps_its_messages
+            && let Some(replay) = shrinker.fails(&followed.scenario)
             && needs_faults(shrinker, &followed.scenario)
         {
             shrinker.accept(followed.scenario, replay);

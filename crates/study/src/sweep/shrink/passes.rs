@@ -4,27 +4,11 @@
 
 use super::shrinker::Shrinker;
 use crate::sweep::steps::{Action, Step, Steps};
-use crate::why::Needs;
+use netsplit_run::Tree;
 use netsplit_run::fault_budget::FaultKind;
-use netsplit_run::internal::Capabilities;
 use netsplit_run::names::name_of;
-use netsplit_run::{Session, Tree};
-use netsplit_sim::{EventId, Intervention, InterventionKind, Span, Target};
-use std::collections::BTreeSet;
+use netsplit_sim::{Intervention, InterventionKind, Span, Target};
 use std::ops::Range;
-
-/// The search for the events that a failure needs plays at most this many.
-const MOST_EVENTS: u64 = 200_000;
-
-/// Tries only the requests that the failure is about.
-pub(super) fn keep_needed(shrinker: &mut Shrinker) {
-    let Some((session, steps)) = shrinker.played().zip(shrinker.steps()) else { return };
-    let needed = needed_events(shrinker, &*session);
-    let others = steps.places(|step| step.request().is_some() && !needed.contains(&step.event));
-    if !others.is_empty() {
-        shrinker.try_steps(&steps.without_entries(&others));
-    }
-}
 
 /// Tries the last phase alone, then the last two, three, four, six, and so on. Such runs are short, and so are cheap to try.
 pub(super) fn begin_later(shrinker: &mut Shrinker) {
@@ -34,26 +18,6 @@ pub(super) fn begin_later(shrinker: &mut Shrinker) {
     while count < starts.len() && !shrinker.try_steps(&steps.cut(0..starts[starts.len() - count])) {
         count += count.div_ceil(4);
     }
-}
-
-/// The events of the failure's story. That would execute a program many times, so there they are the requests of the evidence.
-fn needed_events(shrinker: &mut Shrinker, session: &dyn Session) -> BTreeSet<EventId> {
-    let mut needed = BTreeSet::new();
-    if Capabilities::of(session.scenario()).needs_runtime {
-        let evidence = session.violations().first().map_or(&[][..], |violation| &violation.evidence);
-        for op in session.history() {
-            let ended = op.answer.map_or(op.invoked.0, |(event, ..)| event);
-            if evidence.iter().any(|fact| fact.event == ended) {
-                needed.insert(op.invoked.0);
-            }
-        }
-    } else if let Some(needs) = Needs::of_first_failure(session) {
-        let mut needs = needs.within(MOST_EVENTS);
-        while !needs.go_on() {}
-        shrinker.spend(MOST_EVENTS - needs.budget_left());
-        needed.extend(needs.answer().into_iter().flat_map(|answer| answer.events));
-    }
-    needed
 }
 
 /// Steps that can go together.

@@ -5,73 +5,87 @@ use super::passes::Unit;
 use super::shrinker::Shrinker;
 use crate::sweep::Draw;
 use crate::sweep::steps::Steps;
-use netsplit_sim::Span;
 use std::ops::Range;
 
-/// The search ends after this many variants without a gain. A smaller run has fewer variants, and gets fewer.
-const MOST_MISSES: u64 = 600;
+/// A search ends after this many variants without a gain.
+const MOST_MISSES: u64 = 400;
+/// A small run has few variants, and gets only this many for each unit of its size.
+const MISSES_PER_SIZE: u64 = 4;
 /// It also ends after this much work without a gain.
 const MOST_WORK: u64 = 750_000;
 
+/// Tries one change or a few at a time.
 pub(super) fn try_variants(shrinker: &mut Shrinker) {
+    try_random(shrinker, &|steps, draw| {
+        let mut variant = steps.clone();
+        loop {
+            variant = changed(&variant, draw).unwrap_or(variant);
+            if draw.one_in(2) {
+                return variant;
+            }
+        }
+    });
+}
+
+/// Tries variants while that pays. `vary` gets the steps of the smallest run.
+pub(super) fn try_random(shrinker: &mut Shrinker, vary: &dyn Fn(&Steps, &mut Draw) -> Steps) {
     let mut draw = Draw::new(shrinker.state.spent);
-    let mut misses = 0;
+    // The size, the work and the variants at or since the last gain.
     let mut size = shrinker.size();
-    let mut last_gain = shrinker.state.spent;
-    while misses < MOST_MISSES.min(8 * shrinker.size())
-        && shrinker.state.spent - last_gain < MOST_WORK
+    let mut spent = shrinker.state.spent;
+    let mut misses = 0;
+    while misses < MOST_MISSES.min(MISSES_PER_SIZE * size)
+        && shrinker.state.spent - spent < MOST_WORK
         && let Some(steps) = shrinker.steps()
     {
         misses += 1;
-        let mut variant = changed(&steps, &mut draw);
-        while draw.one_in(2) {
-            variant = changed(&variant, &mut draw);
-        }
-        if let Some(searched) = shrinker.scope.searched {
-            if draw.one_in(2) {
-                variant.scenario.seed = draw.0.below(10_000);
-            }
-            if draw.one_in(4) {
-                variant.scenario.link.latency = searched.link.latency;
-                variant.scenario.disk = searched.disk;
-            }
-        }
-        variant = match draw.0.below(6) {
-            0 => variant.with_ordered_arrivals(),
-            1 => variant.with_ordered_timeouts(),
-            2 | 3 => variant.without_repeats(),
-            _ => variant,
-        };
+        let variant = with_other_luck(vary(&steps, &mut draw), shrinker, &mut draw);
         if shrinker.try_steps(&variant) && shrinker.has_gained_since(size) {
             size = shrinker.size();
+            spent = shrinker.state.spent;
             misses = 0;
-            last_gain = shrinker.state.spent;
         }
     }
 }
 
-/// Removes some steps, or shortens the time between them.
-fn changed(steps: &Steps, draw: &mut Draw) -> Steps {
-    let unit = Unit::ALL[draw.0.below(3) as usize];
-    match draw.0.below(10) {
-        8 => draw.0.pick(&steps.places(|step| step.entry().is_some())).map(|from| {
-            let by = some_of(steps.end(), draw).map_or(0, |range| range.len());
-            steps.moved(*from, if draw.one_in(4) { from + by } else { from.saturating_sub(by) })
-        }),
-        0 => some_of(Unit::Phase.places(steps).len(), draw).map(|range| Unit::Phase.remove(steps, 0..range.end)),
-        1 | 2 | 9 => some_of(steps.end(), draw).map(|range| steps.hurried(range)),
-        3 => {
-            let mut steps = steps.without_repeats();
-            let longest = steps.list.iter().map(|step| step.gap).max().unwrap_or(Span::ZERO);
-            let most = longest.scale(draw.between(1, 15), 16 << draw.0.below(4));
-            for step in &mut steps.list {
-                step.gap = step.gap.min(most);
-            }
-            Some(steps)
+fn with_other_luck(mut steps: Steps, shrinker: &Shrinker, draw: &mut Draw) -> Steps {
+    if let Some(searched) = shrinker.scope.searched {
+        if !draw.one_in(3) {
+            steps.scenario.seed = draw.0.below(10_000);
         }
-        _ => some_of(unit.places(steps).len(), draw).map(|range| unit.remove(steps, range)),
+        if draw.one_in(4) {
+            steps.scenario.link.latency = searched.link.latency;
+            steps.scenario.disk = searched.disk;
+        }
     }
-    .unwrap_or_else(|| steps.clone())
+    match draw.0.below(6) {
+        0 => steps.with_ordered_arrivals(),
+        1 => steps.with_ordered_timeouts(),
+        2 | 3 => steps.without_repeats(),
+        _ => steps,
+    }
+}
+
+/// Removes or moves some steps, or shortens the time between them. Nothing if there are none for the change that it draws.
+fn changed(steps: &Steps, draw: &mut Draw) -> Option<Steps> {
+    Some(match draw.0.below(10) {
+        0 => Unit::Phase.remove(steps, 0..some_of(Unit::Phase.places(steps).len(), draw)?.end),
+        1..=4 => {
+            let unit = *draw.0.pick(&Unit::ALL)?;
+            unit.remove(steps, some_of(unit.places(steps).len(), draw)?)
+        }
+        5 | 6 => steps.hurried(some_of(steps.end(), draw)?),
+        7 => {
+            let steps = steps.without_repeats();
+            let longest = steps.list[..steps.end()].iter().map(|step| step.gap).max()?;
+            steps.with_longest_gap(longest.scale(draw.between(1, 15), 16 << draw.0.below(4)))
+        }
+        _ => {
+            let from = *draw.0.pick(&steps.places(|step| step.entry().is_some()))?;
+            let by = some_of(steps.end(), draw)?.len();
+            steps.moved(from, if draw.one_in(4) { from + by } else { from.saturating_sub(by) })
+        }
+    })
 }
 
 /// A range within a count. Short ones are as likely as long ones.

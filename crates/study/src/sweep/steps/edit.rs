@@ -100,6 +100,15 @@ impl Steps {
         steps
     }
 
+    /// With no longer wait than this before any step but the end.
+    pub fn with_longest_gap(mut self, longest: Span) -> Steps {
+        let end = self.end();
+        for step in &mut self.list[..end] {
+            step.gap = step.gap.min(longest);
+        }
+        self
+    }
+
     /// Without the time of a range of steps. Only its requests and faults stay.
     pub fn hurried(&self, range: Range<usize>) -> Steps {
         let mut steps = self.clone();

@@ -17,8 +17,10 @@ use netsplit_sim::trace::{Fate, MessageRow};
 use netsplit_sim::{Condition, EventId, Intervention, MsgId, MsgName, NodeId, Span, Time};
 use std::collections::BTreeSet;
 
-/// "Just before" an event is this much before it.
+/// "Just before" an event is at most this much before it.
 const MARGIN: Span = Span::micros(1);
+/// Times and delays are multiples of this where they can be, so that people can read them.
+const ROUND: Span = Span::micros(100);
 /// A timeout may come later than its step, by this many times as long as its node had waited for it.
 const PATIENCE: u64 = 3;
 
@@ -203,7 +205,12 @@ impl Follower<'_> {
             return self.begun;
         }
         let gap = self.steps[next].gap;
-        let mut time = (self.begun + gap).min(self.latest_for_barrier());
+        let mut time = self.begun + gap;
+        if self.steps[next].entry().is_some() && !matches!(self.steps[next].action, Action::Arrival(..)) && gap >= ROUND
+        {
+            time = Time(time.0.next_multiple_of(ROUND.0));
+        }
+        time = time.min(self.latest_for_barrier());
         if self.steps[next].is_barrier()
             && let Some(Action::Timeout(timeout)) = self.steps.get(next + 1).map(|step| &step.action)
             && let Some(due) = self.timer_due(timeout).filter(|due| *due > self.begun + gap.scale(1, 2))
@@ -291,7 +298,7 @@ impl Follower<'_> {
             Delivery::InOrder if self.is_in_order(index) => self.latest_event() + MARGIN,
             _ => return None,
         };
-        let release = due + Span(earliest.since(due).0.next_multiple_of(MARGIN.0));
+        let release = due + Span(earliest.since(due).0.next_multiple_of(ROUND.0));
         if now < release {
             return Some(release);
         }
@@ -386,7 +393,7 @@ impl Follower<'_> {
 }
 
 fn just_before(time: Time) -> Time {
-    Time(time.0.saturating_sub(MARGIN.0))
+    Time(time.0.saturating_sub(1) / MARGIN.0 * MARGIN.0)
 }
 
 /// The same intervention on another message.

@@ -22,7 +22,10 @@ const MOST_REQUESTS: usize = 10_000;
 pub(crate) fn with_listed_requests(session: &dyn Session) -> Option<Scenario> {
     let scenario = session.scenario();
     if scenario.workload.is_empty() {
-        return program::with_listed_requests(scenario, MOST_REQUESTS);
+        // A test that aims its requests has them on the timeline, and an empty schedule.
+        let is_aimed = program::test_of(scenario)?.requests_until == Some(0);
+        return program::with_listed_requests(scenario, MOST_REQUESTS)
+            .or_else(|| is_aimed.then(|| program::with_requests(scenario.clone(), 0)));
     }
     let planned: BTreeSet<EventId> = planned_faults(session).iter().map(|(fault, _)| fault.event).collect();
     let mut history = session.history();
