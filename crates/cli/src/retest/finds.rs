@@ -5,7 +5,7 @@ use crate::input::{self, InputError, is_run_file};
 use crate::output_file::is_same_file;
 use crate::play;
 use crate::published::is_hidden;
-use netsplit_scenario::{Expectation, Scenario};
+use netsplit_scenario::Scenario;
 use std::path::Path;
 use walkdir::{DirEntry, WalkDir};
 
@@ -36,12 +36,7 @@ impl Find {
         let mut input = input::read_with_own_code(&self.run)?;
         input.scenario.until = play::end(&input);
         input.plan_interventions();
-        let mut scenario = input.scenario;
-        // A scenario that is there to show a bug expects what the bug does, so a fix would fail it.
-        if scenario.expect.iter().any(|it| matches!(it, Expectation::Violated(_) | Expectation::Consistent(_, false))) {
-            scenario.expect.retain(|it| matches!(it, Expectation::Consistent(_, true)));
-        }
-        Ok(scenario)
+        Ok(input.scenario)
     }
 }
 

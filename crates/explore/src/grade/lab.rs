@@ -6,14 +6,14 @@ use crate::hunt::aimed_test::{MOST_TEST_EVENTS, play_aimed};
 use netsplit_scenario::internal::lab::{Costs, LabFile, costs};
 use netsplit_scenario::program::{self, Digest, maelstrom};
 use netsplit_scenario::{Link, Recorded, Scenario, Session, View, link, open, open_to_judge};
-use netsplit_sim::Span;
+use netsplit_sim::{InterventionKind, Ratio, Span};
 use netsplit_study::flaws::Flaw;
-use netsplit_study::internal::{Scope, shrink_within};
+use netsplit_study::sweep::{Replay, fails_at, smallest_with};
 use netsplit_text::{Bilingual, Localise, told};
 
 /// A reason names so many operations at most.
 const TOLD_OPERATIONS: usize = 4;
-/// A smaller run would fail it for no good reason, such as one request before the first election.
+/// The invariant that enough requests succeed.
 const AVAILABLE: &str = "available";
 
 /// A lab with a program.
@@ -50,7 +50,9 @@ impl LabSolution {
         let doubt = if let Recorded::Run(run) = session.recorded() { program::internal::doubt(run) } else { None };
         let scenario =
             program::with_clients_beside_nodes(session.scenario().clone().with_deeds(session.interventions()));
-        if let Some(violation) = session.violations().first().filter(|it| it.invariant != AVAILABLE) {
+        if let Some(violation) = session.violations().first()
+            && (violation.invariant != AVAILABLE || hangs_without_faults(&*session))
+        {
             let (flaw, events) = (Some(Flaw::Invariant(violation.invariant)), session.cursor().events);
             let catch = Catch { number: test as u64, flaw, scenario, events, wanted: None, trunk: None };
             return Played { finding: Some(Finding(Ok(catch.into()))), costs: None, doubt };
@@ -89,17 +91,42 @@ impl LabSolution {
             Err(failure) => return failure,
         };
         let mut gave_up = false;
-        let shrunk = |flaw| {
-            shrink_within(scenario.clone(), &flaw, Scope::default(), &mut |state| {
-                gave_up = state.gave_up;
-                true
-            })
+        let mut replay = |scenario: &Scenario| {
+            let Some((mut run, flaw)) = open_to_judge(scenario.clone()).ok().zip(flaw.as_ref()) else {
+                return Replay::default();
+            };
+            let at = fails_at(&mut *run, flaw, &mut { MOST_TEST_EVENTS });
+            let is_to_blame = *flaw != Flaw::Invariant(AVAILABLE) || hangs_without_faults(&*run);
+            Replay::of(&*run, if is_to_blame { at } else { None })
         };
-        let small = flaw.map(shrunk).unwrap_or(scenario);
+        // Nodes and services stay, because the student's next version may need them.
+        let small = smallest_with(scenario, true, &mut replay, &mut |state| {
+            gave_up = state.gave_up;
+            true
+        });
         // The shrinker ends a run soon after its violation, and mended code needs the rest of the test.
         let limit = program::test_of(&small).map_or(Span::ZERO, |test| Span::micros(test.time_limit));
         with_run(self.lab.with_prose(program::with_time_limit(small, limit)), None).noting_shrinking(gave_up)
     }
+}
+
+/// Whether a request gets no answer, although there is no fault and an earlier one was served. Only such a lack of answers is
+/// shrunk. A right program could miss its share of a few requests in any other way, such as before its first election.
+fn hangs_without_faults(session: &dyn Session) -> bool {
+    let Recorded::Run(run) = session.recorded() else { return false };
+    if session.scenario().link.loss != Ratio::ZERO
+        || run.trace().faults().iter().any(|it| it.kind != InterventionKind::Invoke)
+    {
+        return false;
+    }
+    let history = program::history(run);
+    let answers = history.iter().filter_map(|record| record.completed.as_ref());
+    let Some(served) = answers.filter(|(_, outcome)| outcome.is_ok()).map(|(when, _)| *when).min() else {
+        return false;
+    };
+    history
+        .iter()
+        .any(|it| it.invoked > served && matches!(it.completed, None | Some((_, maelstrom::Outcome::Timeout))))
 }
 
 fn play_on(session: &mut dyn Session) {

@@ -10,7 +10,7 @@ use netsplit_sim::{Localise, Time};
 use netsplit_study::find::{Lexicon, Pursued, Pursuit, Way};
 use netsplit_study::flaws::Flaw;
 use netsplit_study::internal::{NetworkExcess, Scope, open_branch, shrink_within, shrinking_gave_up, smallest_within};
-use netsplit_study::sweep::{Replay, SHRINK_BUDGET, Shrinking, fails_at, link_to};
+use netsplit_study::sweep::{Allowance, Replay, SHRINK_BUDGET, Shrinking, fails_at, link_to};
 
 /// A condition that is looked for.
 #[derive(Clone, Debug)]
@@ -92,16 +92,17 @@ impl Catch {
     /// # Errors
     /// The scenario cannot be played.
     pub fn shrink_with(&self, progress: &mut dyn FnMut(Shrinking) -> bool) -> Result<Small, Unplayable> {
-        self.shrink_towards(&self.scenario, progress)
+        self.shrink_towards(&self.scenario, None, progress)
     }
 
-    /// The same, on the network of the searched scenario if it shows there too.
+    /// The same, on the network of the searched scenario if it shows there too, and within the faults of its search.
     pub(super) fn shrink_towards(
         &self,
         base: &Scenario,
+        allowance: Option<&Allowance>,
         progress: &mut dyn FnMut(Shrinking) -> bool,
     ) -> Result<Small, Unplayable> {
-        if let Some(branch) = self.trunk.as_ref().and_then(|trunk| self.small_branch(trunk, progress)) {
+        if let Some(branch) = self.trunk.as_ref().and_then(|trunk| self.small_branch(trunk, allowance, progress)) {
             return Ok(branch);
         }
         let title = self.subject();
@@ -114,7 +115,7 @@ impl Catch {
             gave_up = state.gave_up || !goes_on;
             goes_on
         };
-        let scope = Scope { searched: Some(base), ..Scope::default() };
+        let scope = Scope { searched: Some(base), allowance, ..Scope::default() };
         let mut scenario = match &self.flaw {
             Some(flaw) => shrink_within(whole, flaw, Scope { removes_nodes: true, ..scope }, progress),
             None => smallest_within(whole, true, scope, &mut replay, progress),
@@ -133,12 +134,17 @@ impl Catch {
     }
 
     /// The trunk with the fewest interventions that lead to the same. Nothing if they do that only as a part of the timeline.
-    fn small_branch(&self, trunk: &Scenario, progress: &mut dyn FnMut(Shrinking) -> bool) -> Option<Small> {
+    fn small_branch(
+        &self,
+        trunk: &Scenario,
+        allowance: Option<&Allowance>,
+        progress: &mut dyn FnMut(Shrinking) -> bool,
+    ) -> Option<Small> {
         let branch = |added: &Scenario| open_branch(trunk, added);
         let timeline = self.scenario.timeline.get(trunk.timeline.len()..)?.to_vec();
         let added = Scenario { timeline, workload: Vec::new(), ..self.scenario.clone() };
         let settled = self.flaw.as_ref().is_none_or(Flaw::is_final);
-        let scope = Scope { trunk: Some(trunk), ..Scope::default() };
+        let scope = Scope { trunk: Some(trunk), allowance, ..Scope::default() };
         let added = smallest_within(added, settled, scope, &mut |added| self.replay(branch(added)), progress);
         let moment = self.shows_at(&mut *branch(&added)?)?;
         let mut session = open(trunk.clone()).ok()?;

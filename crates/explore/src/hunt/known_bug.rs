@@ -42,7 +42,7 @@ pub fn hunt_bug(about: &'static About, bug: &Bug, report: &mut dyn FnMut(BugRepo
         report(BugReport::Tried(hunter.done.events - before));
         let Some(caught) = caught.filter(|caught| holds_without(&caught.scenario, bug)) else { continue };
         let mut fewest = u64::MAX;
-        let small = caught.shrink_towards(&hunter.base, &mut |shrinking| {
+        let small = caught.shrink_towards(&hunter.base, Some(&hunter.allowance), &mut |shrinking| {
             if shrinking.events < fewest {
                 fewest = shrinking.events;
                 report(BugReport::Shrinking(fewest));

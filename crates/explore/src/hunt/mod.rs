@@ -325,7 +325,7 @@ impl Hunter {
         if smallest <= SHORT || catch.events >= shortest - shortest / 4 {
             return Ok(None);
         }
-        let small = catch.shrink_towards(&self.base, progress)?;
+        let small = catch.shrink_towards(&self.base, Some(&self.allowance), progress)?;
         let is_news = small.events < smallest / 2;
         self.told.insert(catch.subject(), (catch.events, if is_news { small.events } else { smallest }));
         Ok(is_news.then_some(small))

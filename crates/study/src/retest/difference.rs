@@ -3,6 +3,7 @@
 //! Only the fields and variables that both versions have are compared. A fix often adds one, and the reader wants to know where that
 //! first has an effect.
 
+use super::answer::Difference;
 use crate::sweep::steps::{Action, Followed, Step, Steps};
 use crate::why::value::Printer;
 use netsplit_protocols::any::Seen;
@@ -18,8 +19,8 @@ const MOST_EVENTS: u32 = 5_000;
 /// The fields that only number a program's messages.
 const NUMBERS: [&str; 2] = ["msg_id", "in_reply_to"];
 
-/// The place of the first step at which a run differs from the find that it has followed, and how.
-pub(super) fn first(find: &dyn Session, steps: &Steps, followed: &Followed) -> Option<(usize, Bilingual)> {
+/// The first step at which a run differs from the find that it has followed, and how.
+pub(super) fn first(find: &dyn Session, steps: &Steps, followed: &Followed) -> Option<Difference> {
     let old = Effects::of(find);
     let new = Effects::of(&*followed.session);
     for (index, step) in steps.list[..steps.end()].iter().enumerate() {
@@ -31,10 +32,35 @@ pub(super) fn first(find: &dyn Session, steps: &Steps, followed: &Followed) -> O
             _ => None,
         };
         if let Some(text) = text {
-            return Some((index, text));
+            return Some(at(steps, index, followed, text));
         }
     }
-    first_extra_message(steps, followed)
+    match first_extra_message(steps, followed) {
+        Some((index, text)) => Some(at(steps, index, followed, text)),
+        None => first_other_answer(find, followed),
+    }
+}
+
+/// A difference at the step of a place.
+pub(super) fn at(steps: &Steps, index: usize, followed: &Followed, text: Bilingual) -> Difference {
+    Difference { step: steps.list[index].event, event: event_near(followed, index).unwrap_or(EventId(0)), text }
+}
+
+/// The final reads of a program's test come after its steps.
+fn first_other_answer(find: &dyn Session, followed: &Followed) -> Option<Difference> {
+    let mut run = open_to_judge(followed.scenario.clone()).ok()?;
+    run.advance(followed.scenario.until, MOST_EVENTS);
+    for (old, new) in find.history().into_iter().zip(run.history()) {
+        if let (Some((step, _, before)), Some((event, _, after))) = (old.answer, new.answer)
+            && before != after
+        {
+            let client = &find.names()[old.node.index()];
+            let [before, after] = [before, after].map(|answer| Printer(find.names()).value(&answer));
+            let text = told!("{client} gets {after}, not {before}", "{client} 得到 {after}，而不是 {before}");
+            return Some(Difference { step, event, text });
+        }
+    }
+    None
 }
 
 /// Whether a step was an event of its own in the find. A message that was lost is none.
@@ -83,7 +109,7 @@ fn first_extra_message(steps: &Steps, followed: &Followed) -> Option<(usize, Bil
 }
 
 /// The event of a followed run's scenario that stands for a step, or else for the latest one before it.
-pub(super) fn event_near(followed: &Followed, index: usize) -> Option<EventId> {
+fn event_near(followed: &Followed, index: usize) -> Option<EventId> {
     let steered = followed.session.trace().event((0..=index).rev().find_map(|index| followed.event_of(index))?)?;
     let mut run = open_to_judge(followed.scenario.clone()).ok()?;
     run.advance(steered.at, u32::MAX);

@@ -1,10 +1,10 @@
 //! Tells a fix from code that a find no longer fits. Both make the failure go away: so does deleting the invariant, renaming the
 //! message that a fault was to hit, or answering nobody.
 
-use super::search::Outcome;
+use super::search::{Outcome, tags_of};
 use crate::flaws::FlawKind;
 use crate::sweep::steps::{Action, Steps};
-use netsplit_run::internal::held;
+use netsplit_run::internal::{Capabilities, held};
 use netsplit_run::{Scenario, Session, names, open_to_judge, program, script};
 use netsplit_sim::{Bilingual, Intervention, Shape, Span, told};
 use std::collections::BTreeSet;
@@ -20,8 +20,7 @@ pub(super) fn find(
     flaw: &FlawKind,
     outcome: &Outcome,
 ) -> Option<(usize, Bilingual)> {
-    if let Some(name) = old.names().iter().enumerate().find(|(id, name)| new.names().get(*id) != Some(name)) {
-        let name = name.1;
+    if let Some((_, name)) = old.names().iter().enumerate().find(|(id, name)| new.names().get(*id) != Some(name)) {
         return Some((
             0,
             told!(
@@ -33,20 +32,21 @@ pub(super) fn find(
     let before = Code::of(old.scenario(), old.scenario());
     let after = Code::of(new.scenario(), old.scenario());
     let is_gone = |name: &str| before.names(name) && !after.names(name);
+    let old_tags: BTreeSet<_> = tags_of(old).chain(before.tags.clone()).collect();
+    let new_tags = &outcome.tags | &after.tags;
+    // A fix may keep a message from being sent. But if its name is gone, or another has come, it may only be renamed.
+    let has_further_tag = new_tags.difference(&old_tags).any(|tag| !before.names(tag));
+    let is_own_code = before.source.is_some() || Capabilities::of(old.scenario()).needs_runtime;
+    let is_renamed =
+        |tag| is_own_code && old_tags.contains(tag) && !new_tags.contains(tag) && (has_further_tag || is_gone(tag));
     for (index, step) in steps.list.iter().enumerate() {
         let text = match &step.action {
             Action::Intervention(what, None) if new.validate(what).is_err() => {
                 let name = step.request().map_or(what.name(), names::name_of);
                 told!("the changed code does not take this `{name}`", "修改后的代码不接受这个 `{name}`")
             }
-            Action::Arrival(message, _) | Action::Intervention(_, Some(message)) => {
+            Action::Arrival(message, _) | Action::Intervention(_, Some(message)) if is_renamed(message.kind.tag) => {
                 let tag = message.kind.tag;
-                if outcome.tags.contains(tag)
-                    || after.tags.contains(tag)
-                    || !(is_gone(tag) || before.tags.contains(tag) && after.source.is_none())
-                {
-                    continue;
-                }
                 told!(
                     "the find has a message `{tag}`, and the changed code sends none",
                     "原运行有 `{tag}` 消息，而修改后的代码不发送它"
@@ -125,7 +125,7 @@ impl Code {
         let Ok(mut run) = open_to_judge(calm) else { return code };
         run.advance(run.scenario().until, MOST_EVENTS);
         let messages = || run.trace().messages_in(0..u32::MAX).map(|(_, message)| message);
-        code.tags = messages().filter(|it| it.tag.shape != Shape::Client).map(|it| it.tag.name).collect();
+        code.tags = tags_of(&*run).collect();
         code.answers = match program::test_of(scenario) {
             Some(test) => {
                 messages().filter(|it| it.tag.shape == Shape::Client && u32::from(it.name.from.0) < test.nodes).count()

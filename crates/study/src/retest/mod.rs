@@ -15,7 +15,7 @@ use crate::flaws::FlawKind;
 use crate::sweep::steps::{Steps, with_listed_requests};
 use crate::sweep::{Judge, first_flaw_kind};
 use netsplit_run::{Expectation, Scenario, Session, open_to_judge, program};
-use netsplit_sim::Span;
+use netsplit_sim::Time;
 use netsplit_text::Localise;
 use search::Search;
 
@@ -29,16 +29,14 @@ pub fn retest(
     changed: &Scenario,
     progress: &mut dyn FnMut(u32) -> bool,
 ) -> Result<Retest, RetestError> {
-    let (old, flaw) = failing_run(find)?;
-    let mut changed = changed.clone();
-    // A scenario that shows a bug expects it, and mended code must not fail for that.
-    changed.expect.retain(|it| !matches!(it, Expectation::Violated(_) | Expectation::Consistent(_, false)));
+    let (old, flaw) = failing_run(&without_expected_failure(find))?;
+    let changed = without_expected_failure(changed);
     let new = open_to_judge(changed.clone()).map_err(RetestError::Changed)?;
     let mut search = Search::new(&*old, &flaw, new.about(), progress);
     search.judge(changed.clone());
 
     let old = with_requests_as_steps(old, &flaw);
-    let steps = steps_for(&*old, &changed, &flaw);
+    let steps = steps_for(&*old, &changed);
     let followed = search.follow_first(&steps);
     // Such an expectation is about the run as it is written.
     if !matches!(flaw, FlawKind::Expectation(_)) || !steps.scenario.expect.is_empty() {
@@ -51,15 +49,26 @@ pub fn retest(
         let answer = if other == flaw { Answer::StillFails } else { Answer::OtherFailure(other.localise()) };
         return Ok(retest(answer, None, run));
     }
-    let mismatch = mismatch::find(&*old, &*new, &steps, &flaw, &outcome);
-    let answer = if mismatch.is_some() { Answer::CannotFollow } else { Answer::Gone };
-    let place = mismatch.or_else(|| difference::first(&*old, &steps, followed.as_ref()?));
-    let difference = place.map(|(index, text)| Difference {
-        step: steps.list[index].event,
-        event: followed.as_ref().and_then(|it| difference::event_near(it, index)).unwrap_or(netsplit_sim::EventId(0)),
-        text,
-    });
-    Ok(retest(answer, difference, followed.map_or(changed, |it| it.scenario)))
+    let Some(followed) = followed else { return Ok(retest(Answer::CannotFollow, None, changed)) };
+    Ok(match mismatch::find(&*old, &*new, &steps, &flaw, &outcome) {
+        Some((index, text)) => {
+            retest(Answer::CannotFollow, Some(difference::at(&steps, index, &followed, text)), followed.scenario)
+        }
+        None => retest(Answer::Gone, difference::first(&*old, &steps, &followed), followed.scenario),
+    })
+}
+
+/// A scenario that is there to show a bug expects what the bug does, and a fix would fail that.
+fn without_expected_failure(scenario: &Scenario) -> Scenario {
+    let mut scenario = scenario.clone();
+    if scenario.expect.iter().any(|it| matches!(it, Expectation::Violated(_) | Expectation::Consistent(_, false))) {
+        scenario.expect.retain(holds_for_every_run);
+    }
+    scenario
+}
+
+fn holds_for_every_run(expectation: &Expectation) -> bool {
+    matches!(expectation, Expectation::Consistent(_, true))
 }
 
 fn failing_run(find: &Scenario) -> Result<(Box<dyn Session>, FlawKind), RetestError> {
@@ -77,23 +86,20 @@ fn with_requests_as_steps(run: Box<dyn Session>, flaw: &FlawKind) -> Box<dyn Ses
 }
 
 /// The steps of a find, in the scenario of the changed code.
-fn steps_for(old: &dyn Session, changed: &Scenario, flaw: &FlawKind) -> Steps {
+fn steps_for(old: &dyn Session, changed: &Scenario) -> Steps {
     let mut steps = Steps::read(old.scenario(), old);
     let Scenario { link, special, workload, .. } = steps.scenario.clone();
     let workload = if workload.is_empty() { workload } else { changed.workload.clone() };
-    let is_listed = program::test_of(&steps.scenario).map(|test| test.period.is_none());
+    let is_listed = program::test_of(&steps.scenario).is_some_and(|test| test.period.is_none());
     steps.scenario = Scenario { timeline: Vec::new(), link, special, workload, ..changed.clone() };
-    steps.scenario.expect.retain(|it| matches!(it, Expectation::Consistent(_, true)));
-    if is_listed == Some(true) {
+    steps.scenario.expect.retain(holds_for_every_run);
+    if is_listed {
         steps.scenario = program::with_requests(steps.scenario, 0);
         steps.scenario.config.remove("repairs");
     }
-    // A find ends right after its failure, and slower code needs longer.
-    let end = steps.end();
-    if is_listed.is_none()
-        || flaw.is_refutation() && old.cursor().time.0 < steps.list[..=end].iter().map(|it| it.gap.0).sum()
-    {
-        steps.extend(Span(old.cursor().time.0 / 2));
+    // A find ends right after its failure, and slower code needs longer. But a test's recovery must not grow.
+    if program::report(old).is_none_or(|summary| !summary.is_complete) {
+        steps.extend(old.cursor().time.since(Time::ZERO));
     }
     steps
 }

@@ -8,15 +8,19 @@ use crate::flaws::FlawKind;
 use crate::sweep::steps::{Action, Bounds, Followed, Step, Steps, follow};
 use crate::sweep::{Draw, Judge, Replay, cut_short, first_flaw_kind, work};
 use netsplit_protocols::About;
-use netsplit_run::internal::lab;
+use netsplit_run::internal::{Capabilities, lab};
 use netsplit_run::{Scenario, Session, open_to_judge};
-use netsplit_sim::Span;
+use netsplit_sim::{Shape, Span};
 use std::collections::BTreeSet;
 
 /// The search ends after this many runs.
 const MOST_RUNS: u32 = 300;
-/// It also ends after this much [work].
-const MOST_WORK: u64 = 4_000_000;
+/// It also ends after this much [work]: about a second.
+const MOST_WORK: u64 = 1_000_000;
+/// A program gets more. Its runs cost more, and it needs more luck, because its timers cannot be made to expire.
+const MOST_WORK_OF_PROGRAM: u64 = 3_000_000;
+/// Even a long find gets this many runs.
+const LEAST_RUNS: u32 = 8;
 /// A run may have this many times the events of the find, and [`MORE_EVENTS`].
 const GROWTH: u32 = 20;
 const MORE_EVENTS: u32 = 20_000;
@@ -27,7 +31,7 @@ pub(super) struct Outcome {
     pub runs: u32,
     /// The run with the find's flaw, or else the first with another.
     pub failure: Option<(FlawKind, Scenario)>,
-    /// The types of all their messages.
+    /// The types of their messages between nodes.
     pub tags: BTreeSet<&'static str>,
     /// Whether any of them has come to its end.
     pub has_ended: bool,
@@ -39,9 +43,15 @@ pub(super) struct Search<'a> {
     bounds: Bounds,
     most_events: u32,
     outcome: Outcome,
-    work: u64,
+    work_left: u64,
     is_stopped: bool,
     progress: &'a mut dyn FnMut(u32) -> bool,
+}
+
+/// The types of a run's messages, except those of clients.
+pub(super) fn tags_of(run: &dyn Session) -> impl Iterator<Item = &'static str> {
+    let tags = run.trace().messages_in(0..u32::MAX).map(|(_, message)| message.tag);
+    tags.filter(|tag| tag.shape != Shape::Client).map(|tag| tag.name)
 }
 
 fn open(scenario: &Scenario) -> Option<Box<dyn Session>> {
@@ -56,8 +66,9 @@ impl<'a> Search<'a> {
         progress: &'a mut dyn FnMut(u32) -> bool,
     ) -> Search<'a> {
         let bounds = Bounds::of(find.scenario(), &Replay::of(find, Some(find.cursor().time)), &open);
+        let work_left = if Capabilities::of(find.scenario()).needs_runtime { MOST_WORK_OF_PROGRAM } else { MOST_WORK };
         let most_events = find.cursor().events * GROWTH + MORE_EVENTS;
-        Search { flaw, about, bounds, most_events, outcome: Outcome::default(), work: 0, is_stopped: false, progress }
+        Search { flaw, about, bounds, most_events, outcome: Outcome::default(), work_left, is_stopped: false, progress }
     }
 
     pub fn finish(self) -> Result<Outcome, RetestError> {
@@ -69,7 +80,8 @@ impl<'a> Search<'a> {
     }
 
     fn is_over(&self) -> bool {
-        self.is_stopped || self.has_found() || self.outcome.runs >= MOST_RUNS || self.work >= MOST_WORK
+        let is_spent = self.outcome.runs >= MOST_RUNS || self.work_left == 0 && self.outcome.runs >= LEAST_RUNS;
+        self.is_stopped || self.has_found() || is_spent
     }
 
     /// Plays a run, and notes what is wrong with it.
@@ -77,15 +89,15 @@ impl<'a> Search<'a> {
         self.outcome.runs += 1;
         let Some(mut session) = open(&run) else { return };
         let (failure, _) = first_flaw_kind(&mut *session, self.most_events, Judge::Everything);
-        self.work += work(&*session);
+        self.work_left = self.work_left.saturating_sub(work(&*session));
         self.outcome.has_ended |= session.cursor().time >= run.until;
-        self.outcome.tags.extend(session.trace().messages_in(0..u32::MAX).map(|(_, message)| message.tag.name));
+        self.outcome.tags.extend(tags_of(&*session));
         let end = session.cursor().time;
         if let Some((_, flaw)) = failure
             && (flaw == *self.flaw || self.outcome.failure.is_none())
             && self.bounds.admit(&run, &Replay::of(&*session, Some(end)), &open)
         {
-            if netsplit_run::program::test_of(&run).is_none() {
+            if !Capabilities::of(&run).is_maelstrom_test {
                 cut_short(&mut run, end);
             }
             self.outcome.failure = Some((flaw, run));
@@ -103,8 +115,8 @@ impl<'a> Search<'a> {
 
     fn follow(&mut self, steps: &Steps) -> Option<Followed> {
         // A level of an exercise or a lab has its own faults, and a find does not name its level.
-        let only_own_kinds = steps.scenario.exam().is_some() || lab::origin(&steps.scenario).is_some();
-        let followed = follow(steps, &open, steps.allowance(self.about, only_own_kinds), self.most_events)?;
+        let has_levels = steps.scenario.exam().is_some() || lab::origin(&steps.scenario).is_some();
+        let followed = follow(steps, &open, steps.allowance(self.about, &|_| !has_levels), self.most_events)?;
         self.judge(followed.scenario.clone());
         Some(followed)
     }

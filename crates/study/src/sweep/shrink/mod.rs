@@ -23,6 +23,8 @@ use shrinker::Shrinker;
 
 fn pipeline(shrinker: &mut Shrinker) {
     settings::list_requests(shrinker);
+    settings::list_random_faults(shrinker);
+    shrinker.begin();
     // Cheap tries come first: a large run is cut into few parts, and a gain makes every later try cheaper.
     let mut most_parts = 8;
     loop {

@@ -10,6 +10,9 @@ use netsplit_run::names::name_of;
 use netsplit_sim::{Intervention, InterventionKind, Span, Target};
 use std::ops::Range;
 
+/// A wait without a timeout is left as it is, unless it is longer than this.
+const SHORT_WAIT: Span = Span::millis(100);
+
 /// Tries the last phase alone, then the last two, three, four, six, and so on. Such runs are short, and so are cheap to try.
 pub(super) fn begin_later(shrinker: &mut Shrinker) {
     let Some(steps) = shrinker.steps() else { return };
@@ -141,10 +144,11 @@ pub(super) fn shorten_waits(shrinker: &mut Shrinker, most_parts: usize) {
         // The wait begins when the messages of the entry before have arrived, or a timer expires.
         let first = (start..end).find(|index| matches!(steps.list[*index].action, Action::Timeout(_))).unwrap_or(end);
         let wait = steps.list[first..=end].iter().fold(Span::ZERO, |sum, step| sum + step.gap);
-        let has_events = first < end || first > 0 && steps.list[end].event.0 > steps.list[first - 1].event.0 + 1;
-        if has_events
+        let before = shrinker.size();
+        if (first < end || wait > SHORT_WAIT)
             && !shrinker.try_steps(&steps.with_wait(first..end, wait.min(Span::millis(1))))
             && shrinker.try_steps(&steps.with_wait(first..end, wait.scale(1, 2)))
+            && shrinker.size() < before
         {
             nth += 1;
         }
@@ -153,7 +157,7 @@ pub(super) fn shorten_waits(shrinker: &mut Shrinker, most_parts: usize) {
 
 /// Removes entries of the timeline as they stand, until each is known to be needed.
 pub(super) fn remove_entries(shrinker: &mut Shrinker) {
-    let mut length = shrinker.scenario.timeline.len().div_ceil(16);
+    let mut length = shrinker.scenario.timeline.len().div_ceil(4);
     while length > 0 && !shrinker.is_over() {
         let before = shrinker.scenario.timeline.len();
         let mut end = before;

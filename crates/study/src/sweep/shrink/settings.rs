@@ -1,7 +1,7 @@
 //! The passes that simplify what is around the steps: workloads, the network, the contents of requests, and the end.
 
-use super::shrinker::Shrinker;
-use crate::sweep::steps::with_listed_requests;
+use super::shrinker::{SHRINK_BUDGET, Shrinker};
+use crate::sweep::steps::{has_random_faults, with_listed_requests};
 use netsplit_run::Tree;
 use netsplit_run::program::maelstrom::{Op, Workload};
 use netsplit_run::program::{self, with_clients_beside_nodes};
@@ -25,6 +25,18 @@ pub(super) fn list_requests(shrinker: &mut Shrinker) {
     // A store's final reads are on the timeline. Other workloads must keep their time to converge.
     if program::test_of(&shrinker.scenario).is_some_and(|test| test.period.is_none() && is_store(test.workload)) {
         shrinker.try_change(|it| drop(it.config.insert("recovery".to_owned(), Tree::Text(Span::ZERO.exact()))));
+    }
+}
+
+/// Puts the random losses and duplicates of links on the timeline, too. From then on, all faults can be counted.
+pub(super) fn list_random_faults(shrinker: &mut Shrinker) {
+    if has_random_faults(&shrinker.scenario)
+        && let Some(followed) = shrinker.steps().and_then(|steps| shrinker.follow_within(&steps, SHRINK_BUDGET))
+    {
+        shrinker.try_scenario(followed.scenario);
+    }
+    if !has_random_faults(&shrinker.scenario) {
+        shrinker.limit_faults();
     }
 }
 

@@ -1,11 +1,12 @@
 //! Keeps the smallest run so far, tries others in its place, and counts the work.
 //!
-//! Progress earns budget, as in Hypothesis (MacIver, Donaldson: Test-Case Reduction via Test-Case Generation, 2020). A run that
-//! loses a tenth of its size earns a tenth of the first budget. So shrinking goes on while it pays, and still ends.
+//! Progress earns budget, as in Hypothesis (MacIver, Donaldson: Test-Case Reduction via Test-Case Generation, 2020). Each time that the
+//! run has lost a twentieth of its size, the budget begins anew. So shrinking goes on while it pays, and still ends.
 
 use crate::sweep::replay::Replay;
 use crate::sweep::steps::{Bounds, Followed, Steps, follow};
 use crate::sweep::{Allowance, cut_short, work};
+use netsplit_run::fault_budget::{FaultBudget, FaultKind};
 use netsplit_run::internal::Capabilities;
 use netsplit_run::{Scenario, Session, open_to_judge};
 use netsplit_sim::Time;
@@ -15,6 +16,12 @@ use std::rc::Rc;
 
 /// How much [work](crate::sweep::work) the replays may take without any progress: some seconds.
 pub const SHRINK_BUDGET: u32 = 4_000_000;
+/// A large run gets the work of this many replays instead...
+const LEAST_REPLAYS: u64 = 100;
+/// ...and its clean-up this many for each entry...
+const REPLAYS_PER_ENTRY: u64 = 3;
+/// ...but neither gets more work than this.
+const MOST_WORK: u64 = 10 * SHRINK_BUDGET as u64;
 /// An entry of the timeline is as much to read as this many events.
 const ENTRY: u64 = 6;
 /// Starting a program's nodes takes about this much work.
@@ -27,11 +34,18 @@ pub struct Scope<'a> {
     pub trunk: Option<&'a Scenario>,
     /// The run may get another seed, and the network and the disks of this scenario.
     pub searched: Option<&'a Scenario>,
+    /// The faults of the search that has found it. If that had no limit on early timeouts or lost messages, neither has shrinking.
+    pub allowance: Option<&'a Allowance>,
     /// Whether it may lose nodes.
     pub removes_nodes: bool,
 }
 
 impl Scope<'_> {
+    /// Whether any number of faults of a kind may be added. These two kinds bring about an order that would otherwise take luck.
+    pub(super) fn may_add(self, kind: FaultKind) -> bool {
+        matches!(kind, FaultKind::Fire | FaultKind::Lose) && self.allowance.is_some_and(|it| it.most(kind).is_none())
+    }
+
     fn open(self, scenario: &Scenario) -> Option<Box<dyn Session>> {
         match self.trunk {
             Some(trunk) => open_branch(trunk, scenario),
@@ -83,8 +97,12 @@ pub(super) struct Shrinker<'a> {
     /// Its steps and the faults that they may add, once they are read.
     steps: Option<(Rc<Steps>, Allowance)>,
     bounds: Bounds,
-    /// The least size so far. A simpler run can be larger, and must not earn the same budget again.
-    least_size: u64,
+
+    most_faults: Option<FaultBudget>,
+    /// The size at which the budget last began anew.
+    renewed_at: u64,
+    /// The work of one replay of the smallest run.
+    replay_work: u64,
     /// The digests of the runs that were followed.
     tried: BTreeSet<u64>,
     is_stopped: bool,
@@ -112,33 +130,54 @@ impl<'a> Shrinker<'a> {
             is_settled,
             scope,
             steps: None,
-            least_size: 0,
+            most_faults: None,
+            renewed_at: u64::MAX,
+            replay_work: 0,
             tried: BTreeSet::new(),
             is_stopped: false,
             replay,
             progress,
         };
         shrinker.accept(scenario, first);
-        shrinker.least_size = shrinker.size();
+
         shrinker.spend(first.work);
         passes(&mut shrinker);
         shrinker.spend(0);
         (shrinker.scenario, shrinker.state.gave_up)
     }
 
+    /// Lets no later run have more faults of a kind than the smallest one has. A hunt may have had a budget for them.
+    pub fn limit_faults(&mut self) {
+        let mut budget = FaultBudget::default();
+        for kind in faults_of(&self.scenario) {
+            budget = budget.with(kind, budget.most(kind).map(|most| most + 1));
+        }
+        self.most_faults = Some(budget);
+    }
+
     pub fn is_over(&self) -> bool {
         self.is_stopped || self.state.spent >= self.state.budget
     }
 
+    /// Measures progress from here on. A run is larger once all its requests and faults are entries.
+    pub fn begin(&mut self) {
+        self.renewed_at = self.size();
+    }
+
     /// Gives the clean-up a budget of its own, whatever the passes have left.
     pub fn begin_clean_up(&mut self) {
-        self.state.budget = self.state.budget.max(self.state.spent + u64::from(SHRINK_BUDGET));
+        self.renew_budget(REPLAYS_PER_ENTRY * self.state.entries);
+    }
+
+    fn renew_budget(&mut self, replays: u64) {
+        let work = (replays * self.replay_work).clamp(SHRINK_BUDGET.into(), MOST_WORK);
+        self.state.budget = self.state.budget.max(self.state.spent + work);
     }
 
     /// Notes whether the budget has run out. What follows takes few replays, and runs all the same.
     pub fn note_giving_up(&mut self) {
         self.state.gave_up = self.is_over();
-        self.begin_clean_up();
+        self.renew_budget(LEAST_REPLAYS);
     }
 
     pub fn spend(&mut self, work: u64) {
@@ -156,12 +195,14 @@ impl<'a> Shrinker<'a> {
         self.size() < size - size / 20
     }
 
-    /// Another network than the searched one adds a quarter.
+    /// Another network than the searched one adds a quarter. A kind of fault that the first run did not have adds a half, because
+    /// a reader would take it for a cause.
     fn size_of(&self, scenario: &Scenario, events: u64) -> u64 {
         let size = events + ENTRY * scenario.timeline.len() as u64;
         let is_other =
             self.scope.searched.is_some_and(|it| (it.link.latency, it.disk) != (scenario.link.latency, scenario.disk));
-        size + if is_other { size / 4 } else { 0 }
+        let has_other_kind = self.most_faults.is_some_and(|first| faults_of(scenario).any(|kind| !first.allows(kind)));
+        size + if is_other { size / 4 } else { 0 } + if has_other_kind { size / 2 } else { 0 }
     }
 
     /// The smallest run, played. Nothing if shrinking is over.
@@ -184,7 +225,7 @@ impl<'a> Shrinker<'a> {
             if self.is_settled && !Capabilities::of(&self.scenario).is_maelstrom_test {
                 steps.extend(self.failure.since(Time::ZERO));
             }
-            let allowance = steps.allowance(session.about(), true);
+            let allowance = steps.allowance(session.about(), &|kind| self.scope.may_add(kind));
             self.steps = Some((Rc::new(steps), allowance));
         }
         self.steps.as_ref().map(|(steps, _)| steps.clone())
@@ -192,25 +233,29 @@ impl<'a> Shrinker<'a> {
 
     /// Follows steps, until that run is larger than the smallest. Nothing if it was tried before.
     pub fn follow(&mut self, steps: &Steps) -> Option<Followed> {
+        self.follow_within(steps, self.size() as u32)
+    }
+
+    pub fn follow_within(&mut self, steps: &Steps, most_events: u32) -> Option<Followed> {
         self.steps()?;
         let allowance = self.steps.as_ref()?.1.clone();
-        let followed = follow(steps, &|it| self.scope.open(it), allowance, self.size() as u32)?;
+        let followed = follow(steps, &|it| self.scope.open(it), allowance, most_events)?;
         let start = if Capabilities::of(&self.scenario).needs_runtime { PROGRAM_START } else { 0 };
         self.spend(start + work(&*followed.session));
         let Scenario { timeline, until, seed, link, disk, nodes, .. } = &followed.scenario;
         self.tried.insert(digest(&(timeline, until, seed, link, disk, nodes))).then_some(followed)
     }
 
-    /// Takes the run that follows some steps, if it fails and is no larger. Returns whether it is smaller.
+    /// Takes the run that follows some steps, if it fails and is no larger. Returns whether it did.
     pub fn try_steps(&mut self, steps: &Steps) -> bool {
-        let before = self.size();
         if let Some(Followed { scenario, .. }) = self.follow(steps)
             && let Some(replay) = self.fails(&scenario)
-            && self.size_of(&scenario, replay.events.into()) <= before
+            && self.size_of(&scenario, replay.events.into()) <= self.size()
         {
             self.accept(scenario, replay);
+            return true;
         }
-        self.size() < before
+        false
     }
 
     /// Keeps a change that makes the scenario simpler, if the run still fails. Returns whether it did.
@@ -229,7 +274,9 @@ impl<'a> Shrinker<'a> {
 
     /// The replay of a run, if it fails in the same way and keeps to the bounds.
     pub fn fails(&mut self, scenario: &Scenario) -> Option<Replay> {
-        if self.is_over() {
+        let is_within =
+            |mut budget: FaultBudget| faults_of(scenario).all(|kind| budget.spend(kind) || self.scope.may_add(kind));
+        if self.is_over() || !self.most_faults.is_none_or(is_within) {
             return None;
         }
         let replay = (self.replay)(scenario);
@@ -247,9 +294,15 @@ impl<'a> Shrinker<'a> {
         self.failure = replay.at.unwrap_or_default();
         self.state.events = replay.events.into();
         self.state.entries = self.scenario.timeline.len() as u64;
-        let least = self.least_size.min(self.size());
-        self.state.budget += u64::from(SHRINK_BUDGET) * (self.least_size - least) / self.least_size.max(1);
-        self.least_size = least;
+        self.replay_work = replay.work;
+        if self.has_gained_since(self.renewed_at) {
+            self.renewed_at = self.size();
+            self.renew_budget(LEAST_REPLAYS);
+        }
         self.steps = None;
     }
+}
+
+fn faults_of(scenario: &Scenario) -> impl Iterator<Item = FaultKind> {
+    scenario.timeline.iter().filter_map(|planned| FaultKind::of(&planned.what))
 }

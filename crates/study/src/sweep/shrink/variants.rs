@@ -68,7 +68,7 @@ fn with_other_luck(mut steps: Steps, shrinker: &Shrinker, draw: &mut Draw) -> St
 
 /// Removes or moves some steps, or shortens the time between them. Nothing if there are none for the change that it draws.
 fn changed(steps: &Steps, draw: &mut Draw) -> Option<Steps> {
-    Some(match draw.0.below(10) {
+    Some(match draw.0.below(11) {
         0 => Unit::Phase.remove(steps, 0..some_of(Unit::Phase.places(steps).len(), draw)?.end),
         1..=4 => {
             let unit = *draw.0.pick(&Unit::ALL)?;
@@ -79,6 +79,10 @@ fn changed(steps: &Steps, draw: &mut Draw) -> Option<Steps> {
             let steps = steps.without_repeats();
             let longest = steps.list[..steps.end()].iter().map(|step| step.gap).max()?;
             steps.with_longest_gap(longest.scale(draw.between(1, 15), 16 << draw.0.below(4)))
+        }
+        8 => {
+            let kind = steps.list[*draw.0.pick(&Unit::Fault.places(steps))?].entry();
+            steps.without_entries(&steps.places(|step| step.entry() == kind))
         }
         _ => {
             let from = *draw.0.pick(&steps.places(|step| step.entry().is_some()))?;

@@ -58,9 +58,9 @@ fn count_early(scenario: &Scenario, open: Open) -> Option<usize> {
 }
 
 impl Steps {
-    /// The delays and early timeouts that may be added to keep these steps in order: what they leave of the scenario's budget. With
-    /// `only_own_kinds`, they get no kind of fault that they do not have.
-    pub fn allowance(&self, about: &'static About, only_own_kinds: bool) -> Allowance {
+    /// The delays and early timeouts that may be added to keep these steps in order: what they leave of the scenario's budget. A kind
+    /// of fault that they do not have must also be one that `may_add`.
+    pub fn allowance(&self, about: &'static About, may_add: &dyn Fn(FaultKind) -> bool) -> Allowance {
         let scenario = &self.scenario;
         let tolerated = Allowance::new(about, scenario, None);
         let mut budget = FaultBudget::default();
@@ -69,7 +69,7 @@ impl Steps {
             let own = self.list.iter().filter(is_own).count() as u32;
             // A program reads its clock, so an early timeout does nothing to it.
             let has_effect = kind == FaultKind::Hold || !Capabilities::of(scenario).needs_runtime;
-            if has_effect && (own > 0 || !only_own_kinds && scenario.timing == Timing::Asynchronous) {
+            if has_effect && (own > 0 || may_add(kind) && scenario.timing == Timing::Asynchronous) {
                 budget = budget.with(kind, tolerated.most(kind).map(|most| most.saturating_sub(own)));
             }
         }

@@ -108,7 +108,8 @@ impl Follower<'_> {
             } else {
                 self.take(index)?;
             }
-            if self.matching.is_open(index) {
+            // The fault of a message that has not been sent hits the next one of its kind.
+            if self.matching.is_open(index) && !step.is_message_fault() {
                 self.matching.close(index, Status::Missed);
             }
             if let Action::End = step.action {
@@ -124,7 +125,7 @@ impl Follower<'_> {
             self.wait(index, &Self::time_of_step)?;
         }
         match &step.action {
-            Action::Intervention(..) if self.matching.is_open(index) => self.intervene(index),
+            Action::Intervention(..) if step.is_barrier() && self.matching.is_open(index) => self.intervene(index),
             Action::Intervention(..) | Action::End => {}
             Action::Arrival(..) => self.wait(index, &Self::time_of_arrival)?,
             Action::Write(node) => self.wait(index, &|it| it.time_of_write(*node))?,
@@ -264,8 +265,7 @@ impl Follower<'_> {
     /// Drops, holds and releases the messages that are on their way. Returns when that must be done again.
     fn steer_messages(&mut self) -> Time {
         let steps = self.steps;
-        let is_fault =
-            |index: &usize| matches!(steps[*index].action, Action::Intervention(..)) && !steps[*index].is_barrier();
+        let is_fault = |index: &usize| steps[*index].is_message_fault();
         while let Some(index) = self.matching.pending.iter().map(|(index, _)| *index).filter(is_fault).min() {
             self.intervene(index);
         }

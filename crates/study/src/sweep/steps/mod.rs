@@ -16,11 +16,11 @@ mod rename;
 
 pub(crate) use bounds::Bounds;
 pub(crate) use follow::{Followed, follow};
-pub(crate) use read::with_listed_requests;
+pub(crate) use read::{has_random_faults, with_listed_requests};
 
 use netsplit_run::fault_budget::FaultKind;
 use netsplit_run::{Scenario, Tree};
-use netsplit_sim::{EventId, Intervention, InterventionKind, MsgId, NodeId, Span};
+use netsplit_sim::{EventId, Intervention, InterventionKind, MsgId, MsgName, NodeId, Span};
 use std::rc::Rc;
 
 /// A run as steps.
@@ -107,6 +107,14 @@ pub(crate) enum Expiry {
     Early,
 }
 
+impl Message {
+    pub fn dropped(self) -> Action {
+        // The run that follows the step gives the message its name.
+        let name = MsgName { from: self.kind.from, to: self.kind.to, nth: 0, copy: 0 };
+        Action::Intervention(Intervention::Drop(name), Some(self))
+    }
+}
+
 impl Step {
     pub fn request(&self) -> Option<&Tree> {
         match &self.action {
@@ -133,10 +141,14 @@ impl Step {
         }
     }
 
-    /// Whether it is an intervention that keeps its place among the steps. A message is dropped, duplicated or damaged as soon as
-    /// it is sent.
+    /// Whether it drops, duplicates or damages a message. That happens as soon as the message is sent.
+    pub fn is_message_fault(&self) -> bool {
+        matches!(self.entry(), Some(InterventionKind::Drop | InterventionKind::Duplicate | InterventionKind::Damage))
+    }
+
+    /// Whether it is any other intervention. Those keep their places among the steps.
     pub fn is_barrier(&self) -> bool {
-        matches!(self.action, Action::Intervention(_, None) | Action::Intervention(Intervention::Deliver(_), _))
+        matches!(self.action, Action::Intervention(..)) && !self.is_message_fault()
     }
 
     /// Whether something begins with it: an intervention, or a timeout that is no repeat.

@@ -1,6 +1,7 @@
 //! Reads the steps of a run from its trace.
 
 use super::{Action, Delivery, Expiry, Message, MessageKind, Step, Steps, Timeout};
+use crate::sweep::AFTER_FAILURE;
 use crate::sweep::early_timeouts::planned_faults;
 use crate::sweep::excess::links;
 use netsplit_run::internal::Capabilities;
@@ -48,7 +49,7 @@ impl Steps {
     /// Random losses and duplicates become steps too, and links stop making them: they would hit other messages in another run.
     pub fn read(scenario: &Scenario, session: &dyn Session) -> Steps {
         let mut reader = Reader::new(scenario, session);
-        let end = end_of(scenario);
+        let end = end_of(scenario, session);
         let trace = session.trace();
         for (event, row) in trace.events_in(0..trace.first_after(end)) {
             reader.read_event(event, row);
@@ -70,10 +71,22 @@ impl Steps {
     }
 }
 
-fn end_of(scenario: &Scenario) -> Time {
+/// A program's steps end at its time limit, because its recovery and its final reads follow from that. But a failure that shows
+/// before the final reads belongs to the steps, and so do the random faults during the recovery.
+fn end_of(scenario: &Scenario, session: &dyn Session) -> Time {
     let Some(test) = program::test_of(scenario) else { return scenario.until };
-    let limit = Time::ZERO + Span::micros(test.time_limit);
-    scenario.timeline.iter().map(|planned| planned.when.at).fold(limit, Time::max).min(scenario.until)
+    let mut end = Time::ZERO + Span::micros(test.time_limit);
+    if session.cursor().time < Time::ZERO + Span::micros(test.last_request()) {
+        end = end.max(session.cursor().time + AFTER_FAILURE);
+    } else if has_random_faults(scenario) {
+        end += Span::micros(test.recovery) - Span::millis(1);
+    }
+    scenario.timeline.iter().map(|planned| planned.when.at).fold(end, Time::max).min(scenario.until)
+}
+
+/// Whether any of its links loses or duplicates messages at random.
+pub(crate) fn has_random_faults(scenario: &Scenario) -> bool {
+    links(scenario).into_iter().any(|link| link != reliable(link))
 }
 
 /// A link that loses everything is not random, and stays.
@@ -90,7 +103,7 @@ fn random_losses(scenario: &Scenario, session: &dyn Session) -> BTreeSet<MsgId> 
     let mut lost = BTreeSet::new();
     let is_lossy = |link: &Link| link.loss != reliable(*link).loss;
     if let Recorded::Run(run) = session.recorded()
-        && links(scenario).iter().any(is_lossy)
+        && has_random_faults(scenario)
     {
         run.watch(0..run.trace().len(), &mut |event, world| {
             for (id, row) in run.trace().sent_by(event) {
@@ -181,10 +194,20 @@ impl<'a> Reader<'a> {
             if is_random_copy(mail.name) {
                 let original = self.sent.get(&MsgName { copy: 0, ..mail.name }).copied();
                 self.add(row.at, event, Action::Intervention(Intervention::Duplicate(mail.name), original), vec![this]);
-                self.delayed.insert(id);
+                // That copy would arrive together with its original.
+                if original.and_then(|it| trace.message(it.id)).is_some_and(|it| mail.ends < it.ends) {
+                    self.add(
+                        mail.ends,
+                        event,
+                        Action::Intervention(Intervention::Deliver(mail.name), Some(this)),
+                        Vec::new(),
+                    );
+                } else {
+                    self.delayed.insert(id);
+                }
             }
             if self.dropped.contains(&id) {
-                self.add(row.at, event, Action::Intervention(Intervention::Drop(mail.name), Some(this)), Vec::new());
+                self.add(row.at, event, this.dropped(), Vec::new());
             }
         }
     }
