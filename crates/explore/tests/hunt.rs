@@ -308,7 +308,7 @@ fn a_find_loses_the_nodes_that_play_no_part_unless_their_number_matters() {
         assert_eq!(small.scenario.timeline.len(), 2);
         small.scenario.nodes["node"]
     };
-    assert_eq!(nodes_left(0), 2);
+    assert_eq!(nodes_left(0), 1);
     assert_eq!(nodes_left(5), 5, "four nodes break the promise too, but for another reason");
 }
 

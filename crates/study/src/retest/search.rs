@@ -8,7 +8,9 @@ use crate::flaws::FlawKind;
 use crate::sweep::steps::{Action, Bounds, Followed, Step, Steps, follow};
 use crate::sweep::{Draw, Judge, Replay, cut_short, first_flaw_kind, work};
 use netsplit_protocols::About;
+use netsplit_run::fault_budget::FaultKind;
 use netsplit_run::internal::{Capabilities, lab};
+use netsplit_run::tolerance::slowest;
 use netsplit_run::{Scenario, Session, open_to_judge};
 use netsplit_sim::{Shape, Span};
 use std::collections::BTreeSet;
@@ -16,11 +18,13 @@ use std::collections::BTreeSet;
 /// The search ends after this many runs.
 const MOST_RUNS: u32 = 300;
 /// It also ends after this much [work]: about a second.
-const MOST_WORK: u64 = 1_000_000;
+const MOST_WORK: u64 = 1_500_000;
 /// A program gets more. Its runs cost more, and it needs more luck, because its timers cannot be made to expire.
-const MOST_WORK_OF_PROGRAM: u64 = 3_000_000;
+const MOST_WORK_OF_PROGRAM: u64 = 4_000_000;
 /// Even a long find gets this many runs.
 const LEAST_RUNS: u32 = 8;
+/// Some runs wait this many times as long for a timeout. A far longer timer is a common attempt at a fix.
+const LONGER: u64 = 30;
 /// A run may have this many times the events of the find, and [`MORE_EVENTS`].
 const GROWTH: u32 = 20;
 const MORE_EVENTS: u32 = 20_000;
@@ -116,7 +120,11 @@ impl<'a> Search<'a> {
     fn follow(&mut self, steps: &Steps) -> Option<Followed> {
         // A level of an exercise or a lab has its own faults, and a find does not name its level.
         let has_levels = steps.scenario.exam().is_some() || lab::origin(&steps.scenario).is_some();
-        let followed = follow(steps, &open, steps.allowance(self.about, &|_| !has_levels), self.most_events)?;
+        let link = steps.scenario.link;
+        let has_any_latency = !link.fifo && slowest(&link).is_none();
+        let may_add = |kind| !has_levels || kind == FaultKind::Hold && has_any_latency;
+        let followed = follow(steps, &open, steps.allowance(self.about, &may_add), self.most_events)?;
+        self.work_left = self.work_left.saturating_sub(followed.work());
         self.judge(followed.scenario.clone());
         Some(followed)
     }
@@ -129,7 +137,8 @@ impl<'a> Search<'a> {
             let variant = match nth {
                 0 => steps.clone(),
                 1 => steps.clone().with_ordered_arrivals(),
-                2 => steps.clone().with_ordered_arrivals().with_ordered_timeouts(),
+                2 => steps.clone().with_ordered_arrivals().with_patience(LONGER),
+                3 => steps.clone().with_ordered_arrivals().with_ordered_timeouts(),
                 _ if draw.one_in(2) => with_other_luck(steps, &mut draw),
                 _ => with_other_wait(&best.1, best.0, &mut draw),
             };
@@ -160,6 +169,9 @@ fn with_other_luck(steps: &Steps, draw: &mut Draw) -> Steps {
         for step in &mut other.list {
             step.gap = step.gap.scale(eighths, 8);
         }
+    }
+    if draw.one_in(4) {
+        other = other.with_patience(LONGER);
     }
     match draw.0.below(4) {
         0 => other.with_ordered_arrivals(),

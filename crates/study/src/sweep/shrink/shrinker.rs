@@ -5,7 +5,7 @@
 
 use crate::sweep::replay::Replay;
 use crate::sweep::steps::{Bounds, Followed, Steps, follow};
-use crate::sweep::{Allowance, cut_short, work};
+use crate::sweep::{Allowance, cut_short};
 use netsplit_run::fault_budget::{FaultBudget, FaultKind};
 use netsplit_run::internal::Capabilities;
 use netsplit_run::{Scenario, Session, open_to_judge};
@@ -24,8 +24,6 @@ const REPLAYS_PER_ENTRY: u64 = 3;
 const MOST_WORK: u64 = 10 * SHRINK_BUDGET as u64;
 /// An entry of the timeline is as much to read as this many events.
 const ENTRY: u64 = 6;
-/// Starting a program's nodes takes about this much work.
-const PROGRAM_START: u64 = 5_000;
 
 /// What shrinking may change, besides the timeline, the workloads and the end.
 #[derive(Clone, Copy, Debug, Default)]
@@ -240,8 +238,7 @@ impl<'a> Shrinker<'a> {
         self.steps()?;
         let allowance = self.steps.as_ref()?.1.clone();
         let followed = follow(steps, &|it| self.scope.open(it), allowance, most_events)?;
-        let start = if Capabilities::of(&self.scenario).needs_runtime { PROGRAM_START } else { 0 };
-        self.spend(start + work(&*followed.session));
+        self.spend(followed.work());
         let Scenario { timeline, until, seed, link, disk, nodes, .. } = &followed.scenario;
         self.tried.insert(digest(&(timeline, until, seed, link, disk, nodes))).then_some(followed)
     }

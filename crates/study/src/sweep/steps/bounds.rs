@@ -58,17 +58,17 @@ fn count_early(scenario: &Scenario, open: Open) -> Option<usize> {
 }
 
 impl Steps {
-    /// The delays and early timeouts that may be added to keep these steps in order: what they leave of the scenario's budget. A kind
+    /// The faults that may be added to keep these steps in order: what they leave of the scenario's budget. A kind
     /// of fault that they do not have must also be one that `may_add`.
     pub fn allowance(&self, about: &'static About, may_add: &dyn Fn(FaultKind) -> bool) -> Allowance {
         let scenario = &self.scenario;
         let tolerated = Allowance::new(about, scenario, None);
         let mut budget = FaultBudget::default();
-        for kind in [FaultKind::Hold, FaultKind::Fire] {
+        for kind in [FaultKind::Hold, FaultKind::Lose, FaultKind::Fire] {
             let is_own = |step: &&Step| step.fault() == Some(kind) && !step.is_barrier();
             let own = self.list.iter().filter(is_own).count() as u32;
             // A program reads its clock, so an early timeout does nothing to it.
-            let has_effect = kind == FaultKind::Hold || !Capabilities::of(scenario).needs_runtime;
+            let has_effect = kind != FaultKind::Fire || !Capabilities::of(scenario).needs_runtime;
             if has_effect && (own > 0 || may_add(kind) && scenario.timing == Timing::Asynchronous) {
                 budget = budget.with(kind, tolerated.most(kind).map(|most| most.saturating_sub(own)));
             }

@@ -119,9 +119,20 @@ impl Steps {
 
     /// The same steps, which may add delays to keep their order.
     pub fn with_ordered_arrivals(mut self) -> Steps {
+        self.repeats_faults = true;
         for step in &mut self.list {
             if let Action::Arrival(_, delivery @ Delivery::Free) = &mut step.action {
                 *delivery = Delivery::InOrder;
+            }
+        }
+        self
+    }
+
+    /// The same steps for timers that may be many times as long.
+    pub fn with_patience(mut self, times: u64) -> Steps {
+        for step in &mut self.list {
+            if let Action::Timeout(timeout) = &mut step.action {
+                timeout.waited = timeout.waited.scale(times, 1);
             }
         }
         self

@@ -10,11 +10,11 @@ use super::injector::Injector;
 use super::matching::{Matching, Status};
 use super::rename::renamed;
 use super::{Action, Delivery, Expiry, Step, Steps, Timeout};
-use crate::sweep::{AFTER_FAILURE, Allowance};
+use crate::sweep::{AFTER_FAILURE, Allowance, work};
 use netsplit_run::internal::by_hand::{is_by_hand, make_move, waiting};
 use netsplit_run::{Progress, Recorded, Scenario, Session, Tree, check, program};
 use netsplit_sim::trace::{Fate, MessageRow};
-use netsplit_sim::{Condition, EventId, Intervention, MsgId, MsgName, NodeId, Span, Time};
+use netsplit_sim::{Condition, EventId, Intervention, InterventionKind, MsgId, MsgName, NodeId, Span, Time};
 use std::collections::BTreeSet;
 
 /// "Just before" an event is at most this much before it.
@@ -23,6 +23,8 @@ const MARGIN: Span = Span::micros(1);
 const ROUND: Span = Span::micros(100);
 /// A timeout may come later than its step, by this many times as long as its node had waited for it.
 const PATIENCE: u64 = 3;
+/// Starting a program at one node takes about this much work.
+const PROGRAM_START: u64 = 5_000;
 
 /// A run that has followed steps.
 pub(crate) struct Followed {
@@ -35,6 +37,12 @@ pub(crate) struct Followed {
 }
 
 impl Followed {
+    /// The [work] that it has taken.
+    pub fn work(&self) -> u64 {
+        let programs = program::test_of(&self.scenario).map_or(0, |test| u64::from(test.nodes));
+        work(&*self.session) + PROGRAM_START * programs
+    }
+
     /// The event of [`Followed::session`] that stands for a step.
     pub fn event_of(&self, index: usize) -> Option<EventId> {
         if let Status::Done(event) = self.status[index] { Some(event) } else { None }
@@ -65,6 +73,7 @@ pub(crate) fn follow(
         matching: Matching::new(steps, &*session),
         run: Injector::new(session, allowance),
         begun: Time::ZERO,
+        repeats_faults: steps.repeats_faults,
         most_events,
         missed_timers: BTreeSet::new(),
         decided: BTreeSet::new(),
@@ -86,6 +95,7 @@ struct Follower<'a> {
     steps: &'a [Step],
     matching: Matching<'a>,
     run: Injector,
+    repeats_faults: bool,
     /// When the wait for the next step began.
     begun: Time,
     most_events: u32,
@@ -269,6 +279,13 @@ impl Follower<'_> {
         while let Some(index) = self.matching.pending.iter().map(|(index, _)| *index).filter(is_fault).min() {
             self.intervene(index);
         }
+        for (index, id) in std::mem::take(&mut self.matching.extra) {
+            if self.repeats_faults
+                && let Some(what) = self.repeated_fault(index, id)
+            {
+                self.run.inject(what, true);
+            }
+        }
         let mut wake = Time::NEVER;
         for place in 0..self.matching.pending.len() {
             let (index, id) = self.matching.pending[place];
@@ -277,6 +294,21 @@ impl Follower<'_> {
             }
         }
         wake
+    }
+
+    /// The fault of a step, for an extra message that would keep its receiver from timing out.
+    fn repeated_fault(&self, index: usize, id: MsgId) -> Option<Intervention<Tree>> {
+        let message = self.run.session.trace().message(id).filter(|message| message.fate == Fate::InFlight)?;
+        let due = self.timer_due(self.matching.next_timeout(self.matching.places.in_steps(message.name.to))?)?;
+        match self.steps[index].entry()? {
+            _ if message.ends > due => None,
+            InterventionKind::Drop => Some(Intervention::Drop(message.name)),
+            InterventionKind::Delay => {
+                let by = Span((due.since(message.ends).0 + 1).next_multiple_of(ROUND.0));
+                (by <= self.run.longest_delay(message)).then_some(Intervention::Delay(message.name, by))
+            }
+            _ => None,
+        }
     }
 
     /// Holds or releases one message. Returns when to look at it again, if time alone can change anything.

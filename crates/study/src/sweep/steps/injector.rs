@@ -6,7 +6,7 @@
 use crate::sweep::Allowance;
 use netsplit_run::{Session, Tree};
 use netsplit_sim::trace::MessageRow;
-use netsplit_sim::{EventId, Intervention, MsgId, MsgName, Planned, Span, Time};
+use netsplit_sim::{EventId, Intervention, Moment, MsgId, MsgName, Planned, Span, Time};
 
 /// No message waits longer for its step.
 const LONGEST_HOLD: Span = Span::secs(600);
@@ -44,9 +44,14 @@ impl Injector {
         self.session.intervene(what).ok()
     }
 
+    /// By how much a message may be delayed.
+    pub fn longest_delay(&self, message: &MessageRow) -> Span {
+        self.allowance.tolerance().delay.unwrap_or(LONGEST_HOLD) - message.ends.since(message.sent)
+    }
+
     /// Keeps a message from arriving, if that is allowed.
     pub fn hold(&mut self, id: MsgId, message: &MessageRow, is_added: bool) {
-        let most = self.allowance.tolerance().delay.unwrap_or(LONGEST_HOLD) - message.ends.since(message.sent);
+        let most = self.longest_delay(message);
         let entry = self.session.interventions().len();
         if most > Span::ZERO && self.inject(Intervention::Delay(message.name, most), is_added).is_some() {
             self.holds.push(Hold { id, name: message.name, due: message.ends, entry, most });
@@ -92,7 +97,7 @@ impl Injector {
                 left_out = 0;
             }
             // A moment counts the earlier events of its instant, and each entry is one.
-            let when = netsplit_sim::Moment { after: when.after.saturating_sub(left_out), ..*when };
+            let when = Moment { after: when.after.saturating_sub(left_out), ..*when };
             match what {
                 Some(what) => timeline.push(Planned { when, what: what.clone() }),
                 None => left_out += 1,

@@ -5,7 +5,7 @@
 //! same. All other events are extra, and just happen.
 
 use super::rename::Places;
-use super::{Action, Message, MessageKind, Step, Steps};
+use super::{Action, Message, MessageKind, Step, Steps, Timeout};
 use netsplit_run::Session;
 use netsplit_sim::trace::{EventRow, Fate, MessageRow, What};
 use netsplit_sim::{EventId, MsgId, NodeId, Trace};
@@ -36,6 +36,9 @@ pub(super) struct Matching<'a> {
     pub places: Places,
     /// The open steps whose messages are on their way.
     pub pending: Vec<(usize, MsgId)>,
+    /// The latest extra messages, each with the last fault that has hit a message of its kind.
+    pub extra: Vec<(usize, MsgId)>,
+    last_fault: BTreeMap<MessageKind, usize>,
     /// The open interventions that keep their places.
     barriers: VecDeque<usize>,
     /// The messages that have not been sent yet, each with a step about it.
@@ -66,6 +69,8 @@ impl<'a> Matching<'a> {
             ahead: 0,
             places: Places::new(session),
             pending: Vec::new(),
+            extra: Vec::new(),
+            last_fault: BTreeMap::new(),
             barriers,
             awaited,
             last_sent: BTreeMap::new(),
@@ -107,6 +112,15 @@ impl<'a> Matching<'a> {
         })
     }
 
+    /// The timeout that is a node's next step, if one is.
+    pub fn next_timeout(&self, node: NodeId) -> Option<&'a Timeout> {
+        let (index, timeout) = self.open_steps().find_map(|(index, step)| match &step.action {
+            Action::Timeout(timeout) if timeout.node == node && !timeout.is_repeat => Some((index, timeout)),
+            _ => None,
+        })?;
+        (!self.has_earlier_step(node, index)).then_some(timeout)
+    }
+
     fn open_steps(&self) -> impl Iterator<Item = (usize, &'a Step)> {
         (self.next..).zip(&self.steps[self.next..]).take(LOOKAHEAD).filter(|(index, _)| self.is_open(*index))
     }
@@ -146,10 +160,16 @@ impl<'a> Matching<'a> {
         let kind = MessageKind { from, to: self.places.in_steps(row.name.to), tag: row.tag.name };
         let steps_about = |old: MsgId| (kind, old, 0)..=(kind, old, usize::MAX);
         let is_awaited = |it: &&Message| it.kind == kind && self.awaited.range(steps_about(it.id)).next().is_some();
-        let Some(old) = expected.iter().find(is_awaited).map(|it| it.id).or_else(|| self.overdue(kind)) else { return };
+        let Some(old) = expected.iter().find(is_awaited).map(|it| it.id).or_else(|| self.overdue(kind)) else {
+            self.extra.extend(self.last_fault.get(&kind).map(|index| (*index, id)));
+            return;
+        };
         while let Some((&key, _)) = self.awaited.range(steps_about(old)).next() {
             self.awaited.remove(&key);
             self.pending.push((key.2, id));
+            if self.steps[key.2].entry().is_some() {
+                self.last_fault.insert(kind, key.2);
+            }
         }
     }
 

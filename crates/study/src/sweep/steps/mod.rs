@@ -31,6 +31,8 @@ pub(crate) struct Steps {
     pub list: Vec<Step>,
     /// Whether a node may take the place of another, if it is the first to time out.
     pub may_swap: bool,
+    /// Whether a node that is to time out misses further messages, of a kind that was dropped or late. A longer timeout needs that.
+    pub repeats_faults: bool,
 }
 
 #[derive(Clone, Debug)]

@@ -67,7 +67,7 @@ impl Steps {
         for (.., link) in &mut scenario.special {
             *link = reliable(*link);
         }
-        Steps { scenario, list, may_swap: true }
+        Steps { scenario, list, may_swap: true, repeats_faults: false }
     }
 }
 
@@ -135,6 +135,8 @@ struct Reader<'a> {
     resumed: BTreeMap<NodeId, Time>,
     /// When each node last got or sent a message.
     active: BTreeMap<NodeId, Time>,
+    /// When each program was last woken.
+    woken: BTreeMap<NodeId, Time>,
     /// For each timer of a node: the type of the message that it last sent to another node.
     last_sent: BTreeMap<NodeId, BTreeMap<&'static str, Option<&'static str>>>,
 }
@@ -161,6 +163,7 @@ impl<'a> Reader<'a> {
             early: BTreeSet::new(),
             resumed: BTreeMap::new(),
             active: BTreeMap::new(),
+            woken: BTreeMap::new(),
             last_sent: BTreeMap::new(),
         }
     }
@@ -185,6 +188,9 @@ impl<'a> Reader<'a> {
         };
         if !sent.is_empty() || !matches!(row.what, What::Timer(_)) {
             self.active.insert(row.node, row.at);
+        }
+        if self.is_program && row.what == What::Timer(WAKE_TIMER) {
+            self.woken.insert(row.node, row.at);
         }
         if let Some(action) = action {
             self.add(row.at, event, action, sent);
@@ -251,8 +257,8 @@ impl<'a> Reader<'a> {
         let before = timers.get(name).copied();
         let active = self.active.get(&row.node).copied().unwrap_or_default();
         if tag.is_some() {
-            // A program may poll its clock, and so wait for longer than any one timer.
-            since = since.min(active);
+            // A program may poll its clock, and any input may arm its timer anew. So it waits for longer than that timer says.
+            since = since.min(active).min(self.woken.get(&row.node).copied().unwrap_or(since));
         }
         if tag.is_some() || before.is_none() {
             timers.insert(name, tag);
