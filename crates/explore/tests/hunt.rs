@@ -196,7 +196,7 @@ fn the_last_report_says_whether_the_budget_ran_out() {
         });
         last
     };
-    assert_eq!((gives_up(10), gives_up(900)), (Some(false), Some(true)));
+    assert_eq!((gives_up(10), gives_up(3_500)), (Some(false), Some(true)));
 }
 
 #[test]

@@ -5,5 +5,6 @@ mod hunt;
 mod members;
 mod points;
 mod program;
+mod retest;
 mod space;
 mod tolerance;

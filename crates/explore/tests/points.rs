@@ -47,7 +47,8 @@ fn a_bug_that_needs_two_faults_is_found_by_pairs_and_not_by_single_faults() {
     let (singles, coverage) = all_runs(&base, 1, 1);
     assert!(singles.is_empty() && coverage.runs.len() == 1 && coverage.runs[0].tried == coverage.runs[0].all);
     let (pairs, _) = all_runs(&base, 2, 1);
-    assert!(pairs.iter().any(|catch| entries(catch) == ["drop", "crash", "restart"]));
+    let shrunk: Vec<_> = pairs.iter().map(entries).collect();
+    assert!(shrunk.iter().any(|it| it.len() == 3 && ["drop", "crash", "restart"].iter().all(|name| it.contains(name))));
     for catch in pairs {
         let mut session = open(catch.scenario.clone()).unwrap();
         session.advance(catch.scenario.until, u32::MAX);

@@ -53,6 +53,12 @@ fn the_use_of_a_parameter_says_whether_it_takes_nodes() {
 }
 
 #[test]
+fn a_script_that_looks_a_name_up_itself_gets_the_text() {
+    let script = "on request go(p) { let to = p  for n in nodes { if text(n) == p { to = n } }  send hello() to to  reply p != to }";
+    assert!(answer(script, "'s2'").contains("true"));
+}
+
+#[test]
 fn a_handler_and_an_invariant_get_the_nodes_that_a_timeline_names() {
     for (parameter, given, expected) in [
         ("p", "'s2'", "servers[1]"),

@@ -62,7 +62,7 @@ fn patterns(code: &str) -> Vec<String> {
 #[test]
 fn crashes_timers_and_networks_are_matched_in_their_typed_view() {
     let mut found = Vec::new();
-    for (file, text) in sources("crates") {
+    for (file, text) in ["crates", "src"].into_iter().flat_map(sources) {
         if !file.contains("/tests/") && !STORED_FORMS.contains(&file.as_str()) {
             found.extend(patterns(&code(&text)).iter().map(|line| format!("{file}: {line}")));
         }

@@ -104,7 +104,8 @@ impl Usages {
             }
             let receivers = receivers.filter(|kinds| *kinds != 0).unwrap_or(ALL_KINDS);
             let kinds = if meets & receivers == 0 { receivers } else { meets & receivers };
-            let basis = if is_node { Basis::UsedAsNode } else { Basis::UsedAsName };
+            // A script that looks a name up itself must keep getting the text.
+            let basis = if meets_names { Basis::UsedAsName } else { Basis::UsedAsNode };
             found.push(NodeParameter { request, name, kinds, container, basis });
         }
         found

@@ -49,7 +49,7 @@ impl Localise for Retest {
         let runs = self.runs;
         let mut place = Bilingual::default();
         if let Some(Difference { step, text, .. }) = &self.difference {
-            place = told!([text], " At step {step}, {text}.", "在第 {step} 步，{text}。");
+            place = told!([text], " At step {step}, {text}.", "在步骤 {step}，{text}。");
         }
         match &self.answer {
             Answer::StillFails => told!([failure], "It still fails: {failure}.", "仍然失败：{failure}。"),
@@ -59,6 +59,10 @@ impl Localise for Retest {
             Answer::Gone => {
                 told!([place], "It is gone.{place} Runs tried: {runs}.", "问题已消失。{place}已尝试 {runs} 次运行。")
             }
+            Answer::CannotFollow if self.difference.is_none() => told!(
+                "It cannot be followed. The find depends on its exact times: even its own code holds when it follows the steps.",
+                "无法重走这次运行。它依赖于精确的时间：即使用原来的代码重走这些步骤，也不会失败。"
+            ),
             Answer::CannotFollow => told!([place], "It cannot be followed.{place}", "无法重走这次运行。{place}"),
         }
     }

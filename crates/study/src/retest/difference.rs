@@ -1,17 +1,22 @@
 //! Says where changed code first acts differently from a find: in what it sends, answers or keeps.
 //!
+//! The old code follows the steps too, and the two runs are compared. So no difference comes from the following itself.
+//!
 //! Only the fields and variables that both versions have are compared. A fix often adds one, and the reader wants to know where that
 //! first has an effect.
 
 use super::answer::Difference;
-use crate::sweep::steps::{Action, Followed, Step, Steps};
-use crate::why::value::Printer;
-use netsplit_protocols::any::Seen;
-use netsplit_run::state::tree;
+use super::search::open;
+use crate::sweep::steps::{Action, Followed, Step, Steps, follow};
+use crate::why::changes::changes;
+use crate::why::value::{self, Printer};
+use netsplit_protocols::any::{AnyWorld, Seen};
+use netsplit_run::internal::{Capabilities, NO_MISTAKES};
+use netsplit_run::state::{TreeStep, tree};
 use netsplit_run::{Recorded, Session, open_to_judge, program, script};
-use netsplit_sim::{Bilingual, EventId, MsgId, Shape, told};
-use serde_json::{Map, Value};
-use std::collections::BTreeMap;
+use netsplit_sim::{Bilingual, EventId, MsgId, NodeId, Shape, told};
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 
 /// Contents and variables are compared in the first events only. They take much memory.
@@ -19,26 +24,23 @@ const MOST_EVENTS: u32 = 5_000;
 /// The fields that only number a program's messages.
 const NUMBERS: [&str; 2] = ["msg_id", "in_reply_to"];
 
-/// The first step at which a run differs from the find that it has followed, and how.
-pub(super) fn first(find: &dyn Session, steps: &Steps, followed: &Followed) -> Option<Difference> {
-    let old = Effects::of(find);
-    let new = Effects::of(&*followed.session);
+/// The first step at which the run of the changed code differs from the find. `steps` have the find's own code.
+pub(super) fn first(find: &dyn Session, steps: &Steps, changed: &Followed) -> Option<Difference> {
+    let steps = &Steps { may_swap: false, ..steps.clone() };
+    let original = follow(steps, &open, steps.allowance(find.about(), &|_| false), 2 * find.cursor().events)?;
+    let old = Effects::of(&*original.session);
+    let new = Effects::of(&*changed.session);
     for (index, step) in steps.list[..steps.end()].iter().enumerate() {
-        let text = match followed.event_of(index) {
-            Some(event) if is_event(find, step) => {
-                Pair { old: &old, before: step.event, new: &new, after: event }.difference()
-            }
-            None if followed.has_missed(index) => missed(step, find.names()),
-            _ => None,
+        let text = match (original.event_of(index), changed.event_of(index)) {
+            (Some(before), Some(after)) => Pair { old: &old, before, new: &new, after }.difference(),
+            (Some(_), None) => missed(step, find.names()),
+            (None, _) => None,
         };
         if let Some(text) = text {
-            return Some(at(steps, index, followed, text));
+            return Some(at(steps, index, changed, text));
         }
     }
-    match first_extra_message(steps, followed) {
-        Some((index, text)) => Some(at(steps, index, followed, text)),
-        None => first_other_answer(find, followed),
-    }
+    first_extra_message(steps, &original, changed).or_else(|| first_other_answer(find, changed))
 }
 
 /// A difference at the step of a place.
@@ -61,17 +63,6 @@ fn first_other_answer(find: &dyn Session, followed: &Followed) -> Option<Differe
         }
     }
     None
-}
-
-/// Whether a step was an event of its own in the find. A message that was lost is none.
-fn is_event(find: &dyn Session, step: &Step) -> bool {
-    match &step.action {
-        Action::Arrival(message, _) => {
-            find.trace().event(step.event).is_some_and(|row| row.what == netsplit_sim::trace::What::Deliver(message.id))
-        }
-        Action::Intervention(_, message) => message.is_none(),
-        _ => true,
-    }
 }
 
 fn missed(step: &Step, names: &[String]) -> Option<Bilingual> {
@@ -97,15 +88,26 @@ fn missed(step: &Step, names: &[String]) -> Option<Bilingual> {
 }
 
 /// The first message that is sent in no step, as a retry is.
-fn first_extra_message(steps: &Steps, followed: &Followed) -> Option<(usize, Bilingual)> {
+fn first_extra_message(steps: &Steps, original: &Followed, followed: &Followed) -> Option<Difference> {
     let matched: BTreeMap<EventId, usize> =
         (0..steps.list.len()).filter_map(|index| Some((followed.event_of(index)?, index))).collect();
     let names = followed.session.names();
     let mut messages = followed.session.trace().messages_in(0..u32::MAX).map(|(_, message)| message);
-    let extra = messages.find(|it| it.cause.index() >= names.len() && !matched.contains_key(&it.cause))?;
+    let known: BTreeSet<_> =
+        original.session.trace().messages_in(0..u32::MAX).map(|(_, it)| (it.name, it.tag.name)).collect();
+    let is_in_step = |event: EventId| event.index() < names.len() || matched.contains_key(&event);
+    let extra = messages.find(|it| !is_in_step(it.cause) && !known.contains(&(it.name, it.tag.name)))?;
+    if extra.sent > original.session.cursor().time {
+        return None;
+    }
     let (_, index) = matched.range(..extra.cause).next_back()?;
     let (from, to, tag) = (&names[extra.name.from.index()], &names[extra.name.to.index()], extra.tag.name);
-    Some((*index, told!("{from} goes on to send `{tag}` to {to}", "{from} 随后还向 {to} 发送 `{tag}`")))
+    Some(at(
+        steps,
+        *index,
+        followed,
+        told!("{from} goes on to send `{tag}` to {to}", "{from} 随后还向 {to} 发送 `{tag}`"),
+    ))
 }
 
 /// The event of a followed run's scenario that stands for a step, or else for the latest one before it.
@@ -133,24 +135,13 @@ impl Effects<'_> {
         let answers = run.history().into_iter().filter_map(|op| op.answer).map(|(event, _, answer)| (event, answer));
         let mut effects = Effects { run, contents: Vec::new(), variables: Vec::new(), answers: answers.collect() };
         let Recorded::Run(recording) = run.recorded() else { return effects };
-        let is_program = program::test_of(run.scenario()).is_some();
+
         recording.review(0..MOST_EVENTS, &mut |seen| {
             match seen {
                 Seen::Sent(body) => effects.contents.push(tree(body, run.names())),
                 Seen::Over(event, world) => {
-                    let mut all = Map::new();
-                    if let Some(node) = run.trace().event(event).and_then(|row| row.somewhere()) {
-                        for state in [Some(world.durable(node)), world.volatile(node)].into_iter().flatten() {
-                            all.extend(tree(state, run.names()).as_object().cloned().unwrap_or_default());
-                        }
-                    }
-                    all.remove(script::PRINTED);
-                    // A program's variables are those that it shows.
-                    effects.variables.push(if is_program {
-                        all.remove("state").unwrap_or_default()
-                    } else {
-                        all.into()
-                    });
+                    let node = run.trace().event(event).and_then(|row| row.somewhere());
+                    effects.variables.push(node.map_or(Value::Null, |node| variables(run, world, node)));
                 }
             }
             ControlFlow::Continue(())
@@ -164,6 +155,21 @@ impl Effects<'_> {
     }
 }
 
+fn variables(run: &dyn Session, world: &dyn AnyWorld, node: NodeId) -> Value {
+    let durable = tree(world.durable(node), run.names());
+    let mut volatile = world.volatile(node).map_or(Value::Null, |state| tree(state, run.names()));
+    if Capabilities::of(run.scenario()).needs_runtime {
+        // A program's variables are those that it shows.
+        return volatile.get_mut("state").map(Value::take).unwrap_or_default();
+    }
+    if run.scenario().script().is_none() {
+        return json!({ "durable": durable, "volatile": volatile });
+    }
+    // A fix may move a variable from the memory to the disk.
+    let all = [&durable, &volatile].into_iter().filter_map(Value::as_object).flatten();
+    all.filter(|(name, _)| *name != script::PRINTED).map(|(name, value)| (name, value.clone())).collect()
+}
+
 /// An event of the find, and the one that stands for it.
 struct Pair<'a> {
     old: &'a Effects<'a>,
@@ -175,6 +181,10 @@ struct Pair<'a> {
 impl Pair<'_> {
     fn difference(&self) -> Option<Bilingual> {
         let node = self.old.run.names().get(self.old.run.trace().event(self.before)?.node.index())?;
+        let is_error = |name| [program::KEEPS_RUNNING, NO_MISTAKES].contains(&name);
+        if self.old.run.violations().iter().any(|it| it.event == self.before && is_error(it.invariant)) {
+            return Some(told!("{node} no longer has an error", "{node} 不再出错"));
+        }
         let what = self.in_messages().or_else(|| self.in_answer()).or_else(|| self.in_variables())?;
         Some(told!([what], "{node} {what}", "{node} {what}"))
     }
@@ -229,19 +239,19 @@ impl Pair<'_> {
         Some(told!([field], "has {field}", "的 {field}"))
     }
 
-    /// The first field that two tables both have, with different values.
+    /// The first part that two values both have, and that differs.
     fn other_field(&self, old: &Value, new: &Value) -> Option<Bilingual> {
-        for (name, old) in old.as_object()? {
-            if let Some(new) = new.get(name).filter(|new| *new != old && !NUMBERS.contains(&name.as_str())) {
-                let printer = Printer(self.old.run.names());
-                let (old, new) = (printer.value(old), printer.value(new));
-                return Some(if old == new {
-                    told!("another {name}", "{name} 不同")
-                } else {
-                    told!("{name} = {new}, not {old}", "{name} = {new}，而不是 {old}")
-                });
-            }
-        }
-        None
+        let is_shared =
+            |name: &String| old.get(name).is_some() && new.get(name).is_some() && !NUMBERS.contains(&name.as_str());
+        let change = changes(&[], old, new)
+            .into_iter()
+            .find(|it| matches!(it.path.first(), Some(TreeStep::Key(name)) if is_shared(name)))?;
+        let place = change.place();
+        let [old, new] = [old, new].map(|whole| Printer(self.old.run.names()).value(value::at(whole, &change.path)));
+        Some(if old == new {
+            told!("another value of {place}", "{place} 的值不同")
+        } else {
+            told!("{place} = {new}, not {old}", "{place} = {new}，而不是 {old}")
+        })
     }
 }

@@ -20,48 +20,8 @@ pub(super) fn find(
     flaw: &FlawKind,
     outcome: &Outcome,
 ) -> Option<(usize, Bilingual)> {
-    if let Some((_, name)) = old.names().iter().enumerate().find(|(id, name)| new.names().get(*id) != Some(name)) {
-        return Some((
-            0,
-            told!(
-                "the changed code has other nodes, and {name} is not in its place",
-                "修改后的代码节点不同，{name} 不在原来的位置"
-            ),
-        ));
-    }
-    let before = Code::of(old.scenario(), old.scenario());
-    let after = Code::of(new.scenario(), old.scenario());
-    let is_gone = |name: &str| before.names(name) && !after.names(name);
-    let old_tags: BTreeSet<_> = tags_of(old).chain(before.tags.clone()).collect();
-    let new_tags = &outcome.tags | &after.tags;
-    // A fix may keep a message from being sent. But if its name is gone, or another has come, it may only be renamed.
-    let has_further_tag = new_tags.difference(&old_tags).any(|tag| !before.names(tag));
-    let is_own_code = before.source.is_some() || Capabilities::of(old.scenario()).needs_runtime;
-    let is_renamed =
-        |tag| is_own_code && old_tags.contains(tag) && !new_tags.contains(tag) && (has_further_tag || is_gone(tag));
-    for (index, step) in steps.list.iter().enumerate() {
-        let text = match &step.action {
-            Action::Intervention(what, None) if new.validate(what).is_err() => {
-                let name = step.request().map_or(what.name(), names::name_of);
-                told!("the changed code does not take this `{name}`", "修改后的代码不接受这个 `{name}`")
-            }
-            Action::Arrival(message, _) | Action::Intervention(_, Some(message)) if is_renamed(message.kind.tag) => {
-                let tag = message.kind.tag;
-                told!(
-                    "the find has a message `{tag}`, and the changed code sends none",
-                    "原运行有 `{tag}` 消息，而修改后的代码不发送它"
-                )
-            }
-            Action::Timeout(timeout) if step.entry().is_some() && is_gone(timeout.name) => {
-                let name = timeout.name;
-                told!(
-                    "the find has a timer `{name}`, and the changed code has none",
-                    "原运行有定时器 `{name}`，而修改后的代码没有"
-                )
-            }
-            _ => continue,
-        };
-        return Some((index, text));
+    if let Some(refused) = refused_step(old, new, steps) {
+        return Some(refused);
     }
     let last = steps.end().saturating_sub(1);
     if !still_promises(old, new, flaw) {
@@ -73,24 +33,91 @@ pub(super) fn find(
             ),
         ));
     }
-    if before.answers > 0 && after.answers == 0
-        || !before.tags.is_empty() && after.tags.is_empty() && after.answers == 0
-    {
+    let before = Code::of(old.scenario(), old.scenario());
+    let after = Code::of(new.scenario(), old.scenario());
+    let has_fallen_silent = !before.tags.is_empty() && after.tags.is_empty();
+    if after.answers == 0 && (before.answers > 0 || has_fallen_silent) {
         let first = steps.places(|step| step.request().is_some()).first().copied().unwrap_or(0);
         return Some((
             first,
             told!("the changed code serves nobody, even without faults", "即使没有故障，修改后的代码也不提供任何服务"),
         ));
     }
-    (!outcome.has_ended).then(|| {
-        (
+    if !outcome.has_ended {
+        return Some((
             last,
             told!(
                 "the runs of the changed code have far more events, and none has ended",
                 "修改后代码的运行事件多得多，没有一次运行结束"
             ),
-        )
-    })
+        ));
+    }
+    let is_own_code = before.source.is_some() || Capabilities::of(old.scenario()).needs_runtime;
+    if is_own_code { renamed_step(old, steps, [&before, &after], outcome) } else { None }
+}
+
+/// The first step that names a node or a request which the changed code lacks.
+fn refused_step(old: &dyn Session, new: &dyn Session, steps: &Steps) -> Option<(usize, Bilingual)> {
+    if let Some((_, name)) = old.names().iter().enumerate().find(|(id, name)| new.names().get(*id) != Some(name)) {
+        return Some((
+            0,
+            told!(
+                "the changed code has other nodes, and {name} is not in its place",
+                "修改后的代码节点不同，{name} 不在原来的位置"
+            ),
+        ));
+    }
+    for (index, step) in steps.list.iter().enumerate() {
+        if let Action::Intervention(what, None) = &step.action
+            && new.validate(what).is_err()
+        {
+            let name = step.request().map_or(what.name(), names::name_of);
+            return Some((
+                index,
+                told!("the changed code does not take this `{name}`", "修改后的代码不接受这个 `{name}`"),
+            ));
+        }
+    }
+    None
+}
+
+/// The first step whose message or timer seems to have another name.
+fn renamed_step(
+    old: &dyn Session,
+    steps: &Steps,
+    [before, after]: [&Code; 2],
+    outcome: &Outcome,
+) -> Option<(usize, Bilingual)> {
+    let is_gone = |name: &str| before.names(name) && !after.names(name);
+    let old_tags: BTreeSet<_> = tags_of(old).chain(before.tags.clone()).collect();
+    let new_tags = &outcome.tags | &after.tags;
+    let has_further_timer = outcome.timers.iter().any(|name| !before.names(name) && after.names(name));
+    // A fix may keep a message from being sent. But if another type has come instead, it may only be renamed.
+    let mut renamed = &old_tags - &new_tags;
+    renamed.retain(|tag| new_tags.difference(&old_tags).any(|other| is_gone(tag) || !before.names(other)));
+    for (index, step) in steps.list.iter().enumerate() {
+        let text = match &step.action {
+            Action::Arrival(message, _) | Action::Intervention(_, Some(message))
+                if renamed.contains(message.kind.tag) =>
+            {
+                let tag = message.kind.tag;
+                told!(
+                    "the find has a message `{tag}`, and the changed code sends none",
+                    "原运行有 `{tag}` 消息，而修改后的代码不发送它"
+                )
+            }
+            Action::Timeout(timeout) if is_gone(timeout.name) && (has_further_timer || step.entry().is_some()) => {
+                let name = timeout.name;
+                told!(
+                    "the find has a timer `{name}`, and the changed code has none",
+                    "原运行有定时器 `{name}`，而修改后的代码没有"
+                )
+            }
+            _ => continue,
+        };
+        return Some((index, text));
+    }
+    None
 }
 
 fn still_promises(old: &dyn Session, new: &dyn Session, flaw: &FlawKind) -> bool {
@@ -138,9 +165,10 @@ impl Code {
     /// Whether its source has a name, outside comments.
     fn names(&self, name: &str) -> bool {
         let lines = self.source.iter().flat_map(|source| source.lines());
-        let mut words = lines.flat_map(|line| {
-            line.split("//").next().unwrap_or(line).split(|it: char| !it.is_alphanumeric() && it != '_')
-        });
-        words.any(|word| word == name)
+        let is_letter = |it: char| it.is_alphanumeric() || it == '_';
+        lines.filter_map(|line| line.split("//").next()).any(|code| {
+            code.match_indices(name)
+                .any(|(at, _)| !code[..at].ends_with(is_letter) && !code[at + name.len()..].starts_with(is_letter))
+        })
     }
 }

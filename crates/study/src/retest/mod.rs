@@ -37,25 +37,46 @@ pub fn retest(
 
     let old = with_requests_as_steps(old, &flaw);
     let steps = steps_for(&*old, &changed);
+    // Any other expectation is about the run as it is written.
+    let can_vary = !matches!(flaw, FlawKind::Expectation(_)) || !steps.scenario.expect.is_empty();
     let followed = search.follow_first(&steps);
-    // Such an expectation is about the run as it is written.
-    if !matches!(flaw, FlawKind::Expectation(_)) || !steps.scenario.expect.is_empty() {
+    if can_vary {
         search.try_neighbours(&steps);
     }
     let outcome = search.finish()?;
-    let retest =
-        |answer, difference, run| Retest { failure: flaw.localise(), answer, difference, runs: outcome.runs, run };
-    if let Some((other, run)) = outcome.failure.clone() {
+    let mut result = Retest {
+        failure: flaw.localise(),
+        answer: Answer::CannotFollow,
+        difference: None,
+        runs: outcome.runs,
+        run: changed,
+    };
+    if let Some((other, run)) = outcome.failure {
         let answer = if other == flaw { Answer::StillFails } else { Answer::OtherFailure(other.localise()) };
-        return Ok(retest(answer, None, run));
+        return Ok(Retest { answer, run, ..result });
     }
-    let Some(followed) = followed else { return Ok(retest(Answer::CannotFollow, None, changed)) };
-    Ok(match mismatch::find(&*old, &*new, &steps, &flaw, &outcome) {
-        Some((index, text)) => {
-            retest(Answer::CannotFollow, Some(difference::at(&steps, index, &followed, text)), followed.scenario)
-        }
-        None => retest(Answer::Gone, difference::first(&*old, &steps, &followed), followed.scenario),
-    })
+    let Some(followed) = followed else { return Ok(result) };
+    let own_steps = steps_for(&*old, old.scenario());
+    if let Some((index, text)) = mismatch::find(&*old, &*new, &steps, &flaw, &outcome) {
+        result.difference = Some(difference::at(&steps, index, &followed, text));
+    } else if !can_vary || fails_again(&*old, &own_steps, &flaw, &mut |_| progress(outcome.runs))? {
+        result.answer = Answer::Gone;
+        result.difference = difference::first(&*old, &own_steps, &followed);
+    }
+    Ok(Retest { run: followed.scenario, ..result })
+}
+
+/// Whether the same search finds the failure with the find's own code. If not, it says nothing that it finds none with other code.
+fn fails_again(
+    old: &dyn Session,
+    steps: &Steps,
+    flaw: &FlawKind,
+    progress: &mut dyn FnMut(u32) -> bool,
+) -> Result<bool, RetestError> {
+    let mut search = Search::new(old, flaw, old.about(), progress);
+    search.follow_first(steps);
+    search.try_neighbours(steps);
+    Ok(search.finish()?.failure.is_some())
 }
 
 /// A scenario that is there to show a bug expects what the bug does, and a fix would fail that.
@@ -98,7 +119,7 @@ fn steps_for(old: &dyn Session, changed: &Scenario) -> Steps {
         steps.scenario.config.remove("repairs");
     }
     // A find ends right after its failure, and slower code needs longer. But a test's recovery must not grow.
-    if program::report(old).is_none_or(|summary| !summary.is_complete) {
+    if !search::fails_at_end(old) {
         steps.extend(old.cursor().time.since(Time::ZERO));
     }
     steps

@@ -11,8 +11,9 @@ use netsplit_protocols::About;
 use netsplit_run::fault_budget::FaultKind;
 use netsplit_run::internal::{Capabilities, lab};
 use netsplit_run::tolerance::slowest;
-use netsplit_run::{Scenario, Session, open_to_judge};
-use netsplit_sim::{Shape, Span};
+use netsplit_run::{Scenario, Session, open_to_judge, program};
+use netsplit_sim::trace::What;
+use netsplit_sim::{Span, Time};
 use std::collections::BTreeSet;
 
 /// The search ends after this many runs.
@@ -20,7 +21,7 @@ const MOST_RUNS: u32 = 300;
 /// It also ends after this much [work]: about a second.
 const MOST_WORK: u64 = 1_500_000;
 /// A program gets more. Its runs cost more, and it needs more luck, because its timers cannot be made to expire.
-const MOST_WORK_OF_PROGRAM: u64 = 4_000_000;
+const MOST_WORK_OF_PROGRAM: u64 = 3_000_000;
 /// Even a long find gets this many runs.
 const LEAST_RUNS: u32 = 8;
 /// Some runs wait this many times as long for a timeout. A far longer timer is a common attempt at a fix.
@@ -37,6 +38,8 @@ pub(super) struct Outcome {
     pub failure: Option<(FlawKind, Scenario)>,
     /// The types of their messages between nodes.
     pub tags: BTreeSet<&'static str>,
+    /// The names of the timers that have expired in them, or were still running at the end.
+    pub timers: BTreeSet<&'static str>,
     /// Whether any of them has come to its end.
     pub has_ended: bool,
 }
@@ -46,19 +49,27 @@ pub(super) struct Search<'a> {
     about: &'static About,
     bounds: Bounds,
     most_events: u32,
+    /// Whether the find is a program's test that fails only at its end.
+    needs_recovery: bool,
     outcome: Outcome,
     work_left: u64,
     is_stopped: bool,
     progress: &'a mut dyn FnMut(u32) -> bool,
 }
 
-/// The types of a run's messages, except those of clients.
+/// The types of the messages between a run's nodes. Clients and services have types that no program can rename.
 pub(super) fn tags_of(run: &dyn Session) -> impl Iterator<Item = &'static str> {
-    let tags = run.trace().messages_in(0..u32::MAX).map(|(_, message)| message.tag);
-    tags.filter(|tag| tag.shape != Shape::Client).map(|tag| tag.name)
+    let nodes = program::test_of(run.scenario()).map_or(u32::MAX, |test| test.nodes);
+    let messages = run.trace().messages_in(0..u32::MAX).map(|(_, message)| message);
+    messages.filter(move |it| u32::from(it.name.from.0.max(it.name.to.0)) < nodes).map(|it| it.tag.name)
 }
 
-fn open(scenario: &Scenario) -> Option<Box<dyn Session>> {
+/// Whether a run is a program's test that was played to its end.
+pub(super) fn fails_at_end(run: &dyn Session) -> bool {
+    program::report(run).is_some_and(|summary| summary.is_complete)
+}
+
+pub(super) fn open(scenario: &Scenario) -> Option<Box<dyn Session>> {
     open_to_judge(scenario.clone()).ok()
 }
 
@@ -72,7 +83,17 @@ impl<'a> Search<'a> {
         let bounds = Bounds::of(find.scenario(), &Replay::of(find, Some(find.cursor().time)), &open);
         let work_left = if Capabilities::of(find.scenario()).needs_runtime { MOST_WORK_OF_PROGRAM } else { MOST_WORK };
         let most_events = find.cursor().events * GROWTH + MORE_EVENTS;
-        Search { flaw, about, bounds, most_events, outcome: Outcome::default(), work_left, is_stopped: false, progress }
+        Search {
+            flaw,
+            about,
+            bounds,
+            most_events,
+            needs_recovery: fails_at_end(find),
+            outcome: Outcome::default(),
+            work_left,
+            is_stopped: false,
+            progress,
+        }
     }
 
     pub fn finish(self) -> Result<Outcome, RetestError> {
@@ -96,6 +117,12 @@ impl<'a> Search<'a> {
         self.work_left = self.work_left.saturating_sub(work(&*session));
         self.outcome.has_ended |= session.cursor().time >= run.until;
         self.outcome.tags.extend(tags_of(&*session));
+        for (_, row) in session.trace().events() {
+            if let What::Timer(name) = row.what {
+                self.outcome.timers.insert(name);
+            }
+        }
+        self.outcome.timers.extend(session.nodes().iter().flat_map(|node| &node.timers).map(|timer| timer.name));
         let end = session.cursor().time;
         if let Some((_, flaw)) = failure
             && (flaw == *self.flaw || self.outcome.failure.is_none())
@@ -125,7 +152,15 @@ impl<'a> Search<'a> {
         let may_add = |kind| !has_levels || kind == FaultKind::Hold && has_any_latency;
         let followed = follow(steps, &open, steps.allowance(self.about, &may_add), self.most_events)?;
         self.work_left = self.work_left.saturating_sub(followed.work());
-        self.judge(followed.scenario.clone());
+        let mut run = followed.scenario.clone();
+        // The recovery takes most of the time. The first runs have it, in case the failure shows only then.
+        if !self.needs_recovery
+            && self.outcome.runs >= LEAST_RUNS
+            && let Some(test) = program::test_of(&run)
+        {
+            run.until = Time::ZERO + Span::micros(test.time_limit);
+        }
+        self.judge(run);
         Some(followed)
     }
 

@@ -82,7 +82,7 @@ impl Change {
 }
 
 /// What differs between two values at a path.
-pub(super) fn changes(path: &[TreeStep], old: &Value, new: &Value) -> Vec<Change> {
+pub(crate) fn changes(path: &[TreeStep], old: &Value, new: &Value) -> Vec<Change> {
     if old == new {
         return Vec::new();
     }

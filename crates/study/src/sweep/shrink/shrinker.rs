@@ -22,8 +22,9 @@ const LEAST_REPLAYS: u64 = 100;
 const REPLAYS_PER_ENTRY: u64 = 3;
 /// ...but neither gets more work than this.
 const MOST_WORK: u64 = 10 * SHRINK_BUDGET as u64;
-/// An entry of the timeline is as much to read as this many events.
-const ENTRY: u64 = 6;
+/// An entry of the timeline is as much to read as this many events. A fault counts twice, or it would stay for the messages
+/// that it saves.
+const ENTRY: u64 = 5;
 
 /// What shrinking may change, besides the timeline, the workloads and the end.
 #[derive(Clone, Copy, Debug, Default)]
@@ -196,7 +197,7 @@ impl<'a> Shrinker<'a> {
     /// Another network than the searched one adds a quarter. A kind of fault that the first run did not have adds a half, because
     /// a reader would take it for a cause.
     fn size_of(&self, scenario: &Scenario, events: u64) -> u64 {
-        let size = events + ENTRY * scenario.timeline.len() as u64;
+        let size = events + ENTRY * (scenario.timeline.len() + faults_of(scenario).count()) as u64;
         let is_other =
             self.scope.searched.is_some_and(|it| (it.link.latency, it.disk) != (scenario.link.latency, scenario.disk));
         let has_other_kind = self.most_faults.is_some_and(|first| faults_of(scenario).any(|kind| !first.allows(kind)));

@@ -1,0 +1,216 @@
+//! A find survives an edit that mends nothing, and only a fix makes it go.
+
+use netsplit_explore::hunt::{FaultKind, Hunter};
+use netsplit_scenario::{Scenario, file, open, script};
+use netsplit_study::internal::{Answer, Retest, RetestError, retest};
+
+/// A sender repeats an order until it is confirmed. The bug: the receiver carries out the repeat, too.
+const ORDERS: &str = "kind sender {
+        on request pay() { send order() to receiver  start timer again in 100ms  reply }
+        on timer again { send order() to receiver  start timer again in 100ms }
+        on confirm() { stop timer again }
+    }
+    kind receiver {
+        memory paid = 0
+        on order() { paid += 1  send confirm() to sender }
+    }
+    invariant once { if default(receiver.paid, 0) > 1 { fail \"has paid twice\" at receiver } }";
+const FIX: (&str, &str) = ("paid += 1", "paid = 1");
+const PAY: &str = "{ at = '1ms', invoke = 's1', op.pay = {} }";
+const DROP: &str = "{ at = '12ms', drop = { from = 'r1', to = 's1', nth = 0 } }";
+const DELAY: &str = "{ at = '12ms', delay = { from = 'r1', to = 's1', nth = 0, by = '85ms' } }";
+
+type Edit<'a> = &'a [(&'a str, &'a str)];
+
+const GREETING: Edit = &[
+    ("memory paid = 0", "memory paid = 0  on start { send hello() to sender }"),
+    ("on confirm()", "on hello() { }  on confirm()"),
+];
+
+fn scripted(script: &str, more: &str) -> Scenario {
+    file::parse(&format!("{more}\n[protocol]\nscript = '''{script}'''")).unwrap()
+}
+
+fn orders(fault: &str, tolerates: &str) -> Scenario {
+    scripted(
+        ORDERS,
+        &format!(
+            "until = '115ms'\nnetwork.latency = '10ms'\ntolerates = {{ {tolerates} }}\ntimeline = [{PAY}, {fault}]"
+        ),
+    )
+}
+
+fn edited(find: &Scenario, edit: Edit) -> Scenario {
+    let mut text = find.script().unwrap().to_owned();
+    for (old, new) in edit {
+        assert!(text.contains(old), "{old}");
+        text = text.replace(old, new);
+    }
+    script::with_other_script(find, &text).unwrap()
+}
+
+fn retested(find: &Scenario, edit: Edit) -> Retest {
+    retest(find, &edited(find, edit), &mut |_| true).unwrap()
+}
+
+fn fails(scenario: &Scenario) -> bool {
+    let mut session = open(scenario.clone()).unwrap();
+    session.advance(scenario.until, u32::MAX);
+    !session.violations().is_empty()
+}
+
+/// The edit hides the failure from the find's own timeline, but not from a retest. Returns the kinds of its run's faults.
+fn survives(find: &Scenario, edit: Edit) -> Vec<FaultKind> {
+    assert!(fails(find) && !fails(&edited(find, edit)), "{edit:?}");
+    let result = retested(find, edit);
+    assert!(result.answer == Answer::StillFails && fails(&result.run), "{edit:?}: {result:?}");
+    result.run.timeline.iter().filter_map(|it| FaultKind::of(&it.what)).collect()
+}
+
+#[test]
+fn a_fault_hits_the_same_message_after_an_edit() {
+    for (fault, tolerates, kind) in
+        [(DROP, "faults = 'lost=1'", FaultKind::Lose), (DELAY, "faults = 'late=1'", FaultKind::Hold)]
+    {
+        for edit in [GREETING, &[("100ms", "110ms")], &[("100ms", "5s")]] {
+            assert_eq!(survives(&orders(fault, tolerates), edit), [kind]);
+        }
+    }
+}
+
+#[test]
+fn a_longer_timeout_is_a_fix_only_if_no_tolerated_fault_outlasts_it() {
+    let answer = |tolerates| retested(&orders(DELAY, tolerates), &[("100ms", "300ms")]).answer;
+    assert_eq!(answer("faults = 'late', delay = '100ms'"), Answer::Gone);
+    assert_eq!(answer("faults = 'late', delay = '400ms'"), Answer::StillFails);
+    assert_eq!(answer("faults = 'late,early', delay = '100ms'"), Answer::StillFails);
+}
+
+#[test]
+fn a_fix_is_told_with_the_step_at_which_it_acts() {
+    for (edit, step, text) in [
+        (FIX, 6, "r1 has paid = 1, not 2"),
+        (
+            ("paid += 1  send confirm() to sender", "if paid == 0 { paid = 1  send confirm() to sender }"),
+            6,
+            "r1 no longer sends `confirm` to s1",
+        ),
+        (("start timer again in 100ms  reply", "reply"), 5, "s1 no longer sends `order` at a timeout"),
+    ] {
+        let result = retested(&orders(DROP, ""), &[edit]);
+        let difference = result.difference.unwrap();
+        assert_eq!((result.answer, difference.step.0, &*difference.text.en), (Answer::Gone, step, text));
+        assert!(result.runs > 100);
+    }
+}
+
+#[test]
+fn code_that_only_escapes_the_find_is_not_called_mended() {
+    let escapes: [(Edit, &str); 4] = [
+        (&[("confirm", "receipt")], "`confirm`"),
+        (&[("pay(", "buy(")], "`pay`"),
+        (&[("invariant once", "// invariant once")], "promise"),
+        (
+            &[
+                ("send order() to receiver  start timer again in 100ms  reply", ""),
+                ("kind sender", "promise no answers  kind sender"),
+            ],
+            "serves nobody",
+        ),
+    ];
+    for (edit, cause) in escapes {
+        let result = retested(&orders(DROP, "faults = 'lost=1'"), &[GREETING, edit].concat());
+        assert!(
+            result.answer == Answer::CannotFollow && result.difference.as_ref().unwrap().text.en.contains(cause),
+            "{edit:?}: {:?}",
+            result.difference
+        );
+    }
+}
+
+#[test]
+fn a_find_that_its_own_code_does_not_repeat_is_not_called_gone() {
+    let script = "on request go() { assert clock() != 999ms  reply }";
+    let find = scripted(script, "timeline = [{ at = '999.99ms', invoke = 'n1', op.go = {} }]");
+    assert_eq!(retested(&find, &[("999ms", "998ms")]).answer, Answer::CannotFollow);
+}
+
+#[test]
+fn another_failure_is_told_as_that() {
+    let result = retested(&orders(DROP, ""), &[("paid += 1", "assert paid == 0  paid = 1")]);
+    assert!(
+        matches!(&result.answer, Answer::OtherFailure(text) if text.en.contains("no-mistakes")) && fails(&result.run)
+    );
+}
+
+#[test]
+fn a_run_that_holds_or_a_search_that_is_stopped_has_no_answer() {
+    let find = orders(DROP, "");
+    let mended = edited(&find, &[FIX]);
+    assert_eq!(retest(&mended, &find, &mut |_| true), Err(RetestError::Holds));
+    assert_eq!(retest(&find, &mended, &mut |runs| runs < 3), Err(RetestError::Stopped));
+}
+
+#[test]
+fn a_random_loss_becomes_a_step() {
+    let lossy = scripted(
+        ORDERS,
+        &format!("until = '115ms'\nnetwork.loss = '2%'\ntolerates.faults = 'lost'\ntimeline = [{PAY}]"),
+    );
+    let find = (0..).map(|seed| Scenario { seed, ..lossy.clone() }).find(fails).unwrap();
+    assert_eq!(survives(&find, GREETING), [FaultKind::Lose]);
+}
+
+#[test]
+fn a_run_by_hand_is_followed_by_hand() {
+    let deliver = |at, nth| format!("{{ at = '{at}ms', deliver = {{ from = 's1', to = 'r1', nth = {nth} }} }}");
+    let moves = format!(
+        "{{ at = '0s', by-hand = true }}, {PAY}, {{ at = '2ms', fire = 's1' }}, {}, {}",
+        deliver(3, 1),
+        deliver(4, 0)
+    );
+    let find = scripted(ORDERS, &format!("timeline = [{moves}]"));
+    survives(&find, &[("pay() {", "pay() { send hello() to receiver "), ("on order()", "on hello() { }  on order()")]);
+    assert_eq!(retested(&find, &[FIX]).answer, Answer::Gone);
+}
+
+#[test]
+fn a_longer_timeout_loses_more_heartbeats() {
+    let script = "kind primary {
+            on start { start timer beat in 40ms }
+            on timer beat { send alive() to backup  start timer beat in 40ms }
+        }
+        kind backup {
+            on alive() { start timer suspect in 60ms }
+            on timer suspect { assert false, \"takes over\" }
+        }";
+    let drop = "{ at = '81ms', drop = { from = 'p1', to = 'b1', nth = 1 } }";
+    let find = |faults| {
+        scripted(script, &format!("network.latency = '10ms'\ntolerates.faults = '{faults}'\ntimeline = [{drop}]"))
+    };
+    assert_eq!(survives(&find("lost"), &[("60ms", "180ms")]), [FaultKind::Lose; 4]);
+    assert_eq!(retested(&find("lost=3"), &[("60ms", "180ms")]).answer, Answer::Gone);
+}
+
+#[test]
+fn the_node_that_times_out_first_gets_the_faults_of_the_one_that_did() {
+    let script = "disk claimed = false  memory knows = false
+        on start { if me == nodes[0] { start timer claim in 50ms } else { start timer claim in 100ms } }
+        on timer claim { if not knows { assert not claimed  claimed = true  send mine() to peers } }
+        on mine() { knows = true }";
+    let restart = "{ at = '55ms', crash = 'n1' }, { at = '56ms', restart = 'n1' }";
+    let find = scripted(script, &format!("tolerates.faults = 'crash=1'\ntimeline = [{restart}]"));
+    assert_eq!(survives(&find, &[("nodes[0]", "nodes[2]")]), [FaultKind::Crash]);
+}
+
+#[test]
+fn a_shrunk_find_is_as_short_as_one_made_by_hand() {
+    let by_hand = 7;
+    for seed in 0..4 {
+        let base = scripted(&ORDERS.replace("on request pay()", "on start").replace("  reply", ""), "");
+        let mut hunter = Hunter::new(base, None, 0, 1).unwrap().with_only("lost".parse().unwrap()).with_seed(seed);
+        let catch = (0..200).find_map(|_| hunter.turn().unwrap()).unwrap();
+        let small = hunter.news(&catch).unwrap().unwrap();
+        assert!(small.events <= by_hand && small.scenario.timeline.len() == 1, "{}", file::print(&small.scenario));
+    }
+}
