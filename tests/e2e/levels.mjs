@@ -9,11 +9,27 @@ import { DIST, ROOT } from "./lab.mjs";
 import { NAMES, SOLUTIONS, check, fileOf, firstVersion, graded, solutionsOf, text, written } from "./solutions.mjs";
 import { brokenRules, storyOf } from "./stories/rules.mjs";
 
+/** The most events of some finds that begin long. */
+const SIZES = {
+  "raft/wrong-keeps-clients.txt": 150,
+  "raft/wrong-leader-reads-alone.txt": 100,
+  "raft/wrong-longest-log-wins.txt": 200,
+  "transactions/wrong-write-skew.txt": 50,
+};
+
+function assertShort(name, link, reason) {
+  assert.doesNotMatch(reason, /gave up/);
+  if (!SIZES[name]) return;
+  const events = Number(netsplit("why", link).match(/is violated at #(\d+)/)[1]);
+  assert.ok(events < SIZES[name], `${events} events`);
+}
+
 for (const name of NAMES) {
   test(`${name}: the right solutions pass, and the first version and the wrong ones fail where they should`, async (t) => {
     const solutions = [firstVersion(name), ...solutionsOf(name)];
-    for (const [nth, { link }] of check(name, solutions).entries()) {
+    for (const [nth, { link, reason }] of check(name, solutions).entries()) {
       const { file } = solutions[nth];
+      if (link) await t.test(`the find of ${file} is short`, () => assertShort(`${name}/${file}`, link, reason));
       const story = file.startsWith("wrong-") && storyOf(link);
       if (story) await t.test(`the story of ${file} keeps the rules`, () => assert.deepEqual(brokenRules(link, story), []));
     }

@@ -42,6 +42,7 @@ fn pipeline(shrinker: &mut Shrinker) {
         most_parts = most_parts.saturating_mul(4);
     }
     shrinker.begin_clean_up();
+    passes::spread(shrinker);
     passes::remove_entries(shrinker);
     shrinker.note_giving_up();
     settings::simplify_requests(shrinker);

@@ -155,6 +155,20 @@ pub(super) fn shorten_waits(shrinker: &mut Shrinker, most_parts: usize) {
     }
 }
 
+/// Moves requests and faults apart again, so that one can watch them happen.
+pub(super) fn spread(shrinker: &mut Shrinker) {
+    let Some(steps) = shrinker.steps() else { return };
+    for least in [Span::millis(5), Span::millis(1)] {
+        let spread = steps.filter_map(&mut |_, step| {
+            let gap = if step.is_barrier() && step.gap > Span::ZERO { step.gap.max(least) } else { step.gap };
+            Some(Step { gap, ..step.clone() })
+        });
+        if shrinker.try_steps(&spread) {
+            return;
+        }
+    }
+}
+
 /// Removes entries of the timeline as they stand, until each is known to be needed.
 pub(super) fn remove_entries(shrinker: &mut Shrinker) {
     let mut length = shrinker.scenario.timeline.len().div_ceil(4);
