@@ -1,0 +1,57 @@
+// What `levels.mjs` asks of the finds in a lab's wrong solutions: they are short, they survive harmless edits, and the right solution ends them.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { COMMAND, netsplit } from "./command.mjs";
+import { solutionIn, text, written } from "./solutions.mjs";
+
+/** The most events of some finds that begin long. */
+const SIZES = {
+  "raft/wrong-keeps-clients.txt": 150,
+  "raft/wrong-leader-reads-alone.txt": 100,
+  "raft/wrong-longest-log-wins.txt": 200,
+  "transactions/wrong-write-skew.txt": 50,
+};
+
+const LONGER_TIMERS = `for (const name of ["setTimeout", "setInterval"]) {
+  const start = globalThis[name];
+  globalThis[name] = (handler, time, ...rest) => start(handler, time * 1.1, ...rest);
+}`;
+const GREETING = `import * as library from "./maelstrom.mjs";
+library.on("hello", () => {});
+setTimeout(() => library.node.peers.forEach((peer) => library.send(peer, { type: "hello" })), 1);`;
+
+const HARMLESS_EDITS = {
+  "another timer": (source) => `${LONGER_TIMERS}\n${source}`,
+  "a further message": (source) => `${source}\n${GREETING}`,
+  "a log line": (source) => `${source.replace(/^on\(.*\{$/gm, '$& console.error("at", Date.now());')}\nconsole.error("started");`,
+};
+
+function retest(link, path) {
+  const { stdout } = spawnSync(COMMAND, ["retest", link, "--program", path, "--json"], { encoding: "utf8" });
+  return JSON.parse(stdout.split("\n")[0]);
+}
+
+export function assertShort(lab, { file }, { link, reason }) {
+  assert.doesNotMatch(reason, /gave up/);
+  const most = SIZES[`${lab}/${file}`];
+  if (!most) return;
+  const events = Number(netsplit("why", link).match(/is violated at #(\d+)/)[1]);
+  assert.ok(events < most, `${events} events`);
+}
+
+/** The result of each harmless edit. There is none if the solution only costs too much, or has no verdict. */
+export function retestEdits({ file, path }, { link }) {
+  const results = [];
+  for (const [edit, apply] of Object.entries(HARMLESS_EDITS)) {
+    const result = retest(link, written("node.mjs", apply(text(path))));
+    if (result.answer === "error" && result.text.includes("does not fail with its own code")) return [];
+    results.push({ survives: result.answer === "still-fails", text: `${file}, ${edit}: ${result.text}` });
+  }
+  return results;
+}
+
+export function assertRightSolutionHolds(lab, { link }) {
+  const result = retest(link, solutionIn(lab, "solution.mjs").path);
+  assert.ok(["gone", "cannot-follow"].includes(result.answer), result.text);
+}
