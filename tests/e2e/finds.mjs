@@ -28,8 +28,8 @@ const HARMLESS_EDITS = {
 };
 
 function retest(link, path) {
-  const { stdout } = spawnSync(COMMAND, ["retest", link, "--program", path, "--json"], { encoding: "utf8" });
-  return JSON.parse(stdout.split("\n")[0]);
+  const { status, stdout, stderr } = spawnSync(COMMAND, ["retest", link, "--program", path, "--json"], { encoding: "utf8" });
+  return status === 2 ? { answer: "error", text: stderr } : JSON.parse(stdout.split("\n")[0]);
 }
 
 export function assertShort(lab, { file }, { link, reason }) {

@@ -106,3 +106,16 @@ test("each edit is tested against the first failure, and nothing is green before
   await page.locator('[data-outcome="runs"]').waitFor();
   assert.deepEqual(errors, []);
 });
+
+test("an edit retests a find that has not been played up to its failure", async () => {
+  const cut = '[[timeline]]\nat = "90ms"\ncut = ["n1", "n2"]\n[[timeline]]\nat = "150ms"\nheal = true';
+  const { page: first } = await openGap(cut);
+  await stands(first, { middle: "story" });
+  const atFailure = first.url();
+  await first.keyboard.press("Home");
+  await becomes(() => first.url(), (url) => url !== atFailure);
+  const { page, errors } = await open(new URL(first.url()).hash, { reducedMotion: "reduce" });
+  await stands(page, { verdict: "holds" });
+  await edit(page, GAP.replace("100ms", "160ms"), "still-fails");
+  assert.deepEqual(errors, []);
+});

@@ -72,7 +72,7 @@ fn a_fault_hits_the_same_message_after_an_edit() {
     for (fault, tolerates, kind) in
         [(DROP, "faults = 'lost=1'", FaultKind::Lose), (DELAY, "faults = 'late=1'", FaultKind::Hold)]
     {
-        for edit in [GREETING, &[("100ms", "110ms")], &[("100ms", "5s")]] {
+        for edit in [GREETING, &[("100ms", "110ms")], &[("100ms", "60s")]] {
             assert_eq!(survives(&orders(fault, tolerates), edit), [kind]);
         }
     }
@@ -106,16 +106,18 @@ fn a_fix_is_told_with_the_step_at_which_it_acts() {
 
 #[test]
 fn code_that_only_escapes_the_find_is_not_called_mended() {
-    let escapes: [(Edit, &str); 4] = [
+    let escapes: [(Edit, &str); 6] = [
+        (&[("pay()", "pay(amount)")], "`pay`"),
+        (&[("send order() to receiver  start timer again in 100ms  reply", "refuse \"no\"")], "serves no `pay`"),
         (&[("confirm", "receipt")], "`confirm`"),
         (&[("pay(", "buy(")], "`pay`"),
-        (&[("invariant once", "// invariant once")], "promise"),
+        (&[("invariant once", "// invariant once")], "`once`"),
         (
             &[
                 ("send order() to receiver  start timer again in 100ms  reply", ""),
                 ("kind sender", "promise no answers  kind sender"),
             ],
-            "serves nobody",
+            "serves no `pay`",
         ),
     ];
     for (edit, cause) in escapes {
@@ -133,6 +135,28 @@ fn a_find_that_its_own_code_does_not_repeat_is_not_called_gone() {
     let script = "on request go() { assert clock() != 999ms  reply }";
     let find = scripted(script, "timeline = [{ at = '999.99ms', invoke = 'n1', op.go = {} }]");
     assert_eq!(retested(&find, &[("999ms", "998ms")]).answer, Answer::CannotFollow);
+}
+
+#[test]
+fn a_weaker_check_is_no_fix() {
+    let result = retested(&orders(DROP, "faults = 'lost=1'"), &[("> 1", "> 2")]);
+    assert!(result.answer == Answer::CannotFollow && result.difference.unwrap().text.en.contains("only the check"));
+}
+
+#[test]
+fn half_a_fix_gets_the_same_fault_again() {
+    let ignores_one_repeat =
+        ("on order() { paid += 1", "memory seen = 0  on order() { seen += 1  if seen != 2 { paid += 1 }");
+    assert!(survives(&orders(DROP, "faults = 'lost'"), &[ignores_one_repeat]).len() > 1);
+}
+
+#[test]
+fn a_late_message_keeps_its_distance_from_a_longer_timer() {
+    let script = "kind owner { memory ended = false  on start { send lease() to holder  start timer ends in 300ms }  on timer ends { ended = true } }
+        kind holder { memory holds = false  on lease() { holds = true  start timer done in 100ms }  on timer done { holds = false } }
+        invariant in_time { if owner.ended == true and holder.holds == true { fail \"holds on\" at holder } }";
+    let late = "timeline = [{ at = '1ms', delay = { from = 'o1', to = 'h1', nth = 0, by = '240ms' } }]";
+    survives(&scripted(script, &format!("tolerates.faults = 'late=1'\n{late}")), &[("300ms", "30s")]);
 }
 
 #[test]

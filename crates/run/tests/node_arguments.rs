@@ -54,7 +54,7 @@ fn the_use_of_a_parameter_says_whether_it_takes_nodes() {
 
 #[test]
 fn a_script_that_looks_a_name_up_itself_gets_the_text() {
-    let script = "on request go(p) { let to = p  for n in nodes { if text(n) == p { to = n } }  send hello() to to  reply p != to }";
+    let script = "on request go(p) { let who = p  for n in nodes { if text(n) == p { who = n } }  send hello() to who  reply p != who }";
     assert!(answer(script, "'s2'").contains("true"));
 }
 

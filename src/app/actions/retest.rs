@@ -8,9 +8,14 @@ use crate::app::state::State;
 use crate::app::ui::Place;
 use crate::locale::ErrorMessage;
 use crate::worker::RetestAnswer;
+use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::link::decode;
-use netsplit_scenario::{Link, Scenario};
+use netsplit_scenario::{Link, Scenario, open_to_judge};
 use netsplit_sim::Time;
+use netsplit_study::sweep::{Judge, first_flaw};
+
+/// The first edit of a run plays at most this many of its events, to learn whether it fails. Finds have far fewer.
+const LOOK_AHEAD: u32 = 2_000;
 
 /// Whether the open run has a failure with a story. A missed expectation has none, and may only say that a bug did not show.
 fn has_story(state: &State) -> bool {
@@ -34,6 +39,19 @@ pub(crate) fn is_find(app: &App) -> bool {
     fails && !is_untouched(&state) && !does_not_start && !is_opening_run(app)
 }
 
+/// Whether a script's run is a find that has not been played up to its failure yet. A program's is executed ahead anyway.
+fn fails_later(app: &App) -> bool {
+    let state = app.state();
+    let session = state.lab.session();
+    let is_ahead =
+        !Capabilities::of(session.scenario()).needs_runtime && session.recorded_until() < session.scenario().until;
+    if !is_ahead || is_untouched(&state) || is_opening_run(app) {
+        return false;
+    }
+    open_to_judge(find_of(&state.lab))
+        .is_ok_and(|mut run| first_flaw(&mut *run, LOOK_AHEAD, Judge::Everything).0.is_some())
+}
+
 fn is_opening_run(app: &App) -> bool {
     let State { lab, editor, exercise_runner, .. } = &*app.state();
     let scenario = lab.session().scenario();
@@ -53,7 +71,7 @@ fn find_of(lab: &Lab) -> Scenario {
 
 /// Replaces the run with that of edited code, and has the code retested.
 pub(super) fn after_edit(app: &App, replace: impl FnOnce()) {
-    let is_find = is_find(app);
+    let is_find = is_find(app) || fails_later(app);
     app.change(|state| {
         if is_find {
             state.retest.find = Some(find_of(&state.lab));

@@ -22,7 +22,7 @@ use std::fmt::{Display, Formatter, Result};
 pub(crate) const TEST_PASSES: &str = "test-passes";
 
 /// The invariant of scripts that a deadlock would violate, if another event came.
-const ANSWERED: &str = "every-request-answered";
+pub(crate) const ANSWERED: &str = "every-request-answered";
 
 /// Something that keeps people from saying that all is well.
 #[derive(Clone, PartialEq, Eq, Debug)]

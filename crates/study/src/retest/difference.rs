@@ -14,6 +14,7 @@ use netsplit_protocols::any::{AnyWorld, Seen};
 use netsplit_run::internal::{Capabilities, NO_MISTAKES};
 use netsplit_run::state::{TreeStep, tree};
 use netsplit_run::{Recorded, Session, open_to_judge, program, script};
+use netsplit_sim::trace::What;
 use netsplit_sim::{Bilingual, EventId, MsgId, NodeId, Shape, told};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -40,7 +41,9 @@ pub(super) fn first(find: &dyn Session, steps: &Steps, changed: &Followed) -> Op
             return Some(at(steps, index, changed, text));
         }
     }
-    first_extra_message(steps, &original, changed).or_else(|| first_other_answer(find, changed))
+    first_extra_message(steps, &original, changed)
+        .or_else(|| first_other_answer(find, changed))
+        .or_else(|| first_other_timeout(steps, &original, changed))
 }
 
 /// A difference at the step of a place.
@@ -48,11 +51,30 @@ pub(super) fn at(steps: &Steps, index: usize, followed: &Followed, text: Bilingu
     Difference { step: steps.list[index].event, event: event_near(followed, index).unwrap_or(EventId(0)), text }
 }
 
+/// The first timer that expires although it did not, or at another time.
+fn first_other_timeout(steps: &Steps, original: &Followed, changed: &Followed) -> Option<Difference> {
+    let timeouts =
+        |run: &Followed| -> Vec<_> {
+            let rows = run.session.trace().events();
+            rows.filter_map(|(event, row)| {
+                if let What::Timer(name) = row.what { Some((event, (row.at, row.node, name))) } else { None }
+            })
+            .collect()
+        };
+    let known: BTreeSet<_> = timeouts(original).into_iter().map(|(_, timeout)| timeout).collect();
+    let (event, (time, node, name)) = timeouts(changed).into_iter().find(|(_, timeout)| !known.contains(timeout))?;
+    let index = (0..steps.end()).rfind(|index| changed.event_of(*index).is_some_and(|it| it <= event))?;
+    let is_step = changed.event_of(index) == Some(event);
+    let node = &changed.session.names()[node.index()];
+    let text = told!("{node}'s timer `{name}` expires at another time", "{node} 的定时器 `{name}` 在另一个时间到期");
+    (is_step || time <= original.session.cursor().time).then(|| at(steps, index, changed, text))
+}
+
 /// The final reads of a program's test come after its steps.
 fn first_other_answer(find: &dyn Session, followed: &Followed) -> Option<Difference> {
     let mut run = open_to_judge(followed.scenario.clone()).ok()?;
     run.advance(followed.scenario.until, MOST_EVENTS);
-    for (old, new) in find.history().into_iter().zip(run.history()) {
+    for (old, new) in find.history().into_iter().zip(run.history()).filter(|(old, new)| old.op == new.op) {
         if let (Some((step, _, before)), Some((event, _, after))) = (old.answer, new.answer)
             && before != after
         {
@@ -79,8 +101,8 @@ fn missed(step: &Step, names: &[String]) -> Option<Bilingual> {
             }
         }
         Action::Arrival(message, _) => {
-            let (from, to, tag) =
-                (&names[message.kind.from.index()], &names[message.kind.to.index()], message.kind.tag);
+            let [from, to] = [message.kind.from, message.kind.to].map(|node| &names[node.index()]);
+            let tag = message.kind.tag;
             Some(told!("{to} no longer gets {from}'s `{tag}`", "{to} 不再收到 {from} 的 `{tag}`"))
         }
         _ => None,
@@ -162,7 +184,7 @@ fn variables(run: &dyn Session, world: &dyn AnyWorld, node: NodeId) -> Value {
         // A program's variables are those that it shows.
         return volatile.get_mut("state").map(Value::take).unwrap_or_default();
     }
-    if run.scenario().script().is_none() {
+    if !Capabilities::of(run.scenario()).can_edit_source {
         return json!({ "durable": durable, "volatile": volatile });
     }
     // A fix may move a variable from the memory to the disk.

@@ -1,12 +1,12 @@
 //! Tells a fix from code that a find no longer fits. Both make the failure go away: so does deleting the invariant, renaming the
 //! message that a fault was to hit, or answering nobody.
 
-use super::search::{Outcome, tags_of};
-use crate::flaws::FlawKind;
+use super::outcome::{Outcome, served, tags_of};
+use crate::flaws::{ANSWERED, FlawKind};
 use crate::sweep::steps::{Action, Steps};
-use netsplit_run::internal::{Capabilities, held};
-use netsplit_run::{Scenario, Session, names, open_to_judge, program, script};
-use netsplit_sim::{Bilingual, Intervention, Shape, Span, told};
+use netsplit_run::internal::{Capabilities, NO_MISTAKES, held};
+use netsplit_run::{Scenario, Session, Tree, names, open_to_judge, script};
+use netsplit_sim::{Bilingual, Intervention, Span, told};
 use std::collections::BTreeSet;
 
 /// A run without faults plays at most this many events.
@@ -24,23 +24,16 @@ pub(super) fn find(
         return Some(refused);
     }
     let last = steps.end().saturating_sub(1);
-    if !still_promises(old, new, flaw) {
+    if let Some(doubt) = &outcome.doubt {
+        return Some((last, doubt.clone()));
+    }
+    if let Some(name) = missing_promise(old, new, flaw) {
         return Some((
             last,
             told!(
-                "the find breaks a promise that the changed code does not make",
-                "原运行破坏的承诺，修改后的代码已不再作出"
+                "the find violates `{name}`, which the changed code does not check",
+                "原运行破坏了 `{name}`，而修改后的代码不再检查它"
             ),
-        ));
-    }
-    let before = Code::of(old.scenario(), old.scenario());
-    let after = Code::of(new.scenario(), old.scenario());
-    let has_fallen_silent = !before.tags.is_empty() && after.tags.is_empty();
-    if after.answers == 0 && (before.answers > 0 || has_fallen_silent) {
-        let first = steps.places(|step| step.request().is_some()).first().copied().unwrap_or(0);
-        return Some((
-            first,
-            told!("the changed code serves nobody, even without faults", "即使没有故障，修改后的代码也不提供任何服务"),
         ));
     }
     if !outcome.has_ended {
@@ -52,8 +45,35 @@ pub(super) fn find(
             ),
         ));
     }
-    let is_own_code = before.source.is_some() || Capabilities::of(old.scenario()).needs_runtime;
-    if is_own_code { renamed_step(old, steps, [&before, &after], outcome) } else { None }
+    // Nobody has edited a built-in protocol.
+    let can = Capabilities::of(old.scenario());
+    if !can.can_edit_source && !can.needs_runtime {
+        return None;
+    }
+    let codes = [old, new].map(|run| Code::of(run.scenario(), old.scenario()));
+    unserved_step(steps, &codes, outcome).or_else(|| renamed_step(old, steps, &codes, outcome))
+}
+
+/// The first request of a name that the old code serves, and the changed code never does.
+fn unserved_step(steps: &Steps, [before, after]: &[Code; 2], outcome: &Outcome) -> Option<(usize, Bilingual)> {
+    for (index, step) in steps.list.iter().enumerate() {
+        if let Some(name) = step.request().map(names::name_of)
+            && before.served.contains(name)
+            && !after.served.contains(name)
+            && !outcome.served.contains(name)
+        {
+            return Some((
+                index,
+                told!(
+                    "the changed code serves no `{name}`, even without faults",
+                    "即使没有故障，修改后的代码也不处理任何 `{name}` 请求"
+                ),
+            ));
+        }
+    }
+    let is_silent =
+        !before.tags.is_empty() && after.tags.is_empty() && outcome.tags.is_empty() && outcome.served.is_empty();
+    is_silent.then(|| (0, told!("the changed code sends and serves nothing", "修改后的代码既不发送消息，也不处理请求")))
 }
 
 /// The first step that names a node or a request which the changed code lacks.
@@ -69,7 +89,8 @@ fn refused_step(old: &dyn Session, new: &dyn Session, steps: &Steps) -> Option<(
     }
     for (index, step) in steps.list.iter().enumerate() {
         if let Action::Intervention(what, None) = &step.action
-            && new.validate(what).is_err()
+            && (new.validate(what).is_err()
+                || step.request().is_some_and(|op| parameters(old, op) != parameters(new, op)))
         {
             let name = step.request().map_or(what.name(), names::name_of);
             return Some((
@@ -85,7 +106,7 @@ fn refused_step(old: &dyn Session, new: &dyn Session, steps: &Steps) -> Option<(
 fn renamed_step(
     old: &dyn Session,
     steps: &Steps,
-    [before, after]: [&Code; 2],
+    [before, after]: &[Code; 2],
     outcome: &Outcome,
 ) -> Option<(usize, Bilingual)> {
     let is_gone = |name: &str| before.names(name) && !after.names(name);
@@ -120,14 +141,27 @@ fn renamed_step(
     None
 }
 
-fn still_promises(old: &dyn Session, new: &dyn Session, flaw: &FlawKind) -> bool {
+/// The names of the parameters that some code takes in a request.
+fn parameters(run: &dyn Session, request: &Tree) -> BTreeSet<&'static str> {
+    let forms = run.about().ops.iter().filter(|form| form.name == names::name_of(request));
+    forms.flat_map(|form| form.fields).map(|field| field.name).collect()
+}
+
+/// The name of the invariant or promise that the find violates, if the changed code lacks it.
+fn missing_promise(old: &dyn Session, new: &dyn Session, flaw: &FlawKind) -> Option<&'static str> {
     let has = |run: &dyn Session, name: &str| run.about().invariants.iter().any(|it| it.name == name);
-    match flaw {
-        FlawKind::Invariant(name) => has(new, name) || !has(old, name),
-        FlawKind::Consistency(level) => new.promise() == Some(*level),
-        FlawKind::ScriptIsolation(isolation) => script::isolation(new.scenario()) == Some(*isolation),
-        FlawKind::Deadlock => script::answers_within(new.scenario()).is_some(),
-        _ => true,
+    match *flaw {
+        FlawKind::Invariant(name) if has(old, name) && !has(new, name) => Some(name),
+        FlawKind::Consistency(level) if new.promise() != Some(level) => Some(level.name()),
+        FlawKind::ScriptIsolation(isolation) if script::isolation(new.scenario()) != Some(isolation) => {
+            Some(isolation.name())
+        }
+        FlawKind::Deadlock | FlawKind::Invariant(ANSWERED)
+            if script::answers_within(old.scenario()).is_some() && script::answers_within(new.scenario()).is_none() =>
+        {
+            Some(ANSWERED)
+        }
+        _ => None,
     }
 }
 
@@ -138,8 +172,8 @@ struct Code {
     source: Option<String>,
     /// The types of the messages between its nodes.
     tags: BTreeSet<&'static str>,
-    /// The number of requests that it answers.
-    answers: usize,
+    /// The names of the requests that it serves.
+    served: BTreeSet<String>,
 }
 
 impl Code {
@@ -151,14 +185,8 @@ impl Code {
         calm.timeline.retain(|planned| matches!(planned.what, Intervention::Invoke(..)));
         let Ok(mut run) = open_to_judge(calm) else { return code };
         run.advance(run.scenario().until, MOST_EVENTS);
-        let messages = || run.trace().messages_in(0..u32::MAX).map(|(_, message)| message);
         code.tags = tags_of(&*run).collect();
-        code.answers = match program::test_of(scenario) {
-            Some(test) => {
-                messages().filter(|it| it.tag.shape == Shape::Client && u32::from(it.name.from.0) < test.nodes).count()
-            }
-            None => run.history().iter().filter(|op| op.answer.is_some()).count(),
-        };
+        code.served = served(&*run);
         code
     }
 
@@ -171,4 +199,27 @@ impl Code {
                 .any(|(at, _)| !code[..at].ends_with(is_letter) && !code[at + name.len()..].starts_with(is_letter))
         })
     }
+}
+
+/// The last step, if a script's nodes do exactly what they did, and so only its check can have changed. `new` is the find's timeline
+/// with the changed code.
+pub(super) fn weaker_check(old: &dyn Session, new: &mut dyn Session, steps: &Steps) -> Option<(usize, Bilingual)> {
+    // Only a script brings its own checks.
+    let can = Capabilities::of(old.scenario());
+    if !can.can_edit_source || can.needs_runtime {
+        return None;
+    }
+    let name = old.violations().first()?.invariant;
+    new.advance(old.cursor().time, old.cursor().events);
+    let states = |run: &dyn Session| run.nodes().iter().map(|node| run.state(node.id)).collect::<Vec<_>>();
+    let is_same = new.cursor() == old.cursor()
+        && states(new) == states(old)
+        && new.in_flight() == old.in_flight()
+        && new.history() == old.history();
+    let text = told!(
+        "the nodes are in the same state as before, so only the check `{name}` has changed",
+        "各节点的状态与原来相同，因此改变的只是检查 `{name}`"
+    );
+    (is_same && name != NO_MISTAKES)
+        .then(|| (steps.list.iter().rposition(|step| step.event.0 < old.cursor().events).unwrap_or(0), text))
 }

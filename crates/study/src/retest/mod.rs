@@ -7,6 +7,8 @@
 mod answer;
 mod difference;
 mod mismatch;
+mod neighbours;
+mod outcome;
 mod search;
 
 pub use answer::{Answer, Difference, Retest, RetestError};
@@ -14,9 +16,10 @@ pub use answer::{Answer, Difference, Retest, RetestError};
 use crate::flaws::FlawKind;
 use crate::sweep::steps::{Steps, with_listed_requests};
 use crate::sweep::{Judge, first_flaw_kind};
+use netsplit_run::internal::NO_MISTAKES;
 use netsplit_run::{Expectation, Scenario, Session, open_to_judge, program};
 use netsplit_sim::Time;
-use netsplit_text::Localise;
+use netsplit_text::{Bilingual, Localise, told};
 use search::Search;
 
 /// Retests a find. `changed` is the same scenario with other code. `progress` gets the number of runs so far, and says whether to
@@ -31,7 +34,7 @@ pub fn retest(
 ) -> Result<Retest, RetestError> {
     let (old, flaw) = failing_run(&without_expected_failure(find))?;
     let changed = without_expected_failure(changed);
-    let new = open_to_judge(changed.clone()).map_err(RetestError::Changed)?;
+    let mut new = open_to_judge(changed.clone()).map_err(RetestError::Changed)?;
     let mut search = Search::new(&*old, &flaw, new.about(), progress);
     search.judge(changed.clone());
 
@@ -52,18 +55,41 @@ pub fn retest(
         run: changed,
     };
     if let Some((other, run)) = outcome.failure {
-        let answer = if other == flaw { Answer::StillFails } else { Answer::OtherFailure(other.localise()) };
+        let answer = if outcome::is_same(&other, &flaw) {
+            Answer::StillFails
+        } else {
+            Answer::OtherFailure(with_cause(&other, &run))
+        };
         return Ok(Retest { answer, run, ..result });
     }
     let Some(followed) = followed else { return Ok(result) };
     let own_steps = steps_for(&*old, old.scenario());
-    if let Some((index, text)) = mismatch::find(&*old, &*new, &steps, &flaw, &outcome) {
+    let difference = difference::first(&*old, &own_steps, &followed);
+    let mut mismatch = mismatch::find(&*old, &*new, &steps, &flaw, &outcome);
+    if mismatch.is_none() && difference.is_none() {
+        mismatch = mismatch::weaker_check(&*old, &mut *new, &steps);
+    }
+    if let Some((index, text)) = mismatch {
         result.difference = Some(difference::at(&steps, index, &followed, text));
     } else if !can_vary || fails_again(&*old, &own_steps, &flaw, &mut |_| progress(outcome.runs))? {
         result.answer = Answer::Gone;
-        result.difference = difference::first(&*old, &own_steps, &followed);
+        result.difference = difference;
     }
     Ok(Retest { run: followed.scenario, ..result })
+}
+
+/// A flaw, with the error if it is one. Edits make such errors, and the name of their invariant says little.
+fn with_cause(flaw: &FlawKind, run: &Scenario) -> Bilingual {
+    let text = flaw.localise();
+    if let FlawKind::Invariant(program::KEEPS_RUNNING | NO_MISTAKES) = flaw
+        && let Ok((session, _)) = failing_run(run)
+        && let Some(fact) = session.violations().first().and_then(|violation| violation.evidence.first())
+        && let Some(node) = session.names().get(fact.node.index())
+    {
+        let cause = Bilingual { en: fact.text.clone(), zh: fact.zh.clone() };
+        return told!([text, cause], "{text}: {node} {cause}", "{text}：{node} {cause}");
+    }
+    text
 }
 
 /// Whether the same search finds the failure with the find's own code. If not, it says nothing that it finds none with other code.
@@ -119,7 +145,7 @@ fn steps_for(old: &dyn Session, changed: &Scenario) -> Steps {
         steps.scenario.config.remove("repairs");
     }
     // A find ends right after its failure, and slower code needs longer. But a test's recovery must not grow.
-    if !search::fails_at_end(old) {
+    if !outcome::fails_at_end(old) {
         steps.extend(old.cursor().time.since(Time::ZERO));
     }
     steps

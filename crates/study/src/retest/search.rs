@@ -4,50 +4,39 @@
 //! search keeps the variant that has come furthest, and changes it shortly before the step at which it left.
 
 use super::answer::RetestError;
+use super::neighbours::{self, LONGER};
+use super::outcome::{Outcome, fails_at_end, is_same, served};
 use crate::flaws::FlawKind;
-use crate::sweep::steps::{Action, Bounds, Followed, Step, Steps, follow};
+use crate::sweep::steps::{Bounds, Followed, Steps, follow};
 use crate::sweep::{Draw, Judge, Replay, cut_short, first_flaw_kind, work};
 use netsplit_protocols::About;
 use netsplit_run::fault_budget::FaultKind;
 use netsplit_run::internal::{Capabilities, lab};
 use netsplit_run::tolerance::slowest;
 use netsplit_run::{Scenario, Session, open_to_judge, program};
-use netsplit_sim::trace::What;
 use netsplit_sim::{Span, Time};
 use std::collections::BTreeSet;
 
 /// The search ends after this many runs.
-const MOST_RUNS: u32 = 300;
+const MOST_RUNS: u32 = 1_000;
 /// It also ends after this much [work]: about a second.
 const MOST_WORK: u64 = 1_500_000;
 /// A program gets more. Its runs cost more, and it needs more luck, because its timers cannot be made to expire.
 const MOST_WORK_OF_PROGRAM: u64 = 3_000_000;
 /// Even a long find gets this many runs.
 const LEAST_RUNS: u32 = 8;
-/// Some runs wait this many times as long for a timeout. A far longer timer is a common attempt at a fix.
-const LONGER: u64 = 30;
 /// A run may have this many times the events of the find, and [`MORE_EVENTS`].
 const GROWTH: u32 = 20;
 const MORE_EVENTS: u32 = 20_000;
-
-/// What the runs of a retest have shown.
-#[derive(Default)]
-pub(super) struct Outcome {
-    pub runs: u32,
-    /// The run with the find's flaw, or else the first with another.
-    pub failure: Option<(FlawKind, Scenario)>,
-    /// The types of their messages between nodes.
-    pub tags: BTreeSet<&'static str>,
-    /// The names of the timers that have expired in them, or were still running at the end.
-    pub timers: BTreeSet<&'static str>,
-    /// Whether any of them has come to its end.
-    pub has_ended: bool,
-}
 
 pub(super) struct Search<'a> {
     flaw: &'a FlawKind,
     about: &'static About,
     bounds: Bounds,
+    /// The part of each node of the find.
+    parts: Vec<usize>,
+    /// The names of the requests that the find has served.
+    served: BTreeSet<String>,
     most_events: u32,
     /// Whether the find is a program's test that fails only at its end.
     needs_recovery: bool,
@@ -55,18 +44,6 @@ pub(super) struct Search<'a> {
     work_left: u64,
     is_stopped: bool,
     progress: &'a mut dyn FnMut(u32) -> bool,
-}
-
-/// The types of the messages between a run's nodes. Clients and services have types that no program can rename.
-pub(super) fn tags_of(run: &dyn Session) -> impl Iterator<Item = &'static str> {
-    let nodes = program::test_of(run.scenario()).map_or(u32::MAX, |test| test.nodes);
-    let messages = run.trace().messages_in(0..u32::MAX).map(|(_, message)| message);
-    messages.filter(move |it| u32::from(it.name.from.0.max(it.name.to.0)) < nodes).map(|it| it.tag.name)
-}
-
-/// Whether a run is a program's test that was played to its end.
-pub(super) fn fails_at_end(run: &dyn Session) -> bool {
-    program::report(run).is_some_and(|summary| summary.is_complete)
 }
 
 pub(super) fn open(scenario: &Scenario) -> Option<Box<dyn Session>> {
@@ -87,6 +64,8 @@ impl<'a> Search<'a> {
             flaw,
             about,
             bounds,
+            parts: find.parts().to_vec(),
+            served: served(find),
             most_events,
             needs_recovery: fails_at_end(find),
             outcome: Outcome::default(),
@@ -101,7 +80,7 @@ impl<'a> Search<'a> {
     }
 
     fn has_found(&self) -> bool {
-        self.outcome.failure.as_ref().is_some_and(|(flaw, _)| flaw == self.flaw)
+        self.outcome.failure.as_ref().is_some_and(|(flaw, _)| is_same(flaw, self.flaw))
     }
 
     fn is_over(&self) -> bool {
@@ -115,17 +94,10 @@ impl<'a> Search<'a> {
         let Some(mut session) = open(&run) else { return };
         let (failure, _) = first_flaw_kind(&mut *session, self.most_events, Judge::Everything);
         self.work_left = self.work_left.saturating_sub(work(&*session));
-        self.outcome.has_ended |= session.cursor().time >= run.until;
-        self.outcome.tags.extend(tags_of(&*session));
-        for (_, row) in session.trace().events() {
-            if let What::Timer(name) = row.what {
-                self.outcome.timers.insert(name);
-            }
-        }
-        self.outcome.timers.extend(session.nodes().iter().flat_map(|node| &node.timers).map(|timer| timer.name));
+        self.outcome.note(&*session);
         let end = session.cursor().time;
         if let Some((_, flaw)) = failure
-            && (flaw == *self.flaw || self.outcome.failure.is_none())
+            && (is_same(&flaw, self.flaw) || self.outcome.failure.is_none())
             && self.bounds.admit(&run, &Replay::of(&*session, Some(end)), &open)
         {
             if !Capabilities::of(&run).is_maelstrom_test {
@@ -168,17 +140,27 @@ impl<'a> Search<'a> {
         let mut draw = Draw::new(steps.scenario.seed);
         let mut best = (0, steps.clone());
         let mut nth = 0;
+        let mut lag = Span::ZERO;
+        // A fix may let only some nodes serve. The find must then ask those.
+        let is_refused = !self.served.is_subset(&self.outcome.served);
         while !self.is_over() {
             let variant = match nth {
                 0 => steps.clone(),
                 1 => steps.clone().with_ordered_arrivals(),
                 2 => steps.clone().with_ordered_arrivals().with_patience(LONGER),
                 3 => steps.clone().with_ordered_arrivals().with_ordered_timeouts(),
-                _ if draw.one_in(2) => with_other_luck(steps, &mut draw),
-                _ => with_other_wait(&best.1, best.0, &mut draw),
+                _ if is_refused && draw.one_in(3) => neighbours::with_requests_elsewhere(steps, &self.parts, &mut draw),
+                _ if lag > Span::millis(1) && draw.one_in(6) => neighbours::with_lag(steps, lag, &mut draw),
+                _ if draw.one_in(5) => neighbours::with_failing_extras(steps, &mut draw)
+                    .unwrap_or_else(|| neighbours::with_other_luck(steps, &mut draw)),
+                _ if draw.one_in(2) => neighbours::with_other_luck(steps, &mut draw),
+                _ => neighbours::with_other_wait(&best.1, best.0, &mut draw),
             };
             nth += 1;
             let Some(followed) = self.follow(&variant) else { return };
+            if nth == 1 {
+                lag = followed.longest_lag(&variant);
+            }
             let reached = reached(&variant, &followed);
             // A tie goes to the later one only now and then, or changes would pile up.
             if reached > best.0 || reached == best.0 && draw.one_in(4) {
@@ -192,42 +174,4 @@ impl<'a> Search<'a> {
 fn reached(steps: &Steps, followed: &Followed) -> u32 {
     let first = (0..steps.end()).find(|index| steps.list[*index].is_beginning() && followed.has_missed(*index));
     steps.list[first.unwrap_or(steps.end())].event.0
-}
-
-/// The same steps with another seed, and perhaps another pace.
-fn with_other_luck(steps: &Steps, draw: &mut Draw) -> Steps {
-    let mut other = if draw.one_in(3) { steps.without_repeats() } else { steps.clone() };
-    other.scenario.seed = draw.0.below(10_000);
-    other.may_swap = !draw.one_in(4);
-    if draw.one_in(3) {
-        let eighths = draw.between(4, 24);
-        for step in &mut other.list {
-            step.gap = step.gap.scale(eighths, 8);
-        }
-    }
-    if draw.one_in(4) {
-        other = other.with_patience(LONGER);
-    }
-    match draw.0.below(4) {
-        0 => other.with_ordered_arrivals(),
-        1 => other.with_ordered_arrivals().with_ordered_timeouts(),
-        _ => other,
-    }
-}
-
-/// The same steps with another wait before one request or fault. Those shortly before the event `reached` are the likeliest.
-fn with_other_wait(steps: &Steps, reached: u32, draw: &mut Draw) -> Steps {
-    let mut other = steps.clone();
-    let places = steps.places(|step| step.entry().is_some() && step.event.0 <= reached);
-    let Some(doublings) = places.len().checked_ilog2() else { return with_other_luck(steps, draw) };
-    let among = places.len().min(2 << draw.0.below(u64::from(doublings) + 1));
-    let place = places[places.len() - 1 - draw.0.below(among as u64) as usize];
-    let longest = steps.list.iter().map(waited).max().unwrap_or_default().0 / 1_000_000;
-    let gap = &mut other.list[place].gap;
-    *gap = if draw.one_in(4) { gap.scale(draw.0.below(8), 8) } else { *gap + draw.any_millis(1, 2 * longest.max(1)) };
-    other
-}
-
-fn waited(step: &Step) -> Span {
-    if let Action::Timeout(timeout) = &step.action { timeout.waited } else { step.gap }
 }

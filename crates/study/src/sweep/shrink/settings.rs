@@ -59,14 +59,14 @@ pub(super) fn simplify_network(shrinker: &mut Shrinker) {
     shrinker.try_change(|scenario| scenario.disk = disk);
 }
 
-/// Removes the repeats from the lists of each request, and the reads and writes that a transaction does not need.
+/// Removes the items of lists in requests, and the reads and writes of transactions.
 pub(super) fn simplify_requests(shrinker: &mut Shrinker) {
     let is_test = program::test_of(&shrinker.scenario).is_some();
     for place in (0..shrinker.scenario.timeline.len()).rev() {
         while let Some(Intervention::Invoke(client, op)) =
             shrinker.scenario.timeline.get(place).map(|it| it.what.clone())
         {
-            let simpler = if is_test { shorter_transactions(&op) } else { vec![without_repeats(&op)] };
+            let simpler = if is_test { shorter_transactions(&op) } else { with_shorter_list(&op) };
             let try_op =
                 |op| shrinker.try_change(|it| it.timeline[place].what = Intervention::Invoke(client.clone(), op));
             if !simpler.into_iter().any(try_op) {
@@ -89,17 +89,25 @@ fn shorter_transactions(request: &Tree) -> Vec<Tree> {
     all
 }
 
-fn without_repeats(request: &Tree) -> Tree {
-    let mut request = request.clone();
-    match &mut request {
-        Tree::List(items) => {
-            *items =
-                (0..items.len()).filter(|at| !items[..*at].contains(&items[*at])).map(|at| items[at].clone()).collect();
+/// All ways to remove one item from a list in a value. No list becomes empty, because no search sends that.
+fn with_shorter_list(value: &Tree) -> Vec<Tree> {
+    let mut all = Vec::new();
+    match value {
+        Tree::List(items) if items.len() > 1 => {
+            all.extend((0..items.len()).rev().map(|place| Tree::List([&items[..place], &items[place + 1..]].concat())));
         }
-        Tree::Map(fields) => fields.values_mut().for_each(|field| *field = without_repeats(field)),
+        Tree::Map(fields) => {
+            for (name, field) in fields {
+                for shorter in with_shorter_list(field) {
+                    let mut fields = fields.clone();
+                    fields.insert(name.clone(), shorter);
+                    all.push(Tree::Map(fields));
+                }
+            }
+        }
         _ => {}
     }
-    request
+    all
 }
 
 /// Lets a test's time limit come right after its last entry, and a run that is judged at its end, end when its failure shows.

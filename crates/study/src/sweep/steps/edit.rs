@@ -1,6 +1,6 @@
 //! Changes of steps. Each gives steps that can be followed; whether that run still fails is for the caller to try.
 
-use super::{Action, Delivery, Expiry, Step, Steps};
+use super::{Action, Delivery, Expiry, ExtraMessages, Step, Steps};
 use netsplit_sim::{EventId, Span};
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -119,7 +119,7 @@ impl Steps {
 
     /// The same steps, which may add delays to keep their order.
     pub fn with_ordered_arrivals(mut self) -> Steps {
-        self.repeats_faults = true;
+        self.extra = ExtraMessages::RepeatFaults;
         for step in &mut self.list {
             if let Action::Arrival(_, delivery @ Delivery::Free) = &mut step.action {
                 *delivery = Delivery::InOrder;

@@ -6,13 +6,14 @@
 //!
 //! A run that is played by hand waits for nothing. There each step is a move.
 
-use super::injector::Injector;
+use super::injector::{Injector, LONGEST_WAIT};
 use super::matching::{Matching, Status};
 use super::rename::renamed;
-use super::{Action, Delivery, Expiry, Step, Steps, Timeout};
+use super::{Action, Delivery, Expiry, ExtraMessages, Step, Steps, Timeout};
 use crate::sweep::{AFTER_FAILURE, Allowance, work};
 use netsplit_run::internal::by_hand::{is_by_hand, make_move, waiting};
 use netsplit_run::{Progress, Recorded, Scenario, Session, Tree, check, program};
+use netsplit_sim::digest::digest;
 use netsplit_sim::trace::{Fate, MessageRow};
 use netsplit_sim::{Condition, EventId, Intervention, InterventionKind, MsgId, MsgName, NodeId, Span, Time};
 use std::collections::BTreeSet;
@@ -48,6 +49,20 @@ impl Followed {
         if let Status::Done(event) = self.status[index] { Some(event) } else { None }
     }
 
+    /// The most by which any step has come later than its gap says.
+    pub fn longest_lag(&self, steps: &Steps) -> Span {
+        let mut longest = Span::ZERO;
+        let mut expected = Time::ZERO;
+        for (index, step) in steps.list.iter().enumerate() {
+            expected += step.gap;
+            if let Some(row) = self.event_of(index).and_then(|event| self.session.trace().event(event)) {
+                longest = longest.max(row.at.since(expected));
+                expected = row.at;
+            }
+        }
+        longest
+    }
+
     pub fn has_missed(&self, index: usize) -> bool {
         self.status[index] == Status::Missed
     }
@@ -73,7 +88,7 @@ pub(crate) fn follow(
         matching: Matching::new(steps, &*session),
         run: Injector::new(session, allowance),
         begun: Time::ZERO,
-        repeats_faults: steps.repeats_faults,
+        extra: steps.extra,
         most_events,
         missed_timers: BTreeSet::new(),
         decided: BTreeSet::new(),
@@ -95,7 +110,7 @@ struct Follower<'a> {
     steps: &'a [Step],
     matching: Matching<'a>,
     run: Injector,
-    repeats_faults: bool,
+    extra: ExtraMessages,
     /// When the wait for the next step began.
     begun: Time,
     most_events: u32,
@@ -145,11 +160,11 @@ impl Follower<'_> {
     }
 
     fn take_timeout(&mut self, index: usize, timeout: &Timeout) -> Option<()> {
-        let is_running = self.timer_due(timeout).is_some_and(|due| due > self.now());
-        if self.matching.is_open(index) && timeout.expiry != Expiry::Free && is_running {
+        let due = self.timer_due(timeout).unwrap_or_default();
+        if self.matching.is_open(index) && timeout.expiry != Expiry::Free && due > self.now() {
             self.run.inject(self.expiry(timeout), timeout.expiry == Expiry::InOrder);
         }
-        self.wait(index, &|it| it.time_of_timeout(timeout))?;
+        self.wait(index, &|it| it.time_of_timeout(timeout, due))?;
         if self.matching.is_open(index) {
             self.missed_timers.insert((timeout.node, timeout.name));
         } else if !self.steps[index].sent.is_empty() {
@@ -159,17 +174,12 @@ impl Follower<'_> {
     }
 
     fn take_by_hand(&mut self, index: usize) -> Option<()> {
-        // Nobody would ever deliver the types of message that changed code adds.
-        let steps = self.steps;
-        let is_known = |tag| steps.iter().flat_map(|step| &*step.sent).any(|message| message.kind.tag == tag);
-        while let Some(mail) =
-            waiting(&*self.run.session).iter().find(|it| it.sent > Time::ZERO && !is_known(it.tag.name))
-        {
-            make_move(&mut *self.run.session, Intervention::Deliver(mail.name)).ok()?;
+        while let Some(name) = self.unknown_message() {
+            make_move(&mut *self.run.session, Intervention::Deliver(name)).ok()?;
             self.matching.update(&*self.run.session, None);
             self.goes_on()?;
         }
-        let pick = match &steps[index].action {
+        let pick = match &self.steps[index].action {
             _ if !self.matching.is_open(index) => None,
             Action::Arrival(..) => self.message_of(index).map(|(_, message)| Intervention::Deliver(message.name)),
             Action::Timeout(timeout) => self.timer_due(timeout).map(|_| self.expiry(timeout)),
@@ -179,6 +189,15 @@ impl Follower<'_> {
         let event = pick.and_then(|what| make_move(&mut *self.run.session, what).ok());
         self.matching.update(&*self.run.session, event.map(|event| (index, event)));
         self.goes_on()
+    }
+
+    /// A waiting message of a type that changed code has added. No step would ever deliver it.
+    fn unknown_message(&self) -> Option<MsgName> {
+        let is_known = |tag| self.steps.iter().flat_map(|step| &*step.sent).any(|message| message.kind.tag == tag);
+        let mut all = waiting(&*self.run.session);
+        // The starts of nodes are no steps, so their messages would all seem to be added.
+        all.retain(|mail| mail.sent > Time::ZERO && self.condition(mail.name.to) == Some(Condition::Up));
+        all.into_iter().find(|mail| !is_known(mail.tag.name)).map(|mail| mail.name)
     }
 
     /// Plays until a step has happened, or until a deadline. Each event can move the deadline.
@@ -260,9 +279,12 @@ impl Follower<'_> {
         }
     }
 
-    fn time_of_timeout(&self, timeout: &Timeout) -> Time {
+    /// A timer may simply be longer, so the run waits until `first_due`. But one that is armed again and again may never expire.
+    fn time_of_timeout(&self, timeout: &Timeout, first_due: Time) -> Time {
         let next = self.matching.next;
-        let mut latest = self.begun + self.steps[next].gap + timeout.waited.scale(PATIENCE, 1);
+        let mut latest = first_due
+            .min(self.begun + LONGEST_WAIT)
+            .max(self.begun + self.steps[next].gap + timeout.waited.scale(PATIENCE, 1));
         if timeout.is_repeat {
             if next < self.matching.ahead || self.missed_timers.contains(&(timeout.node, timeout.name)) {
                 return Time::ZERO;
@@ -280,9 +302,7 @@ impl Follower<'_> {
             self.intervene(index);
         }
         for (index, id) in std::mem::take(&mut self.matching.extra) {
-            if self.repeats_faults
-                && let Some(what) = self.repeated_fault(index, id)
-            {
+            if let Some(what) = self.fault_of_extra(index, id) {
                 self.run.inject(what, true);
             }
         }
@@ -296,18 +316,37 @@ impl Follower<'_> {
         wake
     }
 
-    /// The fault of a step, for an extra message that would keep its receiver from timing out.
-    fn repeated_fault(&self, index: usize, id: MsgId) -> Option<Intervention<Tree>> {
-        let message = self.run.session.trace().message(id).filter(|message| message.fate == Fate::InFlight)?;
-        let due = self.timer_due(self.matching.next_timeout(self.matching.places.in_steps(message.name.to))?)?;
-        match self.steps[index].entry()? {
-            _ if message.ends > due => None,
-            InterventionKind::Drop => Some(Intervention::Drop(message.name)),
-            InterventionKind::Delay => {
-                let by = Span((due.since(message.ends).0 + 1).next_multiple_of(ROUND.0));
-                (by <= self.run.longest_delay(message)).then_some(Intervention::Delay(message.name, by))
+    /// The fault of a message that stands for no step. `last_fault` is the step that last hit one of its kind.
+    fn fault_of_extra(&mut self, last_fault: Option<usize>, id: MsgId) -> Option<Intervention<Tree>> {
+        let message = self
+            .run
+            .session
+            .trace()
+            .message(id)
+            .filter(|it| it.fate == Fate::InFlight && it.name.from != it.name.to)?;
+        let MsgName { from, to, .. } = message.name;
+        let delay = match &mut self.extra {
+            ExtraMessages::Arrive => return None,
+            ExtraMessages::Fail { seed, .. } if digest(&(*seed, from, to, message.tag.name)) >> 63 == 0 => return None,
+            ExtraMessages::Fail { delay, count, .. } => {
+                *count = count.checked_sub(1)?;
+                *delay
             }
-            _ => None,
+            ExtraMessages::RepeatFaults => {
+                let fault = self.steps[last_fault?].entry()?;
+                let due = self
+                    .timer_due(self.matching.next_timeout(self.matching.places.in_steps(to))?)
+                    .filter(|due| message.ends <= *due)?;
+                match fault {
+                    InterventionKind::Drop => None,
+                    InterventionKind::Delay => Some(Span((due.since(message.ends).0 + 1).next_multiple_of(ROUND.0))),
+                    _ => return None,
+                }
+            }
+        };
+        match delay {
+            Some(by) => (by <= self.run.longest_delay(message)).then_some(Intervention::Delay(message.name, by)),
+            None => Some(Intervention::Drop(message.name)),
         }
     }
 

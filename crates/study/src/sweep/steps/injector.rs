@@ -8,8 +8,8 @@ use netsplit_run::{Session, Tree};
 use netsplit_sim::trace::MessageRow;
 use netsplit_sim::{EventId, Intervention, Moment, MsgId, MsgName, Planned, Span, Time};
 
-/// No message waits longer for its step.
-const LONGEST_HOLD: Span = Span::secs(600);
+/// No message waits longer for its step, and no step for its timer.
+pub(super) const LONGEST_WAIT: Span = Span::secs(600);
 
 pub(super) struct Injector {
     pub session: Box<dyn Session>,
@@ -46,7 +46,7 @@ impl Injector {
 
     /// By how much a message may be delayed.
     pub fn longest_delay(&self, message: &MessageRow) -> Span {
-        self.allowance.tolerance().delay.unwrap_or(LONGEST_HOLD) - message.ends.since(message.sent)
+        self.allowance.tolerance().delay.unwrap_or(LONGEST_WAIT) - message.ends.since(message.sent)
     }
 
     /// Keeps a message from arriving, if that is allowed.

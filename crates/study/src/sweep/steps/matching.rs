@@ -37,7 +37,7 @@ pub(super) struct Matching<'a> {
     /// The open steps whose messages are on their way.
     pub pending: Vec<(usize, MsgId)>,
     /// The latest extra messages, each with the last fault that has hit a message of its kind.
-    pub extra: Vec<(usize, MsgId)>,
+    pub extra: Vec<(Option<usize>, MsgId)>,
     last_fault: BTreeMap<MessageKind, usize>,
     /// The open interventions that keep their places.
     barriers: VecDeque<usize>,
@@ -161,7 +161,7 @@ impl<'a> Matching<'a> {
         let steps_about = |old: MsgId| (kind, old, 0)..=(kind, old, usize::MAX);
         let is_awaited = |it: &&Message| it.kind == kind && self.awaited.range(steps_about(it.id)).next().is_some();
         let Some(old) = expected.iter().find(is_awaited).map(|it| it.id).or_else(|| self.overdue(kind)) else {
-            self.extra.extend(self.last_fault.get(&kind).map(|index| (*index, id)));
+            self.extra.push((self.last_fault.get(&kind).copied(), id));
             return;
         };
         while let Some((&key, _)) = self.awaited.range(steps_about(old)).next() {

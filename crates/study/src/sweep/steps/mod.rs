@@ -31,8 +31,21 @@ pub(crate) struct Steps {
     pub list: Vec<Step>,
     /// Whether a node may take the place of another, if it is the first to time out.
     pub may_swap: bool,
-    /// Whether a node that is to time out misses further messages, of a kind that was dropped or late. A longer timeout needs that.
-    pub repeats_faults: bool,
+    pub extra: ExtraMessages,
+}
+
+/// What happens to the messages that stand for no step.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum ExtraMessages {
+    Arrive,
+    /// A node that is to time out misses those of a kind that was dropped or late before. A longer timeout needs that.
+    RepeatFaults,
+    /// Up to `count` of them are delayed, or else dropped. `seed` picks about half of their kinds. That overcomes half a fix, such as one retry.
+    Fail {
+        delay: Option<Span>,
+        count: u32,
+        seed: u64,
+    },
 }
 
 #[derive(Clone, Debug)]

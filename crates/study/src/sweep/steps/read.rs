@@ -1,6 +1,6 @@
 //! Reads the steps of a run from its trace.
 
-use super::{Action, Delivery, Expiry, Message, MessageKind, Step, Steps, Timeout};
+use super::{Action, Delivery, Expiry, ExtraMessages, Message, MessageKind, Step, Steps, Timeout};
 use crate::sweep::AFTER_FAILURE;
 use crate::sweep::early_timeouts::planned_faults;
 use crate::sweep::excess::links;
@@ -49,13 +49,13 @@ impl Steps {
     /// Random losses and duplicates become steps too, and links stop making them: they would hit other messages in another run.
     pub fn read(scenario: &Scenario, session: &dyn Session) -> Steps {
         let mut reader = Reader::new(scenario, session);
-        let end = end_of(scenario, session);
+        let end = reader.end;
         let trace = session.trace();
         for (event, row) in trace.events_in(0..trace.first_after(end)) {
             reader.read_event(event, row);
         }
         reader.add(end, EventId(trace.first_after(end)), Action::End, Vec::new());
-        reader.read_undelivered(end);
+        reader.read_undelivered();
         reader.steps.shared_sort_by_key(|(at, _)| *at);
         let mut list = Vec::new();
         let mut before = Time::ZERO;
@@ -67,7 +67,7 @@ impl Steps {
         for (.., link) in &mut scenario.special {
             *link = reliable(*link);
         }
-        Steps { scenario, list, may_swap: true, repeats_faults: false }
+        Steps { scenario, list, may_swap: true, extra: ExtraMessages::Arrive }
     }
 }
 
@@ -123,6 +123,7 @@ fn random_losses(scenario: &Scenario, session: &dyn Session) -> BTreeSet<MsgId> 
 
 struct Reader<'a> {
     trace: &'a Trace,
+    end: Time,
     is_program: bool,
     entries: BTreeMap<EventId, Intervention<Tree>>,
     steps: Vec<(Time, Step)>,
@@ -154,6 +155,7 @@ impl<'a> Reader<'a> {
         }
         Reader {
             trace: session.trace(),
+            end: end_of(scenario, session),
             is_program: Capabilities::of(scenario).needs_runtime,
             entries,
             steps: Vec::new(),
@@ -201,7 +203,7 @@ impl<'a> Reader<'a> {
                 let original = self.sent.get(&MsgName { copy: 0, ..mail.name }).copied();
                 self.add(row.at, event, Action::Intervention(Intervention::Duplicate(mail.name), original), vec![this]);
                 // That copy would arrive together with its original.
-                if original.and_then(|it| trace.message(it.id)).is_some_and(|it| mail.ends < it.ends) {
+                if original.and_then(|it| trace.message(it.id)).is_some_and(|it| mail.ends < it.ends.min(self.end)) {
                     self.add(
                         mail.ends,
                         event,
@@ -219,8 +221,8 @@ impl<'a> Reader<'a> {
     }
 
     /// Adds the arrivals that are no event up to the end.
-    fn read_undelivered(&mut self, end: Time) {
-        let trace = self.trace;
+    fn read_undelivered(&mut self) {
+        let Reader { trace, end, .. } = *self;
         let last = trace.events().next_back().map_or(Time::ZERO, |(_, row)| row.at);
         for (id, row) in trace.messages_in(0..trace.sent_before(trace.first_after(end))) {
             let is_missing = match row.fate {
