@@ -46,15 +46,6 @@ pub enum ProgramError {
     /// `--program` has no use.
     #[error("--program is for runs that have code, and {0} has none to replace")]
     Unwanted(String),
-    /// The file that `--program` names is of another kind than the run needs, which the second text describes.
-    #[error("--program is for code of the run's own kind, and {0} is not: this run takes {1}")]
-    Misfit(String, String),
-    /// A find only names the program that it was made with, and that is not there any more.
-    #[error(
-        "this find does not hold the program {0:?} as it was when it failed, and a retest needs that. Use the file \
-         NAME.netsplit that `netsplit test --save` or `netsplit hunt --save` writes"
-    )]
-    Lost(String),
 }
 
 struct Wasi(Engine);

@@ -1,7 +1,7 @@
 //! The code that `--program` names, and a scenario with that code in place of its own.
 
 use super::{Input, InputError, find};
-use crate::programs::{self, ProgramError};
+use crate::programs;
 use crate::remark;
 use netsplit_scenario::catalogue::SCRIPT;
 use netsplit_scenario::check::check;
@@ -108,7 +108,10 @@ impl Code {
         } else {
             format!("a scenario of {}, whose bugs and settings are then used", own.protocol)
         };
-        ProgramError::Misfit(self.path.display().to_string(), wanted).into()
+        let name = self.path.display();
+        InputError::Unknown(format!(
+            "--program is for code of the run's own kind, and {name} is not: this run takes {wanted}"
+        ))
     }
 
     /// A run that has lost a request or a setting may hold for that reason alone.

@@ -75,10 +75,16 @@ pub fn read_to_print(run: &str) -> Result<Input, InputError> {
 /// Reads a run with the code that it was made with, whatever `--program` names.
 pub fn read_with_own_code(run: &str) -> Result<Input, InputError> {
     let mut input = find(run, Time::ZERO)?;
+    let lost = |name: String| {
+        InputError::Unknown(format!(
+            "this find does not hold the program {name:?} as it was when it failed, and a retest needs that. Use the file \
+             NAME.netsplit that `netsplit test --save` or `netsplit hunt --save` writes"
+        ))
+    };
     match programs::provide(&mut input.scenario, input.names_program.as_deref()) {
         Ok(None) => Ok(input),
-        Ok(Some(edited)) => Err(ProgramError::Lost(edited.display().to_string()).into()),
-        Err(ProgramError::Missing(name)) => Err(ProgramError::Lost(name).into()),
+        Ok(Some(edited)) => Err(lost(edited.display().to_string())),
+        Err(ProgramError::Missing(name)) => Err(lost(name)),
         Err(error) => Err(error.into()),
     }
 }

@@ -71,7 +71,7 @@ pub fn retest(
     }
     if let Some((index, text)) = mismatch {
         result.difference = Some(difference::at(&steps, index, &followed, text));
-    } else if !can_vary || fails_again(&*old, &own_steps, &flaw, &mut |_| progress(outcome.runs))? {
+    } else if !can_vary || fails_again(&*old, &own_steps, &flaw) {
         result.answer = Answer::Gone;
         result.difference = difference;
     }
@@ -92,17 +92,13 @@ fn with_cause(flaw: &FlawKind, run: &Scenario) -> Bilingual {
     text
 }
 
-/// Whether the same search finds the failure with the find's own code. If not, it says nothing that it finds none with other code.
-fn fails_again(
-    old: &dyn Session,
-    steps: &Steps,
-    flaw: &FlawKind,
-    progress: &mut dyn FnMut(u32) -> bool,
-) -> Result<bool, RetestError> {
-    let mut search = Search::new(old, flaw, old.about(), progress);
+/// Whether the same search soon finds the failure with the find's own code. If not, it says little that it finds none with other code.
+fn fails_again(old: &dyn Session, steps: &Steps, flaw: &FlawKind) -> bool {
+    let mut goes_on = |runs| runs < search::LEAST_RUNS;
+    let mut search = Search::new(old, flaw, old.about(), &mut goes_on);
     search.follow_first(steps);
     search.try_neighbours(steps);
-    Ok(search.finish()?.failure.is_some())
+    search.finish().is_ok_and(|outcome| outcome.failure.is_some())
 }
 
 /// A scenario that is there to show a bug expects what the bug does, and a fix would fail that.

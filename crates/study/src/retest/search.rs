@@ -24,7 +24,7 @@ const MOST_WORK: u64 = 1_500_000;
 /// A program gets more. Its runs cost more, and it needs more luck, because its timers cannot be made to expire.
 const MOST_WORK_OF_PROGRAM: u64 = 3_000_000;
 /// Even a long find gets this many runs.
-const LEAST_RUNS: u32 = 8;
+pub(super) const LEAST_RUNS: u32 = 8;
 /// A run may have this many times the events of the find, and [`MORE_EVENTS`].
 const GROWTH: u32 = 20;
 const MORE_EVENTS: u32 = 20_000;
