@@ -268,6 +268,21 @@ fn removed_servers_that_still_stand_for_election_raise_no_false_alarm() {
     assert!(opened.session.violations().is_empty());
 }
 
+/// n1 leads again, and cannot commit its entry of term 1, because nobody asks for anything more.
+#[test]
+fn an_entry_that_waits_for_the_next_request_raises_no_false_alarm() {
+    let text = "protocol = 'raft'\nuntil = '8s'\nnodes = { server = 3, client = 0 }\nnetwork.latency = '10ms'
+        timeline = [
+            { at = '1ms', fire = 'n1' },
+            { at = '50ms', invoke = 'n1', op.delete.key = 'x' },
+            { at = '51ms', fire = 'n2' }, { at = '51ms', fire = 'n3' },
+            { at = '80ms', fire = 'n1', timer = 'election' },
+        ]";
+    let mut session = netsplit_scenario::file::open(text).unwrap();
+    session.advance(session.scenario().until, u32::MAX);
+    assert!(session.violations().is_empty() && session.history()[0].answer.is_none());
+}
+
 fn scripted(script: &str, more: &str) -> Scenario {
     netsplit_scenario::file::parse(&format!("{more}\n[protocol]\nscript = '''{script}'''")).unwrap()
 }

@@ -63,6 +63,11 @@ pub mod internal {
         NO_MISTAKES, RunMistake, has_exceeded_event_limit, is_recovering, mistake,
     };
 
+    /// The name of a request.
+    pub fn request_name(op: &crate::Tree) -> &str {
+        crate::names::name_of(op)
+    }
+
     /// Whether a scenario is a short one that introduces its protocol.
     pub fn is_intro(scenario: &crate::Scenario) -> bool {
         let Some((protocol, name)) = scenario.name.split_once('/') else { return false };

@@ -61,8 +61,7 @@ pub fn receiver(about: &About, scenario: &Scenario, target: Target, op: &Tree) -
 }
 
 /// The name of a request.
-#[doc(hidden)]
-pub fn name_of(op: &Tree) -> &str {
+pub(crate) fn name_of(op: &Tree) -> &str {
     match op {
         Tree::Text(name) => name,
         Tree::Map(fields) => fields.keys().next().map_or("", String::as_str),

@@ -4,8 +4,8 @@
 use super::outcome::{Outcome, served, tags_of};
 use crate::flaws::{ANSWERED, FlawKind};
 use crate::sweep::steps::{Action, Steps};
-use netsplit_run::internal::{Capabilities, NO_MISTAKES, held};
-use netsplit_run::{Scenario, Session, Tree, names, open_to_judge, script};
+use netsplit_run::internal::{Capabilities, NO_MISTAKES, held, request_name};
+use netsplit_run::{Scenario, Session, Tree, open_to_judge, script};
 use netsplit_sim::{Bilingual, Intervention, Span, told};
 use std::collections::BTreeSet;
 
@@ -57,7 +57,7 @@ pub(super) fn find(
 /// The first request of a name that the old code serves, and the changed code never does.
 fn unserved_step(steps: &Steps, [before, after]: &[Code; 2], outcome: &Outcome) -> Option<(usize, Bilingual)> {
     for (index, step) in steps.list.iter().enumerate() {
-        if let Some(name) = step.request().map(names::name_of)
+        if let Some(name) = step.request().map(request_name)
             && before.served.contains(name)
             && !after.served.contains(name)
             && !outcome.served.contains(name)
@@ -92,7 +92,7 @@ fn refused_step(old: &dyn Session, new: &dyn Session, steps: &Steps) -> Option<(
             && (new.validate(what).is_err()
                 || step.request().is_some_and(|op| parameters(old, op) != parameters(new, op)))
         {
-            let name = step.request().map_or(what.name(), names::name_of);
+            let name = step.request().map_or(what.name(), request_name);
             return Some((
                 index,
                 told!("the changed code does not take this `{name}`", "修改后的代码不接受这个 `{name}`"),
@@ -143,7 +143,7 @@ fn renamed_step(
 
 /// The names of the parameters that some code takes in a request.
 fn parameters(run: &dyn Session, request: &Tree) -> BTreeSet<&'static str> {
-    let forms = run.about().ops.iter().filter(|form| form.name == names::name_of(request));
+    let forms = run.about().ops.iter().filter(|form| form.name == request_name(request));
     forms.flat_map(|form| form.fields).map(|field| field.name).collect()
 }
 

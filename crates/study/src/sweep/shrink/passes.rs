@@ -6,7 +6,7 @@ use super::shrinker::Shrinker;
 use crate::sweep::steps::{Action, Step, Steps};
 use netsplit_run::Tree;
 use netsplit_run::fault_budget::FaultKind;
-use netsplit_run::names::name_of;
+use netsplit_run::internal::request_name;
 use netsplit_sim::{Intervention, InterventionKind, Span, Target};
 use std::ops::Range;
 
@@ -39,7 +39,7 @@ fn groups_of(step: &Step) -> Vec<Group> {
     groups.extend(step.fault().or(repaired_by(step)).map(Group::Fault));
     if let Action::Intervention(Intervention::Invoke(client, op), _) = &step.action {
         groups.extend(key_of(op).cloned().map(Group::Key));
-        groups.push(Group::Operation(name_of(op).to_owned()));
+        groups.push(Group::Operation(request_name(op).to_owned()));
         groups.push(Group::Client(client.clone()));
     }
     groups

@@ -65,10 +65,23 @@ impl Service {
 /// session expired. Or the cluster has removed the server, which may never learn the outcome.
 fn is_given_up(world: &World<Raft>, request: &Operation<Raft>) -> bool {
     match world.view(request.node) {
-        Some(View::Server(server)) => !server.owes(request.id) || is_removed(world, request.node),
+        Some(View::Server(server)) => {
+            !server.owes(request.id) || is_removed(world, request.node) || waits_for_next_request(world, request)
+        }
         Some(View::Client(client)) => !client.waits_for(request.id),
         None => false,
     }
+}
+
+/// Without a no-op, a leader commits the entries of earlier terms only with one of its own (§5.4.2). A client would ask again, but
+/// a request at a server waits until somebody else does.
+fn waits_for_next_request(world: &World<Raft>, request: &Operation<Raft>) -> bool {
+    let age = world.now().since(request.invoked.1);
+    servers(world).any(|(_, it)| {
+        let cannot_commit =
+            it.is_leader() && it.log().last_term() < it.current_term() && it.commit_index() < it.log().last_index();
+        cannot_commit && !it.settings().config.opens_with_noop() && age > patience(it.settings())
+    })
 }
 
 /// Whether the server is missing from the configuration of the leader with the highest term.
