@@ -60,7 +60,8 @@ pub fn explore(base: &Scenario, limits: Limits, tell: &mut dyn FnMut(SearchRepor
         let mut gave_up = false;
         let small = caught.shrink_with(&mut |shrinking| {
             gave_up = shrinking.gave_up;
-            true
+            // The way is the shortest already. Shrinking a branch could leave nothing of it, if the scenario fails by itself.
+            caught.trunk.is_none()
         })?;
         tell(SearchReport::Found(FoundRun::of(&caught, small, gave_up, base)));
     }
