@@ -48,6 +48,19 @@ test("a test has options for elections, Raft's rules and a majority's service, a
   assert.match(netsplit("run", crashed), /n2 +CRASH/);
 });
 
+test("a teacher's lab has invariants and requests of its own, and a story names the handler of such a request", () => {
+  const bank = text(ROOT, "docs/invariants.md").match(/```js\n([^]*?)```/)[1];
+  const fixed = bank.replace("balance -= amount;", "").replace(/send\(to.*/, "{ balance -= amount; $& }");
+  const mine = written("bank.toml", `title = "Bank"
+    first-version = ""
+    test = { workload = "none", node-count = 3, time-limit = "2s", invariants = ["no-debt=all nodes.balance >= 0"] }
+    level = [{ title = "Idle" }, { title = "Busy", requests = ["pay(to: node, amount: 50..100)"], rate = 10, latency = "1s" }]`);
+  const grades = graded(mine, ...[bank, fixed, bank.replaceAll("show({ balance })", "show({})")].map((source) => written("node.mjs", source)));
+  assert.deepEqual(grades.map(({ passed }) => passed), [1, 2, 0]);
+  assert.match(grades[0].reason, /no-debt is violated/);
+  assert.match(netsplit("why", grades[0].link), /gets the request `pay .* on pay, line 5/);
+});
+
 test("a teacher's lab grades programs, saved runs and links, and says what is none", () => {
   const mine = written("mine.toml", text(ROOT, "docs/labs.md").match(/```toml\n([^]*?)```/)[1].replace("g-set", "broadcast"));
   const [wasm, saved] = [join(DIST, "programs/broadcast.wasm"), join(temporary, "run.netsplit")];

@@ -203,6 +203,9 @@ pub struct RunArgs {
     /// Print only the summary
     #[arg(long)]
     pub quiet: bool,
+    /// Print the bodies of messages, too
+    #[arg(long, conflicts_with_all = ["quiet", "measures"])]
+    pub bodies: bool,
     /// Print only the performance, with all its figures, in this form
     #[arg(long, value_name = "FORM", conflicts_with_all = ["quiet", "json"])]
     pub measures: Option<OutputForm>,
@@ -327,6 +330,9 @@ pub struct ExportArgs {
     /// Only this range of events; 0..500 means 0 to 499
     #[arg(long, value_name = "FROM..TO", value_parser = events)]
     pub events: Option<Range<u32>>,
+    /// Write the bodies of messages, too; for jsonl, mermaid, perfetto and shiviz
+    #[arg(long)]
+    pub bodies: bool,
 }
 
 /// How to import.

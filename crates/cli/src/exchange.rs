@@ -36,6 +36,10 @@ const LONGEST_LOG: u64 = 1 << 30;
 
 /// Plays a run to its end and writes it in another format.
 pub fn export(how: &ExportArgs, out: &mut impl Write) -> Result<ExitStatus, CommandError> {
+    if how.bodies && matches!(how.to, ExportFormat::Itf | ExportFormat::Svg | ExportFormat::History | ExportFormat::Edn)
+    {
+        return Err(InputError::Unknown("--bodies is for jsonl, mermaid, perfetto and shiviz".to_owned()).into());
+    }
     let mut session = played(how)?;
     let wanted = how.events.clone().unwrap_or(0..u32::MAX);
     let all = session.cursor().events;
@@ -44,7 +48,7 @@ pub fn export(how: &ExportArgs, out: &mut impl Write) -> Result<ExitStatus, Comm
             format!("the run has only {all} events, numbered from 0: none is in {}..{}", wanted.start, wanted.end);
         return Err(input::InputError::Unknown(why).into());
     }
-    let exported = netsplit_exchange::export(&mut *session, how.to, wanted.clone());
+    let exported = netsplit_exchange::export::export_with(&mut *session, how.to, wanted.clone(), how.bodies);
     match &how.output {
         None => out.write_all(exported.text.as_bytes())?,
         Some(path) => crate::output_file::write(path, exported.text.as_bytes())?,
@@ -66,7 +70,7 @@ fn played(how: &ExportArgs) -> Result<Box<dyn Session>, CommandError> {
         if matches!(how.to, ExportFormat::History | ExportFormat::Edn) {
             return Err(refusal(&how.run, log_file::NO_HISTORY));
         }
-        let options = [("--seed", how.seed.is_some()), ("--until", how.until.is_some())];
+        let options = [("--seed", how.seed.is_some()), ("--until", how.until.is_some()), ("--bodies", how.bodies)];
         return Ok(Box::new(open_log(&how.run, &options)?.0));
     }
     let mut input = input::read_until(&how.run, how.until)?;

@@ -43,7 +43,13 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
         program::test_of(&base).ok_or_else(|| InputError::Unknown(why.to_owned()))?;
         base = with_checks(base, checks);
     }
+    if !how.checks.additions().is_empty() {
+        let why = "--invariant and --request are for the runs of `netsplit test`. In any other, search with --find";
+        program::test_of(&base).ok_or_else(|| InputError::Unknown(why.to_owned()))?;
+        how.checks.additions().add_to(&mut base);
+    }
     check(&base).map_err(InputError::Unplayable)?;
+    crate::invariants::require_fields_in(&base)?;
     if how.faults.is_some() && names::size(&base) > MOST_NODES {
         let why =
             format!("with more than {MOST_NODES} nodes, there are too many faults to try all: leave out --faults");

@@ -17,6 +17,7 @@ mod history_file;
 mod hunt;
 mod hunt_summary;
 mod input;
+mod invariants;
 mod io_error;
 mod javascript;
 mod lesson;

@@ -8,7 +8,7 @@ use netsplit_scenario::internal::NO_MISTAKES;
 use netsplit_scenario::{Cursor, Link, Progress, Session, View, file, link as codec, script};
 use netsplit_sim::{EventId, Time};
 use netsplit_study::flaws::{Flaw, unfinished};
-use netsplit_study::internal::{Conclusion, is_taken_over};
+use netsplit_study::internal::{Bodies, Conclusion, is_taken_over};
 use netsplit_study::performance::ledger::Ledger;
 use netsplit_study::performance::{Performance, measure_by, report};
 use netsplit_study::transcript::{self, Summary, Violated};
@@ -49,10 +49,11 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
         return Ok(ExitStatus::of(&conclusion));
     }
     let mistake = input.mistake_in_file(&*session).map(|(event, node, place)| format!("{event} {node} {place}"));
+    let bodies = how.bodies.then(|| Bodies::of(&*session, 0..session.cursor().events));
     if how.json {
-        transcript::tell(&mut *session, |told| writeln!(out, "{}", json!(told)))?;
+        transcript::tell_with(&mut *session, bodies.as_ref(), |told| writeln!(out, "{}", json!(told)))?;
     } else if !how.quiet {
-        transcript::tell(&mut *session, |told| {
+        transcript::tell_with(&mut *session, bodies.as_ref(), |told| {
             let mut told = told.clone();
             for violated in &mut told.violated {
                 place_mistake(violated, mistake.as_deref());

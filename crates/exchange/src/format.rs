@@ -1,12 +1,11 @@
 //! The export formats. The command line and the page offer those in the table at the end of this file. It is released as
 //! an enum, so a further row would break programs.
 
-use crate::story::{Export, Story};
+use crate::story::{Export, Selection, Story};
 use crate::{history, itf, jsonl, mermaid, perfetto, shiviz, svg};
 use netsplit_protocols::Words;
 use netsplit_protocols::about::words;
 use netsplit_scenario::{LONGEST_RUN, Session};
-use std::ops::Range;
 
 /// What there is to know of a format.
 struct Row {
@@ -20,8 +19,7 @@ struct Row {
     media_type: &'static str,
     /// The longest stretch that it can hold and its readers can bear, in events.
     most_events: u32,
-    /// Writes a stretch; the number is the end of what was asked for, which may be more than the format can hold.
-    write: fn(&mut dyn Session, Range<u32>, u32) -> Export,
+    write: fn(&mut dyn Session, Selection) -> Export,
 }
 
 macro_rules! formats {
@@ -66,8 +64,8 @@ impl ExportFormat {
     pub fn most_events(self) -> u32 {
         self.row().most_events
     }
-    pub(crate) fn write(self, session: &mut dyn Session, events: Range<u32>, wanted: u32) -> Export {
-        (self.row().write)(session, events, wanted)
+    pub(crate) fn write(self, session: &mut dyn Session, part: Selection) -> Export {
+        (self.row().write)(session, part)
     }
 }
 
@@ -91,7 +89,7 @@ formats! {
         ending: "log",
         media_type: TEXT,
         most_events: LONGEST_RUN,
-        write: |session, events, wanted| Story::of(session, events, wanted).whole(shiviz::write),
+        write: |session, part| Story::of(session, part).whole(shiviz::write),
     },
     /// A sequence diagram for Mermaid.
     Mermaid => Row {
@@ -100,7 +98,7 @@ formats! {
         ending: "mmd",
         media_type: TEXT,
         most_events: mermaid::MOST_EVENTS,
-        write: |session, events, wanted| mermaid::write(&Story::of(session, events, wanted)),
+        write: |session, part| mermaid::write(&Story::of(session, part)),
     },
     /// The Informal Trace Format of Apalache and its viewers: a state for every event.
     Itf => Row {
@@ -112,7 +110,7 @@ formats! {
         ending: "itf.json",
         media_type: JSON,
         most_events: itf::MOST_EVENTS,
-        write: itf::write,
+        write: |session, part| itf::write(session, part.events, part.wanted),
     },
     /// The JSON that Perfetto and Chrome's tracing open.
     Perfetto => Row {
@@ -121,7 +119,7 @@ formats! {
         ending: "perfetto.json",
         media_type: JSON,
         most_events: LONGEST_RUN,
-        write: |session, events, wanted| Story::of(session, events, wanted).whole(perfetto::write),
+        write: |session, part| Story::of(session, part).whole(perfetto::write),
     },
     /// A picture of the space-time diagram.
     Svg => Row {
@@ -130,7 +128,7 @@ formats! {
         ending: "svg",
         media_type: "image/svg+xml",
         most_events: svg::MOST_EVENTS,
-        write: |session, events, wanted| Story::of(session, events, wanted).whole(svg::write),
+        write: |session, part| Story::of(session, part).whole(svg::write),
     },
     /// An object a line, for programs.
     Jsonl => Row {
@@ -139,7 +137,7 @@ formats! {
         ending: "jsonl",
         media_type: JSON_LINES,
         most_events: LONGEST_RUN,
-        write: |session, events, wanted| Story::of(session, events, wanted).whole(jsonl::write),
+        write: |session, part| Story::of(session, part).whole(jsonl::write),
     },
     /// What clients asked for and were told, for `netsplit check`.
     History => Row {
@@ -151,7 +149,7 @@ formats! {
         ending: "history.jsonl",
         media_type: JSON_LINES,
         most_events: LONGEST_RUN,
-        write: |session, _, wanted| history::json_lines(up_to(session, wanted)),
+        write: |session, part| history::json_lines(up_to(session, part.wanted)),
     },
     /// The same as Jepsen writes it.
     Edn => Row {
@@ -160,6 +158,6 @@ formats! {
         ending: "history.edn",
         media_type: TEXT,
         most_events: LONGEST_RUN,
-        write: |session, _, wanted| history::edn(up_to(session, wanted)),
+        write: |session, part| history::edn(up_to(session, part.wanted)),
     },
 }

@@ -1,8 +1,8 @@
 //! Exports a run as JSON Lines: one object for the run, one for each event, and one for the end.
 
 use crate::story::{Scene, Story};
-use netsplit_sim::EventId;
 use netsplit_sim::trace::{Fate, MessageRow, What};
+use netsplit_sim::{EventId, MsgId};
 use netsplit_study::transcript::Told;
 use serde_json::{Value, json};
 
@@ -46,17 +46,19 @@ fn event(story: &Story<'_>, scene: Scene<'_>) -> Value {
         _ => None,
     };
     let mut more = |name: &str, value: Value| object[name] = value;
-    if let Some(row) = message.and_then(|id| trace.message(id)) {
+    if let Some(id) = message
+        && let Some(row) = trace.message(id)
+    {
         more(
             "message",
-            json!({ "id": message.map(|id| id.0), "type": row.tag.name, "from": story.name(row.name.from) }),
+            with_body(story, id, json!({ "id": id.0, "type": row.tag.name, "from": story.name(row.name.from) })),
         );
     }
     ["timer", "fault"]
         .into_iter()
         .filter_map(|name| Some((name, named(name)?)))
         .for_each(|(name, is)| more(name, is.into()));
-    let sent: Vec<Value> = trace.sent_by(id).map(|(id, row)| sent(story, id.0, row)).collect();
+    let sent: Vec<Value> = trace.sent_by(id).map(|(id, row)| with_body(story, id, sent(story, id.0, row))).collect();
     let lists = [
         ("sent", sent.into()),
         ("lines", trace.lines_of(id).collect()),
@@ -70,6 +72,13 @@ fn event(story: &Story<'_>, scene: Scene<'_>) -> Value {
     object
 }
 
+fn with_body(story: &Story<'_>, id: MsgId, mut message: Value) -> Value {
+    if let Some(bodies) = &story.bodies {
+        message["body"] = bodies.get(story.session(), id);
+    }
+    message
+}
+
 fn sent(story: &Story<'_>, id: u32, row: &MessageRow) -> Value {
     let (fate, event) = match row.fate {
         Fate::Delivered(EventId(event)) => ("delivered", Some(event)),
@@ -77,7 +86,7 @@ fn sent(story: &Story<'_>, id: u32, row: &MessageRow) -> Value {
         Fate::NobodyThere => ("nobody-there", None),
         Fate::InFlight | Fate::Doomed => ("in-flight", None),
     };
-    let lie = story.session().trace().is_lie(netsplit_sim::MsgId(id));
+    let lie = story.session().trace().is_lie(MsgId(id));
     json!({
         "id": id, "type": row.tag.name, "to": story.name(row.name.to), "nth": row.name.nth, "copy": row.name.copy,
         "ends": row.ends.0, "fate": fate, "event": event, "lie": lie,

@@ -4,6 +4,7 @@
 use crate::story::{Export, Outcome, Scene, Story};
 use netsplit_sim::NodeId;
 use netsplit_sim::trace::{MessageRow, What};
+use netsplit_study::internal::message_text;
 use netsplit_text::line;
 use std::collections::BTreeSet;
 
@@ -50,22 +51,27 @@ fn participant(story: &Story<'_>, node: NodeId) -> String {
 /// The lines of one event, and the nodes that they are about.
 fn lines(story: &Story<'_>, scene: Scene<'_>, nodes: usize, about: &mut BTreeSet<NodeId>) -> String {
     let mut text = String::new();
-    let mut arrow = |message: &MessageRow, arrow: &str, remark: &str| {
+    let mut arrow = |id, message: &MessageRow, arrow: &str, remark: &str| {
         let (from, to) = (message.name.from, message.name.to);
         about.extend([from, to]);
-        text.push_str(&format!("  p{}{arrow}p{}: {}{remark}\n", from.0, to.0, escaped(message.tag.name)));
+        text.push_str(&format!(
+            "  p{}{arrow}p{}: {}{remark}\n",
+            from.0,
+            to.0,
+            escaped(&message_text(story.session(), id, story.bodies.as_ref()))
+        ));
     };
     let trace = story.session().trace();
     if let What::Deliver(id) = scene.row.what
         && let Some(message) = trace.message(id)
     {
-        arrow(message, "->>", if trace.is_lie(id) { " (a lie)" } else { "" });
+        arrow(id, message, "->>", if trace.is_lie(id) { " (a lie)" } else { "" });
     }
-    for (_, message) in trace.sent_by(scene.id) {
+    for (id, message) in trace.sent_by(scene.id) {
         match story.outcome(message) {
             Outcome::Arrived(_) => {}
-            Outcome::Lost => arrow(message, "-x", " (lost)"),
-            Outcome::OnItsWay => arrow(message, "-)", " (on its way)"),
+            Outcome::Lost => arrow(id, message, "-x", " (lost)"),
+            Outcome::OnItsWay => arrow(id, message, "-)", " (on its way)"),
         }
     }
     let mut note = |words: &str| {

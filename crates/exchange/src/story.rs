@@ -3,7 +3,7 @@
 use netsplit_scenario::Session;
 use netsplit_sim::trace::{EventRow, Fate, MessageRow};
 use netsplit_sim::{EventId, MsgId, NodeId};
-use netsplit_study::internal::Conclusion;
+use netsplit_study::internal::{Bodies, Conclusion};
 use netsplit_study::transcript::{Told, Transcript};
 use netsplit_text::line;
 use std::ops::Range;
@@ -20,6 +20,14 @@ pub struct Export {
     pub events: Range<u32>,
 }
 
+/// What to export.
+pub(crate) struct Selection {
+    pub events: Range<u32>,
+    /// The end of what was asked for, which may be more than the format can hold.
+    pub wanted: u32,
+    pub has_bodies: bool,
+}
+
 /// A stretch of a run, with each of its events in words.
 pub struct Story<'a> {
     session: &'a dyn Session,
@@ -28,6 +36,7 @@ pub struct Story<'a> {
     /// The end of what was asked for, which may be more than the format can hold.
     wanted: u32,
     conclusion: Option<Conclusion>,
+    pub(crate) bodies: Option<Bodies>,
 }
 
 /// One event of a story.
@@ -47,15 +56,16 @@ pub(crate) enum Outcome {
 }
 
 impl<'a> Story<'a> {
-    /// Tells a stretch of a run; `wanted` is the end of what was asked for.
-    pub(crate) fn of(session: &'a mut dyn Session, events: Range<u32>, wanted: u32) -> Story<'a> {
+    /// Tells a stretch of a run.
+    pub(crate) fn of(session: &'a mut dyn Session, Selection { events, wanted, has_bodies }: Selection) -> Story<'a> {
+        let bodies = has_bodies.then(|| Bodies::of(session, events.clone()));
         let (transcript, conclusion) = (Transcript::of(session), conclusion(session, wanted));
         let mut told = Vec::with_capacity(events.len());
         for event in events.clone().map(EventId) {
             session.seek(event.0 + 1);
-            told.push(transcript.tell(session, event));
+            told.push(transcript.tell_with(session, event, bodies.as_ref()));
         }
-        Story { session, events, told, wanted, conclusion }
+        Story { session, events, told, wanted, conclusion, bodies }
     }
     /// In a format that has room for all of it.
     pub(crate) fn whole(self, write: fn(&Story<'_>) -> String) -> Export {

@@ -156,3 +156,13 @@ impl Consistency {
         }
     }
 }
+
+/// What the option `workload` can be: each workload, or none.
+pub fn workload_choices() -> Vec<Option<Workload>> {
+    Workload::ALL.into_iter().map(Some).chain([None]).collect()
+}
+
+/// The name of such a choice.
+pub fn workload_name(choice: Option<Workload>) -> &'static str {
+    choice.map_or("none", Workload::name)
+}

@@ -31,6 +31,9 @@ impl Test {
     /// All operations after the set-up, in the order of time, with the final reads. A longer time limit gives the same
     /// beginning.
     pub fn schedule(&self, random: Random) -> Vec<Planned> {
+        if self.without_workload {
+            return Vec::new();
+        }
         // Clients that waited through a fault are free only after their timeout, so the reading begins anew then.
         let twice = |repair: &u64| [*repair, repair.saturating_add(self.usual_timeout())];
         let mut rereads = self.repairs.iter().flat_map(twice).collect::<BTreeSet<u64>>().into_iter().peekable();

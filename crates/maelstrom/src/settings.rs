@@ -15,6 +15,9 @@ pub(crate) const TOTAL: u32 = 1_000_000;
 /// The longest time over which the final reads of keys are spread.
 const LONGEST_FINAL_READS: u64 = 60 * SECOND;
 
+/// The most nodes of a test.
+pub const MOST_NODES: u32 = 200;
+
 /// A schedule is held in memory, and so is its history.
 const MOST_REQUESTS: u64 = 1_000_000;
 
@@ -66,6 +69,9 @@ pub struct Test {
     /// The checker gives up after so many steps; `None` for as many as `netsplit check` takes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub steps: Option<u64>,
+    /// Whether the clients ask for nothing, so that no history is judged. `workload` is `echo` then.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub without_workload: bool,
 }
 
 impl Test {
@@ -91,7 +97,19 @@ impl Test {
             requests_until: None,
             init_timeout: None,
             steps: None,
+            without_workload: false,
         }
+    }
+
+    /// Chooses a workload, or none.
+    pub fn set_workload(&mut self, workload: Option<Workload>) {
+        self.workload = workload.unwrap_or(Workload::Echo);
+        self.without_workload = workload.is_none();
+    }
+
+    /// The workload, if the test has one.
+    pub fn chosen_workload(&self) -> Option<Workload> {
+        (!self.without_workload).then_some(self.workload)
     }
 
     /// Checks the settings. The other methods rely on it.
@@ -100,7 +118,7 @@ impl Test {
     /// Names the first setting that is out of bounds, as the command spells it.
     pub fn check(&self) -> Result<(), Bilingual> {
         let bounds = [
-            ("node-count", self.nodes.into(), 1, 200),
+            ("node-count", self.nodes.into(), 1, MOST_NODES.into()),
             ("concurrency", self.concurrency.into(), 1, 2_000),
             ("time-limit", self.time_limit.div_ceil(SECOND), 0, 86_400),
             ("recovery", self.recovery.div_ceil(SECOND), 0, 86_400),
@@ -121,6 +139,9 @@ impl Test {
         }
         if self.strict && !self.thorough {
             return Err(told!("a strict test must be thorough, too", "strict 测试必须同时是 thorough 测试"));
+        }
+        if self.without_workload && self.availability.is_some() {
+            return Err(told!("availability needs a workload", "availability 需要工作负载"));
         }
         if self.requests() > MOST_REQUESTS {
             return Err(told!(
@@ -164,7 +185,8 @@ impl Test {
     ///
     /// `echo` and `unique-ids` have nothing to read. They ask once more only after faults, to try the restarted nodes.
     pub fn has_final_reads(&self) -> bool {
-        !matches!(self.workload, Workload::Echo | Workload::UniqueIds) || !self.repairs.is_empty()
+        let has_data = !matches!(self.workload, Workload::Echo | Workload::UniqueIds);
+        !self.without_workload && (has_data || !self.repairs.is_empty())
     }
 
     /// From then on, nothing excuses a node that does not serve: the last fault has ended, and the recovery is over.
@@ -188,6 +210,10 @@ impl Test {
 
     /// The time after which no request is due.
     pub fn last_request(&self) -> u64 {
+        if self.without_workload {
+            // Nodes can break an invariant while they recover.
+            return self.time_limit.saturating_add(self.recovery);
+        }
         if self.has_final_reads() { *self.final_reads().end() } else { self.time_limit }
     }
 
@@ -222,6 +248,10 @@ impl Test {
 
     /// The time from the end of the set-up until the last operation has timed out.
     pub fn duration(&self) -> u64 {
+        if self.without_workload {
+            // The verdict comes with the first event after the recovery.
+            return self.last_request().saturating_add(SECOND / 100);
+        }
         let timeout =
             if self.workload == Workload::Kafka { self.timeout(&Op::FinalPoll(0)) } else { self.usual_timeout() };
         self.last_request().saturating_add(timeout)

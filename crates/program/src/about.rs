@@ -1,9 +1,15 @@
 //! The description of the protocol. Requests and invariants depend on the workload.
 
+use crate::config::Config;
+use crate::own_invariant;
+use crate::own_request::RequestForm;
+use crate::reasons::impossible;
 use crate::request::forms;
 use netsplit_common::shared::flood::BOUNDED;
-use netsplit_common::{About, Invariant, Part, Role, Words, lines, words};
+use netsplit_common::{About, Impossible, Invariant, OpForm, Part, Role, Words, lines, words};
+use netsplit_maelstrom::internal::MOST_NODES;
 use netsplit_maelstrom::{Test, Workload};
+use netsplit_sim::{Bilingual, told};
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
@@ -100,21 +106,61 @@ lines! {
     }
 }
 
-/// The description for a test that has these further invariants. There are a few dozen, and each is kept.
-pub(crate) fn of(test: &Test, checked: &[&Invariant]) -> &'static About {
-    type Known = BTreeMap<(Workload, Vec<&'static str>, Vec<&'static str>), &'static About>;
-    static KNOWN: Mutex<Known> = Mutex::new(BTreeMap::new());
+/// The description for a test that has these further invariants of ours, and the user's invariants and requests. Each is kept.
+pub(crate) fn of(test: &Test, checked: &[&Invariant], config: &Config) -> Result<&'static About, Impossible> {
+    type Key = (Option<Workload>, Vec<&'static str>, [Vec<String>; 2]);
+    static KNOWN: Mutex<BTreeMap<Key, &'static About>> = Mutex::new(BTreeMap::new());
     let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
-    let names = checked.iter().map(|it| it.name).collect();
-    known.entry((test.workload, test.properties(), names)).or_insert_with_key(|(workload, properties, _)| {
-        // A node that fails its set-up stops.
-        let judged = properties.iter().filter(|name| **name != "set-up");
-        let judged =
-            judged.map(|name| Invariant { name, statement: statement(name, *workload), source: "docs/workloads.md" });
-        let judged = judged.chain(checked.iter().map(|it| Invariant { ..**it }));
-        let invariants = [RUNNING].into_iter().chain(judged).chain([BOUNDED]).collect::<Vec<_>>().leak();
-        Box::leak(Box::new(About { invariants, ops: forms(*workload), ..ABOUT }))
-    })
+    let names: Vec<_> = test.properties().into_iter().chain(checked.iter().map(|it| it.name)).collect();
+    let key = (test.chosen_workload(), names, [config.invariants.clone(), config.requests.clone()]);
+    if let Some(about) = known.get(&key) {
+        return Ok(about);
+    }
+    let mut invariants = vec![RUNNING];
+    // A node that fails its set-up stops.
+    for name in test.properties().into_iter().filter(|name| *name != "set-up") {
+        invariants.push(Invariant { name, statement: statement(name, test.workload), source: "docs/workloads.md" });
+    }
+    invariants.extend(checked.iter().map(|it| Invariant { ..**it }).chain([BOUNDED]));
+    let taken = [&key.1[..], &[RUNNING.name, BOUNDED.name]].concat();
+    invariants.extend(own_invariants(&config.invariants, taken).map_err(|why| impossible("invariants", why))?);
+    let ops = requests(test, &config.requests).map_err(|why| impossible("requests", why))?;
+    let about = Box::leak(Box::new(About { invariants: invariants.leak(), ops: ops.leak(), ..ABOUT }));
+    known.insert(key, about);
+    Ok(about)
+}
+
+/// The statement of each is its condition.
+fn own_invariants<'a>(entries: &'a [String], mut taken: Vec<&'a str>) -> Result<Vec<Invariant>, Bilingual> {
+    let mut all = Vec::new();
+    for entry in entries {
+        let (name, text) = own_invariant::split(entry)?;
+        // The settings do not have the number of nodes.
+        own_invariant::condition(name, text, MOST_NODES)?;
+        if taken.contains(&name) {
+            return Err(told!("the test has an invariant {name} already", "该测试已经有不变式 {name}"));
+        }
+        taken.push(name);
+        let text: &str = text.to_owned().leak();
+        all.push(Invariant { name: name.to_owned().leak(), statement: words(text, text), source: ABOUT.source });
+    }
+    Ok(all)
+}
+
+/// Those of the workload, and then the user's.
+fn requests(test: &Test, entries: &[String]) -> Result<Vec<OpForm>, Bilingual> {
+    let mut all: Vec<_> = test.chosen_workload().into_iter().flat_map(forms).map(|it| OpForm { ..*it }).collect();
+    for entry in entries {
+        let form = RequestForm::read(entry)?;
+        let name = &form.name;
+        let is_sent =
+            test.set_up().iter().any(|op| op.name() == name) || test.workload == Workload::GSet && name == "add";
+        if is_sent || all.iter().any(|it| it.name == name) {
+            return Err(told!("the test has a request {name} already", "该测试已经有请求 {name}"));
+        }
+        all.push(form.leak());
+    }
+    Ok(all)
 }
 
 fn statement(property: &str, workload: Workload) -> Words {

@@ -3,12 +3,15 @@
 use crate::deployment::{Checks, Rules};
 use crate::execution::digest::Digest;
 use crate::launch::{FIRST_REVISION, Launch, REVISION, disk_with};
+use crate::reasons::impossible;
 use netsplit_common::impossible::within;
 use netsplit_common::{Impossible, words};
+use netsplit_maelstrom::internal::workload_name;
 use netsplit_maelstrom::{Consistency, Test, Topology, Workload};
-use netsplit_sim::{Bilingual, Ratio, Span};
+use netsplit_sim::{Ratio, Span};
 use netsplit_wasi_types::Limits;
-use serde::{Deserialize, Serialize};
+use serde::de::IntoDeserializer;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// As many as a scenario's workloads may generate.
 const MOST_REQUESTS: u64 = 100_000;
@@ -25,7 +28,8 @@ pub struct Config {
     pub program: String,
     /// Its digest. A run finds its program by this alone.
     pub digest: Option<Digest>,
-    workload: Workload,
+    #[serde(serialize_with = "write_workload", deserialize_with = "read_workload")]
+    workload: Option<Workload>,
     time_limit: Span,
     /// Requests per second, of all clients together.
     rate: u32,
@@ -62,6 +66,10 @@ pub struct Config {
     rules: Option<Rules>,
     elects_within: Option<Span>,
     serves_within: Option<Span>,
+    /// Each entry is `NAME=CONDITION`.
+    pub(crate) invariants: Vec<String>,
+    /// Each entry is like `transfer(to: node)`.
+    pub(crate) requests: Vec<String>,
     /// The most instructions of all nodes together.
     pub(crate) instruction_budget: Option<u64>,
     /// The text of the main file, if the scenario holds its JavaScript. `netsplit_run::program` makes the program of it.
@@ -87,7 +95,7 @@ impl Config {
         Config {
             program: String::new(),
             digest: None,
-            workload: test.workload,
+            workload: test.chosen_workload(),
             time_limit: span(test.time_limit),
             rate,
             every: test.period.filter(|period| MILLION.checked_div(rate.into()) != Some(*period)).map(span),
@@ -114,6 +122,8 @@ impl Config {
             rules: None,
             elects_within: None,
             serves_within: None,
+            invariants: Vec::new(),
+            requests: Vec::new(),
             instruction_budget: None,
             source: None,
             imports: None,
@@ -154,7 +164,8 @@ impl Config {
     /// A setting is out of bounds.
     pub fn test(&self, nodes: u16, clients: u16) -> Result<Test, Impossible> {
         let micros = |span: Span| span.0 / 1_000;
-        let mut test = Test::new(self.workload);
+        let mut test = Test::new(Workload::Echo);
+        test.set_workload(self.workload);
         (test.nodes, test.concurrency) = (nodes.into(), clients.into());
         test.time_limit = micros(self.time_limit);
         test.period = self.every.map(micros).or(MILLION.checked_div(self.rate.into()));
@@ -179,11 +190,24 @@ impl Config {
             );
             return Err(Impossible::new("rate", words).with("most", MOST_REQUESTS));
         }
-        let impossible =
-            |Bilingual { en, zh }| Impossible::new("workload", words("{en}", "{zh}")).with("zh", zh).with("en", en);
-        test.check().map_err(impossible)?;
+        test.check().map_err(|why| impossible("workload", why))?;
+        if test.without_workload && self.serves_within.is_some() {
+            return Err(Impossible::new(
+                "serves-within",
+                words("serves-within needs a workload", "serves-within 需要工作负载"),
+            ));
+        }
         Ok(test)
     }
+}
+
+fn write_workload<S: Serializer>(workload: &Option<Workload>, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(workload_name(*workload))
+}
+
+fn read_workload<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Workload>, D::Error> {
+    let name = String::deserialize(deserializer)?;
+    if name == workload_name(None) { Ok(None) } else { Workload::deserialize(name.into_deserializer()).map(Some) }
 }
 
 /// The most millionths that are not more than a ratio.

@@ -2,6 +2,7 @@
 
 use crate::execution::interpreter::Module;
 use crate::launch::Launch;
+use crate::own_invariant::OwnInvariant;
 use netsplit_maelstrom::{Address, ServiceKind, Test};
 use netsplit_sim::{Bilingual, NodeId, Span, Time, told};
 use netsplit_wasi_types::Limits;
@@ -18,6 +19,7 @@ pub(crate) struct Deployment {
     pub test: Test,
     pub services: Vec<ServiceKind>,
     pub checks: Checks,
+    pub invariants: Vec<OwnInvariant>,
     /// The most instructions of all nodes together.
     pub instruction_budget: Option<u64>,
     /// Whether a lab has decided the test.

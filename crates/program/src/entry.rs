@@ -6,8 +6,10 @@ use crate::config::Config;
 use crate::deployment::Deployment;
 use crate::execution::interpreter::module;
 use crate::judge::Judge;
+use crate::own_invariant::OwnInvariant;
 use crate::processes::{client::Client, node::Node, service::Service};
 use crate::protocol::Program;
+use crate::reasons::impossible;
 use netsplit_common::any::AnyProtocol;
 use netsplit_common::impossible::within;
 use netsplit_common::{About, Bugs, Cast, Entry, Impossible, Words, words};
@@ -37,7 +39,7 @@ impl Entry for Program {
                 words("name the program's file: program = \"node.wasm\"", "请写明程序文件：program = \"node.wasm\"");
             return Err(Impossible::new("program", words));
         }
-        Ok(about::of(&config.test(1, 1)?, &checks::invariants(config.checks())))
+        about::of(&config.test(1, 1)?, &checks::invariants(config.checks()), config)
     }
 
     fn processes(
@@ -51,6 +53,11 @@ impl Entry for Program {
         for (number, part) in ABOUT.parts.iter().enumerate().skip(2) {
             within(part.name, count(number), 0..=1)?;
             services.extend(ServiceKind::named(part.name).filter(|_| count(number) == 1));
+        }
+        let described = Self::about(config)?.invariants;
+        let mut invariants = Vec::new();
+        for own in &described[described.len() - config.invariants.len()..] {
+            invariants.push(OwnInvariant::of(own, test.nodes).map_err(|why| impossible("invariants", why))?);
         }
         let module = config.digest.and_then(module).ok_or_else(|| {
             let digest = config.digest.map(|digest| format!(" (SHA-256 {:.12}…)", digest.to_string()));
@@ -68,6 +75,7 @@ impl Entry for Program {
             test,
             services,
             checks,
+            invariants,
             instruction_budget,
             is_lab,
         }));

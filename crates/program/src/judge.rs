@@ -6,7 +6,7 @@
 
 use crate::about::KEEPS_RUNNING;
 use crate::activity::Activity;
-use crate::checks::Watches;
+use crate::checks::{Unshown, Watches};
 use crate::crash::{Loss, loss_at};
 use crate::deployment::Deployment;
 use crate::execution::javascript::lacking::Lacking;
@@ -16,6 +16,7 @@ use crate::list::List;
 use crate::not_given::NotGiven;
 use crate::protocol::{Program, View};
 use crate::reasons;
+use crate::request::Answer;
 use netsplit_common::any::AnyRecording;
 use netsplit_common::shared::flood::BOUNDED;
 use netsplit_maelstrom::internal::{as_received, judge_excusing_outages};
@@ -122,7 +123,7 @@ pub fn summary(recording: &dyn AnyRecording) -> Option<Summary> {
         Some(result) => (result.0.clone(), result.1),
         None => judge.results(deployment, &history(recording)),
     };
-    report.findings.extend(judge.watches.findings(deployment.checks));
+    report.findings.extend(judge.watches.findings(deployment));
     if !deployment.is_lab {
         report.remarks.extend(judge.not_given.remarks());
     }
@@ -193,6 +194,19 @@ pub fn unserved(recording: &dyn AnyRecording) -> Option<Violation> {
 pub fn blamed_index(recording: &dyn AnyRecording) -> Option<(&Violation, u64)> {
     let (invariant, index) = judge_of(recording)?.watches.blamed_index?;
     Some((recording.violations().iter().find(|it| it.invariant == invariant)?, index))
+}
+
+/// The user's invariants that cannot be judged yet, because they name something that no node has shown.
+pub fn unshown(recording: &dyn AnyRecording) -> Vec<Unshown> {
+    let Some(Judge { deployment: Some(deployment), watches, .. }) = judge_of(recording) else { return Vec::new() };
+    watches.own.unshown(deployment)
+}
+
+/// The fields that one of the user's invariants reads. None for any other invariant.
+pub fn invariant_fields<'a>(recording: &'a dyn AnyRecording, name: &str) -> Vec<&'a str> {
+    let invariant =
+        judge_of(recording).and_then(|it| it.deployment.as_ref()?.invariants.iter().find(|it| it.name == name));
+    invariant.iter().flat_map(|it| &it.condition.mentions).filter_map(|it| it.field()).collect()
 }
 
 impl Monitor<Program> for Judge {
@@ -320,12 +334,14 @@ impl Judge {
             self.traffic.count(deployment.address(message.name.from), deployment.address(message.name.to));
         }
         let Some(row) = scene.trace.event(scene.event) else { return };
+        // A request of the user's own counts as a fault.
+        let op = scene.history.invoked_in(scene.event).and_then(|it| it.op.op());
         let disturbs = match row.what {
-            What::Fault(_) => scene.history.invoked_in(scene.event).is_none_or(|it| !it.op.0.is_final()),
+            What::Fault(_) => op.is_none_or(|op| !op.is_final()),
             What::Deliver(id) => scene.trace.message(id).is_some_and(|it| is_late(deployment, row.at.since(it.sent))),
             What::Boot | What::Timer(_) | What::Durable => false,
         };
-        if matches!(row.what, What::Fault(_)) && scene.history.invoked_in(scene.event).is_none() {
+        if matches!(row.what, What::Fault(_)) && op.is_none() {
             self.last_fault = Some(row.at);
         }
         if disturbs {
@@ -338,11 +354,16 @@ impl Judge {
         for operation in scene.history.invoked_in(scene.event).into_iter().chain(scene.history.answered_in(scene.event))
         {
             let Address::Client(client) = deployment.address(operation.node) else { continue };
-            let answer = operation.answer.as_ref().filter(|(event, ..)| *event == scene.event);
-            let completed = answer.map(|(event, at, answer)| (moment(*event, *at), answer.outcome.clone()));
+            let Some(op) = operation.op.op().cloned() else { continue };
+            let completed = match &operation.answer {
+                Some((event, at, Answer::Workload(_, outcome))) if *event == scene.event => {
+                    Some((moment(*event, *at), outcome.clone()))
+                }
+                _ => None,
+            };
             let invoked = moment(operation.invoked.0, operation.invoked.1);
             self.answers += u32::from(completed.as_ref().is_some_and(|(_, outcome)| *outcome != Outcome::Skipped));
-            self.history.push(Record { client, op: operation.op.0.clone(), invoked, completed });
+            self.history.push(Record { client, op, invoked, completed });
         }
     }
 
@@ -402,7 +423,7 @@ impl Judge {
 
     fn results(
         &self,
-        Deployment { module, test, checks, .. }: &Deployment,
+        Deployment { module, test, checks, invariants, .. }: &Deployment,
         records: &[Record],
     ) -> (Report, Statistics) {
         // The settings know only the nemesis's faults. Those of people and searches excuse a silent node, too.
@@ -411,6 +432,12 @@ impl Judge {
         let judge = if checks.serves_within.is_some() { judge_excusing_outages } else { maelstrom::judge };
         let mut report = judge(&as_played, records);
         report.remarks.extend(checks.never_due(test));
+        if test.without_workload && invariants.is_empty() && !checks.has_leaders() {
+            report.remarks.push(told!(
+                "the test has no workload and no invariant, so it only checks that the nodes keep running",
+                "该测试没有工作负载，也没有不变式，因此只检查节点是否持续运行"
+            ));
+        }
         let has_duplicates = report.findings.iter().any(|it| it.property == "unique" && it.holds == Some(false));
         if has_duplicates && module.mentions("runtime.goexit") {
             report.remarks.push(crate::reasons::same_process_id());
@@ -422,7 +449,8 @@ impl Judge {
 fn runs_a_handler(scene: &Scene<Program>) -> bool {
     let is_input =
         scene.trace.event(scene.event).is_some_and(|row| matches!(row.what, What::Deliver(_) | What::Timer(_)));
-    is_input || scene.history.invoked_in(scene.event).is_some()
+    // A request never reaches a paused node.
+    is_input || scene.history.invoked_in(scene.event).is_some_and(|it| scene.world.condition(it.node) == Condition::Up)
 }
 
 /// A short test may end before a node's time for its set-up has run out. That explains why the node served nobody.

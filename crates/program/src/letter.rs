@@ -10,7 +10,10 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
 
 /// The fields that the picture leaves out.
-const HEADER: [&str; 3] = ["type", "msg_id", "in_reply_to"];
+pub(crate) const HEADER: [&str; 3] = ["type", "msg_id", "in_reply_to"];
+/// The fields of a message of bytes.
+const BYTES: &str = "bytes";
+const LABEL: &str = "label";
 /// The name of a message without a type that can serve as one.
 const UNNAMED: &str = "message";
 /// The names of types are kept for good, so there is a bound on how many, and how long.
@@ -64,7 +67,14 @@ impl Letter {
     }
 
     pub fn content(&self) -> Content {
-        let content = Content::new(items(&self.envelope.message.body));
+        let body = &self.envelope.message.body;
+        if body.field(BYTES).is_some()
+            && let Some(text) = label(&fields(body))
+        {
+            let text = shortened(text, 2 * LONGEST_VALUE);
+            return Content::new((!text.is_empty()).then(|| Item::note(netsplit_sim::told!("{text}", "{text}"))));
+        }
+        let content = Content::new(items(body));
         if &*self.envelope.kind == "error" { content.agreeing(false) } else { content }
     }
 }
@@ -75,6 +85,11 @@ impl Serialize for Letter {
         let Envelope { message, kind, .. } = &self.envelope;
         serializer.collect_map([(kind, object(&message.body, if &**kind == UNNAMED { &[] } else { &HEADER[..1] }))])
     }
+}
+
+/// The text that stands for a message of bytes with these fields. Nothing for any other message.
+pub fn label(fields: &Json) -> Option<&str> {
+    fields.get(BYTES).and(fields[LABEL].as_str())
 }
 
 /// The fields of a body, without its header.
@@ -147,6 +162,7 @@ mod tests {
         assert_eq!(shown(r#"{"type":"put","msg_id":1,"key":"a","to":[1]}"#), ("put", "key=a to=[1]".into()));
         assert_eq!(shown(r#"{"type":"gossip","all":[1, 2,3,4,5]}"#), ("gossip", "5 values 1 2 3 4 5".into()));
         assert_eq!(shown(r#"{"type":"error","in_reply_to":1,"code":11}"#), ("error", "no, code=11".into()));
+        assert_eq!(shown(r#"{"type":"vote","label":"term 2","bytes":"CAU="}"#), ("vote", "term 2".into()));
         assert_eq!(shown(r#"{"type":7,"all":[]}"#), (UNNAMED, "all=[]".into()));
     }
 

@@ -34,6 +34,8 @@ mod launch;
 mod letter;
 mod list;
 mod not_given;
+mod own_invariant;
+mod own_request;
 mod processes;
 mod protocol;
 mod reasons;
@@ -57,6 +59,7 @@ pub use request::request;
 pub mod internal {
     pub use crate::about::line_prints;
     pub use crate::activity::Activity;
+    pub use crate::checks::Unshown;
     pub use crate::checks::{checked_fields, is_liveness};
     pub use crate::config::millionths;
     pub use crate::crash::{Effect, Loss};
@@ -64,7 +67,10 @@ pub mod internal {
     pub use crate::execution::tracing::code::{Call, CallKind, EventCode, Handler, HandlerKind, TimerName};
     pub use crate::inspect::{has_power_cuts, is_waiting, latest_effects, replica, shows_log, variables};
     pub use crate::judge::{activity, blamed_index, doubt, lacks_service, loss_in, unserved};
+    pub use crate::judge::{invariant_fields, unshown};
     pub use crate::launch::{FIRST_REVISION, REVISION};
+    pub use crate::letter::label;
+    pub use crate::own_request::{RequestForm, as_own};
     pub use crate::protocol::{BEGIN_TIMER, WAKE_TIMER};
     pub use crate::request::operation;
     pub use crate::shown::{FIRST, LOG, LogEntry, ROLE, Replica, SHOWN_ROLES, TERM};

@@ -91,16 +91,21 @@ impl Protocol for Program {
         letter.route
     }
     fn request(request: &Request) -> Option<Row> {
-        Some(request.row())
+        request.row()
     }
     fn answer(_: &Request, answer: &Answer) -> Option<Vec<Item>> {
         Some(answer.items())
     }
-    /// As in Maelstrom, any free client takes a request.
-    fn taker<'a>(Request(op): &Request, node: NodeId, view: &dyn Fn(NodeId) -> Option<Self::View<'a>>) -> NodeId {
+    /// As in Maelstrom, any free client takes a request. One of the user's own goes to the client's node.
+    fn taker<'a>(request: &Request, node: NodeId, view: &dyn Fn(NodeId) -> Option<Self::View<'a>>) -> NodeId {
         let other = || {
-            let deployment = view(node).filter(|planned| planned.is_waiting)?.deployment;
+            let View { deployment, is_waiting, .. } = view(node)?;
             let Address::Client(planned) = deployment.address(node) else { return None };
+            let op = match request {
+                Request::Own(_) => return deployment.id(Address::Node(deployment.test.node_of(planned))),
+                Request::Workload(op) if is_waiting => op,
+                Request::Workload(_) => return None,
+            };
             let id = |client| deployment.id(Address::Client(client));
             let is_free = |client| id(client).and_then(view).is_some_and(|it| !it.is_waiting);
             id(deployment.test.free_client(planned, op, is_free)?)

@@ -1,7 +1,13 @@
 //! Why a program is refused or has stopped, in both languages. The interpreter's types have the English.
 
+use netsplit_common::{Impossible, words};
 use netsplit_sim::{Bilingual, told};
 use netsplit_wasi_types::{Reason, Refusal, Stop, Trap};
+
+/// The refusal of a setting.
+pub(crate) fn impossible(setting: &'static str, Bilingual { en, zh }: Bilingual) -> Impossible {
+    Impossible::new(setting, words("{en}", "{zh}")).with("zh", zh).with("en", en)
+}
 
 /// Why a file cannot be run, and what to do instead.
 pub fn refused(refusal: &Refusal) -> Bilingual {

@@ -1,23 +1,58 @@
 //! Clients' operations and their outcomes, in the form that scenario files, links and the page have for every protocol.
 
+use crate::letter;
+use crate::own_request::OwnRequest;
 use netsplit_common::about::UNKNOWN;
 use netsplit_common::{Field, FieldKind, OpForm, Words, words};
-use netsplit_maelstrom::{Micro, Op, Outcome, Workload};
-use netsplit_sim::Bilingual;
+use netsplit_maelstrom::{Body, Micro, Op, Outcome, Workload};
 use netsplit_sim::card::{Item, Row};
+use netsplit_sim::{Bilingual, OpId, told};
 use serde::{Deserialize, Serialize, Serializer};
 use serde_json::Value;
+use std::hash::{Hash, Hasher};
 
-/// An operation of a client.
-#[derive(Clone, Hash, Debug, Serialize, Deserialize)]
-#[serde(try_from = "Written", into = "Written")]
-pub(crate) struct Request(pub Op);
+/// An operation of a client, or a request that the user has added.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(try_from = "Written")]
+pub(crate) enum Request {
+    Workload(Op),
+    Own(OwnRequest),
+}
 
-/// How an operation ended.
-#[derive(Clone, Hash, Debug)]
-pub(crate) struct Answer {
-    pub op: Op,
-    pub outcome: Outcome,
+/// How a request ended.
+#[derive(Clone, Debug)]
+pub(crate) enum Answer {
+    Workload(Op, Outcome),
+    /// The node's reply.
+    Own(Body),
+}
+
+/// Without the number of the variant, which the hashes of stored runs do not have.
+impl Hash for Request {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        match self {
+            Request::Workload(op) => op.hash(state),
+            Request::Own(own) => own.body(OpId(0)).hash(state),
+        }
+    }
+}
+
+impl Hash for Answer {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        match self {
+            Answer::Workload(op, outcome) => (op, outcome).hash(state),
+            Answer::Own(reply) => reply.hash(state),
+        }
+    }
+}
+
+impl Serialize for Request {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match self {
+            Request::Workload(op) => Written::from(op.clone()).serialize(serializer),
+            Request::Own(OwnRequest { name, fields }) => serializer.collect_map([(name, fields)]),
+        }
+    }
 }
 
 #[derive(Serialize, Deserialize)]
@@ -67,20 +102,22 @@ enum Written {
     /// Only a node's own set-up has it.
     #[serde(skip_deserializing)]
     SetUp {},
+    #[serde(skip_serializing)]
+    Own(OwnRequest),
 }
 
 /// An operation of a schedule, as a timeline has it.
 pub fn request(op: Op) -> Value {
-    serde_json::to_value(Request(op)).unwrap_or_default()
+    serde_json::to_value(Written::from(op)).unwrap_or_default()
 }
 
 /// The inverse of [`request`].
 pub fn operation(request: &Value) -> Option<Op> {
-    Some(Request::deserialize(request).ok()?.0)
+    Request::deserialize(request).ok()?.op().cloned()
 }
 
-impl From<Request> for Written {
-    fn from(Request(op): Request) -> Written {
+impl From<Op> for Written {
+    fn from(op: Op) -> Written {
         match op {
             Op::Init | Op::Topology => Written::SetUp {},
             Op::Echo(number) => Written::Echo { number },
@@ -106,7 +143,8 @@ impl TryFrom<Written> for Request {
     type Error = &'static str;
 
     fn try_from(written: Written) -> Result<Request, &'static str> {
-        Ok(Request(match written {
+        Ok(Request::Workload(match written {
+            Written::Own(own) => return Ok(Request::Own(own)),
             Written::SetUp {} => Op::Init,
             Written::Echo { number } => Op::Echo(number),
             Written::Generate {} => Op::Generate,
@@ -144,43 +182,62 @@ fn step(text: &str) -> Option<Micro> {
 }
 
 impl Request {
-    pub fn row(&self) -> Row {
-        let argument = self.0.argument();
-        let item = match self.0 {
+    /// Nothing for a request of the user's own.
+    pub fn op(&self) -> Option<&Op> {
+        if let Request::Workload(op) = self { Some(op) } else { None }
+    }
+
+    /// The user's own requests need none: the picture lists their fields.
+    pub fn row(&self) -> Option<Row> {
+        let op = self.op()?;
+        let argument = op.argument();
+        let item = match op {
             Op::FinalRead | Op::FinalPoll(_) => Item::note(words("final", "最终")),
             Op::Broadcast(_) | Op::Insert(_) => netsplit_sim::card::Value::new(&argument).into(),
             _ => Item::number(&argument),
         };
-        Row::new(words(self.0.name(), self.0.name()), (!argument.is_empty()).then_some(item))
+        Some(Row::new(words(op.name(), op.name()), (!argument.is_empty()).then_some(item)))
     }
 }
 
 impl Answer {
     pub fn items(&self) -> Vec<Item> {
-        let said = self.outcome.describe(&self.op);
-        match &self.outcome {
-            Outcome::Ok(body) => Some(crate::letter::items(body))
-                .filter(|items| !items.is_empty())
-                .unwrap_or_else(|| vec![Item::yes(words("ok", "成功"))]),
-            _ => {
-                let short = |text: &str| netsplit_wasi_types::shortened(text, 40);
-                vec![Item::no(Bilingual { en: short(&said.en), zh: short(&said.zh) })]
+        let said = match self {
+            Answer::Own(reply) if is_error(reply) => told!("error", "错误"),
+            Answer::Workload(_, Outcome::Ok(reply)) | Answer::Own(reply) => {
+                let items = letter::items(reply);
+                return if items.is_empty() { vec![Item::yes(words("ok", "成功"))] } else { items };
             }
-        }
+            Answer::Workload(op, outcome) => outcome.describe(op),
+        };
+        let short = |text: &str| netsplit_wasi_types::shortened(text, 40);
+        vec![Item::no(Bilingual { en: short(&said.en), zh: short(&said.zh) })]
     }
+}
+
+fn is_error(reply: &Body) -> bool {
+    reply.kind().as_deref() == Some("error")
 }
 
 /// Under the names by which every protocol's refusals and unknown outcomes are counted.
 impl Serialize for Answer {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let said = self.outcome.describe(&self.op).en;
-        let name = match self.outcome {
-            Outcome::Timeout => return serializer.serialize_str(UNKNOWN),
-            Outcome::Ok(_) if said == "ok" => return serializer.serialize_str(&said),
-            Outcome::Ok(_) => "ok",
-            Outcome::Failed(_) if self.outcome.serves(&self.op) => "failed",
-            Outcome::Failed(_) | Outcome::Skipped => "refused",
-            Outcome::Indefinite(_) | Outcome::Malformed(..) => UNKNOWN,
+        let (name, said) = match self {
+            Answer::Own(reply) if is_error(reply) => ("refused", format!("error {}", letter::fields(reply))),
+            Answer::Own(reply) if letter::items(reply).is_empty() => return serializer.serialize_str("ok"),
+            Answer::Own(reply) => ("ok", letter::fields(reply).to_string()),
+            Answer::Workload(op, outcome) => {
+                let said = outcome.describe(op).en;
+                let name = match outcome {
+                    Outcome::Timeout => return serializer.serialize_str(UNKNOWN),
+                    Outcome::Ok(_) if said == "ok" => return serializer.serialize_str(&said),
+                    Outcome::Ok(_) => "ok",
+                    Outcome::Failed(_) if outcome.serves(op) => "failed",
+                    Outcome::Failed(_) | Outcome::Skipped => "refused",
+                    Outcome::Indefinite(_) | Outcome::Malformed(..) => UNKNOWN,
+                };
+                (name, said)
+            }
         };
         serializer.collect_map([(name, said)])
     }
@@ -247,7 +304,7 @@ mod tests {
                 let written = request(planned.op.clone());
                 let has_form = forms(workload).iter().any(|form| written.get(form.name).is_some());
                 assert_eq!(has_form, !planned.op.is_final(), "{written}");
-                assert_eq!(Request::deserialize(&written).expect("a request").0, planned.op);
+                assert_eq!(operation(&written), Some(planned.op));
             }
         }
     }

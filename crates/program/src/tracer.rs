@@ -25,7 +25,13 @@ impl Tracer {
     /// Notes an event, given the world right after it. This executes nothing.
     pub fn note(&mut self, trace: &Trace, event: EventId, world: &dyn AnyWorld) {
         let is_new = self.noted.replace(event) != Some(event);
-        let row = trace.event(event).filter(|row| is_new && matches!(row.what, What::Deliver(_) | What::Timer(_)));
+        let is_input = |what| match what {
+            What::Deliver(_) | What::Timer(_) => true,
+            // A request of the user's own runs the program.
+            What::Fault(_) => trace.lines_of(event).next().is_some(),
+            What::Boot | What::Durable => false,
+        };
+        let row = trace.event(event).filter(|row| is_new && is_input(row.what));
         let Some((row, world)) = row.zip(world.typed().and_then(|it| it.downcast_ref::<World<Program>>())) else {
             return;
         };

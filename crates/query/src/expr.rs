@@ -25,6 +25,8 @@ pub(crate) struct Quantified {
     /// What the group is called.
     pub name: String,
     pub group: Vec<NodeId>,
+    /// Whether it is said of each two different nodes of the group, in both orders.
+    pub is_of_pairs: bool,
     pub body: Expr,
     /// It speaks of the node alone: who was not touched by an event stands as before.
     pub local: bool,
@@ -94,6 +96,10 @@ pub(crate) enum Term {
 pub(crate) enum Whose {
     /// The node's that the quantifier has come to.
     Its,
+    /// That of the node `a` of a pair.
+    First,
+    /// That of the node `b`.
+    Second,
     Node(NodeId),
 }
 
@@ -144,6 +150,15 @@ pub(crate) enum Step {
     Index(i64),
 }
 
+impl fmt::Display for Step {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Step::Field(name) => write!(f, ".{}", spelled(name)),
+            Step::Index(index) => write!(f, "[{index}]"),
+        }
+    }
+}
+
 /// What is asked of the event that has just happened.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct EventTest {
@@ -173,6 +188,13 @@ pub(crate) enum Order {
     After,
     Before,
     Concurrent,
+}
+
+/// A name that a condition has taken on trust, because no state was known when it was read.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Trusted {
+    Path(Vec<Step>),
+    Word(String),
 }
 
 /// What a condition depends on.
@@ -323,6 +345,8 @@ impl<'a> Telling<'a> {
     fn path(&self, whose: Whose, field: &Field, steps: &[Step]) -> String {
         let owner = match whose {
             Whose::Its => "it",
+            Whose::First => "a",
+            Whose::Second => "b",
             Whose::Node(node) => self.name(node),
         };
         let own = Field::OWN.iter().find(|(_, own)| own == field).map(|(name, _)| *name);
@@ -330,10 +354,7 @@ impl<'a> Telling<'a> {
             Field::Headline(name) | Field::Variable(name) => spelled(name),
             _ => own.unwrap_or_default().to_owned(),
         };
-        let steps = steps.iter().map(|step| match step {
-            Step::Field(name) => format!(".{}", spelled(name)),
-            Step::Index(index) => format!("[{index}]"),
-        });
+        let steps = steps.iter().map(Step::to_string);
         format!("{owner}.{field}{}", steps.collect::<String>())
     }
 

@@ -1,14 +1,15 @@
 //! Evaluates a condition at one moment of a run.
 
-use crate::expr::{EventTest, Expr, Field, Kind, Order, Quantifier, Query, Relation, Step, Term, Whose};
+use crate::expr::{EventTest, Expr, Field, Kind, Order, Quantified, Quantifier, Query, Relation, Step, Term, Whose};
 use crate::read::paths::{condition, manner};
 use crate::value::Val;
 use netsplit_sim::trace::{EventRow, Trace, What};
 use netsplit_sim::{Condition, EventId, Face, Manner, NodeId, Time, Violation};
 use serde_json::Value;
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
+use std::ops::{Add, Sub};
 use std::rc::Rc;
 
 /// A run at a moment, as a condition sees it.
@@ -51,7 +52,31 @@ pub(crate) trait Memory {
 pub(crate) struct Moment<'a> {
     pub sight: &'a dyn Sight,
     pub query: &'a Query,
-    read: std::cell::RefCell<BTreeMap<NodeId, Rc<Reading>>>,
+    /// If quantifiers pass over some nodes: the others, in order.
+    pub members: Option<&'a [NodeId]>,
+    read: RefCell<BTreeMap<NodeId, Rc<Reading>>>,
+    /// What [`Moment::count`] has found. Nested quantifiers would take exponential time without it.
+    counts: RefCell<BTreeMap<usize, (usize, usize)>>,
+}
+
+/// The nodes that the innermost quantifier has come to.
+#[derive(Clone, Copy)]
+pub(crate) enum Bound {
+    Nobody,
+    Node(NodeId),
+    Pair(NodeId, NodeId),
+}
+
+impl Bound {
+    pub fn node(self, whose: Whose) -> Option<NodeId> {
+        match (whose, self) {
+            (Whose::Node(node), _)
+            | (Whose::Its, Bound::Node(node))
+            | (Whose::First, Bound::Pair(node, _))
+            | (Whose::Second, Bound::Pair(_, node)) => Some(node),
+            _ => None,
+        }
+    }
 }
 
 /// What was read of a node.
@@ -64,7 +89,34 @@ struct Reading {
 
 impl<'a> Moment<'a> {
     pub fn new(sight: &'a dyn Sight, query: &'a Query) -> Moment<'a> {
-        Moment { sight, query, read: Default::default() }
+        Moment { sight, query, members: None, read: Default::default(), counts: Default::default() }
+    }
+
+    /// All nodes or pairs that a quantifier comes to.
+    pub fn range(&self, of: &Quantified) -> Vec<Bound> {
+        let mut nodes = of.group.clone();
+        nodes.retain(|node| self.members.is_none_or(|members| members.binary_search(node).is_ok()));
+        let mut all = Vec::new();
+        for &one in &nodes {
+            if of.is_of_pairs {
+                all.extend(nodes.iter().filter(|other| **other != one).map(|other| Bound::Pair(one, *other)));
+            } else {
+                all.push(Bound::Node(one));
+            }
+        }
+        all
+    }
+
+    /// Finds what [`Memory::counted`] answers, from this moment alone.
+    pub fn count(&self, number: usize, memory: &mut dyn Memory) -> (usize, usize) {
+        if let Some(known) = self.counts.borrow().get(&number) {
+            return *known;
+        }
+        let of = &self.query.quantified[number];
+        let range = self.range(of);
+        let counted = (range.iter().filter(|it| self.holds(&of.body, **it, memory)).count(), range.len());
+        self.counts.borrow_mut().insert(number, counted);
+        counted
     }
 
     /// The event that has just happened.
@@ -72,8 +124,8 @@ impl<'a> Moment<'a> {
         self.sight.events().checked_sub(1).map(EventId)
     }
 
-    /// Whether it holds; `it` is the node that a quantifier has come to.
-    pub fn holds(&self, expr: &Expr, it: Option<NodeId>, memory: &mut dyn Memory) -> bool {
+    /// Whether it holds.
+    pub fn holds(&self, expr: &Expr, it: Bound, memory: &mut dyn Memory) -> bool {
         match expr {
             Expr::Or(all) => all.iter().any(|expr| self.holds(expr, it, memory)),
             Expr::And(all) => all.iter().all(|expr| self.holds(expr, it, memory)),
@@ -103,7 +155,7 @@ impl<'a> Moment<'a> {
         }
     }
 
-    fn value<'t>(&self, term: &'t Term, it: Option<NodeId>, memory: &mut dyn Memory) -> Val<'t> {
+    fn value<'t>(&self, term: &'t Term, it: Bound, memory: &mut dyn Memory) -> Val<'t> {
         match term {
             Term::Number(number) => Val::Number(*number),
             Term::Span(span) => Val::Span(*span),
@@ -111,13 +163,16 @@ impl<'a> Moment<'a> {
             Term::Bool(value) => Val::Bool(*value),
             Term::None => Val::None,
             Term::Path(whose, field, steps) => {
-                let node = if let Whose::Node(node) = whose { Some(*node) } else { it };
-                node.map_or(Val::Absent, |node| self.field(node, field, steps))
+                it.node(*whose).map_or(Val::Absent, |node| self.field(node, field, steps))
             }
             Term::Length(term) => self.value(term, it, memory).length().map_or(Val::Absent, Val::Number),
             Term::Count(number) => Val::Number(memory.counted(self, *number).0 as i128),
-            Term::Sum(one, other) => self.sum([one, other], it, memory, i128::saturating_add),
-            Term::Difference(one, other) => self.sum([one, other], it, memory, i128::saturating_sub),
+            Term::Sum(one, other) => {
+                self.value(one, it, memory).combined(&self.value(other, it, memory), i128::saturating_add, f64::add)
+            }
+            Term::Difference(one, other) => {
+                self.value(one, it, memory).combined(&self.value(other, it, memory), i128::saturating_sub, f64::sub)
+            }
             Term::Time => Val::Number(self.sight.time().0.into()),
             Term::Events => Val::Number(self.sight.events().into()),
             Term::Lamport => {
@@ -125,18 +180,6 @@ impl<'a> Moment<'a> {
                 row.map_or(Val::Absent, |row| Val::Number(row.lamport.into()))
             }
         }
-    }
-
-    fn sum(
-        &self,
-        [one, other]: [&Term; 2],
-        it: Option<NodeId>,
-        memory: &mut dyn Memory,
-        of: fn(i128, i128) -> i128,
-    ) -> Val<'static> {
-        let one = self.value(one, it, memory).number();
-        let other = self.value(other, it, memory).number();
-        one.zip(other).map_or(Val::Absent, |(one, other)| Val::Number(of(one, other)))
     }
 
     fn reading(&self, node: NodeId) -> Rc<Reading> {
@@ -246,6 +289,10 @@ fn related(one: &Val, relation: Relation, other: &Val) -> bool {
 
 /// What is found in a tree.
 fn follow(tree: Option<&Value>, steps: &[Step]) -> Val<'static> {
+    part(tree, steps).map_or(Val::Absent, |found| Val::of(found).owned())
+}
+
+pub(crate) fn part<'t>(tree: Option<&'t Value>, steps: &[Step]) -> Option<&'t Value> {
     let mut here = tree;
     for step in steps {
         here = here.and_then(|tree| match (tree, step) {
@@ -256,7 +303,7 @@ fn follow(tree: Option<&Value>, steps: &[Step]) -> Val<'static> {
             _ => None,
         });
     }
-    here.map_or(Val::Absent, |found| Val::of(found).owned())
+    here
 }
 
 /// The place in a list that an index means.

@@ -11,6 +11,7 @@
 //! evaluated separately.
 
 mod expr;
+mod invariant;
 mod judge;
 mod mistake;
 mod names;
@@ -29,3 +30,10 @@ pub use names::Shape;
 pub use names::{KnownFields, Names};
 pub use token::LONGEST;
 pub use watch::Watch;
+
+/// For Netsplit's own crates. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::invariant::{Invariant, Mention, Witness};
+    pub use crate::read::paths::condition;
+}

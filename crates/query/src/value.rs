@@ -14,6 +14,8 @@ pub(crate) enum Val<'a> {
     None,
     Bool(bool),
     Number(i128),
+    /// A number that a program shows with a fraction or an exponent.
+    Float(f64),
     Span(Span),
     Text(Cow<'a, str>),
     /// A list or a table.
@@ -25,7 +27,10 @@ impl<'a> Val<'a> {
         match value {
             Value::Null => Val::None,
             Value::Bool(value) => Val::Bool(*value),
-            Value::Number(number) => number.as_i128().map_or(Val::Absent, Val::Number),
+            Value::Number(number) => match number.as_i128() {
+                Some(whole) => Val::Number(whole),
+                None => number.as_f64().map_or(Val::Absent, Val::Float),
+            },
             Value::String(text) => Val::Text(Cow::Borrowed(text)),
             Value::Array(_) | Value::Object(_) => Val::Tree(Cow::Borrowed(value)),
         }
@@ -40,6 +45,7 @@ impl<'a> Val<'a> {
             Val::None => Val::None,
             Val::Bool(value) => Val::Bool(value),
             Val::Number(number) => Val::Number(number),
+            Val::Float(number) => Val::Float(number),
             Val::Span(span) => Val::Span(span),
             Val::Text(text) => Val::Text(Cow::Owned(text.into_owned())),
             Val::Tree(tree) => Val::Tree(Cow::Owned(tree.into_owned())),
@@ -52,6 +58,7 @@ impl<'a> Val<'a> {
             Val::Absent | Val::None => false,
             Val::Bool(value) => *value,
             Val::Number(number) => *number != 0,
+            Val::Float(number) => *number != 0.0,
             Val::Span(span) => *span != Span::ZERO,
             Val::Text(text) => !text.is_empty(),
             Val::Tree(_) => self.length() != Some(0),
@@ -82,6 +89,18 @@ impl<'a> Val<'a> {
         }
     }
 
+    fn float(&self) -> Option<f64> {
+        if let Val::Float(number) = self { Some(*number) } else { self.number().map(|whole| whole as f64) }
+    }
+
+    /// A sum or a difference. Every machine rounds those of floats alike.
+    pub fn combined(&self, other: &Val, whole: fn(i128, i128) -> i128, float: fn(f64, f64) -> f64) -> Val<'static> {
+        if let (Some(one), Some(other)) = (self.number(), other.number()) {
+            return Val::Number(whole(one, other));
+        }
+        self.float().zip(other.float()).map_or(Val::Absent, |(one, other)| Val::Float(float(one, other)))
+    }
+
     pub fn equals(&self, other: &Val) -> bool {
         match (self, other) {
             (Val::Absent, Val::Absent) => false,
@@ -90,10 +109,7 @@ impl<'a> Val<'a> {
             (Val::Text(one), Val::Text(other)) => one == other,
             (Val::Tree(one), Val::Tree(other)) => one == other,
             (Val::Tree(tree), Val::Text(name)) | (Val::Text(name), Val::Tree(tree)) => variant(tree) == Some(name),
-            (Val::Number(_) | Val::Span(_), _) | (_, Val::Number(_) | Val::Span(_)) => {
-                self.number().is_some_and(|number| other.number() == Some(number))
-            }
-            _ => false,
+            _ => self.compare(other) == Some(Ordering::Equal),
         }
     }
 
@@ -102,7 +118,10 @@ impl<'a> Val<'a> {
         if let (Val::Text(one), Val::Text(other)) = (self, other) {
             return Some(one.cmp(other));
         }
-        Some(self.number()?.cmp(&other.number()?))
+        match (self.number(), other.number()) {
+            (Some(one), Some(other)) => Some(one.cmp(&other)),
+            _ => self.float()?.partial_cmp(&other.float()?),
+        }
     }
 
     /// Whether a list has such an item, a table such a field, or a text such a part.

@@ -1,7 +1,7 @@
 //! Evaluates a condition incrementally: after each event, it looks only at what that event can have changed.
 
 use crate::expr::{Order, Query};
-use crate::judge::{Memory, Moment, Sight};
+use crate::judge::{Bound, Memory, Moment, Sight};
 use netsplit_sim::causality::{Events, past};
 use netsplit_sim::trace::{Trace, What};
 use netsplit_sim::{EventId, NodeId};
@@ -20,7 +20,8 @@ pub struct Watch {
 }
 
 #[derive(Clone, Debug, Default)]
-struct Known {
+pub(crate) struct Known {
+    /// None if a single moment is judged.
     tallies: Vec<Tally>,
     cones: Vec<Cone>,
 }
@@ -83,7 +84,7 @@ impl Watch {
             if !needs.event && !needs.always && !touched.iter().any(|node| needs.nodes.contains(node)) {
                 continue;
             }
-            let holds = moment.holds(&alternative.expr, None, &mut self.known);
+            let holds = moment.holds(&alternative.expr, Bound::Nobody, &mut self.known);
             matches |= holds && (needs.event || !*held);
             *held = holds && !needs.event;
         }
@@ -105,11 +106,10 @@ impl Query {
     /// Judges a moment by itself, whatever was before: for each of the conditions that `or` joins, whether it speaks of the
     /// event itself, and whether it is true.
     pub fn judge(&self, sight: &dyn Sight) -> Vec<(bool, bool)> {
-        let tallies = self.quantified.iter().map(|of| Tally::unknown(of.group.len())).collect();
-        let mut known = Known { tallies, cones: Vec::new() };
+        let mut known = Known::default();
         let moment = Moment::new(sight, self);
         let judged = self.alternatives.iter();
-        judged.map(|it| (it.needs.event, moment.holds(&it.expr, None, &mut known))).collect()
+        judged.map(|it| (it.needs.event, moment.holds(&it.expr, Bound::Nobody, &mut known))).collect()
     }
 }
 
@@ -141,15 +141,11 @@ impl Known {
 impl Memory for Known {
     fn counted(&mut self, moment: &Moment, number: usize) -> (usize, usize) {
         let Some(of) = moment.query.quantified.get(number) else { return (0, 0) };
-        if !of.local {
-            let count = of.group.iter().filter(|node| moment.holds(&of.body, Some(**node), self)).count();
-            return (count, of.group.len());
+        if !of.local || self.tallies.is_empty() {
+            return moment.count(number, self);
         }
-        let Some(stale) = self.tallies.get_mut(number).map(|tally| std::mem::take(&mut tally.stale)) else {
-            return (0, 0);
-        };
-        for place in stale {
-            let holds = moment.holds(&of.body, Some(of.group[place]), self);
+        for place in std::mem::take(&mut self.tallies[number].stale) {
+            let holds = moment.holds(&of.body, Bound::Node(of.group[place]), self);
             let tally = &mut self.tallies[number];
             tally.count += usize::from(holds);
             tally.true_of[place] = Some(holds);

@@ -60,6 +60,8 @@ fn conditions_are_understood_so() {
         ("n1.log contains \"x\"", "n1.durable.log contains \"x\""),
         ("time >= 150ms && events<100", "time >= 150ms and events < 100"),
         ("! n3.durable.\"new field\" == 1.5s", "not n3.durable.\"new field\" == 1500ms"),
+        ("no pair with a.term == b.term", "no pair (a.term == b.term)"),
+        ("count(pairs.a.votedFor == b.name) > 1", "count(pair (a.durable.votedFor == b.name)) > 1"),
         ("event", "event"),
         ("event deliver Vote at n1 from n3", "event deliver \"Vote\" at n1 from n3"),
         ("event send RequestVote to n2", "event send \"RequestVote\" to n2"),

@@ -70,6 +70,9 @@ pub(crate) fn intervention(what: Intervention<Tree>, about: &About, names: &[Str
 
 /// An operation as the protocol reads it.
 pub(crate) fn operation(op: Tree, about: &About, names: &[String]) -> Value {
+    if let Some(own) = names::own_request(about, names::name_of(&op)) {
+        return netsplit_program::internal::as_own(own.name, &form::with_numbers(op, about.ops, None).into());
+    }
     // A script looks up names itself: it could not tell a node's number from any other.
     let names = (about.name != crate::catalogue::SCRIPT).then_some(names);
     form::with_numbers(op, about.ops, names).into()

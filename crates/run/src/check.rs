@@ -9,13 +9,14 @@ use crate::tolerance::{self, TOLERATES};
 use crate::tree::Tree;
 use crate::{Link, catalogue};
 use netsplit_protocols::any::Obstacle;
-use netsplit_protocols::{About, Impossible, Words, words};
+use netsplit_protocols::{About, FieldKind, Impossible, OpForm, Words, words};
 use netsplit_query::words::Misspelt;
 use netsplit_sim::internal::Decoded;
 use netsplit_sim::{
     Bilingual, Clock, Intervention, Latency, Localise, MsgName, NodeId, Planned, Span, Target, Time, Timing, Topology,
     told,
 };
+use serde_json::Value;
 use std::collections::BTreeSet;
 
 /// The most nodes a scenario can have.
@@ -405,8 +406,37 @@ impl Checker<'_> {
             _ => return Err(Unplayable::new(Problem::NotAnOperation { protocol: self.about.name, ops })),
         };
         let unknown = || Problem::NoOperation { protocol: self.about.name, op: Misspelt::new(name, &ops) };
-        // A program has no operations only if a setting is wrong, and the start of its run names that.
-        ensure(ops.contains(&name) || ops.is_empty() && self.about.name == netsplit_program::PROGRAM, unknown)
+        // If a program's setting is wrong, its operations are not known, and the start of its run names that setting.
+        let has_wrong_setting = || {
+            self.about.name == netsplit_program::PROGRAM
+                && self.about.invariants.len() == netsplit_program::ABOUT.invariants.len()
+        };
+        ensure(ops.contains(&name) || has_wrong_setting(), unknown)?;
+        names::own_request(self.about, name).map_or(Ok(()), |form| self.own_request(form, op))
+    }
+
+    /// Nothing else looks at these fields before the program gets them.
+    fn own_request(&self, form: &OpForm, op: &Tree) -> Verdict {
+        let fields = &Value::from(op.clone())[form.name];
+        let is_node =
+            |value: &Value| value.as_str().is_some_and(|it| names::find(self.about, self.scenario, it).is_some());
+        for field in form.fields {
+            let value = &fields[field.name];
+            let (fits, wanted) = match field.kind {
+                FieldKind::Node => (is_node(value), words("{field} must name a node", "{field} 必须是节点名")),
+                FieldKind::Nodes => (
+                    value.as_array().is_some_and(|all| all.iter().all(is_node)),
+                    words("{field} must be a list of nodes", "{field} 必须是节点列表"),
+                ),
+                FieldKind::Number | FieldKind::Text => {
+                    (value.is_i64(), words("{field} must be a whole number", "{field} 必须是整数"))
+                }
+            };
+            ensure(fits, || {
+                Problem::Impossible(Impossible::new(form.name, wanted).with("field", format!("`{}`", field.name)))
+            })?;
+        }
+        Ok(())
     }
 
     fn workloads(&self) -> Verdict {

@@ -55,6 +55,7 @@ pub mod internal {
     pub mod rival;
 
     pub use crate::expectation::{expectation_text, model_in_sentence, model_title};
+    pub use crate::program::additions::Additions;
     pub use crate::program::kills::{unusual_crash, with_crash_modes};
     pub use crate::program::options::with_checks;
     pub use crate::sandbox::{SANDBOX, is_sandbox, sandbox_like, sandbox_name};

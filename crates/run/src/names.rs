@@ -6,7 +6,7 @@ use crate::model::Scenario;
 use crate::tree::Tree;
 use netsplit_program::{CLIENT, NODE};
 use netsplit_protocols::script::Design;
-use netsplit_protocols::{About, Part};
+use netsplit_protocols::{About, OpForm, Part};
 use netsplit_sim::{NodeId, Target};
 use std::sync::Arc;
 
@@ -58,6 +58,12 @@ pub fn receiver(about: &About, scenario: &Scenario, target: Target, op: &Tree) -
         },
     };
     able.get(nth % able.len().max(1)).map_or(target, |node| Target::Node(*node))
+}
+
+/// The form of the request of this name, if a user has added it to a program's test.
+pub(crate) fn own_request(about: &About, name: &str) -> Option<&'static OpForm> {
+    let form = about.ops.iter().find(|form| form.cluster && form.name == name)?;
+    Capabilities::of_protocol(about.name).is_maelstrom_test.then_some(form)
 }
 
 /// The name of a request.

@@ -3,6 +3,7 @@
 //! [`recorded`](netsplit_run::Session::recorded).
 
 mod assumptions;
+mod bodies;
 mod bug_rules;
 pub mod compare;
 mod conclusion;
@@ -33,6 +34,7 @@ pub use synonyms as search;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::assumptions::{Assumption, Breach, breaches, is_taken_over};
+    pub use crate::bodies::{Bodies, message_text};
     pub use crate::bug_rules::{BugRule, bug_rules};
     pub use crate::compare::requests::{ComparedRequest, Noticed, compare_requests};
     pub use crate::conclusion::Conclusion;

@@ -1,5 +1,6 @@
 //! A run as text, with one line per event, in columns. The command prints it, and tests compare it.
 
+use crate::bodies::{Bodies, message_text};
 use crate::curve::{Curve, curves};
 use crate::flaws::{Flaw, flaws};
 use netsplit_check::transactions::Isolation;
@@ -99,21 +100,27 @@ impl Transcript {
 
     /// An event. The cursor must be right after it, for what the rules say of the state it left.
     pub fn tell(&self, session: &dyn Session, event: EventId) -> Told {
+        self.tell_with(session, event, None)
+    }
+
+    /// The same, with the bodies of its messages if they are given.
+    #[doc(hidden)]
+    pub fn tell_with(&self, session: &dyn Session, event: EventId, bodies: Option<&Bodies>) -> Told {
         let Some(row) = session.trace().event(event) else { return Told::default() };
         let violations = session.violations().iter().filter(|violation| violation.event == event);
         Told {
             event: event.0,
             time: row.at.0,
             node: row.somewhere().map(|node| name(session, node).to_owned()),
-            what: self.what(session, event, row),
+            what: self.what(session, event, row, bodies),
             told: with_prints(narration(session, event, row), session, event),
-            sent: sent(session, event),
+            sent: sent(session, event, bodies),
             answers: self.answers(event),
             violated: violations.map(|violation| violated(session, violation)).collect(),
         }
     }
 
-    fn what(&self, session: &dyn Session, event: EventId, row: &EventRow) -> String {
+    fn what(&self, session: &dyn Session, event: EventId, row: &EventRow, bodies: Option<&Bodies>) -> String {
         if let Some(said) = session.said(event) {
             return said.to_owned();
         }
@@ -121,7 +128,9 @@ impl Transcript {
         match row.what {
             What::Boot => "starts".to_owned(),
             What::Deliver(id) => match trace.message(id) {
-                Some(message) => format!("gets {} from {}", message.tag.name, name(session, message.name.from)),
+                Some(message) => {
+                    format!("gets {} from {}", message_text(session, id, bodies), name(session, message.name.from))
+                }
                 None => "gets a message".to_owned(),
             },
             What::Timer(timer) => format!("timer {timer} expires"),
@@ -165,12 +174,22 @@ impl Told {
 }
 
 /// Tells a whole run, from its beginning to the cursor, event by event. The cursor ends where it was.
-pub fn tell<E>(session: &mut dyn Session, mut out: impl FnMut(&Told) -> Result<(), E>) -> Result<(), E> {
+pub fn tell<E>(session: &mut dyn Session, out: impl FnMut(&Told) -> Result<(), E>) -> Result<(), E> {
+    tell_with(session, None, out)
+}
+
+/// The same, with the bodies of messages if they are given.
+#[doc(hidden)]
+pub fn tell_with<E>(
+    session: &mut dyn Session,
+    bodies: Option<&Bodies>,
+    mut out: impl FnMut(&Told) -> Result<(), E>,
+) -> Result<(), E> {
     let end = session.cursor();
     let transcript = Transcript::of(session);
     for event in (0..end.events).map(EventId) {
         session.seek(event.0 + 1);
-        out(&transcript.tell(session, event))?;
+        out(&transcript.tell_with(session, event, bodies))?;
     }
     session.seek_time(end.time);
     Ok(())
@@ -290,15 +309,16 @@ fn fill(session: &dyn Session, line: &Line, row: &EventRow) -> String {
     text
 }
 
-/// The messages of an event, those of one type together, with how they ended if they did not arrive.
-fn sent(session: &dyn Session, event: EventId) -> String {
-    let mut types: Vec<(&str, Vec<String>)> = Vec::new();
+/// The messages of an event, those that read alike together, with how they ended if they did not arrive.
+fn sent(session: &dyn Session, event: EventId, bodies: Option<&Bodies>) -> String {
+    let mut types: Vec<(String, Vec<String>)> = Vec::new();
     for (id, message) in session.trace().sent_by(event) {
         let lie = if session.trace().is_lie(id) { " (a lie)" } else { "" };
         let to = format!("{}{lie}{}", name(session, message.name.to), ending(message));
-        match types.iter_mut().find(|(tag, _)| *tag == message.tag.name) {
+        let text = message_text(session, id, bodies);
+        match types.iter_mut().find(|(known, _)| *known == text) {
             Some((_, receivers)) => receivers.push(to),
-            None => types.push((message.tag.name, vec![to])),
+            None => types.push((text, vec![to])),
         }
     }
     let texts: Vec<_> = types.into_iter().map(|(tag, to)| format!("{tag} to {}", to.join(", "))).collect();

@@ -2,8 +2,9 @@
 
 use super::values::seed;
 use clap::Args;
+use netsplit_scenario::internal::Additions;
 use netsplit_scenario::program::internal::{Checks, Rules};
-use netsplit_scenario::program::maelstrom::internal::BUDGET;
+use netsplit_scenario::program::maelstrom::internal::{BUDGET, workload_choices, workload_name};
 use netsplit_scenario::program::maelstrom::{Consistency, Test, Topology, Workload};
 use netsplit_scenario::program::{LatencyDist, Nemesis, Options};
 use netsplit_sim::Span;
@@ -26,8 +27,8 @@ pub struct TestArgs {
     #[arg(long)]
     pub simulate: bool,
     #[arg(short, long, value_name = "NAME", value_parser = workload, default_value = "lin-kv",
-        help = format!("What the clients ask for: {}", Workload::ALL.map(Workload::name).join(", ")))]
-    workload: Workload,
+        help = format!("What the clients ask for: {}", workload_names().join(", ")))]
+    workload: WorkloadChoice,
     /// The number of nodes [default: 5]
     #[arg(long, value_name = "N", value_parser = count)]
     node_count: Option<u32>,
@@ -131,10 +132,13 @@ pub struct TestArgs {
 impl TestArgs {
     /// The options of the first test. Their bounds are not checked yet.
     pub fn options(&self) -> Options {
-        let mut test = Test::new(self.workload);
+        let mut test = Test::new(Workload::Echo);
+        test.set_workload(self.workload);
         let named = self.nodes.iter().filter(|name| !name.trim().is_empty()).count() as u32;
         test.nodes = self.node_count.unwrap_or(if self.nodes.is_empty() { test.nodes } else { named });
         test.concurrency = match self.concurrency {
+            // Its timer ends the test.
+            _ if test.without_workload => 1,
             Concurrency::InAll(clients) => clients,
             Concurrency::PerNode(clients) => clients.saturating_mul(test.nodes),
         };
@@ -159,7 +163,7 @@ impl TestArgs {
     }
 }
 
-/// What a test or a hunt judges of a simulated program, beside its workload. Times are in microseconds.
+/// What a test or a hunt asks of a simulated program, beside its workload. Times are in microseconds.
 #[derive(Debug, Args)]
 pub struct CheckOptions {
     /// Check Raft's rules on the states that a program's nodes show: election, or raft for the log too
@@ -171,10 +175,21 @@ pub struct CheckOptions {
     /// A program's connected majority must serve its clients after this time
     #[arg(long, value_name = "SECONDS", value_parser = seconds)]
     serves_within: Option<u64>,
+    /// Check what a program's nodes show after every event, such as 'no-debt=all nodes.balance >= 0' (can be repeated)
+    #[arg(long, value_name = "NAME=CONDITION")]
+    invariant: Vec<String>,
+    /// Send a program's nodes a request of your own, such as 'transfer(to: node)'. A field is a node, nodes, a number or a range like 0..10 (can be repeated)
+    #[arg(long, value_name = "FORM")]
+    request: Vec<String>,
 }
 
 impl CheckOptions {
-    /// Nothing if no option is given.
+    /// The user's own invariants and requests.
+    pub fn additions(&self) -> Additions {
+        Additions { invariants: self.invariant.clone(), requests: self.request.clone() }
+    }
+
+    /// Our checks. Nothing if none is asked for.
     pub fn given(&self) -> Option<Checks> {
         let span = |micros: u64| Span(micros.saturating_mul(1_000));
         let (elects_within, serves_within) = (self.elects_within.map(span), self.serves_within.map(span));
@@ -244,8 +259,15 @@ fn one_of<T>(found: Option<T>, names: &[&str]) -> Result<T, String> {
     found.ok_or_else(|| format!("expected one of {}", names.join(", ")))
 }
 
-fn workload(text: &str) -> Result<Workload, String> {
-    one_of(Workload::named(text), &Workload::ALL.map(Workload::name))
+/// Under its own name, clap would take an `Option` for an argument that may be left out.
+type WorkloadChoice = Option<Workload>;
+
+fn workload_names() -> Vec<&'static str> {
+    workload_choices().into_iter().map(workload_name).collect()
+}
+
+fn workload(text: &str) -> Result<WorkloadChoice, String> {
+    if text == workload_name(None) { Ok(None) } else { one_of(Workload::named(text), &workload_names()).map(Some) }
 }
 
 fn topology(text: &str) -> Result<Topology, String> {

@@ -97,6 +97,9 @@ fn simulated_options(level: &Level) -> Vec<&'static str> {
         ("`rules`", level.checks.rules.is_some()),
         ("`elects-within`", level.checks.elects_within.is_some()),
         ("`serves-within`", level.checks.serves_within.is_some()),
+        ("`invariants`", !level.additions.invariants.is_empty()),
+        ("`requests`", !level.additions.requests.is_empty()),
+        ("`workload = \"none\"`", level.options.test.without_workload),
         ("`pause`", cfg!(windows) && level.options.nemesis.contains(&Nemesis::Pause)),
     ];
     options.into_iter().filter_map(|(name, has)| has.then_some(name)).collect()

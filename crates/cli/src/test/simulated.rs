@@ -8,7 +8,7 @@ use super::{given, save};
 use crate::args::TestArgs;
 use crate::input::{Input, InputError};
 use crate::progress::{self, Bar};
-use crate::{CommandError, output_file, play, programs, remark};
+use crate::{CommandError, invariants, output_file, play, programs, remark};
 use netsplit_scenario::internal::with_checks;
 use netsplit_scenario::program::internal::javascript::{is_bundle, is_javascript};
 use netsplit_scenario::program::internal::{Activity, activity, doubt, lacks_service};
@@ -40,6 +40,7 @@ pub fn run(how: &TestArgs, options: &Options, folder: &mut Folder) -> Result<Out
     let name = how.bin.file_name().unwrap_or_default().to_string_lossy();
     let scenario = program::scenario(&name, digest, options).map_err(|why| InputError::Unknown(why.en.to_string()))?;
     let mut scenario = with_checks(scenario, how.checks.given().unwrap_or_default());
+    how.checks.additions().add_to(&mut scenario);
     given::add_to(&mut scenario, how).map_err(InputError::Unknown)?;
     let until = scenario.until;
     let mut session = Input::from(scenario.clone()).start()?;
@@ -56,6 +57,7 @@ pub fn run(how: &TestArgs, options: &Options, folder: &mut Folder) -> Result<Out
         link = play_and_log(how, &mut *session, &mut errors);
     }
     let unfinished = play::play(&mut *session, until).map(|(_, flaw)| flaw.to_string());
+    invariants::require_fields(&*session)?;
     let mut summary = program::report(&*session).expect("the scenario is that of a program");
     let bytes = program::program_bytes(digest).expect("the program is loaded");
     if !is_bundle(&bytes) {

@@ -7,6 +7,7 @@ mod files;
 mod go;
 mod gradebooks;
 mod help;
+mod invariants;
 mod kills;
 mod messages;
 mod misses;

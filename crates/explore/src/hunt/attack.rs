@@ -10,6 +10,7 @@ mod interruption;
 mod interventions;
 mod kills;
 mod lasting;
+mod own_requests;
 mod phase;
 mod point_faults;
 mod races;

@@ -113,6 +113,8 @@ pub enum Action {
     Fire(Selector),
     /// A client asks it for something.
     Ask(Selector),
+    /// A node gets one of the requests that the user has added to a program's test.
+    OwnRequest(Selector),
     /// Both are asked at once, for a change of the cluster if there is one, and do not hear each other for this time.
     AskBoth(Selector, Selector, Span),
     /// One more node lies, or a liar changes its manner: to one of these.

@@ -36,6 +36,9 @@ impl Test {
 
     /// The names of the properties that are judged.
     pub fn properties(&self) -> Vec<&'static str> {
+        if self.without_workload {
+            return vec![SET_UP];
+        }
         [SET_UP, WELL_FORMED, promise::name(self)].into_iter().chain(self.availability.map(|_| AVAILABLE)).collect()
     }
 }
@@ -59,6 +62,9 @@ pub fn judge_within(test: &Test, records: &[Record], budget: Budget) -> Report {
 }
 
 fn report(test: &Test, records: &[Record], budget: Budget, may_serve_little: bool) -> Report {
+    if test.without_workload {
+        return Report { findings: vec![judge_set_up(records)], remarks: Vec::new() };
+    }
     let (mut promised, mut remarks) = promise::judge(test, records, budget);
     let keys = Keys::of(test, records);
     // A node that does next to nothing, or has stopped answering, breaks no promise, but must not pass.

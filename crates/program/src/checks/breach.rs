@@ -14,6 +14,7 @@ pub(super) struct At {
 pub(super) type Fact = (At, Bilingual);
 
 /// A violated invariant.
+#[derive(Clone)]
 pub(super) struct Breach {
     pub invariant: &'static str,
     /// The last one sums them up.

@@ -7,7 +7,7 @@ use netsplit_sim::{Condition, NodeId, Ratio, Scene, Span, Time};
 
 #[derive(Clone, Default)]
 pub(super) struct Calm {
-    /// The time of the latest start, fault, repair or late message.
+    /// The time of the latest start, fault, repair, late message or request of the user's own.
     pub since: Time,
     /// Empty if there is none.
     pub majority: Vec<NodeId>,
@@ -18,7 +18,7 @@ impl Calm {
     pub fn is_disturbed(&mut self, deployment: &Deployment, within: Span, scene: &Scene<Program>) -> bool {
         let disturbs = scene.trace.event(scene.event).is_some_and(|row| match row.what {
             What::Boot => true,
-            What::Fault(_) => scene.history.invoked_in(scene.event).is_none(),
+            What::Fault(_) => scene.history.invoked_in(scene.event).is_none_or(|it| it.op.op().is_none()),
             What::Deliver(id) => scene.trace.message(id).is_some_and(|it| is_late(it.sent, within, scene)),
             What::Timer(_) | What::Durable => false,
         });

@@ -4,6 +4,7 @@
 mod breach;
 mod calm;
 mod election;
+mod own;
 mod raft;
 mod serving;
 
@@ -16,6 +17,8 @@ use netsplit_common::Invariant;
 use netsplit_maelstrom::Finding;
 use netsplit_maelstrom::internal::finding;
 use netsplit_sim::{Bilingual, Evidence, Localise, Scene, Violation, told};
+use own::OwnWatch;
+pub use own::Unshown;
 use raft::RaftWatch;
 pub use raft::checked_fields;
 use serving::ServingWatch;
@@ -46,6 +49,7 @@ pub(crate) struct Watches {
     election: ElectionWatch,
     raft: RaftWatch,
     serving: ServingWatch,
+    pub own: OwnWatch,
     /// The first violation.
     broken: Option<Rc<(&'static str, Bilingual)>>,
     /// Its invariant, and the index of the log entries that it is about.
@@ -72,6 +76,7 @@ impl Watches {
 
     fn check(&mut self, deployment: &Deployment, scene: &Scene<Program>, activity: &Activity) -> Checked {
         let checks = deployment.checks;
+        self.own.after(deployment, scene)?;
         if checks.has_leaders() {
             self.election.note_claim(deployment, scene)?;
         }
@@ -85,10 +90,14 @@ impl Watches {
     }
 
     /// The violated invariant, or else all of them.
-    pub fn findings(&self, checks: Checks) -> Vec<Finding> {
+    pub fn findings(&self, deployment: &Deployment) -> Vec<Finding> {
         match self.broken.as_deref() {
             Some((invariant, sentence)) => vec![finding(invariant, false, sentence.clone())],
-            None => invariants(checks).iter().map(|it| finding(it.name, true, it.statement.localise())).collect(),
+            None => {
+                let ours =
+                    invariants(deployment.checks).into_iter().map(|it| finding(it.name, true, it.statement.localise()));
+                ours.chain(self.own.findings(deployment)).collect()
+            }
         }
     }
 }

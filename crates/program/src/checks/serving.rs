@@ -4,6 +4,7 @@ use super::breach::{At, Checked, Fact, breach, invariant};
 use super::calm::Calm;
 use crate::deployment::Deployment;
 use crate::protocol::Program;
+use crate::request::Answer;
 use netsplit_common::Invariant;
 use netsplit_maelstrom::{Address, Outcome};
 use netsplit_sim::{Bilingual, NodeId, Scene, Span, told};
@@ -33,19 +34,20 @@ impl ServingWatch {
             self.failed.clear();
         }
         for operation in scene.history.answered_in(scene.event) {
-            let (Address::Client(client), Some((.., answer))) = (deployment.address(operation.node), &operation.answer)
+            let (Address::Client(client), Some((.., Answer::Workload(op, outcome)))) =
+                (deployment.address(operation.node), &operation.answer)
             else {
                 continue;
             };
-            let (node, op) = (NodeId(deployment.test.node_of(client) as u16), &answer.op);
+            let node = NodeId(deployment.test.node_of(client) as u16);
             let is_due = operation.invoked.1 >= self.calm.since + within && self.calm.majority.contains(&node);
-            if !is_due || answer.outcome.serves(op) || is_excused(&answer.outcome) {
+            if !is_due || outcome.serves(op) || is_excused(outcome) {
                 continue;
             }
             *self.failed.entry(node).or_default() += 1;
             let none_serves = self.calm.majority.iter().all(|node| self.failed.get(node) >= Some(&FAILURES));
             if none_serves && !self.calm.awaits_late_message(within, scene) {
-                let (outcome, number) = (answer.outcome.describe(op), node.0);
+                let (outcome, number) = (outcome.describe(op), node.0);
                 let asked = told!([outcome], "asked n{number}: {op} → {outcome}", "请求 n{number}：{op} → {outcome}");
                 let at = At { node: operation.node, event: scene.event };
                 return breach(SERVES, [(at, asked), self.summed_up(At { node, ..at }, within)]);

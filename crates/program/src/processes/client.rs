@@ -7,7 +7,7 @@ use crate::deployment::Deployment;
 use crate::letter::{Envelope, Letter};
 use crate::protocol::{Program, Timer, View};
 use crate::request::{Answer, Request};
-use netsplit_maelstrom::{self as maelstrom, Address, Outcome, Step};
+use netsplit_maelstrom::{self as maelstrom, Address, Op, Outcome, Step};
 use netsplit_sim::card::Card;
 use netsplit_sim::{Cx, Face, Fixed, NodeId, OpId, Process, Prominence, Span, Time};
 use serde::{Serialize, Serializer};
@@ -22,15 +22,15 @@ pub(crate) struct Client {
     deployment: Settings,
     node: NodeId,
     #[serde(serialize_with = "in_words")]
-    waiting: Option<(OpId, Request)>,
+    waiting: Option<(OpId, Op)>,
     #[serde(skip)]
     client: maelstrom::Client,
     #[serde(skip)]
     activity: Activity,
 }
 
-fn in_words<S: Serializer>(waiting: &Option<(OpId, Request)>, serializer: S) -> Result<S::Ok, S::Error> {
-    waiting.as_ref().map(|(_, Request(op))| op.to_string()).serialize(serializer)
+fn in_words<S: Serializer>(waiting: &Option<(OpId, Op)>, serializer: S) -> Result<S::Ok, S::Error> {
+    waiting.as_ref().map(|(_, op)| op.to_string()).serialize(serializer)
 }
 
 impl Client {
@@ -43,8 +43,8 @@ impl Client {
             Step::Done(outcome) => {
                 cx.line(if outcome == Outcome::Timeout { Line::GiveUp } else { Line::Answered });
                 cx.cancel_timer(Timer::Answer);
-                if let Some((id, Request(op))) = self.waiting.take() {
-                    cx.reply(id, Answer { op, outcome });
+                if let Some((id, op)) = self.waiting.take() {
+                    cx.reply(id, Answer::Workload(op, outcome));
                 }
             }
         }
@@ -73,13 +73,14 @@ impl Process<Program> for Client {
 
     fn on_op(&mut self, id: OpId, request: Request, cx: &mut Cx<Program>) {
         self.activity = Activity::default();
-        if self.client.is_busy() {
-            return skip(id, request, cx);
-        }
-        let (test, op) = (&self.deployment.test, &request.0);
-        arm(Timer::Answer, Span::micros(test.timeout(op)), cx);
+        let op = match request {
+            Request::Workload(op) if !self.client.is_busy() => op,
+            _ => return skip(id, request, cx),
+        };
+        let test = &self.deployment.test;
+        arm(Timer::Answer, Span::micros(test.timeout(&op)), cx);
         let step = self.client.start(test, op.clone());
-        self.waiting = Some((id, request));
+        self.waiting = Some((id, op));
         self.go_on(step, cx);
     }
 

@@ -29,6 +29,8 @@ fn arm(timer: Timer, after: Span, cx: &mut Cx<Program>) {
 }
 
 /// Refuses an operation that was invoked where there is no free client.
-fn skip(id: OpId, Request(op): Request, cx: &mut Cx<Program>) {
-    cx.reply(id, Answer { op, outcome: Outcome::Skipped });
+fn skip(id: OpId, request: Request, cx: &mut Cx<Program>) {
+    if let Request::Workload(op) = request {
+        cx.reply(id, Answer::Workload(op, Outcome::Skipped));
+    }
 }

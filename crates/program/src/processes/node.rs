@@ -12,9 +12,10 @@ use crate::execution::Execution;
 use crate::execution::files::Files;
 use crate::execution::reaction::{Reaction, Stop};
 use crate::letter::{self, Letter};
+use crate::own_request::msg_id;
 use crate::protocol::{Program, Timer, View, WAKE_TIMER};
 use crate::reasons;
-use crate::request::Request;
+use crate::request::{Answer, Request};
 use crate::shown::Shown;
 use netsplit_maelstrom::{Address, Body, Client, Message, Outcome, Step};
 use netsplit_sim::card::{Card, Item, Row, words};
@@ -22,7 +23,7 @@ use netsplit_sim::internal::CrashMode;
 use netsplit_sim::{Bilingual, Cx, Face, Fixed, NodeId, OpId, Process, Span, Time};
 use netsplit_wasi_types::shortened;
 use serde::ser::{Serialize, SerializeMap, Serializer};
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -47,6 +48,8 @@ pub(crate) struct Node {
     stage: Stage,
     /// What the program gets as soon as it is set up: the requests of clients.
     held: VecDeque<Message>,
+    /// The requests of the user's own that the program has not answered, each with its `msg_id`.
+    unanswered: Rc<BTreeMap<u64, OpId>>,
     /// The time for which [`Timer::Wake`] is armed.
     wake_at: Option<u64>,
     /// What the program did in the latest event.
@@ -89,6 +92,22 @@ impl Node {
             };
             self.carry_out(&reaction, &mut inputs, cx);
             self.latest.push(reaction);
+        }
+    }
+
+    /// Other nodes and services are heard at once, because a program may need them to answer `init`.
+    fn receive(&mut self, message: Message, cx: &mut Cx<Program>) {
+        self.activity = Activity::receiving(&message);
+        match self.stage {
+            Stage::Stopped(_) => self.handle(None, cx),
+            Stage::Booted | Stage::SettingUp(..) if matches!(message.src, Address::Client(_)) => {
+                self.held.push_back(message);
+                self.handle(None, cx);
+            }
+            _ => {
+                cx.line(Line::Read);
+                self.handle(Some(Some(message)), cx);
+            }
         }
     }
 
@@ -157,7 +176,11 @@ impl Node {
                         inputs.extend(self.conclude(&outcome, cx).map(Some));
                     }
                 }
-                (None, ..) => {}
+                (None, ..) => {
+                    if let Some(id) = body.in_reply_to().and_then(|it| Rc::make_mut(&mut self.unanswered).remove(&it)) {
+                        cx.reply(id, Answer::Own(body.clone()));
+                    }
+                }
             }
         }
         if has_sent {
@@ -222,6 +245,7 @@ impl Process<Program> for Node {
             durable: Durable { files, loss: None },
             stage: Stage::Booted,
             held: VecDeque::new(),
+            unanswered: Rc::default(),
             wake_at: None,
             latest: Vec::new(),
             activity: Activity::default(),
@@ -231,21 +255,8 @@ impl Process<Program> for Node {
         }
     }
 
-    /// Other nodes and services are heard at once, because a program may need them to answer `init`.
     fn on_msg(&mut self, _from: NodeId, letter: Letter, cx: &mut Cx<Program>) {
-        let message = letter.envelope.message;
-        self.activity = Activity::receiving(&message);
-        match self.stage {
-            Stage::Stopped(_) => self.handle(None, cx),
-            Stage::Booted | Stage::SettingUp(..) if matches!(message.src, Address::Client(_)) => {
-                self.held.push_back(message);
-                self.handle(None, cx);
-            }
-            _ => {
-                cx.line(Line::Read);
-                self.handle(Some(Some(message)), cx);
-            }
-        }
+        self.receive(letter.envelope.message, cx);
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<Program>) {
@@ -263,6 +274,11 @@ impl Process<Program> for Node {
     }
 
     fn on_op(&mut self, id: OpId, request: Request, cx: &mut Cx<Program>) {
+        if let Request::Own(own) = &request {
+            Rc::make_mut(&mut self.unanswered).insert(msg_id(id), id);
+            let src = Address::Client(self.deployment.test.set_up_client());
+            return self.receive(Message { src, dest: self.deployment.address(cx.me), body: own.body(id) }, cx);
+        }
         self.latest.clear();
         self.activity = Activity::default();
         skip(id, request, cx);

@@ -5,7 +5,7 @@
 //! all        = single { "and" single }
 //! single     = "not" single | "(" condition ")" | nodes | event | line | violated | comparison
 //! nodes      = ("any" | "all" | "no") group ["." | "with"] all
-//! group      = "node" | part | either in the plural
+//! group      = "node" | "pair" | part | one of these in the plural
 //! event      = "event" [kind [name]] { "at" node | "from" node | "to" node | order number }
 //! order      = "after" | "before" | "concurrent"
 //! line       = "line" (number | text)
@@ -15,7 +15,7 @@
 //! term       = value { ("+" | "-") value }
 //! value      = number | time | text | word | path | "len" "(" term ")"
 //!            | "count" "(" group ["." | "with"] condition ")"
-//! path       = (node "." field | field) { "." name | "[" index "]" }
+//! path       = ((node | "it" | "a" | "b") "." field | field) { "." name | "[" index "]" }
 //! ```
 //!
 //! The scope of a quantifier extends over `and` and ends at `or`.
@@ -25,7 +25,7 @@
 mod events;
 pub(crate) mod paths;
 
-use crate::expr::{Alternative, Expr, Needs, Quantified, Quantifier, Query, Relation, Term};
+use crate::expr::{Alternative, Expr, Needs, Quantified, Quantifier, Query, Relation, Term, Trusted};
 use crate::mistake::{Expected, Mistake, Named, Slip};
 use crate::names::Names;
 use crate::token::{Placed, Token, tokens, wrong};
@@ -40,8 +40,25 @@ const LISTED: usize = 24;
 impl Query {
     /// Reads a condition, in a run that has these names.
     pub fn read(text: &str, names: &Names) -> Result<Query, Mistake> {
-        let mut reader =
-            Reader { text, tokens: tokens(text)?, at: 0, names, quantified: Vec::new(), within: false, depth: 0 };
+        Query::read_trusting(text, names, None)
+    }
+
+    /// With a list for them, any fields and words are taken on trust.
+    pub(crate) fn read_trusting(
+        text: &str,
+        names: &Names,
+        trusted: Option<&mut Vec<Trusted>>,
+    ) -> Result<Query, Mistake> {
+        let mut reader = Reader {
+            text,
+            tokens: tokens(text)?,
+            at: 0,
+            names,
+            trusted,
+            quantified: Vec::new(),
+            scope: Scope::Outside,
+            depth: 0,
+        };
         let expr = reader.condition()?;
         if *reader.token() != Token::End {
             return Err(reader.unexpected(Expected::Conjunction));
@@ -59,9 +76,17 @@ struct Reader<'a> {
     at: usize,
     names: &'a Names,
     quantified: Vec<Quantified>,
-    /// A quantifier has come to some node, whose fields can be named.
-    within: bool,
+    trusted: Option<&'a mut Vec<Trusted>>,
+    scope: Scope,
     depth: usize,
+}
+
+/// What the innermost quantifier speaks of.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Scope {
+    Outside,
+    Node,
+    Pair,
 }
 
 type Read<T> = Result<T, Mistake>;
@@ -182,8 +207,7 @@ impl<'a> Reader<'a> {
         };
         if let Some(quantifier) = quantifier {
             self.next();
-            let (name, group) = self.group()?;
-            let number = self.of_each(name, group, Self::all)?;
+            let number = self.of_each(Self::all)?;
             return Ok(Expr::Nodes(quantifier, number));
         }
         match self.word() {
@@ -194,37 +218,38 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// A group of nodes, and what it is called.
-    fn group(&mut self) -> Read<(String, Vec<NodeId>)> {
+    /// What a group is called, its nodes, and whether they are taken in pairs.
+    fn group(&mut self) -> Read<(String, Vec<NodeId>, Scope)> {
         let given = self.word().unwrap_or_default();
         let is = |name: &str| given == name || given.strip_suffix('s') == Some(name);
         let everybody = || (0..self.names.nodes.len() as u16).map(NodeId).collect();
-        let part = self.names.parts.iter().find(|(name, _)| is(name));
         let found = if is("node") {
-            Some(("node", everybody()))
+            ("node".to_owned(), everybody(), Scope::Node)
+        } else if let Some((name, nodes)) = self.names.parts.iter().find(|(name, _)| is(name)) {
+            (name.clone(), nodes.clone(), Scope::Node)
+        } else if is("pair") {
+            ("pair".to_owned(), everybody(), Scope::Pair)
         } else {
-            part.map(|(name, nodes)| (name.as_str(), nodes.clone()))
+            let parts = self.names.parts.iter().map(|(name, _)| name.as_str());
+            return Err(self.unknown(Named::Group, ["node"].into_iter().chain(parts).chain(["pair"])));
         };
-        let Some((name, nodes)) = found else {
-            let known = std::iter::once("node").chain(self.names.parts.iter().map(|(name, _)| name.as_str()));
-            return Err(self.unknown(Named::Group, known));
-        };
-        let name = name.to_owned();
         self.next();
-        Ok((name, nodes))
+        Ok(found)
     }
 
-    /// What is said of each of a group: its number among all that is said so.
-    fn of_each(&mut self, name: String, group: Vec<NodeId>, read: fn(&mut Self) -> Read<Expr>) -> Read<usize> {
+    /// Reads a group and what is said of each of it. Returns its number among all that is said so.
+    fn of_each(&mut self, read: fn(&mut Self) -> Read<Expr>) -> Read<usize> {
+        let (name, group, scope) = self.group()?;
         if !self.take_sign(".") && !self.take("with") {
             self.take("where");
         }
-        let outside = std::mem::replace(&mut self.within, true);
+        let outside = std::mem::replace(&mut self.scope, scope);
         let body = self.deeper(read);
-        self.within = outside;
+        self.scope = outside;
         let body = body?;
-        let local = Needs::of(&body, &self.quantified).none();
-        self.quantified.push(Quantified { name, group, body, local });
+        let is_of_pairs = scope == Scope::Pair;
+        let local = !is_of_pairs && Needs::of(&body, &self.quantified).none();
+        self.quantified.push(Quantified { name, group, is_of_pairs, body, local });
         Ok(self.quantified.len() - 1)
     }
 
@@ -247,11 +272,14 @@ impl<'a> Reader<'a> {
             _ => return Err(self.unexpected(Expected::Relation)),
         };
         self.next();
-        Ok(Expr::Compare(left, relation, self.term(true)?))
+        // While no words are known, one is taken for a field where a number would stand.
+        let is_equality = matches!(relation, Relation::Equal | Relation::Unequal | Relation::Contains);
+        Ok(Expr::Compare(left, relation, self.term(is_equality || self.trusted.is_none())?))
     }
 
     fn term(&mut self, right: bool) -> Read<Term> {
         let mut term = self.value(right)?;
+        let right = right && self.trusted.is_none();
         loop {
             if self.take_sign("+") {
                 term = Term::Sum(Box::new(term), Box::new(self.value(right)?));

@@ -1,7 +1,7 @@
 //! Parses names: paths to fields of nodes, and bare words used as literals.
 
-use super::{Read, Reader, listed};
-use crate::expr::{Field, Step, Term, Whose};
+use super::{Read, Reader, Scope, listed};
+use crate::expr::{Field, Step, Term, Trusted, Whose};
 use crate::mistake::{Expected, Mistake, Named, Slip};
 use crate::names::KnownFields;
 use crate::token::Token;
@@ -22,10 +22,12 @@ impl<'a> Reader<'a> {
             "false" => return Ok(self.constant(Term::Bool(false))),
             "time" => return Ok(self.constant(Term::Time)),
             "events" => return Ok(self.constant(Term::Events)),
-            "lamport" if !self.within => return Ok(self.constant(Term::Lamport)),
+            "lamport" if self.scope != Scope::Node => return Ok(self.constant(Term::Lamport)),
             "len" if follows("(") => return self.length(),
             "count" if follows("(") => return self.count(),
-            "it" | "node" if follows(".") => return self.of_it(),
+            "it" | "node" if follows(".") => return self.field_of(Whose::Its, Scope::Node),
+            "a" if follows(".") && self.scope == Scope::Pair => return self.field_of(Whose::First, Scope::Pair),
+            "b" if follows(".") && self.scope == Scope::Pair => return self.field_of(Whose::Second, Scope::Pair),
             _ => {}
         }
         let node = self.node_called(word);
@@ -36,7 +38,17 @@ impl<'a> Reader<'a> {
         }
         let stands_for_itself = node.is_some() || self.is_known_word(word);
         let stepped = follows(".") || follows("[");
-        if self.within && self.base(word).is_some() && (stepped || !(right && stands_for_itself)) {
+        let is_field = stepped || follows("+") || follows("-") || word == "name" && self.scope == Scope::Node;
+        if let Some(trusted) = &mut self.trusted
+            && right
+            && !is_field
+        {
+            if node.is_none() {
+                trusted.push(Trusted::Word(word.to_owned()));
+            }
+            return Ok(self.constant(Term::Text(word.to_owned())));
+        }
+        if self.scope == Scope::Node && self.base(word).is_some() && (stepped || !(right && stands_for_itself)) {
             return self.path(Whose::Its);
         }
         if stands_for_itself && !stepped {
@@ -61,19 +73,25 @@ impl<'a> Reader<'a> {
     fn count(&mut self) -> Read<Term> {
         self.next();
         self.next();
-        let (name, group) = self.group()?;
-        let number = self.of_each(name, group, Self::condition)?;
+        let number = self.of_each(Self::condition)?;
         self.need_sign(")")?;
         Ok(Term::Count(number))
     }
 
-    fn of_it(&mut self) -> Read<Term> {
-        if !self.within {
-            return Err(self.wrong(Slip::WhoseField));
+    fn field_of(&mut self, whose: Whose, scope: Scope) -> Read<Term> {
+        if self.scope != scope {
+            return Err(self.without_owner());
         }
         self.next();
         self.next();
-        self.path(Whose::Its)
+        self.path(whose)
+    }
+
+    fn without_owner(&self) -> Mistake {
+        if self.scope == Scope::Pair {
+            return self.unexpected(Expected::One(Named::Field, listed(["a.…", "b.…"])));
+        }
+        self.wrong(Slip::WhoseField)
     }
 
     /// A field of a node, and what is in it.
@@ -81,6 +99,7 @@ impl<'a> Reader<'a> {
         let name = match self.token() {
             Token::Word(word) => (*word).to_owned(),
             Token::Text(text) => text.clone(),
+            _ if self.trusted.is_some() => return Err(self.unexpected(Expected::FieldName)),
             _ => return Err(self.unknown(Named::Field, self.fields())),
         };
         let Some((field, mut steps, mut shape)) = self.base(&name) else {
@@ -101,6 +120,9 @@ impl<'a> Reader<'a> {
                 self.need_sign("]")?;
                 steps.push(step);
             } else {
+                if let Some(trusted) = &mut self.trusted {
+                    trusted.push(Trusted::Path(steps.clone()));
+                }
                 return Ok(Term::Path(whose, field, steps));
             }
         }
@@ -147,6 +169,10 @@ impl<'a> Reader<'a> {
     /// What a name stands for at the beginning of a path: first what every node shows, then what it keeps, then what it
     /// holds.
     fn base(&self, name: &str) -> Option<Base<'a>> {
+        if self.trusted.is_some() {
+            let path = vec![Step::Field(name.to_owned())];
+            return self.node_called(name).is_none().then_some((Field::Volatile, path, None));
+        }
         if let Some((_, own)) = Field::OWN.iter().find(|(own, _)| *own == name) {
             let shape = match own {
                 Field::Durable => Some(&self.names.durable),
@@ -189,20 +215,25 @@ impl<'a> Reader<'a> {
     }
 
     fn unknown_name(&self, word: &str, right: bool) -> Mistake {
-        if !self.within && self.base(word).is_some() {
-            return self.wrong(Slip::WhoseField);
-        }
         let nodes = || self.names.nodes.iter().map(String::as_str);
+        if self.trusted.is_some() && *self.after() == Token::Sign(".") && word.ends_with(|it: char| it.is_ascii_digit())
+        {
+            return self.unknown(Named::Node, nodes());
+        }
+        if self.scope != Scope::Node && self.base(word).is_some() {
+            return self.without_owner();
+        }
         let mut words: Vec<&str> = self.names.words.iter().map(String::as_str).collect();
         standings().for_each(|word| words.push(word));
         words.extend(nodes());
-        let fields: Vec<&str> = if self.within { self.fields().collect() } else { vec!["time", "events", "lamport"] };
+        let fields: Vec<&str> =
+            if self.scope == Scope::Node { self.fields().collect() } else { vec!["time", "events", "lamport"] };
         if right {
             let meant = nearest(word, &words).or_else(|| nearest(word, &fields)).map(str::to_owned);
             let (given, known) = (word.to_owned(), listed(words));
             return self.wrong(Slip::Unknown { given, kind: Named::Word, meant, known });
         }
-        if self.within {
+        if self.scope == Scope::Node {
             return self.unknown(Named::Field, fields);
         }
         let begins = ["any node", "all nodes", "no node", "count(", "event", "line", "violated", "not"];
@@ -220,7 +251,7 @@ fn standings() -> impl Iterator<Item = &'static str> {
 }
 
 /// A condition as a word.
-pub(crate) fn condition(condition: Condition) -> &'static str {
+pub fn condition(condition: Condition) -> &'static str {
     match condition {
         Condition::Up => "up",
         Condition::Paused => "paused",

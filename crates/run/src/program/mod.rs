@@ -1,6 +1,7 @@
 //! Scenarios whose nodes run somebody's own program ([`PROGRAM`]): makes them from Maelstrom's options, reads their
 //! results, and saves them with their program.
 
+pub(crate) mod additions;
 pub(crate) mod held;
 pub(crate) mod kills;
 mod nemesis;

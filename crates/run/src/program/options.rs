@@ -9,6 +9,7 @@ use crate::model::{Prose, Scenario};
 use crate::program_test::{end, test_of};
 use crate::tolerance::Tolerance;
 use crate::tree::Tree;
+use netsplit_maelstrom::internal::workload_name;
 use netsplit_maelstrom::{Op, ServiceKind, Test, Workload};
 use netsplit_program::internal::{Checks, FIRST_REVISION, REVISION};
 use netsplit_program::{CLIENT, Config, Digest, NODE, PROGRAM, program_bytes};
@@ -116,14 +117,24 @@ pub fn scenario(name: &str, digest: Digest, options: &Options) -> Result<Scenari
     }
     let test = &test;
     let (nodes, clients) = (test.nodes as u16, test.concurrency as u16);
-    let (file, workload): (String, _) = (name.chars().take(60).collect(), test.workload.name());
+    let (file, workload): (String, _) = (name.chars().take(60).collect(), workload_name(test.chosen_workload()));
     let watch = told!(
         "Clients send the requests of {workload} to the nodes. The verdict comes when the test is over.",
         "客户端向各节点发送 {workload} 的请求。测试结束时给出结论。"
     );
+    let (title, watch) = match test.without_workload {
+        true => (
+            told!("{file}", "{file}"),
+            told!(
+                "The test has no workload. Its invariants are checked after every event.",
+                "该测试没有工作负载。每个事件之后都会检查不变式。"
+            ),
+        ),
+        false => (told!("{file}: {workload}", "{file}：{workload}"), watch),
+    };
     let mut scenario = Scenario {
-        prose: Prose { title: format!("{file}: {workload}"), watch: watch.en },
-        prose_zh: Some(Prose { title: format!("{file}：{workload}"), watch: watch.zh }),
+        prose: Prose { title: title.en, watch: watch.en },
+        prose_zh: Some(Prose { title: title.zh, watch: watch.zh }),
         seed: options.seed,
         pace: PACE,
         nodes: [(NODE.to_owned(), nodes), (CLIENT.to_owned(), clients)].into(),

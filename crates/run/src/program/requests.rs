@@ -1,6 +1,7 @@
 //! The requests of a program's test. They follow from the settings and the seed, so a link need not hold them. Searches
 //! change them here.
 
+use super::additions::Additions;
 use super::nemesis::is_repair;
 use crate::fault_budget::{FaultBudget, FaultKind};
 use crate::model::Scenario;
@@ -19,9 +20,22 @@ pub fn usual_faults() -> FaultBudget {
     kinds.into_iter().fold(FaultBudget::default(), |budget, kind| budget.with(kind, None))
 }
 
-/// The requests that the test's clients make, with the final reads. Other protocols have none.
+/// The requests that the test's clients make, with the final reads, and the user's own. Other protocols have none.
 pub(crate) fn scheduled(scenario: &Scenario) -> impl Iterator<Item = Planned<Tree>> + use<> {
-    schedule(scenario).into_iter().filter_map(planned)
+    with_own_requests(scenario, schedule(scenario)).into_iter()
+}
+
+/// Some requests of the clients together with the user's own, in the order of time.
+fn with_own_requests(scenario: &Scenario, of_clients: Vec<(NodeId, maelstrom::Planned)>) -> Vec<Planned<Tree>> {
+    let mut all: Vec<_> = of_clients.into_iter().filter_map(planned).collect();
+    let additions = Additions::of(scenario);
+    if !additions.requests.is_empty()
+        && let Some(test) = test_of(scenario)
+    {
+        all.extend(additions.schedule(&test, scenario.seed));
+        all = in_order(all);
+    }
+    all
 }
 
 /// Each request with the id of its client.
@@ -68,7 +82,8 @@ pub fn with_requests(mut scenario: Scenario, rate: u32) -> Scenario {
 /// `most`, or none. The final reads of sets, counters and logs stay in the schedule; the time limit moves behind all others.
 pub fn with_listed_requests(scenario: &Scenario, most: usize) -> Option<Scenario> {
     let ordinary = schedule(scenario).into_iter().filter(|(_, planned)| !planned.op.is_final());
-    let listed: Vec<_> = ordinary.filter_map(planned).filter(|planned| planned.when.at <= scenario.until).collect();
+    let mut listed = with_own_requests(scenario, ordinary.collect());
+    listed.retain(|planned| planned.when.at <= scenario.until);
     let last = listed.last()?.when.at.since(Time::ZERO);
     (listed.len() <= most).then(|| {
         let timeline = in_order([scenario.timeline.clone(), listed].concat());

@@ -177,8 +177,9 @@ fn no_verdict(session: &dyn Session) -> Option<(EventId, FlawKind)> {
     }
     let is_over = session.recorded_until() >= session.scenario().until;
     // A history is reported as a violation only when its test is over. Until then, a failing one must not pass.
-    let is_open =
-        |summary: &program::Summary| summary.holds().is_none() || !summary.is_complete && summary.stopped.is_empty();
+    let is_open = |summary: &program::Summary| {
+        summary.holds().is_none() || !summary.is_complete && session.violations().is_empty()
+    };
     let summary = is_over.then(|| program::report(session))?.filter(is_open)?;
     let why = match summary.report.findings.iter().find(|finding| finding.holds.is_none()) {
         Some(finding) if summary.is_complete => {

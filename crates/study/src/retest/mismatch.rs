@@ -27,6 +27,9 @@ pub(super) fn find(
     if let Some(doubt) = &outcome.doubt {
         return Some((last, doubt.clone()));
     }
+    if let Some(unshown) = outcome.unjudged.iter().flatten().find(|it| *flaw == FlawKind::Invariant(it.invariant)) {
+        return Some((last, unshown.why.clone()));
+    }
     if let Some(name) = missing_promise(old, new, flaw) {
         return Some((
             last,

@@ -3,7 +3,8 @@
 use crate::flaws::{ANSWERED, FlawKind, doubt};
 use crate::performance::requests::tag;
 use netsplit_protocols::about::{REFUSALS, UNKNOWN, UNSUPPORTED};
-use netsplit_run::{Scenario, Session, program};
+use netsplit_run::program::internal::{Unshown, unshown};
+use netsplit_run::{Recorded, Scenario, Session, program};
 use netsplit_sim::Bilingual;
 use netsplit_sim::trace::What;
 use std::collections::BTreeSet;
@@ -24,6 +25,8 @@ pub(super) struct Outcome {
     pub served: BTreeSet<String>,
     /// Why a violation in one of them does not count.
     pub doubt: Option<Bilingual>,
+    /// The user's invariants that none of them could judge. Nothing before the first run.
+    pub unjudged: Option<Vec<Unshown>>,
 }
 
 impl Outcome {
@@ -32,6 +35,11 @@ impl Outcome {
         self.served.extend(served(session));
         if !session.violations().is_empty() && self.doubt.is_none() {
             self.doubt = doubt(session);
+        }
+        if let Recorded::Run(run) = session.recorded() {
+            let here = unshown(run);
+            let all = self.unjudged.get_or_insert_with(|| here.clone());
+            all.retain(|known| here.iter().any(|it| it.invariant == known.invariant));
         }
         self.has_ended |= session.cursor().time >= session.scenario().until;
         self.tags.extend(tags_of(session));

@@ -79,6 +79,8 @@ impl Draw {
     }
 
     fn op_of(&mut self, about: &About, cluster: bool) -> Option<Tree> {
+        // Only a program's test knows what values the user's own requests take.
+        let cluster = cluster && !Capabilities::of_protocol(about.name).is_maelstrom_test;
         let ops: Vec<&OpForm> = about.ops.iter().filter(|op| op.cluster == cluster).collect();
         self.0.pick(&ops).map(|op| form(about, op))
     }

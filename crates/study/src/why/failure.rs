@@ -246,7 +246,13 @@ impl Failure {
     /// Adds what a program's test knows beyond its violation.
     fn note_test(&mut self, session: &dyn Session) {
         let (Some(summary), Recorded::Run(recording)) = (program::report(session), session.recorded()) else { return };
-        self.note_requests(session);
+        // Requests that begin at a node are the user's own, and their answers are not judged.
+        let has_client = |event: &EventId| {
+            session.trace().event(*event).is_some_and(|row| super::text::part(session, row.node) == program::CLIENT)
+        };
+        if self.events().iter().any(has_client) {
+            self.note_requests(session);
+        }
         let mut findings = summary.report.findings.into_iter();
         if let Some(finding) =
             findings.find(|it| it.property == self.name && (it.anomaly.is_some() || it.holds.is_none()))
@@ -263,7 +269,13 @@ impl Failure {
         if let Some((_, index)) = program::internal::blamed_index(recording).filter(|it| it.0.invariant == self.name) {
             self.places.push(vec![key(program::internal::LOG), key(&index.to_string())]);
         }
-        self.places.extend(program::internal::checked_fields(self.name).iter().map(|field| vec![key(field)]));
+        let mut fields = program::internal::invariant_fields(recording, self.name);
+        fields.extend(program::internal::checked_fields(self.name));
+        for place in fields.into_iter().map(|field| vec![key(field)]) {
+            if !self.places.contains(&place) {
+                self.places.push(place);
+            }
+        }
     }
 
     fn of_level(session: &dyn Session, level: Level) -> Option<Failure> {

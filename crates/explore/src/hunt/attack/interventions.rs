@@ -3,7 +3,7 @@
 use super::Attack;
 use crate::hunt::FaultKind;
 use crate::hunt::fault_rule::{Action, Lengths, Selector, Share};
-use netsplit_scenario::internal::Capabilities;
+use netsplit_scenario::internal::{Capabilities, request_name};
 use netsplit_scenario::session::MailNow;
 use netsplit_scenario::{Tree, names};
 use netsplit_sim::internal::Decoded;
@@ -35,8 +35,9 @@ impl Attack {
     /// Intervenes, unless that would go beyond what is allowed, and plans what follows.
     pub(super) fn carry_out(&mut self, (mut what, then): Steps, is_fault: bool) {
         if let Intervention::Invoke(target, op) = &mut what {
-            // A program's test has its own requests, whose values must be unique.
-            if Capabilities::of(self.session.scenario()).is_maelstrom_test {
+            // A program's test makes the requests of its workload itself, because their values must be unique.
+            let is_own = self.about.ops.iter().any(|form| form.cluster && form.name == request_name(op));
+            if Capabilities::of(self.session.scenario()).is_maelstrom_test && !is_own {
                 return;
             }
             *target = names::receiver(self.about, self.session.scenario(), target.clone(), op);
@@ -176,6 +177,10 @@ impl Attack {
                 let node = node(who);
                 let request = if self.draw.one_in(3) { self.request() } else { self.ask(node) };
                 request.map(once).into_iter().collect()
+            }
+            Action::OwnRequest(who) => {
+                let node = node(who);
+                self.own_request(node).map(once).into_iter().collect()
             }
             Action::AskBoth(one, other, deaf) => {
                 let (one, other) = (node(one), node(other));

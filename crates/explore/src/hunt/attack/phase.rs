@@ -63,7 +63,7 @@ impl Attack {
         let requests = self.exam_load.as_ref().map_or_else(|| sweep::requests(self.about), |load| load.names());
         let client_load = ClientLoad::draw(&mut self.draw, self.about, requests, self.changes);
         let plain = Phase { client_load, ..Phase::default() };
-        match tactic {
+        let mut phase = match tactic {
             Tactic::Race => self.race(plain),
             Tactic::PartialBroadcast => self.partial_broadcast(plain),
             Tactic::AnswerThenIsolate => self.answer_then_isolate(plain),
@@ -74,7 +74,9 @@ impl Attack {
             Tactic::Swarm => self.swarm(plain),
             Tactic::IsolatedFault => self.isolated_fault(plain),
             Tactic::Noise => self.noise(plain),
-        }
+        };
+        phase.rules.extend(self.own_request_rule());
+        phase
     }
 
     fn race(&mut self, mut plain: Phase) -> Phase {

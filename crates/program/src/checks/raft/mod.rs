@@ -80,7 +80,7 @@ impl RaftWatch {
         if sender.is_some_and(is_node) {
             self.informed.insert(node);
         }
-        if scene.trace.event(scene.event).is_some_and(|row| matches!(row.what, What::Deliver(_) | What::Timer(_))) {
+        if sender.is_some() || scene.trace.event(scene.event).is_some_and(|row| matches!(row.what, What::Timer(_))) {
             self.has_promised.remove(&node);
         }
         // Nobody knows which of a handler's messages depend on its new state. The last one does, if any.
@@ -144,7 +144,7 @@ fn is_node(address: Address) -> bool {
 
 /// The write that a client sends in this event.
 fn write(scene: &Scene<Program>, activity: &Activity) -> Option<Write> {
-    let op = &scene.history.invoked_in(scene.event)?.op.0;
+    let op = scene.history.invoked_in(scene.event)?.op.op()?;
     let msg_id = activity.sent.first()?.body.field("msg_id")?.parse().ok();
     let changes = matches!(op, Op::Write { .. }) || matches!(op, Op::Cas { from, to, .. } if from != to);
     changes.then(|| Write { op: op.clone(), msg_id, asked: scene.event })

@@ -7,6 +7,7 @@ use crate::file::value::{Fields, Read, Value};
 use crate::internal::lab::{Aim, Cost, LabFile, Level, MAIN, Stroke};
 use crate::problem::Problem;
 use crate::program::{Digest, LatencyDist, Nemesis, Options};
+use netsplit_maelstrom::internal::{workload_choices, workload_name};
 use netsplit_maelstrom::{Consistency, ServiceKind, Test, Topology, Workload};
 use netsplit_program::internal::{Checks, Rules, millionths};
 use netsplit_protocols::{Impossible, words};
@@ -143,6 +144,7 @@ fn levels(test: Value<'_, '_>, levels: Value<'_, '_>) -> Read<Vec<Level>> {
         sizes: Vec::new(),
         aims: Vec::new(),
         checks: Checks::default(),
+        additions: Default::default(),
         instruction_budget: USUAL_BUDGET,
         bounds: Vec::new(),
     };
@@ -161,7 +163,11 @@ fn level(mut fields: Fields<'_, '_>, mut level: Level) -> Read<Level> {
         level.sizes.push((test.nodes, 0));
     }
     for (nodes, clients) in &mut level.sizes {
-        *clients = if test.concurrency == 0 { *nodes } else { test.concurrency };
+        *clients = match test.concurrency {
+            _ if test.without_workload => 1,
+            0 => *nodes,
+            given => given,
+        };
     }
     (test.nodes, test.concurrency) = level.sizes[0];
     if let Err(why) = check_level(&level) {
@@ -216,6 +222,9 @@ fn check_level(level: &Level) -> Result<(), Bilingual> {
 fn options(fields: &mut Fields<'_, '_>, level: &mut Level) -> Read<()> {
     test(fields, &mut level.options.test)?;
     set(fields, "points", &mut level.points, |it| it.whole(0..=1_000_000))?;
+    let texts = |it: Value<'_, '_>| one_or_many(it)?.into_iter().map(Value::string).collect();
+    set(fields, "invariants", &mut level.additions.invariants, texts)?;
+    set(fields, "requests", &mut level.additions.requests, texts)?;
     let Level { runs, options, loss, duplicate, services, sizes, aims, checks, instruction_budget, bounds, .. } = level;
     set(fields, "latency-dist", &mut options.latency_dist, |it| choice(it, &LatencyDist::ALL, LatencyDist::name))?;
     set(fields, "nemesis", &mut options.nemesis, |it| choices(it, &Nemesis::ALL, Nemesis::name))?;
@@ -243,7 +252,9 @@ fn options(fields: &mut Fields<'_, '_>, level: &mut Level) -> Read<()> {
 }
 
 fn test(fields: &mut Fields<'_, '_>, test: &mut Test) -> Read<()> {
-    set(fields, "workload", &mut test.workload, |it| choice(it, &Workload::ALL, Workload::name))?;
+    if let Some(workload) = fields.read("workload", |it| choice(it, &workload_choices(), workload_name))? {
+        test.set_workload(workload);
+    }
     set(fields, "concurrency", &mut test.concurrency, count)?;
     set(fields, "time-limit", &mut test.time_limit, micros)?;
     set(fields, "rate", &mut test.period, |it| Ok(Some(1_000_000 / u64::from(count(it)?))))?;

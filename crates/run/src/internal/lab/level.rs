@@ -2,6 +2,7 @@
 
 use super::aim::Aim;
 use crate::model::Scenario;
+use crate::program::additions::Additions;
 use crate::program::{self, Digest, Options};
 use crate::session::Session;
 use crate::tree::Tree;
@@ -33,6 +34,8 @@ pub struct Level {
     pub aims: Vec<Aim>,
     /// What is judged beside the workload.
     pub checks: Checks,
+    /// The lab's own invariants and requests.
+    pub additions: Additions,
     /// The most instructions of all nodes in one test.
     pub instruction_budget: u64,
     /// The most that a test may cost.
@@ -136,6 +139,7 @@ impl Level {
         let count = |service: ServiceKind| (service.name().to_owned(), self.services.contains(&service).into());
         scenario.nodes.extend(ServiceKind::ALL.map(count));
         scenario.config.insert("instruction-budget".to_owned(), Tree::Int(self.instruction_budget.cast_signed()));
+        self.additions.add_to(&mut scenario);
         Ok(program::options::with_checks(scenario, self.checks))
     }
 }

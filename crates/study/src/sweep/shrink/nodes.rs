@@ -8,6 +8,7 @@ use super::shrinker::Shrinker;
 use crate::sweep::steps::{Action, Steps};
 use netsplit_protocols::About;
 use netsplit_run::check::protocol;
+use netsplit_run::internal::Additions;
 use netsplit_run::program::{self, CLIENT};
 use netsplit_run::{Scenario, names};
 use netsplit_sim::{Intervention, NodeId, Target, Topology};
@@ -36,7 +37,7 @@ fn with_fewer_clients(steps: &Steps, per_node: u16) -> Option<Steps> {
     let mut busy = vec![0; nodes.into()];
     for step in &steps.list {
         let Action::Intervention(Intervention::Invoke(Target::Node(id), _), _) = &step.action else { continue };
-        let client = id.0.checked_sub(nodes)?;
+        let Some(client) = id.0.checked_sub(nodes) else { continue };
         let node = test.node_of(client.into()) as u16;
         if let taker @ None = takers.get_mut(usize::from(client))? {
             let number = node + nodes * (busy[usize::from(node)] % per_node);
@@ -82,9 +83,10 @@ fn needs_faults(shrinker: &mut Shrinker, scenario: &Scenario) -> bool {
     !has_faults || shrinker.fails(&calm).is_none() && !shrinker.is_over()
 }
 
-/// An exercise has its number of nodes, and only the steps are renumbered.
+/// An exercise has its number of nodes, and only the steps are renumbered. A user's invariants and requests may name or count nodes.
 fn can_lose_nodes(scenario: &Scenario) -> bool {
     scenario.exam().is_none()
+        && Additions::of(scenario).is_empty()
         && scenario.workload.is_empty()
         && scenario.special.is_empty()
         && scenario.tolerates().reliable.is_empty()

@@ -66,7 +66,10 @@ pub(super) fn simplify_requests(shrinker: &mut Shrinker) {
         while let Some(Intervention::Invoke(client, op)) =
             shrinker.scenario.timeline.get(place).map(|it| it.what.clone())
         {
-            let simpler = if is_test { shorter_transactions(&op) } else { with_shorter_list(&op) };
+            let mut simpler = with_shorter_list(&op);
+            if is_test {
+                simpler.extend(shorter_transactions(&op));
+            }
             let try_op =
                 |op| shrinker.try_change(|it| it.timeline[place].what = Intervention::Invoke(client.clone(), op));
             if !simpler.into_iter().any(try_op) {

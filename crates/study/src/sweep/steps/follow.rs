@@ -8,7 +8,6 @@
 
 use super::injector::{Injector, LONGEST_WAIT};
 use super::matching::{Matching, Status};
-use super::rename::renamed;
 use super::{Action, Delivery, Expiry, ExtraMessages, Step, Steps, Timeout};
 use crate::sweep::{AFTER_FAILURE, Allowance, work};
 use netsplit_run::internal::by_hand::{is_by_hand, make_move, waiting};
@@ -420,7 +419,7 @@ impl Follower<'_> {
     /// The intervention of a step, with this run's nodes and message.
     fn intervention(&self, index: usize) -> Option<Intervention<Tree>> {
         match &self.steps[index].action {
-            Action::Intervention(what, None) => renamed(what, &|node| Some(self.matching.places.in_run(node))),
+            Action::Intervention(what, None) => self.matching.places.intervention(&*self.run.session, what),
             Action::Intervention(what, Some(_)) => {
                 let (_, message) = self.message_of(index).filter(|(_, message)| message.fate == Fate::InFlight)?;
                 with_message(what, message.name)

@@ -28,6 +28,28 @@ impl Places {
         self.in_steps.get(node.index()).copied().unwrap_or(node)
     }
 
+    /// An intervention of the steps, for the nodes of the run. A request names those, too.
+    pub fn intervention(&self, session: &dyn Session, what: &Intervention<Tree>) -> Option<Intervention<Tree>> {
+        let mut what = renamed(what, &|node| Some(self.in_run(node)))?;
+        if let Intervention::Invoke(_, request) = &mut what {
+            self.rename_arguments(session.names(), request);
+        }
+        Some(what)
+    }
+
+    fn rename_arguments(&self, names: &[String], value: &mut Tree) {
+        match value {
+            Tree::Text(text) => {
+                if let Some(node) = names.iter().position(|name| name == text) {
+                    text.clone_from(&names[self.in_run(NodeId(node as u16)).index()]);
+                }
+            }
+            Tree::List(items) => items.iter_mut().for_each(|item| self.rename_arguments(names, item)),
+            Tree::Map(fields) => fields.values_mut().for_each(|field| self.rename_arguments(names, field)),
+            Tree::Bool(_) | Tree::Int(_) => {}
+        }
+    }
+
     /// Swaps two nodes of the steps, with their clients in a program's test. Returns false if they are not alike.
     pub fn swap(&mut self, session: &dyn Session, one: NodeId, other: NodeId) -> bool {
         let (a, b) = (self.in_run(one), self.in_run(other));
@@ -59,7 +81,7 @@ impl Places {
 }
 
 /// The same intervention at other nodes. Nothing if it is about a removed one.
-pub(super) fn renamed(what: &Intervention<Tree>, rename: Renaming) -> Option<Intervention<Tree>> {
+fn renamed(what: &Intervention<Tree>, rename: Renaming) -> Option<Intervention<Tree>> {
     let target = |target: &Target| match target {
         Target::Node(node) => rename(*node).map(Target::Node),
         Target::Role(_) => Some(target.clone()),

@@ -2,13 +2,15 @@
 
 use crate::why::record::request::{Outcome, Request, Written};
 use crate::why::record::{Input, Record};
+use crate::why::text::same;
 use crate::why::value::parts;
+use netsplit_run::program::internal::label;
 use netsplit_run::program::maelstrom::{Micro, Op};
 use netsplit_sim::{EventId, MsgId};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// Pairs replies with their requests, and removes the ids that do only that.
+/// Pairs replies with their requests, and removes the ids that do only that. A message of bytes is told by its label.
 pub(super) fn pair_replies(record: &mut Record) {
     let mut calls = BTreeMap::new();
     for (id, message) in (0..).map(MsgId).zip(&mut record.messages) {
@@ -19,7 +21,9 @@ pub(super) fn pair_replies(record: &mut Record) {
         if let Some(number) = fields.remove("msg_id") {
             calls.insert((message.from, message.to, number.as_u64()), message.copy_of.unwrap_or(id));
         }
-        message.json = Value::Object(fields).to_string();
+        let fields = Value::Object(fields);
+        message.description = label(&fields).map(same);
+        message.json = fields.to_string();
     }
 }
 
@@ -34,7 +38,7 @@ pub(super) fn hide_clients(record: &mut Record) {
         }
     }
     let mut requests = std::mem::take(&mut record.requests);
-    for request in &mut requests {
+    for request in requests.iter_mut().filter(|it| record.clients.contains(&it.node)) {
         move_to_node(record, request, &replies);
     }
     record.requests = requests;

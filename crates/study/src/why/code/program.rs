@@ -135,7 +135,9 @@ impl Code for Program<'_> {
             }
         }
         for (request, op) in record.requests.iter_mut().zip(self.session.history()) {
-            if let Some(asked) = operation(&op.op) {
+            if let Some(asked) = operation(&op.op)
+                && record.clients.contains(&op.node)
+            {
                 set_values(request, &asked);
                 request.text = shortened(&as_received(&asked), LONGEST_LINE / 2);
             }
