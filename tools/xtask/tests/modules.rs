@@ -6,13 +6,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-const SOURCES: [&str; 15] = [
+const SOURCES: [&str; 16] = [
     "src",
     "crates/check/src",
     "crates/cli/src",
     "crates/exchange/src",
     "crates/explore/src",
     "crates/maelstrom/src",
+    "crates/node/src",
     "crates/plot/src",
     "crates/query/src",
     "crates/run/src",
