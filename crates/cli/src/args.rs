@@ -94,7 +94,7 @@ pub enum Command {
     /// Every item must open, every step of a lesson must find the nodes that it names and finish, each first version
     /// must fail, and each of your solutions must pass. Exits with 1 if there is a mistake.
     Course(CourseArgs),
-    /// Write a small course to begin with
+    /// Write a small course, or a node in Rust, to begin with
     #[command(subcommand)]
     New(Template),
     /// Print a script with which your shell completes commands and options
@@ -178,6 +178,11 @@ pub enum Command {
 pub enum Template {
     /// A lesson, an exercise, a lab, and a workflow that publishes them on GitHub Pages
     Course {
+        /// The folder to write to. None of its files is overwritten
+        folder: PathBuf,
+    },
+    /// A node in Rust with one bug, and a `cargo test` that hunts for bugs and retests its finds
+    Node {
         /// The folder to write to. None of its files is overwritten
         folder: PathBuf,
     },
@@ -389,7 +394,11 @@ pub struct HuntArgs {
     /// How long to search, such as 60s or 5m; 0s searches until Ctrl-C
     #[arg(long = "for", value_name = "TIME", value_parser = minutes, default_value = "60s")]
     #[arg(default_value_if("faults", clap::builder::ArgPredicate::IsPresent, "0s"))]
+    #[arg(default_value_if("runs", clap::builder::ArgPredicate::IsPresent, "0s"))]
     pub time: Span,
+    /// End after N runs; with the same --threads, they are the same on every machine. Only a --for that is given stops it sooner
+    #[arg(long, value_name = "N")]
+    pub runs: Option<std::num::NonZeroU64>,
     /// Try every fault at every point, in all combinations of up to N (1 to 8), and then end; only a --for that is given stops it sooner
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=8))]
     pub faults: Option<u8>,
@@ -423,7 +432,7 @@ pub struct HuntArgs {
     #[arg(long, value_name = "N")]
     pub threads: Option<std::num::NonZeroUsize>,
     /// Add up what several shares wrote with --json, instead of searching
-    #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["run", "bug", "part", "threads", "first", "faults", "seed"])]
+    #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["run", "bug", "part", "threads", "first", "faults", "runs", "seed"])]
     pub merge: Vec<String>,
 }
 

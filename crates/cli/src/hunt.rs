@@ -73,8 +73,9 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
             let (tell, base, patience) = (tell.clone(), base.clone(), patience.clone());
             // Two parts have no turn in common, even on machines with different numbers of threads.
             let share = (part - 1 + thread * of, of * threads);
+            let most_runs = how.runs.map_or(u64::MAX, |runs| runs.get().saturating_sub(thread).div_ceil(threads));
             scope.spawn(move || {
-                let last = go_on(base, how, only, share, &patience, &tell);
+                let last = go_on(base, how, only, share, most_runs, &patience, &tell);
                 let _nobody_hears = tell.send(last.unwrap_or_else(News::Refused));
             });
         }
@@ -118,6 +119,7 @@ fn go_on(
     how: &HuntArgs,
     only: Option<FaultBudget>,
     (part, of): (u64, u64),
+    most_runs: u64,
     patience: &Patience,
     tell: &Sender<News>,
 ) -> Result<News, Unplayable> {
@@ -132,7 +134,10 @@ fn go_on(
     // Whoever stops hearing also ends the patience.
     let tell = |news| drop(tell.send(news));
     // However long it took to begin, "nothing found" stands for one run at least.
-    while !hunter.is_done() && (!patience.is_over() || hunter.done.runs == 0 && !patience.is_interrupted()) {
+    while !hunter.is_done()
+        && hunter.done.runs < most_runs
+        && (!patience.is_over() || hunter.done.runs == 0 && !patience.is_interrupted())
+    {
         let Some(caught) = hunter.turn()? else { continue };
         let is_first = hunter.is_new(&caught);
         if is_first {

@@ -155,6 +155,7 @@ fn carry_out(command: Command, out: &mut impl Write) -> Result<ExitStatus, Comma
         Command::Serve(how) => serve::serve(&how, out),
         Command::Site(how) => site_copy::write(&how, out),
         Command::New(Template::Course { folder }) => new::course(&folder, out),
+        Command::New(Template::Node { folder }) => new::node(&folder, out),
         Command::Completions { shell } => completions::print(shell, out),
         Command::Show { run } => play::show(&run, out),
         Command::Find(how) => find::find(&how, out),

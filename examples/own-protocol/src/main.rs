@@ -3,8 +3,9 @@
 //!     cargo run -- run token/round
 
 use netsplit_protocols::any::AnyProtocol;
-use netsplit_protocols::{About, Bugs, Cast, Entry, Impossible, catalogue, lines, scenario, words};
+use netsplit_protocols::{About, Bugs, Cast, Entry, Impossible, Invariant, catalogue, lines, scenario, words};
 use netsplit_sim::{Cx, Face, Node, NodeId, Process, Prominence, Protocol, Seat, Shape, Span, Tag};
+use netsplit_sim::{Evidence, Monitor, Reported, Scene, Violation, told};
 use serde::Serialize;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -61,14 +62,17 @@ impl Process<Token> for Holder {
         &()
     }
     fn on_msg(&mut self, _: NodeId, _: (), cx: &mut Cx<Token>) {
-        (self.holds, self.times) = (true, self.times + 1);
+        self.holds = true;
+        self.times += 1;
         cx.set_timer((), Span::millis(10)..Span::millis(30));
     }
     fn on_timer(&mut self, _: (), cx: &mut Cx<Token>) {
         cx.line(Line::Pass);
         self.holds = false;
         let next = cx.neighbours.iter().find(|other| **other > cx.me).or(cx.neighbours.first());
-        next.into_iter().for_each(|next| cx.send(*next, ()));
+        if let Some(&next) = next {
+            cx.send(next, ());
+        }
     }
     fn view(&self) -> &Holder {
         self
@@ -79,17 +83,41 @@ impl Process<Token> for Holder {
     }
 }
 
+/// Checks the invariant after every event.
+#[derive(Clone, Default)]
+struct OneHolder(Reported);
+
+impl Monitor<Token> for OneHolder {
+    fn after(&mut self, scene: &Scene<Token>) -> Result<(), Violation> {
+        let mut evidence = Vec::new();
+        for node in scene.world.ids() {
+            if scene.world.view(node).is_some_and(|holder| holder.holds) {
+                evidence.push(Evidence::new(node, scene.event, told!("holds a token", "持有令牌")));
+            }
+        }
+        if evidence.len() < 2 {
+            return Ok(());
+        }
+        self.0.first_new([Err(Violation { invariant: "one-holder", event: scene.event, evidence })])
+    }
+}
+
 impl Entry for Token {
     const ABOUT: &'static About = &About {
         name: "token",
         title: words("Token", "令牌"),
         summary: words("A token goes round.", "令牌依次传递。"),
+        invariants: &[Invariant {
+            name: "one-holder",
+            statement: words("At most one node holds a token.", "至多一个节点持有令牌。"),
+            source: "mutual exclusion",
+        }],
         lines: LINES,
         scenarios: &[scenario!(embedded "round")],
         ..About::PLAIN
     };
     type Config = std::collections::BTreeMap<String, String>;
-    type Monitor = ();
+    type Monitor = OneHolder;
 
     fn processes(_: &Self::Config, _: Bugs, cast: &Cast) -> Result<Vec<Rc<dyn Node<Token>>>, Impossible> {
         cast.seats(Self::ABOUT, &Arc::new(()), &[Seat::<Token, Holder>::new])

@@ -25,7 +25,7 @@ pub fn add_to_site(project: &Project, site: &Path) -> Result<(), Failure> {
 /// Returns the path of the module.
 pub fn build_rust(project: &Project) -> Result<PathBuf, Failure> {
     run(project.command("cargo", &["build", "--manifest-path", RUST]).args(FOR_WASI))?;
-    Ok(project.root.join(BUILT).join(WASI_TARGET).join("release/broadcast.wasm"))
+    Ok(project.root.join(BUILT).join(WASI_TARGET).join("release/node.wasm"))
 }
 
 /// Returns the paths of the module and of the native program.
@@ -45,7 +45,10 @@ pub fn challenges(project: &Project) -> Result<String, Failure> {
 
 pub fn lint_rust(project: &Project) -> Result<String, Failure> {
     run(&mut project.command("cargo", &["fmt", "--check", "--manifest-path", RUST]))?;
-    run(project.command("cargo", &["clippy", "--manifest-path", RUST]).args(FOR_WASI).args(["--", "-D", "warnings"]))
+    run(project
+        .command("cargo", &["clippy", "--all-targets", "--manifest-path", RUST])
+        .args(FOR_WASI)
+        .args(["--", "-D", "warnings"]))
 }
 
 pub fn lint_go(project: &Project) -> Result<String, Failure> {

@@ -77,6 +77,7 @@ fn examples() -> String {
         ("open mine.toml".to_owned(), "the run in the browser"),
         (format!("hunt {first} --first --bug {bug}"), "a run that shows the bug"),
         ("test -w broadcast --bin node.wasm".to_owned(), "your own Maelstrom node"),
+        ("new node my-node".to_owned(), "a node in Rust to begin with"),
         ("new course autumn".to_owned(), "a course to begin with"),
     ];
     let width = examples.iter().map(|(example, _)| example.len()).max().unwrap_or(0);

@@ -26,7 +26,7 @@ fn help_has_each_command_in_one_group() {
 fn help_fits_100_columns_and_names_no_file_of_the_checkout() {
     let commands = commands();
     let pages = commands.iter().filter(|name| *name != "help").map(|name| vec![name.as_str()]);
-    for page in pages.chain([vec![], vec!["new", "course"]]) {
+    for page in pages.chain([vec![], vec!["new", "course"], vec!["new", "node"]]) {
         for option in ["-h", "--help"] {
             let help = out(&run(&[&page[..], &[option]].concat()));
             assert!(help.contains("Usage:") && !help.contains("docs/"), "{help}");

@@ -11,6 +11,7 @@ mod invariants;
 mod kills;
 mod messages;
 mod misses;
+mod new_node;
 mod program_history;
 mod programs;
 mod python;

@@ -28,6 +28,19 @@ pub fn has_find(output: &Output) -> bool {
 }
 
 #[test]
+fn a_hunt_ends_after_its_runs_and_plays_the_same_ones_again() {
+    let work = |runs: &str, threads: &str| {
+        let output = run(&["hunt", "ping/hello", "--json", "--runs", runs, "--threads", threads]);
+        assert_eq!(code(&output), 0, "{}", err(&output));
+        let totals: Value = serde_json::from_str(&out(&output)).unwrap();
+        (totals["runs"].clone(), totals["events"].clone())
+    };
+    assert_eq!(work("7", "2"), work("7", "2"));
+    assert_eq!([work("7", "1").0, work("7", "3").0, work("1", "3").0], [7, 7, 1]);
+    refused(&["hunt", "ping/hello", "--runs", "0"], &["--runs"]);
+}
+
+#[test]
 fn a_hunt_tells_its_finds_and_ends_with_the_totals() {
     let output = hunt_until(&["two-phase-commit/calm", "--bug", "vote-not-forced", "--json"], has_find);
     assert_eq!(code(&output), 1, "{}", err(&output));

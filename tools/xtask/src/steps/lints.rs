@@ -40,7 +40,7 @@ pub const LINTS: &[Step] = &[
     Step::new(
         "rust-node",
         "the example node in Rust is formatted and has no warnings",
-        &[&["examples/programs/rust", "rustfmt.toml"]],
+        &[&["examples/programs/rust", "crates/node", "rustfmt.toml"]],
         Action::Look(programs::lint_rust),
     )
     .needing(&[Need::WasiTarget]),
