@@ -67,7 +67,7 @@ pub enum Engine {
     Wasmtime,
 }
 
-/// Packages without native tests, and two whose tests are steps of their own, because their dependencies take minutes.
+/// Packages without native tests, and three whose tests are steps of their own, because they take long to build.
 const EXCLUDED: [&str; 6] =
     ["netsplit", "netsplit-host", "netsplit-interpreter", "token", "netsplit-page", "netsplit-twin"];
 

@@ -155,6 +155,22 @@ pub const SUITES: &[Step] = &[
     )
     .in_tier(Tier::Long),
     Step::new(
+        "own-protocol",
+        "the example of somebody else's protocol hunts in its tests",
+        NATIVE,
+        Action::Tests(|project, options| Ok(of_package(project, options, "token")), counts::libtest),
+    )
+    .in_tier(Tier::Long),
+    Step::new(
+        "libraries",
+        "a new node finds its bug, and the findings in other people's libraries are found again",
+        MANUAL,
+        Action::Tests(|project, options| Ok(page_tests(project, options, &["libraries.mjs"])), counts::node),
+    )
+    .needing(&[Need::WasiTarget])
+    .after(PAGE_AND_COMMAND)
+    .in_tier(Tier::Long),
+    Step::new(
         "page-released",
         "the released page loads, has the native hashes, and works offline",
         MANUAL,

@@ -1,0 +1,81 @@
+// A new node leads from a find to a passing test, and the findings of docs/libraries.md are found again and proved.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { after, before, describe, test } from "node:test";
+import { EXE } from "./browser.mjs";
+import { COMMAND, temporaryIn } from "./command.mjs";
+import { DIST, ROOT } from "./lab.mjs";
+
+const LIBRARIES = join(ROOT, "examples/libraries");
+const NETSPLIT = resolve(COMMAND);
+/** A hunt ends by its work, however slow the machine is. */
+const MOST_RUNS = 20_000;
+
+const temporary = mkdtempSync(join(tmpdir(), "netsplit-libraries-"));
+after(() => rmSync(temporary, { recursive: true, force: true }));
+// The scenarios name their programs below `target`.
+const env = { ...process.env, ...temporaryIn(temporary), NETSPLIT, NETSPLIT_SITE: DIST, CARGO_TARGET_DIR: "target" };
+
+/** Runs a command whose words have no spaces, checks its exit code, and returns all that it prints. */
+function run(cwd, command, expected = 0) {
+  const [program, ...args] = command.split(" ");
+  const { status, stdout, stderr, error } = spawnSync(program === "netsplit" ? NETSPLIT : program, args, { cwd, env, encoding: "utf8" });
+  assert.equal(status, expected, `${command}\n${error ?? stdout + stderr}`);
+  return stdout + stderr;
+}
+
+/** Runs a command of the manual's table, which must show this failure. */
+function findAgain(command, failure) {
+  assert.ok(readFileSync(join(ROOT, "docs/libraries.md"), "utf8").includes(`| \`${command}\` |`), `the table lacks ${command}`);
+  if (command.startsWith("netsplit hunt")) {
+    run(LIBRARIES, `${command} --runs ${MOST_RUNS} --save target/found.netsplit`, 1);
+    assert.match(run(LIBRARIES, "netsplit run target/found.netsplit --quiet", 1), failure);
+  } else {
+    assert.match(run(LIBRARIES, command, 1), failure);
+  }
+}
+
+test("a new node fails its test until it is fixed, keeps one find, and runs as real processes", () => {
+  run(temporary, "netsplit new node mine");
+  const project = join(temporary, "mine");
+  assert.match(run(project, "cargo test", 101), /A final read lacks/);
+  assert.match(run(project, "cargo test", 101), /It still fails/);
+  const source = join(project, "src/main.rs");
+  writeFileSync(source, readFileSync(source, "utf8").replace(/.*\/\/ BUG/, ""));
+  assert.match(run(project, "cargo test"), /1 find: 1 gone[^]*nothing found/);
+  assert.deepEqual(readdirSync(join(project, "finds")).sort(), [".gitattributes", "1.netsplit"]);
+  run(project, `netsplit test -w broadcast --node-count 3 --time-limit 2 --rate 20 --recovery 3 --bin target/debug/node${EXE}`);
+});
+
+describe("the libraries in Rust", () => {
+  before(() => run(LIBRARIES, "cargo build --locked --release --target wasm32-wasip1"));
+
+  test("their glue is formatted and has no warnings", () => {
+    run(LIBRARIES, "cargo fmt --check");
+    run(LIBRARIES, "cargo clippy --locked --all-targets -- -D warnings");
+  });
+
+  test("they show each finding without Netsplit", () => {
+    run(LIBRARIES, "cargo test --locked --test without_netsplit");
+  });
+
+  test("yrs leaves updates pending", () => {
+    findAgain("netsplit hunt yrs/scenario.toml --first --threads 1", /a final read lacks/);
+  });
+
+  test("raft-rs serves a stale read", () => {
+    findAgain("netsplit run raft-rs/stale-read.toml", /linearizable is violated/);
+  });
+
+  test("raft-rs panics with priorities", () => {
+    findAgain("netsplit hunt raft-rs/priorities.toml --first --threads 1", /term should be set/);
+  });
+
+  test("raft-rs holds without the two variables", () => {
+    run(LIBRARIES, "netsplit hunt raft-rs/scenario.toml --runs 300 --threads 1");
+  });
+});
