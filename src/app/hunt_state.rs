@@ -204,6 +204,7 @@ mod tests {
             is_branch: true,
             gave_up: false,
             beyond_network: Vec::new(),
+            remark: None,
         };
         let mut finds = Vec::new();
         for (subject, events) in [("a", 30), ("b", 9), ("a", 12), ("a", 20)] {

@@ -4,7 +4,7 @@ use js_sys::{Date, Function};
 use netsplit_explore::hunt::{Catch, Covered, Small};
 use netsplit_explore::space;
 use netsplit_scenario::Scenario;
-use netsplit_study::internal::NetworkExcess;
+use netsplit_study::internal::{NetworkExcess, find_remark};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::{JsError, JsValue};
 
@@ -87,6 +87,8 @@ pub struct FoundRun {
     pub gave_up: bool,
     /// What its network does that the searched scenario's would not.
     pub beyond_network: Vec<NetworkExcess>,
+    /// What its program has asked for, if the simulation lacks it: in English and in Chinese.
+    pub remark: Option<(String, String)>,
 }
 
 impl FoundRun {
@@ -94,7 +96,9 @@ impl FoundRun {
         let Small { scenario, events, link, is_branch } = small;
         let kind = caught.flaw.as_ref().map(|flaw| flaw.kind().to_owned());
         let subject = caught.flaw.as_ref().map_or_else(|| caught.subject(), |flaw| flaw.subject());
-        FoundRun { kind, subject, events, link, is_branch, gave_up, beyond_network: NetworkExcess::of(&scenario, base) }
+        let beyond_network = NetworkExcess::of(&scenario, base);
+        let remark = find_remark(&scenario).map(|text| (text.en, text.zh));
+        FoundRun { kind, subject, events, link, is_branch, gave_up, beyond_network, remark }
     }
 }
 

@@ -6,6 +6,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
+import { buildSync } from "esbuild";
 import { netsplit, temporaryIn } from "./command.mjs";
 import { DIST, LONG, ROOT, becomes, lab, run, sample, stands } from "./lab.mjs";
 
@@ -103,7 +104,8 @@ const FAILURES = [
   ["(async () => {\n  await 0;\n  throw new Error('late');\n})();", /threw an exception at node\.js:3: Error: late/],
   ["import 'fs';\nconst a = (;", /threw an exception at node\.js:2: SyntaxError/],
   ["require('uuid')", /no package uuid.*esbuild.*--format=esm.* FILE$/],
-  ["import 'node:net'", /has no module node:net/],
+  ["import { connect } from 'node:net';\nconnect()", /at node\.js:2: .*has no net\.connect/],
+  ["import 'node:nothing'", /has no module node:nothing/],
   ["require('crypto').createHmac('sha1')", /at node\.js:1: .*has no crypto\.createHmac/],
   ["fetch('/')", /has no fetch/],
   ["require('./missing')", /Cannot find module '\.\/missing'/],
@@ -169,18 +171,55 @@ test("a file survives a kill, and nodes draw different numbers", () => {
   assert.deepEqual(nodes.map((bin) => simulated(bin, flags).verdict), ["fails", "holds", "holds"]);
 });
 
-test("a verdict on the history names a refusal that the node has caught", () => {
+test("a failure counts after a refusal that the node has caught, and the commands name the refusal", () => {
   const bin = withLibrary(`
     import { createHmac } from "node:crypto";
     import { on, reply } from "./maelstrom.mjs";
-    for (const key of ["ppid", "title", "arch", "argv0", "execPath"]) try { process[key] } catch {}
+    for (const key of ["ppid", "title", "debugPort", "argv0", "execPath"]) try { process[key] } catch {}
     const id = () => { try { return createHmac("md5").update(String(Math.random())).digest("hex") } catch { return 0 } };
     on("generate", (_, message) => reply(message, { id: id() }));`);
   const { verdict, reason, saved } = simulated(bin, "-w unique-ids --node-count 1 --time-limit 1");
+  assert.equal(verdict, "fails");
+  for (const [said, failure] of [
+    [reason, /./],
+    [netsplit("run", saved, "--quiet"), /verdict: fails/],
+    [netsplit("why", saved), /unique/],
+    [netsplit("sweep", saved, "--seeds", "0..1", "--as-written"), /failed 1/],
+    [netsplit("retest", saved, "--program", bin), /It still fails/],
+  ]) {
+    assert.match(said, failure);
+    assert.match(said, /asked for process\.ppid.*crypto\.createHmac/);
+  }
+});
+
+test("a hunt keeps its find after a feature test, with a remark", LONG, () => {
+  const bin = withLibrary(`import { on, reply } from "./maelstrom.mjs";
+    try { new CustomEvent("test") } catch {}
+    on("generate", (_, message) => reply(message, { id: 0 }));`);
+  const { saved } = simulated(bin, "-w unique-ids --node-count 1 --time-limit 1");
+  assert.match(netsplit("hunt", saved, "--first", "--threads", "1"), /^found: unique[^]*^ {2}The program asked for CustomEvent/m);
+});
+
+test("a refusal that ends the node leaves no verdict, and a hunt says why", () => {
+  const { verdict, saved } = simulated(written("require('net').createServer()"), ONE);
   assert.equal(verdict, "unknown");
-  assert.match(netsplit("run", saved, "--quiet"), /verdict: unknown/);
-  assert.match(netsplit("sweep", saved, "--seeds", "0..1"), /undecided 1/);
-  for (const said of [reason, netsplit("run", saved, "--quiet"), netsplit("why", saved)]) assert.match(said, /asked for process\.ppid.*crypto\.createHmac/);
+  assert.match(netsplit("hunt", saved, "--threads", "1", "--for", "100ms"), /: unknown, because .* without a verdict: .*net\.createServer/);
+  assert.equal(simulated(written("try { fetch() } catch {} null.x"), ONE).verdict, "fails");
+});
+
+test("a module that the simulation lacks is refused when it is used, and in a stored run when it is loaded", () => {
+  const source = `import net, { Socket } from "node:net";
+    import * as dns from "dns";
+    import { METHODS } from "http";
+    class Peer extends Socket {}
+    import("zlib").then((zlib) => (globalThis.kept = [{ ...dns }, Peer, METHODS, zlib]) && net.connect());`;
+  const bundled = buildSync({ stdin: { contents: source }, bundle: true, platform: "node", write: false }).outputFiles[0].text;
+  for (const text of [source, bundled]) {
+    const { folder, link } = simulated(written(text), ONE);
+    assert.deepEqual(readFileSync(join(folder, "n0.stderr"), "utf8").match(/(?<=netsplit:lacks ).*/g), ["net.connect"]);
+    const stored = written({ "run.toml": netsplit("show", link).replace(/revision = \d+/, "revision = 2") });
+    assert.match(netsplit("run", stored), /has no module node:net/);
+  }
 });
 
 test("an unknown verdict shows a request as the node has received it, and has a story", async () => {
@@ -363,7 +402,7 @@ test("a node gets what the options give, and the output names what it misses", (
 test("no word in a node's text decides how it sorts or which services it has, except in a stored run", () => {
   const order = (name, revision) => {
     const { link } = simulated(written(`let n = 0; const ${name} = () => (n++ % 3) - 1; throw [1, 2, 3, 4, 5, 6, 7, 8, 9].sort(() => ${name}()).join("")`), ONE);
-    const file = written({ "run.toml": netsplit("show", link).replace("revision = 2", revision) });
+    const file = written({ "run.toml": netsplit("show", link).replace(/revision = \d+/, revision) });
     return netsplit("run", file).match(/Uncaught '?(\d{9})/)[1];
   };
   assert.equal(order("rand", "revision = 2"), order("coin", "revision = 2"));

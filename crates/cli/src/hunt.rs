@@ -12,6 +12,7 @@ use netsplit_explore::internal::NeededFaults;
 use netsplit_explore::space::MOST_NODES;
 use netsplit_scenario::internal::{Capabilities, with_checks};
 use netsplit_scenario::{Scenario, Unplayable, check::check, names, program};
+use netsplit_study::internal::find_remark;
 use netsplit_study::sweep::link_to;
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -206,6 +207,9 @@ fn hear(
                     });
                     if gave_up {
                         find["shrinking-gave-up"] = true.into();
+                    }
+                    if let Some(text) = find_remark(&small.scenario) {
+                        find["remark"] = text.en.into();
                     }
                     let needed = json!(NeededFaults::of(&small.scenario, base));
                     needed.as_object().into_iter().flatten().for_each(|(key, faults)| find[key] = faults.clone());

@@ -25,6 +25,9 @@ pub fn tell(find: &Value, json: bool, out: &mut impl Write) -> std::io::Result<(
             writeln!(out, "  {needs}")?;
             needs.beyond_network.iter().try_for_each(|excess| writeln!(out, "  {}", excess.localise().en))?;
         }
+        if find["remark"].is_string() {
+            writeln!(out, "  {}", text("remark"))?;
+        }
     }
     out.flush()
 }
@@ -69,7 +72,9 @@ impl Summary {
         }
         let Summary { runs, walks, events, covered, seconds, finds, .. } = self;
         let Covered { without_verdict, first_without_verdict, .. } = covered;
-        if finds.is_empty() {
+        // "Nothing found" would read as good news.
+        let is_unknown = finds.is_empty() && *walks == 0 && *runs > 0 && without_verdict >= runs;
+        if finds.is_empty() && !is_unknown {
             self.scenario.iter().try_for_each(|scenario| never_ran::tell(scenario, covered, out))?;
             covered.points.statement().iter().try_for_each(|statement| writeln!(out, "{}", statement.en))?;
         }
@@ -78,11 +83,16 @@ impl Summary {
         }
         let walks = if *walks > 0 { format!("{walks} random orders of events, ") } else { String::new() };
         let each: Vec<String> = finds.iter().map(|(what, times)| format!("{what} in {times}")).collect();
-        let found = if each.is_empty() { "nothing found".to_owned() } else { each.join(", ") };
+        let (found, joint) = if is_unknown {
+            ("unknown".to_owned(), ", because all")
+        } else if finds.is_empty() {
+            ("nothing found".to_owned(), ", but")
+        } else {
+            (each.join(", "), ";")
+        };
         let noun = if *runs == 1 { "run" } else { "runs" };
         write!(out, "{runs} {noun}, {walks}{events} events in all, {seconds:.1} s: {}", line(&found))?;
         if *without_verdict > 0 {
-            let joint = if finds.is_empty() { ", but" } else { ";" };
             write!(out, "{joint} {without_verdict} of the runs ended without a verdict")?;
             first_without_verdict.iter().try_for_each(|reason| write!(out, ": {}", line(reason)))?;
         }

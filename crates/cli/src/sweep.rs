@@ -12,7 +12,7 @@ use netsplit_scenario::link::{Link, decode, encode};
 use netsplit_scenario::tolerance::Tolerance;
 use netsplit_study::flaws::Flaw;
 use netsplit_study::internal::is_taken_over;
-use netsplit_study::internal::{NetworkExcess, shrinking_gave_up};
+use netsplit_study::internal::{NetworkExcess, find_remark, shrinking_gave_up};
 use netsplit_study::sweep::{self, Failure, Report, Sweep, Tried};
 use netsplit_text::{Localise, line};
 use serde_json::{Value, json};
@@ -174,6 +174,7 @@ fn conclude(
     let first = report.failures.first();
     let seed = first.map(|first| first.seed).or(report.undecided.first().copied());
     let link = seed.map(|seed| link(sweep, stated, seed, patience)).transpose()?;
+    let remark = link.as_ref().and_then(|link| find_remark(&decode(link).ok()?.scenario));
     if json {
         let undecided = &report.undecided;
         let mut line = json!({ "seeds": seeds, "failed": failed, "events": report.events, "undecided": undecided });
@@ -186,11 +187,17 @@ fn conclude(
             line.insert("first".to_owned(), json!(seed));
             line.insert("link".to_owned(), json!(link));
         }
+        if let Some(remark) = remark {
+            line["remark"] = remark.en.into();
+        }
         never_ran::add_to(&mut line, &sweep.base, &reached.covered());
         writeln!(out, "{line}")?;
     } else {
         if failed == 0 {
             never_ran::tell(&sweep.base, &reached.covered(), out)?;
+        }
+        if let Some(remark) = remark {
+            writeln!(out, "{}", line(&remark.en))?;
         }
         write!(out, "seeds {seeds} failed {failed}")?;
         if !report.undecided.is_empty() {

@@ -9,7 +9,7 @@ use crate::activity::Activity;
 use crate::checks::{Unshown, Watches};
 use crate::crash::{Loss, loss_at};
 use crate::deployment::Deployment;
-use crate::execution::javascript::lacking::Lacking;
+use crate::execution::javascript::lacking::{Lacking, lacking_clause};
 use crate::flood::FloodWatch;
 use crate::launch::FIRST_REVISION;
 use crate::list::List;
@@ -172,8 +172,17 @@ pub fn doubt(recording: &dyn AnyRecording) -> Option<Bilingual> {
             "程序用到了创建测试时没有加入的服务。请在程序中任意位置写出该服务的名称，然后重新创建测试"
         ));
     }
-    let names = judge.lacking.functions()?;
-    Some(told!([names], "the program asked for {names}, which the simulation lacks", "程序用到了模拟不支持的 {names}"))
+    // A refusal does not excuse what has failed before it.
+    if recording.violations().first()?.invariant != KEEPS_RUNNING {
+        return None;
+    }
+    let name = judge.lacking.uncaught(&judge.stopped.first()?.stderr)?;
+    Some(lacking_clause(&told!("{name}", "{name}")))
+}
+
+/// The list of what nodes have asked for and the simulation lacks, if there is any. They may have caught the refusals.
+pub fn lacking_names(recording: &dyn AnyRecording) -> Option<Bilingual> {
+    judge_of(recording)?.lacking.functions()
 }
 
 /// Whether a node has written to a service that its scenario lacks.

@@ -5,8 +5,9 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 
 /// The revision of the tests that this release makes. Runs that name none have the first, in which `sort` and `HOME` depend
-/// on words in the program's file, and the nemesis kills a node only between handlers.
-pub const REVISION: u32 = 2;
+/// on words in the program's file, and the nemesis kills a node only between handlers. Up to the second, JavaScript has no
+/// `stream`, and cannot load a module that the simulation lacks.
+pub const REVISION: u32 = 3;
 /// That of stored runs which name none.
 pub const FIRST_REVISION: u32 = 1;
 

@@ -64,9 +64,10 @@ pub mod internal {
     pub use crate::config::millionths;
     pub use crate::crash::{Effect, Loss};
     pub use crate::deployment::{Checks, Rules};
+    pub use crate::execution::javascript::lacking::{lacking_clause, lacking_remark};
     pub use crate::execution::tracing::code::{Call, CallKind, EventCode, Handler, HandlerKind, TimerName};
     pub use crate::inspect::{has_power_cuts, is_waiting, latest_effects, replica, shows_log, variables};
-    pub use crate::judge::{activity, blamed_index, doubt, lacks_service, loss_in, unserved};
+    pub use crate::judge::{activity, blamed_index, doubt, lacking_names, lacks_service, loss_in, unserved};
     pub use crate::judge::{invariant_fields, unshown};
     pub use crate::launch::{FIRST_REVISION, REVISION};
     pub use crate::letter::label;

@@ -11,6 +11,7 @@ pub mod curve;
 mod drawing;
 mod dropped;
 pub mod find;
+mod find_remark;
 pub mod flaws;
 pub mod lesson;
 mod misses;
@@ -41,6 +42,7 @@ pub mod internal {
     pub use crate::drawing::{
         Anchor, Drawing, DrawingEdit, DrawingError, DrawnArrow, DrawnCut, DrawnEvent, EventEffect,
     };
+    pub use crate::find_remark::find_remark;
     pub use crate::flaws::kind::FlawKind;
     pub use crate::misses::{Miss, misses};
     pub use crate::retest::{Answer, Difference, Retest, RetestError, retest};

@@ -12,8 +12,8 @@ use crate::app::icons::{Icon, icon};
 use crate::locale::{Language, word};
 use crate::worker::FoundRun;
 use netsplit_explore::unreached::{Place, Unreached};
-use netsplit_sim::{Localise, Span};
-use netsplit_study::internal::{FlawKind, NetworkExcess};
+use netsplit_sim::{Bilingual, Localise, Span};
+use netsplit_study::internal::FlawKind;
 use netsplit_text::grouped;
 use yew::prelude::*;
 
@@ -143,7 +143,8 @@ fn finds(app: &App, hunt: &HuntState, language: Language) -> Html {
             <li><button type="button" class="row hunt-find" {onclick} onkeydown={roving(place, hunt.finds.len())} data-find={found.subject.clone()} data-shrinking={hunt.shrinking(found).map(|_| "")}>
                 { icon(Icon::Alert) }<span class="hunt-what">{ what(found, language) }</span><span class="faint">{ events }</span>
             </button>
-            { for found.beyond_network.iter().map(|excess| beyond_network(excess, language)) }
+            { for found.beyond_network.iter().map(|excess| remark(excess.localise(), language)) }
+            { for found.remark.iter().cloned().map(|(en, zh)| remark(Bilingual { en, zh }, language)) }
             </li>
         }
     };
@@ -152,8 +153,8 @@ fn finds(app: &App, hunt: &HuntState, language: Language) -> Html {
     }
 }
 
-fn beyond_network(excess: &NetworkExcess, language: Language) -> Html {
-    html! { <p class="faint hunt-beyond">{ for inline(&language.pick(excess.localise())) }</p> }
+fn remark(text: Bilingual, language: Language) -> Html {
+    html! { <p class="faint hunt-beyond">{ for inline(&language.pick(text)) }</p> }
 }
 
 pub(super) fn what(found: &FoundRun, language: Language) -> String {

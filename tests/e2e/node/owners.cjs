@@ -3,7 +3,7 @@
 const fs = require("fs");
 
 const MODULES = `assert assert/strict buffer console crypto events fs fs/promises module os path path/posix perf_hooks process readline
-  readline/promises string_decoder timers timers/promises tty url util util/types`;
+  readline/promises stream stream/promises string_decoder timers timers/promises tty url util util/types`;
 
 module.exports = async () => {
   const [handle, controller] = [await fs.promises.open(__filename), new AbortController()];

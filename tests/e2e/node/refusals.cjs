@@ -17,10 +17,12 @@ require("./owners.cjs")().then((owners) => {
     }
   }
   for (const name of names.modules.split(" ").filter((it) => !(it in owners))) {
-    try {
-      found.wrong.push([name, typeof require(name)]);
-    } catch ({ message }) {
-      found[message.includes(`has no module ${name}.`) ? "refused" : "wrong"].push(["module", name]);
+    for (const [key, value] of Object.entries(require(name)).filter(([, it]) => Object(it) === it)) {
+      try {
+        found.wrong.push([name, key, typeof value === "function" ? value() : value.member]);
+      } catch ({ message }) {
+        found[message.includes(`has no ${name.replace("node:", "")}.${key}. `) ? "refused" : "wrong"].push([name, key]);
+      }
     }
   }
   console.error(JSON.stringify(found));

@@ -10,15 +10,22 @@ import { CompileFlags, QuickJS } from "quickjs-wasi";
 import { licences } from "./licences.mjs";
 
 /** A slash at the end tells a package from the module of Node.js. */
-const PACKAGES = ["assert/", "buffer/", "node-inspect-extracted", "path-browserify"];
+const PACKAGES = ["assert/", "buffer/", "node-inspect-extracted", "path-browserify", "readable-stream/lib/stream.js"];
 
-/** What `assert` gets in place of its dependencies. Most serve old browsers, and would take most of its time to load. */
+/** What packages get in place of their dependencies. */
 const SUBSTITUTES = {
+  // Most of those of `assert` serve old browsers, and would take most of its time to load.
   "util/": `{ inspect: require("./inspect.js").inspect, types: require("./types.js") }`,
   "./internal/util/comparisons": `require("./equality.js")`,
   "object.assign/polyfill": "() => Object.assign",
   "object-is/polyfill": "() => Object.is",
   "call-bind/callBound": "() => (pattern, text) => RegExp.prototype.test.call(pattern, text)",
+  // Streams must have the same classes and ticks as the node.
+  "abort-controller": `require("./abort.js")`,
+  buffer: `require("./buffer.js")`,
+  events: `{ EventEmitter: require("./events.js") }`,
+  "process/": `{ nextTick: require("./ticks.js").nextTick, stdout: require("./process.js").stdout, stderr: require("./process.js").stderr }`,
+  "string_decoder/": `require("./text.js")`,
 };
 
 const substitute = {

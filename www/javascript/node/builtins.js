@@ -1,7 +1,9 @@
-// The modules of Node.js that a node can load, by their names.
+// The modules of Node.js that a node can load, by their names. One that the simulation lacks has only its constants, and refuses
+// the rest when it is used: packages load `net` or `http` for features that a node never needs.
 
 const NAMES = require("./names.js");
 const { complete } = require("./lacking.js");
+const { revision } = require("./launch.js");
 const { setTimeout, setInterval, setImmediate, clearTimeout, clearImmediate } = require("./timers.js");
 
 /** @type {Record<string, () => object>} */
@@ -30,9 +32,25 @@ const BUILTINS = {
   "util/types": () => require("./types.js"),
 };
 
+if (revision > 2) {
+  BUILTINS.stream = () => {
+    // It inherits the functions of that module.
+    load("events");
+    return require("readable-stream/lib/stream.js");
+  };
+  BUILTINS["stream/promises"] = () => load("stream").promises;
+}
+
+/** @param {string} name */
+function create(name) {
+  if (Object.hasOwn(BUILTINS, name)) return complete(name, BUILTINS[name]());
+  const { constants, names } = require("./lacking-modules.js")[name];
+  return complete(name, constants, names);
+}
+
 const loaded = Object.create(null);
-const load = (/** @type {string} */ name) => (loaded[name] ??= complete(name, BUILTINS[name]()));
-/** With those that are refused. */
+const load = (/** @type {string} */ name) => (loaded[name] ??= create(name));
+/** With those that the simulation lacks. */
 const ofNode = () => NAMES.modules.split(" ");
 
 module.exports = {

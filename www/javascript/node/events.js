@@ -2,6 +2,7 @@
 
 const { coded, expect, integer } = require("./errors.js");
 const { refuseOptions } = require("./lacking.js");
+const { revision } = require("./launch.js");
 
 const errorMonitor = Symbol("events.errorMonitor");
 
@@ -91,7 +92,8 @@ const methods = {
     return Reflect.ownKeys(this._events ?? {});
   },
   setMaxListeners(most) {
-    this._maxListeners = most === Infinity ? most : integer(most, "n");
+    const isValid = revision > 2 ? typeof most === "number" && most >= 0 : most === Infinity;
+    this._maxListeners = isValid ? most : integer(most, "n");
     return this;
   },
   getMaxListeners() {
@@ -104,5 +106,7 @@ const unhandled = (context) =>
 
 Object.assign(EventEmitter.prototype, methods, { addListener: methods.on, removeListener: methods.off });
 Object.assign(EventEmitter, { EventEmitter, errorMonitor, defaultMaxListeners: 10 });
+// Streams name a method by it.
+if (revision > 2) EventEmitter.captureRejectionSymbol = Symbol.for("nodejs.rejection");
 
 module.exports = EventEmitter;

@@ -64,10 +64,10 @@ const MEMBERS = {
 /**
  * Gives an object the other names that it has in Node.js. Bundles copy whole modules, so a function or an object is refused only
  * when it is used. Any other value is refused when it is read.
- * @template T @param {string} owner Its name in names.js. @param {T} object @returns {T}
+ * @template T @param {string} owner Its name in names.js. @param {T} object @param {string[]} [names] @returns {T}
  */
-function complete(owner, object) {
-  const [functions, classes, objects, values] = NAMES.owners[owner];
+function complete(owner, object, names = NAMES.owners[owner]) {
+  const [functions, classes, objects, values] = names;
   const [prefix, target] = [owner === "globalThis" ? "" : `${owner}.`, /** @type {any} */ (object)];
   const missing = (/** @type {string} */ names) => (names ? names.split(" ").filter((key) => !(key in target)) : []);
   for (const key of missing(functions)) target[key] = refusing(prefix + key);

@@ -40,6 +40,7 @@ function resolve(from, name, code = "ERR_MODULE_NOT_FOUND") {
   const bare = name.replace(/^node:/, "");
   if (builtins.has(bare)) return `node:${bare}`;
   if (!/^([./]|file:)/.test(name)) {
+    if (revision > 2 && builtins.isBuiltin(name) && !bare.startsWith("node:")) return `node:${bare}`;
     if (bare !== name || builtins.isBuiltin(name)) throw refusal(`module ${name}`);
     throw Object.assign(refusal(`package ${name}`, `Bundle it: ${ESBUILD} FILE`), { code });
   }

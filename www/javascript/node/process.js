@@ -26,6 +26,8 @@ class StandardOutput extends EventEmitter {
     return true;
   }
 }
+// `pipe` reads it.
+if (launch.revision > 2) Object.assign(StandardOutput.prototype, { writableNeedDrain: false });
 completeOnDemand("process.stdout", StandardOutput.prototype);
 
 const nanoseconds = () => Math.round(performance.now() * 1e6);
@@ -97,6 +99,9 @@ if (launch.revision > 1) {
   process.memoryUsage = () => ({ rss: 40 << 20, heapTotal: 8 << 20, heapUsed: 4 << 20, external: 1 << 20, arrayBuffers: 16 << 10 });
   process.memoryUsage.rss = () => process.memoryUsage().rss;
 }
+
+// Packages read these to learn where they run.
+if (launch.revision > 2) Object.assign(process, { arch: "x64", domain: null, release: { name: "node" } });
 
 Object.defineProperty(process, "exitCode", {
   get: () => exitCode,

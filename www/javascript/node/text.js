@@ -4,6 +4,7 @@ const system = require("./system.js");
 const { isUtf8, lengthOf, fromUtf8, bytesOf } = require("./encoding.js");
 const { coded, expect } = require("./errors.js");
 const { complete, refusal } = require("./lacking.js");
+const { revision } = require("./launch.js");
 
 /** How many bytes at the end are only the beginning of a character. @param {Uint8Array} bytes @param {boolean} isWide */
 function unfinished(bytes, isWide) {
@@ -20,6 +21,17 @@ class TextEncoder {
     return system.encode(`${text}`);
   }
 }
+
+/** Writes as many whole characters as fit. @param {string} text @param {Uint8Array} target */
+function encodeInto(text, target) {
+  expect(text, "string", "src");
+  const fitting = system.encode(text.slice(0, target.length + 1)).subarray(0, target.length);
+  const bytes = fitting.subarray(0, fitting.length - unfinished(fitting, false));
+  target.set(bytes);
+  return { read: system.decode(bytes).length, written: bytes.length };
+}
+
+if (revision > 2) Object.assign(TextEncoder.prototype, { encodeInto });
 complete("TextEncoder.prototype", TextEncoder.prototype);
 
 class TextDecoder {

@@ -36,7 +36,7 @@ pub struct Outcome {
     pub stopped: Vec<Stopped>,
     /// Why the run ended before the test did, if no node is to blame.
     pub unfinished: Option<String>,
-    /// Whether a node has asked for a function that the simulation lacks. A failure has no verdict then.
+    /// Whether a node has stopped at a function that the simulation lacks. A failure has no verdict then.
     pub lacks_function: bool,
     /// The file that holds the run.
     pub saved: Option<PathBuf>,

@@ -40,6 +40,13 @@ pub fn too_hard() -> Bilingual {
     told!("the history of a run is too hard to check: try another --seed", "某次运行的历史太难检查：请换一个 --seed")
 }
 
+/// Why a failure may be the fault of the simulation. Even a caught refusal counts here, because it must not cost a student a mark.
+fn doubt_about(session: &dyn Session) -> Option<Bilingual> {
+    use program::internal::{doubt, lacking_clause, lacking_names};
+    let Recorded::Run(run) = session.recorded() else { return None };
+    doubt(run).or_else(|| Some(lacking_clause(&lacking_names(run)?)))
+}
+
 impl LabSolution {
     pub(super) fn play(&self, test: usize) -> Played {
         let failed = |failure, doubt| Played { finding: Some(Finding(Err(failure))), costs: None, doubt };
@@ -47,7 +54,7 @@ impl LabSolution {
             Ok(session) => session,
             Err(reason) => return failed(Failure::without_run(reason.clone()), Some(reason)),
         };
-        let doubt = if let Recorded::Run(run) = session.recorded() { program::internal::doubt(run) } else { None };
+        let doubt = doubt_about(&*session);
         let scenario =
             program::with_clients_beside_nodes(session.scenario().clone().with_deeds(session.interventions()));
         if let Some(violation) = session.violations().first()

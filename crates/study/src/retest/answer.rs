@@ -13,6 +13,8 @@ pub struct Retest {
     pub answer: Answer,
     /// Where the changed code first acts differently, if the find is gone or cannot be followed.
     pub difference: Option<Difference>,
+    /// What the run that fails has asked for, if the simulation lacks it.
+    pub remark: Option<Bilingual>,
     /// The number of runs that were tried.
     pub runs: u32,
     /// A run of the changed code: the one that fails, or else the one that follows the find.
@@ -51,10 +53,20 @@ impl Localise for Retest {
         if let Some(Difference { step, text, .. }) = &self.difference {
             place = told!([text], " At step {step}, {text}.", "在步骤 {step}，{text}。");
         }
+        let mut remark = Bilingual::default();
+        if let Some(text) = &self.remark {
+            remark = told!([text], " {text}.", "{text}。");
+        }
         match &self.answer {
-            Answer::StillFails => told!([failure], "It still fails: {failure}.", "仍然失败：{failure}。"),
+            Answer::StillFails => {
+                told!([failure, remark], "It still fails: {failure}.{remark}", "仍然失败：{failure}。{remark}")
+            }
             Answer::OtherFailure(other) => {
-                told!([other], "It fails in another way: {other}.", "以另一种方式失败：{other}。")
+                told!(
+                    [other, remark],
+                    "It fails in another way: {other}.{remark}",
+                    "以另一种方式失败：{other}。{remark}"
+                )
             }
             Answer::Gone => {
                 told!([place], "It is gone.{place} Runs tried: {runs}.", "问题已消失。{place}已尝试 {runs} 次运行。")

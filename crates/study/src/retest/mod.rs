@@ -13,6 +13,7 @@ mod search;
 
 pub use answer::{Answer, Difference, Retest, RetestError};
 
+use crate::find_remark::find_remark;
 use crate::flaws::FlawKind;
 use crate::sweep::steps::{Steps, with_listed_requests};
 use crate::sweep::{Judge, first_flaw_kind};
@@ -51,6 +52,7 @@ pub fn retest(
         failure: flaw.localise(),
         answer: Answer::CannotFollow,
         difference: None,
+        remark: None,
         runs: outcome.runs,
         run: changed,
     };
@@ -60,6 +62,10 @@ pub fn retest(
         } else {
             Answer::OtherFailure(with_cause(&other, &run))
         };
+        // The error of a stopped node has the remark already.
+        if answer == Answer::StillFails || other != FlawKind::Invariant(program::KEEPS_RUNNING) {
+            result.remark = find_remark(&run);
+        }
         return Ok(Retest { answer, run, ..result });
     }
     let Some(followed) = followed else { return Ok(result) };

@@ -1,5 +1,6 @@
 //! Remembers what nodes have asked for that Node.js has, and the simulation has not. A node may catch the refusal and go
-//! wrong much later, so a test that does not pass names it.
+//! wrong much later, so a test that does not pass names it. The failure still counts, because most such refusals are feature
+//! tests of packages. Only a refusal that ends the node leaves the test without a verdict.
 
 use super::stop::UNCAUGHT;
 use netsplit_sim::{Bilingual, told};
@@ -44,21 +45,37 @@ impl Lacking {
         (!names.is_empty()).then(|| Bilingual::list(&names))
     }
 
+    /// The name whose refusal a node has not caught. `stderr` is the end of the stopped node's standard error.
+    pub fn uncaught(&self, stderr: &[String]) -> Option<&String> {
+        let exception = stderr.iter().rfind(|line| line.contains(UNCAUGHT))?;
+        self.0.iter().find(|name| exception.contains(&format!("has no {name}. ")))
+    }
+
     /// Adds the names to a verdict. If that says why a node has stopped, `stderr` is the end of the node's standard error.
     pub fn add_to(&self, verdict: &mut Bilingual, stderr: &[String]) {
+        // The verdict quotes an uncaught exception, so its refusal is named already.
+        let quoted = self.uncaught(stderr);
         let mut names = self.0.to_vec();
-        // The verdict quotes an uncaught exception, so a refusal of `lacking.js` is named already.
-        if let Some(exception) = stderr.iter().rfind(|line| line.contains(UNCAUGHT)) {
-            names.retain(|name| !exception.contains(&format!("has no {name}.")));
-        }
+        names.retain(|name| Some(name) != quoted);
         if names.is_empty() {
             return;
         }
-        let (said, names) = (verdict.clone(), Bilingual::list(&names));
-        *verdict = told!(
-            [said, names],
-            "{said}. The program asked for {names}, which the simulation lacks. To see whether that is the cause, run `netsplit test` without --simulate",
-            "{said}。程序用到了模拟不支持的 {names}。要确认这是否是原因，请运行不带 --simulate 的 `netsplit test`"
-        );
+        let said = verdict.clone();
+        let remark = lacking_remark(&Bilingual::list(&names));
+        *verdict = told!([said, remark], "{said}. {remark}", "{said}。{remark}");
     }
+}
+
+/// A clause that says why a failure may be the fault of the simulation.
+pub fn lacking_clause(names: &Bilingual) -> Bilingual {
+    told!([names], "the program asked for {names}, which the simulation lacks", "程序用到了模拟不支持的 {names}")
+}
+
+/// What follows a failure that counts all the same. It has no final full stop.
+pub fn lacking_remark(names: &Bilingual) -> Bilingual {
+    told!(
+        [names],
+        "The program asked for {names}, which the simulation lacks. To see whether that is the cause, run `netsplit test` without --simulate",
+        "程序用到了模拟不支持的 {names}。要确认这是否是原因，请运行不带 --simulate 的 `netsplit test`"
+    )
 }
