@@ -10,6 +10,8 @@ const AWAITED = [
 ].map((selector) => ({ selector, message: "Await what is done with the page." }));
 
 export default [
+  // What esbuild has bundled.
+  { ignores: ["examples/libraries/*/node.mjs"] },
   js.configs.recommended,
   { rules: { eqeqeq: "error", "no-var": "error", "prefer-const": "error" } },
   { files: ["www/**/*.js"], ignores: ["www/javascript/**"], languageOptions: { globals: globals.browser } },
@@ -17,7 +19,7 @@ export default [
     files: ["www/javascript/node/*.js"],
     languageOptions: { sourceType: "commonjs", globals: { host: "readonly", performance: "readonly", DOMException: "readonly" } },
   },
-  { files: ["tools/xtask/site/*.mjs", "examples/programs/**/*.mjs"], languageOptions: { globals: globals.node } },
+  { files: ["tools/xtask/site/*.mjs", "examples/**/*.mjs"], languageOptions: { globals: globals.node } },
   { files: ["tests/**/*.cjs"], languageOptions: { globals: globals.node } },
   {
     files: ["tests/**/*.mjs"],
