@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { after, before, describe, test } from "node:test";
-import { EXE } from "./browser.mjs";
+import { EXE, IS_WINDOWS } from "./browser.mjs";
 import { COMMAND, temporaryIn } from "./command.mjs";
 import { DIST, ROOT } from "./lab.mjs";
 
@@ -23,7 +23,9 @@ const env = { ...process.env, ...temporaryIn(temporary), NETSPLIT, NETSPLIT_SITE
 /** Runs a command whose words have no spaces, checks its exit code, and returns all that it prints. */
 function run(cwd, command, expected = 0) {
   const [program, ...args] = command.split(" ");
-  const { status, stdout, stderr, error } = spawnSync(program === "netsplit" ? NETSPLIT : program, args, { cwd, env, encoding: "utf8" });
+  // On Windows, npm is a batch file.
+  const shell = IS_WINDOWS && program === "npm";
+  const { status, stdout, stderr, error } = spawnSync(program === "netsplit" ? NETSPLIT : program, args, { cwd, env, shell, encoding: "utf8" });
   assert.equal(status, expected, `${command}\n${error ?? stdout + stderr}`);
   return stdout + stderr;
 }
@@ -32,6 +34,8 @@ function run(cwd, command, expected = 0) {
 function findAgain(command, failure) {
   assert.ok(readFileSync(join(ROOT, "docs/libraries.md"), "utf8").includes(`| \`${command}\` |`), `the table lacks ${command}`);
   if (command.startsWith("netsplit hunt")) {
+    mkdirSync(join(LIBRARIES, "target"), { recursive: true });
+    rmSync(join(LIBRARIES, "target/found.netsplit"), { force: true });
     run(LIBRARIES, `${command} --runs ${MOST_RUNS} --save target/found.netsplit`, 1);
     assert.match(run(LIBRARIES, "netsplit run target/found.netsplit --quiet", 1), failure);
   } else {
@@ -78,4 +82,11 @@ describe("the libraries in Rust", () => {
   test("raft-rs holds without the two variables", () => {
     run(LIBRARIES, "netsplit hunt raft-rs/scenario.toml --runs 300 --threads 1");
   });
+});
+
+test("liferaft loses a write, also without Netsplit", () => {
+  run(LIBRARIES, "npm --prefix liferaft ci");
+  run(LIBRARIES, "npm --prefix liferaft run build");
+  run(LIBRARIES, "node liferaft/alone.mjs");
+  findAgain("netsplit hunt liferaft/scenario.toml --first --threads 1", /linearizable is violated/);
 });
