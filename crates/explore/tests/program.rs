@@ -1,5 +1,6 @@
 //! People's own programs: what is executed when, what faults do to them, and what searches find in them.
 
+mod store;
 #[path = "../../maelstrom/tests/programs/built.rs"]
 mod switches;
 
@@ -14,6 +15,7 @@ use netsplit_scenario::{Progress, Scenario, Session, Verdict, file, link, open, 
 use netsplit_sim::trace::{Fate, What};
 use netsplit_sim::{EventId, Intervention, NodeId, Shape, Span, Time};
 use netsplit_study::internal::{Scope, shrink_within};
+use store::Store;
 
 struct Wasi;
 struct Module(netsplit_wasi::Program);
@@ -23,6 +25,9 @@ impl Interpreter for Wasi {
     fn load(&self, wasm: &[u8]) -> Result<Box<dyn Loaded>, wasi::Refusal> {
         if wasm == SLEEPER {
             return Ok(Box::new(Sleeper));
+        }
+        if let Some(store) = Store::from_bytes(wasm) {
+            return Ok(Box::new(store));
         }
         Ok(Box::new(Module(netsplit_wasi::Program::load(wasm)?)))
     }
@@ -377,4 +382,45 @@ fn messages_of_services_can_be_late_but_are_never_lost_and_those_of_clients_are_
     let struck: Vec<_> = entries.filter_map(|it| Some((it.what.name(), it.what.message()?))).collect();
     // Three nodes and three clients come before the services.
     assert!(!struck.is_empty() && struck.iter().all(|(name, it)| *name == "delay" && it.from.0.max(it.to.0) >= 6));
+}
+
+/// A test of the store with a leader, which has two clients at each node.
+fn store_test(nodes: u32, timeout: Span, has_bug: bool) -> Scenario {
+    program::install(Box::new(Wasi));
+    let store = Store { tick: timeout.0 / store::TIMEOUT_TICKS, has_bug };
+    let digest = program::add_program(store.to_bytes().into()).expect("a program");
+    let mut test = Test::new(Workload::LinKv);
+    (test.nodes, test.concurrency) = (nodes, 2 * nodes);
+    (test.time_limit, test.recovery) = (4_000_000 + 4 * timeout.0.min(Span::secs(10).0) / 1_000, 1_000_000);
+    program::scenario("store", digest, &Options::new(test)).expect("a scenario")
+}
+
+#[test]
+fn late_messages_outlast_a_change_of_leader() {
+    let timeout = Span::millis(600);
+    let mut hunter = Hunter::new(store_test(5, timeout, true), None, 0, 1).expect("a hunt");
+    let catch = (0..60).find_map(|_| hunter.turn().expect("a turn")).expect("a find");
+    assert_eq!(wrong(catch.scenario.clone()), [Flaw::Invariant("linearizable")]);
+    let right = program::named(&store_test(5, timeout, false)).and_then(|it| it.digest).expect("a digest");
+    assert!(!wrong(program::with_program(catch.scenario, "store", right)).iter().any(Flaw::is_failure));
+}
+
+#[test]
+fn nearly_all_runs_have_a_verdict_however_long_an_election_takes() {
+    for timeout in [Span::millis(100), Span::secs(10)] {
+        let mut hunter = Hunter::new(store_test(3, timeout, false), None, 0, 1).expect("a hunt");
+        for _ in 0..12 {
+            assert_eq!(hunter.turn().expect("a turn").map(|catch| catch.subject()), None, "{timeout}");
+        }
+        assert!(hunter.covered().without_verdict <= 2, "{timeout}: {:?}", hunter.covered().first_without_verdict);
+    }
+}
+
+#[test]
+fn a_hunt_in_a_program_that_never_serves_goes_on_without_verdicts() {
+    let mut hunter = Hunter::new(store_test(3, Span::secs(100_000), false), None, 0, 1).expect("a hunt");
+    for _ in 0..8 {
+        assert!(hunter.turn().expect("a turn").is_none());
+    }
+    assert_eq!(hunter.covered().without_verdict, hunter.done.runs);
 }

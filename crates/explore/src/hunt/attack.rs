@@ -10,6 +10,7 @@ mod interruption;
 mod interventions;
 mod kills;
 mod lasting;
+mod leader_change;
 mod own_requests;
 mod phase;
 mod point_faults;
@@ -24,11 +25,13 @@ mod triggers;
 pub use exam_load::ExamLoad;
 pub use exam_steps::MOST_TEST_EVENTS;
 pub use interventions::Steps;
+pub use leader_change::LeaderChange;
 pub use phase::{Phase, Tactic};
 pub use point_faults::{Exposure, PointFault};
 
 use super::coverage::{Coverage, Shown, leads};
 use super::fault_rule::Action;
+use super::timing::USUAL_TIMEOUT;
 use super::{FaultKind, network_profile};
 use netsplit_protocols::About;
 use netsplit_protocols::any::AnyWorld;
@@ -56,6 +59,8 @@ pub struct Attack {
     pub is_short: bool,
     /// About how long a message takes.
     pub mean_latency: Span,
+    /// About how long the nodes take to react to a fault.
+    pub timeout: Span,
     /// Whether the network stays as slow as it is when all else is repaired.
     pub slow: bool,
     /// Whether clients ask for changes of the cluster.
@@ -64,7 +69,7 @@ pub struct Attack {
     pub requests_left: u32,
     /// What clients ask, if the run is graded.
     pub exam_load: Option<ExamLoad>,
-    /// When faults must end, if the run is a test of a lab.
+    /// When faults must end, if the run is a test with aimed faults.
     pub time_limit: Option<Time>,
     /// Whether a graded run had too many events to come to its end.
     pub is_too_busy: bool,
@@ -142,6 +147,7 @@ impl Attack {
                 None => names::count(session.scenario(), &session.about().parts[0]).into(),
             },
             mean_latency: network_profile::mean_latency(&session.network().link),
+            timeout: USUAL_TIMEOUT,
             session,
             matched: None,
             coverage: Coverage::default(),

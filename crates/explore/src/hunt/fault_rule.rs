@@ -62,6 +62,10 @@ pub enum Share {
     All,
     /// Of those of this type, each in so many of eight cases.
     Eighths(&'static str, u64),
+    /// The same of those to this node...
+    To(NodeId, u64),
+    /// ...and from it.
+    From(NodeId, u64),
     /// Not of the event, but of all that are in flight and not late, each in so many of eight cases.
     InFlight(u64),
 }

@@ -39,6 +39,7 @@ mod novelty;
 mod points;
 mod program;
 mod strategy;
+mod timing;
 mod transitions;
 mod turns;
 mod walk_room;
@@ -66,6 +67,7 @@ use points::PointSearch;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use strategy::{Shares, Strategy};
+use timing::Timing;
 use transitions::TransitionSearch;
 
 /// A hunt, to be gone on with turn by turn.
@@ -87,6 +89,8 @@ pub struct Hunter {
     shares: Shares,
     points: PointSearch,
     transitions: TransitionSearch,
+    /// A program's times, once they are learned.
+    timing: Option<Timing>,
     /// What is added to every seed that the hunt uses.
     seed_offset: u64,
     /// The [work](netsplit_study::sweep::work) so far.
@@ -148,6 +152,7 @@ impl Hunter {
             shares: if is_test { Shares::of_program() } else { Shares::new() },
             points: PointSearch::new(part, of.max(1)),
             transitions: TransitionSearch::default(),
+            timing: None,
             seed_offset: 0,
             work: 0,
             short_work: (0, 0),
@@ -257,6 +262,9 @@ impl Hunter {
         if let Some(exam) = self.exam.clone() {
             return self.graded(&exam, draw, number);
         }
+        if is_test && self.timing.is_none() {
+            self.fit_to_program()?;
+        }
         if self.points.is_exhaustive() {
             return self.at_point(number);
         }
@@ -269,6 +277,8 @@ impl Hunter {
             Strategy::Short if is_test => self.short_test(draw, number),
             Strategy::Swarm if is_test => self.swarm_test(draw, number),
             Strategy::Long if is_test => self.long_test(draw, number),
+            Strategy::Sweep if is_test => self.storm_test(draw, number, nth_seed),
+            Strategy::LeaderChange => self.leader_change_test(draw, number),
             Strategy::Short => self.short(draw, number),
             Strategy::Swarm => self.swarm(draw, number),
             Strategy::Sweep => self.sweep(draw, number, nth_seed),

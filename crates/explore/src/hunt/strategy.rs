@@ -23,6 +23,8 @@ pub enum Strategy {
     Points,
     /// A calm run with faults in the middle of its elections and requests.
     Transitions,
+    /// A program's test in which late messages outlast a change of leader.
+    LeaderChange,
 }
 
 impl Strategy {
@@ -37,6 +39,7 @@ impl Strategy {
             Strategy::Repeat => (4, 0),
             Strategy::Points => (7, 64_000),
             Strategy::Transitions => (16, 16_000),
+            Strategy::LeaderChange => (3, 0),
         }
     }
 }
@@ -73,8 +76,15 @@ impl Shares {
 
     /// The strategies for a program.
     pub fn of_program() -> Shares {
-        let all =
-            [Strategy::Short, Strategy::Swarm, Strategy::Repeat, Strategy::Sweep, Strategy::Long, Strategy::Points];
+        let all = [
+            Strategy::Short,
+            Strategy::Swarm,
+            Strategy::Repeat,
+            Strategy::Sweep,
+            Strategy::Long,
+            Strategy::Points,
+            Strategy::LeaderChange,
+        ];
         Shares(all.map(Account::new).into())
     }
 
@@ -83,6 +93,12 @@ impl Shares {
         let others: u64 = self.0.iter().filter(|it| it.strategy != strategy).map(|it| it.share).sum();
         if let Some(account) = self.0.iter_mut().find(|it| it.strategy == strategy) {
             account.share = 3 * others;
+        }
+    }
+    /// Multiplies the share of a strategy.
+    pub fn multiply(&mut self, strategy: Strategy, factor: u64) {
+        if let Some(account) = self.0.iter_mut().find(|it| it.strategy == strategy) {
+            account.share *= factor;
         }
     }
     /// Leaves out a strategy.

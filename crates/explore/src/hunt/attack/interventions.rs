@@ -223,6 +223,8 @@ impl Attack {
         let Some(event) = event else { return Vec::new() };
         let mut is_meant = |message: &MessageRow| match share {
             Share::Eighths(name, eighths) => message.tag.name == name && self.draw.0.below(8) < eighths,
+            Share::To(node, eighths) => message.name.to == node && self.draw.0.below(8) < eighths,
+            Share::From(node, eighths) => message.name.from == node && self.draw.0.below(8) < eighths,
             _ => true,
         };
         let sent = self.session.trace().sent_by(event);

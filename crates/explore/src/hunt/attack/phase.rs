@@ -54,8 +54,8 @@ pub enum Tactic {
     Noise,
 }
 
-/// Timeouts do not shrink with the network's latency: what is to outlast them counts in units of at least this.
-const TIMEOUT_UNIT: Span = Span::millis(8);
+/// Timeouts do not shrink with the network's latency: what is to outlast them counts in units of at least this part of one.
+const UNITS_PER_TIMEOUT: u64 = 125;
 
 impl Attack {
     /// A phase of a tactic.
@@ -226,6 +226,7 @@ impl Attack {
     }
     /// The same for what is to outlast timeouts.
     pub fn long(&mut self, doublings: Range<u64>) -> Span {
-        self.hops(doublings).scale(self.mean_latency.max(TIMEOUT_UNIT).0, self.mean_latency.0)
+        let unit = self.mean_latency.max(self.timeout.scale(1, UNITS_PER_TIMEOUT));
+        self.hops(doublings).scale(unit.0, self.mean_latency.0)
     }
 }

@@ -1,6 +1,7 @@
 //! What all runs of the search have in common: the scenario under a steady load, and how long faults and runs last.
 
 use crate::hunt::attack::Phase;
+use crate::hunt::timing::USUAL_TIMEOUT;
 use crate::hunt::{Hunter, MOST_EVENTS, network_profile};
 use netsplit_scenario::internal::Capabilities;
 use netsplit_scenario::{Scenario, Unplayable};
@@ -15,8 +16,8 @@ const HOPS: u64 = 8;
 const PROBE: u32 = 300;
 /// A scenario without a workload gets about so many requests at most.
 const REQUESTS: u64 = 64;
-/// A program's test has this time limit, so many requests, and faults of this length.
-const TEST: (Span, u64, Span) = (Span::secs(4), 24, Span::secs(2));
+/// The number of requests in a program's test.
+const TEST_REQUESTS: u64 = 24;
 
 pub struct Setup {
     pub scenario: Scenario,
@@ -68,8 +69,11 @@ impl Hunter {
     pub(super) fn steady_setup(&mut self) -> Result<Setup, Unplayable> {
         let seed = self.base.seed.wrapping_add(self.seed_offset);
         if Capabilities::of(&self.base).is_maelstrom_test {
-            let (limit, requests, outage) = TEST;
-            let (scenario, limit) = (self.calm_test(limit, requests, seed), Time::ZERO + limit);
+            // A program may start much faster than it notices a fault.
+            let outage = self.timing().timeout().max(USUAL_TIMEOUT).scale(2, 1);
+            let plan = self.plan_test(outage.scale(2, 1), TEST_REQUESTS);
+            let scenario = self.calm_test(plan.limit, plan.requests, seed);
+            let limit = Time::ZERO + plan.limit;
             return Ok(Setup { scenario, outage, points_until: limit, ending: Ending::Test(limit) });
         }
         let mut scenario = self.fitted(&network_profile::endless(&self.base, seed));
