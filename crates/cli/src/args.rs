@@ -1,5 +1,6 @@
 //! The command's arguments.
 
+mod build;
 mod grade;
 mod help;
 mod retest;
@@ -7,6 +8,7 @@ mod serve;
 mod test;
 mod values;
 
+pub use build::BuildArgs;
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 pub use grade::GradeArgs;
 use netsplit_check::formats::Format;
@@ -138,6 +140,11 @@ pub enum Command {
     ///
     /// The events are messages, timeouts, requests and crashes, up to the limits. The manual says what the result means.
     Explore(ExploreArgs),
+    /// Build a Rust node for the simulation, even if it uses tokio
+    ///
+    /// It runs `cargo build` for wasm32-wasip1, and prints the path of each program, for `netsplit test --bin`. A project with
+    /// tokio gets a copy of it that needs no threads, in the target folder. Your sources and Cargo.lock stay as they are.
+    Build(BuildArgs),
     /// Test a node that speaks Maelstrom's protocol, with Maelstrom's options
     ///
     /// A WebAssembly program runs on the simulated network: faster than real time, and the same for the same seed. Any other

@@ -3,6 +3,7 @@
 
 mod args;
 mod bugs;
+mod build;
 mod check;
 mod completions;
 mod course;
@@ -166,6 +167,7 @@ fn carry_out(command: Command, out: &mut impl Write) -> Result<ExitStatus, Comma
         Command::Hunt(how) => hunt::hunt(&how, out),
         Command::Retest(how) => retest::retest(&how, out),
         Command::Explore(how) => explore::explore(&how, out),
+        Command::Build(how) => build::build(&how, out),
         Command::Test(how) => test::test(&how, out),
         Command::Vary(how) => vary::vary(&how, out),
         Command::Why(how) if log_file::is_log(&how.run) => recorded::why(&how, out),

@@ -13,7 +13,7 @@ const GROUPS: [(&str, &[&str]); 7] = [
     ("Play and share runs", &["list", "run", "open", "show", "link"]),
     ("Ask about a run", &["why", "find", "vary"]),
     ("Search for a run that fails", &["hunt", "retest", "sweep", "explore", "bugs"]),
-    ("Test your own program or system", &["test", "check"]),
+    ("Test your own program or system", &["build", "test", "check"]),
     ("Learn and teach", &["lesson", "new", "course", "serve", "site", "grade"]),
     ("Exchange runs with other tools", &["export", "import-shiviz"]),
     ("Get help", &["help", "completions"]),

@@ -73,6 +73,7 @@ pub const SLOW: &[&str] = &[
 
 /// Only `--long` runs them, in the step `slow`. Most try thousands of runs.
 pub const LONG: &[&str] = &[
+    "building::a_node_on_the_real_tokio",
     "collections::queues_are_decided",
     "every_failure_of_the_gallery_has_a_short_story",
     "exercises::every_first_version_fails",
