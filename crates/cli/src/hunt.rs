@@ -6,7 +6,7 @@ use crate::input::{self, InputError};
 use crate::patience::{self, Patience};
 use crate::progress::{self, Status};
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, find_file, only, remark, shell};
+use crate::{CommandError, ExitStatus, find_file, invariants, only, remark, shell};
 use netsplit_explore::hunt::{Catch, Covered, FaultBudget, Hunter, Shrinking, Small, Tally, Wanted};
 use netsplit_explore::internal::NeededFaults;
 use netsplit_explore::space::MOST_NODES;
@@ -50,7 +50,7 @@ pub fn hunt(how: &HuntArgs, out: &mut impl Write) -> Result<ExitStatus, CommandE
         how.checks.additions().add_to(&mut base);
     }
     check(&base).map_err(InputError::Unplayable)?;
-    crate::invariants::require_fields_in(&base)?;
+    invariants::require_fields_in(&base)?;
     if how.faults.is_some() && names::size(&base) > MOST_NODES {
         let why =
             format!("with more than {MOST_NODES} nodes, there are too many faults to try all: leave out --faults");

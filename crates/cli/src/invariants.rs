@@ -3,7 +3,7 @@
 use crate::input::{Input, InputError};
 use netsplit_scenario::internal::Additions;
 use netsplit_scenario::program::internal::unshown;
-use netsplit_scenario::{Recorded, Scenario, Session, program};
+use netsplit_scenario::{Progress, Recorded, Scenario, Session, program};
 
 /// Looks at a test that has been played. One that has failed or broken off may only lack the field because of that.
 pub fn require_fields(session: &dyn Session) -> Result<(), InputError> {
@@ -24,7 +24,7 @@ pub fn require_fields_in(scenario: &Scenario) -> Result<(), InputError> {
         return Ok(());
     }
     let mut session = Input::from(scenario.clone()).start()?;
-    while session.advance(scenario.until, EVENTS_AT_ONCE) == netsplit_scenario::Progress::Paused {
+    while session.advance(scenario.until, EVENTS_AT_ONCE) == Progress::Paused {
         if matches!(session.recorded(), Recorded::Run(run) if !unshown(run).iter().any(|it| it.is_field)) {
             break;
         }

@@ -4,6 +4,7 @@ use super::outcome::Outcome;
 use crate::CommandError;
 use netsplit_exchange::internal::records_as_json_lines;
 use netsplit_scenario::program::maelstrom::Test;
+use netsplit_scenario::program::maelstrom::internal::workload_name;
 use std::fs::{self, File};
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -19,7 +20,7 @@ impl Folder {
     /// A name that no other test has.
     pub fn new(test: &Test) -> Folder {
         let moment = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis();
-        let name = format!("netsplit-{}-{moment}-{}", test.workload.name(), std::process::id());
+        let name = format!("netsplit-{}-{moment}-{}", workload_name(test.chosen_workload()), std::process::id());
         Folder { path: std::env::temp_dir().join(name), exists: false }
     }
 

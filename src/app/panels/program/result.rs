@@ -18,8 +18,7 @@ pub(crate) const SAVE: Words = words("Save run and program", "保存运行及其
 const CHANGE: Words = words("Change program or options", "更换程序或选项");
 const TO_END: Words = words("Go to the end", "前往终点");
 const VERDICT: Words = words("Verdict", "结论");
-const NOT_YET: Words =
-    words("The clients' history is judged when the test has ended.", "测试结束后才会判定客户端的历史。");
+const NOT_YET: Words = words("The verdict comes when the test has ended.", "测试结束后才会给出结论。");
 const PASSED: Words = words("The test has passed.", "测试通过。");
 const FAILED: Words = words("The test has failed.", "测试失败。");
 const UNDECIDED: Words = words("The test has no verdict.", "测试没有结论。");
