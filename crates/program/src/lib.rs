@@ -68,7 +68,7 @@ pub mod internal {
     pub use crate::execution::tracing::code::{Call, CallKind, EventCode, Handler, HandlerKind, TimerName};
     pub use crate::inspect::{has_power_cuts, is_waiting, latest_effects, replica, shows_log, variables};
     pub use crate::judge::{activity, blamed_index, doubt, lacking_names, lacks_service, loss_in, unserved};
-    pub use crate::judge::{invariant_fields, unshown};
+    pub use crate::judge::{invariant_fields, panic_lines, unshown};
     pub use crate::launch::{FIRST_REVISION, REVISION};
     pub use crate::letter::label;
     pub use crate::own_request::{RequestForm, as_own};

@@ -260,9 +260,10 @@ impl Failure {
             let what = capitalised(finding.sentence);
             self.told = Some(told!([what], "{what}.", "{what}。"));
         }
-        // After the reason why a program stopped come its last lines of output.
+        // After the reason why a program stopped come the message of its panic, and its other output.
         if self.name == program::KEEPS_RUNNING {
-            self.clauses.truncate(1);
+            let panic = summary.stopped.first().and_then(|it| program::internal::panic_lines(&it.stderr));
+            self.clauses.truncate(1 + panic.map_or(0, |lines| lines.len()));
         }
         self.is_liveness = program::internal::is_liveness(self.name);
         let key = |name: &str| TreeStep::Key(name.to_owned());

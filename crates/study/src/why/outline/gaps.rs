@@ -79,10 +79,46 @@ impl Outline<'_> {
                 }
             }
         }
+        if fault.kind == InterventionKind::Relink && self.code.has_hidden_state() && distance == REQUIRED {
+            self.add_late_arrival(fault);
+        }
         match teller.and_then(|event| self.add(event, None, distance)) {
             Some(step) if step.faults.contains(&fault.event) => {}
             Some(step) => step.faults.push(fault.event),
             None => _ = self.add(fault.event, None, distance),
+        }
+    }
+
+    /// Adds the first message that a slow link has kept until after its next change.
+    fn add_late_arrival(&mut self, fault: &Fault) {
+        let record = self.record;
+        let is_next = |it: &&Fault| it.event > fault.event && it.kind == fault.kind && it.nodes == fault.nodes;
+        let Some(next) = record.faults.iter().find(is_next) else { return };
+        for message in record.messages.iter().filter(|it| fault.nodes == [it.from, it.to]) {
+            if message.sender.is_some_and(|sender| (fault.event..next.event).contains(&sender))
+                && let Some(arrival) = message.arrival.filter(|arrival| *arrival > next.event)
+            {
+                self.add(arrival, None, REQUIRED);
+                return;
+            }
+        }
+    }
+
+    /// No value can be followed through a program's bytes. So if the contradiction has lost such a message, this adds the
+    /// arrival of the same bytes later on. Without it, the loss would pass for the cause.
+    fn add_resent_bytes(&mut self) {
+        let record = self.record;
+        let mut conflicts = self.events();
+        conflicts.retain(|event| self.steps[event].is_conflict && self.code.has_hidden_state());
+        for id in conflicts.into_iter().flat_map(|event| &record[event].sent) {
+            let lost = &record[*id];
+            let mut same = record.messages[id.index()..].iter().filter(|it| it.to == lost.to && it.json == lost.json);
+            if lost.is_lost
+                && lost.description.is_some()
+                && let Some(arrival) = same.find_map(|it| it.arrival)
+            {
+                self.add(arrival, None, REQUIRED);
+            }
         }
     }
 
@@ -126,6 +162,7 @@ impl Outline<'_> {
 
     /// Decides what each step tells, and adds all that a reader needs to follow that.
     pub fn close_gaps(&mut self) {
+        self.add_resent_bytes();
         self.add_oddities();
         self.add_senders();
         self.add_causes_of_losses();
