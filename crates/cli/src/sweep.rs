@@ -5,7 +5,7 @@ use crate::input::{self, InputError};
 use crate::patience::Patience;
 use crate::progress::{self, Bar, Status};
 use crate::threads::threads;
-use crate::{CommandError, ExitStatus, never_ran, only, patience};
+use crate::{CommandError, ExitStatus, invariants, never_ran, only, patience};
 use netsplit_explore::unreached::Reached;
 use netsplit_scenario::check::check;
 use netsplit_scenario::link::{Link, decode, encode};
@@ -33,6 +33,7 @@ pub fn sweep(how: &SweepArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
     let has_moves = how.as_written && is_taken_over(&input.scenario, &input.interventions);
     let mut base = if has_moves { input.scenario.with_deeds(&input.interventions) } else { input.scenario };
     check(&base).map_err(InputError::Unplayable)?;
+    invariants::require_fields_in(&base)?;
     let stated = base.tolerates();
     if let Some(asked) = how.only {
         let mut tolerance = stated.clone();

@@ -16,7 +16,7 @@ use crate::list::List;
 use crate::not_given::NotGiven;
 use crate::protocol::{Program, View};
 use crate::reasons;
-use crate::request::Answer;
+use crate::request::{Answer, is_error};
 use netsplit_common::any::AnyRecording;
 use netsplit_common::shared::flood::BOUNDED;
 use netsplit_maelstrom::internal::{as_received, judge_excusing_outages};
@@ -95,6 +95,9 @@ pub(crate) struct Judge {
     /// Each invocation and each answer. Checkpoints share them.
     history: List<Record>,
     answers: u32,
+    /// The requests of the user's own, and those that got an error.
+    own_requests: u32,
+    own_errors: u32,
     /// The property that has failed before the end.
     failed_early: Option<&'static str>,
     /// The time of the latest fault, repair, ordinary request or very late message.
@@ -245,6 +248,7 @@ impl Monitor<Program> for Judge {
             }
             let answers = self.answers;
             self.note_operations(&deployment, scene);
+            self.count_own_requests(scene);
             if is_over(&deployment, scene.world) {
                 self.conclude(&deployment, scene);
             } else if deployment.test.thorough && self.answers > answers && self.answers.is_power_of_two() {
@@ -359,6 +363,13 @@ impl Judge {
         }
     }
 
+    fn count_own_requests(&mut self, Scene { history, event, .. }: &Scene<Program>) {
+        self.own_requests += u32::from(history.invoked_in(*event).is_some_and(|it| it.op.op().is_none()));
+        for request in history.answered_in(*event) {
+            self.own_errors += u32::from(matches!(&request.answer, Some((.., Answer::Own(reply))) if is_error(reply)));
+        }
+    }
+
     fn note_operations(&mut self, deployment: &Deployment, scene: &Scene<Program>) {
         let moment = |event: EventId, at: Time| Moment { order: event.0.into(), at: at.0 / 1_000 };
         for operation in scene.history.invoked_in(scene.event).into_iter().chain(scene.history.answered_in(scene.event))
@@ -442,6 +453,12 @@ impl Judge {
         let judge = if checks.serves_within.is_some() { judge_excusing_outages } else { maelstrom::judge };
         let mut report = judge(&as_played, records);
         report.remarks.extend(checks.never_due(test));
+        if let Judge { own_requests: sent @ 1.., own_errors, .. } = self {
+            report.remarks.push(told!(
+                "requests of your own: {sent} ({own_errors} got an error)",
+                "自定义请求：{sent} 个（{own_errors} 个得到错误响应）"
+            ));
+        }
         if test.without_workload && invariants.is_empty() && !checks.has_leaders() {
             report.remarks.push(told!(
                 "the test has no workload and no invariant, so it only checks that the nodes keep running",

@@ -1,6 +1,7 @@
 //! Reads the invariants that users write themselves: `NAME=CONDITION`.
 
 use netsplit_common::Invariant;
+use netsplit_query::Slip;
 use netsplit_query::internal as query;
 use netsplit_query::words::quoted;
 use netsplit_sim::{Bilingual, Localise, told};
@@ -35,7 +36,18 @@ pub(crate) fn split(entry: &str) -> Result<(&str, &str), Bilingual> {
 
 pub(crate) fn condition(name: &str, text: &str, nodes: u32) -> Result<query::Invariant, Bilingual> {
     query::Invariant::read(text, (0..nodes).map(|node| format!("n{node}")).collect()).map_err(|mistake| {
-        let mistake = mistake.localise();
+        let mistake = match mistake.slip {
+            // Repeating the quantifier would say something else.
+            Slip::WhoseField => {
+                let mistake = mistake.localise();
+                told!(
+                    [mistake],
+                    "{mistake}. An `or` needs parentheses, as in `all nodes (x or y)`. The only functions are `len` and `count`",
+                    "{mistake}。`or` 需要括号，如 `all nodes (x or y)`。函数只有 `len` 和 `count`"
+                )
+            }
+            _ => mistake.localise(),
+        };
         told!([mistake], "the condition of {name}, {mistake}", "{name} 的条件，{mistake}")
     })
 }

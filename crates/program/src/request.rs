@@ -215,7 +215,7 @@ impl Answer {
     }
 }
 
-fn is_error(reply: &Body) -> bool {
+pub(crate) fn is_error(reply: &Body) -> bool {
     reply.kind().as_deref() == Some("error")
 }
 

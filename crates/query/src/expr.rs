@@ -193,7 +193,9 @@ pub(crate) enum Order {
 /// A name that a condition has taken on trust, because no state was known when it was read.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Trusted {
-    Path(Vec<Step>),
+    Path(Whose, Vec<Step>),
+    /// A path beside `<` or the like, where a list would be neither less nor greater.
+    Ordered(Vec<Step>),
     Word(String),
 }
 

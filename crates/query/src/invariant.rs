@@ -3,7 +3,7 @@
 //! An invariant is read before its run begins, when no fields are known. So its names are taken on trust, and whoever checks it
 //! must see each [`Mention`] in some state. Otherwise a misspelt name would pass every test.
 
-use crate::expr::{Expr, Quantifier, Query, Step, Term, Trusted};
+use crate::expr::{Expr, Quantifier, Query, Step, Term, Trusted, Whose};
 use crate::judge::{Bound, Moment, Sight, part};
 use crate::mistake::Mistake;
 use crate::names::Names;
@@ -19,7 +19,7 @@ pub struct Invariant {
     pub mentions: Vec<Mention>,
 }
 
-/// A field or a word in an invariant.
+/// What an invariant expects of states: a field, a word, or a value that can be less or greater.
 #[derive(Debug)]
 pub struct Mention(Trusted);
 
@@ -48,6 +48,13 @@ impl Invariant {
     /// Whether it can become false while no state changes.
     pub fn depends_on_time(&self) -> bool {
         self.query.alternatives.iter().any(|it| it.needs.event || it.needs.always)
+    }
+
+    /// Whether these nodes are enough for it to say something: all that it names, and two if it speaks of pairs.
+    pub fn applies_to(&self, members: &[NodeId]) -> bool {
+        let is_missing = |it: &Mention| matches!(&it.0, Trusted::Path(Whose::Node(node), _) if !members.contains(node));
+        let has_pairs = self.query.quantified.iter().any(|it| it.is_of_pairs);
+        members.len() > usize::from(has_pairs) && !self.mentions.iter().any(is_missing)
     }
 
     /// The fields that make it false; nothing if it holds. Only the `members` have a state, in the order of their ids.
@@ -80,21 +87,27 @@ impl Mention {
     /// As the condition writes it.
     pub fn text(&self) -> String {
         match &self.0 {
-            Trusted::Path(steps) => path_text(steps),
+            Trusted::Path(_, steps) | Trusted::Ordered(steps) => path_text(steps),
             Trusted::Word(word) => word.clone(),
         }
     }
 
-    /// The field of a state that its path begins with. Nothing for a word.
+    /// The field of a state that its path begins with. Nothing if it is about a value.
     pub fn field(&self) -> Option<&str> {
-        let Trusted::Path(steps) = &self.0 else { return None };
+        let Trusted::Path(_, steps) = &self.0 else { return None };
         if let Step::Field(name) = steps.first()? { Some(name) } else { None }
+    }
+
+    /// Whether it is a word, and not a path.
+    pub fn is_word(&self) -> bool {
+        matches!(self.0, Trusted::Word(_))
     }
 
     /// Whether a node's state has it.
     pub fn occurs_in(&self, state: &Value) -> bool {
         match &self.0 {
-            Trusted::Path(steps) => has_path(state, steps),
+            Trusted::Path(_, steps) => has_path(state, steps, &|_| true),
+            Trusted::Ordered(steps) => has_path(state, steps, &|value| value.is_number() || value.is_string()),
             Trusted::Word(word) => children(state).any(|value| has_word(value, word)),
         }
     }
@@ -109,12 +122,12 @@ fn children(value: &Value) -> impl Iterator<Item = &Value> {
 }
 
 /// A number cannot be misspelt, so any item will do for an index.
-fn has_path(value: &Value, steps: &[Step]) -> bool {
+fn has_path(value: &Value, steps: &[Step], fits: &dyn Fn(&Value) -> bool) -> bool {
     match steps {
-        [] => true,
+        [] => fits(value),
         [Step::Index(_)] => value.is_array() || value.is_object(),
-        [Step::Index(_), rest @ ..] => children(value).any(|item| has_path(item, rest)),
-        [Step::Field(_), rest @ ..] => part(Some(value), &steps[..1]).is_some_and(|field| has_path(field, rest)),
+        [Step::Index(_), rest @ ..] => children(value).any(|item| has_path(item, rest, fits)),
+        [Step::Field(_), rest @ ..] => part(Some(value), &steps[..1]).is_some_and(|field| has_path(field, rest, fits)),
     }
 }
 

@@ -69,13 +69,18 @@ fn a_name_that_no_node_shows_gives_neither_a_pass_nor_a_violation() {
         ("no node.balanse < 0", 2, "did you mean"),
         ("all nodes.balanse >= 0", 2, "did you mean"),
         ("no node.log[0].trem < 0", 2, "the field log[0].trem"),
-        ("count(nodes.role == Head) <= 1", 1, "put it in quotes"),
+        ("all nodes.events >= 0", 2, "the field"),
+        ("count(nodes.role == Head) <= 1", 1, "did you mean head"),
+        ("no node.role == closed", 1, "put it in quotes"),
+        ("no node.log > 0", 1, "write len("),
         ("all nodes.balance == limit", 1, "write it.limit"),
     ] {
         let output = test(&["--invariant", &format!("mine={condition}")]);
         let said = out(&output) + &err(&output);
         assert!(code(&output) == status && said.contains(advice) && !said.contains("violated"), "{condition}: {said}");
     }
+    assert!(last_line(&test(&["--node-count", "1", "--invariant", "mine=no pair.a.rate"])).contains("unknown"));
+    assert!(out(&test(&["--invariant", NO_DEBT])).contains("its fields never changed"));
     let calm = file("bank-bare.netsplit", b"");
     assert!(out(&test(&["--save", &calm])).contains("only checks that the nodes keep running"));
     assert_eq!(code(&run(&["hunt", &calm, "--invariant", "mine=no node.balanse < 0"])), 2);

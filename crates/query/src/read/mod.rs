@@ -274,7 +274,13 @@ impl<'a> Reader<'a> {
         self.next();
         // While no words are known, one is taken for a field where a number would stand.
         let is_equality = matches!(relation, Relation::Equal | Relation::Unequal | Relation::Contains);
-        Ok(Expr::Compare(left, relation, self.term(is_equality || self.trusted.is_none())?))
+        let right = self.term(is_equality || self.trusted.is_none())?;
+        for side in [&left, &right] {
+            if let (Some(trusted), Term::Path(.., steps), false) = (&mut self.trusted, side, is_equality) {
+                trusted.push(Trusted::Ordered(steps.clone()));
+            }
+        }
+        Ok(Expr::Compare(left, relation, right))
     }
 
     fn term(&mut self, right: bool) -> Read<Term> {

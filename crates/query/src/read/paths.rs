@@ -16,7 +16,9 @@ impl<'a> Reader<'a> {
     pub(super) fn named(&mut self, right: bool) -> Read<Term> {
         let Some(word) = self.word() else { return Err(self.unexpected(Expected::Name)) };
         let follows = |sign| matches!(self.after(), Token::Sign(found) if *found == sign);
+        let is_after_dot = self.tokens[..self.at].last().is_some_and(|it| it.token == Token::Sign("."));
         match word {
+            "time" | "events" if is_after_dot && self.trusted.is_some() => {}
             "none" | "null" => return Ok(self.constant(Term::None)),
             "true" => return Ok(self.constant(Term::Bool(true))),
             "false" => return Ok(self.constant(Term::Bool(false))),
@@ -121,7 +123,7 @@ impl<'a> Reader<'a> {
                 steps.push(step);
             } else {
                 if let Some(trusted) = &mut self.trusted {
-                    trusted.push(Trusted::Path(steps.clone()));
+                    trusted.push(Trusted::Path(whose, steps.clone()));
                 }
                 return Ok(Term::Path(whose, field, steps));
             }

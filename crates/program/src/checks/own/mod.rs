@@ -3,34 +3,30 @@
 //! A misspelt name can make a condition always true or always false. So an invariant has no verdict until each of its names has
 //! been shown, and a violation before then waits.
 
-use super::breach::{At, Breach, Checked, Fact};
+mod sight;
+
+use super::breach::{Breach, Checked};
 use crate::deployment::Deployment;
 use crate::own_invariant::OwnInvariant;
 use crate::protocol::Program;
-use crate::shown::Shown;
 use netsplit_maelstrom::Finding;
 use netsplit_maelstrom::internal::finding;
-use netsplit_query::Sight;
-use netsplit_query::internal::{Mention, Witness, condition};
+use netsplit_query::internal::{Mention, condition};
 use netsplit_query::words::Misspelt;
-use netsplit_sim::{
-    Bilingual, Condition, EventId, Face, Localise, Manner, NodeId, Scene, Time, Trace, Violation, told,
-};
-use netsplit_wasi_types::shortened;
+use netsplit_sim::{Bilingual, Condition, Localise, NodeId, Scene, Time, told};
 use serde_json::Value;
+use sight::{ShownSight, State};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-const LONGEST_VALUE: usize = 120;
-
-/// An invariant that names something which no node has shown.
+/// An invariant for which the nodes have not shown enough.
 #[derive(Clone, Debug)]
 pub struct Unshown {
     /// The invariant's name.
     pub invariant: &'static str,
-    /// Whether that is a field. A word may only be missing because the run has not come so far.
+    /// Whether a field is missing. Anything else may only be so because the run has not come so far.
     pub is_field: bool,
-    /// Says what it is, and what to write.
+    /// Says what is missing, and what to write.
     pub why: Bilingual,
 }
 
@@ -39,22 +35,20 @@ pub(crate) struct OwnWatch {
     /// By node. Nothing while it is down, or has shown nothing since its start.
     states: Vec<Option<Rc<State>>>,
     has_changed: bool,
+    /// A node that has shown something other than an object.
+    unreadable: Option<NodeId>,
     /// By invariant.
     progress: Vec<Progress>,
 }
 
-struct State {
-    line: Shown,
-    condition: Condition,
-    fields: Value,
-    /// For each invariant, the event in which the fields that it reads last changed.
-    changed: Vec<EventId>,
-}
-
-#[derive(Clone)]
+#[derive(Clone, Default)]
 struct Progress {
     /// The indexes of the mentions that no node has shown.
     unshown: Vec<usize>,
+    /// Whether there were ever enough nodes with a state.
+    has_applied: bool,
+    /// How often a node has changed the fields that it reads.
+    changes: u64,
     breach: Option<Breach>,
 }
 
@@ -66,8 +60,10 @@ impl OwnWatch {
         }
         if self.states.is_empty() {
             self.states = vec![None; deployment.test.nodes as usize];
-            let begin =
-                |it: &OwnInvariant| Progress { unshown: (0..it.condition.mentions.len()).collect(), breach: None };
+            let begin = |it: &OwnInvariant| Progress {
+                unshown: (0..it.condition.mentions.len()).collect(),
+                ..Progress::default()
+            };
             self.progress = invariants.iter().map(begin).collect();
         }
         if let Some(node) = scene.node.filter(|node| node.index() < self.states.len()) {
@@ -82,6 +78,7 @@ impl OwnWatch {
         let has_changed = std::mem::take(&mut self.has_changed);
         let sight = ShownSight { scene, states: &self.states };
         for (nth, (invariant, progress)) in invariants.iter().zip(&mut self.progress).enumerate() {
+            progress.has_applied = progress.has_applied || invariant.condition.applies_to(&members);
             if progress.breach.is_none()
                 && (has_changed || invariant.condition.depends_on_time())
                 && let Some(witnesses) = invariant.condition.refute(&sight, &members)
@@ -108,7 +105,11 @@ impl OwnWatch {
         if known.as_ref().is_some_and(|it| it.line == *line && it.condition == standing) {
             return;
         }
-        let mut fields = if let Value::Object(fields) = line.json() { fields } else { Default::default() };
+        let Value::Object(mut fields) = line.json() else {
+            self.unreadable = Some(node);
+            *known = None;
+            return;
+        };
         fields.entry("name").or_insert_with(|| deployment.address(node).to_string().into());
         fields.entry("condition").or_insert_with(|| condition(standing).into());
         let fields = Value::Object(fields);
@@ -120,7 +121,11 @@ impl OwnWatch {
                 Some(old) if mentions.iter().filter_map(Mention::field).all(|it| old.fields[it] == fields[it]) => {
                     old.changed[nth]
                 }
-                _ => scene.event,
+                Some(_) => {
+                    self.progress[nth].changes += 1;
+                    scene.event
+                }
+                None => scene.event,
             });
         }
         *known = Some(Rc::new(State { line: line.clone(), condition: standing, fields, changed }));
@@ -129,52 +134,80 @@ impl OwnWatch {
 
     pub fn unshown(&self, deployment: &Deployment) -> Vec<Unshown> {
         let mut all = Vec::new();
-        for (invariant, progress) in deployment.invariants.iter().zip(&self.progress) {
-            let mentions = progress.unshown.iter().map(|index| &invariant.condition.mentions[*index]);
-            if let Some(mention) = mentions.min_by_key(|it| it.field().is_none()) {
-                let why = self.why_unshown(invariant.name, mention);
-                all.push(Unshown { invariant: invariant.name, is_field: mention.field().is_some(), why });
-            }
+        for (OwnInvariant { name, condition, .. }, progress) in deployment.invariants.iter().zip(&self.progress) {
+            let missing =
+                progress.unshown.iter().map(|index| &condition.mentions[*index]).min_by_key(|it| it.field().is_none());
+            let why = if let Some(NodeId(node)) = self.unreadable {
+                told!("n{node} has shown a state that is no JSON object", "n{node} 显示的状态不是 JSON 对象")
+            } else if let Some(mention) = missing {
+                let what = self.describe(mention);
+                told!([what], "no node has shown {what}", "没有节点显示过{what}")
+            } else if progress.has_applied {
+                continue;
+            } else {
+                told!("the nodes that it speaks of have never all shown a state", "它涉及的节点从未都显示过状态")
+            };
+            all.push(Unshown {
+                invariant: name,
+                is_field: missing.is_some_and(|it| it.field().is_some()),
+                why: told!(
+                    [why],
+                    "the invariant {name} cannot be judged, because {why}",
+                    "无法判定不变式 {name}，因为{why}"
+                ),
+            });
         }
         all
     }
 
-    fn why_unshown(&self, name: &str, mention: &Mention) -> Bilingual {
-        let objects = self.states.iter().flatten().filter_map(|state| state.fields.as_object());
-        let fields: BTreeSet<&str> = objects.flat_map(|it| it.keys().map(String::as_str)).collect();
+    /// Names something that no node has shown, and says what to write.
+    fn describe(&self, mention: &Mention) -> Bilingual {
+        let shown = || self.states.iter().flatten().filter_map(|state| state.fields.as_object()).flatten();
+        let fields: BTreeSet<&str> = shown().map(|(name, _)| name.as_str()).collect();
         let text = mention.text();
-        let what = match mention.field() {
+        let other_case = shown().filter_map(|(_, value)| value.as_str()).find(|it| it.eq_ignore_ascii_case(&text));
+        match (mention.field(), other_case) {
             _ if fields.is_empty() => told!(
                 "any state. Call `show`, or print a line `netsplit:state {{…}}` to standard error",
                 "任何状态。请调用 `show`，或向标准错误输出一行 `netsplit:state {{…}}`"
             ),
-            Some(field) if fields.contains(field) => told!("the field {text}", "字段 {text}"),
-            Some(field) => {
+            (Some(field), _) if fields.contains(field) => told!("the field {text}", "字段 {text}"),
+            (Some(field), _) => {
                 let misspelt = Misspelt::new(field, &Vec::from_iter(fields)).localise();
                 told!([misspelt], "the field {misspelt}", "字段 {misspelt}")
             }
-            None if fields.contains(&*text) => told!(
-                "the text {text}. For the field, write it.{text}, or a.{text} in a pair",
+            _ if !mention.is_word() => told!(
+                "a number or a text as {text}. For a length, write len(…)",
+                "值为数字或文本的 {text}。若指长度，请写 len(…)"
+            ),
+            (_, Some(meant)) => told!("the text {text}: did you mean {meant}?", "文本 {text}：是指 {meant}？"),
+            _ if text == condition(Condition::Down) => {
+                told!(
+                    "the text {text}. An invariant leaves out nodes that are down",
+                    "文本 {text}。不变式不考虑宕机的节点"
+                )
+            }
+            _ if fields.contains(&*text) => told!(
+                "the text {text}. If you mean the field, write it.{text}, or a.{text} in a pair",
                 "文本 {text}。若指字段，请写 it.{text}，在节点对中写 a.{text}"
             ),
-            None => told!(
+            _ => told!(
                 "the text {text}. If it need not occur, put it in quotes",
                 "文本 {text}。若它不必出现，请加上引号"
             ),
-        };
-        told!(
-            [what],
-            "the invariant {name} cannot be judged, because no node has shown {what}",
-            "无法判定不变式 {name}，因为没有节点显示过{what}"
-        )
+        }
     }
 
     /// The verdicts of a run without a violation.
     pub(super) fn findings(&self, deployment: &Deployment) -> Vec<Finding> {
         let unshown = self.unshown(deployment);
         let mut all = Vec::new();
-        for OwnInvariant { name, text, .. } in &deployment.invariants {
-            let mut verdict = finding(name, true, told!("{text}", "{text}"));
+        for (OwnInvariant { name, text, .. }, progress) in deployment.invariants.iter().zip(&self.progress) {
+            let sentence = match progress.changes {
+                0 => told!("{text}; but its fields never changed", "{text}；但其字段从未变化"),
+                changes => told!("{text}; changes of its fields: {changes}", "{text}；其字段变化了 {changes} 次"),
+            };
+            let mut verdict = finding(name, true, sentence);
             if let Some(it) = unshown.iter().find(|it| it.invariant == *name) {
                 verdict.holds = None;
                 verdict.sentence = it.why.clone();
@@ -182,85 +215,5 @@ impl OwnWatch {
             all.push(verdict);
         }
         all
-    }
-}
-
-/// A moment at which a node's state is what it shows.
-struct ShownSight<'a> {
-    scene: &'a Scene<'a, Program>,
-    states: &'a [Option<Rc<State>>],
-}
-
-impl ShownSight<'_> {
-    /// What each node shows of the witnesses against the nth invariant.
-    fn facts(&self, nth: usize, invariant: &OwnInvariant, witnesses: &[Witness]) -> Vec<Fact> {
-        let mut facts = Vec::new();
-        for (node, state) in self.scene.world.ids().zip(self.states) {
-            let mut values = Vec::new();
-            for Witness { path, value, .. } in witnesses.iter().filter(|it| it.node == node) {
-                let value = value.as_ref().filter(|it| !it.is_null()).map_or("none".to_owned(), Value::to_string);
-                values.push(format!("{path} = {}", shortened(&value, LONGEST_VALUE)));
-            }
-            if let Some(state) = state
-                && !values.is_empty()
-            {
-                facts.push((At { node, event: state.changed[nth] }, told!("shows {}", "显示 {}", values.join(", "))));
-            }
-        }
-        facts.sort_by_key(|(at, _)| at.event);
-        let here = At { node: self.scene.node.unwrap_or(NodeId(0)), event: self.scene.event };
-        if self.scene.node.is_some_and(|node| self.condition(node) == Condition::Down) {
-            facts.push((here, told!("is down, and so shows nothing", "已宕机，因此不显示任何状态")));
-        } else if facts.is_empty() {
-            facts.push((
-                here,
-                told!("has an event after which `{}` is false", "的一个事件之后，`{}` 不成立", invariant.text),
-            ));
-        }
-        facts
-    }
-
-    fn fields(&self, node: NodeId) -> Option<&Value> {
-        Some(&self.states.get(node.index())?.as_ref()?.fields)
-    }
-}
-
-impl Sight for ShownSight<'_> {
-    fn events(&self) -> u32 {
-        self.scene.event.0 + 1
-    }
-    fn time(&self) -> Time {
-        self.scene.world.now()
-    }
-    fn trace(&self) -> &Trace {
-        self.scene.trace
-    }
-    /// Checking ends with the first.
-    fn violations(&self) -> &[Violation] {
-        &[]
-    }
-    fn name(&self, node: NodeId) -> &str {
-        self.fields(node).and_then(|it| it["name"].as_str()).unwrap_or_default()
-    }
-    fn condition(&self, node: NodeId) -> Condition {
-        self.scene.world.condition(node)
-    }
-    fn manner(&self, node: NodeId) -> Manner {
-        self.scene.world.manner(node)
-    }
-    fn unsynced(&self, node: NodeId) -> usize {
-        self.scene.world.unsynced(node)
-    }
-    fn latest(&self, node: NodeId) -> EventId {
-        self.scene.world.latest(node)
-    }
-    fn face(&self, _: NodeId) -> Option<Face> {
-        None
-    }
-    fn durable(&self, _: NodeId) -> Value {
-        Value::Null
-    }
-    fn volatile(&self, node: NodeId) -> Option<Value> {
-        self.fields(node).cloned()
     }
 }
