@@ -1,51 +1,38 @@
 //! Lets tokio wait for standard input and for its timers on one thread.
 //!
 //! `netsplit build` adds this module to its copy of tokio (crates/cli/src/build/tokio.rs). So it runs only inside a simulated
-//! node, and must compile in the edition 2018. It makes two system calls itself, because `std` cannot read with a timeout.
+//! node, and must compile in the edition 2018. `std` cannot read with a timeout, so the simulation has a file that sets one.
+
+#![forbid(unsafe_code)]
 
 use crate::io::ReadBuf;
 use std::cell::RefCell;
-use std::io::{self, ErrorKind, Read};
+use std::fs::File;
+use std::io::{self, BufRead, ErrorKind, Read, Write};
 use std::task::{Context, Poll, Waker};
 use std::time::Duration;
-
-const STDIN: i32 = 0;
-const POLLIN: i16 = 1;
-const NONBLOCK: i32 = 4;
-
-#[repr(C)]
-struct PollFd {
-    fd: i32,
-    events: i16,
-    revents: i16,
-}
-
-extern "C" {
-    fn poll(fds: *mut PollFd, count: usize, milliseconds: i32) -> i32;
-}
-
-#[link(wasm_import_module = "wasi_snapshot_preview1")]
-extern "C" {
-    fn fd_fdstat_set_flags(fd: i32, flags: i32) -> i32;
-}
 
 std::thread_local! {
     /// The tasks that wait for input.
     static READERS: RefCell<Vec<Waker>> = RefCell::new(Vec::new());
+    static TIMEOUT: File = File::options().read(true).write(true).open("/dev/stdin-timeout").expect("this build runs only in Netsplit");
 }
 
-fn set_stdin_flags(flags: i32) {
-    // SAFETY: the call takes only numbers.
-    unsafe { fd_fdstat_set_flags(STDIN, flags) };
+/// Reads standard input, and fails with `WouldBlock` after the timeout. The node's own reads keep blocking.
+fn with_timeout<T>(timeout: Option<Duration>, read: impl FnOnce() -> io::Result<T>) -> io::Result<T> {
+    let set = |text: &str| TIMEOUT.with(|mut file| file.write_all(text.as_bytes()));
+    if let Some(timeout) = timeout {
+        set(&timeout.as_nanos().to_string())?;
+    }
+    let result = read();
+    set("never")?;
+    result
 }
 
 /// Reads through the buffer of `std`, as tokio does, because a node may have read its first line there.
 pub(crate) fn read(context: &mut Context<'_>, buffer: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
     std::hint::black_box("netsplit:tokio-stdin");
-    set_stdin_flags(NONBLOCK);
-    let result = io::stdin().read(buffer.initialize_unfilled());
-    set_stdin_flags(0);
-    match result {
+    match with_timeout(Some(Duration::ZERO), || io::stdin().read(buffer.initialize_unfilled())) {
         Err(error) if error.kind() == ErrorKind::WouldBlock => {
             READERS.with_borrow_mut(|readers| {
                 if !readers.iter().any(|reader| reader.will_wake(context.waker())) {
@@ -54,23 +41,18 @@ pub(crate) fn read(context: &mut Context<'_>, buffer: &mut ReadBuf<'_>) -> Poll<
             });
             Poll::Pending
         }
-        _ => Poll::Ready(result.map(|length| buffer.advance(length))),
+        result => Poll::Ready(result.map(|length| buffer.advance(length))),
     }
 }
 
 /// Waits for input or for the timeout. A runtime that is notified has work to do, and only checks for input.
 pub(crate) fn park(is_notified: bool, timeout: Option<Duration>) {
-    let has_readers = READERS.with_borrow(|readers| !readers.is_empty());
-    let milliseconds = match timeout {
-        _ if is_notified => 0,
-        Some(timeout) => timeout.as_nanos().div_ceil(1_000_000).min(i32::MAX as u128) as i32,
-        None if has_readers => -1,
-        None => panic!("deadlock: all tasks wait, but none for input or a timer"),
-    };
-    let mut stdin = PollFd { fd: STDIN, events: POLLIN, revents: 0 };
-    // SAFETY: `stdin` is one valid entry, and the count is at most 1.
-    let ready = unsafe { poll(&mut stdin, usize::from(has_readers), milliseconds) };
-    if ready > 0 {
+    let timeout = if is_notified { Some(Duration::ZERO) } else { timeout };
+    if READERS.with_borrow(Vec::is_empty) {
+        assert!(timeout.is_some(), "deadlock: all tasks wait, but none for input or a timer");
+        // The build would warn of `std::thread::sleep`, and blame the node.
+        let _timed_out = with_timeout(timeout, || TIMEOUT.with(|mut file| file.read(&mut [0])));
+    } else if with_timeout(timeout, || io::stdin().lock().fill_buf().map(drop)).is_ok() {
         for reader in READERS.take() {
             reader.wake();
         }

@@ -15,6 +15,9 @@ pub const SYNC: u64 = 16;
 
 pub enum Target {
     Stdin,
+    /// Takes the nanoseconds after which a read of standard input gives up, as a decimal text. Any other text means never. A read of
+    /// it only waits that long. It is for the copy of tokio that `netsplit build` makes, because Rust's `std` cannot poll without unsafe code.
+    StdinTimeout,
     Stream(Stream),
     /// The root that the program is given at its start is `preopened`.
     Directory {
@@ -46,7 +49,7 @@ impl Descriptor {
     pub fn file(&mut self) -> CallResult<&mut OpenFile> {
         match &mut self.target {
             Target::File(file) => Ok(file),
-            Target::Stdin | Target::Stream(_) => Err(Errno::NotSeekable.into()),
+            Target::Stdin | Target::StdinTimeout | Target::Stream(_) => Err(Errno::NotSeekable.into()),
             Target::Directory { .. } => Err(Errno::IsDirectory.into()),
             Target::Removed => Err(Errno::Stale.into()),
         }
@@ -55,7 +58,7 @@ impl Descriptor {
     pub fn path(&mut self) -> Option<&mut String> {
         match &mut self.target {
             Target::Directory { path, .. } | Target::File(OpenFile { path, .. }) => Some(path),
-            Target::Stdin | Target::Stream(_) | Target::Removed => None,
+            Target::Stdin | Target::StdinTimeout | Target::Stream(_) | Target::Removed => None,
         }
     }
 }

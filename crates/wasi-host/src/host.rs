@@ -24,6 +24,8 @@ pub struct Host {
     pub call_began: u64,
     /// Input that the program has not read yet. It never ends.
     pub stdin: VecDeque<u8>,
+    /// How long a read of it blocks at most, in nanoseconds.
+    pub stdin_timeout: Option<u64>,
     pub streams: Streams,
     pub descriptors: Descriptors,
     pub storage: Storage,
@@ -41,6 +43,7 @@ impl Host {
             clock: Clock::default(),
             call_began: 0,
             stdin: VecDeque::new(),
+            stdin_timeout: None,
             streams: Streams::new(boot.limits.output),
             descriptors: Descriptors::default(),
             storage: Storage::new(boot.disk, boot.limits.disk),

@@ -1,6 +1,7 @@
 //! Calls that read and write through a descriptor.
 
-use crate::abi::{Args, CallResult, Errno};
+use crate::abi::{Args, CallError, CallResult, Errno};
+use crate::clock::ClockId;
 use crate::descriptors::{APPEND, Descriptor, NONBLOCK, OpenFile, Target};
 use crate::host::Host;
 use crate::memory::Memory;
@@ -13,6 +14,8 @@ pub fn read(host: &mut Host, memory: &mut Memory<'_>, [fd, list, count, result, 
     let length = if let Target::Stdin = descriptor.target {
         let blocks = descriptor.flags & NONBLOCK == 0;
         read_stdin(host, memory, &buffers, blocks)?
+    } else if let Target::StdinTimeout = descriptor.target {
+        return Err(wait_for_timeout(host));
     } else {
         let file = descriptor.file()?;
         let length = memory.scatter(&buffers, content_from(&host.storage, file, file.position)?)?;
@@ -29,12 +32,19 @@ fn read_stdin(host: &mut Host, memory: &mut Memory<'_>, buffers: &[(u64, u64)], 
     }
     if host.stdin.is_empty() {
         host.spin.count(Idle::Yield);
-        return Err(if blocks { host.wait(None) } else { Errno::Again.into() });
+        return Err(if blocks { wait_for_timeout(host) } else { Errno::Again.into() });
     }
     let length = memory.scatter(buffers, host.stdin.make_contiguous())?;
     host.stdin.drain(..length as usize);
     host.spin.reset();
     Ok(length)
+}
+
+fn wait_for_timeout(host: &mut Host) -> CallError {
+    match host.stdin_timeout.and_then(|it| host.clock.deadline(ClockId::Monotonic, it, Some(host.call_began))) {
+        Some(time) if time <= host.clock.now() => Errno::Again.into(),
+        until => host.wait(until),
+    }
 }
 
 pub fn read_at(host: &mut Host, memory: &mut Memory<'_>, [fd, list, count, offset, result, ..]: Args) -> CallResult {
@@ -58,6 +68,10 @@ pub fn write(host: &mut Host, memory: &mut Memory<'_>, [fd, list, count, result,
         if stream == Stream::Stdout {
             host.journal.print(lines);
             host.spin.reset();
+        }
+    } else if let Target::StdinTimeout = descriptor.target {
+        for &(at, length) in &buffers {
+            host.stdin_timeout = String::from_utf8_lossy(&memory.get(at, length)?).parse().ok();
         }
     } else {
         let appends = descriptor.flags & APPEND != 0;

@@ -17,6 +17,8 @@ const TRUNCATE: u64 = 8;
 const MAY_READ: u64 = 1 << 1;
 const MAY_WRITE: u64 = 1 << 6;
 
+const STDIN_TIMEOUT: &str = "dev/stdin-timeout";
+
 /// The path on the disk that a call names: by an open directory, and the address and length of a text.
 fn named(host: &mut Host, memory: &mut Memory<'_>, [fd, at, length]: [u64; 3]) -> CallResult<String> {
     resolve(host.descriptors.directory(fd)?, &memory.get(at, length)?)
@@ -33,6 +35,10 @@ fn expect_present(host: &mut Host, path: &str) -> CallResult {
 pub fn open(host: &mut Host, memory: &mut Memory<'_>, args: Args) -> CallResult {
     let [directory, _lookup, at, length, how, rights, _inherited, flags, result] = args;
     let (path, fd) = (named(host, memory, [directory, at, length])?, host.descriptors.free()?);
+    if path == STDIN_TIMEOUT {
+        host.descriptors.insert(fd, Descriptor { target: Target::StdinTimeout, flags: 0 });
+        return memory.put_size(result, fd);
+    }
     let (readable, writable) = (rights & MAY_READ != 0, rights & MAY_WRITE != 0);
     if how & (CREATE | DIRECTORY) == CREATE && (how & EXCLUSIVE != 0 || host.storage.kind(&path).is_none()) {
         host.storage.create(&path, Kind::File)?;
