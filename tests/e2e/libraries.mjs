@@ -30,17 +30,15 @@ function run(cwd, command, expected = 0) {
   return stdout + stderr;
 }
 
-/** Runs a command of the manual's table, which must show this failure. */
+/** Runs a command of the manual's table, and returns the story of its find, which must tell this failure. */
 function findAgain(command, failure) {
   assert.ok(readFileSync(join(ROOT, "docs/libraries.md"), "utf8").includes(`| \`${command}\` |`), `the table lacks ${command}`);
-  if (command.startsWith("netsplit hunt")) {
-    mkdirSync(join(LIBRARIES, "target"), { recursive: true });
-    rmSync(join(LIBRARIES, "target/found.netsplit"), { force: true });
-    run(LIBRARIES, `${command} --runs ${MOST_RUNS} --save target/found.netsplit`, 1);
-    assert.match(run(LIBRARIES, "netsplit run target/found.netsplit --quiet", 1), failure);
-  } else {
-    assert.match(run(LIBRARIES, command, 1), failure);
-  }
+  mkdirSync(join(LIBRARIES, "target"), { recursive: true });
+  rmSync(join(LIBRARIES, "target/found.netsplit"), { force: true });
+  run(LIBRARIES, `${command} --runs ${MOST_RUNS} --save target/found.netsplit`, 1);
+  const story = run(LIBRARIES, "netsplit why target/found.netsplit");
+  assert.match(story, failure);
+  return story;
 }
 
 test("a new node fails its test until it is fixed, keeps one find, and runs as real processes", () => {
@@ -68,11 +66,13 @@ describe("the libraries in Rust", () => {
   });
 
   test("yrs leaves updates pending", () => {
-    findAgain("netsplit hunt yrs/scenario.toml --first --threads 1", /a final read lacks/);
+    const story = findAgain("netsplit hunt yrs/scenario.toml --first --threads 1", /^A final read lacks/);
+    assert.match(story, new RegExp(`gets n\\d's update.*applied\\(element: ${story.match(/\d+/)}\\)`));
   });
 
   test("raft-rs serves a stale read", () => {
-    findAgain("netsplit run raft-rs/stale-read.toml", /linearizable is violated/);
+    findAgain("netsplit hunt raft-rs/same-context.toml --first --threads 1", /linearizable is violated/);
+    assert.match(run(LIBRARIES, "netsplit why raft-rs/stale-read.toml"), /MsgReadIndex.*late/);
   });
 
   test("raft-rs panics with priorities", () => {
