@@ -58,6 +58,9 @@ test("a teacher's lab has invariants and requests of its own, and a story names 
   const grades = graded(mine, ...[bank, fixed, bank.replaceAll("show({ balance })", "show({})")].map((source) => written("node.mjs", source)));
   assert.deepEqual(grades.map(({ passed }) => passed), [1, 2, 0]);
   assert.match(grades[0].reason, /no-debt is violated/);
+  const withSet = written("node.mjs", bank.replaceAll("{ balance }", "{ seen: new Set([Math.random()]) }"));
+  const tested = netsplit("test", "-w", "none", "--simulate", "--bin", withSet, "--invariant", "same=all pairs.a.seen == b.seen");
+  assert.match(tested, /verdict: unknown: .* show an array/);
   assert.match(netsplit("why", grades[0].link), /gets the request `pay .* on pay, line 5/);
 });
 

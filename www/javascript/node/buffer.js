@@ -1,5 +1,6 @@
 // `node:buffer`, from the package of that name. It lacks Base64url and most error codes, and QuickJS converts UTF-8 much faster.
 
+const launch = require("./launch.js");
 const system = require("./system.js");
 const { isUtf8, fromUtf8 } = require("./encoding.js");
 const { integer } = require("./errors.js");
@@ -61,6 +62,16 @@ for (const name of Object.keys(Buffer.prototype).filter((it) => /^(read|write)./
     if (hasSize) integer(args[place + 1], "byteLength", 1, 6);
     if (hasSize || args[place] !== undefined) integer(args[place], "offset");
     return method.apply(this, args.slice(0, place + (hasSize ? 2 : 1)));
+  };
+}
+
+// These are undocumented, but protobufjs and others use them wherever they exist.
+for (const encoding of launch.revision > 2 ? ["ascii", "base64", "base64url", "hex", "latin1", "ucs2", "utf8"] : []) {
+  Buffer.prototype[`${encoding}Slice`] = function (start, end) {
+    return this.toString(encoding, start, end);
+  };
+  Buffer.prototype[`${encoding}Write`] = function (text, offset, length) {
+    return this.write(text, offset, length, encoding);
   };
 }
 

@@ -12,6 +12,7 @@ use crate::why::changes::changes;
 use crate::why::value::{self, Printer};
 use netsplit_protocols::any::{AnyWorld, Seen};
 use netsplit_run::internal::{Capabilities, NO_MISTAKES};
+use netsplit_run::program::internal::label;
 use netsplit_run::state::{TreeStep, tree};
 use netsplit_run::{Recorded, Session, open_to_judge, program, script};
 use netsplit_sim::trace::What;
@@ -224,6 +225,9 @@ impl Pair<'_> {
             };
             let fields = self.old.fields(id).zip(self.new.fields(unmatched.remove(place).0));
             if let Some(field) = fields.and_then(|(old, new)| self.other_field(old, new)) {
+                if let Some(text) = fields.and_then(|(_, new)| label(new)) {
+                    return Some(told!("sends other bytes as `{tag}({text})`", "发送的 `{tag}({text})` 字节不同"));
+                }
                 return Some(told!([field], "sends `{tag}` with {field}", "发送的 `{tag}` 中 {field}"));
             }
         }

@@ -118,6 +118,7 @@ impl<'a> Findings<'a> {
             self.waits = outline.add_waits(unserved);
         }
         outline.add_needed();
+        outline.add_own_requests();
         outline.add_makers();
         let loss = outline.origin(&values, is_final).map(|(_, origin)| origin);
         outline.add_dependencies(matches!(loss, Some(Origin::Lost(..) | Origin::Unsaved(_) | Origin::Dropped(_))));

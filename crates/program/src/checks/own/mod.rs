@@ -116,7 +116,10 @@ impl OwnWatch {
         let mut changed = Vec::new();
         for (nth, invariant) in deployment.invariants.iter().enumerate() {
             let mentions = &invariant.condition.mentions;
-            self.progress[nth].unshown.retain(|index| !mentions[*index].occurs_in(&fields));
+            self.progress[nth].unshown.retain(|index| {
+                let mention = &mentions[*index];
+                !mention.occurs_in(&fields) || deployment.module.is_javascript() && may_be_set(mention, &fields)
+            });
             changed.push(match known {
                 Some(old) if mentions.iter().filter_map(Mention::field).all(|it| old.fields[it] == fields[it]) => {
                     old.changed[nth]
@@ -149,7 +152,7 @@ impl OwnWatch {
             };
             all.push(Unshown {
                 invariant: name,
-                is_field: missing.is_some_and(|it| it.field().is_some()),
+                is_field: missing.is_some_and(|it| it.field().is_some() && !self.is_empty_everywhere(it)),
                 why: told!(
                     [why],
                     "the invariant {name} cannot be judged, because {why}",
@@ -158,6 +161,11 @@ impl OwnWatch {
             });
         }
         all
+    }
+
+    fn is_empty_everywhere(&self, mention: &Mention) -> bool {
+        let states = || self.states.iter().flatten();
+        states().next().is_some() && states().all(|state| may_be_set(mention, &state.fields))
     }
 
     /// Names something that no node has shown, and says what to write.
@@ -170,6 +178,10 @@ impl OwnWatch {
             _ if fields.is_empty() => told!(
                 "any state. Call `show`, or print a line `netsplit:state {{…}}` to standard error",
                 "任何状态。请调用 `show`，或向标准错误输出一行 `netsplit:state {{…}}`"
+            ),
+            (Some(field), _) if self.is_empty_everywhere(mention) => told!(
+                "anything in {field}. JavaScript shows a Set or a Map as {{}}, so show an array",
+                "{field} 的任何内容。JavaScript 会把 Set 和 Map 显示为 {{}}，请改用数组"
             ),
             (Some(field), _) if fields.contains(field) => told!("the field {text}", "字段 {text}"),
             (Some(field), _) => {
@@ -216,4 +228,9 @@ impl OwnWatch {
         }
         all
     }
+}
+
+/// Whether a field is `{}`. That is all that JavaScript shows of a `Set` or a `Map`, so different ones would seem equal.
+fn may_be_set(mention: &Mention, state: &Value) -> bool {
+    mention.field().and_then(|field| state[field].as_object()).is_some_and(|it| it.is_empty())
 }

@@ -135,9 +135,11 @@ impl Code for Program<'_> {
             }
         }
         for (request, op) in record.requests.iter_mut().zip(self.session.history()) {
-            if let Some(asked) = operation(&op.op)
-                && record.clients.contains(&op.node)
-            {
+            if !record.clients.contains(&op.node) {
+                // Nobody knows what the fields of the user's own request mean.
+                request.keys.clear();
+                request.writes.clear();
+            } else if let Some(asked) = operation(&op.op) {
                 set_values(request, &asked);
                 request.text = shortened(&as_received(&asked), LONGEST_LINE / 2);
             }

@@ -8,6 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// So many elections stay in view.
 const MOST_ELECTIONS: usize = 4;
+/// So many of the requests that a user has added to a test are told. A shrunk run seldom has more.
+const MOST_OWN_REQUESTS: usize = 8;
 
 impl Outline<'_> {
     /// Adds the events that the failure needs. One that only lets another happen sooner is left to the search for triggers.
@@ -19,6 +21,20 @@ impl Outline<'_> {
                 Some(fault) => self.add_fault(fault, FAR),
                 None if matches!(record[*event].input, Input::Request(_)) => _ = self.add(*event, None, FAR),
                 None => _ = self.add(*event, None, BACKGROUND),
+            }
+        }
+    }
+
+    /// Adds the latest requests that went straight to a program's nodes, and where their messages arrive. They may change
+    /// state that no node shows.
+    pub fn add_own_requests(&mut self) {
+        let record = self.record;
+        let mut own: Vec<EventId> = record.requests.iter().map(|request| request.invoked).collect();
+        own.retain(|event| self.code.has_hidden_state() && *event <= self.end && !record.is_at_client(*event));
+        for event in own.into_iter().rev().take(MOST_OWN_REQUESTS) {
+            self.add(event, None, NEAR);
+            for arrival in record[event].sent.iter().filter_map(|id| record[*id].arrival) {
+                self.add(arrival, None, FAR);
             }
         }
     }
