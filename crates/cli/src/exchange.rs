@@ -4,7 +4,7 @@ use crate::args::{ExportArgs, ImportShivizArgs};
 use crate::input::InputError;
 use crate::io_error::describe;
 use crate::{CommandError, ExitStatus, input, log_file, play, remark};
-use netsplit_exchange::internal::RecordedTest;
+use netsplit_exchange::internal::{RecordedTest, export_with};
 use netsplit_exchange::shiviz::{self, Event, Execution, Log, LogError};
 use netsplit_exchange::{ExportFormat, Replay};
 use netsplit_scenario::Session;
@@ -48,7 +48,7 @@ pub fn export(how: &ExportArgs, out: &mut impl Write) -> Result<ExitStatus, Comm
             format!("the run has only {all} events, numbered from 0: none is in {}..{}", wanted.start, wanted.end);
         return Err(input::InputError::Unknown(why).into());
     }
-    let exported = netsplit_exchange::export::export_with(&mut *session, how.to, wanted.clone(), how.bodies);
+    let exported = export_with(&mut *session, how.to, wanted.clone(), how.bodies);
     match &how.output {
         None => out.write_all(exported.text.as_bytes())?,
         Some(path) => crate::output_file::write(path, exported.text.as_bytes())?,

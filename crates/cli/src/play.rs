@@ -8,10 +8,10 @@ use netsplit_scenario::internal::NO_MISTAKES;
 use netsplit_scenario::{Cursor, Link, Progress, Session, View, file, link as codec, script};
 use netsplit_sim::{EventId, Time};
 use netsplit_study::flaws::{Flaw, unfinished};
-use netsplit_study::internal::{Bodies, Conclusion, is_taken_over};
+use netsplit_study::internal::{Bodies, Conclusion, is_taken_over, tell_run};
 use netsplit_study::performance::ledger::Ledger;
 use netsplit_study::performance::{Performance, measure_by, report};
-use netsplit_study::transcript::{self, Summary, Violated};
+use netsplit_study::transcript::{Summary, Violated};
 use serde_json::json;
 use std::io::Write;
 
@@ -51,9 +51,9 @@ pub fn run(how: &RunArgs, out: &mut impl Write) -> Result<ExitStatus, CommandErr
     let mistake = input.mistake_in_file(&*session).map(|(event, node, place)| format!("{event} {node} {place}"));
     let bodies = how.bodies.then(|| Bodies::of(&*session, 0..session.cursor().events));
     if how.json {
-        transcript::tell_with(&mut *session, bodies.as_ref(), |told| writeln!(out, "{}", json!(told)))?;
+        tell_run(&mut *session, bodies.as_ref(), |told| writeln!(out, "{}", json!(told)))?;
     } else if !how.quiet {
-        transcript::tell_with(&mut *session, bodies.as_ref(), |told| {
+        tell_run(&mut *session, bodies.as_ref(), |told| {
             let mut told = told.clone();
             for violated in &mut told.violated {
                 place_mistake(violated, mistake.as_deref());

@@ -5,7 +5,10 @@ use crate::story::{Export, Selection, Story};
 use crate::{history, itf, jsonl, mermaid, perfetto, shiviz, svg};
 use netsplit_protocols::Words;
 use netsplit_protocols::about::words;
-use netsplit_scenario::{LONGEST_RUN, Session};
+use netsplit_scenario::{Cursor, LONGEST_RUN, Session};
+use netsplit_text::lines;
+use std::borrow::Cow;
+use std::ops::Range;
 
 /// What there is to know of a format.
 struct Row {
@@ -64,8 +67,31 @@ impl ExportFormat {
     pub fn most_events(self) -> u32 {
         self.row().most_events
     }
-    pub(crate) fn write(self, session: &mut dyn Session, part: Selection) -> Export {
+    fn write(self, session: &mut dyn Session, part: Selection) -> Export {
         (self.row().write)(session, part)
+    }
+}
+
+/// Like `export`, with the bodies of messages if they are wanted and the format has a place for them.
+pub fn export_with(session: &mut dyn Session, format: ExportFormat, events: Range<u32>, has_bodies: bool) -> Export {
+    let cursor = session.cursor();
+    let end = events.end.min(cursor.events);
+    let start = events.start.min(end);
+    let events = start..end.min(start.saturating_add(format.most_events()));
+    let mut export = format.write(session, Selection { events, wanted: end, has_bodies });
+    back_to(session, cursor);
+    // JSON lets pass what commands a terminal or turns letters around.
+    if let Cow::Owned(escaped) = lines(&export.text) {
+        export.text = escaped;
+    }
+    export
+}
+
+/// Goes back to a cursor that the session had.
+fn back_to(session: &mut dyn Session, cursor: Cursor) {
+    session.seek(cursor.events);
+    if session.cursor().time < cursor.time {
+        session.seek_time(cursor.time);
     }
 }
 

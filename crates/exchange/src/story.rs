@@ -3,7 +3,7 @@
 use netsplit_scenario::Session;
 use netsplit_sim::trace::{EventRow, Fate, MessageRow};
 use netsplit_sim::{EventId, MsgId, NodeId};
-use netsplit_study::internal::{Bodies, Conclusion};
+use netsplit_study::internal::{Bodies, Conclusion, tell_event};
 use netsplit_study::transcript::{Told, Transcript};
 use netsplit_text::line;
 use std::ops::Range;
@@ -63,7 +63,7 @@ impl<'a> Story<'a> {
         let mut told = Vec::with_capacity(events.len());
         for event in events.clone().map(EventId) {
             session.seek(event.0 + 1);
-            told.push(transcript.tell_with(session, event, bodies.as_ref()));
+            told.push(tell_event(&transcript, session, event, bodies.as_ref()));
         }
         Story { session, events, told, wanted, conclusion, bodies }
     }

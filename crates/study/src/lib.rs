@@ -54,6 +54,7 @@ pub mod internal {
     pub use crate::synonyms::documents::Document;
     pub use crate::synonyms::rank::ranked;
     pub use crate::theory::pictures::{aids as theory_aids, request_times, wrong_nodes};
+    pub use crate::transcript::with_bodies::{tell_event, tell_run};
     pub use crate::why::changes::Change;
     pub use crate::why::code::recording::recorded_fault;
     pub use crate::why::explanation::{all_needed, explain_with_progress, story_of};

@@ -104,8 +104,7 @@ impl Transcript {
     }
 
     /// The same, with the bodies of its messages if they are given.
-    #[doc(hidden)]
-    pub fn tell_with(&self, session: &dyn Session, event: EventId, bodies: Option<&Bodies>) -> Told {
+    fn tell_with(&self, session: &dyn Session, event: EventId, bodies: Option<&Bodies>) -> Told {
         let Some(row) = session.trace().event(event) else { return Told::default() };
         let violations = session.violations().iter().filter(|violation| violation.event == event);
         Told {
@@ -175,24 +174,33 @@ impl Told {
 
 /// Tells a whole run, from its beginning to the cursor, event by event. The cursor ends where it was.
 pub fn tell<E>(session: &mut dyn Session, out: impl FnMut(&Told) -> Result<(), E>) -> Result<(), E> {
-    tell_with(session, None, out)
+    with_bodies::tell_run(session, None, out)
 }
 
-/// The same, with the bodies of messages if they are given.
-#[doc(hidden)]
-pub fn tell_with<E>(
-    session: &mut dyn Session,
-    bodies: Option<&Bodies>,
-    mut out: impl FnMut(&Told) -> Result<(), E>,
-) -> Result<(), E> {
-    let end = session.cursor();
-    let transcript = Transcript::of(session);
-    for event in (0..end.events).map(EventId) {
-        session.seek(event.0 + 1);
-        out(&transcript.tell_with(session, event, bodies))?;
+/// For `internal`.
+pub(crate) mod with_bodies {
+    use super::{Bodies, EventId, Session, Told, Transcript};
+
+    /// [`Transcript::tell`], with the bodies of messages if they are given.
+    pub fn tell_event(transcript: &Transcript, session: &dyn Session, event: EventId, bodies: Option<&Bodies>) -> Told {
+        transcript.tell_with(session, event, bodies)
     }
-    session.seek_time(end.time);
-    Ok(())
+
+    /// [`super::tell`], with the bodies of messages if they are given.
+    pub fn tell_run<E>(
+        session: &mut dyn Session,
+        bodies: Option<&Bodies>,
+        mut out: impl FnMut(&Told) -> Result<(), E>,
+    ) -> Result<(), E> {
+        let end = session.cursor();
+        let transcript = Transcript::of(session);
+        for event in (0..end.events).map(EventId) {
+            session.seek(event.0 + 1);
+            out(&transcript.tell_with(session, event, bodies))?;
+        }
+        session.seek_time(end.time);
+        Ok(())
+    }
 }
 
 /// A whole run as text, up to the cursor, with its summary.
