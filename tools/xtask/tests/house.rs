@@ -219,7 +219,9 @@ fn dependencies_point_one_way() {
         }
     }
     for package in simulated() {
-        assert!(!depends(&package, "check") && !depends(&package, "query"), "{package} would wait for them");
+        assert!(!depends(&package, "check"), "{package} would wait for it");
+        // A program's invariants are conditions. That crate already waits longer, for `maelstrom`.
+        assert!(!depends(&package, "query") || package == "program", "{package} would wait for it");
     }
     assert!(depends("study", "run"), "dependencies are recognised");
 }

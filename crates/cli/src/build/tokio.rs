@@ -112,7 +112,7 @@ fn start_of_body(text: &str, signature: &str) -> Option<usize> {
 fn write_files(source: &Path, edited: &BTreeMap<&Path, String>, copy: &Path) -> io::Result<()> {
     fs::create_dir_all(copy)?;
     // Another build may share the target folder.
-    let lock = fs::File::create(copy.with_file_name("lock"))?;
+    let lock = fs::File::create(copy.with_file_name("copy.lock"))?;
     lock.lock()?;
     for entry in WalkDir::new(source).follow_links(true) {
         let entry = entry?;
