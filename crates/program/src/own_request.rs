@@ -6,6 +6,7 @@ use crate::own_invariant::is_name;
 use netsplit_common::{Field, FieldKind, OpForm, words};
 use netsplit_maelstrom::Body;
 use netsplit_query::words::quoted;
+use netsplit_sim::internal::draw_subset;
 use netsplit_sim::{Bilingual, Dice, OpId, told};
 use serde_json::{Map, Value, json};
 use std::ops::Range;
@@ -63,7 +64,7 @@ impl RequestForm {
 
     /// Such a request with random values, as a timeline has it.
     pub fn draw(&self, nodes: u32, dice: &mut Dice) -> Value {
-        let fields: Value = self.fields.iter().map(|(name, kind)| (name, kind.draw(nodes.into(), dice))).collect();
+        let fields: Value = self.fields.iter().map(|(name, kind)| (name, kind.draw(nodes, dice))).collect();
         json!({ &self.name: fields })
     }
 
@@ -100,16 +101,10 @@ impl Argument {
         }
     }
 
-    fn draw(&self, nodes: u64, dice: &mut Dice) -> Value {
+    fn draw(&self, nodes: u32, dice: &mut Dice) -> Value {
         match self {
-            Argument::Node => format!("n{}", dice.below(nodes)).into(),
-            Argument::Nodes => {
-                let certain = dice.below(nodes);
-                (0..nodes)
-                    .filter(|node| *node == certain || dice.below(2) == 0)
-                    .map(|node| format!("n{node}"))
-                    .collect()
-            }
+            Argument::Node => format!("n{}", dice.below(nodes.into())).into(),
+            Argument::Nodes => draw_subset((0..nodes).map(|node| format!("n{node}")), dice).into(),
             Argument::Number(Range { start, end }) => {
                 (i64::from(*start) + dice.below(end.abs_diff(*start).into()).cast_signed()).into()
             }

@@ -111,6 +111,7 @@ pub mod ratio;
 pub mod recorder;
 pub mod recording;
 mod sites;
+mod subset;
 pub mod time;
 pub mod topology;
 pub mod trace;
@@ -154,6 +155,7 @@ pub mod internal {
     pub use crate::crash::CrashMode;
     pub use crate::decoded::Decoded;
     pub use crate::observer::Observer;
+    pub use crate::subset::draw_subset;
 
     /// How long a message on [`Route::Local`](crate::Route::Local) takes.
     pub const LOCAL_LATENCY: crate::Span = crate::network::LOCAL_LATENCY;

@@ -6,6 +6,7 @@ use crate::{names, script};
 use netsplit_protocols::About;
 use netsplit_protocols::script::internal::node_parameters;
 use netsplit_sim::Dice;
+use netsplit_sim::internal::draw_subset;
 
 /// The placeholder for one or more different nodes.
 pub const SOME_NODES: &str = "{nodes}";
@@ -53,7 +54,8 @@ impl NodeArguments {
                     _ => std::slice::from_mut(value),
                 };
                 if matches!(items, [Tree::Text(text)] if text == SOME_NODES) {
-                    *value = subset(candidates.unwrap_or(&self.servers), dice);
+                    let names = candidates.unwrap_or(&self.servers).iter().cloned();
+                    *value = Tree::List(draw_subset(names.map(Tree::Text), dice));
                 } else if let Some(candidates) = candidates {
                     fill_in_each(items, candidates, dice);
                 }
@@ -70,16 +72,4 @@ fn fill_in_each(items: &mut [Tree], candidates: &[String], dice: &mut Dice) {
             *item = Tree::Text(name.clone());
         }
     }
-}
-
-/// One or more of the names, in their order. Every size is as likely.
-fn subset(names: &[String], dice: &mut Dice) -> Tree {
-    let size = 1 + dice.below(names.len().max(1) as u64);
-    let mut chosen = Vec::new();
-    for (at, name) in names.iter().enumerate() {
-        if dice.below((names.len() - at) as u64) < size - chosen.len() as u64 {
-            chosen.push(Tree::Text(name.clone()));
-        }
-    }
-    Tree::List(chosen)
 }
