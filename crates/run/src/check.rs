@@ -406,13 +406,14 @@ impl Checker<'_> {
             _ => return Err(Unplayable::new(Problem::NotAnOperation { protocol: self.about.name, ops })),
         };
         let unknown = || Problem::NoOperation { protocol: self.about.name, op: Misspelt::new(name, &ops) };
-        // If a program's setting is wrong, its operations are not known, and the start of its run names that setting.
-        let has_wrong_setting = || {
-            self.about.name == netsplit_program::PROGRAM
-                && self.about.invariants.len() == netsplit_program::ABOUT.invariants.len()
-        };
-        ensure(ops.contains(&name) || has_wrong_setting(), unknown)?;
+        ensure(ops.contains(&name) || self.is_program_with_wrong_setting(), unknown)?;
         names::own_request(self.about, name).map_or(Ok(()), |form| self.own_request(form, op))
+    }
+
+    /// The operations of such a program are not known, and the start of its run names the setting.
+    fn is_program_with_wrong_setting(&self) -> bool {
+        let settings = || Tree::Map(self.scenario.settings()).into();
+        self.about.name == netsplit_program::PROGRAM && (netsplit_program::PROTOCOL.about_with)(settings()).is_err()
     }
 
     /// Nothing else looks at these fields before the program gets them.
