@@ -228,11 +228,11 @@ fn a_find_is_saved_with_its_program_and_says_whether_the_test_asked_for_its_faul
             &found,
         ]))
     };
-    assert!(hunt("").contains("needs partitions, which the test did not ask for"));
-    assert!(hunt(" --nemesis partition").contains("needs partitions, which the test asked for"));
+    assert!(hunt("").contains("needs partitions, which only the hunt injects"));
+    assert!(hunt(" --nemesis partition").contains("needs partitions, which the test injects too"));
     let again = run(&["run", &found, "--quiet"]);
     assert!(code(&again) == 1 && err(&again).contains("verified"), "{}", err(&again));
-    assert!(out(&run(&["show", &found])).contains("It needs partitions, which the test asked for."));
+    assert!(out(&run(&["show", &found])).contains("It needs partitions, which the test injects too."));
     let why = out(&run(&["why", &found]));
     assert!(why.contains("gets broadcast(") && why.contains("(lost)") && why.contains("the run holds."), "{why}");
     refused(&["hunt", &tested, "--save", "find.toml"], &["NAME.netsplit"]);

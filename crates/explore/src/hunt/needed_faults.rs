@@ -78,9 +78,9 @@ impl Display for NeededFaults {
         match (list(&self.faults), self.faults_not_in_test.as_deref().map(list)) {
             (needed, _) if needed.is_empty() => write!(f, "needs no faults"),
             (needed, None) => write!(f, "needs {needed}"),
-            (needed, Some(other)) if other.is_empty() => write!(f, "needs {needed}, which the test asked for"),
-            (needed, Some(other)) if other == needed => write!(f, "needs {needed}, which the test did not ask for"),
-            (needed, Some(other)) => write!(f, "needs {needed}; the test did not ask for {other}"),
+            (needed, Some(other)) if other.is_empty() => write!(f, "needs {needed}, which the test injects too"),
+            (needed, Some(other)) if other == needed => write!(f, "needs {needed}, which only the hunt injects"),
+            (needed, Some(other)) => write!(f, "needs {needed}; only the hunt injects {other}"),
         }
     }
 }
