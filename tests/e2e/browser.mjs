@@ -64,9 +64,16 @@ export function programPath(names, places = []) {
   return found;
 }
 
-/** Starts the browser, headless; `CHROME` in the environment says which one, if set. With `whole`, a headless shell comes last. */
-export function launch({ whole = false } = {}) {
+/** V8 optimises a function once about so many of its bytes have run. In a visit of seconds, doing it sooner costs more than it saves. */
+const OPTIMISE_LATE = "--js-flags=--wasm-tiering-budget=130000000";
+
+/**
+ * Starts the browser, headless; `CHROME` in the environment says which one, if set. With `whole`, a headless shell comes last.
+ * `shortVisits` suits tests, and would distort a benchmark.
+ */
+export function launch({ whole = false, shortVisits = false } = {}) {
   const wholeBrowsers = [...onPath(NAMES.filter((name) => !name.endsWith("-shell"))), ...PLACES];
   const preferred = whole && wholeBrowsers.find(isExecutable);
-  return chromium.launch({ executablePath: process.env.CHROME || preferred || programPath(NAMES, PLACES), args: ARGS });
+  const args = shortVisits ? [...ARGS, OPTIMISE_LATE] : ARGS;
+  return chromium.launch({ executablePath: process.env.CHROME || preferred || programPath(NAMES, PLACES), args });
 }

@@ -15,6 +15,7 @@ import { after, afterEach, before } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { launch } from "./browser.mjs";
+import { FRAME_PAUSE_MS, pauseBetweenFrames } from "./frames.mjs";
 import { serve } from "./server.mjs";
 
 /** The checkout. */
@@ -58,16 +59,17 @@ export async function started(page) {
 
 /**
  * Opens `url` in a fresh context and keeps what the page says and asks for. Options are Playwright's own for a context,
- * `block`: a glob of addresses that shall fail to load, `route`: such a glob and what answers, and `offline`: the
- * page keeps itself for later.
+ * `block`: a glob of addresses that shall fail to load, `route`: such a glob and what answers, `offline`: the
+ * page keeps itself for later, and `framePause`: the milliseconds between two animation frames.
  */
-export async function openPage(browser, url, { block, route, offline = false, ...options } = {}) {
+export async function openPage(browser, url, { block, route, offline = false, framePause = 0, ...options } = {}) {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, ...options });
   context.setDefaultTimeout(PATIENCE_MS);
   if (block) await context.route(block, (asked) => asked.abort());
   if (route) await context.route(...route);
   // Each test loads the page as the server has it, unless it is about the page without a network.
   if (!offline) await context.addInitScript(() => Object.defineProperty(navigator, "serviceWorker", { value: undefined }));
+  if (framePause > 0) await context.addInitScript(pauseBetweenFrames, framePause);
   const page = await context.newPage();
   if (SLOWER > 1) {
     const devtools = await context.newCDPSession(page);
@@ -110,8 +112,8 @@ export function lab() {
   /** Opens the page at `fragment` ("" or "#…"), and by default waits until the app is there. */
   async function open(fragment = "", { waitForStart = true, ...options } = {}) {
     // A browser that has crashed fails one test, and not all that follow.
-    if (!browser?.isConnected()) browser = await launch();
-    const opened = await openPage(browser, server.url + fragment, options);
+    if (!browser?.isConnected()) browser = await launch({ shortVisits: true });
+    const opened = await openPage(browser, server.url + fragment, { framePause: FRAME_PAUSE_MS, ...options });
     contexts.push(opened.context);
     if (waitForStart) await started(opened.page);
     return { ...opened, origin: server.origin, url: server.url };

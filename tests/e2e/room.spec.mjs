@@ -120,6 +120,8 @@ test("on a telephone the cluster keeps its room with every tab, until somebody e
   await faster(page, 12);
   await page.locator("[data-alarm]").waitFor();
   await page.keyboard.press("h");
+  // A story takes the cluster's room, and the change closes it.
+  await page.getByRole("tab", { name: "Story" }).waitFor({ state: "detached" });
   await page.keyboard.press("Control+z");
   await page.locator("[data-branches]").waitFor({ state: "attached" });
   await withEveryTab();

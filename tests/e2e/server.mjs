@@ -51,7 +51,8 @@ export async function serve(root, base = "/lab/netsplit/", intercept = () => fal
       return;
     }
     response.writeHead(200, { "content-type": TYPES[extname(file)] ?? "application/octet-stream" });
-    createReadStream(file).pipe(response);
+    // The page's program is large, and the default of 64 kB takes three times as long to send it.
+    createReadStream(file, { highWaterMark: 1 << 20 }).pipe(response);
   });
   await new Promise((ready) => server.listen(0, "127.0.0.1", ready));
   const origin = `http://127.0.0.1:${server.address().port}`;
