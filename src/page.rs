@@ -4,4 +4,7 @@ pub mod app;
 pub mod draw;
 mod locale;
 mod outline;
+// It belongs to main.rs. Testing it there would compile this library natively a second time.
+#[cfg(test)]
+mod parity;
 pub mod worker;
