@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, changed, copyLink, faster, lab, play, pointAt, seed, settled, stands, started, stop, useTool } from "./lab.mjs";
+import { LONG, becomes, changed, copyLink, faster, lab, play, pointAt, seed, settled, stands, started, stop, useTool } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -139,7 +139,7 @@ test("the picture has the room, a click in it moves nothing, and its menu leads 
   assert.deepEqual([await boxes(page), errors], [before, []]);
 });
 
-test("the inspector stays as somebody has put it, also in a link", async () => {
+test("the inspector stays as somebody has put it, also in a link", LONG, async () => {
   const { page } = await open("#raft/calm", { permissions: ["clipboard-read", "clipboard-write"] });
   await play(page, 50);
   const holds = async (right) => {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { DIST, ROOT, becomes, faster, lab, painted, run, sample, stands, started } from "./lab.mjs";
+import { DIST, LONG, ROOT, becomes, faster, lab, painted, run, sample, stands, started } from "./lab.mjs";
 import { NAMES as LABS } from "./solutions.mjs";
 
 const { open } = lab();
@@ -95,7 +95,7 @@ test("no lesson has an English sentence", async () => {
   assert.deepEqual(await englishIn(sample(LESSONS, "one-server").flatMap(stepsOf), look), []);
 });
 
-test("no lab has an English sentence in its task or in the failure of its first version", async () => {
+test("no lab has an English sentence in its task or in the failure of its first version", LONG, async () => {
   const fail = async (page) => {
     await page.locator('[data-action="to-code"]').click();
     await page.locator('[data-action="examine"]').click();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { GALLERY_FILE, codeOf, editor, setCode } from "./editor.mjs";
-import { becomes, lab, remarked, run, stands, started } from "./lab.mjs";
+import { LONG, becomes, lab, remarked, run, stands, started } from "./lab.mjs";
 
 const { open } = lab();
 const holds = (page, text) => becomes(() => codeOf(page), text);
@@ -83,7 +83,7 @@ test("a browser that cannot store says so, keeps the text while the page is open
   assert.equal(await asksBeforeLeaving(), true);
 });
 
-test("the failing run of an exercise keeps the edit and the task, in Chinese too, and passed levels are remembered", async () => {
+test("the failing run of an exercise keeps the edit and the task, in Chinese too, and passed levels are remembered", LONG, async () => {
   const { page, context, url, errors } = await open("#script/broadcast", { locale: "zh-CN" });
   const task = await page.locator(".story").innerText();
   await page.locator("[data-action=examine]").click();

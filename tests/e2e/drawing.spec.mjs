@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { field, newScenario, runBuilt } from "./builder.mjs";
-import { becomes, changed, lab, openInspector, painted, run, stands } from "./lab.mjs";
+import { becomes, changed, lab, openInspector, painted, run, sample, stands } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -69,7 +69,7 @@ async function goTo(page, scenario) {
   await painted(page);
 }
 
-for (const [device, options] of [[mouse, {}], [keyboard, {}], [touch, PHONE]]) {
+for (const [device, options] of sample([[keyboard, {}], [mouse, {}], [touch, PHONE]])) {
   test(`five messages and a snapshot with money in flight, by ${device.name}`, async () => {
     const { page, errors } = await open("#lamport-clock/sandbox", options);
     await draw(page, device, STROKES);

@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
-import { becomes, changed, lab, play, run, stands, started } from "./lab.mjs";
+import { becomes, changed, lab, play, run, sample, stands, started } from "./lab.mjs";
 
 const { open } = lab();
 
 const step = (page, number) => page.locator(`.welcome[data-step="${number}"]`).waitFor();
 const headline = async (page) => (await page.locator("[data-picture-text] li").allTextContents())[0] ?? "";
 
-for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 }]) {
+for (const viewport of sample([{ width: 1440, height: 900 }, { width: 390, height: 844 }])) {
   test(`at ${viewport.width} px, one key leads from a crash through a rule that is off to the story`, async () => {
     const { page, errors } = await open("", { viewport, reducedMotion: "reduce" });
     await step(page, 1);

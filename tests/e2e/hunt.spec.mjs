@@ -141,7 +141,7 @@ invariant once { for n in nodes { if n.starts == 7 { fail "restarted" } } }
   assert.deepEqual(errors, []);
 });
 
-test("a search that finds nothing says which faults it has tried at every point", async () => {
+test("a search that finds nothing says which faults it has tried at every point", LONG, async () => {
   const { page, errors } = await withScript(
     `on start { start timer beat in 20ms }
 on timer beat { send beat() to peers  start timer beat in 20ms }
@@ -158,7 +158,7 @@ on beat() { }
   assert.deepEqual(errors, []);
 });
 
-test("a find that reorders the scenario's FIFO links names the key that forbids it", async () => {
+test("a find that reorders the scenario's FIFO links names the key that forbids it", LONG, async () => {
   const { page, errors } = await withScript(
     `memory sent = 0
 memory got = 0

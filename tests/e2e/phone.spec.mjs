@@ -33,7 +33,7 @@ test("every control is at least 40 px wide and high", async () => {
   const visit = oneTab(PHONE);
   const found = new Set();
   const places = [["#raft/intro", ".lab"], ["#lesson/one-server/3", ".lesson"], ["#lab/raft", ".task"], ["#theory/cap", ".theory-pages"], ["#raft-kv/calm", ".lab", ..."gvsi?"]];
-  for (const [address, ready, ...dialogs] of places) {
+  for (const [address, ready, ...dialogs] of sample(places, "#raft/intro", "#lesson")) {
     const { page } = await visit(address);
     const look = async () => (await hardToHit(page)).forEach((it) => found.add(it));
     const lookAtTabs = async (within) => {

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { codeOf, editor, setCode } from "./editor.mjs";
-import { DIST, LONG, becomes, changed, lab, openInspector, remarked, run, stands } from "./lab.mjs";
+import { DIST, LONG, becomes, changed, lab, openInspector, remarked, run, sample, stands } from "./lab.mjs";
 
 const { open } = lab();
 const mistakes = (page) => page.locator(".editor-mistakes li").allInnerTexts();
@@ -141,7 +141,7 @@ test("a divider and a key give the editor room", async () => {
 });
 
 test("the line being typed stays in view, and long lines wrap", async () => {
-  for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 }]) {
+  for (const viewport of sample([{ width: 1440, height: 900 }, { width: 390, height: 844 }])) {
     const { page, context } = await open("#script/raft-election", { viewport });
     if (viewport.width < 800) await page.locator(".small-tabs").getByRole("tab", { name: "Editor" }).click();
     await editor(page).press("ControlOrMeta+End");

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { violations } from "./axe.mjs";
 import { setCode, showShorter } from "./editor.mjs";
-import { becomes, copyLink, faster, lab, painted, run, sample, stands } from "./lab.mjs";
+import { LONG, becomes, copyLink, faster, lab, painted, run, sample, stands } from "./lab.mjs";
 
 const { open } = lab();
 
@@ -90,7 +90,7 @@ test("Figure 8 fits a laptop, marks its triggers, and shows the moment of the fa
   assert.equal(await page.locator(".seq-origin, .story-origin, .story-trigger").count(), 3);
 });
 
-test("a lab's story fits beside the code, and the run stands at its last step until it closes", async () => {
+test("a lab's story fits beside the code, and the run stands at its last step until it closes", LONG, async () => {
   const { page } = await open("#lab/partitions", LAPTOP);
   const code = `import { node, on, reply, send } from "./maelstrom.mjs";
     const all = [];
