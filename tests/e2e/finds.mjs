@@ -13,6 +13,9 @@ const SIZES = {
   "transactions/wrong-write-skew.txt": 50,
 };
 
+/** Their bugs need many hundreds of requests, and no budget pays for a replay without each. */
+const TOO_LONG_TO_SHRINK = ["unique-ids/wrong-one-block.txt", "unique-ids/wrong-slow-random.txt"];
+
 const LONGER_TIMERS = `for (const name of ["setTimeout", "setInterval"]) {
   const start = globalThis[name];
   globalThis[name] = (handler, time, ...rest) => start(handler, time * 1.1, ...rest);
@@ -33,7 +36,7 @@ function retest(link, path) {
 }
 
 export function assertShort(lab, { file }, { link, reason }) {
-  assert.doesNotMatch(reason, /gave up/);
+  assert.equal(reason.includes("gave up"), TOO_LONG_TO_SHRINK.includes(`${lab}/${file}`), reason);
   const most = SIZES[`${lab}/${file}`];
   if (!most) return;
   const events = Number(netsplit("why", link).match(/is violated at #(\d+)/)[1]);

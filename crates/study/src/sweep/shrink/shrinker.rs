@@ -163,9 +163,11 @@ impl<'a> Shrinker<'a> {
         self.renewed_at = self.size();
     }
 
-    /// Gives the clean-up a budget of its own, whatever the passes have left.
+    /// Gives the clean-up a budget of its own, whatever the passes have left. If the largest budget could not pay for one replay
+    /// of each entry, it gets the least: it would take minutes, and give up all the same.
     pub fn begin_clean_up(&mut self) {
-        self.renew_budget(REPLAYS_PER_ENTRY * self.state.entries);
+        let can_finish = self.state.entries * self.replay_work <= MOST_WORK;
+        self.renew_budget(if can_finish { REPLAYS_PER_ENTRY * self.state.entries } else { 0 });
     }
 
     fn renew_budget(&mut self, replays: u64) {
