@@ -36,7 +36,7 @@ for (const name of NAMES) {
       const all = solutionsOf(name);
       const right = all.filter((it) => !it.level);
       const solutions = [right[seed % right.length], ...all.filter((it) => it.level)];
-      const grades = graded("--seed", String(seed), `lab/${name}`, ...solutions.map(({ path }) => path));
+      const grades = graded("--no-shrink", "--seed", String(seed), `lab/${name}`, ...solutions.map(({ path }) => path));
       const passing = solutions.filter((_, nth) => grades[nth].passed === grades[nth].levels).map(({ file }) => file);
       assert.deepEqual(passing, [solutions[0].file], grades[0].reason ?? undefined);
     });

@@ -16,6 +16,9 @@ pub struct GradeArgs {
     /// Grade with other runs than those of the page, which has the seed 0
     #[arg(long, value_name = "N", default_value_t = 0)]
     pub seed: u32,
+    /// Link to each failing run as it was found. The marks are the same, and come sooner
+    #[arg(long)]
+    pub no_shrink: bool,
     /// Print a table for a spreadsheet
     #[arg(long, conflicts_with = "json")]
     pub csv: bool,

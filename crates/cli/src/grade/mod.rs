@@ -67,7 +67,7 @@ pub fn grade(how: &GradeArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
     let submissions: Vec<_> = (0..).zip(all).filter(|(nth, _)| nth % of == part - 1).map(|(_, it)| it).collect();
 
     let mut report = Report::begin(how, &assignment, &submissions, table, scale, out)?;
-    let written = grade_in_order(&assignment, &submissions, threads(how.threads), &mut report, out);
+    let written = grade_in_order(&assignment, &submissions, how, &mut report, out);
     progress::clear();
     if let (Err(_), Some(path)) = (&written, &how.table) {
         remark(&format!("warning: grading has stopped early, so nothing is written to {path}"));
@@ -93,7 +93,7 @@ pub fn grade(how: &GradeArgs, out: &mut impl Write) -> Result<ExitStatus, Comman
 fn grade_in_order(
     assignment: &Assignment,
     submissions: &[Submission],
-    threads: usize,
+    how: &GradeArgs,
     report: &mut Report<'_>,
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
@@ -111,7 +111,7 @@ fn grade_in_order(
         out.flush()
     };
     let mut bar = Bar::new((answers.len() * assignment.batches()) as u64);
-    let grades = schedule::grade_all(assignment, &answers, threads, |grades, batches| {
+    let grades = schedule::grade_all(assignment, &answers, threads(how.threads), !how.no_shrink, |grades, batches| {
         while let Some(grade) = known(report.rows(), grades) {
             print(report, grade)?;
         }

@@ -1,5 +1,6 @@
 //! Shares the batches of all solutions between threads.
 
+use crate::{progress, remark};
 use netsplit_explore::grade::{FailingRun, Failure, Finding, Grading};
 use netsplit_explore::internal::{Answer, Assignment, Candidate};
 use netsplit_text::Bilingual;
@@ -119,6 +120,7 @@ pub fn grade_all(
     assignment: &Assignment,
     answers: &[&Answer],
     threads: usize,
+    shrinks: bool,
     mut tell: impl FnMut(&[Option<Grade>], usize) -> io::Result<()>,
 ) -> io::Result<Vec<Option<Grade>>> {
     let solutions: Vec<_> = answers.iter().map(|answer| caught(|| assignment.candidate(answer))).collect();
@@ -158,7 +160,10 @@ pub fn grade_all(
                     open[at].grading.record(batch, finding);
                     if open[at].grading.is_over() {
                         let over = open.remove(at);
-                        spawn(scope, &sender, move || Done::Graded(place, conclude(&over)));
+                        if shrinks && answers.len() == 1 {
+                            tell_early(&over);
+                        }
+                        spawn(scope, &sender, move || Done::Graded(place, conclude(&over, shrinks)));
                         busy += 1;
                     }
                 }
@@ -167,10 +172,25 @@ pub fn grade_all(
     })
 }
 
-fn conclude(Open { solution, grading, .. }: &Open<'_>) -> Grade {
+/// Shrinking a program's run can take minutes, so somebody who waits for one grade hears it first.
+fn tell_early(Open { solution, grading, .. }: &Open<'_>) {
+    if let (Candidate::Program(_), Some(Ok((finding, _)))) = (solution, grading.failure())
+        && let Ok(Some(failure)) = caught(|| solution.unshrunk(finding))
+    {
+        progress::clear();
+        remark(&format!("level {} fails: {}", grading.levels_passed() + 1, failure.reason));
+        remark("shrinking its run; --no-shrink skips that");
+    }
+}
+
+fn conclude(Open { solution, grading, .. }: &Open<'_>, shrinks: bool) -> Grade {
     let passed = grading.levels_passed();
+    let failure = |finding: &Finding| {
+        let as_found = if shrinks { None } else { solution.unshrunk(finding) };
+        as_found.unwrap_or_else(|| solution.explain(finding.clone()))
+    };
     match grading.failure() {
-        Some(Ok((finding, doubt))) => match caught(|| solution.explain(finding.clone())) {
+        Some(Ok((finding, doubt))) => match caught(|| failure(finding)) {
             Ok(failure) => Grade { ungraded: doubt.clone().map(|why| why.en), ..Grade::failed(passed, failure) },
             Err(Panicked) => Grade::panicked(passed),
         },

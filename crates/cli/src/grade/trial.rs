@@ -36,7 +36,7 @@ pub fn why_solution_fails(assignment: &Assignment, path: &Path) -> Option<String
         Content::Missing(reason) | Content::Ungraded(reason) | Content::WrongInput(reason) => return Some(reason),
         Content::Process(_) => unreachable!("the reader allows no processes"),
     };
-    match schedule::grade_all(assignment, &[&answer], threads(None), |_, _| Ok(())) {
+    match schedule::grade_all(assignment, &[&answer], threads(None), false, |_, _| Ok(())) {
         Ok(grades) => grades.iter().flatten().find_map(|grade| Grade::explained(grade, &assignment.levels())),
         Err(error) => Some(error.to_string()),
     }

@@ -29,7 +29,9 @@ pub(crate) fn play_aimed(session: Box<dyn Session>, level: &Level, aim: Aim, tur
     let mut begun = None;
     // The time stands still at the limit, and in a run that has failed.
     while begun.replace(attack.now()) != Some(attack.now()) && attack.now() < limit {
-        attack.warm_up(&base);
+        if aim != Aim::Isolation {
+            attack.warm_up(&base);
+        }
         attack.aim(aim, outages.iter().copied().cycle().nth(turn).unwrap_or(FaultKind::Part), turn);
         attack.deliver_late_messages();
         attack.repair(&base);

@@ -13,6 +13,8 @@ use netsplit_sim::{Intervention, NodeId, Prominence, Span, Target, Time};
 const OUTAGE: Span = Span::millis(2_200);
 /// Now and then it goes on for so long without requests, to outlast generous leases and a limited number of retries.
 const LONG_OUTAGE: Span = Span::secs(10);
+/// Nodes are isolated for so long: several usual timeouts, and too few for a backoff to grow beyond a lab's patience.
+const ISOLATION: Span = Span::secs(3);
 /// The time between two requests of an exam.
 const PACE: Option<Span> = Some(Span::millis(200));
 
@@ -44,6 +46,7 @@ impl Attack {
             Aim::Points => self.at_every_point(outage),
             Aim::Handovers => self.handovers(),
             Aim::Races => self.races(turn),
+            Aim::Isolation => self.isolation(),
         }
     }
 
@@ -88,6 +91,15 @@ impl Attack {
                 self.ask_everybody();
             }
         }
+    }
+
+    /// Each node is alone for a while. After that, the network works until the time limit.
+    fn isolation(&mut self) {
+        let sides = self.everybody().into_iter().map(|node| vec![node.into()]).collect();
+        self.fault(Intervention::Partition(sides));
+        self.wait(ISOLATION, PACE);
+        self.intervene(Intervention::Heal);
+        self.wait(self.time_limit.map_or(OUTAGE, |limit| limit.since(self.now())), PACE);
     }
 
     /// For some seconds, messages of one in `odds` events are late by more than a usual timeout. So answers arrive in a later

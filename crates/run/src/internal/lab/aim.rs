@@ -25,11 +25,13 @@ pub enum Aim {
     Handovers,
     /// A node is held up at each point of a request, while another changes the same data.
     Races,
+    /// No node hears another for the first seconds, so every first attempt fails.
+    Isolation,
 }
 
 impl Aim {
     /// All of them.
-    pub const ALL: [Aim; 10] = [
+    pub const ALL: [Aim; 11] = [
         Aim::Minority,
         Aim::EachNode,
         Aim::Restarts,
@@ -40,6 +42,7 @@ impl Aim {
         Aim::Points,
         Aim::Handovers,
         Aim::Races,
+        Aim::Isolation,
     ];
 
     /// Its name in a lab's file.
@@ -55,6 +58,7 @@ impl Aim {
             "points",
             "handovers",
             "races",
+            "isolation",
         ][self as usize]
     }
 
@@ -68,7 +72,7 @@ impl Aim {
         match self {
             Aim::Minority | Aim::EachNode | Aim::RoleChanges | Aim::Points => &Nemesis::ALL,
             Aim::Restarts => &[Nemesis::Kill],
-            Aim::Rotation | Aim::FormerLeader | Aim::Handovers => &[Nemesis::Partition],
+            Aim::Rotation | Aim::FormerLeader | Aim::Handovers | Aim::Isolation => &[Nemesis::Partition],
             Aim::Races => &[Nemesis::Pause],
             Aim::LateMessages => &[],
         }

@@ -18,7 +18,7 @@ pub fn patched(text: &str, diff: &str) -> Option<String> {
     }
     result.extend_from_slice(rest);
     // A server may answer with a page of its own, which has no hunk.
-    (rest.len() < lines.len()).then(|| result.join("\n") + "\n")
+    (diff.is_empty() || rest.len() < lines.len()).then(|| result.join("\n") + "\n")
 }
 
 #[cfg(test)]
@@ -31,5 +31,6 @@ mod tests {
         assert_eq!(patched("first\na\nb\na\nb\n", diff).as_deref(), Some("first\na\nx\na\ny\nb\n"));
         assert_eq!(patched("a\nc\n", diff), None);
         assert_eq!(patched("a\n", "<html>"), None);
+        assert_eq!(patched("a\n", "").as_deref(), Some("a\n"));
     }
 }

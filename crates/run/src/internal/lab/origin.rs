@@ -31,9 +31,9 @@ const SETTING: &str = "lab";
 const FIRST_VERSION: u32 = 1;
 /// When you change the levels of a released lab, write `diff -U1 CHANGED RELEASED` for each lab to `www/labs/vN/NAME.diff` for this
 /// number, and raise it.
-const VERSION: u32 = 3;
-/// Up to this version, tests have the first revision.
-const LAST_OF_FIRST_REVISION: u32 = 2;
+const VERSION: u32 = 4;
+/// The revision of the tests in each earlier version.
+const REVISIONS: [u32; VERSION as usize - 1] = [FIRST_REVISION, FIRST_REVISION, 2];
 
 /// A version of one of the site's labs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -97,8 +97,8 @@ impl SiteLab {
 impl LabFile {
     /// The same lab at an address.
     pub(crate) fn at(mut self, address: Option<&str>) -> LabFile {
-        if address.and_then(SiteLab::at).is_some_and(|lab| lab.version <= LAST_OF_FIRST_REVISION) {
-            self.levels.iter_mut().for_each(|level| level.options.revision = FIRST_REVISION);
+        if let Some(revision) = address.and_then(SiteLab::at).and_then(|lab| REVISIONS.get(lab.version as usize - 1)) {
+            self.levels.iter_mut().for_each(|level| level.options.revision = *revision);
         }
         LabFile { address: address.map(str::to_owned), ..self }
     }
